@@ -16,17 +16,23 @@ use tokio_util::task::AbortOnDropHandle;
 
 use self::page::{Page, Site};
 pub(super) use self::urls::PageUrls;
+use super::address::Address;
 use super::connections::{CompletedRequest, PendingRequest};
 use super::error::RehearsalError;
+use super::options::Options;
 use super::page_event::PageEvent;
 use super::request::{RequestKind, RequestOutcome};
 
 /// The open files that a rehearsal needs besides its visitors' connections.
 const RESERVED_FILES: u64 = 100;
 
-/// Fails unless this process may open a connection for every visitor.
-pub(super) fn check_open_file_limit(visitors: u32) -> Result<(), RehearsalError> {
-    let needed = u64::from(visitors) + RESERVED_FILES;
+/// Fails unless this process may open the connections of all visitors.
+pub(super) fn check_open_file_limit(options: &Options) -> Result<(), RehearsalError> {
+    // Without TLS there is no HTTP/2, so an event stream has a connection of its own.
+    let uses_tls =
+        options.url.as_deref().map(Address::parse).transpose()?.is_some_and(|url| url.tls_name.is_some());
+    let files_per_visitor = if uses_tls { 1 } else { 2 };
+    let needed = files_per_visitor * u64::from(options.visitors) + RESERVED_FILES;
     match getrlimit(Resource::Nofile).current {
         Some(limit) if limit < needed => Err(RehearsalError::OpenFileLimit { needed, limit }),
         _ => Ok(()),

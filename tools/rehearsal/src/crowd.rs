@@ -285,8 +285,9 @@ impl<'a> Crowd<'a> {
     fn handle_response(&mut self, done: CompletedRequest) {
         self.connections.release(&done);
         let Some(index) = done.visitor else {
-            if let RequestOutcome::Response { response, .. } = &done.outcome {
-                self.handle_status(response);
+            match &done.outcome {
+                RequestOutcome::Response { status: 200, response } => self.handle_status(response),
+                _ => self.stats.failed_status_poll_count += 1,
             }
             return;
         };

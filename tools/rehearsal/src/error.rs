@@ -37,8 +37,8 @@ pub(crate) enum RehearsalError {
     #[error("whole visitors cannot load {path} ({cause}): pass the address at which fans open usher's pages")]
     PageUnavailable { path: String, cause: String },
     #[error(
-        "these whole visitors need {needed} open files, but the limit is {limit}: raise it (`ulimit -Hn`), or \
-         rehearse with fewer visitors"
+        "these whole visitors need {needed} open files, but the limit is {limit}: raise it (as root, \
+         `ulimit -n {needed}`), or rehearse with fewer visitors"
     )]
     OpenFileLimit { needed: u64, limit: u64 },
     #[error("the rehearsal was stopped before its first visitor arrived")]
@@ -71,7 +71,7 @@ pub(crate) enum LogError {
     #[error("the log gives no more records")]
     Stalled,
     #[error(
-        "as the log cannot be reached: set USHER_KAFKA__BROKERS if you can reach its brokers, or run `usher audit check` on it"
+        "as the log cannot be reached: run `usher audit check` on the server, or with Kafka, set USHER_KAFKA__BROKERS"
     )]
     NoBrokers,
     #[error("as the log could not be read: {0}")]

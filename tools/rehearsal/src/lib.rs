@@ -185,7 +185,7 @@ async fn rehearse(
     };
     let opening = OpeningId::new(&name)?;
     if options.whole_visitors {
-        browser::check_open_file_limit(options.visitors)?;
+        browser::check_open_file_limit(options)?;
     }
     let mut progress = Progress::new(options.total_tickets() as usize, options.json_lines);
     let issuer = (options.signed_in > 0).then(ClaimIssuer::new);
@@ -229,7 +229,7 @@ async fn rehearse(
         options.visitors,
         options.rate(),
         options.capacity(),
-        options.expected_duration_ms() / 1_000 + 30,
+        (options.expected_duration_ms() / 1_000 + 30).min(options.time_limit().as_secs()),
     ));
 
     let (began, began_ms) = (Instant::now(), Timestamp::now().0);

@@ -80,6 +80,6 @@ pub(super) fn print_json_line(key: &str, value: &impl Serialize) {
 }
 
 #[allow(clippy::print_stderr, reason = "progress goes to stderr, to keep stdout for the report")]
-fn print_to_stderr(text: &str) {
+pub(super) fn print_to_stderr(text: &str) {
     eprintln!("{text}");
 }

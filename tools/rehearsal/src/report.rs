@@ -43,7 +43,7 @@ pub(super) struct Report {
     pub(super) requests: RequestStats,
     /// Present only with `--whole-visitors`.
     pub(super) pages: Option<PageStats>,
-    /// The failures that usher did not cause by refusing a request, and what to check for each.
+    /// Who caused the failed requests, and what to check.
     pub(super) warnings: Vec<String>,
     /// Times from admission until the visitor's page learned of it.
     pub(super) admitted_to_known: Option<Quantiles>,

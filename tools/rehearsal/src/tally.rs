@@ -130,6 +130,8 @@ pub(super) struct RunStats {
     pub(super) refused_stream_count: u64,
     /// Number of error responses that did not come from usher.
     pub(super) proxy_refusal_count: u64,
+    /// Number of times that `gauges` could not be updated.
+    pub(super) failed_status_poll_count: u64,
     pub(super) page_loads: LatencyHistogram,
     total_page_bytes: u64,
     current_second: SecondStats,
@@ -154,6 +156,7 @@ impl RunStats {
             peak_listeners: 0,
             refused_stream_count: 0,
             proxy_refusal_count: 0,
+            failed_status_poll_count: 0,
             page_loads: LatencyHistogram::new(3)?,
             total_page_bytes: 0,
             current_second: SecondStats::default(),

@@ -14,6 +14,7 @@ use super::connections::send_once;
 use super::error::RehearsalError;
 use super::identity::address;
 use super::options::{MAX_HALL_SEATS, Options};
+use super::progress::print_to_stderr;
 use super::request::{ApiRequest, NoResponse, RequestKind, RequestOutcome, ResponseData};
 use super::request_factory::{RequestFactory, basic_request, bearer};
 
@@ -201,15 +202,23 @@ impl TargetOpening {
         make_request: impl Fn() -> ApiRequest,
     ) -> Result<(u16, ResponseData), RehearsalError> {
         let begun = tokio::time::Instant::now();
-        for address in addresses.iter().cycle() {
+        for (attempt, address) in addresses.iter().cycle().enumerate() {
             let failed = match send_once(address, make_request()).await {
                 Ok(RequestOutcome::Response { status, response }) => return Ok((status, response)),
-                Ok(RequestOutcome::RetryLater { problem, .. }) => problem.into(),
+                Ok(RequestOutcome::RetryLater { status, problem, .. }) => {
+                    format!("status {status}, {problem}")
+                }
                 Err(NoResponse::TlsFailed(cause)) => {
                     return Err(RehearsalError::Tls { host: address.host.clone(), cause });
                 }
                 Ok(RequestOutcome::NoResponse(cause)) | Err(cause) => NoResponse::name(cause).to_owned(),
             };
+            if attempt == 0 {
+                let Address { host, port, .. } = address;
+                print_to_stderr(&format!(
+                    "a request to port {port} of {host} failed ({failed}); retrying for a minute"
+                ));
+            }
             if begun.elapsed() > RETRY_TIMEOUT {
                 let (host, port) = (address.host.clone(), address.port);
                 return Err(RehearsalError::UnknownOutcome { host, port, cause: failed });

@@ -28,7 +28,9 @@ pub(crate) fn render_html(report: &Report) -> String {
                     h1 { (title) }
                     (parameters_section(report))
                     (verdict_section(&report.verdict))
-                    @for warning in &report.warnings { section.verdict.none { p { "Requests failed" } p { (warning) } } }
+                    @if !report.warnings.is_empty() {
+                        section.verdict.none { p { "Requests failed" } @for warning in &report.warnings { p { (warning) } } }
+                    }
                     (key_figures(report))
                     @if let Some(got) = &report.shares { (group_results_section(got)) }
                     h2 { "Timeline" }
@@ -62,7 +64,7 @@ fn parameters_section(report: &Report) -> Markup {
 
 fn verdict_section(verdict: &Verdict) -> Markup {
     let Some(held) = verdict.held else {
-        return html! { section.verdict.none { p { "No verdict" } p { (verdict.source) } } };
+        return html! { section.verdict.none { p { "No verdict" } p { "The rules were not checked, " (verdict.source) } } };
     };
     html! {
         section.verdict.held[held].broken[!held] {

@@ -60,7 +60,12 @@ fn write_report(out: &mut String, report: &Report) -> fmt::Result {
         writeln!(out, "  {}", pages.summary())?;
     }
     write_requests(out, &report.requests)?;
-    writeln!(out, "\nThe turn                     count      p50 ms      p95 ms      p99 ms      max ms")?;
+    if report.admitted_to_known.is_some() {
+        writeln!(
+            out,
+            "\nThe turn                     count      p50 ms      p95 ms      p99 ms      max ms"
+        )?;
+    }
     for (what, times) in [
         ("admitted until known", report.admitted_to_known),
         ("admitted until entered", report.admitted_to_entered),
