@@ -15,7 +15,7 @@ use futures::future::{BoxFuture, Either};
 use tower::Service;
 
 use super::acceptor::{Acceptor, too_many_connections};
-use super::pacer::{Pacer, is_from_crowd};
+use super::pacer::{OpenConnection, Pacer};
 use crate::cors::allow_any_origin;
 use crate::idle_timeout::PendingRequestFlag;
 use crate::middleware::{REQUEST_ID_HEADER, request_id};
@@ -50,7 +50,7 @@ impl Service<IncomingStream<'_, Acceptor>> for ConnectionServiceFactory {
         ready(Ok(Connection {
             router: self.router.clone(),
             readiness: self.readiness.clone(),
-            pacer: Arc::clone(&self.pacer),
+            open: Arc::new(OpenConnection::new(&self.pacer)),
             peer: Peer::from_socket_addr(*stream.remote_addr()),
             pending_request: connection.pending_request().clone(),
             is_short_lived: connection.is_short_lived(),
@@ -63,7 +63,7 @@ impl Service<IncomingStream<'_, Acceptor>> for ConnectionServiceFactory {
 pub(super) struct Connection {
     router: Router,
     readiness: Readiness,
-    pacer: Arc<Pacer>,
+    open: Arc<OpenConnection>,
     peer: Peer,
     pending_request: PendingRequestFlag,
     /// Whether the connection was accepted near the limit, and so may serve only one essential request.
@@ -88,11 +88,9 @@ impl Service<Request> for Connection {
             let is_allowed = !self.is_short_lived || is_essential(&request);
             return Either::Right(Box::pin(respond_and_close(self.router.clone(), request, is_allowed)));
         }
-        if is_from_crowd(request.method(), request.uri().path()) {
+        if let Some(pacer) = self.open.pacer_for(&request) {
             // The middleware takes the turns, so that the request's latency includes them.
-            request.extensions_mut().insert(Arc::clone(&self.pacer));
-        } else {
-            self.pacer.count_other_request();
+            request.extensions_mut().insert(pacer);
         }
         Either::Left(self.router.call(request))
     }

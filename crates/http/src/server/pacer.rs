@@ -7,10 +7,11 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 
-use axum::http::Method;
+use axum::extract::Request;
+use axum::http::{Method, Version};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::UnixStream;
-use tokio::sync::Semaphore;
+use tokio::sync::{Mutex, Semaphore};
 
 /// The turns in one round. Another request waits for about this many.
 const TURNS_PER_ROUND: usize = 64;
@@ -18,9 +19,11 @@ const TURNS_PER_ROUND: usize = 64;
 const TURNS_PER_REQUEST: usize = 2;
 /// Beyond this many waiting requests, each arrival lets the oldest continue.
 const MAX_WAITING: usize = 16_384;
+/// With at most this many connections, a request waits for no more than two rounds anyway, so turns would only cost time.
+const MAX_UNPACED_CONNECTIONS: usize = 2 * TURNS_PER_ROUND;
 
 /// Whether a request is a join, a heartbeat or a request for a receipt: high in volume, and safe to delay.
-pub(super) fn is_from_crowd(method: &Method, path: &str) -> bool {
+fn is_from_crowd(method: &Method, path: &str) -> bool {
     let Some(rest) = path.strip_prefix("/v1/openings/") else { return false };
     let mut segments = rest.split('/').skip(1);
     let (resource, action) = (segments.next(), segments.nth(1));
@@ -32,10 +35,14 @@ pub(super) fn is_from_crowd(method: &Method, path: &str) -> bool {
 #[derive(Debug)]
 pub(crate) struct Pacer {
     turns: Semaphore,
+    connection_count: AtomicUsize,
     waiting_count: AtomicUsize,
     /// The requests since the last round that are not the crowd's.
     other_count: AtomicUsize,
     is_running_rounds: AtomicBool,
+    /// The sockets that mark the end of a round. They are kept, because under a moderate load the rounds start anew
+    /// every few dozen requests.
+    marker: Mutex<Option<(UnixStream, UnixStream)>>,
 }
 
 /// Counts a request as waiting, also if it is cancelled.
@@ -47,18 +54,49 @@ impl Drop for Waiting<'_> {
     }
 }
 
+/// Counts a connection as open until it is dropped.
+pub(super) struct OpenConnection(Arc<Pacer>);
+
+impl OpenConnection {
+    pub(super) fn new(pacer: &Arc<Pacer>) -> Self {
+        pacer.connection_count.fetch_add(1, Ordering::Relaxed);
+        Self(Arc::clone(pacer))
+    }
+
+    /// Returns the pacer if `request` must take turns.
+    pub(super) fn pacer_for(&self, request: &Request) -> Option<Arc<Pacer>> {
+        let pacer = &self.0;
+        if !is_from_crowd(request.method(), request.uri().path()) {
+            pacer.count_other_request();
+            return None;
+        }
+        // A few HTTP/2 connections can carry a whole crowd.
+        let is_crowded = request.version() >= Version::HTTP_2
+            || pacer.connection_count.load(Ordering::Relaxed) > MAX_UNPACED_CONNECTIONS;
+        is_crowded.then(|| Arc::clone(pacer))
+    }
+}
+
+impl Drop for OpenConnection {
+    fn drop(&mut self) {
+        self.0.connection_count.fetch_sub(1, Ordering::Relaxed);
+    }
+}
+
 impl Pacer {
     pub(super) fn new() -> Arc<Self> {
         Arc::new(Self {
             turns: Semaphore::new(TURNS_PER_ROUND),
+            connection_count: AtomicUsize::new(0),
             waiting_count: AtomicUsize::new(0),
             other_count: AtomicUsize::new(0),
             is_running_rounds: AtomicBool::new(false),
+            marker: Mutex::default(),
         })
     }
 
     /// Counts a request that takes no turn. It earns the crowd one request, so that a flood of others cannot starve it.
-    pub(super) fn count_other_request(&self) {
+    fn count_other_request(&self) {
         self.other_count.fetch_add(1, Ordering::Relaxed);
     }
 
@@ -86,7 +124,10 @@ impl Pacer {
 
     /// Runs rounds until no request waits.
     async fn run_rounds(self: Arc<Self>) {
-        let mut marker = UnixStream::pair().ok();
+        let mut marker = self.marker.lock().await;
+        if marker.is_none() {
+            *marker = UnixStream::pair().ok();
+        }
         self.other_count.store(0, Ordering::Relaxed);
         loop {
             wait_behind_readable_connections(marker.as_mut()).await;
@@ -122,7 +163,6 @@ mod tests {
 
     use axum::Router;
     use axum::body::Body;
-    use axum::extract::Request;
     use axum::routing::{MethodRouter, any};
     use metrics_exporter_prometheus::PrometheusBuilder;
     use tokio::sync::mpsc;
@@ -175,6 +215,21 @@ mod tests {
                 "{method} {path}"
             );
         }
+    }
+
+    #[test]
+    fn joins_take_turns_only_with_many_open_connections_or_over_http2() {
+        let pacer = Pacer::new();
+        let connection = OpenConnection::new(&pacer);
+        let is_paced = |version| {
+            let join = Request::put("/v1/openings/a/tickets/t").version(version);
+            connection.pacer_for(&join.body(Body::empty()).unwrap()).is_some()
+        };
+        let mut others: Vec<_> = (0..MAX_UNPACED_CONNECTIONS).map(|_| OpenConnection::new(&pacer)).collect();
+        assert!(is_paced(Version::HTTP_11));
+        others.pop();
+        assert!(!is_paced(Version::HTTP_11));
+        assert!(is_paced(Version::HTTP_2));
     }
 
     #[tokio::test]
