@@ -21,9 +21,13 @@ pub(super) fn poll_within_ms(enter_within_s: u32) -> u32 {
     half_ms.saturating_sub(DELAY_ALLOWANCE_MS).max(half_ms / 3).min(MAX_POLL_GAP_MS)
 }
 
-/// Returns the polling interval before jitter: two seconds, plus one per 10,000 waiting visitors.
+/// Returns the polling interval before jitter: two seconds, plus one per 1,000 waiting visitors, which keeps a crowd
+/// below 1,000 polls a second. Visitors near the front also poll their own queue ticket, so they are not delayed.
+///
+/// From 10,000 visitors the interval stays at 12 seconds, until one second per 10,000 is more. Such crowds need a CDN.
 pub(super) fn poll_after_ms(waiting: u32, enter_within_s: u32) -> u32 {
-    (2_000 + waiting / 10).min(poll_within_ms(enter_within_s) * 4 / 5)
+    let crowd_ms = waiting.min(10_000).max(waiting / 10);
+    (2_000 + crowd_ms).min(poll_within_ms(enter_within_s) * 4 / 5)
 }
 
 #[cfg(test)]
@@ -32,8 +36,9 @@ mod tests {
 
     #[test]
     fn poll_interval_grows_with_queue_length_up_to_40_seconds_by_default() {
-        let intervals = [0, 10_000, 100_000, 1_000_000].map(|waiting| poll_after_ms(waiting, 120));
-        assert_eq!(intervals, [2_000, 3_000, 12_000, 40_000]);
+        let intervals =
+            [0, 3_000, 10_000, 100_000, 200_000, 1_000_000].map(|waiting| poll_after_ms(waiting, 120));
+        assert_eq!(intervals, [2_000, 5_000, 12_000, 12_000, 22_000, 40_000]);
         assert_eq!(poll_after_ms(1_000_000, 3_600), 48_000);
     }
 

@@ -123,7 +123,7 @@ test("a draw of a million visitors and a pause stay within 20,000 uncacheable re
 });
 
 test("in a small crowd, a waiting page without a stream polls the seats every four status intervals", async (t) => {
-  const crowd = await crowdInLobby(t, { size: 15_000 });
+  const crowd = await crowdInLobby(t, { size: 1_500 });
   const since = Date.now();
   await crowd.run(140);
   const [perSecond] = crowd.rates(["seats"], since, 140);

@@ -17,7 +17,8 @@ export const UNCACHEABLE_KINDS = ["heartbeat", "ticket", "proof", "receipt"];
 /** The server's polling intervals under the default policy. benches/requests.mjs checks them against a real usher. */
 export const intervals = {
   /** The status polling interval, as computed in query/src/status/polling.rs. @param {number} queueSize */
-  statusMs: (queueSize, withinMs = 50_000) => Math.min(2_000 + Math.floor(queueSize / 10), withinMs * 0.8),
+  statusMs: (queueSize, withinMs = 50_000) =>
+    Math.min(2_000 + Math.max(Math.min(queueSize, 10_000), Math.floor(queueSize / 10)), withinMs * 0.8),
   /** The queue ticket polling interval, as computed in query/src/queue/tickets.rs. @param {number} ahead */
   ticketMs: (ahead) => Math.min(2_000 + 20 * ahead, 300_000),
   /** The heartbeat interval, as computed in command/src/presence/heartbeat_interval.rs before it subtracts up to an eighth as jitter.
