@@ -12,10 +12,12 @@ use serde_json::json;
 use usher_events::ids::Ticket;
 
 use crate::shared::http_client::Connection;
+use crate::shared::measurements::{MeasuredBinary, Measurements};
+use crate::shared::number_from_env;
 use crate::shared::servers::{self, block_on, child_role, serve_baseline, start_child_server};
-use crate::shared::{BenchmarkResult, median, number_from_env};
 
-const CONNECTION_COUNT: usize = 512;
+const CONNECTION_COUNTS: [usize; 2] = [64, 512];
+const CONNECTIONS_VARIABLE: &str = "USHER_BENCH_CONNECTIONS";
 const ROUND_DURATION: Duration = Duration::from_secs(1);
 
 async fn count_joins(mut connection: Connection, until: Instant) -> u32 {
@@ -32,8 +34,10 @@ async fn count_joins(mut connection: Connection, until: Instant) -> u32 {
 
 /// Entry point of the load generator process. Prints the joins per second.
 async fn run_load(address: SocketAddr) {
-    let connections =
-        futures::future::join_all((0..CONNECTION_COUNT).map(|_| Connection::new(address))).await;
+    let connections = futures::future::join_all(
+        (0..number_from_env(CONNECTIONS_VARIABLE, 1)).map(|_| Connection::new(address)),
+    )
+    .await;
     let begun = Instant::now();
     let joining = connections
         .into_iter()
@@ -51,20 +55,29 @@ pub(crate) fn run() {
         let routes = axum::Router::new().route("/v1/openings/{opening}/tickets/{ticket}", join);
         return tokio::runtime::Runtime::new().unwrap().block_on(serve_baseline(address, routes));
     }
-    let directory = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
     let opening = json!({"title": "The premiere", "opens_at": "2098-01-01T10:00:00Z", "closes_at": "2098-01-02T10:00:00Z"});
-    let (usher, baseline) =
-        (servers::start_with_opening(directory.path(), &opening, &[]), start_child_server("bare"));
-    let rate = |address| servers::run_child("load", address, &[])[0];
-    // Alternate between usher and the baseline, because the machine's speed can change from second to second.
-    let rounds: Vec<_> =
-        (0..number_from_env("USHER_BENCH_SECONDS", 7)).map(|_| (rate(usher.1), rate(baseline.1))).collect();
-    let figure = BenchmarkResult {
-        what: "Durable joins in `serve` / bare handler, 512 connections",
-        usher: median(rounds.iter().map(|round| round.0)),
-        baseline: Some(median(rounds.iter().map(|round| round.1))),
-        unit: "/s",
-        at_most: None,
-    };
-    figure.record();
+    let (_bare_process, bare_address) = start_child_server("bare");
+    let subjects = MeasuredBinary::for_scenario("joins");
+    let mut figures = Measurements::default();
+    for connections in CONNECTION_COUNTS {
+        let start = |subject: &MeasuredBinary| {
+            let directory = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+            (servers::start_binary_with_opening(&subject.path, directory.path(), &opening, &[]), directory)
+        };
+        let instances: Vec<_> = subjects.iter().map(start).collect();
+        let rate = |address| {
+            servers::run_child("load", address, &[(CONNECTIONS_VARIABLE, connections.to_string())])[0]
+        };
+        // Alternate between the servers, because the machine's speed can change from second to second.
+        for _ in 0..number_from_env("USHER_BENCH_SECONDS", 9) {
+            let bare_rate = rate(bare_address);
+            for (subject, ((_, address), _)) in subjects.iter().zip(&instances) {
+                let joins = rate(*address);
+                let label = format!("Durable joins in `serve`, {connections} connections");
+                figures.add(subject, &label, joins, "/s");
+                figures.add(subject, &format!("{label} / a bare handler"), joins / bare_rate, "×");
+            }
+        }
+    }
+    figures.record();
 }

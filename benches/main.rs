@@ -11,6 +11,7 @@ mod million;
 mod onsale;
 mod shared;
 mod updates;
+mod visitors;
 
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 
@@ -18,7 +19,8 @@ use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-const BENCHMARKS: [(&str, fn()); 14] = [
+const BENCHMARKS: [(&str, fn()); 15] = [
+    ("visitors", visitors::run),
     ("onsale-draw", onsale::draw::run),
     ("onsale-ordinary", onsale::ordinary::run),
     ("onsale-stampede", onsale::stampede::run),

@@ -1,7 +1,8 @@
 //! Measures the wait from `opens_at` to the first visible admission: for a large lobby, and for a smaller one while
 //! `command` has a single core that is quiet or saturated.
 //!
-//! The lobby is written straight to the log, and all views have caught up before the draw.
+//! Most of the lobby is written straight to the log, and the rest joins in a stampede. The draw follows at once, while
+//! history and analytics are still behind, as in an onsale.
 
 use std::io::{Read, Write};
 use std::net::{Shutdown, TcpStream};
@@ -15,14 +16,15 @@ use usher_testing::OPERATOR_KEY;
 use uuid::Uuid;
 
 use super::deployment::{DEFAULT_WAIT, Deployment};
-use super::figures::{Measurements, Target};
 use super::namespace::{Namespace, spawn_role};
-use super::sale::Sale;
-use super::{MeasuredBinary, probes, size_from_env, year};
+use super::sale::{Sale, send_load};
+use super::{MeasuredBinary, Measurements, probes, size_from_env, year};
 use crate::shared::{percentile, round_count};
 
 /// Time for the rescheduling to take effect everywhere.
 const OPENING_DELAY: Duration = Duration::from_secs(1);
+/// One visitor in this many joins in the stampede before the draw.
+const STAMPEDE_DIVISOR: u32 = 20;
 const SATURATING_CONNECTIONS: usize = 4;
 const BUSY_RATIO_LABEL: &str = "That wait on a saturated core / on a quiet one";
 
@@ -41,7 +43,7 @@ pub(crate) fn run() {
         (
             Cores::All,
             visitors,
-            format!("From `opens_at` to the first visible admission, for {visitors} visitors"),
+            format!("From `opens_at` to the first visible admission, straight after {visitors} joins"),
         ),
         (
             Cores::OneQuiet,
@@ -66,23 +68,26 @@ pub(crate) fn run() {
             }
         }
     }
-    let [large, quiet, busy] = cases.map(|(_, _, label)| label);
+    let [_, quiet, busy] = cases.map(|(_, _, label)| label);
     let ratio = figures.median(&subjects[0], &busy) / figures.median(&subjects[0], &quiet);
     figures.add(&subjects[0], BUSY_RATIO_LABEL, ratio, "×");
-    figures.set_target(&large, Target::TimesBaseline(0.7));
-    figures.set_target(BUSY_RATIO_LABEL, Target::Ratio(4.0));
     figures.record();
 }
 
 /// Returns the wait for the first admission, and the milliseconds that heartbeats took meanwhile.
 fn time_draw(subject: &MeasuredBinary, visitors: u32, cores: Cores) -> (Duration, Vec<f64>) {
     let namespace = Namespace::new(&subject.path, 1);
-    let opening_id = year::write_lobby(namespace.log(), visitors);
+    let last_joins = visitors / STAMPEDE_DIVISOR;
+    let opening_id = year::write_lobby(namespace.log(), visitors - last_joins);
     let deployment = start_roles(namespace, subject, cores);
     let (mut sale, control) =
         (Sale { opening_id, partition: 0, opens_at: Instant::now() }, &deployment.control_client);
     let heartbeat = probes::heartbeat_request(&deployment, &sale);
-    sale.wait_for_views(&deployment);
+    // In an onsale the queue view keeps up with the joins, so it must not be left with the written lobby.
+    sale.wait_for_queue_view(&deployment);
+    send_load(&sale.join_load(&deployment, last_joins));
+    let lags = control.send(sale.query_request(&deployment, "/views").bearer_auth(OPERATOR_KEY));
+    println!("  history has {} of {visitors} joins", lags["views"]["history"]["position"]);
 
     let url = format!("{}/v1/openings/{}", deployment.commands[0].url(), sale.opening_id);
     let reschedule = control

@@ -11,9 +11,9 @@ use serde_json::json;
 use usher_rehearsal::load::{Load, RequestKind};
 
 use super::deployment::Deployment;
-use super::figures::{Measurements, longest_pause_of_joins, p99_ms, timings_of_kind};
+use super::figures::{longest_pause_of_joins, p99_ms, timings_of_kind};
 use super::sale::{Sale, send_load};
-use super::{MeasuredBinary, size_from_env};
+use super::{MeasuredBinary, Measurements, size_from_env};
 use crate::shared::round_count;
 
 /// Maximum number of visitors who keep the queue page open. A million pages would need more than the two

@@ -7,10 +7,9 @@ use serde_json::json;
 use usher_events::ids::Ticket;
 use usher_rehearsal::load::Load;
 
-use super::MeasuredBinary;
 use super::deployment::Deployment;
-use super::figures::Measurements;
 use super::sale::{DISTANT_OPENING_DELAY, Sale, send_load, stampede_size, warm_up};
+use super::{MeasuredBinary, Measurements};
 use crate::shared::round_count;
 use crate::shared::servers::ResourceUsage;
 

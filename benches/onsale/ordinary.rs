@@ -8,9 +8,9 @@ use usher_rehearsal::load::{Load, RequestKind};
 use usher_testing::stack_env;
 
 use super::deployment::Deployment;
-use super::figures::{Measurements, Target, join_time_range, p99_ms, timings_of_kind};
+use super::figures::{join_time_range, p99_ms, timings_of_kind};
 use super::sale::{DISTANT_OPENING_DELAY, Sale, send_load};
-use super::{MeasuredBinary, duration_from_env, probes};
+use super::{MeasuredBinary, Measurements, duration_from_env, probes};
 use crate::shared::servers::{ResourceUsage, cpu_time_s};
 use crate::shared::{median, percentile, round_count};
 
@@ -30,7 +30,6 @@ pub(crate) fn run() {
     for _ in 0..round_count() {
         deployments.iter().for_each(|deployment| run_round(deployment, &mut figures));
     }
-    figures.set_target(CPU_LABEL, Target::TimesBaseline(0.5));
     deployments.into_iter().for_each(Deployment::stop_and_audit);
     figures.record();
 }

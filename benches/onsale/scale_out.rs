@@ -10,9 +10,9 @@ use serde_json::json;
 use usher_rehearsal::load::{Load, LoadResult, RequestKind};
 
 use super::deployment::Deployment;
-use super::figures::{Measurements, p99_ms, timings_of_kind};
+use super::figures::{p99_ms, timings_of_kind};
 use super::sale::{Sale, send_load, warm_up};
-use super::{MeasuredBinary, duration_from_env, size_from_env};
+use super::{MeasuredBinary, Measurements, duration_from_env, size_from_env};
 use crate::shared::servers::ResourceUsage;
 
 const INSTANCE_COUNTS: [usize; 3] = [1, 2, 4];

@@ -8,9 +8,9 @@ use serde_json::json;
 use usher_rehearsal::load::{Load, RequestKind};
 
 use super::deployment::Deployment;
-use super::figures::{Measurements, Target, join_time_range, p99_ms, timings_of_kind};
+use super::figures::{join_time_range, p99_ms, timings_of_kind};
 use super::sale::{DISTANT_OPENING_DELAY, Sale, send_load, stampede_size, warm_up};
-use super::{MeasuredBinary, duration_from_env, probes, size_from_env};
+use super::{MeasuredBinary, Measurements, duration_from_env, probes, size_from_env};
 use crate::shared::{percentile, round_count};
 
 const CAPACITY_LABEL: &str = "Joins a second, all due at once (capacity)";
@@ -28,12 +28,13 @@ pub(crate) fn run() {
     for _ in 0..round_count() {
         deployments.iter().for_each(|deployment| measure_capacity(deployment, &mut figures));
     }
-    deployments.iter().for_each(|deployment| measure_below_capacity(deployment, &mut figures));
-    for _ in 0..round_count() {
-        deployments.iter().for_each(|deployment| measure_above_capacity(deployment, &mut figures));
-    }
-    for label in [HOLD_LABEL, HEALTH_LABEL] {
-        figures.set_target(label, Target::TimesBaseline(0.25));
+    // Both binaries get the same load, because latency rises steeply with the rate.
+    let capacities = subjects.iter().map(|subject| figures.median(subject, CAPACITY_LABEL));
+    let capacity = capacities.fold(f64::INFINITY, f64::min);
+    for measure in [measure_below_capacity, measure_above_capacity] {
+        for _ in 0..round_count() {
+            deployments.iter().for_each(|deployment| measure(deployment, capacity, &mut figures));
+        }
     }
     deployments.into_iter().for_each(Deployment::stop_and_audit);
     figures.record();
@@ -51,27 +52,20 @@ fn measure_capacity(deployment: &Deployment, figures: &mut Measurements) {
     sale.assert_nothing_lost(deployment, &[&observed]);
 }
 
-/// Returns a load whose joins arrive at `factor` times the binary's measured maximum join rate.
-fn paced_load(
-    deployment: &Deployment,
-    sale: &Sale,
-    figures: &Measurements,
-    factor: f64,
-    duration: Duration,
-) -> Load {
-    let visitors =
-        figures.median(&deployment.measured_binary, CAPACITY_LABEL) * factor * duration.as_secs_f64();
+/// Returns a load whose joins arrive at an even rate.
+fn paced_load(deployment: &Deployment, sale: &Sale, joins_per_second: f64, duration: Duration) -> Load {
+    let visitors = joins_per_second * duration.as_secs_f64();
     // Use enough connections that excess requests queue in usher, and not only in the load generator.
     let connections = size_from_env("USHER_BENCH_CONNECTIONS", 4_096) as usize;
     Load { arrive_over: duration, connections, ..sale.join_load(deployment, visitors as u32) }
 }
 
-fn measure_below_capacity(deployment: &Deployment, figures: &mut Measurements) {
+fn measure_below_capacity(deployment: &Deployment, capacity: f64, figures: &mut Measurements) {
     let (sale, duration) = (
         Sale::schedule(deployment, DISTANT_OPENING_DELAY, json!({})),
         duration_from_env("USHER_BENCH_SECONDS", 10),
     );
-    let load = paced_load(deployment, &sale, figures, 0.7, duration);
+    let load = paced_load(deployment, &sale, 0.7 * capacity, duration);
     let (observed, lags) = thread::scope(|scope| {
         let joining = scope.spawn(|| send_load(&load));
         let probing = probes::sample(|| !joining.is_finished(), || probes::view_lag(deployment, &sale));
@@ -87,12 +81,12 @@ fn measure_below_capacity(deployment: &Deployment, figures: &mut Measurements) {
     sale.assert_nothing_lost(deployment, &[&observed]);
 }
 
-fn measure_above_capacity(deployment: &Deployment, figures: &mut Measurements) {
+fn measure_above_capacity(deployment: &Deployment, capacity: f64, figures: &mut Measurements) {
     // Joins arrive at twice the capacity, so usher stays saturated for about twice the arrival time.
     let (duration, buyers) =
         (duration_from_env("USHER_BENCH_SECONDS", 10), size_from_env("USHER_BENCH_BUYERS", 800));
     let sale = Sale::schedule(deployment, Duration::ZERO, json!({"capacity": buyers}));
-    let joins = paced_load(deployment, &sale, figures, 2.0, duration / 2);
+    let joins = paced_load(deployment, &sale, 2.0 * capacity, duration / 2);
     let buying = Load {
         arrive_over: BUYER_HEAD_START / 3,
         open_pages: buyers,

@@ -6,9 +6,8 @@ use std::time::Instant;
 use uuid::Uuid;
 
 use super::deployment::{ControlClient, new_ticket_path};
-use super::figures::Measurements;
 use super::namespace::{Namespace, spawn_role};
-use super::{MeasuredBinary, size_from_env, year};
+use super::{MeasuredBinary, Measurements, size_from_env, year};
 use crate::shared::round_count;
 
 const DAYS_PER_YEAR: f64 = 365.0;

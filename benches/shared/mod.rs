@@ -5,6 +5,7 @@ use std::io::Write;
 use serde::Serialize;
 
 pub(crate) mod http_client;
+pub(crate) mod measurements;
 pub(crate) mod servers;
 
 /// Number of times that a measurement is repeated to take its median.

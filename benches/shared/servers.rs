@@ -90,8 +90,17 @@ pub(crate) fn start_with_opening(
     body: &serde_json::Value,
     settings: &[(&str, &str)],
 ) -> (ChildGuard, SocketAddr) {
+    start_binary_with_opening(&binary(), directory, body, settings)
+}
+
+pub(crate) fn start_binary_with_opening(
+    binary: &str,
+    directory: &Path,
+    body: &serde_json::Value,
+    settings: &[(&str, &str)],
+) -> (ChildGuard, SocketAddr) {
     let address = free_address();
-    let mut command = usher_command(&binary());
+    let mut command = usher_command(binary);
     command.arg("serve").env("USHER_DATA__DIR", directory).env("USHER_HTTP__LISTEN", address.to_string());
     command.envs(settings.iter().copied()).stdout(Stdio::null()).stderr(Stdio::null());
     let process = ChildGuard::spawn(&mut command);
@@ -144,8 +153,9 @@ pub(crate) fn wait_until_status(
     condition: impl Fn(&serde_json::Value) -> bool,
 ) {
     let url = format!("http://{address}/v1/openings/premiere-2026");
+    let client = reqwest::Client::new();
     block_on(Wait::up_to(timeout).every_ms(20).until("the expected opening status", async || {
-        let Ok(response) = reqwest::get(&url).await else { return false };
+        let Ok(response) = client.get(&url).send().await else { return false };
         response.json().await.is_ok_and(|status| condition(&status))
     }));
 }
