@@ -1,8 +1,8 @@
 //! Measures the wait from `opens_at` to the first visible admission: for a large lobby, and for a smaller one while
 //! `command` has a single core that is quiet or saturated.
 //!
-//! Most of the lobby is written straight to the log, and the rest joins in a stampede. The draw follows at once, while
-//! history and analytics are still behind, as in an onsale.
+//! The whole lobby joins in a stampede. The draw follows at once, while history and analytics are still behind, as in an
+//! onsale.
 
 use std::io::{Read, Write};
 use std::net::{Shutdown, TcpStream};
@@ -17,14 +17,12 @@ use uuid::Uuid;
 
 use super::deployment::{DEFAULT_WAIT, Deployment};
 use super::namespace::{Namespace, spawn_role};
-use super::sale::{Sale, send_load};
-use super::{MeasuredBinary, Measurements, probes, size_from_env, year};
+use super::sale::{DISTANT_OPENING_DELAY, Sale, send_load};
+use super::{MeasuredBinary, Measurements, probes, size_from_env};
 use crate::shared::{percentile, round_count};
 
 /// Time for the rescheduling to take effect everywhere.
 const OPENING_DELAY: Duration = Duration::from_secs(1);
-/// One visitor in this many joins in the stampede before the draw.
-const STAMPEDE_DIVISOR: u32 = 20;
 const SATURATING_CONNECTIONS: usize = 4;
 const BUSY_RATIO_LABEL: &str = "That wait on a saturated core / on a quiet one";
 
@@ -77,15 +75,11 @@ pub(crate) fn run() {
 /// Returns the wait for the first admission, and the milliseconds that heartbeats took meanwhile.
 fn time_draw(subject: &MeasuredBinary, visitors: u32, cores: Cores) -> (Duration, Vec<f64>) {
     let namespace = Namespace::new(&subject.path, 1);
-    let last_joins = visitors / STAMPEDE_DIVISOR;
-    let opening_id = year::write_lobby(namespace.log(), visitors - last_joins);
     let deployment = start_roles(namespace, subject, cores);
-    let (mut sale, control) =
-        (Sale { opening_id, partition: 0, opens_at: Instant::now() }, &deployment.control_client);
+    let control = &deployment.control_client;
+    let mut sale = Sale::schedule(&deployment, DISTANT_OPENING_DELAY, json!({"away_after_s": 86_400}));
     let heartbeat = probes::heartbeat_request(&deployment, &sale);
-    // In an onsale the queue view keeps up with the joins, so it must not be left with the written lobby.
-    sale.wait_for_queue_view(&deployment);
-    send_load(&sale.join_load(&deployment, last_joins));
+    send_load(&sale.join_load(&deployment, visitors));
     let lags = control.send(sale.query_request(&deployment, "/views").bearer_auth(OPERATOR_KEY));
     println!("  history has {} of {visitors} joins", lags["views"]["history"]["position"]);
 

@@ -119,11 +119,6 @@ impl Sale {
             .put(deployment.commands[0].url() + &new_ticket_path(&self.opening_id))
     }
 
-    pub(super) fn wait_for_queue_view(&self, deployment: &Deployment) {
-        let last = deployment.control_client.send(self.join_request(deployment));
-        deployment.control_client.send(self.query_request(deployment, &after_query_string(&last)));
-    }
-
     /// Sends one more join and waits until every view has processed it. Returns the join's response.
     pub(super) fn wait_for_views(&self, deployment: &Deployment) -> Value {
         let last = deployment.control_client.send(self.join_request(deployment));

@@ -60,23 +60,6 @@ pub(super) fn write_log_with_pause(
     opening_id(openings - 1)
 }
 
-/// Writes one opening that opens tomorrow, with `visitors` in its lobby who need no heartbeats. Returns its id.
-pub(super) fn write_lobby(log: KafkaLog, visitors: u32) -> OpeningId {
-    let (mut driver, opening) = (WriterDriver::new(log, Timestamp::now()), opening_id(0));
-    let (opens_at, policy) =
-        (Timestamp(driver.now.0 + DAY_MS), Policy { away_after_s: 86_400, ..Policy::default() });
-    schedule_opening(&mut driver, &opening, BUYERS_PER_BATCH, opens_at, policy);
-    for visitor in 1..=visitors {
-        let ticket = Ticket(rand::random());
-        driver.submit(&opening, Actor::Visitor(ticket), Command::Join { ticket });
-        if visitor % BUYERS_PER_BATCH == 0 || visitor == visitors {
-            driver.advance_to(driver.now);
-        }
-    }
-    driver.flush();
-    opening
-}
-
 pub(super) fn opening_id(index: u32) -> OpeningId {
     OpeningId::new(&format!("week-{index}")).unwrap()
 }
