@@ -1,4 +1,4 @@
-//! The middleware around every request: pacing, timeout, request id, metrics, and conversion of panics to problems.
+//! The middleware around every request: timeout, request id, metrics, and conversion of panics to problems.
 //! It is a single layer, because each axum layer costs an allocation or two per request.
 
 use std::any::Any;
@@ -22,7 +22,7 @@ use tracing::{debug, error};
 
 use crate::problem::{InternalErrorDetail, Problem, ProblemType};
 use crate::request_metrics::RequestMetrics;
-use crate::server::{ApiGate, Pacer};
+use crate::server::{ApiGate, PacedRequest};
 
 /// The target of log messages. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_http::bounded";
@@ -65,7 +65,7 @@ pub(crate) struct Middleware<S> {
 
 impl<S> Service<Request<Body>> for Middleware<S>
 where
-    S: Service<Request<Body>, Response = Response, Error = Infallible> + Clone + Send + 'static,
+    S: Service<Request<Body>, Response = Response, Error = Infallible> + 'static,
     S::Future: Send + 'static,
 {
     type Response = Response;
@@ -77,25 +77,22 @@ where
     }
 
     fn call(&mut self, mut request: Request<Body>) -> Self::Future {
+        let paced = request.extensions_mut().remove::<PacedRequest>();
         let request_context = RequestContext {
-            started_at: Instant::now(),
+            started_at: paced.as_ref().map_or_else(Instant::now, |paced| paced.arrived_at),
             request_id: request_id(request.headers_mut()),
             route: request.extensions().get::<MatchedPath>().cloned(),
             method: method_label(request.method()),
             middleware_state: Arc::clone(&self.state),
         };
-        let Some(pacer) = request.extensions_mut().remove::<Arc<Pacer>>() else {
-            // Use a combinator, because an `async` block would double the size of this future.
-            return Box::pin(self.respond(request).map(|response| Ok(request_context.finish(response))));
-        };
-        let mut service = self.clone();
-        Box::pin(async move {
-            pacer.take_turn().await;
-            let response = service.respond(request).await;
+        // Use a combinator, because an `async` block would double the size of this future and many wait at once.
+        Box::pin(self.respond(request).then(|response| async move {
             // The response takes a turn too, because responses become ready in bursts.
-            pacer.take_turn().await;
+            if let Some(PacedRequest { pacer, .. }) = paced {
+                pacer.take_turn().await;
+            }
             Ok(request_context.finish(response))
-        })
+        }))
     }
 }
 

@@ -24,7 +24,7 @@ use acceptor::Acceptor;
 use connection::ConnectionServiceFactory;
 pub use connection_limit::ConnectionLimit;
 pub use gate::ApiGate;
-pub(crate) use pacer::Pacer;
+pub(crate) use pacer::PacedRequest;
 
 /// Wraps all routes in the shared middleware: the [`ApiGate`], a `timeout` until the response head, request
 /// ids, metrics, problem documents instead of bare errors, and CORS for `origins`.

@@ -15,7 +15,7 @@ use futures::future::{BoxFuture, Either};
 use tower::Service;
 
 use super::acceptor::{Acceptor, too_many_connections};
-use super::pacer::{OpenConnection, Pacer};
+use super::pacer::{OpenConnection, Pacer, respond_in_turn};
 use crate::cors::allow_any_origin;
 use crate::idle_timeout::PendingRequestFlag;
 use crate::middleware::{REQUEST_ID_HEADER, request_id};
@@ -89,8 +89,7 @@ impl Service<Request> for Connection {
             return Either::Right(Box::pin(respond_and_close(self.router.clone(), request, is_allowed)));
         }
         if let Some(pacer) = self.open.pacer_for(&request) {
-            // The middleware takes the turns, so that the request's latency includes them.
-            request.extensions_mut().insert(pacer);
+            return Either::Right(Box::pin(respond_in_turn(pacer, &mut self.router, request)));
         }
         Either::Left(self.router.call(request))
     }

@@ -4,14 +4,19 @@
 //! behind thousands of joins before it is even parsed. Instead, the crowd's requests wait here once they are parsed,
 //! and continue in small rounds. A round begins when the runtime has read everything that arrived during the last one.
 
+use std::convert::Infallible;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 
+use axum::Router;
 use axum::extract::Request;
 use axum::http::{Method, Version};
+use axum::response::Response;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::UnixStream;
 use tokio::sync::{Mutex, Semaphore};
+use tokio::time::Instant;
+use tower::Service;
 
 /// The turns in one round. Another request waits for about this many.
 const TURNS_PER_ROUND: usize = 64;
@@ -29,6 +34,27 @@ fn is_from_crowd(method: &Method, path: &str) -> bool {
     let (resource, action) = (segments.next(), segments.nth(1));
     resource == Some("tickets")
         && matches!((method, action), (&Method::PUT, None) | (&Method::POST, Some("presence" | "receipt")))
+}
+
+/// Marks a request that has waited for a turn. The middleware takes its response's turn, and measures both waits.
+#[derive(Clone)]
+pub(crate) struct PacedRequest {
+    pub(crate) arrived_at: Instant,
+    pub(crate) pacer: Arc<Pacer>,
+}
+
+/// Serves one of the crowd's requests. It waits before any middleware runs, because that work would delay all others.
+pub(super) fn respond_in_turn(
+    pacer: Arc<Pacer>,
+    router: &mut Router,
+    mut request: Request,
+) -> impl Future<Output = Result<Response, Infallible>> + use<> {
+    request.extensions_mut().insert(PacedRequest { arrived_at: Instant::now(), pacer: Arc::clone(&pacer) });
+    let handler = router.call(request);
+    async move {
+        pacer.take_turn().await;
+        handler.await
+    }
 }
 
 /// Hands out turns to the crowd's requests, in their order of arrival.
@@ -161,12 +187,10 @@ mod tests {
     use std::io::Write;
     use std::time::Duration;
 
-    use axum::Router;
     use axum::body::Body;
     use axum::routing::{MethodRouter, any};
     use metrics_exporter_prometheus::PrometheusBuilder;
     use tokio::sync::mpsc;
-    use tower::ServiceExt;
 
     use super::*;
     use crate::cors::Cors;
@@ -185,8 +209,9 @@ mod tests {
         let pacer = Pacer::new();
         pacer.turns.forget_permits(usize::MAX);
         pacer.is_running_rounds.store(true, Ordering::SeqCst);
-        let join = Request::put("/join").extension(Arc::clone(&pacer)).body(Body::empty()).unwrap();
-        let mut response = std::pin::pin!(router_with(any(async || {})).oneshot(join));
+        let join = Request::put("/join").body(Body::empty()).unwrap();
+        let mut router = router_with(any(async || {}));
+        let mut response = std::pin::pin!(respond_in_turn(Arc::clone(&pacer), &mut router, join));
         for wait_s in [3, 4] {
             assert!(futures::poll!(&mut response).is_pending());
             tokio::time::advance(Duration::from_secs(wait_s)).await;
