@@ -221,7 +221,7 @@ impl Visitor {
                 self.pending_command = None;
                 let succeeded = matches!(status, 200 | 201);
                 if std::mem::take(&mut self.is_repeating) && kind.is_command() {
-                    // An entry that is repeated after an outage may find that the visit has ended.
+                    // A repeated request to enter may get `gone`, if the visit expired during an outage.
                     let over = kind == RequestKind::Entry && response.reason() == "gone";
                     if *status != 200 && !over {
                         let answer = format!("{status} {}", response.reason());

@@ -159,7 +159,8 @@ impl Section {
         chars.as_str()
     }
 
-    /// Adds a currency such as `[$€-407]`, elapsed time or a condition. Colours and locales are dropped.
+    /// Parses a bracketed part of a number format: a currency (`[$€-407]`), elapsed time (`[h]`) or a condition
+    /// (`[>100]`). Ignores colours and locales.
     fn add_bracketed(&mut self, inner: &str) {
         let limit = inner.trim_start_matches(['<', '>', '=']);
         if let Some(currency) = inner.strip_prefix('$') {
