@@ -9,6 +9,7 @@
 
 pub mod about;
 mod booking;
+mod calendar;
 mod deprecated;
 mod groups;
 mod keys;
@@ -32,3 +33,9 @@ pub mod rehearsal;
 pub mod states;
 pub mod text;
 pub mod time;
+
+/// Items for the workspace's other crates. Any release may change them.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::calendar::{business_day, business_day_at, local_time, showing_end};
+}

@@ -1,0 +1,30 @@
+//! The business day and a showing's end. `tests/rules/cases.json` checks them against their SQL and JavaScript versions.
+
+use jiff::civil::{Date, DateTime};
+use jiff::tz::TimeZone;
+
+use crate::plan::Showing;
+use crate::policy::Policy;
+use crate::time::{DAY_START_HOUR, Timestamp};
+
+/// Returns `at` on the clock of the IANA time zone `zone`, or in UTC without a known zone.
+pub fn local_time(at: Timestamp, zone: Option<&str>) -> DateTime {
+    let zone = zone.and_then(|name| TimeZone::get(name).ok()).unwrap_or(TimeZone::UTC);
+    zone.to_datetime(jiff::Timestamp::from_millisecond(at.0).unwrap_or(jiff::Timestamp::MAX))
+}
+
+/// Returns the day that a venue's wall-clock time counts towards.
+pub fn business_day(local: DateTime) -> Date {
+    let date = local.date();
+    if local.hour() < DAY_START_HOUR { date.yesterday().unwrap_or(date) } else { date }
+}
+
+/// Returns the day that `at` counts towards in `zone`.
+pub fn business_day_at(at: Timestamp, zone: Option<&str>) -> Date {
+    business_day(local_time(at, zone))
+}
+
+/// Returns when `showing` ends. Without `ends_at`, it ends when its sale does, but not before it starts.
+pub fn showing_end(showing: &Showing, policy: &Policy) -> Timestamp {
+    showing.ends_at.unwrap_or_else(|| policy.sold_until(showing.starts_at).max(showing.starts_at))
+}
