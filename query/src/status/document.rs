@@ -222,6 +222,10 @@ pub(crate) struct StatusDocument<'a> {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false, example = false)]
     ended: bool,
+    /// Only for a closed opening with showings: when the last one starts, which may be long after `closes_at`.
+    #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = DateTime, example = "2026-03-14T10:00:00Z")]
+    last_showing_at: Option<Timestamp>,
     rules: Rules,
     rate: Rate,
     /// The admission rate for estimating wait times. Null while no visitors are being admitted.
@@ -320,6 +324,9 @@ pub(super) fn status_document<'a>(
         only_wheelchair_spaces: inventory.seats_left == SeatsLeft::WheelchairSpaces,
         cancelled,
         ended: inventory.seats_left == SeatsLeft::NoShowings && !cancelled,
+        last_showing_at: halls
+            .filter(|_| status.state == OpeningState::Closed)
+            .and_then(|halls| halls.showings.value.showings.iter().map(|showing| showing.starts_at).max()),
         rules: Rules {
             payment: status.policy.payment,
             max_seats: status.policy.max_seats,

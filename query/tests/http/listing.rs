@@ -52,6 +52,17 @@ async fn closed_parameter_selects_unclosed_closed_or_all_openings() {
 }
 
 #[tokio::test]
+async fn only_a_closed_opening_says_when_its_last_showing_starts() {
+    let (world, as_of) = app_with_openings(&["premiere"]).await;
+    let full = world.get_after("/v1/openings/old-1", &as_of).await;
+    let starts = full["showings"].as_array().unwrap().iter().map(|showing| showing["starts_at"].as_str());
+    let listed = world.get_after("/v1/openings?compact=true", &as_of).await;
+    assert_eq!(listed["openings"][0]["last_showing_at"], starts.flatten().max().unwrap());
+    assert_eq!(listed["openings"][3]["opening"], "premiere");
+    assert_eq!(listed["openings"][3].get("last_showing_at"), None);
+}
+
+#[tokio::test]
 async fn compact_list_omits_showings() {
     let (world, as_of) = app_with_openings(&["premiere"]).await;
     let listed = world.get_after("/v1/openings?closed=false&compact=true", &as_of).await;

@@ -6,28 +6,37 @@ import { uuid } from "../../shared/digest.js";
 import { checkInsFor, checkedInSeats } from "./arrivals.js";
 import { allBookings } from "./door-list.js";
 import { ApiError } from "../shell/api-client.js";
-import { readCode } from "./door-code.js";
+import { isRejection } from "./door-connection.js";
 import { GuestList, normalizeReference } from "./guest-list.js";
-import { OfflinePayments } from "./offline-payments.js";
+import { offlineCheckIns, offlinePayments } from "./offline-records.js";
 import { problemKind } from "../localization/problems.js";
 
 /**
  * @typedef {import("./arrivals.js").CheckIn} CheckIn
  * @typedef {import("./guest-list.js").DoorBooking} DoorBooking
- * @typedef {import("./offline-payments.js").DoorPayment} DoorPayment
+ * @typedef {import("./offline-records.js").DoorPayment} DoorPayment
  * @typedef {import("../localization/localization.js").Price} Price
+ * @typedef {import("./offline-records.js").Credential} Credential
+ * @typedef {import("./offline-records.js").OfflineCheckIn} OfflineCheckIn
+ * @typedef {import("./door-code.js").CodeClaims} CodeClaims
+ * @typedef {import("../shell/shell.js").Showing} Showing
  *
- * @typedef {{code: string} | {reference: string}} Credential
- * @typedef {{id: string, at: string, door: string, seats?: string[], showing: string, shown: Credential, reference: string,
- *   undo?: true, refused?: Outcome}} OfflineCheckIn A check-in that awaits upload; with `undo`, its reversal
  * @typedef {"admitted" | "already" | "elsewhere" | "cancelled" | "replaced" | "unknown" | "unlisted" | "invalid" | "undone"
- *   | "unpaid" | "paid" | "already-paid"} Outcome
- * @typedef {{outcome: Outcome, guest?: DoorBooking, entry?: CheckIn, showing?: string, paid?: Price, unrecorded?: Price}} Verdict
- *   `paid` is the amount of a payment that was just recorded. `unrecorded` is the amount of a refused payment.
+ *   | "unpaid" | "paid" | "already-paid" | "early" | "late" | "other-venue" | "other-event" | "ambiguous"} Outcome
+ *
+ * @typedef {object} Verdict
+ * @property {Outcome} outcome
+ * @property {CheckInRegister} [register] The register that decided, which also takes payments and corrections
+ * @property {DoorBooking} [guest]
+ * @property {CheckIn} [entry]
+ * @property {Showing} [booked] The ticket's showing, if this door does not admit it
+ * @property {{booked: Showing, register: CheckInRegister, admit: () => Promise<Verdict>}[]} [choices]
+ *   The showings to which staff may decide to admit the guest
+ * @property {Price} [paid] The amount of a payment that was just taken
+ * @property {Price} [unrecorded] The amount of a refused payment
+ * @property {string} [refusal] The type of the problem for which the payment was refused
  */
 
-/** The timeout of the door's requests. It is short, because guests are waiting at the door. */
-const REQUEST_TIMEOUT_MS = 5_000;
 /** @type {Record<string, Outcome>} */
 const OUTCOME_BY_PROBLEM_KIND = {
   "already-in": "already",
@@ -39,12 +48,6 @@ const OUTCOME_BY_PROBLEM_KIND = {
   "nothing-due": "already-paid",
 };
 
-/** @param {unknown} error */
-const isUnavailable = (error) =>
-  error instanceof ApiError && (error.status === 0 || error.status === 429 || error.status >= 500);
-/** Whether the server rejected the admission ticket itself, as opposed to the door's key.
- * @param {unknown} error @returns {error is ApiError} */
-const isRejection = (error) => error instanceof ApiError && [400, 404, 409, 422].includes(error.status);
 /** Whether the server refused a payment because a rolling upgrade is under way. Check-ins still work during one.
  * @param {unknown} error */
 const isUpgrading = (error) => error instanceof ApiError && problemKind(error.document) === "older-instances";
@@ -55,7 +58,7 @@ const checkInOutcome = (error) => OUTCOME_BY_PROBLEM_KIND[problemKind(error.docu
 export const seatsOf = ({ places }) => places.map(({ seat }) => seat);
 
 /** Builds a booking from a signed code, for a guest who booked after the list was downloaded.
- * @param {import("./door-code.js").CodeClaims} claims @returns {DoorBooking} */
+ * @param {CodeClaims} claims @returns {DoorBooking} */
 const bookingFromCode = ({ reference, seats, count = seats.length }) => ({
   reference,
   former: [],
@@ -80,77 +83,53 @@ function withOfflineCheckIns(guest, records) {
 }
 
 export class CheckInRegister {
-  /** When the server became unreachable; 0 while online. */
-  aloneSince = 0;
   /** The log position of this door's last command. A downloaded list must include it. */
   #lastCommandPosition = "";
   /** Ids of bookings that a check-in response updated during a list download. Their rows in that list are stale.
    * @type {Set<string>} */
   #idsUpdatedDuringDownload = new Set();
-  #shell;
-  #opening;
-  #showing;
+  #connection;
 
-  /** @param {import("../shell/shell.js").Shell} shell @param {string} showing */
-  constructor(shell, showing) {
-    this.#shell = shell;
-    this.#opening = shell.opening;
-    this.#showing = showing;
-    this.list = new GuestList(shell.opening, showing);
-    this.payments = new OfflinePayments(shell.opening);
+  /** @param {import("../shell/opening-client.js").OpeningClient} client @param {string} showing
+   * @param {import("./door-connection.js").DoorConnection} connection */
+  constructor(client, showing, connection) {
+    this.#connection = connection;
+    this.client = client;
+    this.showing = showing;
+    this.list = new GuestList(client.opening, showing);
+    this.checkIns = offlineCheckIns(client.opening);
+    this.payments = offlinePayments(client.opening);
   }
 
-  get #offlineKeyPrefix() {
-    return `usher-door/${this.#opening}/`;
+  /** The showing's title, hall and time, if its opening has loaded. */
+  get details() {
+    return this.#showingById(this.showing);
   }
 
-  /** This browser's offline check-ins, for all showings. Each has its own storage key, so that tabs do not overwrite
-   * each other's.
-   * @returns {OfflineCheckIn[]} */
-  get notes() {
-    const items = Object.entries(localStorage).filter(([name]) => name.startsWith(this.#offlineKeyPrefix));
-    return items.map(([, record]) => JSON.parse(record)).sort((a, b) => a.at.localeCompare(b.at));
-  }
-
-  /** The offline check-ins that still await upload. */
-  get unsent() {
-    return this.notes.filter(({ refused }) => !refused);
+  /** @param {string} id */
+  #showingById(id) {
+    return this.client.showings.find(({ showing }) => showing === id);
   }
 
   /** All bookings, including the offline check-ins that have not been uploaded yet. */
   get guests() {
-    const { unsent } = this;
+    const { unsent } = this.checkIns;
     return this.list.all.map((guest) => withOfflineCheckIns(guest, unsent));
   }
 
   /** Applies this browser's pending check-ins and payments to a booking. @param {DoorBooking} booking */
   #withPendingChanges(booking) {
     const isPaid = this.payments.unsent.some((payment) => payment.booking === booking.id);
-    return withOfflineCheckIns(isPaid ? { ...booking, due: undefined } : booking, this.unsent);
+    return withOfflineCheckIns(isPaid ? { ...booking, due: undefined } : booking, this.checkIns.unsent);
   }
 
   /** Whether a booking is, or may be, unpaid. A door code has no payment status, so if guests pay at the venue, a
    * booking known only from its code counts as unpaid unless the showing is free.
    * @param {DoorBooking} guest */
   #mayBeUnpaid({ due, count }) {
-    if (count === undefined || this.#shell.status.rules.payment !== "none") return Boolean(due);
+    if (count === undefined || this.client.status.rules.payment !== "none") return Boolean(due);
     const listedPlaces = this.list.all.flatMap(({ id, places }) => (id ? places : []));
     return listedPlaces.length === 0 || listedPlaces.some(({ price }) => price?.amount);
-  }
-
-  /** @param {Pick<OfflineCheckIn, "id" | "undo">} record */
-  #offlineStorageKey({ id, undo }) {
-    return this.#offlineKeyPrefix + id + (undo ? "/undo" : "");
-  }
-
-  /** @param {OfflineCheckIn} record */
-  #saveOffline(record) {
-    localStorage.setItem(this.#offlineStorageKey(record), JSON.stringify(record));
-  }
-
-  /** Deletes an offline check-in from this browser. @param {Pick<OfflineCheckIn, "id" | "undo">} record */
-  forget(record) {
-    localStorage.removeItem(this.#offlineStorageKey(record));
   }
 
   /** @param {any} booking A row of the bookings list, or the response to a check-in
@@ -180,20 +159,18 @@ export class CheckInRegister {
 
   /** Sends a check-in to the server, or undoes it if `body` is omitted. @param {string} id @param {object} [body] */
   async #sendCheckIn(id, body, refusesUnpaid = false) {
-    const url = `/v1/openings/${this.#opening}/check-ins/${id}${refusesUnpaid ? "?unpaid=refuse" : ""}`;
-    const response = await this.#shell.desk.request(body ? "PUT" : "DELETE", url, body, {
-      timeoutMs: REQUEST_TIMEOUT_MS,
-    });
+    const url = `/v1/openings/${this.client.opening}/check-ins/${id}${refusesUnpaid ? "?unpaid=refuse" : ""}`;
+    const response = await this.#connection.send(body ? "PUT" : "DELETE", url, body);
     this.#lastCommandPosition = response.as_of;
     this.#idsUpdatedDuringDownload.add(response.booking);
-    if (response.showing === this.#showing) this.#storeBooking(response);
+    if (response.showing === this.showing) this.#storeBooking(response);
     return response;
   }
 
   /** @param {DoorPayment} payment */
   async #sendPayment({ id, booking, amount }) {
-    const url = `/v1/openings/${this.#opening}/bookings/${booking}/payment`;
-    const response = await this.#shell.desk.request("PUT", url, { amount }, { id, timeoutMs: REQUEST_TIMEOUT_MS });
+    const url = `/v1/openings/${this.client.opening}/bookings/${booking}/payment`;
+    const response = await this.#connection.send("PUT", url, { amount }, id);
     this.#lastCommandPosition = response.as_of;
     const stored = this.list.all.find((guest) => guest.id === booking);
     if (stored) await this.#amendBooking(stored, { due: undefined });
@@ -202,25 +179,25 @@ export class CheckInRegister {
   /** Whether to decide without the server: the door is offline, or has changes to this booking that are not uploaded.
    * @param {string} key */
   #mustDecideOffline(key) {
-    const pending = [...this.unsent, ...this.payments.unsent];
-    return this.aloneSince > 0 || pending.some(({ reference }) => normalizeReference(reference) === key);
+    const pending = [...this.checkIns.unsent, ...this.payments.unsent];
+    return this.#connection.offlineSince > 0 || pending.some(({ reference }) => normalizeReference(reference) === key);
   }
 
-  /** @param {unknown} error */
-  #goOffline(error) {
-    if (!isUnavailable(error)) throw error;
-    this.aloneSince ||= this.#shell.now();
+  /** Checks a ticket that a guest presents. An unpaid one is not admitted yet.
+   * @param {Credential} credential @param {CodeClaims | null} claims @param {string} door @returns {Promise<Verdict>} */
+  async scan(credential, claims, door) {
+    return { ...(await this.check(credential, door, { claims, refusesUnpaid: true })), register: this };
   }
 
   /** Checks a ticket, and records the check-in if it is valid.
    * @param {Credential} credential @param {string} door
-   * @param {string[]} [seats] Defaults to all seats that are not checked in yet
+   * @param {{claims?: CodeClaims | null, seats?: string[], refusesUnpaid?: boolean}} [options]
+   *   `claims` is the decoded code. `seats` defaults to all seats that are not checked in yet.
    * @returns {Promise<Verdict>} */
-  async check(credential, door, seats, { refusesUnpaid = false } = {}) {
-    const [id, showing] = [uuid(), this.#showing];
+  async check(credential, door, { claims, seats, refusesUnpaid = false } = {}) {
+    const id = uuid();
+    const { showing } = this;
     await this.list.followOtherTabs();
-    const claims = "code" in credential ? await readCode(credential.code, this.list.verificationKeys) : null;
-    if ("code" in credential && claims?.opening !== this.#opening) return { outcome: "invalid" };
     const reference = "code" in credential ? (claims?.reference ?? "") : credential.reference;
     const key = normalizeReference(reference);
 
@@ -232,13 +209,13 @@ export class CheckInRegister {
         return { outcome: "admitted", guest, entry: guest.entries.find((entry) => entry.check_in === id) };
       } catch (error) {
         if (isRejection(error)) return this.#refusedCheckIn(error, reference);
-        this.#goOffline(error);
+        this.#connection.goOffline(error);
       }
     }
 
-    if (claims && claims.showing !== showing) return { outcome: "elsewhere", showing: claims.showing };
-    if (this.list.all.some(({ former }) => former.some((old) => normalizeReference(old) === key)))
-      return { outcome: "replaced" };
+    if (claims && claims.showing !== showing)
+      return { outcome: "elsewhere", booked: this.#showingById(claims.showing) };
+    if (this.list.isReplaced(key)) return { outcome: "replaced" };
     const storedBooking = this.list.find(key) ?? (claims?.signed && bookingFromCode(claims));
     if (!storedBooking) return { outcome: "unlisted" };
     // A restore from backup can lose a booking and give its reference to a new one, which the old code must not admit.
@@ -253,12 +230,12 @@ export class CheckInRegister {
       return { outcome: "unpaid", guest: await this.#amendBooking(storedBooking, {}) };
     // Empty `seats` means the whole booking, so the check-in stays valid if the booking is moved before the upload.
     const entry = {
-      at: new Date(this.#shell.now()).toISOString(),
+      at: new Date(this.client.now()).toISOString(),
       door,
       seats: arriving.length < guest.places.length ? arriving : [],
     };
     // Reuse the request's id, so that the check-in counts once if only the response was lost.
-    this.#saveOffline({ ...entry, id, showing, shown: credential, reference: guest.reference });
+    this.checkIns.save({ ...entry, id, showing, shown: credential, reference: guest.reference });
     if (!this.list.find(key)) this.list.set(storedBooking, 0);
     await this.list.save();
     return { outcome: "admitted", guest: this.#withPendingChanges(storedBooking), entry: { ...entry, check_in: id } };
@@ -268,7 +245,8 @@ export class CheckInRegister {
   async #refusedCheckIn(error, reference) {
     const [outcome, { at, door, showing, booking: id, places, due }] = [checkInOutcome(error), error.document];
     const guest = this.list.find(reference);
-    if (outcome !== "unpaid") return { outcome, guest, entry: { at, door, seats: [] }, showing };
+    if (outcome !== "unpaid")
+      return { outcome, guest, entry: { at, door, seats: [] }, booked: this.#showingById(showing) };
     // Store the booking even if the downloaded list lacks it, so that the guest can still pay if the network fails now.
     const unlisted = { reference: reference.toUpperCase(), former: [], cancelled: false, places, entries: [] };
     return { outcome, guest: await this.#amendBooking(unlisted, { id, places, due, count: undefined }) };
@@ -278,25 +256,31 @@ export class CheckInRegister {
   async pay(guest) {
     const { id: booking, reference, due: amount } = guest;
     if (!booking || !amount) return { outcome: "already-paid", guest };
-    const payment = { id: uuid(), booking, reference, amount, at: new Date(this.#shell.now()).toISOString() };
+    const payment = { id: uuid(), booking, reference, amount, at: new Date(this.client.now()).toISOString() };
     // The list may have changed since the ticket was scanned, through a download or in another tab of this browser.
     await this.list.followOtherTabs();
     const listed = this.list.find(reference);
     const current = this.#withPendingChanges(listed?.id === booking ? listed : guest);
-    if (current.cancelled) return { outcome: "cancelled", guest: current, unrecorded: amount };
+    if (current.cancelled)
+      return { outcome: "cancelled", guest: current, unrecorded: amount, refusal: "booking-cancelled" };
     if (!current.due) return { outcome: "already-paid", guest: current, unrecorded: amount };
     // While the door is online, the server checks the amount, because the list may be older than the scan's result.
-    if (this.aloneSince && current.due.amount !== amount.amount)
-      return { outcome: "unpaid", guest: current, unrecorded: amount };
+    if (this.#connection.offlineSince && current.due.amount !== amount.amount)
+      return { outcome: "unpaid", guest: current, unrecorded: amount, refusal: "payment-due" };
     /** @type {Verdict} */
     const paid = { outcome: "paid", guest: { ...guest, due: undefined }, paid: amount };
-    if (!this.aloneSince) {
+    if (!this.#connection.offlineSince) {
       try {
         await this.#sendPayment(payment);
         return paid;
       } catch (error) {
-        if (isRejection(error)) return { ...(await this.#refusedPayment(error, guest)), unrecorded: amount };
-        if (!isUpgrading(error)) this.#goOffline(error);
+        if (isRejection(error))
+          return {
+            ...(await this.#refusedPayment(error, guest)),
+            unrecorded: amount,
+            refusal: problemKind(error.document),
+          };
+        if (!isUpgrading(error)) this.#connection.goOffline(error);
       }
     }
     // Queue the payment under the failed request's id, so that it is recorded once even if only the response was lost.
@@ -321,43 +305,26 @@ export class CheckInRegister {
         await this.#sendCheckIn(id);
         return await this.list.save();
       } catch (error) {
-        this.#goOffline(error);
+        this.#connection.goOffline(error);
       }
     }
     // Queue the reversal even if the check-in is still pending: the server may have recorded it and only the response
     // was lost.
-    this.#saveOffline({
+    this.checkIns.save({
       id,
       undo: true,
-      at: new Date(this.#shell.now()).toISOString(),
+      at: new Date(this.client.now()).toISOString(),
       door: "",
-      showing: this.#showing,
+      showing: this.showing,
       shown: { reference },
       reference,
     });
-    this.forget({ id });
-  }
-
-  /** Uploads this door's offline payments and check-ins, and downloads those of the other doors. */
-  async catchUp() {
-    await this.list.followOtherTabs();
-    try {
-      for (const payment of this.payments.unsent) await this.#uploadPayment(payment);
-      for (const record of this.unsent) await this.#uploadCheckIn(record);
-      // Longer lists are downloaded less often: every 20 s for a thousand bookings.
-      const isDue = Math.abs(this.#shell.now() - this.list.listedAt) >= Math.min(this.list.all.length * 20, 60_000);
-      if (isDue || this.aloneSince) await this.#downloadList();
-      this.aloneSince = 0;
-    } catch (error) {
-      // A `view-behind` error delays only the booking list. The server can still decide check-ins, so stay online.
-      if (error instanceof ApiError && problemKind(error.document) === "view-behind") this.aloneSince = 0;
-      else this.#goOffline(error);
-    }
+    this.checkIns.forget({ id });
   }
 
   /** Uploads an offline payment. A refused payment stays stored, because the door has already taken the money.
    * @param {DoorPayment} payment */
-  async #uploadPayment(payment) {
+  async uploadPayment(payment) {
     try {
       await this.#sendPayment(payment);
       this.payments.forget(payment);
@@ -371,7 +338,7 @@ export class CheckInRegister {
   /** Uploads an offline check-in. The server records it even if the ticket had become invalid; the record is then kept
    * and marked `refused`, so that door staff find out.
    * @param {OfflineCheckIn} record */
-  async #uploadCheckIn(record) {
+  async uploadCheckIn(record) {
     const { id, shown: credential, showing, door, at, seats = [], undo } = record;
     /** @type {Outcome | undefined} */
     let refused;
@@ -386,30 +353,32 @@ export class CheckInRegister {
       // `id-reused` means that the online attempt, which listed no seats, was recorded and only its response was lost.
       if (problemKind(error.document) !== "id-reused") refused = checkInOutcome(error);
     }
-    if (refused && !undo) this.#saveOffline({ ...record, refused });
-    else this.forget(record);
+    if (refused && !undo) this.checkIns.save({ ...record, refused });
+    else this.checkIns.forget(record);
   }
 
-  async #downloadList() {
-    const [shell, requestedAt] = [this.#shell, Date.now()];
+  /** Whether to download the list again. Longer lists are downloaded less often: every 20 s for a thousand bookings. */
+  isListDue(minIntervalMs = 0) {
+    const intervalMs = Math.max(minIntervalMs, Math.min(this.list.all.length * 20, 60_000));
+    return Math.abs(this.client.now() - this.list.listedAt) >= intervalMs;
+  }
+
+  /** @param {JsonWebKey[] | null} verificationKeys Stored with the list, for offline use */
+  async downloadList(verificationKeys) {
+    const requestedAt = Date.now();
     this.#idsUpdatedDuringDownload.clear();
-    const bookings = await allBookings(shell.desk, this.#opening, {
-      showing: this.#showing,
+    const bookings = await allBookings(this.#connection.api, this.client.opening, {
+      showing: this.showing,
       ...(this.#lastCommandPosition && { after: this.#lastCommandPosition }),
     });
     for (const booking of bookings.filter((row) => !this.#idsUpdatedDuringDownload.has(row.booking)))
       this.#storeBooking(booking, requestedAt);
-    this.list.types = await shell.ticketTypes({
-      showing: this.#showing,
+    this.list.types = await this.client.ticketTypes({
+      showing: this.showing,
       places: bookings.flatMap(({ places }) => places),
     });
-    try {
-      this.list.verificationKeys = (await shell.desk.read("/.well-known/usher-receipts.json")).keys;
-    } catch (error) {
-      // A server without receipt keys issues no ticket codes either, so no keys are needed.
-      if (!isRejection(error)) throw error;
-    }
-    this.list.listedAt = shell.now();
+    if (verificationKeys) this.list.verificationKeys = verificationKeys;
+    this.list.listedAt = this.client.now();
     await this.list.save();
   }
 }

@@ -2,7 +2,7 @@
 // Decodes an admission ticket's code and verifies its signature offline.
 
 /** @typedef {{opening: string, showing: string, reference: string, booking?: string, seats: string[],
- *   count?: number}} CodeClaims
+ *   count?: number, signed: boolean}} CodeClaims
  *   `seats` holds labels. If `count` is set, it holds only the first few. */
 
 /** @param {string} part */
@@ -19,12 +19,13 @@ export const extractCode = (text) => text.replace(/^.*#ticket=/, "");
  * verify the signature; the code is then no more trustworthy than a typed reference.
  * @param {string} code
  * @param {(JsonWebKey & {kid?: string})[]} keys
- * @returns {Promise<CodeClaims & {signed: boolean} | null>} */
+ * @returns {Promise<CodeClaims | null>} */
 export async function readCode(code, keys) {
   try {
     const [header, body, signature] = code.split(".");
     const [{ typ, kid }, claims] = [decodeJson(header), decodeJson(body)];
-    if (typ !== "usher-booking+jwt" || typeof claims.reference !== "string") return null;
+    const isComplete = [claims.opening, claims.showing, claims.reference].every((id) => id && typeof id === "string");
+    if (typ !== "usher-booking+jwt" || !isComplete) return null;
     // Several keys can match, because a new key may have the same id as a retained old one.
     const matchingKeys = keys.filter((key) => key.kid === kid);
     for (const { x } of matchingKeys) {

@@ -57,7 +57,7 @@ export async function doorList(shell, showing, bySeat) {
     called: reference ?? booking,
     due: due ? money(due) : "",
     entries,
-    places: places.toSorted(byPosition),
+    places: [...places].sort(byPosition),
   }));
   const entriesToPrint = bySeat
     ? parties
@@ -94,7 +94,7 @@ export async function doorList(shell, showing, bySeat) {
       showingName(showing),
       [
         messages.checkedInColumn,
-        ...(bySeat ? headers : headers.toReversed()),
+        ...(bySeat ? headers : [...headers].reverse()),
         ...(hasTypes ? [messages.ticketType] : []),
         ...(hasUnpaid ? [messages.dueColumn] : []),
       ],

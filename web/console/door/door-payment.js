@@ -4,6 +4,8 @@
 import { checkedInSeats } from "./arrivals.js";
 import { button, html } from "../widgets/markup.js";
 import { money } from "../localization/localization.js";
+import { lookUp } from "../localization/catalogue.js";
+import { problemText } from "../localization/problem-text.js";
 import { messages } from "./messages/door.messages.js";
 
 /**
@@ -19,11 +21,26 @@ export const expectedPlaces = ({ places, entries }) =>
 export const paymentStaysNote = ({ due, places }) =>
   !due && places.some(({ price }) => price?.amount) && messages.paymentStays;
 
+/** Why the server refused a payment, and what to do with the money. @param {string} type The problem's type */
+export const uploadRefusalText = (type) =>
+  lookUp(messages.paymentRefusals, type) ?? `${problemText(409, { type })} ${messages.settleAtBoxOffice}`;
+
+/** The same while the guest is still at the door, and so can pay a changed amount. @param {string} type */
+const refusalText = (type) => (type === "payment-due" ? messages.amountChanged : uploadRefusalText(type));
+
 /** The check-in result's note about a payment that was just recorded or refused, stays after an undo, or is still due.
  * @param {Verdict} verdict @param {boolean} isOffline */
-export function paymentNote({ outcome, guest, paid, unrecorded }, isOffline) {
-  if (paid) return outcome !== "paid" && messages.paymentTaken(money(paid));
-  if (unrecorded) return outcome !== "already-paid" && messages.paymentNotRecorded(money(unrecorded));
+export function paymentNote({ outcome, guest, paid, unrecorded, refusal = "", register }, isOffline) {
+  if (paid) {
+    const awaitsUpload = register?.payments.unsent.some(({ booking }) => booking === guest?.id);
+    const sentences = [
+      outcome !== "paid" && messages.paymentTaken(money(paid)),
+      awaitsUpload && messages.countsOnUploadDay,
+    ];
+    return sentences.filter(Boolean).join(" ");
+  }
+  if (unrecorded)
+    return outcome !== "already-paid" && `${messages.paymentNotRecorded(money(unrecorded))} ${refusalText(refusal)}`;
   if (outcome === "undone" && guest) return paymentStaysNote(guest);
   if (!guest?.due) return "";
   if (outcome === "unpaid") return isOffline && messages.mayHavePaidMeanwhile;
@@ -33,12 +50,11 @@ export function paymentNote({ outcome, guest, paid, unrecorded }, isOffline) {
 /**
  * The buttons that record a payment or admit without one. Returns null if the result needs neither.
  * @param {Verdict} verdict
- * @param {import("./check-ins.js").CheckInRegister} register
  * @param {() => string} doorName
  * @param {(decide: () => Promise<Verdict>) => unknown} run Shows the result of an action
  */
-export function paymentButtons({ outcome, guest }, register, doorName, run) {
-  if (!guest) return null;
+export function paymentButtons({ outcome, guest, register }, doorName, run) {
+  if (!guest || !register) return null;
   const count = guest.count ?? expectedPlaces(guest).length;
   const admit = () => register.check({ reference: guest.reference }, doorName());
   const payAndAdmit = async () => {

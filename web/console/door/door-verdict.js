@@ -5,11 +5,13 @@ import { checkedInSeats } from "./arrivals.js";
 import { seatsOf } from "./check-ins.js";
 import { expectedPlaces, paymentStaysNote } from "./door-payment.js";
 import { typeCounts } from "../prices/fares.js";
-import { html } from "../widgets/markup.js";
+import { isSameName } from "../hall/same-hall.js";
+import { button, html } from "../widgets/markup.js";
 import { confirmDialog } from "../widgets/dialogs.js";
 import {
   formatTime,
   formatDateTime,
+  localizedTitle,
   money,
   placeNames,
   showingName,
@@ -50,25 +52,23 @@ function partyArrivalText(guest) {
 
 /** Where and when a guest with a ticket for another showing should go. Venues reuse hall names and start times, so
  * another venue is named first.
- * @param {Showing} booked @param {Showing} [atDoor] */
-function directions(booked, atDoor) {
-  const isOtherVenue = Boolean(booked.venue) && booked.venue !== atDoor?.venue;
+ * @param {Showing} booked @param {string} venue The door's venue @param {string} headline */
+function directions(booked, venue, headline) {
+  const isOtherVenue = Boolean(booked.venue) && !isSameName(booked.venue, venue);
   const place = isOtherVenue ? showingPlace(booked) : booked.hall;
   return [
-    isOtherVenue ? messages.wrongVenue : messages.wrongShowing,
+    isOtherVenue ? messages.wrongVenue : headline,
     [place, formatShortTime(booked.starts_at, booked.time_zone)].filter(Boolean).join(", "),
     messages.ticketIsFor(showingLabel(booked)),
   ];
 }
 
 /** The texts for a check-in result: `[headline, large text, explanation]`.
- * @param {Shell} shell @param {Verdict} verdict @param {Showing} [atDoor] The door's own showing */
-export function verdictTexts(shell, verdict, atDoor) {
-  const { outcome, guest, entry, showing } = verdict;
-  const [otherShowing, places] = [
-    shell.showings.find((candidate) => candidate.showing === showing),
-    checkInPlaces(verdict),
-  ];
+ * @param {Shell} shell @param {Verdict} verdict @param {string} [venue] The door's venue */
+export function verdictTexts(shell, verdict, venue = "") {
+  const { outcome, guest, entry, booked, register } = verdict;
+  const places = checkInPlaces(verdict);
+  const redirect = (/** @type {string} */ headline) => (booked ? directions(booked, venue, headline) : [headline]);
   const [count, names] = [guest?.count ?? places.length, shortPlaceNames(places)];
   const toBoxOffice = messages.sendToBoxOffice;
   const party = guest && `${shortPlaceNames(expectedPlaces(guest))} (${guest.reference})`.trim();
@@ -88,13 +88,21 @@ export function verdictTexts(shell, verdict, atDoor) {
     case "already":
       return [
         messages.alreadyCheckedIn,
-        entry && formatTime(entry.at, shell.zone),
+        entry && formatShortTime(entry.at, register?.details?.time_zone ?? shell.zone),
         messages.alreadyCheckedInAdvice(entry?.door ?? "", names),
       ];
     case "elsewhere":
-      return otherShowing
-        ? directions(otherShowing, atDoor)
-        : [messages.wrongShowing, "", messages.ticketIsFor(showing ?? "")];
+      return redirect(messages.wrongShowing);
+    case "other-venue":
+      return redirect(messages.checkVenue);
+    case "early":
+      return redirect(messages.tooEarly);
+    case "late":
+      return redirect(messages.tooLate);
+    case "ambiguous":
+      return [messages.whichShowing, "", messages.whichShowingAdvice];
+    case "other-event":
+      return [messages.otherEvent, "", `${messages.otherEventAdvice} ${toBoxOffice}`];
     case "cancelled":
       return [messages.bookingCancelled, "", toBoxOffice];
     case "replaced":
@@ -106,6 +114,25 @@ export function verdictTexts(shell, verdict, atDoor) {
     default:
       return [messages.invalidCode, "", messages.invalidCodeAdvice];
   }
+}
+
+/** Names the hall to which a shared entrance sends the guest. @param {Verdict} verdict */
+export function destination({ register }) {
+  const showing = register?.details;
+  if (!showing) return null;
+  const film = `${formatShortTime(showing.starts_at, showing.time_zone)}, ${localizedTitle(showing)}`;
+  return html("p", { class: "destination" }, html("strong", {}, showing.hall ?? showing.plan), " ", film);
+}
+
+/** The buttons with which staff decide on a ticket that a shared entrance did not admit by itself.
+ * @param {Verdict} verdict @param {(decide: () => Promise<Verdict>) => unknown} run Shows the result of an action */
+export function decisionButtons({ outcome, choices }, run) {
+  const buttons = choices?.map(({ booked, register: { client }, admit }) => {
+    const text =
+      outcome === "ambiguous" ? `${showingLabel(booked)} (${localizedTitle(client.status)})` : messages.admitAnyway;
+    return button(text, () => run(admit), { name: "admit-anyway", value: client.opening });
+  });
+  return buttons && html("p", { class: "acts" }, buttons);
 }
 
 /** Asks which members of a party have arrived. Returns their seats, or an empty list to leave the check-in as it is.

@@ -12,6 +12,13 @@ const DOWNLOAD_TIMEOUT_MS = 120_000;
 let offlineUntil = 0;
 let cacheWriteQueue = Promise.resolve();
 
+/** A replacement for `AbortSignal.timeout`, which Safari lacks before version 16. @param {number} ms */
+function timeoutSignal(ms) {
+  const controller = new AbortController();
+  setTimeout(() => controller.abort(), ms);
+  return controller.signal;
+}
+
 /** @param {string} path */
 const fromCache = (path) => caches.match(path, { cacheName: CACHE_NAME, ignoreVary: true });
 
@@ -21,7 +28,7 @@ async function networkFirst(path) {
   if (!cached) return fetch(path);
   if (Date.now() < offlineUntil) return cached;
   try {
-    const response = await fetch(path, { signal: AbortSignal.timeout(FETCH_TIMEOUT_MS) });
+    const response = await fetch(path, { signal: timeoutSignal(FETCH_TIMEOUT_MS) });
     // Read the body now, because the timeout would abort it while a slow device is still reading it.
     return response.ok ? new Response(await response.blob(), response) : cached;
   } catch {
@@ -34,8 +41,7 @@ async function networkFirst(path) {
 async function download(path) {
   const isVersioned = VERSIONED_FILE_PATTERN.test(path);
   const response =
-    (isVersioned && (await fromCache(path))) ||
-    (await fetch(path, { signal: AbortSignal.timeout(DOWNLOAD_TIMEOUT_MS) }));
+    (isVersioned && (await fromCache(path))) || (await fetch(path, { signal: timeoutSignal(DOWNLOAD_TIMEOUT_MS) }));
   // During a rolling release, another release may respond. Its file is not marked immutable and must not be cached.
   if (!response.ok || (isVersioned && !response.headers.get("cache-control")?.includes("immutable")))
     throw new Error(`${path} is not available`);

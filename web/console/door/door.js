@@ -1,23 +1,47 @@
 // @ts-check
 // The door screen: scans admission tickets and tells staff whether to let the guests in.
 
-import { hasDuplicateCheckIn, checkedInSeats } from "./arrivals.js";
-import { CheckInRegister, seatsOf } from "./check-ins.js";
+import { checkedInSeats } from "./arrivals.js";
+import { seatsOf } from "./check-ins.js";
 import { cameraPanel } from "./door-camera.js";
 import { extractCode } from "./door-code.js";
 import { doorList, doorListLinks } from "./door-list.js";
 import { expectedPlaces, paymentButtons, paymentNote } from "./door-payment.js";
-import { askToUndo, askWhoIsHere, showingLabel, shortPlaceNames, checkInPlaces, verdictTexts } from "./door-verdict.js";
+import { DoorRegisters } from "./door-registers.js";
+import { arrivalCounts, latestArrivals, networkStatusText, offlineConflicts } from "./door-status.js";
+import {
+  askToUndo,
+  askWhoIsHere,
+  checkInPlaces,
+  decisionButtons,
+  destination,
+  showingLabel,
+  verdictTexts,
+} from "./door-verdict.js";
+import { entrancePanels } from "./entrance-panels.js";
+import { deleteOutdatedLists } from "./guest-list.js";
+import { SharedEntrance } from "./shared-entrance.js";
+import { showingDoor } from "./showing-door.js";
 import { selectedShowing, showingChooser } from "./showing-chooser.js";
 import { typeCounts } from "../prices/fares.js";
 import { drawOverview } from "../hall/hall-drawing.js";
+import { nextOpeningLink } from "../shell/next-opening-link.js";
 import { loggedField } from "../widgets/logged-field.js";
-import { button, form, html, redraw, timelineList } from "../widgets/markup.js";
-import { formatTime, money, number, formatTimeWithSeconds } from "../localization/localization.js";
+import { button, form, html, redraw } from "../widgets/markup.js";
+import { number } from "../localization/localization.js";
 import { messages } from "./messages/door.messages.js";
 
 /** @typedef {import("../shell/shell.js").Shell} Shell */
 /** @typedef {import("./check-ins.js").Verdict} Verdict */
+/** @typedef {import("./check-ins.js").CheckInRegister} CheckInRegister */
+/**
+ * @typedef {object} DoorMode The door of one showing, or a shared entrance
+ * @property {string} venue
+ * @property {CheckInRegister[]} admitting The showings that it admits now
+ * @property {CheckInRegister[]} stored The showings whose guest lists it keeps for offline use
+ * @property {() => Promise<void>} catchUp
+ * @property {SharedEntrance["check"]} check
+ */
 
 const WORKER_URL = "/web/console/door/door-worker.js";
 const DOOR_NAME_KEY = "usher-door-name";
@@ -42,65 +66,6 @@ async function registerWorker() {
   }
 }
 
-/** @param {Shell} shell @param {CheckInRegister} register */
-function networkStatusText(shell, register) {
-  if (!register.aloneSince) return register.list.listedAt ? messages.listSaved : "";
-  const [since, unsent] = [formatTime(register.aloneSince, shell.zone), register.unsent.length];
-  if (!register.list.listedAt) return messages.offlineWithoutList;
-  return messages.offlineSince(since, unsent);
-}
-
-/** Lists the problems found after the offline records were uploaded: duplicate entries, invalid tickets and
- * refused payments.
- * @param {Shell} shell @param {CheckInRegister} register @param {() => void} onChange */
-function offlineConflicts(shell, register, onChange) {
-  const duplicates = register.guests
-    .filter((guest) => hasDuplicateCheckIn(guest.entries, seatsOf(guest)))
-    .map(({ reference, places, entries }) =>
-      html(
-        "li",
-        {},
-        html("b", {}, reference),
-        ` ${shortPlaceNames(places)}: `,
-        entries.map(({ at, door }) => `${formatTime(at, shell.zone)} ${door}`).join(", "),
-      ),
-    );
-  const refused = register.notes
-    .filter((record) => record.refused)
-    .map((record) =>
-      html(
-        "li",
-        {},
-        html("b", {}, record.reference),
-        ` ${formatTime(record.at, shell.zone)}: ${verdictTexts(shell, /** @type {Verdict} */ ({ outcome: record.refused }))[0]} `,
-        button(messages.markResolved, () => {
-          register.forget(record);
-          onChange();
-        }),
-      ),
-    );
-  const unrecorded = register.payments.refused.map((payment) =>
-    html(
-      "li",
-      {},
-      html("b", {}, payment.reference),
-      ` ${formatTime(payment.at, shell.zone)}, ${money(payment.amount)}: `,
-      `${messages.paymentRefusals[payment.refused ?? ""] ?? messages.paymentRefusals.other} `,
-      button(messages.markResolved, () => {
-        register.payments.forget(payment);
-        onChange();
-      }),
-    ),
-  );
-  const group = (/** @type {string} */ name, /** @type {string} */ title, /** @type {Element[]} */ items) =>
-    items.length > 0 && html("div", { class: name }, html("h3", { class: "alarm" }, title), html("ul", {}, items));
-  return [
-    group("twice", messages.checkedInTwice, duplicates),
-    group("unjust", messages.admittedWithoutBooking, refused),
-    group("unrecorded", messages.paymentsNotRecorded, unrecorded),
-  ];
-}
-
 /** @param {HTMLElement} section @param {Shell} shell @param {Shell["showings"][number]} showing */
 async function mountPrintView(section, shell, showing) {
   section.classList.add("paper");
@@ -113,14 +78,67 @@ async function mountPrintView(section, shell, showing) {
 
 /** @param {HTMLElement} section @param {Shell} shell */
 export async function mount(section, shell) {
+  const registers = new DoorRegisters(shell);
+  await deleteOutdatedLists(shell.now());
+  // Staff may have left the screen meanwhile, and the URL is then no longer the door's.
+  if (!section.isConnected) return;
+  if (shell.asked.has("entrance")) {
+    const entrance = new SharedEntrance(shell, registers, shell.asked.get("venue") ?? "");
+    await entrance.restore();
+    const links = html("p", {}, html("a", { class: "button", href: shell.link("door") }, messages.oneShowing));
+    return mountScanner(section, shell, registers, entrance, { ...entrancePanels(shell, entrance), links });
+  }
   const showing = selectedShowing(shell);
   if (!showing) return void section.append(html("header", {}, html("h2", {}, messages.noShowings)));
   if (shell.asked.has("by")) return mountPrintView(section, shell, showing);
   // Put the showing in the URL, so that a later reload stays on the showing whose list is stored on this device.
   history.replaceState(history.state, "", shell.link("door", { showing: showing.showing }));
-  const register = new CheckInRegister(shell, showing.showing);
-  await register.list.restore(shell.now());
+  const door = await showingDoor(shell, registers, showing);
+  return mountScanner(section, shell, registers, door, showingPanels(shell, showing));
+}
 
+/**
+ * @typedef {object} Panels The parts of the screen that depend on the door's mode
+ * @property {import("../widgets/markup.js").Content} chooser
+ * @property {HTMLElement} [timeWindow]
+ * @property {import("../widgets/markup.js").Content} links
+ * @property {HTMLElement} overview
+ * @property {(guests: import("./check-ins.js").DoorBooking[], justAdmitted: string[]) => void} show
+ * @property {() => Promise<void>} [load] Called on each refresh while the door is online
+ */
+
+/** @param {Shell} shell @param {Shell["showings"][number]} showing @returns {Panels} */
+function showingPanels(shell, showing) {
+  const overview = html("figure", { class: "arrived" });
+  const href = shell.link("door", { entrance: 1, venue: showing.venue });
+  /** @type {ReturnType<typeof drawOverview> | undefined} */
+  let drawing;
+  return {
+    chooser: showingChooser(shell, showing),
+    links: [
+      nextOpeningLink(shell, showing.venue),
+      !shell.status.rehearsal && html("p", {}, html("a", { class: "button", href }, messages.sharedEntrance)),
+      html("p", { class: "acts" }, messages.printableList, doorListLinks(shell, showing.showing)),
+    ],
+    overview,
+    show(guests, justAdmitted) {
+      const seatClasses = new Map(guests.flatMap(seatsOf).map((seat) => [seat, "expected"]));
+      for (const guest of guests)
+        for (const seat of checkedInSeats(guest.entries, seatsOf(guest))) seatClasses.set(seat, "here");
+      drawing?.show(({ id }) => (justAdmitted.includes(id) ? "let-in" : (seatClasses.get(id) ?? "house")));
+    },
+    async load() {
+      if (drawing) return;
+      drawing = drawOverview(await shell.hall(showing.plan), () => "house");
+      overview.replaceChildren(drawing.svg, html("figcaption", { class: "soft" }, messages.legend));
+    },
+  };
+}
+
+/** @param {HTMLElement} section @param {Shell} shell @param {DoorRegisters} registers @param {DoorMode} mode
+ * @param {Panels} panels */
+function mountScanner(section, shell, registers, mode, panels) {
+  const isOffline = () => registers.connection.offlineSince > 0;
   const [count, networkStatus, conflicts, latest] = ["in", "net", "mistakes", "latest"].map((name) =>
     html("div", { class: name }),
   );
@@ -148,49 +166,19 @@ export async function mount(section, shell) {
     })
   );
   doorInput.addEventListener("input", () => localStorage.setItem(DOOR_NAME_KEY, doorInput.value));
-  const arrivalsFigure = html("figure", { class: "arrived" });
-  /** @type {ReturnType<typeof drawOverview> | undefined} */
-  let drawing;
   /** @type {string[]} */
   let justAdmitted = [];
   let fadeTimer = 0;
 
   function show() {
-    const guests = register.guests.filter(({ cancelled }) => !cancelled);
-    const checkedIn = new Set(guests.flatMap((guest) => checkedInSeats(guest.entries, seatsOf(guest))));
-    const seatClasses = new Map(
-      guests.flatMap(seatsOf).map((seat) => [seat, checkedIn.has(seat) ? "here" : "expected"]),
-    );
-    // A large booking's code lists only its first seats, so count the others separately.
-    const unlistedSeats = guests.map(({ places, entries, count: seatCount = places.length }) => ({
-      more: seatCount - places.length,
-      isIn: entries.length > 0,
-    }));
-    const sum = (/** @type {typeof unlistedSeats} */ bookings) => bookings.reduce((total, { more }) => total + more, 0);
-    const [arrivedCount, expectedCount] = [
-      checkedIn.size + sum(unlistedSeats.filter(({ isIn }) => isIn)),
-      seatClasses.size + sum(unlistedSeats),
-    ].map((n) => number(n));
-    redraw(count, html("b", {}, arrivedCount), messages.checkedInOf(expectedCount));
-    const payments = register.payments.unsent.length;
-    redraw(networkStatus, networkStatusText(shell, register), payments > 0 && ` ${messages.paymentsToSync(payments)}`);
-    networkStatus.dataset.alone = String(register.aloneSince > 0);
-    redraw(conflicts, offlineConflicts(shell, register, show));
-    const entries = guests
-      .flatMap((guest) => guest.entries.map((entry) => ({ guest, entry })))
-      .sort((a, b) => Date.parse(b.entry.at) - Date.parse(a.entry.at));
-    redraw(
-      latest,
-      timelineList(
-        entries
-          .slice(0, 8)
-          .map((arrival) => [
-            formatTimeWithSeconds(arrival.entry.at, shell.zone),
-            `${arrival.guest.reference} ${shortPlaceNames(checkInPlaces(arrival))}, ${arrival.entry.door}`,
-          ]),
-      ),
-    );
-    drawing?.show(({ id }) => (justAdmitted.includes(id) ? "let-in" : (seatClasses.get(id) ?? "house")));
+    const guests = mode.admitting.flatMap((register) => register.guests).filter(({ cancelled }) => !cancelled);
+    const { arrived, expected } = arrivalCounts(guests);
+    redraw(count, html("b", {}, number(arrived)), messages.checkedInOf(number(expected)));
+    redraw(networkStatus, networkStatusText(shell, registers, mode));
+    networkStatus.dataset.alone = String(isOffline());
+    redraw(conflicts, offlineConflicts(shell, registers, show));
+    redraw(latest, latestArrivals(shell, guests));
+    panels.show(guests, justAdmitted);
   }
 
   let queue = Promise.resolve();
@@ -199,22 +187,21 @@ export async function mount(section, shell) {
    * @param {() => Promise<Verdict>} decide */
   const enqueue = (decide) => (queue = queue.catch(() => {}).then(() => showVerdict(decide)));
 
-  /** @param {() => Promise<Verdict>} decide */
-  function enqueueCorrection(decide) {
+  /** Runs an action that a result offered. @param {Verdict} verdict @param {() => Promise<Verdict>} decide */
+  function enqueueFollowUp({ register }, decide) {
     // Refocus the input, because a handheld scanner types into the focused element. Skip this on phones, where the
     // keyboard would cover the result.
     if (matchMedia("(pointer: fine)").matches) referenceInput.focus();
-    return enqueue(decide);
+    return enqueue(async () => ({ register, ...(await decide()) }));
   }
 
   /** Buttons to undo a check-in or limit it to some seats. A scan admits the whole party by default, which is faster.
-   * @param {Verdict} verdict */
-  function correctionButtons({ outcome, guest, entry: newest }) {
+   * @param {Verdict} verdict @param {(decide: () => Promise<Verdict>) => unknown} run */
+  function correctionButtons({ outcome, guest, entry: newest, register }, run) {
     const entry = outcome === "already" ? guest?.entries.at(-1) : newest;
     const id = entry?.check_in;
-    if (!guest || !id || !["admitted", "already"].includes(outcome)) return null;
-    const undo = () =>
-      enqueueCorrection(() => register.undo(guest, id).then(() => ({ outcome: "undone", guest, entry })));
+    if (!register || !guest || !id || !["admitted", "already"].includes(outcome)) return null;
+    const undo = () => run(() => register.undo(guest, id).then(() => ({ outcome: "undone", guest, entry })));
     if (outcome === "already")
       return button(messages.undoCheckInButton, async () => (await askToUndo(shell, guest, entry)) && undo(), {
         name: "undo",
@@ -223,8 +210,8 @@ export async function mount(section, shell) {
     const admitPartOfParty = async () => {
       const seats = await askWhoIsHere(places, register.list.types);
       if (seats.length > 0)
-        await enqueueCorrection(() =>
-          register.undo(guest, id).then(() => register.check({ reference: guest.reference }, doorName(), seats)),
+        await run(() =>
+          register.undo(guest, id).then(() => register.check({ reference: guest.reference }, doorName(), { seats })),
         );
     };
     return html(
@@ -242,24 +229,28 @@ export async function mount(section, shell) {
     result.dataset.result = "checking";
     redraw(result, html("b", {}, "…"));
     const verdict = await decide();
-    const [[headline, largeText, explanation], isAdmitted] = [
-      verdictTexts(shell, verdict, showing),
-      verdict.outcome === "admitted",
-    ];
+    const [headline, largeText, explanation] = verdictTexts(shell, verdict, mode.venue);
+    const isAdmitted = verdict.outcome === "admitted";
+    const run = (/** @type {() => Promise<Verdict>} */ action) => enqueueFollowUp(verdict, action);
     const places = isAdmitted ? checkInPlaces(verdict) : [];
     const isWaiting = ["unpaid", "already-paid"].includes(verdict.outcome);
-    const types = typeCounts(register.list.types, isWaiting && verdict.guest ? expectedPlaces(verdict.guest) : places);
-    const note = paymentNote(verdict, register.aloneSince > 0);
+    const types = typeCounts(
+      verdict.register?.list.types ?? [],
+      isWaiting && verdict.guest ? expectedPlaces(verdict.guest) : places,
+    );
+    const note = paymentNote(verdict, isOffline());
     result.dataset.result = verdict.outcome;
     redraw(
       result,
       html("b", {}, headline),
+      mode instanceof SharedEntrance && destination(verdict),
       largeText && html("p", { class: "big" }, largeText),
       types && html("p", { class: "types" }, types),
       html("p", {}, explanation),
       note && html("p", { class: "payment" }, note),
-      paymentButtons(verdict, register, doorName, enqueueCorrection),
-      correctionButtons(verdict),
+      decisionButtons(verdict, run),
+      paymentButtons(verdict, doorName, run),
+      correctionButtons(verdict, run),
     );
     justAdmitted = places.map(({ seat }) => seat);
     if (isAdmitted) fadeTimer = window.setTimeout(() => result.classList.add("faded"), RESULT_FADE_MS);
@@ -269,14 +260,12 @@ export async function mount(section, shell) {
 
   /** @param {string} text A typed reference or a scanned code */
   const check = (text) =>
-    enqueue(() =>
-      register.check(
-        text.includes(".") ? { code: extractCode(text.trim()) } : { reference: text.trim() },
-        doorName(),
-        undefined,
-        { refusesUnpaid: true },
-      ),
-    );
+    enqueue(async () => {
+      if (!text.includes(".")) return mode.check({ reference: text.trim() }, null, doorName());
+      const code = extractCode(text.trim());
+      const claims = await registers.readCode(code);
+      return claims ? mode.check({ code }, claims, doorName()) : { outcome: "invalid" };
+    });
   const camera = cameraPanel(check);
   const reloadWarning = html("p", { class: "soft fragile" }, messages.doNotReload);
   const footer = html(
@@ -285,12 +274,12 @@ export async function mount(section, shell) {
     networkStatus,
     reloadWarning,
     conflicts,
+    panels.links,
     loggedField(messages.doorName, doorInput),
-    html("p", { class: "acts" }, messages.printableList, doorListLinks(shell, showing.showing)),
     latest,
   );
   section.append(
-    html("header", {}, html("h2", { class: "unseen" }, messages.title), showingChooser(shell, showing), count),
+    html("header", {}, html("h2", { class: "unseen" }, messages.title), panels.chooser, count, panels.timeWindow),
     camera.node,
     result,
     form(
@@ -304,20 +293,18 @@ export async function mount(section, shell) {
       html("button", { class: "main" }, messages.checkIn),
     ),
     footer,
-    arrivalsFigure,
+    panels.overview,
   );
   show();
   // Only a door's key survives a reload, so caching the page is useless for other roles.
   if (shell.me.role === "door")
     void (workerRegistration ??= registerWorker()).then((isRegistered) => isRegistered && reloadWarning.remove());
-  const { plan } = showing;
 
   async function refresh() {
-    await register.catchUp();
+    await mode.catchUp();
     show();
-    if (drawing || register.aloneSince) return;
-    drawing = drawOverview(await shell.hall(plan), () => "house");
-    arrivalsFigure.replaceChildren(drawing.svg, html("figcaption", { class: "soft" }, messages.legend));
+    if (!panels.load || isOffline()) return;
+    await panels.load();
     show();
   }
 

@@ -25,6 +25,12 @@ const FORMAT_VERSION = 2;
 /** @param {string} reference */
 export const normalizeReference = (reference) => reference.replace(/[\s-]/g, "").toUpperCase();
 
+/** @param {number} now */
+export async function deleteOutdatedLists(now) {
+  for (const list of await listStored(KEY_PREFIX))
+    if (list.version !== FORMAT_VERSION || list.listedAt < now - RETENTION_MS) await deleteStored(list.name);
+}
+
 export class GuestList {
   /** When the list was last downloaded; 0 if never. */
   listedAt = 0;
@@ -35,6 +41,8 @@ export class GuestList {
   /** By normalised reference. @type {Map<string, DoorBooking>} */
   #bookings = new Map();
   #record;
+  /** @type {Promise<void> | undefined} */
+  #restored;
 
   /** @param {string} opening @param {string} showing */
   constructor(opening, showing) {
@@ -50,17 +58,24 @@ export class GuestList {
     return this.#bookings.get(normalizeReference(reference));
   }
 
+  /** Whether a reference belongs to a ticket that was reissued. @param {string} reference */
+  isReplaced(reference) {
+    return this.all.some(({ former }) => former.map(normalizeReference).includes(normalizeReference(reference)));
+  }
+
   /** Adds or replaces a booking. @param {DoorBooking} booking @param {number} [seenAt] */
   set(booking, seenAt = Date.now()) {
     for (const old of booking.former) this.#bookings.delete(normalizeReference(old));
     this.#bookings.set(normalizeReference(booking.reference), { ...booking, seenAt });
   }
 
-  /** Restores the list from storage, and deletes outdated lists. @param {number} now */
-  async restore(now) {
-    for (const list of await listStored(KEY_PREFIX))
-      if (list.version !== FORMAT_VERSION || list.listedAt < now - RETENTION_MS) await deleteStored(list.name);
-    this.#merge(await this.#record.read());
+  /** Restores the list from storage, once. */
+  restore() {
+    this.#restored ??= this.#record.read().then(
+      (stored) => this.#merge(stored),
+      (error) => reportError(error),
+    );
+    return this.#restored;
   }
 
   /** Takes over what other tabs have stored since this one last read or saved the list. */
@@ -76,9 +91,9 @@ export class GuestList {
     await this.#record.write(list).catch((error) => reportError(error));
   }
 
-  /** @param {{guests: Map<string, DoorBooking>, keys: JsonWebKey[], types: GuestList["types"], listedAt: number}} [stored] */
+  /** @param {{version: number, guests: Map<string, DoorBooking>, keys: JsonWebKey[], types: GuestList["types"], listedAt: number}} [stored] */
   #merge(stored) {
-    if (!stored) return;
+    if (stored?.version !== FORMAT_VERSION) return;
     if (stored.listedAt > this.listedAt)
       ({ keys: this.verificationKeys, types: this.types, listedAt: this.listedAt } = stored);
     const replaced = new Set(this.all.flatMap(({ former }) => former.map(normalizeReference)));

@@ -14,10 +14,19 @@ import {
 import { ignoreApiError } from "../shell/api-client.js";
 import { cameraPanel } from "../door/door-camera.js";
 import { typeCounts } from "../prices/fares.js";
-import { MAX_MATCHES, search, resolveScannedCode } from "./find-search.js";
+import { MAX_MATCHES, search, searchParams } from "./find-search.js";
 import { actionList, button, definitionList, form, html, redraw, timelineList } from "../widgets/markup.js";
+import { groupBy } from "../widgets/group-by.js";
 import { removeTicket } from "../sources/removals.js";
-import { language, formatDateTime, money, number, placeNames, formatTotals } from "../localization/localization.js";
+import {
+  language,
+  formatDateTime,
+  localizedTitle,
+  money,
+  number,
+  placeNames,
+  formatTotals,
+} from "../localization/localization.js";
 import { replaceCode, showTicket } from "../bookings/ticket-actions.js";
 import { paymentText, recordPayment, recordPaymentLabel } from "../bookings/venue-payment.js";
 import en from "../../languages/en.js";
@@ -205,6 +214,14 @@ function renderVisitorRecord(shell, match, record) {
   };
 }
 
+/** @param {number} total @param {number} inFirstOpening */
+function resultText(total, inFirstOpening) {
+  if (total === 0) return messages.noResults;
+  if (total === MAX_MATCHES) return messages.tooManyResults(MAX_MATCHES);
+  const found = messages.resultCount(inFirstOpening);
+  return total > inFirstOpening ? `${found} ${messages.moreElsewhere(total - inFirstOpening)}` : found;
+}
+
 /** @type {import("../screens.js").Mount} */
 export async function mount(section, shell) {
   const query = shell.asked.get("q")?.trim() ?? "";
@@ -220,7 +237,7 @@ export async function mount(section, shell) {
   const result = html("p", { class: "soft", role: "status" });
   const find = async (/** @type {string} */ text) => {
     searchInput.select();
-    await shell.go("find", { q: await resolveScannedCode(shell, text.trim()) });
+    await shell.go("find", await searchParams(shell, text.trim()));
   };
   section.append(
     form(
@@ -238,37 +255,40 @@ export async function mount(section, shell) {
     section.append(camera.node);
     return { leave: camera.stop };
   }
-  const matches = await search(shell, query);
-  result.textContent =
-    matches.length === 0
-      ? messages.noResults
-      : matches.length === MAX_MATCHES
-        ? messages.tooManyResults(MAX_MATCHES)
-        : messages.resultCount(matches.length);
+  // The URL keeps the opening in which the search began, so that the matches keep their order when another is selected.
+  const from = shell.asked.get("from") ?? shell.opening;
+  const { matches, isComplete } = await search(shell, shell.list.client(from), query);
+  const linkTo = (/** @type {(typeof matches)[number]} */ target) =>
+    shell.link("find", { opening: target.client.opening, from, q: query, match: matches.indexOf(target) });
+  const byOpening = [...groupBy(matches, ({ client }) => client)];
+  result.textContent = resultText(matches.length, byOpening[0]?.[1].length);
+  if (!isComplete) result.append(" ", html("b", { class: "alarm" }, messages.incomplete));
   const match = matches[Number(shell.asked.get("match"))] ?? matches[0];
-  if (!match) return;
+  if (!match || !section.isConnected) return;
+  if (match.client !== shell.selected) {
+    // Select the match's opening, to which the actions and links on this screen apply.
+    history.replaceState(null, "", linkTo(match));
+    return void shell.mount();
+  }
+  const namesOpenings = matches.some(({ client }) => client.opening !== from);
   const [summary, adviceArea] = [html("article", { class: "answer" }), html("div", { class: "say" })];
-  section.append(
+  const item = (/** @type {typeof match} */ candidate) =>
     html(
-      "ol",
-      { class: "matches" },
-      matches.map((candidate, index) =>
-        html(
-          "li",
-          {},
-          html(
-            "a",
-            { href: shell.link("find", { q: query, match: index }), "aria-current": candidate === match },
-            html("b", {}, candidate.name),
-            " ",
-            html("span", {}, candidate.how),
-          ),
-        ),
+      "li",
+      {},
+      html(
+        "a",
+        { href: linkTo(candidate), "aria-current": candidate === match },
+        html("b", {}, candidate.name),
+        " ",
+        html("span", {}, candidate.how),
       ),
-    ),
-    summary,
-    adviceArea,
-  );
+    );
+  const lists = byOpening.map(([{ opening, status }, found], index) => [
+    namesOpenings && html("p", { class: "soft" }, `${localizedTitle(status)} (${opening})`),
+    html("ol", { class: index === 0 && "matches" }, found.map(item)),
+  ]);
+  section.append(html("div", { class: "results" }, lists), summary, adviceArea);
   return {
     async refresh() {
       const rendered = renderVisitorRecord(shell, match, await loadVisitorRecord(shell, match));

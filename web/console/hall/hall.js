@@ -10,6 +10,9 @@ import { formatDateTime, number, showingName, formatTotals } from "../localizati
 import { startMove } from "./seat-move.js";
 import { seatPanel } from "./seat-panel.js";
 import { parseSeatList } from "./seat-search.js";
+import { isOver } from "./seats-left.js";
+import { nextOpeningLink } from "../shell/next-opening-link.js";
+import { nextShowing } from "../shell/next-showing.js";
 import { listedShowings, searchField } from "../showings/showing-search.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { showingLabel } from "../showings/showing-label.js";
@@ -34,7 +37,15 @@ function showingLinks(shell, current) {
         { href: shell.link("hall", { showing: showing.showing }), "aria-current": showing.showing === current },
         html("b", {}, showingName(showing)),
         html("small", {}, formatDateTime(showing.starts_at, showing.time_zone)),
-        html("span", {}, showing.cancelled ? messages.cancelled : seatsLeft.get(showing.showing)),
+        html(
+          "span",
+          {},
+          showing.cancelled
+            ? messages.cancelled
+            : isOver(shell, showing)
+              ? messages.over
+              : seatsLeft.get(showing.showing),
+        ),
       ),
     ),
   );
@@ -115,6 +126,7 @@ class HallScreen {
         "div",
         { class: "showings" },
         html("h2", {}, messages.showings),
+        nextOpeningLink(shell, shell.showings.find((candidate) => candidate.showing === showing)?.venue),
         searchField(shell),
         this.#showingList,
         shell.may("manage") &&
@@ -289,9 +301,12 @@ class HallScreen {
 
 /** @type {import("../screens.js").Mount} */
 export async function mount(section, shell) {
+  const listed = listedShowings(shell);
+  const remaining = listed.filter((candidate) => !isOver(shell, candidate));
   const showing =
     shell.showings.find((candidate) => candidate.showing === shell.asked.get("showing")) ??
-    listedShowings(shell)[0] ??
+    nextShowing(remaining, shell.now()) ??
+    nextShowing(shell.search ? listed : shell.showings, shell.now()) ??
     shell.showings[0];
   if (!showing) return section.append(html("h2", {}, messages.noShowings));
   const liveSeats = new LiveSeats(shell, showing.showing);

@@ -11,6 +11,7 @@ import {
   releaseUnpaid,
 } from "../bookings/booking-actions.js";
 import { faresOf, typeCounts } from "../prices/fares.js";
+import { blockInFutureShowings, putOnSaleInFutureShowings } from "./future-blocks.js";
 import { categoryTitle, seatStateLabels } from "./live-seats.js";
 import { actionList, button, definitionList, html, timelineList } from "../widgets/markup.js";
 import { formatDateTime, formatTimeWithSeconds, formatTotals, formatShortTime } from "../localization/localization.js";
@@ -135,12 +136,32 @@ function actionButtons(panel) {
   ].filter(Boolean);
 }
 
+/** The actions on all future showings of the hall. A seat can break while it is sold, so any seat has them.
+ * @param {PanelContext} panel */
+function futureShowingButtons(panel) {
+  const { seats, look: stateOf, told: seatDetails } = panel;
+  const isBlocked = seats.every((seat) => stateOf(seat) === "blocked") && !isWithheld(seatDetails?.history.at(-1));
+  const reason = (isBlocked && seatDetails?.reason) || undefined;
+  const renderKey = JSON.stringify([seats.map(({ id }) => id), reason]);
+  return [
+    button(messages.blockFuture, () => blockInFutureShowings(panel, reason), {
+      name: "block-future",
+      "data-for": renderKey,
+    }),
+    reason &&
+      button(messages.freeFuture, () => putOnSaleInFutureShowings(panel, reason), {
+        name: "free-future",
+        "data-for": renderKey,
+      }),
+  ];
+}
+
 /** @param {PanelContext} panel */
 export function seatPanel(panel) {
   const { shell, seats, hall, prices, look: stateOf, told: seatDetails } = panel;
   if (seats.length === 0) return [html("p", {}, messages.selectSeatHint)];
   const joinUnique = (/** @type {(string | false)[]} */ names) => [...new Set(names)].filter(Boolean).join(", ");
-  const actions = shell.may("sell") ? actionButtons(panel) : [];
+  const actions = shell.may("sell") ? [...actionButtons(panel), ...futureShowingButtons(panel)] : [];
   const history = seats.length === 1 && seatDetails ? seatDetails.history : [];
   return [
     html(

@@ -8,6 +8,8 @@ import { loggedField } from "../widgets/logged-field.js";
 import { button, html, redraw, table } from "../widgets/markup.js";
 import { confirmDialog } from "../widgets/dialogs.js";
 import { formatTotals } from "../localization/localization.js";
+import { problemKind } from "../localization/problems.js";
+import { ApiError } from "../shell/api-client.js";
 import { idsOf, seatNames } from "./seat-actions.js";
 import { uuid } from "../../shared/digest.js";
 import { showingLabelOf } from "../showings/showing-label.js";
@@ -47,6 +49,41 @@ function seatSaleRow(prices, seat, heldPlace) {
     if (!isWaived) paid.value = amountText(fare().price);
   });
   return { seat, chosen: typeSelect, paid, fare, waive, price: () => parsePrice(paid.value, currency) };
+}
+
+/** Says what has happened to a hold since the dialog opened, or returns null if it is unchanged. The server cannot
+ * refuse for this reason: it takes a second confirmation for a second payment, and makes a refund due.
+ * @param {import("../shell/shell.js").Shell} shell @param {import("../bookings/booking-actions.js").Hold} shown */
+async function changeToHold(shell, shown) {
+  const current = await shell.fresh(`/holds/${shown.hold}`);
+  if (current.state === "booked") {
+    return messages.alreadyBooked((await shell.fresh(`/bookings/${current.booking}`)).reference);
+  }
+  const fares = (/** @type {Pick<typeof shown, "places">} */ { places }) =>
+    places
+      .map(({ seat, ticket_type: type, price }) => JSON.stringify([seat, type, price?.amount]))
+      .sort()
+      .join();
+  return current.state === "released" || fares(current) !== fares(shown) ? messages.holdChanged : null;
+}
+
+/** Books a hold, and tells staff whether this till or another one did so.
+ * @param {import("../shell/shell.js").Shell} shell @param {object} body */
+async function confirmHold(shell, body) {
+  const id = uuid();
+  try {
+    const { booking, reference } = await shell.command("PUT", `/bookings/${id}`, body, shell.reason);
+    shell.reason = "";
+    // With the same payment reference, the server returns the other till's booking.
+    if (booking === id) shell.tell(messages.booked(reference));
+    else shell.tell(messages.alreadyBooked(reference), true);
+  } catch (error) {
+    const isRefundDue = error instanceof ApiError && problemKind(error.document) === "refund-due";
+    if (!isRefundDue || error.document.reason !== "already-booked") throw error;
+    shell.tell(messages.paidTwice, true);
+  } finally {
+    void shell.refresh();
+  }
 }
 
 /** @param {import("./seat-actions.js").SeatSelection} selection
@@ -104,6 +141,9 @@ export async function bookSeats({ shell, showing, seats, prices }, staffHold) {
     yes: messages.book,
   });
   if (!isConfirmed) return;
+  shell.tell("");
+  const change = staffHold && (await changeToHold(shell, staffHold));
+  if (change) return shell.tell(change, true);
 
   const hold = staffHold?.hold ?? uuid();
   const changed = lines.filter((line) => line.chosen.selectedIndex > 0).map(({ seat, fare }) => [seat.id, fare().type]);
@@ -111,10 +151,5 @@ export async function bookSeats({ shell, showing, seats, prices }, staffHold) {
   if (!staffHold) await shell.command("PUT", `/holds/${hold}`, { showing, ...holdRequest });
   else if (changed.length > 0) await shell.command("PATCH", `/holds/${hold}`, holdRequest);
   const paid = currency ? Object.fromEntries(lines.map(({ seat, price }) => [seat.id, price()])) : undefined;
-  const booked = await shell.send("", "PUT", `/bookings/${uuid()}`, {
-    hold,
-    payment_reference: payment.value.trim() || shell.me.name,
-    paid,
-  });
-  if (booked) shell.tell(messages.booked(booked.reference));
+  await confirmHold(shell, { hold, payment_reference: payment.value.trim() || shell.me.name, paid });
 }

@@ -62,10 +62,17 @@ export class ApiClient {
   /** Sends a command with an idempotency key, and retries it after a network error or a 503.
    * @param {string} method @param {string} url @param {unknown} [body] */
   async command(method, url, body) {
+    return (await this.commandWithStatus(method, url, body)).document;
+  }
+
+  /** Like `command`, but also returns the status, which tells a new change (201) from one that was already made (200).
+   * @param {string} method @param {string} url @param {unknown} [body] */
+  async commandWithStatus(method, url, body) {
     const id = uuid();
     for (let attempt = 1; ; attempt++) {
       try {
-        return await this.request(method, url, body, { id });
+        const response = await this.#fetch(method, url, body, timeoutSignal(TIMEOUT_MS), id);
+        return { status: response.status, document: await response.json().catch(throwNetworkError) };
       } catch (error) {
         const isRetryable = error instanceof ApiError && [0, 503].includes(error.status);
         if (!isRetryable || attempt === MAX_ATTEMPTS) throw error;

@@ -1,6 +1,7 @@
 // @ts-check
 // Operator actions that affect the whole sale. Pausing needs no confirmation, because it can be undone.
 
+import { seatsLeft } from "../hall/seats-left.js";
 import { siteNames } from "../monitoring/alarms.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { button, html } from "../widgets/markup.js";
@@ -101,7 +102,8 @@ async function confirmAndDrainQueue(shell, reason) {
 /** @param {Shell} shell */
 export async function close(shell) {
   const { state, lobby, waiting, away, admitted, seats } = shell.status;
-  const { free, held } = shell.watch.sales?.total ?? seats;
+  const free = seatsLeft(shell);
+  const { held } = shell.watch.sales?.total ?? seats;
   const [count, reason] = [lobby + waiting + away + admitted, reasonField()];
   const [unsoldSeats, heldSeats] = [units.seats(free), units.seats(held)];
   const decision = await showDialog({

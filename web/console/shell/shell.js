@@ -3,11 +3,10 @@
 
 import { ApiError, errorMessage } from "./api-client.js";
 import { renderFooter } from "./footer.js";
-import { withOverrides, priceListOf } from "../prices/fares.js";
-import { hallOf } from "../hall/hall-drawing.js";
 import { renderBanner } from "./status-banner.js";
-import { byId, html, saveFile } from "../widgets/markup.js";
+import { byId, html } from "../widgets/markup.js";
 import { showNotice } from "./notices.js";
+import { OpeningClient, queryString } from "./opening-client.js";
 import { OpeningsList } from "./openings-list.js";
 import { doorSession } from "./saved-settings.js";
 import { SCREENS } from "../screens.js";
@@ -23,31 +22,15 @@ import { messages } from "./messages/shell.messages.js";
  */
 
 const REFRESH_EVERY_MS = 2_000;
-/**
- * For this long after a command, reads wait until the view includes the command. Afterwards they stop waiting, so that
- * a stuck view shows stale data instead of none.
- */
-const READ_YOUR_WRITES_MS = 15_000;
-/**
- * API paths served by the history and analytics views. The server may pause those views under heavy load, and reads
- * must not wait for them to include a command then.
- */
-const DEFERRABLE_VIEW_PATHS = /^\/(report|visitors|tickets\/\w+\/history)$/;
-
-/** @param {QueryParams} params */
-function queryString(params) {
-  const entries = Object.entries(params).filter(([, value]) => (value ?? "") !== "");
-  return entries.length > 0 ? `?${new URLSearchParams(entries.map(([name, value]) => [name, String(value)]))}` : "";
-}
 
 export class Shell {
   /** The query parameters of the current URL. */
   asked = new URLSearchParams();
   screen = "";
-  /** The id of the selected opening, or an empty string if there is none. */
-  opening = "";
-  /** @type {Showing[]} */
-  showings = [];
+  /** The selected opening. Its id is empty if there is none. @type {OpeningClient} */
+  selected = new OpeningClient(this, "");
+  /** Whether the selected opening has loaded. */
+  isLoaded = false;
   /** The search text that filters the showings of an opening that has many. */
   search = "";
   /** The reason to log with the next command that does not supply its own. */
@@ -55,11 +38,6 @@ export class Shell {
   /** Polls the selected opening's sales figures and health. */
   watch = new SaleMonitor(this);
   list = new OpeningsList(this);
-  /** @type {Status | null} */
-  #status = null;
-  /** @type {Map<string, Promise<{hall: import("../../seats/hall.js").Hall, prices: import("../prices/fares.js").PriceList}>>} */
-  #plans = new Map();
-  #lastCommand = { opening: "", asOf: "", until: 0 };
   /** The mounted screen. Its refreshes are chained on `looking`, so that an old response never overwrites a newer one.
    * @type {{mounted: import("../screens.js").Mounted | null, looking: Promise<void>}} */
   #activeScreen = { mounted: null, looking: Promise.resolve() };
@@ -68,22 +46,27 @@ export class Shell {
   constructor(api, me) {
     this.desk = api;
     this.me = me;
+    const session = doorSession.read();
+    if (session?.status) this.list.client(session.status.opening).restore(session);
   }
 
-  get isLoaded() {
-    return this.#status !== null;
+  /** The id of the selected opening, or an empty string if there is none. */
+  get opening() {
+    return this.selected.opening;
+  }
+  get showings() {
+    return this.selected.showings;
   }
   /** The selected opening's status. Never null for a screen that needs an opening: those mount only after it has
    * loaded. */
   get status() {
-    return /** @type {Status} */ (this.#status);
+    return this.selected.status;
   }
   get openings() {
     return this.list.all;
   }
-  /** The venue's time zone: that of the first showing that has one. */
   get zone() {
-    return this.showings.find(({ time_zone: zone }) => zone)?.time_zone ?? undefined;
+    return this.selected.zone;
   }
   now() {
     return Date.now() + this.watch.serverAheadMs;
@@ -91,6 +74,12 @@ export class Shell {
   /** Whether the signed-in key has `permission`. @param {string} permission */
   may(permission) {
     return this.me.may.includes(permission);
+  }
+
+  /** Whether the signed-in key's prefixes include an opening. @param {string} opening */
+  covers(opening) {
+    const { prefixes } = this.me;
+    return prefixes.length === 0 || prefixes.some((prefix) => opening.startsWith(prefix));
   }
 
   async start() {
@@ -153,16 +142,12 @@ export class Shell {
   /** @param {string} opening */
   #selectOpening(opening) {
     if (opening === this.opening) return;
-    const savedSession = doorSession.read();
-    [this.#status, this.showings] =
-      savedSession?.status?.opening === opening ? [savedSession.status, savedSession.showings] : [null, []];
-    [this.opening, this.reason, this.search, this.#plans, this.watch] = [
-      opening,
-      "",
-      "",
-      new Map(),
-      new SaleMonitor(this),
-    ];
+    this.selected = this.list.client(opening);
+    // Only the door starts from what is already known, because it must work offline.
+    this.isLoaded = this.screen === "door" && this.selected.isLoaded;
+    this.reason = "";
+    this.search = "";
+    this.watch = new SaleMonitor(this);
     history.replaceState(null, "", this.link(this.screen, { ...Object.fromEntries(this.asked), opening }));
   }
 
@@ -199,14 +184,10 @@ export class Shell {
     if (!this.opening) return;
     const { watch: monitor } = this;
     try {
-      const status = await this.fresh("", { compact: true });
+      await this.selected.refresh();
       if (monitor !== this.watch) return;
-      const hasCurrentShowings = status.showings_version === this.#status?.showings_version;
-      const { showings } = hasCurrentShowings ? this : await this.read("/showings", { after: status.as_of });
-      if (monitor !== this.watch) return;
-      if (!hasCurrentShowings)
-        this.showings = [...showings].sort((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
-      this.#status = status;
+      this.isLoaded = true;
+      const { status } = this;
       if (doorSession.read()) doorSession.keep({ ...doorSession.read(), status, showings: this.showings });
       if (this.may("see") && this.screen !== "door") await monitor.look(status);
       monitor.unheardSince = null;
@@ -246,9 +227,9 @@ export class Shell {
     const { body } = document;
     const isMonitored = this.isLoaded && this.may("see");
     body.dataset.hide = isMonitored ? (SCREENS.get(this.screen)?.hides ?? "") : "call dock";
-    body.dataset.state = this.#status?.state ?? "";
+    body.dataset.state = this.status?.state ?? "";
     body.toggleAttribute("data-wall", this.asked.has("wall"));
-    body.toggleAttribute("data-rehearsal", Boolean(this.#status?.rehearsal));
+    body.toggleAttribute("data-rehearsal", Boolean(this.status?.rehearsal));
     renderHeader(this);
     if (!isMonitored) return;
     renderBanner(this);
@@ -265,72 +246,41 @@ export class Shell {
     showNotice("trouble", apiError && !isExpected ? errorMessage(apiError) : "");
   }
 
-  // --- Requests for the selected opening ---
+  // --- Requests for the selected opening, as documented in `OpeningClient` ---
 
-  /** @param {string} path May already contain a query string @param {QueryParams} params */
-  #url(path, params, opening = this.opening) {
-    return `/v1/openings/${encodeURIComponent(opening)}${path}${queryString(params).replace("?", path.includes("?") ? "&" : "?")}`;
+  /** @param {string} path @param {QueryParams} [params] */
+  read(path, params) {
+    return this.selected.read(path, params);
   }
 
-  /** Sends a GET request for a path below the selected opening. @param {string} path @param {QueryParams} [params] */
-  read(path, params = {}) {
-    return this.desk.read(this.#url(path, params));
+  /** @param {string} path @param {QueryParams} [params] */
+  fresh(path, params) {
+    return this.selected.fresh(path, params);
   }
 
-  /** Like `read`, but waits until the view includes this console's last command (read-your-writes).
-   * @param {string} path @param {QueryParams} [params] */
-  fresh(path, params = {}) {
-    const { opening, asOf, until } = this.#lastCommand;
-    const isDeferred =
-      DEFERRABLE_VIEW_PATHS.test(path) && Object.values(this.watch.views).some((view) => view.deferred);
-    return this.read(path, {
-      after: opening === this.opening && Date.now() < until && !isDeferred ? asOf : null,
-      ...params,
-    });
-  }
-
-  /**
-   * Records the log position of an accepted command, so that reads through `fresh()` wait for it.
-   * @param {string} opening @param {string} asOf
-   */
+  /** @param {string} opening @param {string} asOf */
   saw(opening, asOf) {
-    this.#lastCommand = { opening, asOf, until: Date.now() + READ_YOUR_WRITES_MS };
-    this.watch.hurry();
+    this.list.client(opening).saw(asOf);
   }
 
-  /** Loads a seating plan and caches it, since plans are immutable. Uses the download timeout, because a stadium's plan
-   * is large.
-   * @param {string} name */
+  /** @param {string} name */
   plan(name) {
-    const plans = this.#plans;
-    const plan =
-      plans.get(name) ??
-      this.desk
-        .file(this.#url(`/plans/${name}`, { after: this.status.as_of }))
-        .then(async (file) => JSON.parse(await file.text()))
-        .then((planDocument) => ({ hall: hallOf(planDocument), prices: priceListOf(planDocument) }));
-    plans.set(name, plan);
-    plan.catch(() => plans.delete(name));
-    return plan;
+    return this.selected.plan(name);
   }
 
   /** @param {string} plan */
-  async hall(plan) {
-    return (await this.plan(plan)).hall;
+  hall(plan) {
+    return this.selected.hall(plan);
   }
 
-  /** The ticket types of a hold's or booking's showing. Loads the showing's plan only if a seat has a ticket type.
-   * @param {{showing: string, places: import("../localization/localization.js").Place[]}} holdOrBooking */
-  async ticketTypes({ showing, places }) {
-    const match =
-      places.some((place) => place.ticket_type) && this.showings.find((candidate) => candidate.showing === showing);
-    return match ? withOverrides((await this.plan(match.plan)).prices, match.prices).ticket_types : [];
+  /** @param {Parameters<OpeningClient["ticketTypes"]>[0]} holdOrBooking */
+  ticketTypes(holdOrBooking) {
+    return this.selected.ticketTypes(holdOrBooking);
   }
 
-  /** Downloads a file from the selected opening and saves it as `name`.
-   * @param {string} path @param {QueryParams} params @param {string} name */
-  async save(path, params, name) {
-    saveFile(await this.desk.file(this.#url(path, params)), name);
+  /** @param {string} path @param {QueryParams} params @param {string} name */
+  save(path, params, name) {
+    return this.selected.save(path, params, name);
   }
 
   /** Shows a result message to the user. An empty text clears it. @param {string} text */
@@ -340,10 +290,8 @@ export class Shell {
 
   /** Sends a command without showing its result, for actions with several steps. Throws `ApiError` if it fails.
    * @param {string} method @param {string} path @param {unknown} [body] @param {string} [reason] */
-  async command(method, path, body, reason, opening = this.opening) {
-    const response = await this.desk.command(method, this.#url(path, { reason: reason?.trim() }, opening), body);
-    if (response.as_of) this.saw(opening, response.as_of);
-    return response;
+  command(method, path, body, reason, opening = this.opening) {
+    return this.list.client(opening).command(method, path, body, reason);
   }
 
   /** Sends a command and shows the success or error message. Returns null if the command failed.

@@ -3,6 +3,7 @@
 // to act on it.
 
 import { activeAlarm, currentPause } from "../monitoring/alarms.js";
+import { seatsLeft } from "../hall/seats-left.js";
 import { hasShop } from "./links.js";
 import { button, byId, html, redraw } from "../widgets/markup.js";
 import { infoDialog } from "../widgets/dialogs.js";
@@ -16,9 +17,11 @@ import { units } from "../localization/messages/units.messages.js";
 const MANUAL_ADMISSION_COUNT = 10;
 
 /** A sentence that summarises the sale's progress. @param {Shell} shell */
-function progressText({ status, watch: monitor, zone, showings }) {
+function progressText(shell) {
+  const { status, watch: monitor, zone, showings } = shell;
   const hasSeats = showings.length > 0;
-  const { free, booked } = monitor.sales?.total ?? status.seats;
+  const free = seatsLeft(shell);
+  const { booked } = monitor.sales?.total ?? status.seats;
   const [opensAt, freeSeats, sold] = [formatShortTime(status.opens_at, zone), units.seats(free), units.seats(booked)];
   const [lobby, waiting] = [formatPeople(status.lobby), formatPeople(status.waiting)];
   const soldOutTime = monitor.pace.goneAt && formatShortTime(monitor.pace.goneAt, zone);
@@ -34,6 +37,7 @@ function progressText({ status, watch: monitor, zone, showings }) {
       return messages.saleOver(sold);
     default:
       if (!hasSeats) return messages.inQueue(waiting);
+      if (status.ended) return messages.saleOver(sold);
       if (status.sold_out) return messages.soldOut;
       if (!soldOutTime) return messages.seatsLeft(freeSeats);
       return messages.sellOutForecast(freeSeats, soldOutTime);

@@ -81,11 +81,30 @@ export const en = {
     "nothing-due": "It was also paid elsewhere. Give the money back.",
     "booking-cancelled": "The booking was cancelled. Give the money back.",
     "payment-due": "The amount due had changed. Settle it at the box office.",
-    other: "Record it at the box office.",
   }),
+  settleAtBoxOffice: "Settle it at the box office.",
+  amountChanged: "The amount due has changed. Collect the new amount instead.",
+  countsOnUploadDay: "Offline payments count in the till on the day they are uploaded.",
+
+  sharedEntrance: "Shared entrance for all halls",
+  oneShowing: "Check in one showing only",
+  allHalls: "All halls",
+  venue: "Venue",
+  /** @param {string} from @param {string} until */
+  admissionWindow: (from, until) => `Admits showings that start from ${from} to ${until}.`,
+  tooEarly: "Too early",
+  tooLate: "Too late",
+  checkVenue: "Check the venue",
+  admitAnyway: "Admit anyway",
+  whichShowing: "Which showing?",
+  whichShowingAdvice: "Several bookings have this reference. Scan the QR code, or choose the showing on the ticket.",
+  otherEvent: "Another event",
+  otherEventAdvice: "This door cannot check in this ticket.",
 
   listSaved: "The guest list is saved on this device.",
-  offlineWithoutList: "Offline, and this device has no guest list for this showing.",
+  /** @param {number} saved @param {number} total */
+  listsSaved: (saved, total) => `Guest lists saved on this device: ${saved} of ${total}.`,
+  listMissing: "A showing’s guest list is missing on this device. Use a printed one.",
   /** @param {string} since @param {number} unsent */
   offlineSince: (since, unsent) => `Offline since ${since}. Keep scanning. Check-ins waiting to sync: ${unsent}.`,
   markResolved: "Mark as resolved",

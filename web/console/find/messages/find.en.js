@@ -64,7 +64,10 @@ export const en = {
   noPersonalData: "Names, phone numbers and email addresses are stored by the shop, not here.",
   searchLabel: "Reference, scanned code, queue ticket, payment or seat",
   search: "Find",
-  noResults: "No results in this opening.",
+  noResults: "No results in this or any current opening.",
+  /** @param {number} count */
+  moreElsewhere: (count) => `${count} more in other openings.`,
+  incomplete: "Some openings could not be searched. Try again.",
   /** @param {number} count */
   tooManyResults: (count) => `Showing the first ${count}. To narrow a seat search, type the showing before the seat.`,
   /** @param {number} count */

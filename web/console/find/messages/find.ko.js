@@ -52,7 +52,9 @@ export const ko = {
   noPersonalData: "이름, 전화번호, 메일 주소는 여기에 없습니다. 예매 사이트에 있습니다.",
   searchLabel: "예매 번호, QR 코드, 대기표, 결제 번호 또는 좌석",
   search: "찾기",
-  noResults: "이 티켓 오픈에서는 찾지 못했습니다.",
+  noResults: "이 티켓 오픈과 진행 중인 티켓 오픈에서 찾지 못했습니다.",
+  moreElsewhere: (count) => `다른 티켓 오픈에 ${count}건이 더 있습니다.`,
+  incomplete: "일부 티켓 오픈은 검색하지 못했습니다. 다시 시도하세요.",
   tooManyResults: (count) => `처음 ${count}건입니다. 좌석 앞에 회차 이름을 붙여 보세요.`,
   resultCount: (count) => `${count}건을 찾았습니다.`,
 };

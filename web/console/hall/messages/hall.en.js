@@ -9,6 +9,7 @@ export const en = {
 
   seatsLeftSuffix: " left",
   cancelled: "cancelled",
+  over: "over",
   showings: "Showings",
   editShowing: "Change prices, postpone, cancel…",
   availableByCategory: "Available by category",
@@ -104,4 +105,34 @@ export const en = {
   book: "Book",
   /** @param {string} reference */
   booked: (reference) => `Booked. Reference: ${reference}.`,
+  /** @param {string} reference */
+  alreadyBooked: (reference) => `Already booked at another till, as ${reference}. Do not collect the money again.`,
+  paidTwice:
+    "Already booked at another till. Your payment is listed under Refunds: give it back, and mark it as refunded.",
+  holdChanged: "Nothing was booked, because the hold was changed or released meanwhile. Check the seats again.",
+
+  blockFuture: "Block in all future showings…",
+  freeFuture: "Put on sale in all future showings…",
+  /** @param {string} seats */
+  blockFutureTitle: (seats) => `Take ${seats} off sale in all future showings?`,
+  blockFutureNote: "Bookings and holds stay as they are, and are listed afterwards.",
+  /** @param {string} seats */
+  freeFutureTitle: (seats) => `Put ${seats} on sale in all future showings?`,
+  /** @param {string} reason */
+  freeFutureNote: (reason) => `Only blocks with the reason “${reason}” are lifted.`,
+  noFutureShowings: "This hall has no future showings.",
+  /** @param {number} done @param {number} total */
+  showingsDone: (done, total) => `Showings done: ${done} of ${total}.`,
+  repeatForRest: "Repeat the action for the rest.",
+  /** @param {string} seats @param {string} showings */
+  blockedIn: (seats, showings) => `Blocked ${seats} in ${showings}.`,
+  /** @param {string} seats @param {string} showings */
+  onSaleIn: (seats, showings) => `Put ${seats} on sale in ${showings}.`,
+  /** @param {string} showings */
+  notBlockedIn: (showings) => `Not blocked in ${showings}`,
+  /** @param {string} seats */
+  takenSeats: (seats) => `Sold or held: ${seats}. Move the guests, then block again.`,
+  /** @param {string} seats */
+  missingSeats: (seats) => `Not in this showing’s seating plan: ${seats}.`,
+  close: "Close",
 };

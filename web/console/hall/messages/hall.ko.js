@@ -10,6 +10,7 @@ export const ko = {
 
   seatsLeftSuffix: "석",
   cancelled: "취소됨",
+  over: "종료",
   showings: "회차",
   editShowing: "가격·회차 변경, 연기, 취소…",
   availableByCategory: "등급별 잔여석",
@@ -95,4 +96,24 @@ export const ko = {
   receiptNote: "영수증 번호나 메모 (선택)",
   book: "예매하기",
   booked: (reference) => `예매했습니다. 예매 번호: ${reference}`,
+  alreadyBooked: (reference) => `다른 창구에서 이미 예매했습니다(${reference}). 다시 받지 마세요.`,
+  paidTwice:
+    "다른 창구에서 이미 예매했습니다. 이 결제는 환불 목록에 있습니다. 받은 금액을 돌려주고 환불 완료로 표시하세요.",
+  holdChanged: "그사이 선점이 바뀌었거나 해제되어 예매하지 않았습니다. 좌석을 다시 확인하세요.",
+
+  blockFuture: "남은 모든 회차에서 판매 중지…",
+  freeFuture: "남은 모든 회차에서 판매 재개…",
+  blockFutureTitle: (seats) => `남은 모든 회차에서 ${seats} 판매를 중지할까요?`,
+  blockFutureNote: "기존 예매와 선점은 그대로 두고, 끝난 뒤 목록으로 보여 드립니다.",
+  freeFutureTitle: (seats) => `남은 모든 회차에서 ${seats} 판매를 재개할까요?`,
+  freeFutureNote: (reason) => `사유가 “${reason}”인 좌석만 판매를 재개합니다.`,
+  noFutureShowings: "이 상영관에는 남은 회차가 없습니다.",
+  showingsDone: (done, total) => `${total}개 회차 중 ${done}개를 처리했습니다.`,
+  repeatForRest: "나머지는 다시 실행하세요.",
+  blockedIn: (seats, showings) => `${seats} 판매 중지: ${showings}.`,
+  onSaleIn: (seats, showings) => `${seats} 판매 재개: ${showings}.`,
+  notBlockedIn: (showings) => `판매를 중지하지 못함: ${showings}`,
+  takenSeats: (seats) => `판매 또는 선점됨: ${seats}. 좌석을 옮긴 뒤 다시 판매를 중지하세요.`,
+  missingSeats: (seats) => `이 회차의 좌석 배치도에 없음: ${seats}.`,
+  close: "닫기",
 };

@@ -48,5 +48,7 @@ export const en = {
   linkLabel: "Fans queue and buy here",
   close: "Close",
 
+  /** @param {string} title */
+  continuesIn: (title) => `These showings are past. Go to the next ones: ${title}`,
   noOpenings: "There are no openings yet.",
 };

@@ -1,0 +1,107 @@
+// @ts-check
+// A door's check-in registers, one per showing, and their synchronisation with the server.
+
+import { ApiError } from "../shell/api-client.js";
+import { CheckInRegister } from "./check-ins.js";
+import { readCode } from "./door-code.js";
+import { DoorConnection, isRejection } from "./door-connection.js";
+import { offlineCheckIns, offlinePayments, openingsWithRecords } from "./offline-records.js";
+import { problemKind } from "../localization/problems.js";
+
+export class DoorRegisters {
+  /** @type {Map<string, CheckInRegister>} */
+  #registers = new Map();
+  #shell;
+
+  /** @param {import("../shell/shell.js").Shell} shell */
+  constructor(shell) {
+    this.#shell = shell;
+    this.connection = new DoorConnection(shell);
+  }
+
+  get all() {
+    return [...this.#registers.values()];
+  }
+
+  /** This browser's offline records in every opening that the key covers, because a door may have moved on to the next
+   * opening before it is back online. */
+  get records() {
+    return openingsWithRecords()
+      .filter((opening) => this.#shell.covers(opening))
+      .map((opening) => ({ opening, checkIns: offlineCheckIns(opening), payments: offlinePayments(opening) }));
+  }
+
+  /** A showing's register, with the guest list that this device has stored. @param {string} opening @param {string} showing */
+  async open(opening, showing) {
+    const key = `${opening}/${showing}`;
+    const register =
+      this.#registers.get(key) ?? new CheckInRegister(this.#shell.list.client(opening), showing, this.connection);
+    this.#registers.set(key, register);
+    await register.list.restore();
+    return register;
+  }
+
+  /** Frees the memory of registers that are no longer needed. @param {(register: CheckInRegister) => boolean} isOver */
+  close(isOver) {
+    for (const [key, register] of this.#registers) if (isOver(register)) this.#registers.delete(key);
+  }
+
+  /** Decodes a code, and verifies it with the most recently downloaded keys. @param {string} code */
+  readCode(code) {
+    const [newest] = this.all.map(({ list }) => list).sort((a, b) => b.listedAt - a.listedAt);
+    return readCode(code, newest?.verificationKeys ?? []);
+  }
+
+  /** The showing that a code is for. Undefined if it is unknown, or the key does not cover its opening.
+   * @param {{opening: string, showing: string}} claims */
+  async showingOf({ opening, showing }) {
+    if (!this.#shell.covers(opening)) return undefined;
+    const client = this.#shell.list.client(opening);
+    const find = () => client.showings.find((candidate) => candidate.showing === showing);
+    try {
+      if (!find()) await this.connection.ifOnline(() => client.refresh());
+    } catch (error) {
+      if (!isRejection(error)) throw error;
+    }
+    return find();
+  }
+
+  /** Uploads the offline records, and downloads the guest lists of `due`. @param {CheckInRegister[]} due */
+  async catchUp(due) {
+    const { connection } = this;
+    for (const { list } of this.all) await list.followOtherTabs();
+    try {
+      await this.#upload();
+      const keys = due.length > 0 || connection.offlineSince ? await this.#fetchVerificationKeys() : [];
+      for (const register of due) await register.downloadList(keys);
+      connection.offlineSince = 0;
+    } catch (error) {
+      // A `view-behind` error delays only the booking list. The server can still decide check-ins, so stay online.
+      if (error instanceof ApiError && problemKind(error.document) === "view-behind") connection.offlineSince = 0;
+      else connection.goOffline(error);
+    }
+  }
+
+  /** Uploads each record through its showing's register, whose list then has it even if the network fails again. */
+  async #upload() {
+    for (const { opening, checkIns, payments } of this.records) {
+      for (const { showing } of checkIns.unsent) await this.open(opening, showing);
+      for (const payment of payments.unsent) {
+        // A payment names no showing. If no list has its booking, there is none to update.
+        const listing = this.all.find(({ list }) => list.find(payment.reference)?.id === payment.booking);
+        await (listing ?? (await this.open(opening, ""))).uploadPayment(payment);
+      }
+      for (const record of checkIns.unsent) await (await this.open(opening, record.showing)).uploadCheckIn(record);
+    }
+  }
+
+  /** @returns {Promise<JsonWebKey[] | null>} Null if the server has no receipt keys, and so issues no codes either */
+  async #fetchVerificationKeys() {
+    try {
+      return (await this.#shell.desk.read("/.well-known/usher-receipts.json")).keys;
+    } catch (error) {
+      if (isRejection(error)) return null;
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,50 @@
+// @ts-check
+// The parts of the door screen that only a shared entrance has: its venue, its time window and its showings.
+
+import { admissionWindow } from "./entrance-window.js";
+import { arrivalCounts } from "./door-status.js";
+import { shortShowingLabel } from "./showing-chooser.js";
+import { isSameName } from "../hall/same-hall.js";
+import { html, redraw, table } from "../widgets/markup.js";
+import { formatTime, number } from "../localization/localization.js";
+import { messages } from "./messages/door.messages.js";
+
+/** @param {import("../shell/shell.js").Shell} shell @param {import("./shared-entrance.js").SharedEntrance} entrance */
+export function entrancePanels(shell, entrance) {
+  /** @type {HTMLSelectElement} */
+  const chooser = html("select", {
+    "aria-label": messages.venue,
+    onchange: () => shell.go("door", { entrance: 1, venue: chooser.value }),
+  });
+  const timeWindow = html("p", { class: "window" });
+  const overview = html("div", { class: "admitting" });
+
+  function show() {
+    const showings = entrance.openings.flatMap((opening) => opening.showings);
+    const venues = [...new Set([entrance.venue, ...showings.map(({ venue }) => venue ?? "")])];
+    redraw(
+      chooser,
+      venues
+        .filter((venue, index) => venues.findIndex((other) => isSameName(other, venue)) === index)
+        .map((venue) => html("option", { value: venue }, [messages.allHalls, venue].filter(Boolean).join(" · "))),
+    );
+    const zone = showings.find(({ venue }) => isSameName(venue, entrance.venue))?.time_zone;
+    const { from, until } = admissionWindow(shell.now());
+    redraw(timeWindow, messages.admissionWindow(formatTime(from, zone), formatTime(until, zone)));
+    const rows = entrance.admitting
+      .flatMap(({ details, guests }) => (details ? [{ details, ...arrivalCounts(guests) }] : []))
+      .sort((a, b) => Date.parse(a.details.starts_at) - Date.parse(b.details.starts_at))
+      .map(({ details, arrived, expected }) => [
+        shortShowingLabel({ ...details, venue: null }),
+        `${number(arrived)} / ${number(expected)}`,
+      ]);
+    redraw(
+      overview,
+      rows.length > 0
+        ? table(messages.nextShowings, [messages.showing, messages.checkedInColumn], rows)
+        : html("p", { class: "soft" }, messages.noShowings),
+    );
+  }
+
+  return { chooser, timeWindow, overview, show };
+}

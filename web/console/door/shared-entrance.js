@@ -1,0 +1,133 @@
+// @ts-check
+// An entrance to all halls of a venue. It finds each ticket's showing in the current openings, admits it if it starts
+// around now, and otherwise leaves the decision to staff.
+
+import { ignoreApiError } from "../shell/api-client.js";
+import { SharedRecord } from "../shell/storage.js";
+import { isRejection } from "./door-connection.js";
+import { isListOutdated, objectionTo, showingsToStore } from "./entrance-window.js";
+
+/**
+ * @import { CheckInRegister, Verdict } from "./check-ins.js"
+ * @import { CodeClaims } from "./door-code.js"
+ * @import { Credential } from "./offline-records.js"
+ * @import { Shell, Showing, Status } from "../shell/shell.js"
+ */
+/** @typedef {{opening: string, showing: string}} ShowingKey */
+
+const ADMITTING_LIST_INTERVAL_MS = 10_000;
+const OTHER_LIST_INTERVAL_MS = 300_000;
+/** Limits each round of downloads, so that uploads and the screen do not wait for a whole day's lists. */
+const MAX_DOWNLOADS_PER_ROUND = 12;
+
+export class SharedEntrance {
+  /** @type {import("../shell/opening-client.js").OpeningClient[]} */
+  openings = [];
+  /** The registers whose guest lists are kept for offline use. @type {CheckInRegister[]} */
+  stored = [];
+  #programme;
+  #storedVersions = "";
+  #shell;
+  #registers;
+
+  /** @param {Shell} shell @param {import("./door-registers.js").DoorRegisters} registers @param {string} venue */
+  constructor(shell, registers, venue) {
+    this.#shell = shell;
+    this.#registers = registers;
+    this.#programme = new SharedRecord(`door-openings/${shell.me.prefixes}`);
+    this.venue = venue;
+  }
+
+  /** The registers of the showings that are admitted now. */
+  get admitting() {
+    return this.stored.filter(({ details }) => details && !objectionTo(details, this.venue, this.#shell.now()));
+  }
+
+  /** Starts from what this device has stored, without the network. */
+  async restore() {
+    const { list, selected } = this.#shell;
+    /** @type {{status: Status, showings: Showing[]}[]} */
+    const stored = (await this.#programme.read()) ?? [];
+    for (const copy of stored) list.client(copy.status.opening).restore(copy);
+    const known = new Set([selected, ...stored.map(({ status }) => list.client(status.opening))]);
+    this.openings = [...known].filter(({ status }) => !status.rehearsal);
+    await this.#openRegisters();
+  }
+
+  async #loadOpenings() {
+    this.openings = (await this.#shell.list.current()).filter(({ showings }) => showings.length > 0);
+    const versions = JSON.stringify(this.openings.map(({ status: it }) => [it.opening, it.showings_version, it.rules]));
+    if (versions === this.#storedVersions) return;
+    this.#storedVersions = versions;
+    const copies = this.openings.map(({ status, showings }) => ({ status, showings }));
+    await this.#programme.write(copies).catch((error) => reportError(error));
+  }
+
+  async #openRegisters() {
+    const now = this.#shell.now();
+    this.#registers.close(({ details }) => !details || isListOutdated(details, now));
+    const wanted = showingsToStore(this.openings, this.venue, now);
+    this.stored = await Promise.all(
+      wanted.map(({ opening, showing }) => this.#registers.open(opening, showing.showing)),
+    );
+  }
+
+  async catchUp() {
+    // If this fails, the openings that are already known still work.
+    await this.#loadOpenings().catch(ignoreApiError);
+    await this.#openRegisters();
+    const { admitting } = this;
+    const due = this.stored
+      .filter((it) => it.isListDue(admitting.includes(it) ? ADMITTING_LIST_INTERVAL_MS : OTHER_LIST_INTERVAL_MS))
+      .sort((a, b) => a.list.listedAt - b.list.listedAt)
+      .slice(0, MAX_DOWNLOADS_PER_ROUND);
+    // Only a download shows whether the connection has been lost or is back.
+    const isInDoubt = this.#registers.connection.offlineSince > 0 || this.#shell.watch.unheardSince !== null;
+    await this.#registers.catchUp(due.length === 0 && isInDoubt ? this.stored.slice(0, 1) : due);
+  }
+
+  /** @param {Credential} credential @param {CodeClaims | null} claims @param {string} door @returns {Promise<Verdict>} */
+  async check(credential, claims, door) {
+    const found = "reference" in credential ? await this.#lookUp(credential.reference) : claims ? [claims] : [];
+    if (found.length === 0) return { outcome: this.#registers.connection.offlineSince ? "unlisted" : "unknown" };
+    const choices = [];
+    for (const key of found) {
+      const booked = await this.#registers.showingOf(key);
+      if (!booked || this.#shell.list.client(key.opening).status.rehearsal) return { outcome: "other-event" };
+      const register = await this.#registers.open(key.opening, key.showing);
+      choices.push({ booked, register, admit: () => register.scan(credential, claims, door) });
+    }
+    if (choices.length > 1) return { outcome: "ambiguous", choices };
+    const [{ booked, admit }] = choices;
+    const objection = objectionTo(booked, this.venue, this.#shell.now());
+    if (objection === "cancelled") return { outcome: "cancelled" };
+    return objection ? { outcome: objection, booked, choices } : admit();
+  }
+
+  /** The showings that have a booking with this reference, which is unique only within an opening.
+   * @param {string} reference @returns {Promise<ShowingKey[]>} */
+  async #lookUp(reference) {
+    const onServer = await this.#registers.connection.ifOnline(() => this.#lookUpOnServer(reference));
+    const onDevice = [];
+    for (const { list, client, showing } of this.#registers.all.filter((it) => this.openings.includes(it.client))) {
+      await list.followOtherTabs();
+      if (list.find(reference) || list.isReplaced(reference)) onDevice.push({ opening: client.opening, showing });
+    }
+    return [...new Map([...onDevice, ...(onServer ?? [])].map((key) => [key.opening, key])).values()];
+  }
+
+  /** @param {string} reference @returns {Promise<ShowingKey[]>} */
+  async #lookUpOnServer(reference) {
+    await this.#loadOpenings();
+    const lookups = this.openings.map(async (client) => {
+      try {
+        const { showing } = await client.read(`/bookings/${encodeURIComponent(reference)}`);
+        return showing ? [{ opening: client.opening, showing }] : [];
+      } catch (error) {
+        if (isRejection(error)) return [];
+        throw error;
+      }
+    });
+    return (await Promise.all(lookups)).flat();
+  }
+}

@@ -1,0 +1,163 @@
+// @ts-check
+// Blocks a broken seat in all future showings of its hall, in every current opening, and puts it on sale again.
+
+import { ApiError, errorMessage } from "../shell/api-client.js";
+import { isSameHall, sameSeat } from "./same-hall.js";
+import { idsOf, seatNames } from "./seat-actions.js";
+import { isOver } from "./seats-left.js";
+import { confirmDialog, showDialog } from "../widgets/dialogs.js";
+import { groupBy } from "../widgets/group-by.js";
+import { loggedField } from "../widgets/logged-field.js";
+import { html } from "../widgets/markup.js";
+import { localizedTitle } from "../localization/localization.js";
+import { problemKind } from "../localization/problems.js";
+import { showingLabel } from "../showings/showing-label.js";
+import { showingPlace } from "../../shared/showing-name.js";
+import { messages } from "./messages/hall.messages.js";
+import { units } from "../localization/messages/units.messages.js";
+
+/**
+ * @import { Seat } from "./hall-drawing.js"
+ * @import { SeatSelection } from "./seat-actions.js"
+ * @import { Shell, Showing } from "../shell/shell.js"
+ */
+/** @typedef {{client: import("../shell/opening-client.js").OpeningClient, showing: Showing}} Target */
+
+/** The showings in the selection's hall that are neither over nor cancelled, soonest first.
+ * @param {SeatSelection} selection @returns {Promise<Target[]>} */
+async function futureShowings({ shell, showing: id }) {
+  const { selected } = shell;
+  const origin = selected.showings.find(({ showing }) => showing === id);
+  // What staff try out in a rehearsal must not change a real sale.
+  const others = selected.status.rehearsal ? [] : await shell.list.current({ reload: true });
+  return [...new Set([selected, ...others])]
+    .flatMap((client) => client.showings.map((showing) => ({ client, showing })))
+    .filter(
+      ({ client, showing }) => origin && isSameHall(showing, origin) && !showing.cancelled && !isOver(client, showing),
+    )
+    .sort((a, b) => Date.parse(a.showing.starts_at) - Date.parse(b.showing.starts_at));
+}
+
+/** Asks for confirmation, and returns the showings to change: none if staff decline.
+ * @param {SeatSelection} selection @param {{title: string, yes: string, note: string, fields?: Node[]}} dialog */
+async function confirmShowings(selection, { note, ...dialog }) {
+  const targets = await futureShowings(selection);
+  if (targets.length === 0) {
+    selection.shell.tell(messages.noFutureShowings, true);
+    return [];
+  }
+  const counts = [...groupBy(targets, ({ client }) => client)].map(
+    ([{ status, opening }, { length }]) => `${localizedTitle(status)} (${opening}): ${units.showings(length)}`,
+  );
+  const subject = showingPlace(targets[0].showing);
+  return (await confirmDialog({ ...dialog, subject, lines: [...counts, note], no: messages.cancel })) ? targets : [];
+}
+
+/** Changes one showing after another, and stops at the first failure. Returns whether it reached the end.
+ * @param {Shell} shell @param {Target[]} targets @param {(target: Target, planSeats: Seat[]) => Promise<void>} change */
+async function changeEach(shell, targets, change) {
+  let done = 0;
+  try {
+    for (const target of targets) {
+      shell.tell(messages.showingsDone(done, targets.length));
+      await change(target, (await target.client.hall(target.showing.plan)).seats);
+      done += 1;
+    }
+    return true;
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    shell.tell(`${errorMessage(error)} ${messages.showingsDone(done, targets.length)} ${messages.repeatForRest}`, true);
+    return false;
+  } finally {
+    void shell.refresh();
+  }
+}
+
+/** Blocks those of `seats` that are not held or sold, and returns the others.
+ * @param {Target} target @param {Seat[]} seats @param {string} reason @returns {Promise<Seat[]>} */
+async function blockUnlessTaken(target, seats, reason) {
+  if (seats.length === 0) return [];
+  try {
+    await target.client.command("PATCH", `/showings/${target.showing.showing}/seats`, { block: idsOf(seats), reason });
+    return [];
+  } catch (error) {
+    if (!(error instanceof ApiError) || problemKind(error.document) !== "seats-taken") throw error;
+    /** @type {{seat: string}[]} */
+    const conflicts = error.document.seats;
+    const taken = seats.filter(({ id }) => conflicts.some(({ seat }) => seat === id));
+    if (taken.length === 0) throw error;
+    const others = seats.filter((seat) => !taken.includes(seat));
+    return [...taken, ...(await blockUnlessTaken(target, others, reason))];
+  }
+}
+
+/** @param {SeatSelection} selection @param {string} [knownReason] Why the seat is blocked in the selected showing */
+export async function blockInFutureShowings(selection, knownReason) {
+  const { shell, seats } = selection;
+  const reason = html("input", {
+    name: "reason",
+    required: true,
+    maxlength: 200,
+    autocomplete: "off",
+    value: knownReason,
+  });
+  const targets = await confirmShowings(selection, {
+    title: messages.blockFutureTitle(seatNames(seats)),
+    note: messages.blockFutureNote,
+    fields: [loggedField(messages.reason, reason, "wide")],
+    yes: messages.blockSeats,
+  });
+  if (targets.length === 0) return;
+  /** @type {Node[]} */
+  const exceptions = [];
+  const isComplete = await changeEach(shell, targets, async (target, planSeats) => {
+    const missing = seats.filter((seat) => !sameSeat(planSeats, seat));
+    const found = seats.flatMap((seat) => sameSeat(planSeats, seat) ?? []);
+    const taken = await blockUnlessTaken(target, found, reason.value);
+    if (taken.length + missing.length === 0) return;
+    const { client, showing } = target;
+    const href = shell.link("hall", { opening: client.opening, showing: showing.showing, seat: taken[0]?.id });
+    exceptions.push(
+      html(
+        "span",
+        {},
+        html("a", { href }, showingLabel(showing)),
+        html("br"),
+        taken.length > 0 && messages.takenSeats(seatNames(taken)),
+        missing.length > 0 && ` ${messages.missingSeats(seatNames(missing))}`,
+      ),
+    );
+  });
+  if (!isComplete) return;
+  shell.tell(messages.blockedIn(seatNames(seats), units.showings(targets.length - exceptions.length)));
+  if (exceptions.length === 0) return;
+  await showDialog({
+    title: messages.notBlockedIn(units.showings(exceptions.length)),
+    lines: exceptions,
+    no: messages.close,
+  });
+}
+
+/** Lifts only the blocks that have this reason, so that seats which are kept for another purpose stay off sale.
+ * @param {SeatSelection} selection @param {string} reason */
+export async function putOnSaleInFutureShowings(selection, reason) {
+  const { shell, seats } = selection;
+  const targets = await confirmShowings(selection, {
+    title: messages.freeFutureTitle(seatNames(seats)),
+    note: messages.freeFutureNote(reason),
+    yes: messages.putOnSale,
+  });
+  if (targets.length === 0) return;
+  let changed = 0;
+  const isComplete = await changeEach(shell, targets, async ({ client, showing }, planSeats) => {
+    const path = `/showings/${showing.showing}/seats`;
+    const free = [];
+    for (const { id } of seats.flatMap((seat) => sameSeat(planSeats, seat) ?? [])) {
+      if ((await client.fresh(`${path}/${encodeURIComponent(id)}`)).reason === reason) free.push(id);
+    }
+    if (free.length === 0) return;
+    await client.command("PATCH", path, { free });
+    changed += 1;
+  });
+  if (isComplete) shell.tell(messages.onSaleIn(seatNames(seats), units.showings(changed)));
+}

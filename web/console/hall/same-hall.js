@@ -1,0 +1,20 @@
+// @ts-check
+// Recognises a venue, a hall and a seat in another opening, where their ids may differ.
+
+/** @typedef {{venue?: string | null, hall?: string | null, plan: string}} Located */
+
+/** @param {string | null | undefined} name */
+const normalize = (name) => (name ?? "").normalize("NFKC").toLowerCase().replace(/\s+/g, " ").trim();
+
+/** @param {string | null | undefined} a @param {string | null | undefined} b */
+export const isSameName = (a, b) => normalize(a) === normalize(b);
+
+/** @param {Located} a @param {Located} b */
+export const isSameHall = (a, b) => isSameName(a.venue, b.venue) && isSameName(a.hall ?? a.plan, b.hall ?? b.plan);
+
+/** Finds a seat in another plan of its hall by its label, because plan editors generate new ids.
+ * @template {{id: string, label: string}} Seat @param {Seat[]} seats @param {Seat} wanted */
+export function sameSeat(seats, wanted) {
+  const labelled = seats.filter(({ label }) => label === wanted.label);
+  return labelled.length === 1 ? labelled[0] : labelled.find(({ id }) => id === wanted.id);
+}
