@@ -60,6 +60,11 @@ export interface QueueState extends Activity {
   isWaitlisted: boolean;
   /** Whether the visitor has declined the free seats and waits for others. */
   hasDeclined: boolean;
+  /** Whether the phase is `left` because the member took their place to another device. */
+  hasMoved: boolean;
+  /** While admitted or away, how many turns the visitor has missed; null until usher has said so. Once it reaches
+   * `status.rules.misses`, missing another turn loses the place. */
+  missedTurns: number | null;
   /** False if the browser blocks storage, so that a reload loses the place. */
   isSaved: boolean;
   /** Why the state may be out of date, such as `no-response`. The SDK retries, and clears this once it succeeds. */
@@ -67,7 +72,12 @@ export interface QueueState extends Activity {
 }
 
 export interface Queue extends Store<QueueState> {
-  /** Joins the queue, with an entry claim if the opening needs one. After a finished visit, takes a new place. */
+  /** Switches both stores to the claim's member, without using one of their visits. With `claims.member_tickets`, also
+   * loads their bookings from other devices. The next `join` sends the claim, unless it is given another. */
+  signIn(options: { claim: string }): Promise<void>;
+  /** The same as the module's `signOut`. */
+  signOut(): void;
+  /** Joins the queue. An entry claim signs its member in first. After a finished visit, takes a new place. */
   join(options?: { claim?: string }): Promise<void>;
   /** Enters the seat window once admitted, and resolves to a pass. Call it again to renew the pass. */
   enter(): Promise<string>;
@@ -86,6 +96,9 @@ export interface Queue extends Store<QueueState> {
 /** Creates a visitor's queue store. It sends no request before the first subscription or command. Without a DOM, a
  * subscription that ends at once, as in a server-side render, starts nothing either. */
 export function createQueue(options: QueueOptions): Queue;
+
+/** Hides the member's places, holds and bookings in all openings and tabs of this origin, until they sign in again. */
+export function signOut(): void;
 
 export interface Seat {
   id: string;
@@ -157,8 +170,14 @@ export interface Booking {
   reference: string | null;
   state: "booked" | "cancelled";
   showing: string;
+  /** The film, time and hall, also while offline. Null only if this device has never loaded them. */
+  showingDetails: Showing | null;
   places: Place[];
-  /** The admission code, and its QR code as an SVG path to stroke in a square of `size` units. */
+  /** The ids of the seats that have been checked in. */
+  usedSeats: string[];
+  /** Whether the booking was found by signing in, or by `addTicket`. `cancel` works only on the device that booked. */
+  isFromOtherDevice: boolean;
+  /** The admission code, and its QR code as an SVG path to stroke black on white in a square of `size` units. */
   code: { text: string; qr: string; size: number } | null;
   /** Whether the showing has ended. */
   isPast: boolean;
@@ -217,6 +236,8 @@ export interface Seats extends Store<SeatsState> {
   confirm(hold: string): Promise<Booking>;
   /** Cancels a booking, if `status.rules.cancel_until_s` allows it. */
   cancel(booking: string): Promise<Booking>;
+  /** Adds the ticket with this admission code to `bookings`, as when a payment returns in another browser. */
+  addTicket(code: string): Promise<void>;
 }
 
 /** Returns the store of the visitor's seats, holds and bookings. Each queue has only one seats store. */

@@ -1,6 +1,7 @@
 // @ts-check
 // The SDK for a booking frontend: `usher-client/browser`. It wraps the modules in web/ that usher's own pages use.
 
-export { createQueue } from "./browser/queue.js";
+export { createQueue } from "./browser/visitor.js";
 export { createSeats } from "./browser/seats.js";
 export { UsherError } from "./errors.js";
+export { signOut } from "../web/shared/member.js";

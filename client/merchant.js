@@ -75,6 +75,8 @@ export function createMerchant({ baseUrl, key, attempts, timeoutMs = 15_000 }) {
     confirm: (path, body) => unwrap(api.PUT(BOOKING, { params: { path }, body })),
     cancelBooking: (path) => unwrap(api.DELETE(BOOKING, { params: { path } })),
     cancelSeat: (path) => unwrap(api.DELETE(`${BOOKING}/seats/{seat}`, { params: { path } })),
+    cancelForVisitor: ({ seat, ...path }) =>
+      unwrap(api.POST(`${BOOKING}/visitor-cancellation`, { params: { path }, body: { seat } })),
     doorCode: (path) => unwrap(api.POST(`${BOOKING}/code`, { params: { path }, body: {} })),
     markRefundPaid: (path) => unwrap(api.PUT("/v1/openings/{opening}/refunds/{refund}/payment", { params: { path } })),
     queueTicket: (path) => unwrap(api.GET("/v1/openings/{opening}/tickets/{ticket}", { params: { path } })),

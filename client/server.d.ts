@@ -47,6 +47,8 @@ export interface Merchant {
   confirm(ids: Ids<"booking">, payment: Schemas["BookingBody"]): Promise<Schemas["BookingAnswer"]>;
   cancelBooking(ids: Ids<"booking">): Promise<Schemas["BookingAnswer"]>;
   cancelSeat(ids: Ids<"booking" | "seat">): Promise<Schemas["BookingAnswer"]>;
+  /** Cancels a booking, or one `seat`, only if its visitor could: within `cancel_until_s`, and before check-in. */
+  cancelForVisitor(ids: Ids<"booking"> & { seat?: string }): Promise<Schemas["BookingAnswer"]>;
   /** The booking's admission code, as text and as a QR code. */
   doorCode(ids: Ids<"booking">): Promise<Schemas["CodeAnswer"]>;
   markRefundPaid(ids: Ids<"refund">): Promise<Schemas["PaidBackAnswer"]>;

@@ -4,20 +4,13 @@
 import { Changes } from "../../web/seats/changes.js";
 import { HoldSchedule } from "../../web/seats/hold-schedule.js";
 import { Holds } from "../../web/seats/holds.js";
-import { hasEnded, inTicketOrder } from "../../web/seats/ticket-order.js";
-import { Problem } from "../../web/shared/session.js";
+import { hasEnded, inTicketOrder, usedSeats } from "../../web/seats/ticket-order.js";
 import { StoredList } from "../../web/shared/stored-list.js";
 import { UsherError } from "../errors.js";
-import { reuse } from "./store.js";
+import { ignoreProblem, reuse } from "./store.js";
 
-/** @import { Booking, Hold } from "../browser.js" */
+/** @import { Booking, Hold, Showing } from "../browser.js" */
 /** @typedef {any} HoldRecord An element of `Holds.all`. */
-
-/** Ignores an API error from reading a hold or booking, because `HoldSchedule` repeats the read later.
- * @param {unknown} error */
-function ignoreProblem(error) {
-  if (!(error instanceof Problem)) throw error;
-}
 
 export class Purchases {
   #queue;
@@ -64,7 +57,10 @@ export class Purchases {
       reference: booking.reference,
       state: booking.state,
       showing,
+      showingDetails: this.#showingOf(showing, booking.booking),
       places,
+      usedSeats: usedSeats(record),
+      isFromOtherDevice: Boolean(record.isFound),
       code: code && booking.state === "booked" ? { text: code.code, qr: code.qr, size: code.size } : null,
       isPast: this.isPast(record),
       changes: this.#changes.ofPurchase(record),
@@ -72,24 +68,44 @@ export class Purchases {
     };
   };
 
+  /** A booking's showing: the current one, or else the one that was saved with it.
+   * @param {string} showing @param {string} bookingId @returns {Showing | null} */
+  #showingOf(showing, bookingId) {
+    const details = this.#auditorium.showingOf(showing) ?? this.#copies.get(bookingId)?.showingDetails;
+    return details?.showing === showing ? /** @type {Showing} */ (details) : null;
+  }
+
+  /** Earlier releases saved fewer fields. @param {Booking} saved @returns {Booking} */
+  #describeCopy(saved) {
+    const { session, visit } = this.#queue;
+    const showingDetails = this.#showingOf(saved.showing, saved.id);
+    return {
+      ...saved,
+      showingDetails,
+      usedSeats: saved.usedSeats ?? [],
+      isFromOtherDevice: saved.isFromOtherDevice ?? false,
+      isPast: saved.isPast || hasEnded(showingDetails ?? undefined, session.now(), visit.status?.rules),
+      changes: saved.changes ?? [],
+      isSavedCopy: true,
+    };
+  }
+
   isPast = (/** @type {{showing: string}} */ { showing }) =>
     hasEnded(this.#auditorium.showingOf(showing), this.#queue.session.now(), this.#queue.visit.status?.rules);
 
   /** The current bookings, each of which is also saved on this device. @returns {Booking[]} */
   get bookings() {
-    const bookings = this.holds.all.flatMap((record) => {
+    const bookings = [...this.holds.all, ...this.holds.member.all].flatMap((record) => {
       if (record.booking) {
         const booking = this.describeBooking(record);
         this.#save(booking);
         return [booking];
       }
       const saved = this.#hasLoaded && record.bookingId && this.#copies.get(record.bookingId);
-      return saved
-        ? [{ ...saved, isPast: saved.isPast || this.isPast(saved), changes: saved.changes ?? [], isSavedCopy: true }]
-        : [];
+      return saved ? [this.#describeCopy(saved)] : [];
     });
-    return inTicketOrder(bookings, ({ showing, state, isPast }) => ({
-      showing: this.#auditorium.showingOf(showing),
+    return inTicketOrder(bookings, ({ showingDetails, state, isPast }) => ({
+      showing: showingDetails ?? undefined,
       isCancelled: state === "cancelled",
       isPast,
     }));
@@ -113,14 +129,19 @@ export class Purchases {
   load(asOf) {
     this.holds.adopt(asOf);
     this.#hasLoaded = true;
-    this.#onChange();
     void this.review(false);
+    this.#onChange();
   }
 
   /** @param {boolean} isBusy @param {(record: HoldRecord) => boolean} [isSkipped] */
   review(isBusy, isSkipped = () => false) {
     const due = this.schedule.startReview(isBusy).filter((record) => !isSkipped(record));
-    return Promise.all(due.map((record) => this.reload(record)));
+    return Promise.all([...due.map((record) => this.reload(record)), this.reviewMemberTickets(isSkipped)]);
+  }
+
+  /** @param {(record: HoldRecord) => boolean} [isSkipped] */
+  reviewMemberTickets(isSkipped) {
+    return this.holds.member.review(isSkipped).then(this.#onChange);
   }
 
   /** @param {HoldRecord} record */
@@ -136,6 +157,14 @@ export class Purchases {
     this.#onChange();
     // Reload the queue ticket, because the visit may have ended with the hold.
     if (before === "live" && record.state !== "live") await visit.refreshTicket(record.asOf);
+  }
+
+  /** @param {string} code */
+  async addTicket(code) {
+    const { session } = this.#queue;
+    const { booking } = await session.send("POST", `${session.base}/codes`, { mine: false, body: { code } });
+    this.holds.member.addLink(booking, code);
+    await this.reviewMemberTickets();
   }
 
   /** Loads a booking's admission code, unless it is known. @param {HoldRecord} record */

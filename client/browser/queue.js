@@ -1,16 +1,14 @@
 // @ts-check
 // The queue store: the state and commands of a `Visit`, kept consistent across a browser's tabs.
 
+import { currentKey } from "../../web/shared/member.js";
 import { Session } from "../../web/shared/session.js";
 import { aheadNow } from "../../web/waiting-room/place.js";
 import { Visit } from "../../web/waiting-room/visit.js";
 import { Store, closedError, reuse, toUsherError } from "./store.js";
 
-/** @import { Queue, QueueOptions, QueueState } from "../browser.js" */
+/** @import { QueueOptions, QueueState } from "../browser.js" */
 /** @import { Problem } from "../../web/shared/session.js" */
-
-/** @type {WeakMap<Queue, QueueController>} Lets `createSeats` reach the protocol objects behind a queue. */
-export const controllers = new WeakMap();
 
 /** @type {Omit<QueueState, "isBusy" | "error">} */
 const INITIAL_STATE = {
@@ -24,6 +22,8 @@ const INITIAL_STATE = {
   deadline: null,
   isWaitlisted: false,
   hasDeclined: false,
+  hasMoved: false,
+  missedTurns: null,
   isSaved: true,
   connectionError: null,
 };
@@ -37,6 +37,8 @@ export const hasMovedOn = (before, after) =>
 export class QueueController {
   /** Called with each opening status, including the stored copy that is used during an outage. */
   onStatus = (/** @type {any} */ _status) => {};
+  /** Called when the codes of the member's tickets have been stored. @type {() => Promise<unknown> | void} */
+  onCodes = () => {};
   /** This queue's store, and its seats store if it has one. @type {Pick<Store<any>, "clearError">[]} */
   stores = [];
   /** The latest `already-served` refusal, until a join succeeds. @type {Problem | null} */
@@ -48,16 +50,21 @@ export class QueueController {
   /** @type {Promise<void> | null} */
   #joining = null;
   #hasStarted = false;
+  #handovers;
 
-  /** @param {QueueOptions} options */
-  constructor({ baseUrl, opening, retryForMs = 120_000 }) {
+  /** @param {QueueOptions} options @param {() => void} onStart */
+  constructor({ baseUrl, opening, retryForMs = 120_000 }, onStart) {
     if (typeof baseUrl !== "string" || !opening) throw new TypeError("`createQueue` needs `baseUrl` and `opening`.");
-    this.session = new Session(opening, { baseUrl: baseUrl.replace(/\/+$/, ""), retryForMs });
+    this.session = new Session(opening, { baseUrl: baseUrl.replace(/\/+$/, ""), retryForMs, key: currentKey(opening) });
+    this.#handovers = this.session.recall("handovers");
     /** @type {Store<Omit<QueueState, "isBusy" | "error">>} */
     this.store = new Store({
       initial: INITIAL_STATE,
       read: (previous) => this.#read(previous),
-      start: () => this.#start(),
+      start: () => {
+        onStart();
+        return this.#start();
+      },
       outdatesError: hasMovedOn,
       closed: this.closed,
       onUseAfterClose: this.reportClosed,
@@ -79,6 +86,12 @@ export class QueueController {
       onViewHealth: publish,
       onTrouble: this.onTrouble,
     });
+  }
+
+  /** False once somebody else uses the browser, or a sign-in has handed this member more of what it had stored. */
+  get isCurrent() {
+    const { session } = this;
+    return session.key === currentKey(session.opening) && session.recall("handovers") === this.#handovers;
   }
 
   /** The latest known fields of the queue ticket, or null. @returns {any} */
@@ -159,8 +172,9 @@ export class QueueController {
     this.visit.place.told(await (isInside ? session.leaveWindow(onTrouble) : session.leave(onTrouble)));
   }
 
-  close() {
-    this.#closeController.abort();
+  /** @param {Error} reason What unfinished commands reject with. */
+  close(reason) {
+    this.#closeController.abort(reason);
     this.visit.stop();
   }
 
@@ -205,29 +219,10 @@ export class QueueController {
       deadline: deadline ?? null,
       isWaitlisted: isQueued && place.isWaitlisted,
       hasDeclined: isQueued && place.hasDeclined,
+      hasMoved: phase === "left" && Boolean(ticket.moved_to),
+      missedTurns: this.visit.missedTurns.count,
       isSaved: this.session.isSaved,
       connectionError: this.#connectionError,
     };
   }
-}
-
-/** @type {typeof import("../browser.js").createQueue} */
-export function createQueue(options) {
-  const controller = new QueueController(options);
-  const { store, session, visit, onTrouble } = controller;
-  /** @type {Queue} */
-  const queue = {
-    subscribe: store.subscribe,
-    getSnapshot: store.getSnapshot,
-    getServerSnapshot: store.getServerSnapshot,
-    join: ({ claim } = {}) => controller.join(claim),
-    enter: () => controller.run(() => visit.enter(onTrouble)),
-    decline: () => controller.run(() => visit.decline(onTrouble)),
-    joinWaitlist: () => controller.run(() => visit.place.joinWaitlist(onTrouble)),
-    leave: () => controller.run(() => controller.leave()),
-    now: () => session.now(),
-    close: () => controller.close(),
-  };
-  controllers.set(queue, controller);
-  return queue;
 }

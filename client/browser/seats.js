@@ -6,9 +6,10 @@ import { Auditorium } from "../../web/seats/auditorium.js";
 import { pause } from "../../web/shared/session.js";
 import { UsherError } from "../errors.js";
 import { Purchases } from "./purchases.js";
-import { controllers, hasMovedOn } from "./queue.js";
+import { hasMovedOn } from "./queue.js";
 import { SeatList } from "./seat-list.js";
 import { Store, reuse } from "./store.js";
+import { visitors } from "./visitor.js";
 
 /** @import { Queue, Seats, SeatsState, Showing } from "../browser.js" */
 /** @import { Problem } from "../../web/shared/session.js" */
@@ -76,6 +77,7 @@ class SeatsController {
     /** @type {Purchases} */
     this.purchases = new Purchases(queue, this.auditorium, publish);
     this.allowance = new Allowance(queue.session, this.purchases.holds, this.auditorium);
+    queue.onCodes = () => this.store.start().then(() => this.purchases.reviewMemberTickets());
   }
 
   get #isInside() {
@@ -86,7 +88,7 @@ class SeatsController {
     const { status, place } = this.queue.visit;
     if (!status || !takesJoins(status) || place.isLive) return false;
     if (!place.isOver && this.#isStillRefused(status.rules)) return false;
-    const { lastVisitState } = this.queue;
+    const lastVisitState = this.queue.lastVisitState ?? (this.purchases.holds.member.own.length > 0 && "done");
     return !lastVisitState || this.allowance.mayRejoin(status.rules, lastVisitState);
   }
 
@@ -261,16 +263,47 @@ const stores = new WeakMap();
 
 /** @type {typeof import("../browser.js").createSeats} */
 export function createSeats(queue) {
-  const queueController = controllers.get(queue);
-  if (!queueController) throw new TypeError("`createSeats` needs the result of `createQueue`.");
-  const seats = stores.get(queue) ?? seatsOf(new SeatsController(queueController));
+  const visitor = visitors.get(queue);
+  if (!visitor) throw new TypeError("`createSeats` needs the result of `createQueue`.");
+  const seats = stores.get(queue) ?? seatsOf(visitor);
   stores.set(queue, seats);
   return seats;
 }
 
-/** @param {SeatsController} controller @returns {Seats} */
-function seatsOf(controller) {
-  const { store, auditorium, queue } = controller;
+/** @param {import("./visitor.js").Visitor} visitor @returns {Seats} */
+function seatsOf(visitor) {
+  let controller = new SeatsController(visitor.controller);
+  /** The present person's controller. */
+  const current = () => {
+    const queue = visitor.controller;
+    if (controller.queue !== queue) {
+      const previous = controller.store;
+      controller = new SeatsController(queue);
+      controller.store.takeOver(previous);
+    }
+    return controller;
+  };
+  visitor.onSwitch = current;
+  const commands = () => commandsOf(current());
+  return {
+    subscribe: (listener) => current().store.subscribe(listener),
+    getSnapshot: () => current().store.getSnapshot(),
+    getServerSnapshot: controller.store.getServerSnapshot,
+    select: (showing) => commands().select(showing),
+    hold: (request) => commands().hold(request),
+    swap: (id, request) => commands().swap(id, request),
+    extend: (id) => commands().extend(id),
+    release: (id) => commands().release(id),
+    startPayment: (id, options) => commands().startPayment(id, options),
+    confirm: (id) => commands().confirm(id),
+    cancel: (id) => commands().cancel(id),
+    addTicket: (code) => commands().addTicket(code),
+  };
+}
+
+/** @param {SeatsController} controller @returns {Omit<Seats, keyof import("../browser.js").Store<State>>} */
+function commandsOf(controller) {
+  const { auditorium, queue } = controller;
   const { holds, describeHold, describeBooking } = controller.purchases;
   const take = async (/** @type {{showing?: string}} */ request) => {
     const record = await holds.take({ ...request, showing: request.showing ?? (await controller.selectedShowing()) });
@@ -278,12 +311,9 @@ function seatsOf(controller) {
     return record;
   };
   return {
-    subscribe: store.subscribe,
-    getSnapshot: store.getSnapshot,
-    getServerSnapshot: store.getServerSnapshot,
     select(showing) {
       if (!auditorium.showingOf(showing)) throw new RangeError(`No showing ${showing}. Use an id from \`showings\`.`);
-      void auditorium.look(showing);
+      auditorium.select(showing);
     },
     hold: (request) => controller.run(() => take(request)).then(describeHold),
     swap: (id, request) => controller.change("hold", id, (record) => holds.swap(record, request)).then(describeHold),
@@ -298,6 +328,11 @@ function seatsOf(controller) {
       });
       return { opening: queue.session.opening, hold: id, payment: paymentId, pass };
     },
+    addTicket: (code) =>
+      controller.store.run(
+        () => controller.purchases.addTicket(code),
+        async () => {},
+      ),
     confirm: (id) => controller.change("hold", id, (record) => holds.confirm(record)).then(describeBooking),
     cancel: (id) => controller.change("booking", id, (record) => holds.cancel(record)).then(describeBooking),
   };

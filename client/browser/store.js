@@ -24,6 +24,17 @@ export const closedError = () =>
       "effect's cleanup, which React's StrictMode runs at once.",
   });
 
+export const signedOutError = () =>
+  new UsherError(401, {
+    type: "urn:usher:problem:signed-out",
+    detail: "Somebody signed in or out during this command, which may have taken effect. Sign in again to see.",
+  });
+
+/** Ignores an API error of a read that is repeated later. @param {unknown} error */
+export function ignoreProblem(error) {
+  if (!(error instanceof Problem)) throw error;
+}
+
 /**
  * @template {object} State
  * @typedef {object} Source
@@ -31,7 +42,7 @@ export const closedError = () =>
  * @property {(previous?: State) => State} read Computes the current state.
  * @property {() => Promise<void>} start Runs once, before the first subscription or command.
  * @property {(before: State, after: State) => boolean} outdatesError Whether the last command's error no longer applies.
- * @property {AbortSignal} closed
+ * @property {AbortSignal} closed Its reason is the error for the commands that it cuts short.
  * @property {() => void} onUseAfterClose
  */
 
@@ -68,13 +79,23 @@ export class Store {
 
   subscribe = (/** @type {(state: State & import("../browser.js").Activity) => void} */ listener) => {
     if (this.#source.closed.aborted) this.#source.onUseAfterClose();
+    const listeners = this.#listeners;
     listener(this.getSnapshot());
-    this.#listeners.add(listener);
+    listeners.add(listener);
     // A server-side render subscribes only to read the state, and has unsubscribed before a timer can fire.
     if (globalThis.document) void this.start();
     else if (!this.#started) setTimeout(() => this.#listeners.size > 0 && this.start());
-    return () => void this.#listeners.delete(listener);
+    return () => void listeners.delete(listener);
   };
+
+  /** Takes the subscribers of the previous person's store, and sends them this one's state.
+   * @param {Store<State>} previous */
+  takeOver(previous) {
+    this.#listeners = previous.#listeners;
+    previous.#listeners = new Set();
+    if (previous.#started || this.#listeners.size > 0) void this.start();
+    this.#notify();
+  }
 
   /** Clears the last command's error, or only a temporary one. */
   clearError({ onlyIfRetryable = false } = {}) {
@@ -90,9 +111,13 @@ export class Store {
       next.error = this.#error = null;
     if (Object.entries(next).every(([key, value]) => Reflect.get(previous, key) === value)) return;
     this.#snapshot = next;
+    this.#notify();
+  };
+
+  #notify() {
     for (const listener of this.#listeners) {
       try {
-        listener(this.#snapshot);
+        listener(this.getSnapshot());
       } catch (error) {
         // Rethrow asynchronously. Throwing here would stop the heartbeat or polling loop that published the change.
         queueMicrotask(() => {
@@ -100,7 +125,7 @@ export class Store {
         });
       }
     }
-  };
+  }
 
   /**
    * Runs a command, and shows its progress and failure in the state.
@@ -114,13 +139,13 @@ export class Store {
     this.#error = null;
     this.publish();
     try {
-      if (closed.aborted) throw closedError();
+      if (closed.aborted) throw closed.reason;
       await this.start();
       return await command();
     } catch (error) {
       if (error instanceof Problem && !error.passing) await onRefusal(error);
       const isCutShort = closed.aborted && error instanceof Problem && error.passing;
-      const failure = isCutShort ? closedError() : error instanceof Problem ? toUsherError(error) : error;
+      const failure = isCutShort ? closed.reason : error instanceof Problem ? toUsherError(error) : error;
       if (failure instanceof UsherError) this.#error = failure;
       throw failure;
     } finally {

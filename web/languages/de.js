@@ -24,7 +24,7 @@ const waitingRoomMessages = {
   chooseSeats: "Plätze wählen",
   noLine: "Niemand wartet. Sie kommen sofort hinein.",
   joining: "Sie werden eingereiht…",
-  waitingText: "Lassen Sie die Seite offen. Mehr müssen Sie nicht tun.",
+  waitingText: "Lassen Sie die Seite offen und den Bildschirm an. Ein gesperrtes Handy verpasst Ihren Aufruf.",
   ahead: "Vor Ihnen",
   nowServing: "Aufgerufen bis",
   yourNumber: "Ihre Nummer",
@@ -38,9 +38,9 @@ const waitingRoomMessages = {
   seatsTakenTitle: "Die Plätze sind gerade vergeben worden",
   seatsTakenText: "Sie behalten Ihre Nummer und werden wieder aufgerufen, wenn Plätze frei werden.",
   wheelchairOnlyTitle: "Nur noch Rollstuhlplätze",
-  wheelchairOnlyText:
-    "Wenn Sie keinen brauchen, behalten Sie Ihre Nummer und werden aufgerufen, wenn andere Plätze frei werden.",
+  wheelchairOnlyText: "Brauchen Sie keinen, bleibt Ihre Nummer. Wir rufen sie auf, wenn andere Plätze frei werden.",
   decline: "Auf andere Plätze warten",
+  declineSure: "Auf die freien Plätze verzichten?",
   declinedTitle: "Sie warten auf andere Plätze",
   soldOutTitle: "Ausverkauft",
   soldOutHeld: (count) =>
@@ -64,6 +64,7 @@ const waitingRoomMessages = {
   turnText:
     "Treten Sie nicht rechtzeitig ein, ist der Nächste zuerst dran. Sie behalten Ihre Nummer, und wir rufen sie noch einmal auf.",
   turnLast: "Treten Sie nicht rechtzeitig ein, verfällt Ihr Platz.",
+  turnUnsure: "Wenn Sie nicht rechtzeitig eintreten, können Sie Ihren Platz verlieren.",
   insideTitle: "Plätze wählen",
   timeLeft: "Restzeit",
   leaveWindow: "Verlassen",
@@ -85,6 +86,7 @@ const waitingRoomMessages = {
   spentTitle: "Ihre Reihe ist vorbei",
   spentText: "Die Zeit zum Eintreten oder Wählen ist um.",
   closedTitle: "Der Vorverkauf ist beendet",
+  onSale: "Zum aktuellen Angebot",
   closedText: "Niemand wird mehr eingelassen. Ihr Ticket ist auf dem Gerät, mit dem Sie gebucht haben.",
   endedText: "Keine Vorstellung ist mehr im Verkauf. Ihr Ticket ist auf dem Gerät, mit dem Sie gebucht haben.",
   calledOffTitle: "Die Veranstaltung ist abgesagt",
@@ -94,8 +96,7 @@ const waitingRoomMessages = {
   fullTitle: "Die Schlange ist voll",
   fullText: "Mehr Menschen können nicht anstehen.",
   claimNeededTitle: "Bitte kommen Sie über die Seite des Veranstalters",
-  claimNeededText:
-    "Jede Person hat hier einen Platz. Melden Sie sich beim Veranstalter an und folgen Sie dem Link dort.",
+  claimNeededText: "Jede Person hat hier einen Platz. Melden Sie sich beim Veranstalter an und folgen Sie dem Link.",
   claimRefusedTitle: "Dieser Link gilt nicht mehr",
   claimRefusedText:
     "Die Links des Veranstalters gelten nur kurz. Gehen Sie zurück auf seine Seite und folgen Sie dem Link noch einmal.",
@@ -111,14 +112,15 @@ const waitingRoomMessages = {
     "Der Veranstalter hat Ihre Internetadresse für diesen Verkauf gesperrt. Das kann an anderen liegen, die sie mitbenutzen.",
   sourceSignIn: "Wenn Sie sich anmelden, gilt das nicht.",
   signIn: "Anmelden",
+  signInFailed: "Die Anmeldung hat nicht geklappt",
+  signOut: "Von dieser Seite abmelden",
   signInAgain: "Anmelden und wieder anstellen",
   signInForDraw: "Anmelden und an der Verlosung teilnehmen",
   tryAgain: "Erneut versuchen",
   deferOffer: "Sie können sich zum Verkaufsstart anstellen, hinter allen aus der Verlosung.",
   defer: "Nach der Verlosung anstellen",
   deferredTitle: "Sie stellen sich nach der Verlosung an",
-  deferredText:
-    "Lassen Sie diese Seite offen. Noch haben Sie keinen Platz: Die Seite fordert ihn zum Verkaufsstart an.",
+  deferredText: "Lassen Sie die Seite offen. Noch haben Sie keinen Platz: Die Seite fordert ihn zum Verkaufsstart an.",
   removedTitle: "Der Veranstalter hat Sie aus der Schlange entfernt",
   removedReason: (reason) => `Grund: ${reason}`,
   removedBooked: (reason) =>
@@ -141,8 +143,9 @@ const waitingRoomMessages = {
   elsewhereTitle: "Sie wählen gerade woanders Plätze",
   elsewhereText:
     "Sie sind mit einem anderen Gerät oder Browser drin. Machen Sie dort weiter, oder verlassen Sie es dort und stellen Sie sich hier an.",
-  manyTicketsTitle: "Sie haben zu oft das Gerät gewechselt",
-  manyTicketsText: "Machen Sie mit dem Gerät oder Browser weiter, den Sie zuletzt benutzt haben.",
+  manyTicketsTitle: "Sie haben alle Besuche aufgebraucht",
+  manyTicketsText:
+    "Pro Person sind hier 16 Besuche möglich, Gerätewechsel eingerechnet. Ihre Tickets und ein Platz auf einem anderen Gerät bleiben gültig. Weitere Plätze gibt es an der Kasse.",
   movedTitle: "Ihr Platz ist umgezogen",
   movedText:
     "Sie sind mit einem anderen Gerät oder Browser gekommen, und Ihr Platz ist mitgegangen. Um hier weiterzumachen, kommen Sie noch einmal über die Seite des Veranstalters.",
@@ -155,8 +158,7 @@ const waitingRoomMessages = {
   queuedTitle: "Sie sind in der Warteschlange",
   interrupted:
     "Der Dienst ist unterbrochen. Ihr Platz in der Schlange und reservierte Plätze bleiben; es geht von selbst weiter.",
-  updatesDelayed:
-    "Die Anzeige ist verzögert. Ihr Platz bleibt, und diese Seite meldet weiterhin, wenn Sie an der Reihe sind.",
+  updatesDelayed: "Die Anzeige ist verzögert. Ihr Platz bleibt, und diese Seite meldet weiterhin, wenn Sie dran sind.",
   canStillEnter: "Die Anzeige ist verzögert. Sie können jetzt eintreten.",
   canStillBook: "Die Anzeige freier Plätze ist möglicherweise veraltet. Sie können weiterhin reservieren und buchen.",
   ticketDelayed: "Ihre Buchung ist bestätigt. Ihr Ticket lässt sich gerade nicht laden und erscheint hier von selbst.",
@@ -314,9 +316,9 @@ const seatWindowMessages = {
   payWaiting: "Warten auf die Zahlung…",
   pay: "Zur Zahlung",
   payAgain: "Zurück zur Zahlung",
+  payElsewhere: "Nicht bezahlt. Versuchen Sie es erneut in dem Browser, in dem Sie die Plätze gewählt haben.",
   payingScreen: "Wir prüfen Ihre Zahlung",
-  payingNote:
-    "Bitte zahlen Sie nicht noch einmal. Sie können diese Seite schließen: Ihr Ticket erscheint hier, sobald die Zahlung bestätigt ist.",
+  payingNote: "Schon bezahlt? Zahlen Sie nicht erneut, Ihr Ticket erscheint hier. Sonst zahlen Sie rechtzeitig.",
   payingLate: "Kommt die Zahlung zu spät und sind die Plätze weg, erhalten Sie Ihr Geld zurück.",
   payBy: (at) => `Bitte zahlen Sie bis ${at}.`,
   payByLabel: "Zahlbar bis",
@@ -346,14 +348,18 @@ const seatWindowMessages = {
   venue: "Ort",
   hall: "Saal",
   door: "Zeigen Sie das am Einlass.",
+  keep: "Sichern Sie eine Kopie oder ein Bildschirmfoto: Der Browser kann das Ticket vergessen.",
+  used: "Am Einlass verwendet",
   due: (amount) => `${amount} vor Ort zahlen`,
   paid: "Bezahlt",
   savedCopy: (at) =>
     `Diese Kopie wurde am ${at} gespeichert und ist möglicherweise veraltet. Sie wird aktualisiert, sobald wieder eine Verbindung besteht.`,
   code: "Code für den Einlass",
   calendar: "In den Kalender",
+  calendarLink: "Ticket-Link in den Kalender aufnehmen. Wer den Eintrag sieht, kommt hinein.",
   save: "Ticket speichern",
   send: "An ein anderes Gerät senden",
+  copyLink: "Kopieren Sie den Link zu diesem Ticket. Wer ihn hat, kommt hinein.",
   sent: "Der Link zu diesem Ticket ist kopiert. Wer ihn hat, kommt hinein.",
   codeUnknown: "Zu diesem Link gibt es kein Ticket.",
   codeReplaced:

@@ -7,9 +7,10 @@ import { beginning as formatStart } from "../seats/showings.js";
 import { hasEnded } from "../seats/ticket-order.js";
 import { current as fetchCurrentOpenings } from "../shared/listing.js";
 import { languageMenu } from "../shared/language.js";
+import { followMember, takeSignOut } from "../shared/member.js";
 import { applyBranding, organiser } from "../shared/organiser.js";
 import { within as timeoutSignal } from "../shared/session.js";
-import { showingName } from "../shared/showing-name.js";
+import { filmTitle, showingName, showingPlace } from "../shared/showing-name.js";
 import { called as titleInLanguage, localMoment as formatLocalDateTime } from "../shared/words.js";
 
 /** @typedef {import("../shared/listing.js").Listed} Listed */
@@ -73,10 +74,13 @@ function openingRow(opening) {
 /** @param {import("../seats/saved-tickets.js").SavedTicket} ticket */
 function ticketRow(ticket) {
   const { opening, link, showing, seats, reference, payment, isCancelled } = ticket;
+  const film = ticket.film ?? filmTitle(languageTag, showing, ticket);
   const details = [
     showing && formatStart(languageTag, showing),
-    showing && showingName(languageTag, showing),
+    showing &&
+      (film === titleInLanguage(languageTag, showing) ? showingPlace(showing) : showingName(languageTag, showing)),
     [seats, reference].filter(Boolean).join(" · "),
+    ticket.used,
     payment?.isDue && hasEnded(showing, Date.now()) ? null : payment?.text,
   ];
   return element(
@@ -88,7 +92,7 @@ function ticketRow(ticket) {
       element(
         "span",
         { class: "lines" },
-        element("b", { textContent: titleInLanguage(languageTag, ticket) }),
+        element("b", { textContent: film }),
         isCancelled ? element("span", { class: "state", textContent: messages.seats.cancelled }) : null,
         ...details.filter(Boolean).map((text) => element("span", { textContent: text })),
       ),
@@ -143,11 +147,14 @@ async function loadOpenings() {
   renderStartPage();
 }
 
+takeSignOut();
+addEventListener("hashchange", takeSignOut);
 applyBranding();
 await languageMenu((newTag, newMessages) => {
   [languageTag, messages] = [newTag, newMessages];
   renderStartPage();
 });
+followMember(renderStartPage);
 $("retry").addEventListener("click", loadOpenings);
 // Reload the list when the back button restores this page from the browser's cache, since it may predate a booking.
 addEventListener("pageshow", ({ persisted }) => persisted && loadOpenings());

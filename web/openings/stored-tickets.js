@@ -1,7 +1,8 @@
 // @ts-check
-// Reads the admission tickets that any opening's page has saved on this device.
+// Reads the admission tickets that any opening's page has saved on this device, except other members'.
 
 import { hasEnded, inTicketOrder } from "../seats/ticket-order.js";
+import { currentKey } from "../shared/member.js";
 
 /** @typedef {import("../seats/saved-tickets.js").SavedTicket} SavedTicket */
 
@@ -20,7 +21,10 @@ function readTickets(key) {
 
 function ticketStorageKeys() {
   try {
-    return Object.keys(localStorage).filter((key) => /^usher:[^:]+:tickets(:|$)/.test(key));
+    return Object.keys(localStorage).filter((key) => {
+      const [, owner, opening] = key.match(/^(usher[^:]*:([^:]+)):tickets(:|$)/) ?? [];
+      return opening && owner === currentKey(opening);
+    });
   } catch {
     // The browser blocks access to storage, so there are no saved tickets.
     return [];

@@ -60,7 +60,7 @@ export class Allowance {
    * @param {Rules} rules */
   #isIdentified({ rejoin, claim_needed: needsClaim, presale }) {
     const session = this.#session;
-    if (!session.person || session.hasClaimOfAnotherPerson) return false;
+    if (!session.person) return false;
     // An opening ignores claims unless a rule needs them. Once it has identified people, it keeps doing so.
     if (rejoin || needsClaim || presale) session.noteClaimsIdentify();
     return session.claimsIdentify;
@@ -70,9 +70,10 @@ export class Allowance {
   #countedRecords(rules, isVisitOver) {
     const session = this.#session;
     const isIdentified = this.#isIdentified(rules);
-    return this.#holds.all.filter(({ secret, person }) =>
+    const own = this.#holds.all.filter(({ secret, person }) =>
       secret === session.secret ? isIdentified || !isVisitOver : isIdentified && session.isPerson(person),
     );
+    return isIdentified ? [...this.#holds.member.own, ...own] : own;
   }
 
   /** @param {HoldRecord[]} records */

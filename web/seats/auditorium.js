@@ -78,8 +78,6 @@ export class Auditorium {
   follow(status, needsHall) {
     const hasRecovered = this.#status?.seats_stale && !status.seats_stale;
     this.#status = status;
-    // The next visit starts with a new choice.
-    if (this.#needsHall && !needsHall) this.session.forget("picked");
     this.#needsHall = needsHall;
     this.#showings.follow(status);
     if (!needsHall || !this.showing) this.#selectShowing();
@@ -175,6 +173,12 @@ export class Auditorium {
   /** Selects a showing as the visitor's own choice. @param {string} showing */
   pick(showing) {
     this.session.remember("picked", showing);
+    this.select(showing);
+  }
+
+  /** Selects a showing. A choice that is made before joining is kept through a sign-in. @param {string} showing */
+  select(showing) {
+    if (!this.session.recall("place")) this.session.remember("picked-at", Date.now());
     void this.look(showing);
   }
 
@@ -262,6 +266,12 @@ export class Auditorium {
       for (const seat of this.hall.seats) if (this.isFree(seat)) this.#freeByCategory[seat.category] += 1;
     }
     return this.#freeByCategory;
+  }
+
+  /** Whether no seat is known to be held or booked, so that none can come back. */
+  get isEmpty() {
+    if (!this.hall) return !this.isMapUnavailable;
+    return this.free > 0 && !this.hall.seats.some((seat) => ["held", "booked"].includes(this.stateOf(seat)));
   }
 
   get free() {

@@ -21,10 +21,10 @@ function foldLine(line) {
 }
 
 /**
- * @param {{id: string, title: string, where: string, note: string, startsAt: number, endsAt: number | null, now: number}} entry
+ * @param {{id: string, title: string, where: string, note: string, url?: string, startsAt: number, endsAt: number | null, now: number}} entry
  * @returns {string}
  */
-export function calendar({ id, title, where, note, startsAt, endsAt, now }) {
+export function calendar({ id, title, where, note, url, startsAt, endsAt, now }) {
   const lines = [
     "BEGIN:VCALENDAR",
     "VERSION:2.0",
@@ -37,6 +37,7 @@ export function calendar({ id, title, where, note, startsAt, endsAt, now }) {
     `SUMMARY:${escapeText(title)}`,
     `LOCATION:${escapeText(where)}`,
     `DESCRIPTION:${escapeText(note)}`,
+    ...(url ? [`URL:${url}`] : []),
     "END:VEVENT",
     "END:VCALENDAR",
     "",

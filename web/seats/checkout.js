@@ -4,7 +4,7 @@ import { HoldSchedule } from "./hold-schedule.js";
 import { Holds } from "./holds.js";
 import { Purchase } from "./purchase.js";
 import { Problem } from "../shared/session.js";
-import { redirectWithPass } from "../shared/onward.js";
+import { redirectWithPass, ticketCode } from "../shared/onward.js";
 import { clock as formatDuration } from "../shared/words.js";
 
 /** The visitor is warned once, this long before a hold expires. */
@@ -22,6 +22,8 @@ export class Checkout {
     Object.assign(this, { session, page });
     this.holds = new Holds(session, page.onTrouble);
     this.#schedule = new HoldSchedule(session, this.holds);
+    /** Whether tickets that this device has only a code for are still to be loaded. */
+    this.isFinding = Boolean(ticketCode() || session.recall("codes")?.length);
   }
 
   #seatNames(holdRecord) {
@@ -69,8 +71,6 @@ export class Checkout {
   async #showRefusal(problem) {
     this.page.notice(() => this.#refusalText(problem));
     if (["gone", "not-inside", "wrong-state"].includes(problem.kind)) await this.page.onTicket(problem.document.as_of);
-    // Scroll to the notice, because on a phone the ticket's buttons are far below it.
-    document.getElementById("seat-notice").scrollIntoView({ block: "nearest" });
     await Promise.all(this.holds.live.map((holdRecord) => this.look(holdRecord)));
   }
 
@@ -120,17 +120,26 @@ export class Checkout {
     document.getElementById(`booking-${holdRecord.booking.booking}`)?.focus();
   }
 
-  /** Shares a ticket's link: through the phone's share sheet if there is one, otherwise through the clipboard. */
-  async send({ code: { code } }) {
-    const url = `${location.origin}${location.pathname}#ticket=${code}`;
-    try {
-      if (navigator.share && matchMedia("(pointer: coarse)").matches) return await navigator.share({ url });
-      await navigator.clipboard.writeText(url);
-      this.page.notice((words) => words.sent);
-    } catch (error) {
-      // `AbortError` means that the visitor dismissed the share sheet, which needs no notice.
-      if (error.name !== "AbortError") this.page.notice((words) => words.notCopied);
-    }
+  /** Loads the ticket in the page's address, and those that the member booked on other devices. */
+  async findAll() {
+    const code = ticketCode();
+    await Promise.all([code && this.find(code), this.findMemberTickets()]);
+    this.isFinding = false;
+    this.page.update();
+  }
+
+  async findMemberTickets(isSkipped) {
+    await this.holds.member.review(isSkipped);
+    for (const { showing } of this.holds.member.all) this.loadHall(showing);
+    this.page.update();
+  }
+
+  /** A hold or ticket is complete without the drawing of its hall, so a failure is ignored. */
+  loadHall(showing) {
+    this.page.auditorium.hallOf(showing).then(
+      () => this.page.update(),
+      () => {},
+    );
   }
 
   /** Loads and shows the ticket whose code came in a shared link. */
@@ -215,6 +224,7 @@ export class Checkout {
         .startReview(this.busy)
         .filter((holdRecord) => !isSkipped(holdRecord))
         .map((holdRecord) => this.look(holdRecord)),
+      this.findMemberTickets(isSkipped),
       ...this.holds.found
         .filter(({ booking }) => booking.state !== "cancelled")
         .map(({ code }) => this.find(code.code)),

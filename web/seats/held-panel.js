@@ -20,6 +20,7 @@ const MAX_STICKY_MENUS = 4;
  * @property {import("./checkout.js").Checkout} checkout
  * @property {(holdRecord: any) => string[]} changesOf
  * @property {(holdRecord: any) => boolean} isPast
+ * @property {typeof import("./ticket-keeping.js").keepingControls} [keepingControls] Loaded with the first ticket.
  */
 
 /**

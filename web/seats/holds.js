@@ -2,6 +2,7 @@
 // kept on this device before they are sent, so that an answer that was lost,
 // or a reload, loses nothing: the same request again has no second effect.
 
+import { MemberTickets } from "./member-tickets.js";
 import { isOlder, newest } from "../shared/as-of.js";
 import { uuid } from "../shared/digest.js";
 import { Problem } from "../shared/session.js";
@@ -37,12 +38,17 @@ export class Holds {
     Object.assign(this, { session, onTrouble });
     this.#stored = new StoredList(session, "holds", ({ hold }) => hold);
     this.all = this.#stored.items.map((kept) => ({ ...kept, state: "unknown", seats: [], places: [] }));
+    this.member = new MemberTickets(session, this);
     this.lost = session.recall("lost");
   }
 
   get opening() { return this.session.opening; }
   get live() { return this.all.filter(({ state }) => state === "live"); }
-  get booked() { return [...this.all.filter(({ booking }) => booking), ...this.found]; }
+  get booked() {
+    const own = [...this.all, ...this.member.all].filter(({ booking }) => booking);
+    // A shop sends the buyer to the ticket's link, also in the browser that has the booking.
+    return [...own, ...this.found.filter((found) => !own.some(({ booking }) => booking.reference === found.booking.reference))];
+  }
   /** Those that wait for a slow payment, and outlast the visit. */
   get slow() { return this.live.filter(({ payBy }) => payBy); }
 
@@ -167,7 +173,7 @@ export class Holds {
   /** Whether a saved ticket is no longer this device's. */
   isGone({ id, link }) {
     // Another tab may have booked since this one was loaded.
-    return link ? link === this.#replacedLink : !this.#stored.items.some(({ bookingId }) => bookingId === id);
+    return link ? link === this.#replacedLink : !this.member.has(id) && !this.#stored.items.some(({ bookingId }) => bookingId === id);
   }
 
   async extend(kept) {
@@ -222,17 +228,26 @@ export class Holds {
     }
   }
 
+  /** The ticket that a code belongs to. `send` retries, and `request` does not. */
+  async lookUp(code, how = "request") {
+    try {
+      const { qr, qr_size: size, booking, reference, due, check_ins, showing, seats, places } = await this.session[how]("POST", `${this.session.base}/codes`, { mine: false, body: { code } });
+      return { booking: { booking, reference, due, check_ins, state: "booked" }, showing, seats, places, code: { code, qr, size }, isFound: true };
+    } catch (problem) {
+      if (problem.kind !== "booking-cancelled") throw problem;
+      const { showing, reference } = claimsOf(code);
+      return { booking: { booking: reference, reference, state: "cancelled" }, showing, seats: [], places: [], isFound: true };
+    }
+  }
+
   /** Finds a ticket by its code. */
   async find(code) {
     try {
-      const { qr, qr_size: size, booking, reference, due, showing, seats, places } = await this.session.send("POST", `${this.session.base}/codes`, { mine: false, body: { code } });
-      this.found = [{ booking: { booking, reference, due, state: "booked" }, showing, seats, places, code: { code, qr, size }, isFound: true, link: code }];
+      this.found = [{ ...await this.lookUp(code, "send"), link: code }];
     } catch (problem) {
       this.found = [];
       if (problem.kind === "code-replaced") this.#replacedLink = code;
-      if (problem.kind !== "booking-cancelled") throw problem;
-      const { showing, reference } = claimsOf(code);
-      this.found = [{ booking: { booking: reference, reference, state: "cancelled" }, showing, seats: [], places: [], isFound: true, link: code }];
+      throw problem;
     }
   }
 

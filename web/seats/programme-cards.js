@@ -31,21 +31,6 @@ export function dayButton(tag, day, onChoose) {
   return choice;
 }
 
-/**
- * The poster, on a tile in a colour of the film's own that stands in if there is none or it does not load.
- * @param {string} film
- * @param {string} title
- * @param {string | null} poster
- */
-function cover(film, title, poster) {
-  const image = poster ? element("img", { alt: "", src: poster, onerror: () => image?.remove() }) : null;
-  const initial = title.replace(/^(The|An?) /, "").match(/[\p{L}\p{N}]/u)?.[0] ?? "";
-  const tile = element("div", { class: "cover", "aria-hidden": "true", "data-initial": initial }, image);
-  const hue = [...film].reduce((sum, letter) => (sum * 31 + (letter.codePointAt(0) ?? 0)) % 359, 160);
-  tile.style.setProperty("--hue", String(hue));
-  return tile;
-}
-
 /** @param {CardContext} context @param {Entry} entry */
 function timeButton({ tag, current, onPick }, { showing, day, date }) {
   const time = (/** @type {string} */ at) => timeOfDay(tag, Date.parse(at), zoneOf(showing));
@@ -89,11 +74,13 @@ export function filmCard(context, { film, places }) {
   // Some of a film's showings may lack the translation.
   const titles = places.flat().map(({ showing }) => titleInLanguage(tag, showing));
   const title = film ? (titles.find((each) => each !== film) ?? film) : titleInLanguage(tag, opening);
+  const cover = poster
+    ? element("img", { class: "cover", alt: "", src: poster, onerror: () => cover?.remove() })
+    : null;
   return element(
     "article",
     {},
-    cover(film, title, poster),
-    element("h3", {}, title),
+    element("h3", {}, cover, title),
     element("div", { class: "places" }, ...places.map((entries) => place(context, entries, title))),
   );
 }

@@ -31,7 +31,7 @@ export class ProgrammeView {
   /** @type {Page} */
   #page = { words: null, tag: "en", status: null, isShown: false, view: "" };
   /** Whether the visitor has asked for the programme, although a showing is selected. */
-  #isRequested = false;
+  #isRequested = history.state === "programme";
   /** Whether the visitor has seen a seat map in this visit. Showings that are added later must not take it away. */
   #hasSeenMap = false;
   #day = "";
@@ -61,10 +61,16 @@ export class ProgrammeView {
   /**
    * @param {import("./auditorium.js").Auditorium} auditorium
    * @param {() => void} onChange
+   * @param {() => void} onPick Called when the visitor has tapped a time.
    */
-  constructor(auditorium, onChange) {
+  constructor(auditorium, onChange, onPick) {
     this.auditorium = auditorium;
     this.onChange = onChange;
+    this.onPick = onPick;
+    addEventListener("popstate", ({ state }) => {
+      if (state === "programme") this.#open();
+      else if (state === "hall") this.#close();
+    });
     document.addEventListener("visibilitychange", () => this.#pollIfUncovered());
     $("showing").addEventListener("click", () => this.#open());
     $("programme-close").addEventListener("click", () => this.#close());
@@ -130,6 +136,11 @@ export class ProgrammeView {
   }
 
   #close() {
+    // The hall gets one entry in the browser's history, so that Back returns to the programme.
+    if (history.state !== "hall") {
+      history.replaceState("programme", "");
+      history.pushState("hall", "");
+    }
     this.#isRequested = false;
     this.onChange();
     scrollTo(0, 0);
@@ -142,6 +153,7 @@ export class ProgrammeView {
   #pick(showing) {
     this.auditorium.pick(showing);
     this.#close();
+    this.onPick();
   }
 
   #show(day = this.#day, limit = PAGE_SIZE) {

@@ -2,7 +2,8 @@
 // Arranges an opening's showings as a cinema lists them: by day, then by film, then by venue and hall.
 
 import { zoneOf } from "./showings.js";
-import { showingNameParts } from "../shared/showing-name.js";
+import { namesFilms } from "../shared/showing-name.js";
+import { businessDay } from "../shared/venue-calendar.js";
 
 /**
  * @typedef {import("./showings.js").Showing} Showing
@@ -17,10 +18,6 @@ import { showingNameParts } from "../shared/showing-name.js";
  *
  * @typedef {{film: string, places: Entry[][]}} Film Each place is one hall's showings, in order of time.
  */
-
-/** A showing before this hour belongs to the evening before. Must match query/src/staff/sales/business_day.rs. */
-const DAY_START_HOUR = 5;
-const DAY_MS = 86_400_000;
 
 /** How people type the letters that Unicode does not split into a base letter and an accent.
  * @type {Record<string, string>} */
@@ -55,9 +52,8 @@ function daysOf(showing) {
   wallClocks.set(timeZone, clock);
   const parts = clock.formatToParts(Date.parse(showing.starts_at));
   const { year, month, day, hour } = Object.fromEntries(parts.map(({ type, value }) => [type, Number(value)]));
-  const midnight = Date.UTC(year, month - 1, day);
-  const isoDate = (/** @type {number} */ ms) => new Date(ms).toISOString().slice(0, 10);
-  return { date: isoDate(midnight), day: isoDate(hour < DAY_START_HOUR ? midnight - DAY_MS : midnight) };
+  const local = new Date(Date.UTC(year, month - 1, day, hour)).toISOString().slice(0, 16);
+  return { date: local.slice(0, 10), day: businessDay(local) };
 }
 
 /**
@@ -66,8 +62,7 @@ function daysOf(showing) {
  * @returns {Entry[]}
  */
 export function programme(showings) {
-  // An opening for a single event may use hall names as its showings' titles. Do not offer those as films.
-  const hasFilms = !showings.every((showing) => showing.hall && !showingNameParts("", { ...showing, venue: "" }).hall);
+  const hasFilms = namesFilms(showings);
   /** @type {Map<string, ReturnType<typeof daysOf>>} */
   const daysByStart = new Map();
   return showings

@@ -4,6 +4,7 @@
 
 import { changeNotices } from "./change-notices.js";
 import { button, element, fill as renderIfChanged, say as setText } from "./element.js";
+import { showNotice } from "./notice.js";
 import { Purchase } from "./purchase.js";
 import { beginning as formatStart } from "./showings.js";
 import { called as titleInLanguage } from "../shared/words.js";
@@ -51,7 +52,7 @@ export class PurchaseNews {
       words.holdLost(names),
       lost.wasPaying && words.payingLate,
     ];
-    setText($("hold-lost"), sentences.filter(Boolean).join(" "));
+    showNotice($("hold-lost"), sentences.filter(Boolean).join(" "));
   }
 
   /** A cancelled ticket is listed below the valid ones, and a phone hides all tickets behind the seat map. */

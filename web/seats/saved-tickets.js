@@ -3,10 +3,12 @@
 // module is loaded only once there is a booking.
 
 import { element, fill as renderIfChanged } from "./element.js";
+import { keepingControls } from "./ticket-keeping.js";
 import { hasEnded, inTicketOrder } from "./ticket-order.js";
 import { ticketCard, ticketList } from "./ticket-panel.js";
 import { LANGUAGES } from "../shared/language.js";
 import { ticketCode } from "../shared/onward.js";
+import { filmTitle } from "../shared/showing-name.js";
 import { StoredList } from "../shared/stored-list.js";
 import { localMoment as formatLocalDateTime } from "../shared/words.js";
 
@@ -36,6 +38,8 @@ async function storePage() {
 }
 
 export class SavedTickets {
+  /** The page gets these from here, so that a crowd in the queue does not download them. */
+  keepingControls = keepingControls;
   /** The tickets passed to the last `update`, as JSON. */
   #lastTicketsJson = "[]";
   #isPageStored = false;
@@ -53,8 +57,15 @@ export class SavedTickets {
     // it.
     const copies = this.#stored.items
       .filter(({ link }) => !link || link === ticketCode())
-      .map((copy) => ({ ...copy, isPast: copy.isPast || hasEnded(copy.showing, session.now()) }));
-    this.shown = inTicketOrder(copies, (copy) => copy);
+      .map((copy) => ({
+        ...copy,
+        // Releases before 0.6.0 did not save the headline.
+        film: copy.film ?? filmTitle(document.documentElement.lang, copy.showing, copy),
+        isPast: copy.isPast || hasEnded(copy.showing, session.now()),
+      }));
+    // A booking can be saved both as this device's own and from its link.
+    const latest = new Map(copies.sort((a, b) => a.savedAt - b.savedAt).map((copy) => [copy.reference, copy]));
+    this.shown = inTicketOrder([...latest.values()], (copy) => copy);
   }
 
   /**
@@ -66,9 +77,11 @@ export class SavedTickets {
     const current = JSON.stringify(tickets);
     if (current === this.#lastTicketsJson && !this.shown.some(isGone)) return;
     this.#lastTicketsJson = current;
-    const confirmed = new Set(tickets.map(storageId));
+    const confirmed = new Set(tickets.flatMap((ticket) => [storageId(ticket), ticket.reference]));
     const { opening } = this.session;
-    this.shown = this.shown.filter((copy) => !isGone(copy) && !confirmed.has(storageId(copy)));
+    this.shown = this.shown.filter(
+      (copy) => !isGone(copy) && !confirmed.has(storageId(copy)) && !confirmed.has(copy.reference),
+    );
     for (const copy of this.#stored.items.filter(isGone)) this.#stored.delete(storageId(copy));
     for (const ticket of tickets) this.#stored.put({ ...ticket, opening, title, titles, savedAt: this.session.now() });
     if (this.#isPageStored || tickets.length === 0) return;
@@ -82,7 +95,7 @@ export class SavedTickets {
     area.hidden = this.shown.length === 0;
     renderIfChanged(area, [tag, this.shown.map(({ id }) => id)], () =>
       ticketList({ words, tag }, area, this.shown, (ticket) => {
-        const copy = ticketCard(words, { ...ticket, id: `saved-${ticket.id}` });
+        const copy = ticketCard({ words, tag, keepingControls }, ticket, null, `saved-${ticket.id}`);
         (copy.querySelector(".code") ?? copy.firstElementChild)?.after(
           element("p", {
             class: "warning changed",

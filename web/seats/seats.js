@@ -8,6 +8,8 @@ import { RESERVED, alternative, orphans } from "./choice.js";
 import { say } from "./element.js";
 import { nearest } from "./hall.js";
 import { showHeld } from "./held-panel.js";
+import { showNotice } from "./notice.js";
+import { PaymentReturn } from "./payment-return.js";
 import { Prices } from "./prices.js";
 import { Purchase } from "./purchase.js";
 import { PurchaseNews } from "./purchase-news.js";
@@ -18,7 +20,7 @@ import { SectionMap } from "./section-map.js";
 import { showTickets } from "./ticket-panel.js";
 import { Wallet } from "./wallet.js";
 import { money } from "../shared/money.js";
-import { takePayment, ticketCode } from "../shared/onward.js";
+import { filmTitle } from "../shared/showing-name.js";
 import { clock, localMoment, time } from "../shared/words.js";
 
 const $ = (id) => document.getElementById(id);
@@ -37,8 +39,7 @@ export class SeatWindow {
   /** The section of a large hall that is looked at. */
   #section = null;
   #drawn = {};
-  /** Whether the last payment is known to have failed. */
-  #paysAgain = false;
+  #payment = new PaymentReturn();
   #news = new PurchaseNews(this);
   /** Makes the notice from a language's words, so that it follows a change of language. */
   #notice = null;
@@ -82,8 +83,10 @@ export class SeatWindow {
   get isTicketDelayed() { return this.#holds.all.some(({ state, booking, isDelayed }) => isDelayed && !booking && state === "booked"); }
   get booked() { return this.wallet.upcoming; }
   get hasOnlyPastTickets() { return this.wallet.isAllPast && !this.isAsking && !this.awaitsPayment; }
-  /** Whether a ticket is shown that was sent here. */
-  get hasFound() { return this.#holds.found.length > 0; }
+  /** Whether a ticket is shown that was sent here, or that the member booked on another device. */
+  get hasFound() { return this.#holds.found.length > 0 || this.wallet.current.some(({ isFound }) => isFound); }
+  /** Whether there is no hold, payment or current ticket to tell of. */
+  get isEmpty() { return this.wallet.current.length === 0 && !this.isAsking && !this.hadSlowPayment && !this.#holds.all.some(({ wasPaying, booking }) => wasPaying && !booking); }
   /** Whether nothing is left of what was booked. */
   get allCancelled() { return this.wallet.current.length > 0 && this.booked.length === 0; }
   /** Whose seats the hall shows alone: what is held last, or the next ticket. */
@@ -108,6 +111,13 @@ export class SeatWindow {
 
   /** A saved ticket that stands in for one that the server has not confirmed yet. */
   get savedTicket() { return this.#saved?.shown[0] ?? null; }
+
+  /** The film of the next ticket, if there is one. */
+  filmIn(tag) {
+    const [next] = this.booked;
+    if (!next || !this.status) return this.savedTicket?.film;
+    return filmTitle(tag, this.auditorium.namedShowing(next.showing), this.status, this.auditorium.showings);
+  }
 
   /** Unlike `render`, this needs nothing from the server. */
   renderSaved(tag, words) { this.#saved?.render({ tag, words }); }
@@ -158,11 +168,10 @@ export class SeatWindow {
     if (kept.payBy) return { light: "calm", headline: words.heldScreen, figure: null, label: words.payBy(localMoment(tag, Date.parse(kept.payBy))), text: words.payByText };
     const figure = clock(Date.parse(kept.expiresAt) - this.session.now());
     // Whoever came back without having paid was told so, and has the time that is left.
-    if (this.#isBeingPaid(kept)) return { light: "calm", headline: words.payingScreen, figure, label: words.payingNote };
+    if (this.#payment.isBeingPaid(kept)) return { light: "calm", headline: words.payingScreen, figure, label: words.payingNote };
+    if (kept.paying && !this.#payment.hasFailed) return { headline: words.heldScreen, figure, label: words.payingNote };
     return { headline: words.heldScreen, figure, label: this.status.rules.payment === "merchant" ? words.toPay : words.toBook };
   }
-
-  #isBeingPaid({ paying }) { return Boolean(paying) && !this.#paysAgain; }
 
   /** From the map to one's seats, or back. */
   turnOver() {
@@ -177,12 +186,12 @@ export class SeatWindow {
     const { words, tag, status, checkout, auditorium } = this;
     const { hall } = auditorium;
     this.#holds.noteCancelledShowings(auditorium);
-    const context = { words, tag, status, now: this.session.now(), auditorium, checkout, changesOf: this.#news.changesOf, isPast: this.wallet.isPast };
+    const context = { words, tag, status, now: this.session.now(), auditorium, checkout, changesOf: this.#news.changesOf, isPast: this.wallet.isPast, keepingControls: this.#saved?.keepingControls };
     const holds = this.scene === "inside" ? this.#holds.live : this.#holds.slow;
     const tickets = showTickets(context, this.#holds.booked, this.wallet.isCancelled);
     if (tickets.length > 0) this.#loadSaved();
     this.#saved?.update(status, tickets, (ticket) => this.#holds.isGone(ticket));
-    showHeld(context, holds, (kept) => this.#isBeingPaid(kept));
+    showHeld(context, holds, this.#payment.isBeingPaid);
     this.#news.render(holds);
     const isMap = this.view.name === "map" && !auditorium.isOff;
     $("seat-window").hidden = !isMap;
@@ -325,31 +334,22 @@ export class SeatWindow {
   say(text) { $("seat-live").textContent = text; }
   notice(textIn) {
     this.#notice = textIn;
-    say($("seat-notice"), textIn?.(this.words));
+    showNotice($("seat-notice"), textIn?.(this.words));
   }
 
   // --- the hall --------------------------------------------------------------
 
   async #begin() {
     this.#begun = true;
-    const outcome = takePayment();
-    const failed = this.words.payFailed[outcome];
-    if (failed) {
-      this.notice((words) => words.payFailed[outcome]);
-      this.#holds.forgetPayments();
-    }
-    this.#paysAgain = Boolean(failed);
-    const code = ticketCode();
-    if (code) await this.checkout.find(code);
+    this.notice(this.#payment.take(this.words, this.#holds));
+    if (this.checkout.isFinding) await this.checkout.findAll();
     await Promise.all(this.#holds.all.map((kept) => this.checkout.look(kept)));
     if (this.#holds.live.length > 0) {
       this.#chooses = false;
       // A screen reader has only been told to choose seats so far.
       if (!this.#news.announced) this.say(this.words.heldNow(new Purchase(this, this.#holds.live.at(-1), this.auditorium).names));
     }
-    for (const kept of [...this.#holds.live, ...this.#holds.booked]) {
-      this.auditorium.hallOf(kept.showing).then(() => this.update(), () => {});
-    }
+    for (const kept of [...this.#holds.live, ...this.#holds.booked]) this.checkout.loadHall(kept.showing);
   }
 
   /** Nothing is chosen any more: another showing is looked at, or none. */

@@ -2,24 +2,29 @@
 // Builds an admission ticket as a standalone HTML file, which a visitor can save and open offline.
 
 import { element } from "./element.js";
+import { beginning as formatStart } from "./showings.js";
 
-const TICKET_CSS = `body { margin: 1rem auto; max-width: 24rem; padding: 0 1rem; font: 1rem/1.5 system-ui, sans-serif; text-align: center; color: #000; background: #fff }
-h1 { font-size: 1.25rem } .payment { font-weight: 700 } svg { width: 16rem } path { fill: none; stroke: #000 } .reference { font-size: 2rem; font-weight: 700 } dl { text-align: left } dt { color: #444 } dd { margin: 0 0 0.5rem; font-weight: 700 }`;
+const TICKET_CSS = `:root { color-scheme: only light } body { margin: 1rem auto; max-width: 24rem; padding: 0 1rem; font: 1rem/1.5 system-ui, sans-serif; text-align: center; color: #000; background: #fff }
+h1 { font-size: 1.25rem } .payment { font-weight: 700 } svg { width: 16rem; forced-color-adjust: none } .reference { font-size: 2rem; font-weight: 700 } dl { text-align: left } dt { color: #444 } dd { margin: 0 0 0.5rem; font-weight: 700 }`;
 
 /**
- * @param {{words: {reference: string, door: string}, tag: string, title: string, reference: string, payment?: string, facts: string[][], picture: Element}} ticket
+ * @param {{words: any, tag: string}} language
+ * @param {import("./ticket-panel.js").Ticket} ticket
+ * @param {Element} picture
  * @returns {string}
  */
-export function ticketFile({ words, tag, title, reference, payment, facts, picture }) {
-  const page = document.implementation.createHTMLDocument(title);
+export function ticketFile({ words, tag }, { film, showing, reference, payment, used, facts }, picture) {
+  const page = document.implementation.createHTMLDocument(film);
   page.documentElement.lang = tag;
   page.head.append(
     element("meta", { charset: "utf-8" }),
     element("meta", { name: "viewport", content: "width=device-width, initial-scale=1" }),
   );
   page.body.append(
-    element("h1", { textContent: title }),
-    ...(payment ? [element("p", { class: "payment", textContent: payment })] : []),
+    element("h1", { textContent: film }),
+    ...[showing && formatStart(tag, showing), used, payment?.text]
+      .filter(Boolean)
+      .map((text) => element("p", { class: "payment", textContent: text })),
     picture,
     element("p", { class: "reference", textContent: reference }),
     element("p", { textContent: words.door }),

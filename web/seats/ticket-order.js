@@ -1,5 +1,7 @@
 // @ts-check
-// Decides which bookings are past, and in which order the page and the SDK list them.
+// Decides which bookings are past or used, and in which order the page and the SDK list them.
+
+import { showingEnd } from "../shared/venue-calendar.js";
 
 /** @typedef {import("./showings.js").Showing} Showing */
 
@@ -12,11 +14,15 @@ const ASSUMED_LENGTH_S = 6 * 3_600;
  * @param {number} now
  * @param {{sold_until_s?: number}} [rules]
  */
-export function hasEnded(showing, now, { sold_until_s: soldUntilS = 86_400 } = {}) {
+export function hasEnded(showing, now, rules) {
   if (!showing) return false;
-  if (showing.ends_at) return Date.parse(showing.ends_at) <= now;
-  return Date.parse(showing.starts_at) + Math.max(soldUntilS, ASSUMED_LENGTH_S) * 1_000 <= now;
+  return Math.max(showingEnd(showing, rules), showingEnd(showing, { sold_until_s: ASSUMED_LENGTH_S })) <= now;
 }
+
+/** The ids of a booking's seats that are checked in. A check-in that lists no seats is for all of them.
+ * @param {{seats: string[], booking: {check_ins?: {seats: string[]}[]}}} record */
+export const usedSeats = ({ seats, booking }) =>
+  seats.filter((seat) => booking.check_ins?.some((each) => each.seats.length === 0 || each.seats.includes(seat)));
 
 /**
  * Sorts upcoming tickets first, starting with the next one, then cancelled ones, then past ones from the latest back.

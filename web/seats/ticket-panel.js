@@ -1,13 +1,13 @@
 // @ts-check
 // Shows the visitor's bookings as admission tickets.
 
-import { calendar } from "./calendar.js";
 import { button, draw as svgElement, element, fill as renderIfChanged } from "./element.js";
 import { Purchase, definitionList, warnings } from "./purchase.js";
-import { ticketFile } from "./ticket-file.js";
-import { inTicketOrder } from "./ticket-order.js";
+import { seatList } from "./seat-names.js";
+import { beginning as formatStart } from "./showings.js";
+import { inTicketOrder, usedSeats } from "./ticket-order.js";
 import { money } from "../shared/money.js";
-import { showingName, showingPlace } from "../shared/showing-name.js";
+import { filmTitle } from "../shared/showing-name.js";
 import { called as titleInLanguage, number } from "../shared/words.js";
 
 /**
@@ -16,6 +16,8 @@ import { called as titleInLanguage, number } from "../shared/words.js";
  * @typedef {object} Ticket Everything that a ticket shows, as data that can be saved.
  * @property {string} id
  * @property {string} reference
+ * @property {string} film
+ * @property {string} [used] Says that the ticket, or some of its seats, was used at the door.
  * @property {string} [link] The code from the shared link, if the ticket reached this device through one.
  * @property {import("./showings.js").Showing} [showing]
  * @property {string} seats
@@ -29,7 +31,8 @@ import { called as titleInLanguage, number } from "../shared/words.js";
  */
 
 /**
- * The QR code that is scanned at the door, with the blank margin that scanners need.
+ * The QR code that is scanned at the door, with the blank margin that scanners need. Its white is part of the
+ * drawing, because printers and dark modes drop backgrounds.
  * @param {any} words
  * @param {{qr: string, size: number}} code
  */
@@ -37,7 +40,8 @@ const doorQrCode = (words, { qr, size }) =>
   svgElement(
     "svg",
     { class: "code", viewBox: `-4 -4 ${size + 8} ${size + 8}`, role: "img", "aria-label": words.code },
-    svgElement("path", { d: qr }),
+    svgElement("rect", { x: -4, y: -4, width: size + 8, height: size + 8, fill: "#fff" }),
+    svgElement("path", { d: qr, stroke: "#000", "shape-rendering": "crispEdges" }),
   );
 
 /**
@@ -72,6 +76,8 @@ export function showTickets(context, bookings, isCancelled) {
     holdRecord.booking.reference,
     holdRecord.booking.due,
     holdRecord.paidAt,
+    holdRecord.link,
+    usedSeats(holdRecord),
     isCancelled(holdRecord),
     isPast(holdRecord),
     holdRecord.places,
@@ -81,11 +87,15 @@ export function showTickets(context, bookings, isCancelled) {
     auditorium.showingOf(holdRecord.showing),
     mayCancel(context, holdRecord),
   ]);
-  renderIfChanged(area, [tag, titleInLanguage(tag, status), renderKey], () => {
+  renderIfChanged(area, [tag, titleInLanguage(tag, status), renderKey, Boolean(context.keepingControls)], () => {
     area.tickets = booked.map((holdRecord) => renderTicket(context, holdRecord, isCancelled(holdRecord)));
     return ticketList(context, area, area.tickets, (ticket, index) => {
-      const hasActions = !ticket.isCancelled && !ticket.isPast;
-      return ticketCard(words, ticket, hasActions ? ticketActions(context, booked[index], ticket) : null);
+      const isCancellable = !ticket.isCancelled && !ticket.isPast && mayCancel(context, booked[index]);
+      const cancel = () => context.checkout.cancel(booked[index]);
+      const footer = isCancellable
+        ? button(`cancel-${ticket.id}`, words.cancelBooking, cancel, { class: "link" })
+        : null;
+      return ticketCard(context, ticket, footer);
     });
   });
   return area.tickets;
@@ -119,13 +129,14 @@ export function ticketList({ words, tag }, area, tickets, cardOf) {
  * @returns {Ticket}
  */
 function renderTicket(context, holdRecord, isCancelled) {
-  const { words, status, auditorium, changesOf } = context;
+  const { words, tag, status, auditorium, changesOf } = context;
   const { booking: id, reference } = holdRecord.booking;
-  const { showing, names, whereAndWhen, prices, sum } = new Purchase(context, holdRecord, auditorium);
+  const { showing, seats, names, whereAndWhen, prices, sum } = new Purchase(context, holdRecord, auditorium);
   const ticket = {
     id,
     reference: reference ?? id.slice(0, 8).toUpperCase(),
     link: holdRecord.link,
+    film: filmTitle(tag, showing, status, auditorium.showings),
     showing,
     seats: names,
     isCancelled,
@@ -140,7 +151,10 @@ function renderTicket(context, holdRecord, isCancelled) {
   /** @type {[string, string][]} */
   const facts = [[words.seats, names], ...whereAndWhen, ...prices];
   if (sum) facts.push([words.total, sum]);
-  return { ...ticket, facts, payment: paymentAtVenue(context, holdRecord), code: holdRecord.code };
+  const usedIds = usedSeats(holdRecord);
+  const inside = seats.filter(({ place }) => usedIds.includes(place.seat));
+  const used = inside.length > 0 ? `${words.used ?? "✓"}: ${seatList(tag, inside)}` : undefined;
+  return { ...ticket, facts, used, payment: paymentAtVenue(context, holdRecord), code: holdRecord.code };
 }
 
 /**
@@ -154,28 +168,36 @@ function paymentAtVenue({ words, tag }, { booking: { due }, paidAt }) {
 }
 
 /**
- * @param {any} words
+ * @param {Pick<Context, "words" | "tag" | "keepingControls">} context
  * @param {Ticket} ticket
  * @param {Node | null} [footer]
+ * @param {string} [id] Makes the ids of the card's elements unique.
  * @returns {HTMLElement}
  */
-export const ticketCard = (
-  words,
-  { id, reference, isCancelled, isPast, changes, payment, refund, code, facts },
-  footer = null,
-) =>
-  element(
+export function ticketCard({ words, tag, keepingControls }, ticket, footer = null, id = ticket.id) {
+  const { film, showing, reference, isCancelled, isPast, changes, payment, used, refund, code, facts } = ticket;
+  const picture = () => (code ? doorQrCode(words, code) : null);
+  return element(
     "section",
     { class: "stub", "aria-labelledby": `booking-${id} reference-${id}` },
     element("h2", {
       id: `booking-${id}`,
+      class: isCancelled ? "" : "unseen",
       tabIndex: -1,
       textContent: isCancelled ? words.cancelled : words.bookedTitle,
     }),
+    element(
+      "h3",
+      {},
+      element("span", { textContent: film }),
+      " ",
+      element("small", { textContent: showing && formatStart(tag, showing) }),
+    ),
+    used ? element("p", { class: "used", textContent: used }) : null,
     payment && !(isPast && payment.isDue)
       ? element("p", { class: payment.isDue ? "payment due" : "payment", textContent: payment.text })
       : null,
-    code ? doorQrCode(words, code) : null,
+    picture(),
     // Warnings go below the QR code, so that they cannot push it off a phone's screen.
     ...warnings(changes),
     refund ? element("p", { textContent: refund }) : null,
@@ -185,66 +207,9 @@ export const ticketCard = (
       element("span", { class: "unseen", textContent: `${words.reference} ` }),
       element("span", { id: `reference-${id}`, textContent: reference }),
     ),
-    code && !isPast ? element("p", { class: "soft", textContent: words.door }) : null,
+    code && !isPast && !used ? element("p", { class: "soft", textContent: words.door }) : null,
+    isCancelled || isPast || !keepingControls ? null : keepingControls({ words, tag }, ticket, picture()),
     definitionList(facts),
     footer,
   );
-
-/**
- * @param {Context} context
- * @param {any} holdRecord
- * @param {Ticket} ticket
- */
-function ticketActions(context, holdRecord, { id, reference, showing, code, payment, facts }) {
-  const { words, tag, status, checkout } = context;
-  const title = titleInLanguage(tag, status);
-  return element(
-    "p",
-    { class: "links" },
-    code
-      ? downloadLink(
-          "ticket.html",
-          words.save,
-          "text/html",
-          ticketFile({ words, tag, title, reference, payment: payment?.text, facts, picture: doorQrCode(words, code) }),
-        )
-      : null,
-    code?.code ? button(`send-${id}`, words.send, () => checkout.send(holdRecord), { class: "link" }) : null,
-    showing
-      ? downloadLink(
-          "booking.ics",
-          words.calendar,
-          "text/calendar",
-          calendar({
-            id,
-            // A showing title that contains the hall's name is probably a label such as "Hall 1, 19:00" and not the
-            // event's name, so use the opening's title instead.
-            title: showing.hall && showing.title.includes(showing.hall) ? title : showingName(tag, showing),
-            where: [showingPlace(showing), showing.region].filter(Boolean).join(", "),
-            note: [[title], [words.reference, reference], ...facts, ...(payment ? [[payment.text]] : [])]
-              .map((fact) => fact.join(": "))
-              .join("\n"),
-            startsAt: Date.parse(showing.starts_at),
-            endsAt: showing.ends_at ? Date.parse(showing.ends_at) : null,
-            now: Date.now(),
-          }),
-        )
-      : null,
-    mayCancel(context, holdRecord)
-      ? button(`cancel-${id}`, words.cancelBooking, () => checkout.cancel(holdRecord), { class: "link" })
-      : null,
-  );
 }
-
-/**
- * @param {string} file
- * @param {string} text
- * @param {string} type
- * @param {string} content
- */
-const downloadLink = (file, text, type, content) =>
-  element("a", {
-    download: file,
-    href: `data:${type};charset=utf-8,${encodeURIComponent(content)}`,
-    textContent: text,
-  });

@@ -57,8 +57,8 @@ export class Wallet {
 
   /** Folds a cancelled booking away. One that came by a link has no stored record. @param {HoldRecord} record */
   dismiss(record) {
-    if (record.isFound) record.isDismissed = true;
-    else this.#holds.dismiss(record);
+    record.isDismissed = true;
+    (record.isFound ? this.#holds.member : this.#holds).dismiss(record);
   }
 
   dismissCancelled() {

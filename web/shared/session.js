@@ -42,7 +42,7 @@ export async function ticketOf(secret) {
 const UNKNOWN_PERSON = "unknown";
 
 /** A hash of the person whom a claim names, so that the device stores no customer id. */
-function personOf(claim, opening) {
+export function personOf(claim, opening) {
   try {
     const { iss, sub } = JSON.parse(new TextDecoder().decode(bytesOf(claim.split(".")[1])));
     return hex(sha256(new TextEncoder().encode(JSON.stringify([opening, iss, sub]))));
@@ -55,7 +55,7 @@ function personOf(claim, opening) {
 /** Where storage is forbidden or full, the place lasts as long as the page. */
 const unsaved = new Map();
 
-function stored(key) {
+export function stored(key) {
   if (unsaved.has(key)) return unsaved.get(key);
   try {
     return localStorage.getItem(key);
@@ -64,7 +64,7 @@ function stored(key) {
   }
 }
 
-function store(key, value) {
+export function store(key, value) {
   try {
     localStorage.setItem(key, value);
     unsaved.delete(key);
@@ -116,25 +116,16 @@ export class Session {
   #hasSeenDate = false;
   #largestOffsetMs = -Infinity;
 
-  /** `baseUrl` is usher's, for a page of another origin. A command is retried for at most `retryForMs`. */
-  constructor(opening, { baseUrl = "", retryForMs = Infinity } = {}) {
+  /** `baseUrl` is usher's, for a page of another origin. A command is retried for at most `retryForMs`.
+   * `key` is where this person's state is stored: see member.js. */
+  constructor(opening, { baseUrl = "", retryForMs = Infinity, key = `usher:${opening}` } = {}) {
     this.opening = opening;
     this.baseUrl = baseUrl;
     this.retryForMs = retryForMs;
     this.base = `${baseUrl}/v1/openings/${encodeURIComponent(opening)}`;
-    this.key = `usher:${opening}`;
+    this.key = key;
     /** Server time minus this device's, in milliseconds. */
     this.clockOffsetMs = 0;
-  }
-
-  /** Takes an entry claim out of the address, where the history and whoever
-   * copies the address would keep it. Whether there was one. */
-  takeClaim() {
-    const claim = new URLSearchParams(location.hash.slice(1)).get("claim");
-    if (!claim) return false;
-    this.#claim = claim;
-    history.replaceState(history.state, "", `${location.pathname}${location.search}`);
-    return true;
   }
 
   /** Sets the entry claim for the next join. */
@@ -157,8 +148,6 @@ export class Session {
   /** Whether a value that `person` once had may be the present person. It is undefined in records from before 0.5.0. */
   isPerson(other = UNKNOWN_PERSON) { return other !== null && (other === this.person || [other, this.person].includes(UNKNOWN_PERSON)); }
 
-  get hasClaimOfAnotherPerson() { return this.hasClaim && !this.isPerson(personOf(this.#claim, this.opening)); }
-
   /** Whether the opening is known to recognise people by their claims. */
   get claimsIdentify() { return this.recall("claims-identify") === true; }
 
@@ -172,6 +161,7 @@ export class Session {
     this.known = secret !== null;
     if (!/^[A-Za-z0-9_-]{43}$/.test(secret ?? "")) {
       store(this.key, base64url(crypto.getRandomValues(new Uint8Array(32))));
+      this.remember("unused", true);
       await pause(50);
       secret = stored(this.key) ?? base64url(crypto.getRandomValues(new Uint8Array(32)));
     }
@@ -183,7 +173,6 @@ export class Session {
   /** A new visitor, after a place that is used up. */
   async beginAnew() {
     store(this.key, base64url(crypto.getRandomValues(new Uint8Array(32))));
-    this.forget("missed");
     this.forget("waitlisted");
     this.forget("slow-payment");
     this.forget("held");
@@ -270,7 +259,9 @@ export class Session {
   }
 
   /** A command, sent again until its answer is definite: the same request
-   * again never has a second effect. `onTrouble` hears of each failure. */
+   * again never has a second effect. `onTrouble` hears of each failure.
+   * @param {string} method @param {string} url
+   * @param {{mine?: boolean, secret?: string, body?: object, onTrouble?: (problem: Problem) => void}} [options] */
   async send(method, url, { mine = true, secret, body, onTrouble = () => {} } = {}) {
     // Other methods name what they create, or are idempotent by themselves.
     const key = method === "PATCH" ? uuid() : undefined;
@@ -311,10 +302,12 @@ export class Session {
    * unless that was to try again later. */
   async join(onTrouble) {
     const body = this.hasClaim ? { claim: this.#claim } : {};
+    this.remember("unused", false);
     try {
       const joined = await this.command("PUT", "", { mine: false, body, onTrouble });
       if (body.claim) this.remember("signed-in", true);
       this.remember("person", { id: body.claim ? personOf(body.claim, this.opening) : null });
+      this.forget("picked-at");
       this.#claim = null;
       return joined;
     } catch (problem) {

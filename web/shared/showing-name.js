@@ -60,3 +60,16 @@ export function showingName(language, showing) {
  * @param {Omit<Named, "title">} showing
  */
 export const showingPlace = ({ venue, hall }) => showingName("", { title: "", venue, hall });
+
+/** Whether the showings' titles name films. Those of a single event may only name halls, as "Hall 1, 19:00" does.
+ * @param {Named[]} showings */
+export const namesFilms = (showings) =>
+  !showings.every((showing) => showing.hall && !showingNameParts("", { ...showing, venue: "" }).hall);
+
+/**
+ * A ticket's headline: the showing's film, or the opening's title if its showings name no films.
+ * @param {string} language @param {Named | undefined} showing @param {Named} opening @param {Named[]} [others]
+ * @returns {string}
+ */
+export const filmTitle = (language, showing, opening, others = []) =>
+  titleInLanguage(language, showing && (namesFilms([showing]) || namesFilms(others)) ? showing : opening);

@@ -22,6 +22,7 @@ const SCENES_WITHOUT_HALL = [
   "inside-elsewhere",
   "claim-needed",
   "claim-refused",
+  "sign-in-failed",
   "not-in-group",
   "source-limit",
   "source-blocked",

@@ -91,9 +91,6 @@ export class Place {
     [this.estimatedNumber, this.#knownAt, this.#hasDeferred, this.#deferral] = [null, null, false, null];
   }
 
-  /** How many turns were missed, as far as this device saw it. */
-  get missed() { return this.session.recall("missed") ?? 0; }
-
   /** The ticket's document does not say so, so this device remembers it. */
   get isWaitlisted() { return this.session.recall("waitlisted") === true; }
 
@@ -160,10 +157,7 @@ export class Place {
     const before = this.ticket;
     if (isOlder(ticket.as_of, before?.as_of) && ticket.state !== before.state) return;
     // A visitor on the waitlist is away only after missing their turn, which takes them off it.
-    if (ticket.state === "away" && (this.ticket?.state === "admitted" || this.isWaitlisted)) {
-      this.session.remember("missed", this.missed + 1);
-      this.session.forget("waitlisted");
-    }
+    if (ticket.state === "away" && this.isWaitlisted) this.session.forget("waitlisted");
     if (ticket.state && !QUEUED.includes(ticket.state)) this.session.forget("declined");
     this.ticket = { ...before, ...ticket, as_of: newest(ticket.as_of, before?.as_of) };
     this.#unconfirmed = null;

@@ -13,6 +13,7 @@ export const REFUSED = {
   full: ["fullTitle", "fullText"],
   "claim-needed": ["claimNeededTitle", "claimNeededText"],
   "claim-refused": ["claimRefusedTitle", "claimRefusedText"],
+  "sign-in-failed": ["signInFailed", "claimNeededText"],
   "not-in-group": ["presaleTitle", "presaleText"],
   "source-limit": ["sourceLimitTitle", "sourceLimitText"],
   "source-blocked": ["sourceBlockedTitle", "sourceBlockedText"],
@@ -22,7 +23,7 @@ export const REFUSED = {
   "subjects-destroyed": ["closedTitle", "closedText"],
 };
 /** Refusals that a fresh claim can lift. */
-const BY_CLAIM = ["claim-needed", "claim-refused", "not-in-group", "source-limit", "source-blocked"];
+const BY_CLAIM = ["claim-needed", "claim-refused", "sign-in-failed", "not-in-group", "source-limit", "source-blocked"];
 /** What the screen's light tells from afar: a poster, wait, your move; else it stands still. */
 const LIGHT = {
   before: "poster", lobby: "poster", drawing: "poster", estimated: "poster", drawn: "poster", done: "poster",
@@ -42,7 +43,7 @@ export function sceneName(model) {
   if (!status) return "loading";
   const isClosed = status.state === "closed" || status.ended;
   if (ticket) {
-    if (ticket.moved_to) return "moved";
+    if (ticket.moved_to && !model.hasFound) return "moved";
     if (ticket.state in OVER) {
       // A slow payment outlasts the visit, so its booking can belong to a queue ticket that is left or spent.
       if (awaitsPayment) return "paying";
@@ -65,7 +66,7 @@ export function sceneName(model) {
     if (status.state === "paused") return "paused";
     return status.sold_out || model.hasDeclined ? "sold-out" : "waiting";
   }
-  if (model.isLive) return "loading";
+  if (model.isLive || model.isFinding) return "loading";
   if (isCalledOff) return "called-off";
   if (isClosed) return "closed";
   if (refused) return refused;
@@ -138,7 +139,7 @@ function ending(name, model, words, language) {
     return { light: "still", headline: words.cancelledTitle, text: model.hasCancelledShowing ? null : words.cancelledText, action: again, ...removal };
   }
   if (name === "done" && booked) {
-    const ticket = { headline: called(language, status), ...removal };
+    const ticket = { headline: model.film ?? called(language, status), ...removal };
     if (!again) return { text: model.hasOtherShowings ? why : null, ...ticket };
     if (needsClaim && !model.canSignIn) return { ...ticket, text: words.bookMoreAtSite };
     return { ...ticket, second: { ...again, text: needsClaim ? words.signInForMore : words.bookMore } };
@@ -169,7 +170,7 @@ export function scene(model, words, language, now) {
   const yours = () => [words.yourNumber, said(ticket.number)];
   switch (name) {
     case "loading":
-      return { ...shown, headline: model.savedTicket ? called(language, model.savedTicket) : words.loading };
+      return { ...shown, headline: model.film ?? words.loading };
     case "paying":
       // The seat window has the texts.
       return shown;
@@ -193,7 +194,12 @@ export function scene(model, words, language, now) {
     case "open": {
       const isFree = status.state === "open" && status.waiting === 0 && !isWindowFull(status) && !model.onward && !status.rules.presale;
       const action = isFree && !busy ? { ...join, text: words.chooseSeats } : join;
-      return { ...shown, headline: words.openTitle, text: isFree ? words.noLine : words.openText, ...admission(model, words, language, action) };
+      const entry = admission(model, words, language, action);
+      // A look at the seats must not cost a member their only turn.
+      const isOnlyTurn = hasClaim && status.rules.claim_needed && !status.rules.rejoin;
+      const entersOnPick = isFree && entry.action === action && !entry.access && !isOnlyTurn;
+      const text = !isFree ? words.openText : model.hasProgramme ? null : words.noLine;
+      return { ...shown, headline: words.openTitle, text, entersOnPick, ...entry };
     }
     case "entering":
       return { ...shown, headline: words.entering };
@@ -264,12 +270,14 @@ export function scene(model, words, language, now) {
         const deadline = status.only_wheelchair_spaces && ticket.enter_by ? { figure: left(ticket.enter_by), label: words.toEnter } : {};
         return { ...shown, ...deadline, headline, text, news: text, action: enter, second, call: true, waits: true };
       }
+      const isLast = model.missed >= status.rules.misses;
       return {
         ...shown,
         headline: words.turnTitle,
         figure: ticket.enter_by ? left(ticket.enter_by) : null,
         label: words.toEnter,
-        text: model.missed < status.rules.misses ? words.turnText : words.turnLast,
+        text: isLast ? words.turnLast : model.missed === null ? words.turnUnsure : words.turnText,
+        news: isLast ? words.turnLast : null,
         action: wish ? { does: "enterAndHold", text: busy ? words.entering : words.enterAndHold(wish.count) } : enter,
         second: wish ? { does: "enter", text: words.enterToChoose } : null,
         call: true,
@@ -291,7 +299,7 @@ export function scene(model, words, language, now) {
         label: words.timeLeft,
         text: isGone ? words.seatsTakenText : null,
         action: { does: "leaveWindow", text: words.leaveWindow },
-        second: mayDecline ? { does: "decline", text: words.decline } : null,
+        second: mayDecline && (status.sold_out || !model.isHallEmpty) ? { does: "decline", text: words.decline } : null,
       };
     }
     case "moved":

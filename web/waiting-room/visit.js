@@ -4,6 +4,7 @@
 
 import { Feed } from "./feed.js";
 import { Heartbeat } from "./heartbeat.js";
+import { MissedTurns } from "./missed-turns.js";
 import { Place } from "./place.js";
 import { StatusCopy } from "./status-copy.js";
 
@@ -36,6 +37,7 @@ export class Visit {
     this.#listeners = listeners;
     this.#statusCopy = new StatusCopy(session);
     this.place = new Place(session, { onTicket: () => this.#onTicket(), onTrouble: listeners.onTrouble });
+    this.missedTurns = new MissedTurns(session, listeners.onTicket);
     this.heartbeat = new Heartbeat(session, this.place, listeners.onHeartbeat);
     this.feed = new Feed(session, {
       onStatus: (/** @type {any} */ status) => this.#onStatus(status),
@@ -129,6 +131,7 @@ export class Visit {
   }
 
   #onTicket() {
+    void this.missedTurns.follow(this.place.ticket);
     if (this.place.ticket && this.status) this.#statusCopy.update(this.status, this.place.isLive);
     this.#listeners.onTicket();
     this.#useStatusCopy();

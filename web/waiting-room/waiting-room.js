@@ -6,6 +6,9 @@ import { DirectEntry } from "./direct-entry.js";
 import { DrawCheck } from "./draw-check.js";
 import { Gate } from "./gate.js";
 import { HallView } from "./hall-view.js";
+import { LastVisit } from "./last-visit.js";
+import { Membership } from "./membership.js";
+import { askToConfirm, renderAccess, renderFacts, renderOnSaleLink, renderPoster } from "./page-parts.js";
 import { ReceiptKeeper } from "./receipt.js";
 import { Refusal } from "./refusal.js";
 import { Removal } from "./removal.js";
@@ -13,16 +16,19 @@ import { REFUSED, scene } from "./scene.js";
 import { StoryDialog } from "./story.js";
 import { troubleNotice } from "./trouble.js";
 import { Visit } from "./visit.js";
+import { WakeLock, isNearFront } from "./wake-lock.js";
+import { takesJoins } from "../seats/allowance.js";
 import { Auditorium } from "../seats/auditorium.js";
 import { Changes } from "../seats/changes.js";
-import { element, fill, say as setText } from "../seats/element.js";
+import { say as setText } from "../seats/element.js";
+import { showNotice } from "../seats/notice.js";
 import { ProgrammeView } from "../seats/programme-view.js";
 import { SeatWindow } from "../seats/seats.js";
 import { Wishes } from "../seats/wishes.js";
 import { languageMenu } from "../shared/language.js";
 import { goOn, onward, ticketCode } from "../shared/onward.js";
 import { dress } from "../shared/organiser.js";
-import { Problem, Session } from "../shared/session.js";
+import { Problem } from "../shared/session.js";
 import { called } from "../shared/words.js";
 
 /** The live region speaks of the position at most so often. */
@@ -34,8 +40,12 @@ const DRAWN_MS = 15_000;
 const WISHES = ["before", "lobby", "drawing", "estimated", "drawn", "open", "waiting", "queued", "paused", "turn"];
 
 const opening = decodeURIComponent(location.pathname.split("/")[2] ?? "");
-const session = new Session(opening);
 const gate = Gate.of(opening);
+document.getElementById("late").remove();
+const membership = await Membership.start(opening);
+const { session } = membership;
+const lastVisit = new LastVisit(session);
+const wakeLock = new WakeLock();
 const directEntry = new DirectEntry();
 const attention = new Attention();
 const visit = new Visit(session, { onStatus, onStoredStatus, onTicket, onHeartbeat: render, onViewHealth, onTrouble: trouble });
@@ -49,7 +59,7 @@ const auditorium = new Auditorium(session, feed, {
   onHall: () => { seatWindow.onShowing(); render(); }, onShowings: () => { seatWindow.review(); render(); }, onSeats, onTrouble: seatTrouble,
 });
 const changes = new Changes(session, auditorium);
-const programme = new ProgrammeView(auditorium, render);
+const programme = new ProgrammeView(auditorium, render, () => entersOnPick && acts.join(false));
 const hallView = new HallView(auditorium, changes, programme);
 const wishes = new Wishes(session, render);
 const seatWindow = new SeatWindow({ session, auditorium, changes, programme, onTrouble: trouble, onTicket: (asOf) => visit.refreshTicket(asOf), onChange: render, sure });
@@ -71,10 +81,12 @@ let changedAt = 0;
 let holdsWishAtOnce = false;
 let isEntryPending = false;
 let needsHall = true;
+let entersOnPick = false;
 
 // --- what is known -----------------------------------------------------------
 
 function onTicket() {
+  lastVisit.follow(place, Date.now());
   if (!place.ticket) return render();
   // Who saw the draw sees their number first.
   if (place.ticket.number && ["lobby", "drawing", "estimated"].includes(document.body.dataset.scene)) {
@@ -93,10 +105,15 @@ function onStoredStatus(stored) {
 }
 
 /** Whether the server would take a new queue ticket from this visitor, whose last one has ended. */
-const mayRejoin = () => !place.isOver || !model.status || seatWindow.allowance.mayRejoin(model.status.rules, place.ticket.state);
+function mayRejoin() {
+  const state = place.isOver ? place.ticket.state : !place.ticket && seatWindow.hasFound && "done";
+  return !state || !model.status || seatWindow.allowance.mayRejoin(model.status.rules, state);
+}
 
-/** A regular whose showings are all over is received like a new visitor. */
-const isReturning = () => place.isOver && seatWindow.hasOnlyPastTickets && mayRejoin();
+const hasOnlyBrowsed = () => lastVisit.isOld(place.ticket, Date.now()) && !model.onward && !removal.isLoading && !removal.reason && seatWindow.isEmpty;
+
+/** A regular whose showings are all over, or who booked nothing, is received like a new visitor. */
+const isReturning = () => place.isOver && (seatWindow.hasOnlyPastTickets || hasOnlyBrowsed()) && mayRejoin();
 
 // Who chooses seats elsewhere needs no hall here, and whose visit is over none that changes.
 function followHall(status) {
@@ -117,6 +134,7 @@ function checkDraw() {
 
 function onStatus(status) {
   model.missing = false;
+  if (!place.ticket) lastVisit.follow(place, Date.now());
   refusal.follow(status);
   checkDraw();
   followHall(status);
@@ -147,7 +165,8 @@ function renderTrouble({ name, light }) {
     areSeatsStale: Boolean(model.status?.seats_stale) && !model.onward, isTicketDelayed: seatWindow.isTicketDelayed, scene: name,
   });
   document.body.dataset.screen = ["offline", "interrupted"].includes(notice) ? "still" : light;
-  say("trouble", notice === "offline" && !model.status && seatWindow.savedTicket ? words.noConnection : words[notice]);
+  const show = model.busy || seatWindow.checkout.busy ? showNotice : setText;
+  show($("trouble"), notice === "offline" && !model.status && seatWindow.savedTicket ? words.noConnection : words[notice]);
 }
 
 // --- what the visitor does ---------------------------------------------------
@@ -214,8 +233,8 @@ function currentWish() {
 }
 
 const acts = {
-  join: () => {
-    holdsWishAtOnce = !$("wishes").hidden;
+  join: (hasSeenWish = !$("wishes").hidden) => {
+    holdsWishAtOnce = hasSeenWish;
     return doing(async () => {
       if (place.isOver) await beginAnew();
       await joinByTap();
@@ -253,22 +272,16 @@ const acts = {
   },
   onward: () => doing(enter),
   askGate: () => gate.askAgain(),
-  decline: () => doing(() => visit.decline(hindered)),
+  decline: async () => {
+    const isNothingLeft = model.status.sold_out && !model.status.only_wheelchair_spaces;
+    if (isNothingLeft || await sure(words.declineSure, words.seatsTakenText, said.seats.stay, words.decline)) doing(() => visit.decline(hindered));
+  },
   leaveWindow,
 };
 
 /** Asks before something that cannot be taken back. */
 function sure(title, text, stay, go = words.go) {
-  const dialog = $("confirm-leave");
-  say("confirm-title", title);
-  say("confirm-text", text);
-  say("confirm-stay", stay);
-  say("confirm-go", go);
-  dialog.returnValue = "stay";
-  dialog.showModal();
-  return new Promise((decided) => {
-    dialog.addEventListener("close", () => decided(dialog.returnValue === "leave"), { once: true });
-  });
+  return askToConfirm({ title, text, stay, go });
 }
 
 async function leave() {
@@ -298,30 +311,41 @@ function say(id, text) {
 
 function render() {
   if (!words) return;
-  const { served, missed, estimatedNumber } = place;
+  const { served, estimatedNumber } = place;
   const { status } = model;
+  if (status && !model.onward) membership.findTickets(status, () => seatWindow.checkout.findMemberTickets(), render);
   const ticket = isReturning() ? null : place.ticket;
   if (status && needsHall !== (!place.isOver || !ticket)) followHall(status);
   if (directEntry.isDue({ ticket, status, isVisible: document.visibilityState === "visible", now: Date.now() })) model.isEntering = isEntryPending = true;
   // Who only looks at a ticket that was sent here has no place.
-  const known = { ticket: ticket ?? (seatWindow.hasFound ? { state: "done" } : null), served, missed, estimatedNumber, hasRisen: place.hasRisen, hasClaim: session.hasClaim, isLive: place.isLive, areViewsDown: place.views.isDown };
+  const known = { ticket: ticket ?? (seatWindow.hasFound && !refusal.kind ? { state: "done" } : null), served, missed: visit.missedTurns.count, estimatedNumber, hasRisen: place.hasRisen, hasClaim: session.hasClaim, isLive: place.isLive, areViewsDown: place.views.isDown };
   const access = {
     ...offers, refused: refusal.kind, mayDefer: refusal.mayDefer, isDeferred: refusal.isDeferred, wasSignedIn: session.wasSignedIn,
     removedFor: removal.reason, isWaitlisted: place.isWaitlisted, isWaitlistRefused: place.isWaitlistRefused, hasDeclined: place.hasDeclined, mayRejoin: mayRejoin(), isReturning: ticket !== place.ticket,
   };
   const { allCancelled: cancelled, awaitsPayment, hadSlowPayment, hasHolds, hasHeldSeats, hasOnlyPastTickets, isAsking, savedTicket } = seatWindow;
+  const hasNoShowings = Boolean(status) && !status.seats_unknown && auditorium.showings.length === 0 && Object.values(status.seats).every((count) => count === 0);
+  const isFinding = membership.isLoading || (seatWindow.checkout.isFinding && !model.onward && !status?.seats_unknown && !hasNoShowings);
+  const found = { isFinding, hasFound: seatWindow.hasFound, film: seatWindow.filmIn(tag) };
   const isLoading = seatWindow.isLoading || removal.isLoading;
   const kept = { cancelled, awaitsPayment, hadSlowPayment, isLoading, hasHolds, hasHeldSeats, hasOnlyPastTickets, isAsking, savedTicket, booked: seatWindow.booked.length > 0, wish: currentWish(), isSaved: session.isSaved };
-  const hasNoShowings = Boolean(status) && !status.seats_unknown && auditorium.showings.length === 0 && Object.values(status.seats).every((count) => count === 0);
   const showings = {
     isCalledOff: auditorium.isAllCancelled,
     hasCancelledShowing: auditorium.showings.some((showing) => showing.cancelled),
     hasOtherShowings: auditorium.showings.length > 1,
     hasNoShowings,
+    hasProgramme: programme.isOpen,
+    isHallEmpty: ticket?.state === "inside" && (programme.isOpen || auditorium.isEmpty),
     isShowingGone: !programme.needsChoice && (auditorium.isOff || (Boolean(auditorium.hall) && auditorium.free === 0)),
   };
-  const shown = scene({ ...model, ...known, ...access, ...kept, ...showings }, words, tag, session.now());
-  if (document.body.dataset.scene !== shown.name) changedAt = Date.now();
+  const shown = scene({ ...model, ...known, ...access, ...kept, ...found, ...showings }, words, tag, session.now());
+  if (document.body.dataset.scene !== shown.name) {
+    changedAt = Date.now();
+    // The visitor may be far down in the programme or a ticket.
+    if (shown.call || shown.light === "still") scrollTo(0, 0);
+  }
+  entersOnPick = shown.entersOnPick;
+  wakeLock.set(isNearFront(shown.name, place, status, session.now()));
   document.body.dataset.scene = shown.name;
   if (status && !model.onward) seatWindow.render(hasNoShowings ? "" : shown.name, status, tag, said.seats);
   seatWindow.renderSaved(tag, said.seats);
@@ -333,6 +357,7 @@ function render() {
   const inLights = hallView.render({ shown, view, own: seatWindow.own, status, tag, words: said.seats });
   const title = called(tag, status ?? savedTicket ?? { title: opening });
   say("title", title);
+  $("title").classList.toggle("repeated", title === shown.headline);
   renderPoster(status?.poster);
   say("message", status?.message);
   $("message").parentElement.hidden = !status?.message;
@@ -349,10 +374,15 @@ function render() {
   const asks = shown.name === "lobby" && attention.mayAskToNotify ? { does: "notify", text: words.notify } : null;
   renderAction($("main-action"), shown.action ?? asks);
   renderAction($("second-action"), shown.second);
-  $("bar").hidden = !shown.action && !asks && !shown.second;
+  const isSaleOver = !gate && status && !shown.waits && shown.name !== "inside" && (!takesJoins(status) || showings.isCalledOff);
+  renderOnSaleLink(isSaleOver ? words.onSale : null, !shown.action && !isAtTicket);
+  $("bar").hidden = !shown.action && !asks && !shown.second && !isSaleOver;
+  const offersSignIn = offers.canSignIn && !place.isLive && !kept.booked && ![shown.action?.does, shown.second?.does].includes("signIn");
+  if (status && !gate) membership.render(words, offersSignIn ? acts.signIn : null);
   renderWishes(shown.name);
   $("attention").hidden = !shown.waits;
-  say("reload-note", shown.waits && !shown.mayClose ? (session.isSaved ? words.reload : words.notSaved) : null);
+  const locked = ["sold-out", "paused", "drawn", "estimated"].includes(shown.name) ? `${words.waitingText} ` : "";
+  say("reload-note", shown.waits && !shown.mayClose ? locked + (session.isSaved ? words.reload : words.notSaved) : null);
   $("why").hidden = !ticket;
   $("notify").hidden = !attention.mayAskToNotify || Boolean(asks);
   attention.title(`${shown.tab ?? shown.headline} · ${title}`);
@@ -365,39 +395,10 @@ function render() {
   enterDirectly();
 }
 
-function renderAccess(access) {
-  $("access").hidden = !access;
-  fill($("access"), access ?? null, () => (access ? [element("b", { textContent: access[0] }), ` ${access[1]}`] : []));
-}
-
-/** A poster that does not load leaves the neutral artwork. */
-function renderPoster(address = null) {
-  const poster = $("poster");
-  if (poster.getAttribute("src") === address) return;
-  poster.hidden = true;
-  poster.onload = () => { poster.hidden = false; };
-  if (address) poster.src = address;
-  else poster.removeAttribute("src");
-}
-
 function renderWishes(name) {
   const { hall } = auditorium;
   $("wishes").hidden = !hall || model.onward || auditorium.isOff || !WISHES.includes(name) || programme.isOpen;
   if (!$("wishes").hidden) wishes.render({ words: said.seats, tag, hall, left: auditorium.left, most: mostWished() });
-}
-
-function renderFacts(facts) {
-  const list = $("facts");
-  const text = JSON.stringify(facts);
-  if (list.dataset.shown === text) return;
-  list.dataset.shown = text;
-  list.replaceChildren(...facts.map(([term, value]) => {
-    const [row, dt, dd] = ["div", "dt", "dd"].map((name) => document.createElement(name));
-    dt.textContent = term;
-    dd.textContent = value;
-    row.append(dt, dd);
-    return row;
-  }));
 }
 
 function renderAction(button, action) {
@@ -435,14 +436,13 @@ function renderWords() {
 // --- start -------------------------------------------------------------------
 
 async function start() {
-  $("late").remove();
   dress();
   await languageMenu((chosen, all) => {
     [tag, said, words] = [chosen, all, gate ? { ...all.page, ...all.gate.page } : all.page];
     renderWords();
     render();
   });
-  session.takeClaim();
+  if (membership.hasFailed) refusal.note({ kind: "sign-in-failed" });
   await session.begin();
   for (const id of ["main-action", "second-action"]) {
     $(id).addEventListener("click", (event) => acts[event.currentTarget.dataset.does]?.());
@@ -466,10 +466,12 @@ async function start() {
   // A link of the organiser's to the page that is open already.
   addEventListener("hashchange", () => {
     if (ticketCode()) location.reload();
-    if (!session.takeClaim()) return;
+    if (!membership.followAddress()) return;
     refusal.clear();
     render();
   });
+  // The address may have changed while the page was starting.
+  membership.followAddress();
   // Another tab may have begun a new place.
   addEventListener("storage", (event) => {
     if (event.key === session.key) location.reload();

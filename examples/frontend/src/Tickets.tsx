@@ -11,19 +11,21 @@ function formatPrevious({ kind, previous }: BookingChange) {
 }
 
 export function Tickets() {
-  const { bookings, showings } = useSeats();
-  const ticket = ({ id, reference, state, showing: showingId, places, changes, code }: Booking) => {
-    const showing = showings.find((each) => each.showing === showingId);
+  const { bookings } = useSeats();
+  const ticket = ({ id, reference, state, showingDetails: showing, places, usedSeats, changes, code }: Booking) => {
+    const used = places.filter(({ seat }) => usedSeats.includes(seat));
     return (
       <section key={id}>
-        <h2>{`${state === "booked" ? "Booked" : "Cancelled"}: ${reference}`}</h2>
-        {showing && <p>{`${showing.title}, ${formatStart(showing)}`}</p>}
+        {showing && <h2>{`${showing.title}, ${formatStart(showing)}`}</h2>}
+        <p>{`${state === "booked" ? "Booked" : "Cancelled"}: ${reference}`}</p>
         <p>{formatSeats(places)}</p>
+        {used.length > 0 && <p>Used at the door: {formatSeats(used)}</p>}
         {changes.map((change) => (
           <p key={change.kind} role="status">{`Changed ${change.kind}. Before: ${formatPrevious(change)}`}</p>
         ))}
         {code && (
           <svg role="img" aria-label="Admission code" width="240" viewBox={`-4 -4 ${code.size + 8} ${code.size + 8}`}>
+            <rect x="-4" y="-4" width="100%" height="100%" fill="white" />
             <path d={code.qr} stroke="black" shapeRendering="crispEdges" />
           </svg>
         )}

@@ -14,6 +14,9 @@ export const useSeats = () => useSyncExternalStore(seats.subscribe, seats.getSna
 /** The shop sends the visitor back with `#payment=declined` if the payment has failed. */
 export const hasPaymentFailed = location.hash.startsWith("#payment=");
 
+// A payment app may return in another browser, so the shop sends the ticket along. The store's `error` shows a failure.
+if (location.hash.startsWith("#ticket=")) seats.addTicket(location.hash.split("=")[1]).catch(() => {});
+
 export async function pay(hold: string) {
   const { pass, ...ids } = await seats.startPayment(hold, { isRetry: hasPaymentFailed });
   location.assign(`${VITE_SHOP_URL}/pay?${new URLSearchParams(ids)}#pass=${pass}`);

@@ -8,6 +8,7 @@ import { linkField, openingPageUrl } from "../shell/links.js";
 import { button, definitionList, html } from "../widgets/markup.js";
 import { confirmDialog, showDialog, reasonField } from "../widgets/dialogs.js";
 import { formatDateTime, placeNames, formatTotals, showingName, localizedTitle } from "../localization/localization.js";
+import { namesFilms } from "../../shared/showing-name.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { showingLabelOf } from "../showings/showing-label.js";
 import { messages } from "./messages/bookings.messages.js";
@@ -38,6 +39,15 @@ export async function showTicket(shell, booking) {
         role: "img",
         "aria-label": messages.qrCode,
       },
+      // Printers and dark modes drop backgrounds.
+      svgElement("rect", {
+        x: -QUIET_ZONE_MODULES,
+        y: -QUIET_ZONE_MODULES,
+        width: side,
+        height: side,
+        fill: "#fff",
+        stroke: "none",
+      }),
       svgElement("path", { d: qr }),
     ),
     definitionList([
@@ -52,7 +62,11 @@ export async function showTicket(shell, booking) {
   );
   const link = linkField(messages.ticketLink, `${openingPageUrl(shell.opening)}#ticket=${code}`);
   link.querySelector(".acts")?.prepend(button(messages.print, () => print(), { class: "main", name: "print" }));
-  await showDialog({ title: localizedTitle(shell.status), fields: [ticket, link], no: messages.close });
+  await showDialog({
+    title: localizedTitle(showing && namesFilms(shell.showings) ? showing : shell.status),
+    fields: [ticket, link],
+    no: messages.close,
+  });
 }
 
 /** @param {Shell} shell @param {Booking} booking */

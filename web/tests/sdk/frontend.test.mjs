@@ -106,7 +106,9 @@ test("a visitor completes a purchase through a dropped event stream and a restar
   );
   await page.reload();
   await shows(page, `Booked: ${bookings[0].reference}`);
-  await closeContexts(context);
+  const otherBrowser = await newContext(browser, PHONE);
+  await shows(await openPage(otherBrowser, page.url()), `Booked: ${bookings[0].reference}`);
+  await closeContexts(context, otherBrowser);
 });
 
 test("two tabs are one visitor with one event stream, and each follows what the other does", async () => {

@@ -50,6 +50,7 @@ test("a shop books a paid hold, cancels it, lists the refunds across pages and m
   const ids = { opening, booking: randomUUID() };
   await merchant.confirm(ids, { hold, payment_reference: "pi_1" });
   assert.ok((await merchant.doorCode(ids)).qr);
+  await assert.rejects(merchant.cancelForVisitor({ ...ids, seat: "G9" }), { kind: "merchant-cancels" });
   await merchant.cancelSeat({ ...ids, seat: "G9" });
   const { as_of } = await merchant.cancelBooking(ids);
 

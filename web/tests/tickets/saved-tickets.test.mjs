@@ -78,11 +78,7 @@ function waitForCachedRelease(page, previousRelease = "") {
 test("a saved ticket is listed at /, works offline after an upgrade, and is voided on cancellation", async (t) => {
   const [proxy, opening] = await Promise.all([
     startFlakyProxy(t),
-    service.schedule({
-      opensInS: 0,
-      titles: { ko: "노던 라이츠" },
-      policy: { enter_within_s: 900, stay_for_s: 900, hold_for_s: 900 },
-    }),
+    service.schedule({ opensInS: 0, policy: { enter_within_s: 900, stay_for_s: 900, hold_for_s: 900 } }),
   ]);
   await waitForState(service, opening, "", "open");
   const context = await newContext(browser, { ...PHONE, viewport: { width: 390, height: 664 } });
@@ -107,7 +103,7 @@ test("a saved ticket is listed at /, works offline after an upgrade, and is void
 
   proxy.release = "v-next";
   await page.goto(`${proxy.base}/`);
-  await waitForText(page, "#tickets a", /노던 라이츠.*\(GMT|노던 라이츠.*\(UTC/);
+  await waitForText(page, "#tickets a", /^Evening.*\((GMT|UTC)/);
   await assertAccessible(page, "list-phone");
   await page.click("#tickets a");
   await page.waitForSelector("#bookings .code");

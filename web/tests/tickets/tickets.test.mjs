@@ -28,7 +28,7 @@ async function bookAndCopyLink(context, opening) {
   await page.click("#hold");
   await page.click("#held [name^=confirm]");
   await page.click("#bookings [name^=send]");
-  await page.waitForFunction(() => document.getElementById("seat-notice").textContent.includes("copied"));
+  await page.waitForSelector("#bookings [role=status]:has-text('copied')");
   return { page, link: await page.evaluate(() => navigator.clipboard.readText()) };
 }
 
@@ -41,7 +41,8 @@ test("a shared ticket opens on another device in that device's language, and sho
   const friendPage = await openPage(friendContext, link);
   await friendPage.waitForSelector("#bookings .code path");
   assert.equal(await textOf(friendPage, "bookings .reference span:last-child"), reference);
-  assert.equal(await textOf(friendPage, "headline"), translatedTitles.ko);
+  assert.equal(await textOf(friendPage, "title"), translatedTitles.ko);
+  assert.equal(await textOf(friendPage, "headline"), "Evening");
   assert.equal(await friendPage.locator("#bookings [name^=cancel]").count(), 0, "only the buyer may cancel");
   await assertAccessible(friendPage, "ticket-sent-phone");
   await page.click("#bookings [name^=cancel]");

@@ -91,10 +91,9 @@ test("a fan books from two tabs in week one, is told of a changed film, and book
   await first.reload();
   await waitForText(first, "#bookings summary", "Past tickets (2)");
   await waitForScene(first, "open");
-  await (await findShowing(first, "harbour")).click();
   await assertAccessible(first, "regular-week-two");
   assert.deepEqual(await visibleTickets(first), []);
-  await joinAndEnter(first);
+  await (await findShowing(first, "harbour")).click();
   await hold(first, "C1", "C2");
   await onHold(first, "C1", "confirm");
   await waitForScene(first, "done");

@@ -54,6 +54,7 @@ test("a visitor who declines the available seats waits for other seats, and can 
   await assertAccessible(page, "may-decline-phone");
 
   await page.click("[data-does=decline]");
+  await page.click("#confirm-go");
   await waitForText(page, "#headline", "Waiting for other seats");
   await page.reload();
   await waitForText(page, "#headline", "Waiting for other seats");

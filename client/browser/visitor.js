@@ -1,0 +1,117 @@
+// @ts-check
+// Connects an app's stores to whoever uses the browser. Each person gets controllers of their own, so a response that
+// arrives late cannot reach the next person's state.
+
+import { followMember, memberOf, signOut } from "../../web/shared/member.js";
+import { fetchMemberCodes, memberId, signIn } from "../../web/shared/sign-in.js";
+import { QueueController } from "./queue.js";
+import { closedError, ignoreProblem, signedOutError } from "./store.js";
+
+/** @import { Queue, QueueOptions } from "../browser.js" */
+
+/** @type {WeakMap<Queue, Visitor>} Lets `createSeats` reach the protocol objects behind a queue. */
+export const visitors = new WeakMap();
+
+export class Visitor {
+  /** Called when the controller has been replaced, before any subscriber hears of it. */
+  onSwitch = () => {};
+  #options;
+  #controller;
+  #closeController = new AbortController();
+  #isFollowing = false;
+
+  /** @param {QueueOptions} options */
+  constructor(options) {
+    this.#options = options;
+    this.#controller = new QueueController(options, this.#follow);
+  }
+
+  /** The present person's controller. */
+  get controller() {
+    if (!this.#isFollowing) this.#switchIfNeeded();
+    return this.#controller;
+  }
+
+  /** Waits for the first use, because a listener would keep every server-side render's queue in memory. */
+  #follow = () => {
+    if (this.#isFollowing || this.#closeController.signal.aborted) return;
+    this.#isFollowing = true;
+    followMember(() => this.#switchIfNeeded(), this.#closeController.signal);
+  };
+
+  #switchIfNeeded() {
+    const previous = this.#controller;
+    if (previous.isCurrent || this.#closeController.signal.aborted) return;
+    previous.close(signedOutError());
+    this.#controller = new QueueController(this.#options, this.#follow);
+    this.onSwitch();
+    this.#controller.store.takeOver(previous.store);
+  }
+
+  /** Resolves to the controller of the claim's member. @param {string} claim */
+  async #switchTo(claim) {
+    const { opening, baseUrl, retryForMs } = this.controller.session;
+    if (this.#closeController.signal.aborted) throw closedError();
+    const signingIn = signIn(opening, claim, { baseUrl, retryForMs });
+    // The store reports the failure, once it has started.
+    signingIn.catch(() => {});
+    await this.controller.store.run(
+      () => signingIn,
+      async () => {},
+    );
+    if (memberOf(opening) !== memberId(claim)) throw signedOutError();
+    return this.controller;
+  }
+
+  /** @param {string} claim */
+  async signIn(claim) {
+    const controller = await this.#switchTo(claim);
+    controller.session.useClaim(claim);
+    await controller.run(() => findTickets(controller, claim));
+  }
+
+  /** @param {string} [claim] */
+  async join(claim) {
+    if (!claim) return this.controller.join();
+    const controller = await this.#switchTo(claim);
+    await controller.join(claim).finally(() => {
+      // Nobody in the lobby has a ticket.
+      if (controller.ticket?.state !== "lobby") findTickets(controller, claim).catch(ignoreProblem);
+    });
+  }
+
+  close() {
+    this.#closeController.abort();
+    this.#controller.close(closedError());
+  }
+}
+
+/** @param {QueueController} controller @param {string} claim */
+const findTickets = (controller, claim) => fetchMemberCodes(controller.session, claim).then(() => controller.onCodes());
+
+/** @type {typeof import("../browser.js").createQueue} */
+export function createQueue(options) {
+  const visitor = new Visitor(options);
+  /** @template T @param {(controller: QueueController) => Promise<T>} command */
+  const run = (command) => {
+    const { controller } = visitor;
+    return controller.run(() => command(controller));
+  };
+  /** @type {Queue} */
+  const queue = {
+    subscribe: (listener) => visitor.controller.store.subscribe(listener),
+    getSnapshot: () => visitor.controller.store.getSnapshot(),
+    getServerSnapshot: visitor.controller.store.getServerSnapshot,
+    signIn: ({ claim }) => visitor.signIn(claim),
+    signOut,
+    join: ({ claim } = {}) => visitor.join(claim),
+    enter: () => run(({ visit, onTrouble }) => visit.enter(onTrouble)),
+    decline: () => run(({ visit, onTrouble }) => visit.decline(onTrouble)),
+    joinWaitlist: () => run(({ visit, onTrouble }) => visit.place.joinWaitlist(onTrouble)),
+    leave: () => run((controller) => controller.leave()),
+    now: () => visitor.controller.session.now(),
+    close: () => visitor.close(),
+  };
+  visitors.set(queue, visitor);
+  return queue;
+}

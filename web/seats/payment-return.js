@@ -1,0 +1,35 @@
+// @ts-check
+// What the way in which a visitor came back from the shop says about their payment.
+
+import { takePaymentResult } from "../shared/onward.js";
+
+export class PaymentReturn {
+  /** Whether the shop has reported that nothing was paid. */
+  hasFailed = false;
+  /** A shop sends buyers on after a payment, so whoever used the Back button has probably not paid. */
+  #wentBack =
+    /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"))[0]?.type ===
+    "back_forward";
+
+  constructor() {
+    addEventListener("pageshow", ({ persisted }) => (this.#wentBack ||= persisted));
+  }
+
+  /** @param {{paying?: boolean}} hold */
+  isBeingPaid = ({ paying }) => Boolean(paying) && !this.hasFailed && !this.#wentBack;
+
+  /**
+   * Takes the shop's result from the address, and returns the notice of a failure.
+   * @param {any} words @param {import("./holds.js").Holds} holds
+   * @returns {((words: any) => string) | null}
+   */
+  take({ payFailed }, holds) {
+    const result = takePaymentResult() ?? "";
+    this.hasFailed = Object.keys(payFailed).includes(result);
+    if (!this.hasFailed) return null;
+    holds.forgetPayments();
+    // Payment apps often return in another browser, which does not have the hold.
+    const isHeldHere = holds.all.some(({ isBooked }) => !isBooked);
+    return (words) => (isHeldHere ? words.payFailed[result] : words.payElsewhere);
+  }
+}

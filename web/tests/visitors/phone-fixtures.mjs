@@ -1,0 +1,53 @@
+// @ts-check
+// A small cinema, and a fan's steps in it on a small phone.
+
+import assert from "node:assert/strict";
+import { HOUR_S, eventually, inHours, oneSmallHall, waitForScene } from "../support/index.mjs";
+
+/** @import { Page } from "playwright-core" */
+
+export const SMALL_PHONE = { viewport: { width: 390, height: 664 }, locale: "en-US" };
+
+/** Schedules two films at the same time, with deadlines that outlast a test.
+ * @param {import("../support/browser.mjs").RunningService} service @param {object} [policy] */
+export async function openCinema(service, policy = {}, opensInS = 0) {
+  const when = { starts_at: inHours(24), ends_at: inHours(26), plan: "small" };
+  const showings = [
+    { showing: "ferry", title: "Night Ferry", ...when },
+    { showing: "moons", title: "Paper Moons", ...when },
+  ];
+  const opening = await service.schedule({
+    opensInS,
+    title: "January programme",
+    policy: { enter_within_s: HOUR_S, stay_for_s: HOUR_S, hold_for_s: HOUR_S, cancel_until_s: 0, ...policy },
+    halls: { ...oneSmallHall(), showings },
+  });
+  return { opening, url: `${service.base}/openings/${opening}` };
+}
+
+/** @param {Page} page @param {string} showing */
+export const tapTime = (page, showing) => page.click(`#programme [value=${showing}]`);
+
+/** @param {Page} page @param {string} seat */
+export async function holdSeat(page, seat) {
+  await page.click(`[data-seat=${seat}][data-state=free]`);
+  await page.click("#hold");
+  await page.waitForSelector("#held .bar");
+}
+
+/** @param {Page} page */
+export async function confirmHold(page) {
+  await page.click("#held [name^=confirm]");
+  await waitForScene(page, "done");
+  await page.waitForSelector("#bookings .code");
+}
+
+/** @param {Page} page @param {string} selector */
+export const assertOnScreen = (page, selector) =>
+  eventually(async () => {
+    const box = await page.locator(selector).boundingBox();
+    assert.ok(
+      box && box.y > -1 && box.y + box.height <= SMALL_PHONE.viewport.height,
+      `${selector}: ${JSON.stringify(box)}`,
+    );
+  });

@@ -1,0 +1,35 @@
+// @ts-check
+// How many turns the visitor has missed. Only the server knows, because a sleeping phone does not see a turn go by.
+
+import { Problem } from "../shared/session.js";
+
+export class MissedTurns {
+  /** Null until the server has answered for the present turn or absence. @type {number | null} */
+  count = null;
+  #askedFor = "";
+
+  /** @param {import("../shared/session.js").Session} session @param {() => void} onChange */
+  constructor(session, onChange) {
+    this.session = session;
+    this.onChange = onChange;
+  }
+
+  /** @param {{state: string, enter_by?: string | null} | null} ticket */
+  async follow(ticket) {
+    // The deadline tells two turns apart if the page saw nothing between them.
+    const turn = ticket && ["admitted", "away"].includes(ticket.state) ? `${ticket.state} ${ticket.enter_by}` : "";
+    if (turn === this.#askedFor) return;
+    this.#askedFor = turn;
+    this.count = null;
+    if (!turn) return;
+    try {
+      const { missed } = await this.session.command("POST", "/details", { body: {} });
+      if (turn !== this.#askedFor) return;
+      this.count = missed;
+      this.onChange();
+    } catch (problem) {
+      // Releases before 0.6.0 lack the route.
+      if (!(problem instanceof Problem)) throw problem;
+    }
+  }
+}
