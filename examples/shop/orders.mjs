@@ -12,7 +12,8 @@ import { Database } from "./database.mjs";
 /** @typedef {"open" | "reserving" | "charging" | "pending" | "paid" | "booked" | "unbooked" | "ending" | "declined"} State */
 /**
  * @typedef {object} Order
- * @property {string} reference The order's id. It must be unguessable, because it is all one needs to pay the order.
+ * @property {string} reference The order's id. It must be unguessable, because it is all one needs to pay the order
+ *   and to return from the payment.
  * @property {string} opening
  * @property {string} hold
  * @property {string} payment The payment id that usher's seat page generated.
@@ -22,6 +23,8 @@ import { Database } from "./database.mjs";
  * @property {Record<string, import("./prices.mjs").Money>} paid What is charged for each seat.
  * @property {string} [card] The payment method.
  * @property {{payment: string, pay_by: string}} [slow] The payment id and deadline of a bank transfer.
+ * @property {string[]} [passes] Hashes of the latest passes that usher accepted for this order.
+ * @property {number} [bookedAtMs]
  * @property {string | null} charge The provider's id of the payment.
  * @property {string | null} problem Why the last attempt to advance the order failed.
  */
@@ -65,21 +68,26 @@ export class Orders {
       payment,
       JSON.stringify(details),
     );
-    return this.#selectWhere("opening = ? AND hold = ? AND payment = ?", opening, hold, payment)[0];
+    return /** @type {Order} */ (this.findByPayment({ opening, hold, payment }));
+  }
+
+  /** @param {Pick<Order, "opening" | "hold" | "payment">} ids */
+  findByPayment({ opening, hold, payment }) {
+    return this.#selectWhere("opening = ? AND hold = ? AND payment = ?", opening, hold, payment).at(0);
   }
 
   /**
    * Updates the order, unless its stored state has changed since it was read.
    * @param {Order} order
-   * @param {Pick<Order, "state"> & Partial<Pick<Order, "paid" | "card" | "slow" | "charge">>} changes
+   * @param {Pick<Order, "state"> & Partial<Pick<Order, "paid" | "card" | "slow" | "charge" | "passes" | "bookedAtMs">>} changes
    */
   update(order, changes) {
-    const { state, charge, items, paid, card, slow } = { ...order, ...changes };
+    const { state, charge, items, paid, card, slow, passes, bookedAtMs } = { ...order, ...changes };
     this.#database.run(
       "UPDATE orders SET state = ?, charge = ?, details = ? WHERE reference = ? AND state = ?",
       state,
       charge,
-      JSON.stringify({ items, paid, card, slow }),
+      JSON.stringify({ items, paid, card, slow, passes, bookedAtMs }),
       order.reference,
       order.state,
     );

@@ -10,6 +10,9 @@ import { totalOf } from "./prices.mjs";
 /** A bank transfer's deadline is this much earlier than the hold's, to leave time to report a last-minute payment. */
 export const REPORTING_MARGIN_MS = 300_000;
 
+/** The time by which the customer must transfer. @param {{pay_by: string}} slow */
+export const transferDeadlineMs = (slow) => Date.parse(slow.pay_by) - REPORTING_MARGIN_MS;
+
 export class Settlement {
   #orders;
   #usher;
@@ -92,12 +95,14 @@ export class Settlement {
    */
   async #performNextStep(order) {
     switch (order.state) {
-      case "reserving":
-        return (await this.#holdForTransfer(order)) ? { state: "charging" } : { state: "open", slow: undefined };
+      case "reserving": {
+        const slow = await this.#holdForTransfer(order);
+        return { state: slow ? "charging" : "open", slow };
+      }
       case "charging": {
         const total = totalOf(order.paid);
         if (total.amount === 0) return { state: "paid" };
-        const expiresAt = order.slow && Date.parse(order.slow.pay_by) - REPORTING_MARGIN_MS;
+        const expiresAt = order.slow && transferDeadlineMs(order.slow);
         const charge = await this.#provider.charge(order.reference, { ...total, card: String(order.card), expiresAt });
         return { state: "pending", charge };
       }
@@ -106,7 +111,7 @@ export class Settlement {
         return status === "pending" ? null : { state: status === "succeeded" ? "paid" : "ending" };
       }
       case "paid":
-        return { state: (await this.#book(order)) ? "booked" : "unbooked" };
+        return (await this.#book(order)) ? { state: "booked", bookedAtMs: Date.now() } : { state: "unbooked" };
       case "ending":
         if (order.slow) await this.#usher.endPayment({ ...order, payment: order.slow.payment });
         await this.#usher.endPayment(order);
@@ -120,14 +125,20 @@ export class Settlement {
    * Asks usher to hold the seats until the bank transfer's deadline. Nothing has been charged yet, so a refusal is
    * harmless.
    * @param {Order} order
+   * @returns {Promise<Order["slow"]>} the payment with the deadline that usher granted, if that leaves time to transfer
    */
   async #holdForTransfer(order) {
     const { payment, pay_by } = /** @type {NonNullable<Order["slow"]>} */ (order.slow);
     try {
       const hold = await this.#usher.startSlowPayment({ ...order, payment }, pay_by);
-      return hold.state === "live";
+      if (hold.state !== "live" || !hold.pay_by) return undefined;
+      // usher shortens the deadline if the showing ends before it.
+      const granted = { payment, pay_by: hold.pay_by };
+      if (transferDeadlineMs(granted) > Date.now()) return granted;
+      await this.#usher.endPayment({ ...order, payment });
+      return undefined;
     } catch (error) {
-      if (error instanceof UsherError && [409, 422].includes(error.status)) return false;
+      if (error instanceof UsherError && [409, 422].includes(error.status)) return undefined;
       throw error;
     }
   }

@@ -2,7 +2,7 @@
 // A shop that sells seats through usher: its settings, routes and timers. usher's docs/integrate/shop.md explains the
 // procedure.
 
-import { randomUUID } from "node:crypto";
+import { createHash, randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,9 +10,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { UsherError, VerificationError, createMerchant, createWebhookVerifier } from "usher-client/server";
 import { HttpError, parseFields, serve } from "./http.mjs";
 import { Orders } from "./orders.mjs";
+import { replyToReturn } from "./payment-return.mjs";
 import { DISCOUNTS, discountedAmounts, formatMoney, totalOf } from "./prices.mjs";
 import { CARDS, Provider } from "./provider.mjs";
-import { REPORTING_MARGIN_MS, Settlement } from "./settlement.mjs";
+import { REPORTING_MARGIN_MS, Settlement, transferDeadlineMs } from "./settlement.mjs";
 import { Waitlist } from "./waitlist.mjs";
 
 /** @typedef {import("./http.mjs").Incoming} Incoming */
@@ -20,6 +21,8 @@ import { Waitlist } from "./waitlist.mjs";
 const {
   USHER = "http://127.0.0.1:8080",
   RETURN_URL = `${USHER}/openings/{opening}`,
+  // The shop's public address. By default, the one that it listens on.
+  SHOP_URL,
   MERCHANT_KEY,
   WEBHOOK_SECRET,
   PORT = "3000",
@@ -36,6 +39,10 @@ if (!MERCHANT_KEY || !WEBHOOK_SECRET || !(retryIntervalMs > 0)) {
  * `max_payment_s`.
  */
 const BANK_TRANSFER_MS = 3_600_000;
+/** Each tab in which the buyer opens the payment page has its own pass. */
+const MAX_PASSES_PER_ORDER = 8;
+/** How long a returning buyer waits for the provider and usher, before getting a page that reloads itself. */
+const RETURN_WAIT_MS = 3_000;
 const UUID_PATTERN = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 const OPENING_ID_PATTERN = /^[a-z0-9][a-z0-9-]{0,63}$/;
 const JWT_PATTERN = /^[\w-]+\.[\w-]+\.[\w-]+$/;
@@ -64,6 +71,28 @@ function requireOrder(reference) {
 }
 
 /**
+ * Returns the hold of a payment that a pass has already started. Repeating the request changes nothing.
+ * @param {import("./orders.mjs").Order} order
+ */
+async function currentHold(order) {
+  const { data, error, response } = await usher.api.PUT("/v1/openings/{opening}/holds/{hold}/payments/{payment}", {
+    params: { path: order },
+    body: {},
+  });
+  if (!data) throw new UsherError(response.status, error);
+  return data;
+}
+
+/**
+ * @param {import("./orders.mjs").Order} order
+ * @param {string} discount
+ */
+function quote(order, discount) {
+  const sum = formatMoney(totalOf(order.state === "open" ? discountedAmounts(order.items, discount) : order.paid));
+  return { ...publicOrderView(order), sum, names: order.items.map(({ name }) => name) };
+}
+
+/**
  * Locks the hold's seats and quotes their price. Seats and prices come from usher, never from the browser.
  * @param {Incoming} request
  */
@@ -75,7 +104,12 @@ async function checkout(request) {
     pass: JWT_PATTERN,
     discount: DISCOUNT_CODES,
   });
-  const hold = await usher.startPayment(ids, pass).catch((error) => {
+  // A pass expires within a minute. Once usher has accepted it, it identifies the buyer for this order.
+  const passHash = createHash("sha256").update(pass).digest("base64url");
+  const earlier = orders.findByPayment(ids);
+  const ownOrder = earlier?.passes?.includes(passHash) ? earlier : undefined;
+  if (ownOrder && ownOrder.state !== "open") return quote(ownOrder, discount);
+  const hold = await (ownOrder ? currentHold(ownOrder) : usher.startPayment(ids, pass)).catch((error) => {
     throw error instanceof UsherError && !error.isRetryable
       ? new HttpError(error.status, error.problem.title ?? "Refused")
       : error;
@@ -89,8 +123,9 @@ async function checkout(request) {
     return { seat, name, price };
   });
   const order = orders.create({ ...ids, items, paid: discountedAmounts(items, "") });
-  const sum = formatMoney(totalOf(order.state === "open" ? discountedAmounts(order.items, discount) : order.paid));
-  return { ...publicOrderView(order), sum, names: order.items.map(({ name }) => name), expires_at: hold.expires_at };
+  const passes = [...(order.passes ?? []), passHash].slice(-MAX_PASSES_PER_ORDER);
+  if (!ownOrder) orders.update(order, { state: order.state, passes });
+  return { ...quote(order, discount), expires_at: hold.expires_at };
 }
 
 /**
@@ -125,13 +160,23 @@ async function pay(request) {
 }
 
 /**
- * Returns the order fields that the visitor may see. `back` is the URL of the page that waits for the booking.
+ * Returns the order fields that the visitor may see. `back` is the return address, which a provider with its own
+ * payment page gets too. Never give a provider the ticket's link.
  * @param {import("./orders.mjs").Order} order
  */
-function publicOrderView({ reference, opening, state, slow }) {
-  const result = state === "ending" || state === "declined" ? "#payment=declined" : "";
-  const transferBy = slow && state === "pending" ? new Date(Date.parse(slow.pay_by) - REPORTING_MARGIN_MS) : null;
-  return { reference, state, back: returnUrl(opening) + result, transfer_by: transferBy };
+function publicOrderView({ reference, state, slow }) {
+  const transferBy = slow && state === "pending" ? new Date(transferDeadlineMs(slow)) : null;
+  return { reference, state, back: `${SHOP_URL ?? baseUrl}/return?order=${reference}`, transfer_by: transferBy };
+}
+
+/**
+ * Handles a buyer's return from the payment. The result is fetched from the provider, never read from the URL.
+ * @param {Incoming} request
+ */
+async function handleReturn({ query }) {
+  const order = requireOrder(query.get("order") ?? "");
+  await Promise.race([settlement.advance(order), sleep(RETURN_WAIT_MS)]);
+  return replyToReturn(requireOrder(order.reference), returnUrl(order.opening), usher);
 }
 
 /**
@@ -225,6 +270,7 @@ const server = serve({
   "GET /pay": () => paymentPage,
   "POST /checkout": checkout,
   "POST /pay": pay,
+  "GET /return": handleReturn,
   "GET /waitlist": () => waitlistPage,
   "POST /waitlist": addContact,
   "POST /provider": handleProviderCallback,
@@ -232,6 +278,7 @@ const server = serve({
   ...demoRoutes,
 });
 await once(server.listen(Number(PORT), "127.0.0.1"), "listening");
+/** @type {string} */
 const baseUrl = `http://127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (server.address()).port}`;
 console.log(`the shop is open at ${baseUrl}`);
 void runPeriodically(retryIntervalMs, () => settlement.retry());

@@ -136,6 +136,29 @@ test("a visitor books at a discount by bank transfer, and cancelling refunds the
   await closeContexts(context);
 });
 
+test("a guest pays, returns in another browser, and has the ticket there", async () => {
+  const { opening, context, page } = await holdTwoSeats(PHONE, { max_payment_s: 86_400 });
+  await goToPaymentPage(page);
+  const returnAddress = await page.getAttribute("#back", "href");
+  await page.click("[value=transfer]");
+  const { reference, booking } = await waitForOrder(opening, "pending");
+  await closeContexts(context);
+
+  const bankApp = await newContext(browser, PHONE);
+  const returned = await openPage(bankApp, returnAddress);
+  await returned.locator("h1", { hasText: "Waiting for your payment" }).waitFor();
+  await fetch(`${shop.base}/bank`, { method: "POST", body: JSON.stringify({ reference, transfer: "arrives" }) });
+  await waitForBooking(returned);
+  await returned.waitForSelector("#bookings .code");
+  await assertAccessible(returned, "shop-returned");
+
+  await service.operate("DELETE", `${opening}/bookings/${booking}`);
+  await returned.goto(returnAddress);
+  assert.equal(await returned.textContent("h1"), "Your booking was cancelled");
+  await assertAccessible(returned, "shop-returned-cancelled");
+  await closeContexts(bankApp);
+});
+
 test("after a declined card, the visitor keeps the hold and can pay with another card", async () => {
   const { opening, context, page } = await holdTwoSeats(PHONE);
   await goToPaymentPage(page);
@@ -166,7 +189,7 @@ test("a payment that completes after the hold's original deadline still books th
   // The card takes eight seconds, so a slow browser could return to a page that already shows the booking.
   const releaseBookings = delayBookings(opening);
   await page.click("[value=slow]");
-  await page.waitForFunction(() => document.getElementById("headline")?.textContent === "We are checking your payment");
+  await page.locator("h1", { hasText: /Waiting for your payment|Your payment has arrived/ }).waitFor();
   releaseBookings();
   await waitForBooking(page);
   const { seats } = await waitForOrder(opening, "booked");
