@@ -16,6 +16,7 @@ mod inputs;
 mod joins;
 mod list;
 mod lobby;
+pub(crate) mod overlaps;
 mod payments;
 mod requeue;
 mod returns;
@@ -42,6 +43,7 @@ use usher_log::record::Offset;
 
 use check::EventCheck;
 use duplicates::Performances;
+use overlaps::Timetable;
 use sale::SaleState;
 
 pub use crate::deprecated::rule_checker::*;
@@ -131,6 +133,7 @@ struct TrackedOpening {
     partition: Partition,
     sale: SaleState,
     performances: Performances,
+    timetable: Timetable,
     /// The log format that a writer must support to read the opening's events so far.
     format: u32,
     /// Whether the release version in the writer's takeover record must be false, because that release could not have
@@ -197,6 +200,7 @@ impl RuleChecker {
         };
         let mut check = EventCheck::new(recorded, writer, &mut self.totals);
         tracked.performances.apply(recorded.opening, recorded.event, &tracked.sale);
+        tracked.timetable.apply(recorded.opening, recorded.event);
         tracked.sale.check_event(&mut check);
         self.short_admissions += u64::from(check.is_excused_by_heartbeat_pause);
         self.legacy_events += u64::from(check.is_legacy_release);

@@ -10,6 +10,7 @@ use serde::Serialize;
 use usher_audit::evidence::Evidence;
 use usher_audit::formatting::{count_with_noun, format_count};
 use usher_audit::history::History;
+use usher_audit::internal::{OverlappingShowings, overlapping_showings};
 use usher_audit::rule_checker::{AuditTotals, DoubleBooking, DuplicateShowings, Rule};
 use usher_audit::validation::LogValidator;
 use usher_config::Config;
@@ -42,6 +43,16 @@ pub struct Options {
     /// Also write the findings as JSON; `-` for standard output instead of text.
     #[arg(long, value_name = "FILE")]
     json: Option<PathBuf>,
+    /// Also fail on a warning, such as two openings that sell one hall at the same time.
+    #[arg(long)]
+    strict: bool,
+}
+
+/// Something that breaks no rule, but is probably a mistake. Later releases may add kinds.
+#[derive(Debug, Serialize)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
+enum Warning {
+    OverlappingShowings(OverlappingShowings),
 }
 
 /// The results of `usher audit check`, which are also its JSON output.
@@ -59,6 +70,7 @@ struct CheckFindings {
     rules: Vec<RuleFinding>,
     /// Showings that share an external id. They fail the check only if a seat is booked in two of them.
     duplicates: Vec<DuplicateShowings>,
+    warnings: Vec<Warning>,
     /// The comparison of the views with the log, if `--views` was given.
     #[serde(skip_serializing_if = "Option::is_none")]
     screens: Option<ViewComparison>,
@@ -114,6 +126,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
         return Err(AuditError::Asked(format!("{} has no opening before --as-of {as_of}", read.location)));
     }
     let duplicates = read.validator.referee.duplicates();
+    let overlaps = overlapping_showings(&read.validator.referee);
     let found = CheckFindings {
         held: read.validator.referee.violation_count() == 0
             && duplicates.iter().all(|duplicate| duplicate.double_bookings.is_empty())
@@ -128,6 +141,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
         totals: read.validator.referee.totals(),
         rules: rule_findings(&read.validator),
         duplicates,
+        warnings: overlaps.into_iter().map(Warning::OverlappingShowings).collect(),
         screens,
         compared,
         evidence: read.validator.evidence.clone(),
@@ -136,7 +150,12 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     if !super::write_json(&found, options.json.as_deref())? {
         terminal::print(&findings_text(&found, read.is_truncated));
     }
-    Ok(if found.held { ExitCode::SUCCESS } else { EXIT_VIOLATION.into() })
+    let has_warnings = !found.warnings.is_empty() || !found.duplicates.is_empty();
+    Ok(if found.held && !(options.strict && has_warnings) {
+        ExitCode::SUCCESS
+    } else {
+        EXIT_VIOLATION.into()
+    })
 }
 
 /// Reads the log, fetches the views, reads on until the log reaches the views' position, and compares the
@@ -191,6 +210,29 @@ fn duplicate_showings_text(
             &format!("            seat {seat} was booked in {second} at {since}, while booked in {first}\n");
     }
     text
+}
+
+fn warning_text(Warning::OverlappingShowings(overlap): &Warning) -> String {
+    let OverlappingShowings { venue, hall, starts_at, showings, seats_booked_twice } = overlap;
+    let venue = venue.as_ref().map(|venue| format!(" of `{venue}`")).unwrap_or_default();
+    let showings: Vec<_> = showings.iter().map(ToString::to_string).collect();
+    let examples: Vec<_> =
+        seats_booked_twice.iter().take(MAX_EXAMPLES_PER_RULE).map(ToString::to_string).collect();
+    let consequence = match seats_booked_twice.len() {
+        0 => "each of them can sell the same seat".to_owned(),
+        count => {
+            let more = if count > examples.len() { ", ..." } else { "" };
+            format!(
+                "{} booked twice: {}{more}",
+                count_with_noun(count, "seat is", "seats are"),
+                examples.join(", ")
+            )
+        }
+    };
+    format!(
+        "  WARNING showings overlap in `{hall}`{venue} at {starts_at}: {}; {consequence}\n",
+        showings.join(", ")
+    )
 }
 
 /// Formats the result of one check, with its first few failures.
@@ -273,6 +315,7 @@ fn findings_text(found: &CheckFindings, is_truncated: bool) -> String {
         found.rules.iter().map(|finding| result_line(finding.says, finding.broken, &finding.examples)),
     );
     text.extend(found.duplicates.iter().map(duplicate_showings_text));
+    text.extend(found.warnings.iter().map(warning_text));
     if let Some(screens) = &found.screens {
         let (seats, tickets) = (
             count_with_noun(screens.seats, "seat", "seats"),

@@ -1,5 +1,6 @@
 //! Tests of detecting two openings that sell the same performance.
 
+use usher_audit::internal::overlapping_showings;
 use usher_audit::rule_checker::{DuplicateShowings, RecordedEvent, RuleChecker};
 use usher_events::ids::{OpeningId, Ticket};
 use usher_opening::{Command, ShowingPatch};
@@ -25,8 +26,8 @@ fn sale_with_external_id(id: &str, seats: &str, from: i64, until: Option<i64>) -
     sim
 }
 
-/// Checks each opening in its own partition, one after the other, and returns the duplicate showings.
-fn find_duplicates(openings: [(&str, &ScriptedSale); 2]) -> Vec<DuplicateShowings> {
+/// Checks each opening in its own partition, one after the other.
+fn check(openings: [(&str, &ScriptedSale); 2]) -> RuleChecker {
     let mut checker = RuleChecker::default();
     for (partition, (opening, sim)) in (0..).zip(openings) {
         let opening = OpeningId::new(opening).unwrap();
@@ -41,7 +42,11 @@ fn find_duplicates(openings: [(&str, &ScriptedSale); 2]) -> Vec<DuplicateShowing
             });
         }
     }
-    checker.duplicates()
+    checker
+}
+
+fn find_duplicates(openings: [(&str, &ScriptedSale); 2]) -> Vec<DuplicateShowings> {
+    check(openings).duplicates()
 }
 
 #[test]
@@ -77,4 +82,49 @@ fn reusing_a_cancelled_showings_external_id_is_not_a_duplicate() {
     let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
     first.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
     assert_eq!(find_duplicates([("one", &first), ("two", &second)]), []);
+}
+
+/// Books `seats` for a showing of two hours in "Hall 1" of `venue`, which starts `hour` hours after opening time.
+fn sale_at(venue: &str, hour: u32, seats: &str) -> ScriptedSale {
+    let mut sale = ScriptedSale::new(serde_json::json!({}));
+    let patch = ShowingPatch {
+        venue: Some(Some(venue.to_owned())),
+        starts_at: Some(OPENS_AT.plus_s(hour * 3_600)),
+        ends_at: Some(Some(OPENS_AT.plus_s((hour + 2) * 3_600))),
+        ..ShowingPatch::default()
+    };
+    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    let hold = sale.hold(Ticket::HOUSE, seats);
+    sale.pay(hold, "cash");
+    sale
+}
+
+#[test]
+fn two_openings_in_one_hall_at_one_time_overlap_without_an_external_id() {
+    let checker = check([("one", &sale_at("Lumen", 1, "A1 A2")), ("two", &sale_at("lumen", 2, "A2 A3"))]);
+    let showings =
+        ["one", "two"].map(|opening| serde_json::json!({"opening": opening, "showing": "evening"}));
+    assert_eq!(
+        serde_json::json!(overlapping_showings(&checker)),
+        serde_json::json!([{"venue": "Lumen", "hall": "Hall 1", "starts_at": "2026-12-15T12:00:00Z",
+                            "showings": showings, "seats_booked_twice": ["A2"]}])
+    );
+    let without_end = ScriptedSale::new(serde_json::json!({}));
+    assert_eq!(overlapping_showings(&check([("one", &without_end), ("two", &without_end)])).len(), 1);
+}
+
+#[test]
+fn another_venue_a_later_time_a_rehearsal_and_a_cancelled_showing_do_not_overlap() {
+    let first = sale_at("Lumen", 1, "A1");
+    let mut cancelled = sale_at("Lumen", 1, "A1");
+    let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
+    cancelled.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    for other in [
+        ("elsewhere", &sale_at("Odeon", 1, "A1")),
+        ("straight-after", &sale_at("Lumen", 3, "A1")),
+        ("rehearsal-1790000000", &first),
+        ("cancelled", &cancelled),
+    ] {
+        assert_eq!(overlapping_showings(&check([("one", &first), other])), [], "{}", other.0);
+    }
 }
