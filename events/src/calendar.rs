@@ -7,6 +7,9 @@ use crate::plan::Showing;
 use crate::policy::Policy;
 use crate::time::{DAY_START_HOUR, Timestamp};
 
+/// The date of a day that runs from 05:00 to 05:00 at a venue.
+pub type BusinessDay = Date;
+
 /// Returns `at` on the clock of the IANA time zone `zone`, or in UTC without a known zone.
 pub fn local_time(at: Timestamp, zone: Option<&str>) -> DateTime {
     let zone = zone.and_then(|name| TimeZone::get(name).ok()).unwrap_or(TimeZone::UTC);
@@ -14,13 +17,13 @@ pub fn local_time(at: Timestamp, zone: Option<&str>) -> DateTime {
 }
 
 /// Returns the day that a venue's wall-clock time counts towards.
-pub fn business_day(local: DateTime) -> Date {
+pub fn business_day(local: DateTime) -> BusinessDay {
     let date = local.date();
     if local.hour() < DAY_START_HOUR { date.yesterday().unwrap_or(date) } else { date }
 }
 
 /// Returns the day that `at` counts towards in `zone`.
-pub fn business_day_at(at: Timestamp, zone: Option<&str>) -> Date {
+pub fn business_day_at(at: Timestamp, zone: Option<&str>) -> BusinessDay {
     business_day(local_time(at, zone))
 }
 

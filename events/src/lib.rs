@@ -11,10 +11,13 @@ pub mod about;
 mod booking;
 mod calendar;
 mod deprecated;
+mod film;
 mod groups;
 mod keys;
 mod opening;
+mod takings;
 mod tenure_records;
+mod till;
 mod waiting;
 
 pub mod background;
@@ -37,5 +40,9 @@ pub mod time;
 /// Items for the workspace's other crates. Any release may change them.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::calendar::{business_day, business_day_at, local_time, showing_end};
+    pub use crate::calendar::{BusinessDay, business_day, business_day_at, local_time, showing_end};
+    pub use crate::film::{FilmNames, film_key, film_spelling};
+    pub use crate::takings::{BookingPayment, PaymentPlace, TakingsPart};
+    pub use crate::till::{SaleFacts, ShowingPayment, Till, TillLine, Venue};
+    pub use crate::time::steady::SteadyClock;
 }

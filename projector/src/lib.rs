@@ -35,6 +35,8 @@ pub mod repair;
 pub mod store;
 #[cfg(feature = "servers")]
 mod tables;
+#[cfg(feature = "servers")]
+mod till;
 mod traced;
 pub mod validation;
 #[cfg(feature = "servers")]
@@ -47,3 +49,11 @@ pub use crate::deprecated::root::*;
 
 /// The default name of the analysts' database role.
 pub const ANALYST: &str = "usher_analyst";
+
+/// Items for the workspace's other crates. Any release may change them.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::booking::payments::{refund_payment_place, sale_payment};
+    #[cfg(feature = "servers")]
+    pub use crate::till::PostgresTill;
+}

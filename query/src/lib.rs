@@ -35,6 +35,7 @@ pub fn router(state: QueryState) -> (Router, utoipa::openapi::OpenApi) {
         .merge(staff::seat::routes())
         .merge(staff::sales::routes())
         .merge(staff::report::routes())
+        .merge(staff::till::routes())
         .merge(staff::console::routes())
         .merge(staff::flow::routes())
         .route_layer(from_fn_with_state(state.clone(), openings::unknown::name_unknown_opening))

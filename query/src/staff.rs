@@ -7,3 +7,4 @@ pub(crate) mod report;
 pub(crate) mod sales;
 pub(crate) mod seat;
 pub(crate) mod spreadsheet;
+pub(crate) mod till;

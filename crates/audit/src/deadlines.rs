@@ -44,7 +44,7 @@ pub(crate) fn wheelchair_release_after(
 }
 
 /// Returns when a showing ends. One without an end time ends with its sale, but not before it starts.
-pub(crate) fn showing_end(policy: &Policy, showing: &Showing) -> Timestamp {
+fn showing_end(policy: &Policy, showing: &Showing) -> Timestamp {
     let sale_ms = i64::from(policy.sold_until_s.max(0)) * 1_000;
     showing.ends_at.unwrap_or(Timestamp(showing.starts_at.0.saturating_add(sale_ms)))
 }

@@ -4,7 +4,7 @@ use jiff::Zoned;
 use jiff::tz::TimeZone;
 use serde::Serialize;
 use usher_events::plan::Money;
-use usher_events::time::{DAY_START_HOUR, Timestamp};
+use usher_events::time::Timestamp;
 
 pub use crate::deprecated::formatting::*;
 use crate::messages::say;
@@ -152,15 +152,6 @@ impl TimeFormatter {
     /// Formats the date in ISO form, such as `2026-12-15`.
     pub fn day(&self, at: Timestamp) -> String {
         self.to_zoned(at).strftime("%Y-%m-%d").to_string()
-    }
-
-    /// Formats the business day, which runs from 05:00 to 05:00, in ISO form.
-    pub(crate) fn business_day(&self, at: Timestamp) -> String {
-        self.to_zoned(at)
-            .datetime()
-            .saturating_sub(jiff::SignedDuration::from_hours(DAY_START_HOUR.into()))
-            .date()
-            .to_string()
     }
 
     /// Formats the date in words, such as `Tuesday 15 December 2026` or `2026년 12월 15일 화요일`.

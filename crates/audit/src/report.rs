@@ -28,6 +28,7 @@ mod removals;
 mod seats;
 mod staff_actions;
 mod takings;
+mod till;
 mod timeline;
 mod verdict;
 
@@ -38,6 +39,7 @@ use serde::Serialize;
 use sha2::{Digest as _, Sha256};
 use usher_events::event::{Event, LobbyClosed};
 use usher_events::ids::ActorHeader;
+use usher_events::internal::Till;
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 
@@ -91,6 +93,7 @@ pub struct ReportContent {
     #[serde(flatten)]
     pub figures: ReportFigures,
     pub takings: Takings,
+    till: Till,
     #[serde(skip)]
     findings: Findings,
 }
@@ -100,8 +103,8 @@ impl<'a> Report<'a> {
     pub fn content(&self, options: ReportOptions) -> ReportContent {
         let takings = Takings::of(self, options.now);
         let findings = Findings::of(self.history, takings.at, options.omit_reasons);
-        let figures = ReportFigures::from_report(self, findings.benefits(), options.omit_reasons);
-        ReportContent { figures, takings, findings }
+        let figures = ReportFigures::from_report(self, findings.benefits(), options);
+        ReportContent { figures, takings, till: self.history.till.clone(), findings }
     }
 
     /// Renders the result of [`Self::content`] as an HTML page.
@@ -211,7 +214,7 @@ impl<'a> ReportPage<'a> {
                     main {
                         (self.halls_figure()) (self.violations_section()) (self.checks_section()) (self.benefits_section()) (self.timeline_section())
                         (self.order_section()) (self.draw_section()) (self.removals_section()) (self.seats_section()) (self.takings_section())
-                        (self.money_section()) (self.staff_actions_section()) (self.incidents_section()) (self.proof_section())
+                        (self.till_section()) (self.money_section()) (self.staff_actions_section()) (self.incidents_section()) (self.proof_section())
                     }
                 }
             }
@@ -253,7 +256,7 @@ impl<'a> ReportPage<'a> {
         html! {
             thead { tr {
                 @for column in columns {
-                    th.n[matches!(*column, "count" | "amount")] scope="col" {
+                    th.n[matches!(*column, "count" | "amount" | "taken" | "paid-out")] scope="col" {
                         (t!(self, &format!("column-{column}")))
                     }
                 }

@@ -10,6 +10,7 @@ mod refusals;
 mod seat_labels;
 mod seats;
 mod showings;
+mod till;
 mod times;
 mod visitors;
 
@@ -203,15 +204,15 @@ impl TableSource {
         let more: [fn(&Self) -> Table<'_>; _] = [
             |source| visitors::visitors_table(&source.history),
             bookings::bookings_table,
+            |source| bookings::refunds_table(source).earlier_version("refunds_v1", &["payment_place"]),
             bookings::refunds_table,
+            |source| till::till_table(&source.history),
             bookings::check_ins_table,
             |source| showings::showings_table(source).earlier_version("showings_v1", showings::ADDED_IN_V2),
             showings::showings_table,
             |source| bookings::channels_table(&source.history),
-            |source| {
-                booked_seats::booked_seats_table(source)
-                    .earlier_version("booked_seats_v1", booked_seats::ADDED_IN_V2)
-            },
+            booked_seats::booked_seats_v1,
+            booked_seats::booked_seats_v2,
             booked_seats::booked_seats_table,
             |source| seat_labels::seats_table(&source.history),
             |source| Table::new(&source.history, "freshness_v1", &[], std::iter::once(Row::new())),

@@ -5,8 +5,10 @@ mod bookings;
 mod lists;
 mod seats;
 mod shared_plans;
+mod till;
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -14,6 +16,7 @@ use async_trait::async_trait;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId,
 };
+use usher_events::internal::{BusinessDay, TillLine};
 use usher_events::plan::{Plan, Showing};
 use usher_events::reference::BookingReference;
 use usher_log::{Log, Partition};
@@ -81,6 +84,7 @@ impl PartitionState<Bookings> {
                 .map_err(|error| StoreError::Poison { offset: located.offset, reason: error.to_string() })?;
             let mut bumped = Vec::new();
             changes.into_iter().for_each(|change| opening.apply(change, located.offset, houses, &mut bumped));
+            opening.add_to_till(located);
         }
         self.update_unclosed_openings(&located.opening, &located.event);
         Ok(())
@@ -367,6 +371,25 @@ impl BookingReader for MemoryBookings {
             bookings.into_iter().flat_map(|bookings| &bookings.operated).cloned().collect()
         };
         self.store.read_opening(opening, partition, read).await
+    }
+
+    async fn till(
+        &self,
+        openings: &[OpeningId],
+        partition: Partition,
+        days: &RangeInclusive<BusinessDay>,
+    ) -> Result<AsOf<Vec<(OpeningId, TillLine)>>, ViewError> {
+        let Checkpoint { position, takeover, .. } = self.store.checkpoint(partition)?;
+        let mut lines = Vec::new();
+        for opening in openings {
+            self.store.read_summary(opening, partition, |summary| {
+                let all = summary.into_iter().flat_map(|summary| summary.till.lines());
+                lines.extend(
+                    all.filter(|line| days.contains(&line.day)).map(|line| (opening.clone(), line.clone())),
+                );
+            })?;
+        }
+        Ok(AsOf { position, takeover, value: lines })
     }
 
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {

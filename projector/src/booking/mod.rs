@@ -8,6 +8,7 @@ mod filter;
 mod hall;
 pub mod memory;
 mod names;
+pub(crate) mod payments;
 #[cfg(feature = "servers")]
 pub mod postgres;
 mod record;
@@ -17,6 +18,7 @@ mod seat_history;
 mod staff_actions;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
@@ -24,6 +26,7 @@ use usher_events::event::RefundReason;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId, Ticket,
 };
+use usher_events::internal::{BusinessDay, TillLine};
 use usher_events::plan::{Plan, Showing};
 use usher_events::prices::Fares;
 use usher_events::reference::BookingReference;
@@ -355,6 +358,34 @@ pub trait BookingReader: Send + Sync + 'static {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<Vec<StaffAction>>, ViewError>;
+
+    /// Returns the till of each of `openings` on `days`, in arbitrary order. In Postgres it is a projection of its own,
+    /// whose position may be behind this view's. Any release may change this method.
+    #[doc(hidden)]
+    async fn till(
+        &self,
+        _openings: &[OpeningId],
+        _partition: Partition,
+        _days: &RangeInclusive<BusinessDay>,
+    ) -> Result<AsOf<Vec<(OpeningId, TillLine)>>, ViewError> {
+        Err(ViewError { view: "till", reason: "this booking view has no till".to_owned() })
+    }
+
+    /// Returns those of `bookings` that their visitors confirmed. Any release may change this method.
+    #[doc(hidden)]
+    async fn confirmed_by_visitors(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        bookings: &[BookingId],
+    ) -> Result<BTreeSet<BookingId>, ViewError> {
+        let mut confirmed = BTreeSet::new();
+        for id in bookings {
+            let found = self.booking(opening, partition, *id).await?.value;
+            confirmed.extend(found.filter(BookingView::is_confirmed_by_visitor).map(|found| found.booking));
+        }
+        Ok(confirmed)
+    }
 
     /// Returns the view's checkpoint for `partition`.
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError>;

@@ -13,12 +13,14 @@ use super::{Checkpoints, partition_column, store_error, to_bigint};
 use crate::pool::{CancellableConnection, Session};
 use crate::repair::{Generation, Rebuild};
 use crate::store::{Batch, Checkpoint, StoreError};
+use crate::till::TILL_TABLES;
 
 /// Timeout for clearing a view. Deleting years of history takes longer than the normal statement timeout.
 const CLEAR_TIMEOUT: Duration = Duration::from_mins(15);
 
 /// Each projection's tables whose primary key starts with `opening`.
-const TABLES_BY_OPENING: [(&str, &[&str]); 5] = [
+const TABLES_BY_OPENING: [(&str, &[&str]); 6] = [
+    ("till", TILL_TABLES),
     (
         "booking",
         &[

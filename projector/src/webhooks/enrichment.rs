@@ -15,6 +15,7 @@ use parking_lot::Mutex;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use usher_events::ids::{OpeningId, SeatId, Ticket};
+use usher_events::internal::BookingPayment;
 use usher_events::prices::Fares;
 use usher_events::time::Timestamp;
 use usher_log::Partition;
@@ -161,13 +162,12 @@ impl MessageEnricher {
 
 /// Returns the field that says how a new booking is paid for. `None` for a message that a release before 0.5.0 stored.
 fn payment_field(data: &Value) -> Option<&'static str> {
-    Some(
-        match (parse_field(data, "pay_at_venue")?, parse_field::<Ticket>(data, "ticket")? == Ticket::HOUSE) {
-            (true, _) => "due",
-            (false, true) => "collected",
-            (false, false) => "paid_online",
-        },
-    )
+    let payment = BookingPayment {
+        is_house: parse_field::<Ticket>(data, "ticket")? == Ticket::HOUSE,
+        by_visitor: parse_field(data, "pay_at_venue")?,
+        is_recorded: false,
+    };
+    Some(payment.part(false).name())
 }
 
 fn add_places_and_amount(

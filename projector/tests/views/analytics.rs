@@ -7,5 +7,7 @@ pub(crate) mod duplicates;
 pub(crate) mod numbers;
 pub(crate) mod outcomes;
 pub(crate) mod rows_read;
+pub(crate) mod rule_cases;
 pub(crate) mod takings;
+pub(crate) mod till;
 pub(crate) mod upgrades;

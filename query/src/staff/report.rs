@@ -10,6 +10,7 @@ use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{OpeningId, ShowingId};
+use usher_events::internal::{Till, TillLine};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
 use usher_http::body::{Path, Query};
@@ -21,7 +22,7 @@ use utoipa::{IntoParams, ToSchema};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use self::download::Grouping;
+use self::download::{FigureSet, Grouping};
 use self::totals::{DayCollection, DaySales, FilmSales, by_day, by_film, collected_by_day};
 use crate::response::private_json;
 use crate::seats::only::ShowingFilter;
@@ -97,8 +98,13 @@ struct OpeningReport<'a> {
     films: Vec<FilmSales>,
     /// The booked seats of all films by day, earliest first.
     days: Vec<DaySales>,
-    /// `total.takings.collected` by the day of the payment, earliest first.
+    /// `total.takings.collected` by the day of the payment, earliest first. Cancellations change it, so close a day from
+    /// `till` instead.
     collected_by_day: Vec<DayCollection>,
+    /// The money that this opening took and paid out on each day, earliest first. Null while the till is unavailable or
+    /// catching up with the log, as after an upgrade.
+    #[schema(value_type = Option<Vec<TillLine>>)]
+    till: Option<Till>,
     /// The booked seats of all films by ticket type, ordered by name.
     ticket_types: Vec<TicketTypeSales>,
     /// The booked seats that staff and sales channels sold.
@@ -135,6 +141,10 @@ struct ReportParams {
     /// ticket type
     #[param(value_type = Option<String>)]
     by: Option<Grouping>,
+    /// The table's figures: `revenue` for those that the console shows, or `booked` (the default) to begin with all booked
+    /// seats, even those that were never paid for
+    #[param(value_type = Option<String>)]
+    figures: Option<FigureSet>,
     /// Decimal separator for amounts in CSV: `point` or `comma`
     #[param(value_type = Option<String>)]
     decimal: Option<DecimalSeparator>,
@@ -160,15 +170,24 @@ struct ReportParams {
 async fn get_report(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
-    Query(ReportParams { only, format, by, decimal, after }): Query<ReportParams>,
+    Query(ReportParams { only, format, by, figures, decimal, after }): Query<ReportParams>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
     let (partition, at_least) =
         AfterParam::new(after).wait_for_views(&state, &opening, RequiredViews::Both).await?;
     let sales = state.sales(&opening, partition, at_least).await?;
-    let table =
-        |decimal| download::table(&state, &opening, &sales.value, by.unwrap_or_default(), &only, decimal);
+    let table = |decimal| {
+        download::table(
+            &state,
+            &opening,
+            &sales.value,
+            by.unwrap_or_default(),
+            figures.unwrap_or_default(),
+            &only,
+            decimal,
+        )
+    };
     match format.unwrap_or(ResponseFormat::Json) {
         ResponseFormat::Csv => {
             return Ok(table(decimal.unwrap_or(DecimalSeparator::Point)).await?.into_csv());
@@ -191,6 +210,7 @@ async fn get_report(
         let sold = (before + booked).saturating_sub(cancelled);
         sell_through.push(SoldMinute { showing, minute, booked, cancelled, sold });
     }
+    let till = state.opening_till(&opening, sales.position).await.ok();
     let showings = &sales.value.showings;
     let tickets = TicketTotals::of(showings.iter().map(ShowingSales::tickets));
     private_json(&OpeningReport {
@@ -199,6 +219,7 @@ async fn get_report(
         films: by_film(showings),
         days: by_day(showings),
         collected_by_day: collected_by_day(showings),
+        till,
         ticket_types: tickets.ticket_types,
         box_office: tickets.figures.box_office,
         unpaid: tickets.figures.unpaid,

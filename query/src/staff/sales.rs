@@ -1,7 +1,6 @@
 //! Sales per showing, category and ticket type. Consoles poll this throughout a sale, so it is computed at most once a
 //! second for all of them, and only showings whose seats or payments changed are recounted.
 
-pub(crate) mod business_day;
 mod counting;
 mod figures;
 pub(crate) mod takings;
@@ -15,6 +14,7 @@ use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::Serialize;
 use usher_events::ids::{OpeningId, ShowingId};
+use usher_events::internal::showing_end;
 use usher_events::plan::Showing;
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
@@ -103,6 +103,9 @@ impl ShowingSales {
 #[derive(Debug, Serialize, ToSchema)]
 pub(crate) struct Sales {
     pub(crate) total: SalesTotal,
+    /// The `free` seats of the showings that have not ended.
+    #[schema(required = false, example = 58)]
+    seats_left: u64,
     /// Each showing's sales, in the order in which the showings were added.
     pub(crate) showings: Vec<ShowingSales>,
     #[schema(value_type = String, example = "3.1042")]
@@ -113,7 +116,7 @@ impl Sales {
     /// Returns the same totals with only the selected showings.
     pub(crate) fn filtered(&self, only: &ShowingFilter) -> Self {
         let showings = self.showings.iter().filter(|sales| only.includes(&sales.showing)).cloned().collect();
-        Self { total: self.total.clone(), showings, as_of: self.as_of.clone() }
+        Self { total: self.total.clone(), seats_left: self.seats_left, showings, as_of: self.as_of.clone() }
     }
 }
 
@@ -197,7 +200,7 @@ impl QueryState {
                 old.count.has_ended == *has_ended && old.info.time_zone == showing.time_zone
             })
         };
-        let showings = listed.value.iter().map(|showing| (showing, takings::has_ended(showing, policy, now)));
+        let showings = listed.value.iter().map(|showing| (showing, showing_end(showing, policy) <= now));
         let stale: Vec<_> = showings.filter(|showing| !is_current(showing)).collect();
         let mut counts: HashMap<_, _> =
             unchanged.into_values().map(|old| (old.showing.clone(), Arc::clone(&old.count))).collect();
@@ -212,6 +215,9 @@ impl QueryState {
             figures: showings.iter().fold(Figures::default(), |sum, one| sum.add_figures(&one.total.figures)),
             door: guests.values().fold(DoorFigures::default(), DoorFigures::add_guest_counts),
         };
-        Ok((Sales { total, showings, as_of: AsOf::one(partition, listed.position) }, listed.position))
+        let remaining = showings.iter().filter(|sales| !sales.count.has_ended);
+        let seats_left = remaining.map(|sales| sales.total.figures.free).sum();
+        let as_of = AsOf::one(partition, listed.position);
+        Ok((Sales { total, seats_left, showings, as_of }, listed.position))
     }
 }

@@ -33,6 +33,8 @@ async fn malformed_parameter_returns_400_naming_the_parameter() {
         ("/v1/openings?limit=-3".to_owned(), "limit"),
         ("/v1/openings?closed=maybe".to_owned(), "closed"),
         ("/v1/openings?cursor=%20".to_owned(), "cursor"),
+        ("/v1/till?from=friday".to_owned(), "from"),
+        ("/v1/till?to=2027-02-30".to_owned(), "to"),
         ("/v1/openings?page=2".to_owned(), "page"),
         (format!("{PREMIERE_PATH}?compact=2"), "compact"),
         (format!("{PREMIERE_PATH}/showings?compact=true"), "compact"),

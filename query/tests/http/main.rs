@@ -24,5 +24,6 @@ mod seats;
 mod staff;
 mod test_app;
 mod tickets;
+mod till;
 mod updates;
 mod venue_payments;

@@ -38,6 +38,7 @@ async fn openapi_lists_exactly_the_expected_get_routes() {
         "/v1/openings/{opening}/report",
         "/v1/openings/{opening}/showings/{showing}/seats/{seat}",
         "/v1/console",
+        "/v1/till",
     ]);
     assert_eq!(routes, expected);
 }

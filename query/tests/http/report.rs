@@ -168,6 +168,19 @@ async fn box_office_sales_are_those_of_staff_and_channels() {
 }
 
 #[tokio::test]
+async fn the_revenue_download_leads_with_the_revenue_and_does_not_count_kiosks_as_staff_sales() {
+    let lines = csv_lines(&cinema().await, "report?format=csv&figures=revenue").await;
+    assert!(
+        lines[0].starts_with("film\tday\tticket_type\tcurrency\trevenue_tickets\trevenue\t"),
+        "{lines:?}"
+    );
+    assert!(lines[0].ends_with("\thouse_amount"), "{lines:?}");
+    let sold_by_staff =
+        lines[1..].iter().map(|line| line.rsplit('\t').next().unwrap().parse::<u64>().unwrap());
+    assert_eq!(sold_by_staff.sum::<u64>(), 14_000);
+}
+
+#[tokio::test]
 async fn unpaid_tickets_are_part_of_the_sales_until_their_payment_is_recorded() {
     let app = cinema().await;
     let sold = [("B1", "Adult", 14_000), ("B2", "Youth", 11_000), ("B3", "Infant", 0)];

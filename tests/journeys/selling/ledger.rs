@@ -157,6 +157,7 @@ async fn assert_sources_agree(
         shop.assert_all_are_in(&stream, &api.opening);
         assert_stream_has_the_sales(&stream, &sources.sales["total"]);
         sources.assert_takings_agree(&stream);
+        sources.assert_till_balances();
         disagreements.extend(
             sources.disagreements(&history).into_iter().map(|line| format!("{}: {line}", api.opening)),
         );

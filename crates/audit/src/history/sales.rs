@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use usher_events::event::RefundReason;
-use usher_events::ids::{ActorHeader, BookingId, HoldId, PaymentReference, RefundId, SeatId, Ticket};
+use usher_events::ids::{BookingId, HoldId, PaymentReference, RefundId, SeatId, Ticket};
 use usher_events::ledger::{self, Cause, Entry};
 use usher_events::plan::Money;
 use usher_events::prices::Fares;
@@ -175,6 +175,8 @@ pub struct Sales {
     pub later: HashMap<BookingId, Vec<(EventTime, Box<str>, BookingFollowUp)>>,
     hold_indexes: HashMap<HoldId, u32>,
     booking_indexes: HashMap<BookingId, u32>,
+    /// The hold's index, for each refund of a payment that booked nothing.
+    pub(super) unbooked_holds: HashMap<RefundId, u32>,
 }
 
 fn saturating_u32(length: usize) -> u32 {
@@ -207,9 +209,8 @@ impl Sales {
 
     /// Returns whether the visitor confirmed the booking, and staff have not recorded a payment for it.
     pub fn is_unpaid(&self, booking: &Booking) -> bool {
-        let mut follow_ups = self.later.get(&booking.id).into_iter().flatten();
-        ActorHeader::parse(&booking.actor).kind == "visitor"
-            && !follow_ups.any(|(.., follow_up)| matches!(follow_up, BookingFollowUp::Paid(_)))
+        let payment = self.payment(booking);
+        payment.by_visitor && !payment.is_recorded
     }
 
     /// Maps a showing's seat indexes to its new hall. Seats that the new hall lacks are dropped; only ended
@@ -313,6 +314,7 @@ impl Sales {
                 let (seats, fares) = ledger::refunded(Some(reason), entry.seats, entry.fares, &held);
                 let amount = fares.total(&seats, |seat| hall.plan_price(seat));
                 self.owed.insert(entry.refund?, RefundAmount { amount, is_paid: false });
+                self.unbooked_holds.insert(entry.refund?, index);
                 let (booking, payment) = (entry.booking?, entry.payment?.clone());
                 self.refunds.push(Refund { when, booking, hold: index, payment, reason });
             }

@@ -4,16 +4,12 @@ use std::collections::BTreeMap;
 
 use maud::{Markup, html};
 use serde::Serialize;
+use usher_events::internal::{TakingsPart, business_day_at, showing_end};
 use usher_events::time::{Timestamp, rfc3339};
 
 use super::figures::{PaymentTotals, total_still_booked};
 use super::{Report, ReportPage};
-use crate::deadlines::showing_end;
 use crate::formatting::format_count;
-use crate::history::{Booking, BookingFollowUp, History};
-
-/// Maximum number of days that the page lists. The JSON has all of them.
-const MAX_LISTED_DAYS: usize = 400;
 
 /// The bookings that stand, from every seller, by how they were paid. Amounts are the prices of the seats that are
 /// still booked.
@@ -32,7 +28,7 @@ pub struct Takings {
     pub paid_online: PaymentTotals,
     /// Box office sales, and visitors' bookings whose payment staff recorded at the venue.
     pub collected: PaymentTotals,
-    /// `collected`, by the day of the payment in the report's time zone.
+    /// `collected`, by the day of the payment in the report's time zone or, if that is UTC, in the showing's.
     pub collected_by_day: BTreeMap<String, PaymentTotals>,
     /// Unpaid bookings for showings that have not ended.
     pub due: PaymentTotals,
@@ -49,42 +45,37 @@ impl Takings {
         let mut takings = Self { at: history.last.0.at, ..Self::default() };
         let now = now.map_or(takings.at, |now| now.max(takings.at));
         let policy = history.policies().last().map(|(_, policy)| policy.clone()).unwrap_or_default();
+        let chosen_zone = Some(report.clock.zone_name()).filter(|zone| *zone != "UTC");
         for booking in &history.sales.bookings {
-            let Some(total) = total_still_booked(history, booking) else { continue };
-            takings.bookings += 1;
-            let part = if let Some(at) = collected_at(history, booking) {
-                let day = report.clock.business_day(at);
-                takings.collected_by_day.entry(day).or_default().add_payment(&total);
-                &mut takings.collected
-            } else if !history.sales.is_unpaid(booking) {
-                &mut takings.paid_online
-            } else if total.values().all(|amount| *amount == 0) {
-                &mut takings.free
-            } else {
-                let shown = history.halls.showing_at(history.sales.hold_by_index(booking.hold).showing);
-                let end = shown.map(|shown| showing_end(&policy, &shown.showing));
-                if let Some(end) = end.filter(|end| *end <= now) {
+            let shown = history.halls.showing_at(history.sales.hold_by_index(booking.hold).showing);
+            let Some((shown, total)) = shown.zip(total_still_booked(history, booking)) else { continue };
+            let end = showing_end(&shown.showing, &policy);
+            let part = history.sales.payment(booking).part(end <= now);
+            let is_free = total.values().all(|amount| *amount == 0);
+            let totals = match part {
+                TakingsPart::PaidOnline => &mut takings.paid_online,
+                TakingsPart::Collected => {
+                    let zone = chosen_zone.or(shown.showing.time_zone.as_deref());
+                    let day = business_day_at(history.sales.paid_at(booking), zone);
+                    takings.collected_by_day.entry(day.to_string()).or_default().add_payment(&total);
+                    &mut takings.collected
+                }
+                TakingsPart::Due | TakingsPart::NeverCollected if is_free => &mut takings.free,
+                TakingsPart::Due => &mut takings.due,
+                TakingsPart::NeverCollected => {
                     // Storing `now` instead would make every run of the report differ.
                     takings.at = takings.at.max(end);
-                    takings.never_collected.add_payment(&total);
-                    continue;
+                    &mut takings.never_collected
                 }
-                &mut takings.due
             };
-            part.add_payment(&total);
-            takings.revenue.add_payment(&total);
+            totals.add_payment(&total);
+            takings.bookings += 1;
+            if is_free || part.is_revenue() {
+                takings.revenue.add_payment(&total);
+            }
         }
         takings
     }
-}
-
-/// Returns when a booking was paid at the venue, if it was.
-fn collected_at(history: &History, booking: &Booking) -> Option<Timestamp> {
-    if history.sales.hold_by_index(booking.hold).is_house() {
-        return Some(booking.when.at);
-    }
-    let mut follow_ups = history.sales.later.get(&booking.id)?.iter();
-    follow_ups.find(|(.., follow_up)| matches!(follow_up, BookingFollowUp::Paid(_))).map(|(when, ..)| when.at)
 }
 
 impl ReportPage<'_> {
@@ -106,18 +97,11 @@ impl ReportPage<'_> {
         let part_row = |(id, totals): (&str, &PaymentTotals)| {
             html! { th.total[id == "takings-revenue"] scope="row" { (t!(self, id)) } (cells(totals)) }
         };
-        let day_row = |(day, totals): (&String, &PaymentTotals)| {
-            html! { th scope="row" { time { (day) } } (cells(totals)) }
-        };
-        let days = takings.collected_by_day.iter();
         self.section(
             "takings",
             &t!(self, "takings-answer", n = takings.bookings),
             html! {
-                div.pair {
-                    (self.table("sum", &["bookings", "count", "amount"], parts.len(), parts.into_iter(), part_row))
-                    div { (self.table("sum", &["collected-on", "count", "amount"], MAX_LISTED_DAYS, days, day_row)) }
-                }
+                (self.table("sum", &["bookings", "count", "amount"], parts.len(), parts.into_iter(), part_row))
                 p.note { (t!(self, "takings-note", time = self.date_time(takings.at))) }
             },
         )

@@ -1,7 +1,7 @@
 //! Builds the fact table with one row per booked seat.
 
 use usher_events::ids::SeatId;
-use usher_events::time::Timestamp;
+use usher_events::internal::TakingsPart;
 
 use super::ColumnType::{self, Text, Time, Whole};
 use super::bookings::ticket_cell;
@@ -9,13 +9,16 @@ use super::ledger_details::CancelledSeats;
 use super::seat_labels::{SeatLabels, label_cells};
 use super::showings::ShowingFacts;
 use super::{Row, Table, TableSource, time_cell};
-use crate::history::{Booking, BookingFollowUp, Hold, Sales};
+use crate::history::{Booking, Hold};
 
-pub(super) const ADDED_IN_V2: &[&str] =
+const ADDED_IN_V2: &[&str] =
     &["ends_at", "business_day", "paid_online", "collected", "collected_at", "collected_day"];
+const ADDED_IN_V3: &[&str] = &["film", "film_key"];
 
 const COLUMNS: &[(&str, ColumnType)] = &[
     ("showing", Text),
+    ("film", Text),
+    ("film_key", Text),
     ("title", Text),
     ("starts_at", Time),
     ("ends_at", Time),
@@ -68,15 +71,6 @@ fn sold_by(hold: &Hold) -> &'static str {
     }
 }
 
-/// Returns when staff took a booking's money at the venue, which for a box office sale is when they booked it.
-fn collected_at(sales: &Sales, booking: &Booking) -> Option<Timestamp> {
-    if sales.hold_by_index(booking.hold).is_house() {
-        return Some(booking.when.at);
-    }
-    let mut follow_ups = sales.later.get(&booking.id)?.iter();
-    follow_ups.find(|(.., follow_up)| matches!(follow_up, BookingFollowUp::Paid(_))).map(|(when, ..)| when.at)
-}
-
 fn seat_row(
     source: &TableSource,
     labels: &SeatLabels<'_>,
@@ -90,12 +84,17 @@ fn seat_row(
     let fare = cancellation.map_or(&booking.fares, |cancellation| &cancellation.fares).fare_for(&label);
     let refund = cancellation.and_then(|cancellation| cancellation.refund);
     let price_if = |applies: bool| fare.price.as_ref().map(|price| if applies { price.amount } else { 0 });
-    let is_due = cancellation.is_none() && history.sales.is_unpaid(booking);
+    // A table does not depend on the time, so its readers compare `ends_at` with their own.
+    let part = history.sales.payment(booking).part(false);
+    let is_due = cancellation.is_none() && part == TakingsPart::Due;
     let is_paid = if cancellation.is_some() { refund.is_some() } else { !is_due };
-    let collected_at = collected_at(&history.sales, booking).filter(|_| price_if(is_paid) > Some(0));
+    let is_collected = part == TakingsPart::Collected && price_if(is_paid) > Some(0);
+    let collected_at = is_collected.then(|| history.sales.paid_at(booking));
     let facts = showings.get(hold.showing as usize)?;
     let mut row: Row = vec![
         shown.showing.showing.as_str().into(),
+        facts.film.as_str().into(),
+        facts.film_key.as_str().into(),
         shown.showing.title.as_str().into(),
         time_cell(shown.showing.starts_at),
         facts.ends_at.clone(),
@@ -130,5 +129,13 @@ pub(super) fn booked_seats_table(source: &TableSource) -> Table<'_> {
     let (labels, showings) = (SeatLabels::new(&source.history.halls), ShowingFacts::of_all(&source.history));
     let seats = source.history.sales.bookings.iter().flat_map(|booking| seats_of(source, booking));
     let rows = seats.filter_map(move |seat| seat_row(source, &labels, &showings, seat));
-    Table::new(&source.history, "booked_seats_v2", COLUMNS, rows)
+    Table::new(&source.history, "booked_seats_v3", COLUMNS, rows)
+}
+
+pub(super) fn booked_seats_v2(source: &TableSource) -> Table<'_> {
+    booked_seats_table(source).earlier_version("booked_seats_v2", ADDED_IN_V3)
+}
+
+pub(super) fn booked_seats_v1(source: &TableSource) -> Table<'_> {
+    booked_seats_v2(source).earlier_version("booked_seats_v1", ADDED_IN_V2)
 }

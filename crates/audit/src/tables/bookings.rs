@@ -3,6 +3,7 @@
 use std::collections::{BTreeSet, HashMap};
 
 use usher_events::ids::{BookingId, RefundId, SeatId};
+use usher_events::internal::SaleFacts;
 use usher_events::plan::Money;
 use usher_events::time::Timestamp;
 
@@ -151,6 +152,7 @@ pub(super) fn refunds_table(source: &TableSource) -> Table<'_> {
         row.extend([booking.map(|id| id.to_string()).into(), refund.to_string().into(), reason.into()]);
         row.extend(money_cells(history.sales.owed.get(refund).and_then(|owed| owed.amount.clone())));
         row.extend([(*due_at).into(), ledger_details.refund_paid_at.get(refund).copied().into()]);
+        row.push(history.refunded_payment(*refund).map(|payment| api_name(&payment.place)).into());
         Some(row)
     };
     let columns = &[
@@ -164,8 +166,9 @@ pub(super) fn refunds_table(source: &TableSource) -> Table<'_> {
         ("amount", Whole),
         ("due_at", Time),
         ("paid_at", Time),
+        ("payment_place", Text),
     ];
-    Table::new(history, "refunds_v1", columns, ledger_details.refunds.iter().filter_map(row))
+    Table::new(history, "refunds_v2", columns, ledger_details.refunds.iter().filter_map(row))
 }
 
 fn check_in_row(history: &History, booking: &Booking, check_in: &CheckIn) -> Row {

@@ -1,10 +1,9 @@
 //! Builds the table of showings, and describes a showing for other tables.
 
-use jiff::ToSpan;
-use jiff::tz::TimeZone;
+use usher_events::internal::{FilmNames, business_day_at, film_key, showing_end};
 use usher_events::policy::Policy;
 use usher_events::states::SeatState;
-use usher_events::time::{DAY_START_HOUR, Timestamp};
+use usher_events::time::Timestamp;
 
 use super::ColumnType::{Text, Time, Whole, Yes};
 use super::bookings::GuestCounts;
@@ -20,37 +19,40 @@ pub(super) struct ShowingFacts<'a> {
     pub(super) hall: &'a str,
     pub(super) ends_at: Cell,
     pub(super) business_day: Cell,
-    time_zone: TimeZone,
+    pub(super) film: String,
+    pub(super) film_key: String,
+    time_zone: Option<&'a str>,
 }
 
 impl<'a> ShowingFacts<'a> {
     /// Returns the facts of each showing, by showing index.
     pub(super) fn of_all(history: &'a History) -> Vec<Self> {
         let policy = history.policies().last().map(|(_, policy)| policy.clone()).unwrap_or_default();
-        history.halls.showings.iter().map(|shown| Self::new(shown, &policy)).collect()
+        let films = FilmNames::new(history.halls.showings.iter().map(|shown| &shown.showing));
+        history.halls.showings.iter().map(|shown| Self::new(shown, &policy, &films)).collect()
     }
 
-    fn new(ShowingState { showing, hall, .. }: &'a ShowingState, policy: &Policy) -> Self {
-        let time_zone = showing.time_zone.as_deref().and_then(|name| TimeZone::get(name).ok());
-        let time_zone = time_zone.unwrap_or(TimeZone::UTC);
-        let end_of_sale = policy.sold_until(showing.starts_at).max(showing.starts_at);
+    fn new(ShowingState { showing, hall, .. }: &'a ShowingState, policy: &Policy, films: &FilmNames) -> Self {
+        let time_zone = showing.time_zone.as_deref();
         Self {
             hall: Some(hall.name()).filter(|name| !name.trim().is_empty()).unwrap_or(showing.plan.as_str()),
-            ends_at: time_cell(showing.ends_at.unwrap_or(end_of_sale)),
-            business_day: business_day(showing.starts_at, &time_zone).into(),
+            ends_at: time_cell(showing_end(showing, policy)),
+            business_day: day_text(showing.starts_at, time_zone).into(),
+            film: films.of(showing),
+            film_key: film_key(&showing.title),
             time_zone,
         }
     }
 
     /// Returns the business day of `at` at the showing's venue.
     pub(super) fn business_day_of(&self, at: Timestamp) -> Option<String> {
-        business_day(at, &self.time_zone)
+        day_text(at, self.time_zone)
     }
 }
 
-fn business_day(at: Timestamp, time_zone: &TimeZone) -> Option<String> {
-    let local = time_zone.to_datetime(jiff::Timestamp::from_millisecond(at.0).ok()?);
-    let day = local.checked_sub(DAY_START_HOUR.hours()).ok()?.date();
+/// Returns `None` for a day before year 1, as the SQL views do.
+fn day_text(at: Timestamp, time_zone: Option<&str>) -> Option<String> {
+    let day = business_day_at(at, time_zone);
     (day.year() > 0).then(|| day.to_string())
 }
 

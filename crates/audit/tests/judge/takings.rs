@@ -70,7 +70,11 @@ fn takings_count_every_booking_by_how_and_when_it_was_paid() {
     let cells = r#"</th><td class="n">1</td><td class="n"><div>11,000"#;
     assert_contains_all(
         &english,
-        &["5 bookings stand.", &format!("Still due{cells}"), r#"2026-12-15</time></th><td class="n">2</td>"#],
+        &[
+            "5 bookings stand.",
+            &format!("Still due{cells}"),
+            r#"2026-12-15</time></th><td class="n"><div>22,000"#,
+        ],
     );
     assert_contains_all(&korean, &[&format!("결제 예정{cells}")]);
 }
@@ -120,4 +124,23 @@ fn a_free_booking_is_neither_due_nor_never_collected() {
     let (json, [english, _]) = report_at(&sale, 9 * DAY_S);
     assert_eq!([&json["takings"]["free"]["count"], &json["takings"]["never_collected"]["count"]], [1, 0]);
     assert_contains_all(&english, &["1 booking stands.", "Nothing to pay"]);
+}
+
+#[test]
+fn days_are_those_of_the_venue_although_the_report_is_in_utc() {
+    let mut sale = ScriptedSale::new(json!({}));
+    let patch = ShowingPatch { time_zone: Some(Some("Pacific/Honolulu".into())), ..ShowingPatch::default() };
+    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    let hold = sale.hold(Ticket::HOUSE, "A1");
+    sale.pay(hold, "cash");
+    let report = Report {
+        history: &valid_history(&sale.log),
+        judge: &validate_log(&sale.log).unwrap(),
+        clock: &TimeFormatter::default(),
+        language: Language::English,
+        version: "1",
+    };
+    let json = json!(report.content(ReportOptions::default()));
+    assert_eq!(json["till"][0]["day"], "2026-12-14");
+    assert_eq!(json["takings"]["collected_by_day"], json!({"2026-12-14": won(1, 11_000)}));
 }

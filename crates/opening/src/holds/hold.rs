@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use usher_events::event::{HoldSwapped, PaymentEnded, PaymentStarted, RefundReason, ReleasedHold, SeatsHeld};
 use usher_events::ids::{Actor, ExtensionId, HoldId, PaymentId, SeatId, Ticket};
+use usher_events::internal::showing_end;
 use usher_events::plan::{Money, SeatLabel};
 use usher_events::policy::Policy;
 use usher_events::prices::{Fare, Fares};
@@ -10,7 +11,7 @@ use usher_events::states::HoldState;
 use usher_events::time::Timestamp;
 
 use super::same_seats;
-use super::slow_payments::{SlowPayments, showing_over_at};
+use super::slow_payments::SlowPayments;
 use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::inventory::{Inventory, Reseating};
 use crate::{CommandResult, Refusal};
@@ -150,7 +151,7 @@ impl Hold {
         policy: &Policy,
     ) -> Result<Timestamp, Refusal> {
         SlowPayments::check_deadline(self.slow.as_deref(), now, actor, pay_by, policy)?;
-        let over_at = showing_over_at(inventory.showing(self.showing), policy);
+        let over_at = showing_end(inventory.showing(self.showing), policy);
         if over_at <= now {
             return Err(Refusal::invalid("pay_by", "the showing has ended"));
         }
@@ -193,9 +194,7 @@ impl Hold {
             }
             // Refund a slow payment that arrives after the showing is over. The deadline does not rule that out: the
             // grace period may outlast the showing, and the showing may have been moved to an earlier time.
-            _ if self.has_slow_payment()
-                && now >= showing_over_at(inventory.showing(self.showing), policy) =>
-            {
+            _ if self.has_slow_payment() && now >= showing_end(inventory.showing(self.showing), policy) => {
                 Err(RefundReason::TooLate)
             }
             _ if paid.is_some_and(|paid| !same_seats(paid, &self.seat_ids(inventory))) => {

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{Actor, PaymentId};
-use usher_events::plan::Showing;
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
@@ -17,12 +16,6 @@ pub(super) struct SlowPayments {
     /// The hold's deadline before the first slow payment.
     ordinary_deadline: Timestamp,
     payments: Vec<PaymentId>,
-}
-
-/// When `showing` stops accepting slow payments: at its end time or, if it has none, at its start or the end of its
-/// sale, whichever is later.
-pub(super) fn showing_over_at(showing: &Showing, policy: &Policy) -> Timestamp {
-    showing.ends_at.unwrap_or_else(|| policy.sold_until(showing.starts_at).max(showing.starts_at))
 }
 
 impl SlowPayments {

@@ -6,6 +6,7 @@ use std::sync::{Arc, OnceLock};
 use serde::{Deserialize, Serialize};
 use usher_events::event::HallChanged;
 use usher_events::ids::{BookingId, Hash, HoldId, PaymentReference, PlanName, RefundId, SeatId, ShowingId};
+use usher_events::internal::Till;
 use usher_events::plan::Showing;
 use usher_log::record::Offset;
 use usher_shelf::{Extent, SpillError, SpillFile, SpillHandle};
@@ -21,10 +22,11 @@ use super::shared_plans::{PlanCache, SharedPlan};
 use crate::memory_store::OpeningView;
 use crate::memory_store::cow_map::CowMap;
 
-/// An opening's showings and seat counts, which stay in memory when its bookings are evicted.
+/// An opening's showings, seat counts and till, which stay in memory when its bookings are evicted.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct BookingSummary {
     pub(super) showings: Vec<ShowingSummary>,
+    pub(super) till: Till,
     /// The content hash of each of the opening's plans, by name.
     plans: BTreeMap<PlanName, Hash>,
     /// Each showing's index in `showings`. Built on first use.

@@ -1,7 +1,7 @@
 //! Deduplicates seating plans in memory, since most openings use the same halls as others.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Weak};
+use std::sync::{Arc, OnceLock, Weak};
 
 use parking_lot::{Mutex, MutexGuard};
 use sha2::{Digest, Sha256};
@@ -9,6 +9,7 @@ use usher_events::ids::Hash;
 use usher_events::plan::Plan;
 use usher_shelf::{Extent, SpillError, SpillFile, SpillHandle};
 
+use super::super::NamedHall;
 use super::super::hall::Hall;
 
 /// A plan shared between openings, with its seats indexed by id.
@@ -18,11 +19,17 @@ pub(super) struct SharedPlan {
     pub(super) content_hash: Hash,
     pub(super) plan: Plan,
     pub(super) hall: Hall,
+    named_hall: OnceLock<NamedHall>,
 }
 
 impl SharedPlan {
     fn new(key: Hash, plan: Plan) -> Arc<Self> {
-        Arc::new(Self { content_hash: key, hall: Hall::from_plan(&plan), plan })
+        Arc::new(Self { content_hash: key, hall: Hall::from_plan(&plan), plan, named_hall: OnceLock::new() })
+    }
+
+    /// The seats' labels and prices, which are indexed at the first sale.
+    pub(super) fn named_hall(&self) -> &NamedHall {
+        self.named_hall.get_or_init(|| NamedHall::from_plan(&self.plan))
     }
 }
 

@@ -142,6 +142,15 @@ impl<'a> ListQueries<'a> {
         query.bind(self.1.cast_signed()).bind(self.0.as_str()).bind(showings).persistent(false)
     }
 
+    pub(super) fn confirmed_by_visitors(self, bookings: &[BookingId]) -> Query<'a> {
+        let query = with_checkpoint!(
+            "SELECT true AS found, booking FROM bookings
+             WHERE opening = $2 AND booking = ANY($3) AND (collected_at IS NOT NULL OR is_unpaid(bookings))"
+        );
+        let bookings: Vec<Uuid> = bookings.iter().map(|booking| booking.0).collect();
+        query.bind(self.1.cast_signed()).bind(self.0.as_str()).bind(bookings).persistent(false)
+    }
+
     pub(super) fn guest_counts(self) -> Query<'a> {
         let query = with_checkpoint!(
             "SELECT true AS found, showing, count(*) AS bookings, sum(jsonb_array_length(seats)) AS seats,

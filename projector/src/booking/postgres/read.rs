@@ -1,6 +1,7 @@
 //! Reading booking views from Postgres.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 
 use async_trait::async_trait;
 use serde::de::DeserializeOwned;
@@ -10,6 +11,7 @@ use usher_events::event::RefundReason;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId,
 };
+use usher_events::internal::{BusinessDay, TillLine};
 use usher_events::plan::{Plan, Showing};
 use usher_events::reference::BookingReference;
 use usher_events::states::{BookingState, HoldState, SeatState};
@@ -464,6 +466,25 @@ impl BookingReader for PostgresBookings {
             };
             rows.iter().map(to_action).collect()
         })
+    }
+
+    async fn till(
+        &self,
+        openings: &[OpeningId],
+        partition: Partition,
+        days: &RangeInclusive<BusinessDay>,
+    ) -> Result<AsOf<Vec<(OpeningId, TillLine)>>, ViewError> {
+        crate::till::read(&self.checkpoints.pool, openings, partition, days).await
+    }
+
+    async fn confirmed_by_visitors(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        bookings: &[BookingId],
+    ) -> Result<BTreeSet<BookingId>, ViewError> {
+        let rows = self.fetch(ListQueries(opening, partition).confirmed_by_visitors(bookings)).await?;
+        rows.value.iter().map(|row| row.try_get("booking").map(BookingId).map_err(view_error)).collect()
     }
 
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {

@@ -92,7 +92,7 @@ async fn revenue_is_split_by_ticket_type_and_by_who_sold_the_seat() {
         booked_seats(&database, r#"title, venue, hall, zone, "row", number, category, currency"#).await[0],
         json!(["Evening", "Gangnam", "Hall 1", "", "A", "1", "Floor", "KRW"])
     );
-    let columns = ["title", "ticket_type", "seats", "revenue"];
+    let columns = ["film", "ticket_type", "seats", "revenue"];
     assert_eq!(
         run_documented_query(&database, "-- What did each ticket type earn?", &columns).await,
         json!([["Evening", "Adult", 2, 22_000], ["Evening", "Youth", 2, 15_500]])

@@ -72,9 +72,13 @@ async fn cash_counts_on_the_day_on_which_staff_took_it() {
     let day =
         |days_ago: i64| Timestamp(sale.now.0 - (24 * days_ago + 5) * 3_600_000).to_rfc3339()[..10].to_owned();
     assert_eq!(
-        run_documented_query(&database, "was refunded later?", &["collected_day", "sold_by", "collected"])
-            .await,
-        json!([[day(1), "staff", 11_000], [day(0), "queue", 11_000]])
+        run_documented_query(
+            &database,
+            "take and pay out on each day?",
+            &["business_day", "taken", "paid_out"]
+        )
+        .await,
+        json!([[day(1), 11_000, 0], [day(0), 11_000, 0]])
     );
     database.remove().await;
 }

@@ -94,7 +94,9 @@ async fn migrations_of_views_do_not_wait_for_writers_and_update_existing_analyst
     migrate(&database.pool).await.unwrap();
     writer.commit().await.unwrap();
     let analyst = database.connect_as_role(&role).await;
-    for (view, rows) in [("booked_seats_v1", 5), ("booked_seats_v2", 5), ("showings_v2", 1)] {
+    for (view, rows) in
+        [("booked_seats_v1", 5), ("booked_seats_v2", 5), ("booked_seats_v3", 5), ("showings_v2", 1)]
+    {
         assert_eq!(view_rows(&analyst, view).await.len(), rows, "{view}");
     }
     let settings = "SELECT current_setting('temp_file_limit'), current_setting('enable_seqscan')";

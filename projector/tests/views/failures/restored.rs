@@ -10,6 +10,7 @@ use usher_log::record::StoredRecord;
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::history::postgres::PostgresHistory;
+use usher_projector::internal::PostgresTill;
 use usher_projector::projection::skip;
 use usher_projector::queue::QueueReader;
 use usher_projector::repair::{Generation, Rebuild, Repair};
@@ -50,6 +51,7 @@ impl Deployment {
             Arc::new(PostgresAnalytics::new(pool())),
             Arc::new(PostgresSeatEvents::new(pool())),
             Arc::new(PostgresOutcomes::new(pool())),
+            Arc::new(PostgresTill::new(pool())),
         ]
     }
 

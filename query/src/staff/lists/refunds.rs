@@ -5,13 +5,15 @@ use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{BookingId, OpeningId, PaymentReference, RefundId, SeatId, ShowingId, Ticket};
+use usher_events::internal::PaymentPlace;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
 use usher_log::record::Offset;
 use usher_projector::booking::{CommonFilter, RefundFilter, RefundState, RefundView};
-use usher_projector::page::Paging;
+use usher_projector::internal::refund_payment_place;
+use usher_projector::page::{Page, Paging};
 use utoipa::{IntoParams, ToSchema};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -83,6 +85,8 @@ pub(crate) struct ListedRefund {
     changed: Offset,
     #[schema(value_type = String, example = "payment-4711")]
     payment_reference: PaymentReference,
+    /// Where the payment was made. The refund counts as repaid in the same place.
+    payment_place: PaymentPlace,
     #[serde(flatten)]
     seated: PricedSeats,
     /// When the refund became due. Null if an older release stored it without the time.
@@ -96,7 +100,7 @@ pub(crate) struct ListedRefund {
 }
 
 impl ListedRefund {
-    fn new(view: RefundView, seated: PricedSeats) -> Self {
+    fn new(view: RefundView, seated: PricedSeats, payment_place: PaymentPlace) -> Self {
         let (state, booking, cause) = (view.state(), view.refund.booking, view.cause());
         let reason = view.reason.as_ref().map_or_else(|| "cancelled".to_owned(), format_cell);
         let RefundView { refund, reference, ticket, payment_reference, due_at, paid_at, changed, .. } = view;
@@ -112,6 +116,7 @@ impl ListedRefund {
             channel,
             changed,
             payment_reference,
+            payment_place,
             seated,
             due_at,
             paid_at,
@@ -138,6 +143,7 @@ impl StaffList for RefundList {
         ("refund", |row, _| format_cell(&row.refund)),
         ("channel", |row, _| format_cell(&row.channel)),
         ("cause", |row, _| row.cause.to_owned()),
+        ("payment_place", |row, _| format_cell(&row.payment_place)),
     ];
     const LAST_CHANGE: Option<LastChange<ListedRefund>> = Some(|row| row.changed);
 
@@ -155,16 +161,23 @@ impl StaffList for RefundList {
             state: self.state,
             payment_reference: self.payment_reference.clone(),
         };
-        let read_page = || state.bookings.refunds(opening, state.partition_of(opening), &filter, paging);
-        let row = |view, seated, _| ListedRefund::new(view, seated);
-        state
+        let partition = state.partition_of(opening);
+        let read_page = || state.bookings.refunds(opening, partition, &filter, paging);
+        let found = state
             .with_priced_seats(
                 opening,
                 read_page,
                 |view| (&view.showing, &view.seats, &view.fares, view.former_plan.as_ref()),
-                row,
+                |view, seated, _| (view, seated),
             )
-            .await
+            .await?;
+        let bookings: Vec<_> = found.value.rows.iter().map(|(view, _)| view.refund.booking).collect();
+        let by_visitors = state.bookings.confirmed_by_visitors(opening, partition, &bookings).await?;
+        let row = |(view, seated)| {
+            let place = refund_payment_place(&view, |booking| by_visitors.contains(booking));
+            ListedRefund::new(view, seated, place)
+        };
+        Ok(found.map(|page| Page { rows: page.rows.into_iter().map(row).collect(), total: page.total }))
     }
 
     fn owner_filter(&mut self) -> Option<&mut Option<Ticket>> {

@@ -2,11 +2,11 @@
 
 use serde::Deserialize;
 use usher_events::ids::OpeningId;
+use usher_events::internal::business_day;
 use usher_http::problem::Problem;
 
-use super::totals::{film_namer, group};
+use super::totals::{film_namer, group, local_start};
 use crate::seats::only::ShowingFilter;
-use crate::staff::sales::business_day::{business_day, local_start};
 use crate::staff::sales::takings::Takings;
 use crate::staff::sales::tickets::{ShowingTickets, Subtotal};
 use crate::staff::sales::{Sales, ShowingSales};
@@ -16,7 +16,7 @@ use crate::state::QueryState;
 const FILM_COLUMNS: [&str; 2] = ["film", "day"];
 const SHOWING_COLUMNS: [&str; 6] = ["film", "day", "start", "venue", "hall", "showing"];
 const KIND_COLUMNS: [&str; 2] = ["ticket_type", "currency"];
-const FIGURE_COLUMNS: [&str; 12] = [
+const FIGURE_COLUMNS: [&str; 14] = [
     "tickets",
     "amount",
     "box_office_tickets",
@@ -29,7 +29,29 @@ const FIGURE_COLUMNS: [&str; 12] = [
     "collected",
     "due",
     "never_collected",
+    "house_tickets",
+    "house_amount",
 ];
+
+/// Which of [`FIGURE_COLUMNS`] the table has.
+#[derive(Debug, Clone, Copy, Default, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(super) enum FigureSet {
+    /// All booked seats, and then the revenue. Scripts rely on the positions of these columns.
+    #[default]
+    Booked,
+    /// What the console shows.
+    Revenue,
+}
+
+impl FigureSet {
+    fn select<T>(self, all: &[T]) -> &[T] {
+        match self {
+            Self::Booked => &all[..12],
+            Self::Revenue => &all[6..],
+        }
+    }
+}
 
 /// What the table's rows are grouped by, besides ticket type and currency.
 #[derive(Debug, Clone, Copy, Default, Deserialize)]
@@ -46,6 +68,7 @@ pub(super) async fn table(
     opening: &OpeningId,
     sales: &Sales,
     grouping: Grouping,
+    figure_set: FigureSet,
     only: &ShowingFilter,
     decimal: DecimalSeparator,
 ) -> Result<Table, Problem> {
@@ -55,7 +78,7 @@ pub(super) async fn table(
     let (name, group_columns) = match grouping {
         Grouping::Film => {
             for ((film, day), showings) in group(booked, |it| (film_of(it), business_day(local_start(it)))) {
-                rows.extend(ticket_rows(&[film, day.to_string()], &showings, decimal));
+                rows.extend(ticket_rows(&[film, day.to_string()], &showings, figure_set, decimal));
             }
             ("sales-by-film", FILM_COLUMNS.as_slice())
         }
@@ -73,13 +96,13 @@ pub(super) async fn table(
                         format_cell(&plan.hall_name),
                         showing.info.showing.to_string(),
                     ];
-                    rows.extend(ticket_rows(&cells, &[showing], decimal));
+                    rows.extend(ticket_rows(&cells, &[showing], figure_set, decimal));
                 }
             }
             ("sales-by-showing", SHOWING_COLUMNS.as_slice())
         }
     };
-    let columns = [group_columns, &KIND_COLUMNS, &FIGURE_COLUMNS].concat();
+    let columns = [group_columns, &KIND_COLUMNS, figure_set.select(&FIGURE_COLUMNS)].concat();
     Ok(Table { name, columns, numeric_columns: &FIGURE_COLUMNS, rows })
 }
 
@@ -87,6 +110,7 @@ pub(super) async fn table(
 fn ticket_rows(
     group_cells: &[String],
     showings: &[&ShowingSales],
+    figure_set: FigureSet,
     decimal: DecimalSeparator,
 ) -> Vec<Vec<String>> {
     let mut rows = Vec::new();
@@ -99,10 +123,12 @@ fn ticket_rows(
             part.amount.first().map_or_else(|| no_amount.to_owned(), |money| format_amount(money, decimal))
         };
         let Takings { revenue, paid_online, collected, due, never_collected } = figures.takings;
-        for part in [figures.all, figures.box_office, figures.unpaid, revenue] {
-            row.extend([part.tickets.to_string(), amount(part)]);
-        }
-        row.extend([paid_online, collected, due, never_collected].map(amount));
+        let count_and_amount = |part: Subtotal| [part.tickets.to_string(), amount(part)];
+        let mut cells =
+            [figures.all, figures.box_office, figures.unpaid, revenue].map(count_and_amount).concat();
+        cells.extend([paid_online, collected, due, never_collected].map(amount));
+        cells.extend(count_and_amount(figures.house));
+        row.extend_from_slice(figure_set.select(&cells));
         rows.push(row);
     }
     rows

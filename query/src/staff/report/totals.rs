@@ -2,14 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use jiff::civil::Date;
+use jiff::civil::{Date, DateTime};
 use serde::Serialize;
+use usher_events::internal::{FilmNames, business_day, local_time};
 use usher_events::plan::{Showing, Titles};
-use usher_events::text;
 use utoipa::ToSchema;
 
 use crate::staff::sales::ShowingSales;
-use crate::staff::sales::business_day::{business_day, local_start};
 use crate::staff::sales::tickets::{Subtotal, TicketTotals, add_missing_titles};
 
 /// The booked seats of all showings that have the same title.
@@ -91,19 +90,12 @@ pub(super) fn group<'a, Key: Ord>(
     groups
 }
 
-/// Returns a function that maps any of `showings` to its film's name. Titles that differ only in case and spacing, as
-/// Korean ones often do, are one film, whose name is spelt as in its first showing.
+/// Returns a function that maps any of `showings` to its film's name.
 pub(super) fn film_namer(showings: &[ShowingSales]) -> impl Fn(&Showing) -> String + use<> {
-    let title_of = |showing: &Showing, separator: &str| {
-        let mut title = showing.title.split_whitespace().collect::<Vec<_>>().join(separator);
-        text::normalize(&mut title);
-        title
-    };
-    let mut names = BTreeMap::new();
-    for ShowingSales { info, .. } in showings {
-        names.entry(title_of(info, "").to_lowercase()).or_insert_with(|| title_of(info, " "));
-    }
-    move |showing: &Showing| {
-        names.get(&title_of(showing, "").to_lowercase()).unwrap_or(&showing.title).clone()
-    }
+    let names = FilmNames::new(showings.iter().map(|showing| &*showing.info));
+    move |showing: &Showing| names.of(showing)
+}
+
+pub(super) fn local_start(showing: &Showing) -> DateTime {
+    local_time(showing.starts_at, showing.time_zone.as_deref())
 }

@@ -17,7 +17,7 @@ use super::takings::{Payment, Takings};
 pub(super) struct Figures {
     /// Number of free seats that are on sale.
     #[schema(example = 58)]
-    free: u64,
+    pub(super) free: u64,
     /// Number of free seats that are reserved for the house.
     #[schema(example = 4)]
     kept: u64,

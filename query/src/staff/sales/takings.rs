@@ -1,39 +1,26 @@
 //! Revenue, and how it was paid.
 
 use serde::Serialize;
-use usher_events::ids::Ticket;
-use usher_events::plan::{Money, Showing};
-use usher_events::policy::Policy;
+use usher_events::internal::TakingsPart;
+use usher_events::plan::Money;
 use usher_events::time::Timestamp;
 use usher_projector::booking::BookingSale;
+use usher_projector::internal::sale_payment;
 use utoipa::ToSchema;
 
 use super::tickets::Subtotal;
 
-/// Whether `showing` has ended. Without `ends_at`, it ends when its sale does, but not before it starts.
-pub(super) fn has_ended(showing: &Showing, policy: &Policy, now: Timestamp) -> bool {
-    now >= showing.ends_at.unwrap_or_else(|| policy.sold_until(showing.starts_at).max(showing.starts_at))
-}
-
 /// What has become of a booking's price.
 #[derive(Debug, Clone, Copy)]
-pub(super) enum Payment {
-    Online,
-    /// Staff took it at this time, which is unknown for the box office sales of early releases.
-    Collected(Option<Timestamp>),
-    Due,
-    NeverCollected,
+pub(super) struct Payment {
+    pub(super) part: TakingsPart,
+    /// When the booking was paid for, or else made. Early releases did not store that.
+    pub(super) at: Option<Timestamp>,
 }
 
 impl Payment {
     pub(super) fn of(sale: &BookingSale, has_showing_ended: bool) -> Self {
-        match sale.paid_at {
-            Some(at) => Self::Collected(Some(at)),
-            None if sale.booked.ticket == Ticket::HOUSE => Self::Collected(sale.booked_at),
-            None if !sale.booked.unpaid => Self::Online,
-            None if has_showing_ended => Self::NeverCollected,
-            None => Self::Due,
-        }
+        Self { part: sale_payment(sale).part(has_showing_ended), at: sale.paid_at.or(sale.booked_at) }
     }
 }
 
@@ -55,15 +42,17 @@ pub(crate) struct Takings {
 impl Takings {
     pub(super) fn add_seat(&mut self, price: Option<&Money>, payment: Payment) {
         let amount = price.map_or(&[][..], std::slice::from_ref);
-        if price.is_some_and(|price| price.amount > 0) {
-            match payment {
-                Payment::Online => self.paid_online.add(1, amount),
-                Payment::Collected(_) => self.collected.add(1, amount),
-                Payment::Due => self.due.add(1, amount),
-                Payment::NeverCollected => return self.never_collected.add(1, amount),
-            }
+        let is_free = price.is_none_or(|price| price.amount == 0);
+        match payment.part {
+            _ if is_free => {}
+            TakingsPart::PaidOnline => self.paid_online.add(1, amount),
+            TakingsPart::Collected => self.collected.add(1, amount),
+            TakingsPart::Due => self.due.add(1, amount),
+            TakingsPart::NeverCollected => self.never_collected.add(1, amount),
         }
-        self.revenue.add(1, amount);
+        if is_free || payment.part.is_revenue() {
+            self.revenue.add(1, amount);
+        }
     }
 
     pub(super) fn add(&mut self, Self { revenue, paid_online, collected, due, never_collected }: &Self) {

@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 
 use jiff::civil::Date;
 use serde::Serialize;
+use usher_events::ids::Ticket;
+use usher_events::internal::{TakingsPart, business_day_at};
 use usher_events::plan::{Money, Showing, Titles};
 use usher_projector::booking::{BookedSeats, NamedHall};
 use utoipa::ToSchema;
 
-use super::business_day::{business_day, local_time};
 use super::figures::add_money;
 use super::takings::{Payment, Takings};
 
@@ -41,6 +42,8 @@ pub(crate) struct TicketFigures {
     pub(crate) all: Subtotal,
     /// The booked seats that staff and sales channels sold.
     pub(crate) box_office: Subtotal,
+    /// The part of `box_office` that staff sold.
+    pub(crate) house: Subtotal,
     /// The booked seats that are unpaid: `due` and `never_collected` in `takings`.
     pub(crate) unpaid: Subtotal,
     pub(crate) takings: Takings,
@@ -50,6 +53,7 @@ impl TicketFigures {
     fn add(&mut self, other: &Self) {
         self.all.add_subtotal(&other.all);
         self.box_office.add_subtotal(&other.box_office);
+        self.house.add_subtotal(&other.house);
         self.unpaid.add_subtotal(&other.unpaid);
         self.takings.add(&other.takings);
     }
@@ -148,15 +152,18 @@ impl ShowingTickets {
             if is_box_office {
                 figures.box_office.add(1, price);
             }
+            if booking.ticket == Ticket::HOUSE {
+                figures.house.add(1, price);
+            }
             figures.takings.add_seat(price.first(), payment);
-            match payment {
+            match payment.part {
                 _ if price.iter().all(|price| price.amount == 0) => {}
-                Payment::Online => {}
-                Payment::Collected(at) => {
-                    let day = at.map(|at| business_day(local_time(showing, at)));
+                TakingsPart::PaidOnline => {}
+                TakingsPart::Collected => {
+                    let day = payment.at.map(|at| business_day_at(at, showing.time_zone.as_deref()));
                     self.collected_by_day.entry(day).or_default().add(1, price);
                 }
-                Payment::Due | Payment::NeverCollected => figures.unpaid.add(1, price),
+                TakingsPart::Due | TakingsPart::NeverCollected => figures.unpaid.add(1, price),
             }
         }
         if let Some(name) = channel {

@@ -14,6 +14,21 @@ fn parts<'a>(rows: impl Iterator<Item = &'a Value> + Clone, pointer: impl Fn(&st
 }
 
 impl FigureSources {
+    /// In each place, the till holds the price of the seats that are still booked, and the refunds that are still due.
+    pub(super) fn assert_till_balances(&self) {
+        assert_eq!(self.report["till"], self.audit["till"]);
+        for (place, part) in [("online", "paid_online"), ("venue", "collected")] {
+            let sum = |rows: &Value, field: &str| -> u64 {
+                let rows = rows.as_array().unwrap().iter();
+                let open = rows.filter(|row| row["payment_place"] == place && row["state"] != "paid");
+                open.filter_map(|row| row[field]["amount"].as_u64()).sum()
+            };
+            let booked = self.sales["total"]["takings"][part]["amount"][0]["amount"].as_u64().unwrap_or(0);
+            let balance = sum(&self.report["till"], "taken") - sum(&self.report["till"], "paid_out");
+            assert_eq!(balance, booked + sum(&self.refunds["refunds"], "amount"), "{place}");
+        }
+    }
+
     /// No showing of a random sale has ended, so all that is unpaid is still due.
     pub(super) fn assert_takings_agree(&self, stream: &[Value]) {
         let in_api = |part: &str| format!("/takings/{part}/amount/0/amount");

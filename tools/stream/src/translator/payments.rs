@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use serde::{Deserialize, Serialize};
 use usher_events::ids::BookingId;
+use usher_events::internal::{BookingPayment, TakingsPart};
 use usher_events::ledger::{Cause, Entry};
 use usher_events::plan::Money;
 use usher_events::time::Timestamp;
@@ -28,15 +29,19 @@ impl VenuePayments {
     /// Returns how the entry's booking is paid for. `total` is the price of its remaining seats.
     pub(super) fn status(&self, entry: &Entry<'_>, total: Option<&Money>) -> PaymentStatus {
         let total = total.filter(|total| total.amount > 0).cloned();
-        match entry.booking.and_then(|booking| self.0.get(&booking)) {
-            None => PaymentStatus { paid_online: total, ..PaymentStatus::default() },
-            Some(None) => PaymentStatus { pay_at_venue: true, due: total, ..PaymentStatus::default() },
-            Some(Some(at)) => PaymentStatus {
-                pay_at_venue: !entry.is_house(),
-                collected_at: total.is_some().then_some(Time(*at)),
-                collected: total,
-                ..PaymentStatus::default()
-            },
+        let known = entry.booking.and_then(|booking| self.0.get(&booking)).copied();
+        let is_house = entry.is_house();
+        let by_visitor = known.is_some() && !is_house;
+        let payment = BookingPayment { is_house, by_visitor, is_recorded: known.flatten().is_some() };
+        let status = PaymentStatus { pay_at_venue: by_visitor, ..PaymentStatus::default() };
+        // No event marks a showing's end, so consumers decide what was never collected.
+        match payment.part(false) {
+            TakingsPart::PaidOnline => PaymentStatus { paid_online: total, ..status },
+            TakingsPart::Due | TakingsPart::NeverCollected => PaymentStatus { due: total, ..status },
+            TakingsPart::Collected => {
+                let collected_at = known.flatten().filter(|_| total.is_some()).map(Time);
+                PaymentStatus { collected_at, collected: total, ..status }
+            }
         }
     }
 }

@@ -1,11 +1,11 @@
 //! Finds bookings that cost their buyer less than the price in force.
 
+use usher_events::internal::showing_end;
 use usher_events::plan::Money;
 use usher_events::time::Timestamp;
 
 use super::sale_index::SaleIndex;
 use super::{BenefitCase, Case, Circumstance, Topic, find_seats};
-use crate::deadlines::showing_end;
 use crate::history::{Booking, BookingFollowUp, CancelledAfterCheckIn, EventTime, History, Underpayment};
 use crate::report::figures::total_still_booked;
 
@@ -51,7 +51,7 @@ fn admitted_unpaid(sale: &SaleIndex<'_>, booking: &Booking, now: Timestamp) -> O
         return None;
     }
     let showing = &history.halls.showing_at(history.sales.hold_by_index(booking.hold).showing)?.showing;
-    let has_ended = showing_end(sale.policy(history.last.0.offset)?, showing) <= now;
+    let has_ended = showing_end(showing, sale.policy(history.last.0.offset)?) <= now;
     let (currency, amount) =
         total_still_booked(history, booking)?.into_iter().find(|(_, amount)| has_ended && *amount > 0)?;
     let mut follow_ups = history.sales.later.get(&booking.id)?.iter();

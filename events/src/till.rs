@@ -1,0 +1,159 @@
+//! The till: the money taken and paid out on each business day.
+//!
+//! A movement of money is added once, with the facts at the time of its event. No later event revisits it, so a day that
+//! is over never changes.
+
+use serde::{Deserialize, Serialize};
+
+use crate::calendar::{BusinessDay, business_day_at};
+use crate::ids::{RefundId, SeatId, ShowingId};
+use crate::ledger::{Cause, Entry};
+use crate::plan::{Money, Showing};
+use crate::prices::Fares;
+use crate::takings::PaymentPlace;
+use crate::time::Timestamp;
+
+/// Where a showing takes place.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct Venue {
+    name: Option<String>,
+    time_zone: Option<String>,
+}
+
+impl From<&Showing> for Venue {
+    fn from(showing: &Showing) -> Self {
+        Self {
+            name: showing.venue.clone().filter(|name| !name.is_empty()),
+            time_zone: showing.time_zone.clone(),
+        }
+    }
+}
+
+/// A payment for seats of one showing, or the part of one that a refund returns.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct ShowingPayment {
+    /// The showing that the seats belong to.
+    pub showing: ShowingId,
+    /// Where the payment was made.
+    pub place: PaymentPlace,
+    /// `None` if only the shop knows the amount.
+    pub amount: Option<Money>,
+}
+
+/// What a ledger entry does not say, as of the end of its event.
+pub trait SaleFacts {
+    /// Returns the venue of `showing`.
+    fn venue(&self, showing: &ShowingId) -> Option<Venue>;
+    /// Returns the total of `seats` in the showing's plan; see [`Fares::total`].
+    fn total(&self, showing: &ShowingId, seats: &[SeatId], fares: &Fares) -> Option<Money>;
+    /// Returns what `refund` repays.
+    fn refunded_payment(&self, refund: RefundId) -> Option<ShowingPayment>;
+}
+
+/// The money that moved on one day, for one venue, in one place and currency.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
+pub struct TillLine {
+    /// The business day, from 05:00 to 05:00 in the time zone that the showing had when the money moved, or else in UTC.
+    #[cfg_attr(feature = "schema", schema(value_type = String, format = Date, example = "2026-03-02"))]
+    pub day: BusinessDay,
+    /// The showing's venue when the money moved; null if it had none.
+    #[cfg_attr(feature = "schema", schema(required = true, example = "Gangnam"))]
+    pub venue: Option<String>,
+    /// Where the payments were made.
+    pub payment_place: PaymentPlace,
+    /// The payments of that day, including those that were refunded later or booked nothing.
+    pub taken: Money,
+    /// The refunds that were marked as paid on that day.
+    pub paid_out: Money,
+}
+
+impl TillLine {
+    /// Returns the money that `entry` moves at the time `at`, if any. `by_visitor` says whether a visitor caused it.
+    pub fn of(entry: &Entry<'_>, at: Timestamp, by_visitor: bool, facts: &impl SaleFacts) -> Option<Self> {
+        let payment = moved_payment(entry, by_visitor, facts)?;
+        let money = payment.amount.filter(|money| money.amount > 0)?;
+        let money_if = |applies| Money { amount: if applies { money.amount } else { 0 }, ..money.clone() };
+        let venue = facts.venue(&payment.showing)?;
+        Some(Self {
+            day: business_day_at(at, venue.time_zone.as_deref()),
+            venue: venue.name,
+            payment_place: payment.place,
+            taken: money_if(entry.cause != Cause::Refunded),
+            paid_out: money_if(entry.cause == Cause::Refunded),
+        })
+    }
+
+    fn key(&self) -> (BusinessDay, Option<&str>, PaymentPlace, &str) {
+        (self.day, self.venue.as_deref(), self.payment_place, &self.taken.currency)
+    }
+}
+
+fn moved_payment(entry: &Entry<'_>, by_visitor: bool, facts: &impl SaleFacts) -> Option<ShowingPayment> {
+    let payment = |place, amount| Some(ShowingPayment { showing: entry.showing?.clone(), place, amount });
+    match entry.cause {
+        // Visitors confirm without paying.
+        Cause::Booked { .. } | Cause::Unbooked(_) if by_visitor => None,
+        Cause::Booked { .. } => payment(
+            PaymentPlace::of(entry.is_house(), by_visitor),
+            facts.total(entry.showing?, entry.seats, entry.fares),
+        ),
+        Cause::Paid(amount) => payment(PaymentPlace::Venue, Some(amount.clone())),
+        // A payment that booked nothing is in the till until its refund is paid.
+        Cause::Unbooked(_) | Cause::Refunded => facts.refunded_payment(entry.refund?),
+        Cause::Blocked(_)
+        | Cause::Unblocked
+        | Cause::Held
+        | Cause::SwappedOut
+        | Cause::Swapped
+        | Cause::Extended
+        | Cause::PaymentStarted
+        | Cause::PaymentEnded
+        | Cause::Released
+        | Cause::Expired
+        | Cause::MovedFrom { .. }
+        | Cause::MovedTo
+        | Cause::Cancelled
+        | Cause::CheckedIn(_)
+        | Cause::CheckInUndone(_)
+        | Cause::CodeReplaced => None,
+    }
+}
+
+/// Movements of money, added up by day, venue, place and currency.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct Till(Vec<TillLine>);
+
+impl Till {
+    /// Returns the totals, earliest day first.
+    pub fn lines(&self) -> &[TillLine] {
+        &self.0
+    }
+}
+
+impl Extend<TillLine> for Till {
+    fn extend<T: IntoIterator<Item = TillLine>>(&mut self, lines: T) {
+        for line in lines {
+            match self.0.binary_search_by(|sum| sum.key().cmp(&line.key())) {
+                Ok(index) => {
+                    let sum = &mut self.0[index];
+                    sum.taken.amount = sum.taken.amount.saturating_add(line.taken.amount);
+                    sum.paid_out.amount = sum.paid_out.amount.saturating_add(line.paid_out.amount);
+                }
+                Err(index) => self.0.insert(index, line),
+            }
+        }
+    }
+}
+
+impl FromIterator<TillLine> for Till {
+    fn from_iter<T: IntoIterator<Item = TillLine>>(lines: T) -> Self {
+        // Sorted lines are appended, instead of shifting the others.
+        let mut lines: Vec<_> = lines.into_iter().collect();
+        lines.sort_by(|one, other| one.key().cmp(&other.key()));
+        let mut till = Self::default();
+        till.extend(lines);
+        till
+    }
+}

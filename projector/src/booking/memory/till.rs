@@ -1,0 +1,45 @@
+//! Keeps the till of an opening in memory.
+
+use usher_events::ids::{PlanName, RefundId, SeatId, ShowingId};
+use usher_events::internal::{SaleFacts, ShowingPayment, TillLine, Venue};
+use usher_events::plan::Money;
+use usher_events::prices::Fares;
+
+use super::super::BookingView;
+use super::super::payments::refund_payment_place;
+use super::bookings::Bookings;
+use crate::store::PositionedEvent;
+
+impl Bookings {
+    /// Adds the money that an event moves. Its other changes must have been applied.
+    pub(super) fn add_to_till(&mut self, located: &PositionedEvent) {
+        for entry in located.ledger() {
+            let line = TillLine::of(&entry, located.event.at(), located.by_visitor, &*self);
+            self.brief.till.extend(line);
+        }
+    }
+
+    fn total_in_plan(&self, plan: &PlanName, seats: &[SeatId], fares: &Fares) -> Option<Money> {
+        self.houses.get(plan)?.named_hall().total(seats, fares)
+    }
+}
+
+impl SaleFacts for Bookings {
+    fn venue(&self, showing: &ShowingId) -> Option<Venue> {
+        Some(Venue::from(&self.brief.showing_summary(showing)?.showing))
+    }
+
+    fn total(&self, showing: &ShowingId, seats: &[SeatId], fares: &Fares) -> Option<Money> {
+        self.total_in_plan(&self.brief.plan_of(showing)?, seats, fares)
+    }
+
+    fn refunded_payment(&self, refund: RefundId) -> Option<ShowingPayment> {
+        let refund = self.refund_views(Some(refund)).next()?;
+        let place = refund_payment_place(&refund, |booking| {
+            self.bookings.get(booking).is_some_and(BookingView::is_confirmed_by_visitor)
+        });
+        let plan = refund.former_plan.or_else(|| self.brief.plan_of(&refund.showing))?;
+        let amount = self.total_in_plan(&plan, &refund.seats, &refund.fares);
+        Some(ShowingPayment { showing: refund.showing, place, amount })
+    }
+}

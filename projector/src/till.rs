@@ -1,0 +1,162 @@
+//! The till in Postgres. `migrations/0037_till.sql` defines its SQL views and explains why it is a separate projection.
+
+mod facts;
+mod films;
+
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+use std::time::Duration;
+
+use async_trait::async_trait;
+use serde_json::{Value, json};
+use sqlx::postgres::PgRow;
+use sqlx::types::Json;
+use sqlx::{AssertSqlSafe, PgConnection, Row};
+use usher_events::event::{Event, HallChanged, ShowingAdded, ShowingChanged};
+use usher_events::ids::OpeningId;
+use usher_events::internal::{BusinessDay, Till, TillLine};
+use usher_events::plan::Showing;
+use usher_events::{queue_events, sale_events, setup_events, writer_events};
+use usher_log::Partition;
+use usher_reach::database::Database;
+
+use self::facts::FactStore;
+use crate::checkpoints::{Checkpoints, to_bigint};
+use crate::store::{AsOf, Batch, ViewError};
+use crate::tables::{FREQUENT_QUEUE_EVENTS, REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
+use crate::view_queries::{decode_id, decode_json, decode_rows, fetch_rows, with_checkpoint};
+
+pub(crate) const TILL_TABLES: &[&str] = &["analytics.till", "analytics.till_facts", "analytics.films"];
+
+/// The sums saturate, because early releases accepted any amount, and an overflow would halt the projection.
+const ADD_LINES_SQL: &str = "
+    INSERT INTO analytics.till (opening, partition, day, venue, payment_place, currency, taken, paid_out)
+    SELECT opening, $2, day, coalesce(venue, ''), payment_place, currency, taken, paid_out
+    FROM jsonb_populate_recordset(NULL::analytics.till, $1)
+    ON CONFLICT (opening, day, venue, payment_place, currency) DO UPDATE
+    SET taken = least(till.taken::numeric + excluded.taken, 9223372036854775807),
+        paid_out = least(till.paid_out::numeric + excluded.paid_out, 9223372036854775807)";
+
+/// The projection of each day's money, and of the films by which it is settled. Cheap to clone.
+#[derive(Debug, Clone)]
+pub struct PostgresTill {
+    checkpoints: Checkpoints,
+}
+
+impl PostgresTill {
+    /// Uses the tables in the database of `pool`, which must already be migrated.
+    pub fn new(pool: impl Into<Database>) -> Self {
+        Self { checkpoints: Checkpoints::new(pool.into(), "till") }
+    }
+}
+
+#[async_trait]
+impl Tables for PostgresTill {
+    const STEP_INTERVAL: Duration = REPORTING_BATCH_INTERVAL;
+    const IGNORED_EVENTS: &'static [&'static str] = FREQUENT_QUEUE_EVENTS;
+
+    fn checkpoints(&self) -> &Checkpoints {
+        &self.checkpoints
+    }
+
+    async fn write_in_transaction(
+        &self,
+        connection: &mut PgConnection,
+        batch: &Batch,
+    ) -> Result<(), TableWriteError> {
+        let partition = batch.partition.cast_signed();
+        if batch.follows.position == 0 {
+            // The log is being replayed from the start, and no money may count twice.
+            for table in TILL_TABLES {
+                let delete = format!("DELETE FROM {table} WHERE partition = $1");
+                sqlx::query(AssertSqlSafe(delete)).bind(partition).execute(&mut *connection).await?;
+            }
+        }
+        // One fact leads to the next, as from a showing to its plan's prices. So fold the batch, load all the facts that
+        // were missing in one query, and start again. That takes at most three queries.
+        let mut facts = FactStore::default();
+        let mut lines = fold(batch, &facts);
+        while facts.load_missing(connection).await? {
+            lines = fold(batch, &facts);
+        }
+        facts.save(connection, partition).await?;
+        write_rows(connection, ADD_LINES_SQL, partition, &lines).await?;
+        Ok(films::write(connection, batch).await?)
+    }
+}
+
+/// Returns the rows that `batch` adds to the till.
+fn fold(batch: &Batch, store: &FactStore) -> Vec<Value> {
+    let mut tills = BTreeMap::<_, Till>::new();
+    for located in &batch.events {
+        let facts = store.of(&located.opening);
+        facts.record_setup(&located.event);
+        for entry in located.ledger() {
+            facts.record_entry(&entry, located.by_visitor);
+            let line = TillLine::of(&entry, located.event.at(), located.by_visitor, &facts);
+            tills.entry(&located.opening).or_default().extend(line);
+        }
+    }
+    tills.iter().flat_map(|(opening, till)| till.lines().iter().map(|line| line_row(opening, line))).collect()
+}
+
+fn line_row(
+    opening: &OpeningId,
+    TillLine { day, venue, payment_place, taken, paid_out }: &TillLine,
+) -> Value {
+    json!({
+        "opening": opening, "day": day, "venue": venue, "payment_place": payment_place, "currency": taken.currency,
+        "taken": to_bigint(taken.amount), "paid_out": to_bigint(paid_out.amount),
+    })
+}
+
+/// Returns the showings whose title, venue or plan `event` sets.
+fn showings_in(event: &Event) -> &[Showing] {
+    match event {
+        Event::OpeningScheduled(event) => &event.showings,
+        Event::ShowingAdded(ShowingAdded { showing, .. })
+        | Event::ShowingChanged(ShowingChanged { showing, .. })
+        | Event::HallChanged(HallChanged { showing, .. }) => std::slice::from_ref(showing),
+        setup_events!() | queue_events!() | sale_events!() | writer_events!() => &[],
+    }
+}
+
+/// Runs `statement` with `rows` as the JSON array `$1`, and the partition as `$2`.
+async fn write_rows(
+    connection: &mut PgConnection,
+    statement: &'static str,
+    partition: i32,
+    rows: &[impl serde::Serialize + Sync],
+) -> Result<(), sqlx::Error> {
+    const MAX_ROWS_PER_STATEMENT: usize = 10_000;
+    for chunk in rows.chunks(MAX_ROWS_PER_STATEMENT) {
+        sqlx::query(statement).bind(Json(chunk)).bind(partition).execute(&mut *connection).await?;
+    }
+    Ok(())
+}
+
+/// See [`BookingReader::till`](crate::booking::BookingReader::till).
+pub(crate) async fn read(
+    pool: &Database,
+    openings: &[OpeningId],
+    partition: Partition,
+    days: &RangeInclusive<BusinessDay>,
+) -> Result<AsOf<Vec<(OpeningId, TillLine)>>, ViewError> {
+    // The days are compared as text, because Postgres cannot parse the earliest `BusinessDay`.
+    let query = with_checkpoint!(
+        "till",
+        r#"SELECT true AS found, opening, json_build_object(
+                  'day', day, 'venue', nullif(venue, ''), 'payment_place', payment_place,
+                  'taken', json_build_object('amount', taken, 'currency', currency),
+                  'paid_out', json_build_object('amount', paid_out, 'currency', currency))::text AS line
+           FROM analytics.till WHERE opening = ANY($2) AND to_char(day, 'YYYY-MM-DD') COLLATE "C" BETWEEN $3 AND $4"#
+    );
+    let openings: Vec<&str> = openings.iter().map(OpeningId::as_str).collect();
+    let query = query.bind(partition.cast_signed()).bind(openings);
+    let query = query.bind(days.start().to_string()).bind(days.end().to_string());
+    decode_rows(fetch_rows(pool, query).await?, |rows| rows.iter().map(line_from_row).collect())
+}
+
+fn line_from_row(row: &PgRow) -> Result<(OpeningId, TillLine), sqlx::Error> {
+    Ok((decode_id(OpeningId::new(row.try_get("opening")?))?, decode_json(row.try_get("line")?)?))
+}

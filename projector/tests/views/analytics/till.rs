@@ -1,0 +1,175 @@
+//! The till in every output: the views that the API reads, SQL, the export and the audit report.
+
+pub(crate) mod cinema;
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+use usher_audit::formatting::{Language, TimeFormatter};
+use usher_audit::report::{Report, ReportOptions};
+use usher_audit::validation::LogValidator;
+use usher_events::ids::OpeningId;
+use usher_events::internal::{BusinessDay, Till};
+use usher_log::record::StoredRecord;
+use usher_opening::{Command, ShowingPatch};
+use usher_projector::booking::memory::MemoryBookings;
+use usher_projector::booking::postgres::PostgresBookings;
+use usher_projector::booking::{BookingReader, RefundFilter};
+use usher_projector::checkpoints::{MIGRATIONS, migrate};
+use usher_projector::internal::{PostgresTill, refund_payment_place};
+use usher_projector::page::Paging;
+use usher_projector::store::Store;
+use usher_projector::validation::validate_records;
+use usher_testing::seed_count;
+use usher_testing::simulated_sale::{opening, staff};
+
+use self::cinema::{Cinema, Seller};
+use crate::analytics::booked_seats::database_with;
+use crate::analytics::numbers::{
+    assert_export_matches_views, export_source, project_analytics, query_json_rows,
+};
+use crate::analytics::outcomes::{random_log, replace_analytics};
+use crate::support::servers::PostgresDatabase;
+
+const LAST_MIGRATION_OF_0_5_0: i64 = 36;
+const STEPS: usize = 150;
+
+async fn catch_up(store: &dyn Store, log: &[StoredRecord]) {
+    let checkpoint = store.checkpoint(0).await.unwrap();
+    let new = &log[usize::try_from(checkpoint.position).unwrap()..];
+    if !new.is_empty() {
+        store.apply(&validate_records(0, checkpoint, new).batch).await.unwrap();
+    }
+}
+
+async fn till_in_view(view: &dyn BookingReader, opening: OpeningId) -> Value {
+    let found = view.till(&[opening], 0, &(BusinessDay::MIN..=BusinessDay::MAX)).await.unwrap();
+    json!(found.value.into_iter().map(|(_, line)| line).collect::<Till>())
+}
+
+async fn till_in_sql(database: &PostgresDatabase) -> Value {
+    let query = "SELECT business_day AS day, venue, payment_place,
+                        jsonb_build_object('amount', taken, 'currency', currency) AS taken,
+                        jsonb_build_object('amount', paid_out, 'currency', currency) AS paid_out
+                 FROM analytics.till_v1 ORDER BY 1, 2 NULLS FIRST, 3";
+    query_json_rows(database, query).await.into()
+}
+
+fn till_in_audit_report(log: &[StoredRecord]) -> Value {
+    let source = export_source(log);
+    let report = Report {
+        history: source.history(),
+        judge: &LogValidator::new(None, Vec::new()),
+        clock: &TimeFormatter::default(),
+        language: Language::English,
+        version: "1",
+    };
+    json!(report.content(ReportOptions::default()))["till"].take()
+}
+
+async fn refund_places(view: &dyn BookingReader) -> Value {
+    let refunds =
+        view.refunds(&opening(), 0, &RefundFilter::default(), Paging::first(STEPS)).await.unwrap().value.rows;
+    let bookings: Vec<_> = refunds.iter().map(|refund| refund.refund.booking).collect();
+    let by_visitors = view.confirmed_by_visitors(&opening(), 0, &bookings).await.unwrap();
+    let places = refunds
+        .iter()
+        .map(|it| (it.refund.to_string(), refund_payment_place(it, |id| by_visitors.contains(id))));
+    json!(places.collect::<BTreeMap<_, _>>())
+}
+
+#[tokio::test]
+async fn on_random_histories_every_output_equals_the_drawer_and_a_day_that_is_over_never_changes() {
+    for seed in 0..seed_count(3, 40) {
+        let database = PostgresDatabase::new().await;
+        let memory = MemoryBookings::new(1);
+        let postgres = PostgresBookings::new(database.pool.clone());
+        let mut cinema = Cinema::new(seed);
+        let mut earlier_tills = Vec::new();
+        for step in 0..STEPS {
+            cinema.take_random_step();
+            catch_up(&memory, &cinema.sale.log).await;
+            catch_up(&PostgresTill::new(database.pool.clone()), &cinema.sale.log).await;
+            let till = till_in_view(&memory, opening()).await;
+            assert_eq!(till, cinema.drawer(), "memory, seed {seed}, step {step}");
+            assert_eq!(till_in_view(&postgres, opening()).await, till, "Postgres, seed {seed}, step {step}");
+            earlier_tills.push((cinema.sale.now, till));
+        }
+        let drawer = cinema.drawer();
+        let has_cash_refund =
+            |line: &Value| line["payment_place"] == "venue" && line["paid_out"]["amount"] != 0;
+        assert!(drawer.as_array().unwrap().iter().any(has_cash_refund), "seed {seed} must refund cash");
+        for (then, till) in &earlier_tills {
+            assert_eq!(
+                Cinema::closed_lines(till, *then),
+                Cinema::closed_lines(&drawer, *then),
+                "seed {seed}"
+            );
+        }
+
+        let log = &cinema.sale.log;
+        assert_eq!(till_in_audit_report(log), drawer, "audit report, seed {seed}");
+        replace_analytics(&database, log, 25).await;
+        assert_eq!(till_in_sql(&database).await, drawer, "SQL after a replay, seed {seed}");
+        let source = export_source(log);
+        let tables = source.tables().filter(|table| ["till_v1", "refunds_v2"].contains(&table.name));
+        assert_export_matches_views(&database, tables, &format!("seed {seed}")).await;
+
+        catch_up(&postgres, log).await;
+        let in_sql = "SELECT jsonb_object_agg(refund, payment_place) AS places FROM analytics.refunds_v2";
+        let in_sql = query_json_rows(&database, in_sql).await[0]["places"].take();
+        for places in [in_sql, refund_places(&memory).await, refund_places(&postgres).await] {
+            assert_eq!(places, json!(cinema.refund_places), "seed {seed}");
+        }
+        database.remove().await;
+    }
+}
+
+/// `outcomes.rs` compares the export of the same histories with SQL.
+#[tokio::test]
+async fn the_till_in_memory_equals_the_audit_reports_despite_late_payments_and_changes_of_hall() {
+    for seed in 0..12 {
+        let log = random_log(seed);
+        let memory = MemoryBookings::new(1);
+        catch_up(&memory, &log).await;
+        let opening = log.iter().find_map(|stored| stored.record.key.clone()).unwrap();
+        assert_eq!(till_in_view(&memory, opening).await, till_in_audit_report(&log), "seed {seed}");
+    }
+}
+
+#[tokio::test]
+async fn after_an_upgrade_the_till_has_the_days_before_it() {
+    let mut cinema = Cinema::new(0);
+    (0..STEPS).for_each(|_| cinema.take_random_step());
+    let database = PostgresDatabase::empty().await;
+    MIGRATIONS.run_to(LAST_MIGRATION_OF_0_5_0, &*database.pool).await.unwrap();
+    project_analytics(&database, &cinema.sale.log, 1_000).await;
+
+    migrate(&database.pool).await.unwrap();
+    let position = query_json_rows(&database, "SELECT DISTINCT as_of FROM analytics.refunds_v2").await;
+    assert_eq!(position, [json!({"as_of": "0.0"})], "the new views must show that they are not filled yet");
+    catch_up(&PostgresTill::new(database.pool.clone()), &cinema.sale.log).await;
+    assert_eq!(till_in_sql(&database).await, cinema.drawer());
+    database.remove().await;
+}
+
+#[tokio::test]
+async fn titles_that_differ_in_case_and_spacing_are_one_film_in_sql_and_the_export() {
+    let mut cinema = Cinema::new(0);
+    cinema.sell(Seller::Staff, 1);
+    let late =
+        json!({"showing": "a-late-one", "title": "ÉTÉ4", "starts_at": cinema.sale.now, "plan": "hall-1"});
+    cinema.sale.submit(staff(), Command::AddShowing { showing: serde_json::from_value(late).unwrap() });
+    cinema.showing = "a-late-one".parse().unwrap();
+    cinema.sell(Seller::Staff, 1);
+    cinema.change_showing(ShowingPatch { title: Some("Été  4".into()), ..ShowingPatch::default() });
+
+    let database = database_with(&cinema.sale).await;
+    let films =
+        "SELECT film, film_key, count(DISTINCT title) AS titles FROM analytics.booked_seats_v3 GROUP BY 1, 2";
+    assert_eq!(
+        query_json_rows(&database, films).await,
+        [json!({"film": "Été 4", "film_key": "été4", "titles": 2})]
+    );
+    database.remove().await;
+}

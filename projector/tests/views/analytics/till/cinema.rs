@@ -1,0 +1,273 @@
+//! A cinema that sells through the real aggregate for weeks, and counts its own money. Its drawer reads no event, and
+//! shares no rule with usher.
+
+use std::collections::BTreeMap;
+
+use rand::rngs::StdRng;
+use rand::{Rng, SeedableRng};
+use serde::Deserialize;
+use serde_json::{Value, json};
+use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, RefundId, SeatId, ShowingId, Ticket};
+use usher_events::time::Timestamp;
+use usher_opening::{Command, ShowingPatch};
+use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, seats, shop, staff};
+
+/// Venues whose zones have no daylight saving, with their hours ahead of UTC.
+const VENUES: [(Option<&str>, Option<&str>, i64); 3] = [
+    (None, None, 0),
+    (Some("Gangnam"), Some("Asia/Seoul"), 9),
+    (Some("Waikiki"), Some("Pacific/Honolulu"), -10),
+];
+
+#[derive(Debug, Clone, Copy, PartialEq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Seller {
+    Shop,
+    Kiosk,
+    Staff,
+    Visitor,
+}
+
+struct Purchase {
+    booking: BookingId,
+    seats: Vec<SeatId>,
+    seat_price: u64,
+    place: &'static str,
+    is_paid: bool,
+}
+
+pub(crate) struct Cinema {
+    pub(crate) sale: ScriptedSale,
+    /// The showing that [`Self::sell`] sells.
+    pub(super) showing: ShowingId,
+    /// Where each refund's payment was made.
+    pub(super) refund_places: BTreeMap<String, &'static str>,
+    rng: StdRng,
+    /// The won taken and paid out, by day, venue and place.
+    drawer: BTreeMap<(String, Option<&'static str>, &'static str), [u64; 2]>,
+    purchases: Vec<Purchase>,
+    owed: Vec<(RefundId, u64)>,
+    free_seats: Vec<SeatId>,
+    seat_price: u64,
+    venue: usize,
+    visitors: u8,
+}
+
+impl Cinema {
+    pub(crate) fn new(seed: u64) -> Self {
+        let mut sale = ScriptedSale::new(json!({"payment": "none", "sold_until_s": 31_536_000}));
+        let closes_at = Some(OPENS_AT.plus_s(60 * 86_400));
+        sale.submit(
+            staff(),
+            Command::Reschedule {
+                title: None,
+                titles: None,
+                poster: None,
+                opens_at: None,
+                drains_at: None,
+                closes_at,
+            },
+        );
+        sale.advance_to(1);
+        Self {
+            sale,
+            showing: evening_showing(),
+            refund_places: BTreeMap::new(),
+            rng: StdRng::seed_from_u64(seed),
+            drawer: BTreeMap::new(),
+            purchases: Vec::new(),
+            owed: Vec::new(),
+            free_seats: seats("A1 A2 A3 A4 A5"),
+            seat_price: 11_000,
+            venue: 0,
+            visitors: 0,
+        }
+    }
+
+    /// Returns the drawer in the form of the API's `till`.
+    pub(super) fn drawer(&self) -> Value {
+        let won = |amount: &u64| json!({"amount": amount, "currency": "KRW"});
+        let lines = self.drawer.iter().map(|((day, venue, place), [taken, paid_out])| {
+            json!({"day": day, "venue": venue, "payment_place": place, "taken": won(taken), "paid_out": won(paid_out)})
+        });
+        lines.collect()
+    }
+
+    /// Returns the lines of `till` whose day is over at their venue at the time `now`.
+    pub(super) fn closed_lines(till: &Value, now: Timestamp) -> Vec<&Value> {
+        let is_over = |line: &&Value| {
+            let (.., hours) = VENUES.iter().find(|(venue, ..)| *venue == line["venue"].as_str()).unwrap();
+            line["day"].as_str().unwrap() < day_at(now, *hours).as_str()
+        };
+        till.as_array().unwrap().iter().filter(is_over).collect()
+    }
+
+    pub(super) fn take_random_step(&mut self) {
+        let seller =
+            [Seller::Shop, Seller::Kiosk, Seller::Staff, Seller::Visitor][self.rng.random_range(0..4)];
+        let count = self.rng.random_range(1..=2);
+        let seconds = self.rng.random_range(1..80_000);
+        match self.rng.random_range(0..16) {
+            0..3 => self.sell(seller, count),
+            3..5 => self.collect(),
+            5..8 => self.cancel(count),
+            8..10 => self.pay_out(),
+            10 => self.move_booking(),
+            11 => self.change_price(),
+            12 => self.change_venue(),
+            _ => self.wait(seconds),
+        }
+    }
+
+    fn wait(&mut self, seconds: i64) {
+        self.sale.advance_to(self.sale.now.ms_since(OPENS_AT) / 1_000 + seconds);
+    }
+
+    fn count(&mut self, place: &'static str, taken: u64, paid_out: u64) {
+        let (venue, _, hours) = VENUES[self.venue];
+        let sums = self.drawer.entry((day_at(self.sale.now, hours), venue, place)).or_default();
+        sums[0] += taken;
+        sums[1] += paid_out;
+    }
+
+    fn owe(&mut self, refund: RefundId, place: &'static str, won: u64) {
+        self.refund_places.insert(refund.to_string(), place);
+        self.owed.push((refund, won));
+    }
+
+    fn admit_visitor(&mut self) -> Ticket {
+        self.visitors += 1;
+        let ticket = self.sale.join(self.visitors);
+        self.wait(5);
+        self.sale.enter(ticket);
+        ticket
+    }
+
+    /// Every seller sends an order number, so that the payment reference says nothing about the place.
+    fn confirm(&mut self, actor: Actor, hold: HoldId) -> BookingId {
+        let booking = BookingId(self.sale.id());
+        let payment_reference = PaymentReference::new(&format!("order-{booking}")).unwrap();
+        self.sale.submit(
+            actor,
+            Command::Confirm { booking, hold, payment_reference, seats: None, paid: BTreeMap::new() },
+        );
+        booking
+    }
+
+    /// Sells `count` seats if they are free. Some buyers pay twice.
+    pub(crate) fn sell(&mut self, seller: Seller, count: usize) {
+        let Some(left) = self.free_seats.len().checked_sub(count) else { return };
+        let seats = self.free_seats.split_off(left);
+        let holder = match seller {
+            Seller::Staff => staff(),
+            Seller::Kiosk => Actor::Channel(Ticket::for_channel("kiosk").unwrap()),
+            Seller::Shop | Seller::Visitor => Actor::Visitor(self.admit_visitor()),
+        };
+        let ticket =
+            if let Actor::Channel(ticket) | Actor::Visitor(ticket) = holder { ticket } else { Ticket::HOUSE };
+        let hold = HoldId(self.sale.id());
+        self.sale.submit(
+            holder.clone(),
+            Command::Hold {
+                hold,
+                ticket,
+                showing: self.showing.clone(),
+                seats: seats.clone(),
+                wheelchair: false,
+                ticket_types: Default::default(),
+            },
+        );
+        let confirmer = if seller == Seller::Shop { shop() } else { holder };
+        let booking = self.confirm(confirmer.clone(), hold);
+        let place = if matches!(seller, Seller::Shop | Seller::Kiosk) { "online" } else { "venue" };
+        let is_paid = seller != Seller::Visitor;
+        self.purchases.push(Purchase { booking, seats, seat_price: self.seat_price, place, is_paid });
+        let total = self.seat_price * count as u64;
+        if is_paid {
+            self.count(place, total, 0);
+        }
+        if is_paid && self.rng.random_bool(0.2) {
+            let booking = self.confirm(confirmer, hold);
+            self.count(place, total, 0);
+            self.owe(RefundId { booking, seats_left: 0 }, place, total);
+        }
+    }
+
+    pub(crate) fn collect(&mut self) {
+        let Some(purchase) = self.purchases.iter_mut().find(|purchase| !purchase.is_paid) else { return };
+        let total = purchase.seat_price * purchase.seats.len() as u64;
+        purchase.is_paid = true;
+        self.sale.pay_at_venue(purchase.booking, total);
+        self.count("venue", total, 0);
+    }
+
+    fn cancel(&mut self, count: usize) {
+        if self.purchases.is_empty() {
+            return;
+        }
+        let mut purchase = self.purchases.remove(self.rng.random_range(0..self.purchases.len()));
+        let seats_left = purchase.seats.len().saturating_sub(count);
+        let freed = purchase.seats.split_off(seats_left);
+        let booking = purchase.booking;
+        self.sale
+            .submit(staff(), Command::Cancel { booking, seat: (seats_left > 0).then(|| freed[0].clone()) });
+        if purchase.is_paid {
+            let refund = RefundId { booking, seats_left: seats_left.try_into().unwrap() };
+            self.owe(refund, purchase.place, purchase.seat_price * freed.len() as u64);
+        }
+        self.free_seats.extend(freed);
+        self.purchases.extend((seats_left > 0).then_some(purchase));
+    }
+
+    /// Who marks a refund as paid does not decide where it counts.
+    fn pay_out(&mut self) {
+        let Some((refund, won)) = self.owed.pop() else { return };
+        self.sale.submit(if self.rng.random() { staff() } else { shop() }, Command::PayBack { refund });
+        self.count(self.refund_places[&refund.to_string()], 0, won);
+    }
+
+    fn move_booking(&mut self) {
+        let Some((purchase, free)) = self.purchases.first_mut().zip(self.free_seats.first_mut()) else {
+            return;
+        };
+        let mut seats = purchase.seats.clone();
+        seats[0] = free.clone();
+        // A booking cannot return to a seat that was cancelled from it.
+        if self
+            .sale
+            .try_submit(staff(), Command::Move { booking: purchase.booking, seats, block: None })
+            .is_ok()
+        {
+            std::mem::swap(&mut purchase.seats[0], free);
+        }
+    }
+
+    pub(crate) fn change_showing(&mut self, patch: ShowingPatch) {
+        self.sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    }
+
+    /// Alternates between the plan's price, which events leave out, and others.
+    fn change_price(&mut self) {
+        self.seat_price =
+            if self.seat_price == 11_000 { self.rng.random_range(12_000..20_000) } else { 11_000 };
+        let prices = json!({"category_prices": {"Floor": {"amount": self.seat_price, "currency": "KRW"}}});
+        self.change_showing(ShowingPatch {
+            prices: serde_json::from_value(prices).ok(),
+            ..ShowingPatch::default()
+        });
+    }
+
+    fn change_venue(&mut self) {
+        self.venue = (self.venue + 1) % VENUES.len();
+        let (venue, zone, _) = VENUES[self.venue];
+        self.change_showing(ShowingPatch {
+            venue: Some(venue.map(Into::into)),
+            time_zone: Some(zone.map(Into::into)),
+            ..ShowingPatch::default()
+        });
+    }
+}
+
+fn day_at(now: Timestamp, hours_ahead: i64) -> String {
+    Timestamp(now.0 + (hours_ahead - 5) * 3_600_000).to_rfc3339()[..10].to_owned()
+}
