@@ -7,6 +7,8 @@ import { loggedField } from "../widgets/logged-field.js";
 import { field, html, redraw } from "../widgets/markup.js";
 import { confirmDialog, reasonField } from "../widgets/dialogs.js";
 import { formatDateTime, placeNames, formatTotals, formatShortTime } from "../localization/localization.js";
+import { STAFF_TICKET, takingsPart } from "./takings.js";
+import { queryString } from "../shell/opening-client.js";
 import { showingLabelOf } from "../showings/showing-label.js";
 import { messages } from "./messages/bookings.messages.js";
 
@@ -16,8 +18,7 @@ import { messages } from "./messages/bookings.messages.js";
  * @typedef {import("../shell/shell.js").Schemas["ListedHold"]} Hold
  */
 
-/** The placeholder queue ticket on holds and bookings that staff make. */
-export const STAFF_TICKET = "0".repeat(64);
+export { STAFF_TICKET };
 
 /** @param {Booking} booking */
 export const referenceOf = ({ reference, booking }) => reference ?? booking;
@@ -37,10 +38,11 @@ export function checkInSummary({ check_ins: entries, seats }, zone) {
 export const awaitingPaymentText = (payBy, zone) => messages.awaitingPayment(formatDateTime(payBy, zone));
 
 /** @param {Booking} booking @param {Booking["places"]} places */
-function refundSentence({ due, paid_at: paidAt }, places) {
-  if (due || places.every(({ price }) => price?.amount === 0)) return messages.noRefundDue;
+function refundSentence(booking, places) {
+  const part = takingsPart(booking, false);
+  if (part === "due" || places.every(({ price }) => price?.amount === 0)) return messages.noRefundDue;
   const amount = formatTotals(places.map(({ price }) => price));
-  return amount && (paidAt ? messages.refundDueAtVenue(amount) : messages.refundDue(amount));
+  return amount && (part === "collected" ? messages.refundDueAtVenue(amount) : messages.refundDue(amount));
 }
 
 /** @param {Shell} shell */
@@ -68,6 +70,25 @@ function cancellationConsequences(shell, booking, places, willBlock) {
   ];
 }
 
+/** What a cancellation's refund depends on. @param {Pick<Booking, "seats" | "due" | "paid_at">} booking */
+const paymentState = ({ seats, due, paid_at: paidAt }) => JSON.stringify([[...seats].sort(), due?.amount, paidAt]);
+
+/** Tells staff that their command was not sent, because its dialog was out of date.
+ * @param {Shell} shell @param {string} message */
+function reportChange(shell, message) {
+  shell.tell(message, true);
+  void shell.refresh();
+  return null;
+}
+
+/** Reads a booking again, because another till may have changed it. If it is cancelled, says so and returns null.
+ * @param {Shell} shell @param {Booking} shown @returns {Promise<Booking | null>} */
+async function currentBooking(shell, shown) {
+  const current = await shell.fresh(`/bookings/${shown.booking}`);
+  if (current.state === "cancelled") return reportChange(shell, messages.alreadyCancelled(referenceOf(shown)));
+  return { ...shown, ...current, due: current.due };
+}
+
 /** Builds the cancellation dialog's fields, with a list of consequences that updates as they change.
  * @param {Shell} shell @param {Booking} booking @param {() => Booking["places"]} places */
 function cancellationForm(shell, booking, places) {
@@ -82,7 +103,11 @@ function cancellationForm(shell, booking, places) {
     );
   }
   /** @param {string} successMessage @param {string} path */
-  function send(successMessage, path) {
+  async function send(successMessage, path) {
+    const { opening } = shell;
+    const current = await currentBooking(shell, booking);
+    if (!current) return null;
+    if (paymentState(current) !== paymentState(booking)) return reportChange(shell, messages.bookingChanged);
     const blockReason = blockReasonInput.value.trim();
     return shell.send(
       successMessage,
@@ -90,6 +115,7 @@ function cancellationForm(shell, booking, places) {
       blockReason ? `${path}?block=${encodeURIComponent(blockReason)}` : path,
       undefined,
       reason.input.value,
+      opening,
     );
   }
   show();
@@ -100,13 +126,16 @@ function cancellationForm(shell, booking, places) {
   };
 }
 
-/** @param {Shell} shell @param {Booking} booking @param {string} [seat] The preselected seat */
-export async function cancelSeat(shell, booking, seat = booking.seats[0]) {
+/** @param {Shell} shell @param {Booking} shown @param {string} [seat] The preselected seat */
+export async function cancelSeat(shell, shown, seat) {
+  const booking = await currentBooking(shell, shown);
+  if (!booking) return;
+  if (seat && !booking.seats.includes(seat)) return void reportChange(shell, messages.bookingChanged);
   const name = referenceOf(booking);
   const seatSelect = selectInput(
     "seat",
     booking.places.map((place) => [place.seat, placeNames([place])]),
-    seat,
+    seat ?? booking.seats[0],
   );
   const places = () => booking.places.filter((place) => place.seat === seatSelect.value);
   const { show, send, fields } = cancellationForm(shell, booking, places);
@@ -144,9 +173,12 @@ export async function releaseUnpaid(shell, { hold, showing, places }) {
   if (isConfirmed) await shell.send(messages.seatsReleased, "DELETE", `/holds/${hold}`, undefined, reason.input.value);
 }
 
-/** @param {Shell} shell @param {Booking} booking */
-export async function cancelBooking(shell, booking) {
-  const [name, { send, fields }] = [referenceOf(booking), cancellationForm(shell, booking, () => booking.places)];
+/** @param {Shell} shell @param {Booking} shown */
+export async function cancelBooking(shell, shown) {
+  const booking = await currentBooking(shell, shown);
+  if (!booking) return null;
+  const name = referenceOf(booking);
+  const { send, fields } = cancellationForm(shell, booking, () => booking.places);
   const isConfirmed = await confirmDialog({
     title: messages.cancelBookingTitle(name),
     subject: showingLabelOf(shell, booking.showing),
@@ -161,14 +193,28 @@ export async function cancelBooking(shell, booking) {
 
 /** @param {Shell} shell @param {string} refund
  * @param {string} amount The formatted amount; empty if only the shop knows it
- * @param {{reference: string | null, showing: string}} [owedFor] */
+ * @param {{reference: string | null, showing: string, payment_place?: string}} [owedFor] */
 export async function markRefunded(shell, refund, amount, owedFor) {
   const isConfirmed = await confirmDialog({
     title: messages.markRefundedTitle(amount),
     subject: owedFor && [owedFor.reference, showingLabelOf(shell, owedFor.showing)].filter(Boolean).join(" · "),
-    lines: [messages.markRefundedNote],
+    lines: [
+      owedFor?.payment_place === "venue" && messages.refundFromTill,
+      owedFor?.payment_place === "online" && messages.refundOnline,
+      messages.markRefundedNote,
+    ],
     no: messages.notYet,
     yes: messages.markRefunded,
   });
-  return isConfirmed ? shell.send(messages.markedRefunded, "PUT", `/refunds/${refund}/payment`) : null;
+  if (!isConfirmed) return;
+  const { opening, zone } = shell;
+  const url = `/v1/openings/${opening}/refunds/${refund}/payment${queryString({ reason: shell.reason.trim() })}`;
+  shell.tell("");
+  const { status, document } = await shell.desk.commandWithStatus("PUT", url);
+  shell.reason = "";
+  shell.saw(opening, document.as_of);
+  // The writer answers 201 only to the first till, however close the second one is.
+  if (status === 201) shell.tell(messages.markedRefunded);
+  else shell.tell(messages.alreadyRefunded(formatDateTime(document.paid_at, zone)), true);
+  void shell.refresh();
 }

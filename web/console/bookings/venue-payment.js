@@ -4,7 +4,8 @@
 import { confirmDialog } from "../widgets/dialogs.js";
 import { money, placeNames, formatShortTime } from "../localization/localization.js";
 import { showingLabelOf } from "../showings/showing-label.js";
-import { STAFF_TICKET } from "./booking-actions.js";
+import { STAFF_TICKET, takingsPart } from "./takings.js";
+import { showingEnd } from "../../shared/venue-calendar.js";
 import { messages } from "./messages/bookings.messages.js";
 
 /**
@@ -12,13 +13,10 @@ import { messages } from "./messages/bookings.messages.js";
  * @typedef {import("./booking-actions.js").Booking} Booking
  */
 
-/** Whether a showing has ended. Without an end, it ends when its sale does, but not before it starts.
- * @param {Shell} shell @param {string} id */
+/** @param {Shell} shell @param {string} id */
 function hasEnded(shell, id) {
   const showing = shell.showings.find((candidate) => candidate.showing === id);
-  if (!showing) return false;
-  const endOfSale = Date.parse(showing.starts_at) + Math.max(shell.status.rules.sold_until_s, 0) * 1_000;
-  return shell.now() >= (showing.ends_at ? Date.parse(showing.ends_at) : endOfSale);
+  return showing !== undefined && showingEnd(showing, shell.status.rules) <= shell.now();
 }
 
 /** Returns the amount due at the venue, or the time when it was paid. Empty if the booking is not paid at the venue.
@@ -28,29 +26,25 @@ export function venuePaymentText({ due, paid_at: paidAt }, zone) {
   return paidAt ? messages.paidAtVenue(formatShortTime(paidAt, zone)) : "";
 }
 
-/** The payment reference of a booking that its visitor confirmed without paying online. */
+/** The placeholder that the visitors' pages send as a payment reference. It means nothing to staff. */
 const NO_PAYMENT_PATTERN = /^none(-[\da-f-]{36})?$/;
 /** The built-in API key's name. A box office sale without a note has its key's name as the payment reference. */
 const OPERATOR_KEY_NAME = "operator";
 
-/** @typedef {{payment_reference: string, ticket: string}} Payer */
-
-/** Whether a row's payment reference identifies a payment in a shop or a sales channel. @param {Payer} row */
-export const isOnlinePayment = ({ payment_reference: payment, ticket }) =>
-  ticket !== STAFF_TICKET && !NO_PAYMENT_PATTERN.test(payment);
-
-/** Returns "at the venue", "at the box office" or, for an online payment, its reference. @param {Payer} row */
-export function paymentSourceText({ payment_reference: payment, ticket }) {
-  if (ticket !== STAFF_TICKET) return NO_PAYMENT_PATTERN.test(payment) ? messages.atVenue : payment;
-  const hasNote = payment !== OPERATOR_KEY_NAME && !NO_PAYMENT_PATTERN.test(payment);
-  return hasNote ? `${messages.atBoxOffice} (${payment})` : messages.atBoxOffice;
+/** Names the box office or the venue, with the payment reference if it says anything.
+ * @param {{payment_reference: string, ticket: string}} row */
+export function venueSourceText({ payment_reference: payment, ticket }) {
+  const source = ticket === STAFF_TICKET ? messages.atBoxOffice : messages.atVenue;
+  return payment === OPERATOR_KEY_NAME || NO_PAYMENT_PATTERN.test(payment) ? source : `${source} (${payment})`;
 }
 
 /** Describes the payment of any booking. @param {Booking} booking @param {Shell} shell */
 export function paymentText(booking, shell) {
-  if (booking.due && hasEnded(shell, booking.showing)) return messages.neverCollected(money(booking.due));
-  const isPaid = booking.ticket === STAFF_TICKET || isOnlinePayment(booking);
-  return venuePaymentText(booking, shell.zone) || (isPaid ? paymentSourceText(booking) : messages.noPayment);
+  const { due, payment_reference: payment } = booking;
+  const part = takingsPart(booking, Boolean(due) && hasEnded(shell, booking.showing));
+  if (due && part === "never_collected") return messages.neverCollected(money(due));
+  if (part === "paid_online") return NO_PAYMENT_PATTERN.test(payment) ? messages.noPayment : payment;
+  return venuePaymentText(booking, shell.zone) || venueSourceText(booking);
 }
 
 /** The label of the button that calls `recordPayment`. */

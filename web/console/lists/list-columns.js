@@ -9,13 +9,7 @@ import {
   referenceOf,
   releaseUnpaid,
 } from "../bookings/booking-actions.js";
-import {
-  isOnlinePayment,
-  paymentSourceText,
-  paymentText,
-  recordPayment,
-  recordPaymentLabel,
-} from "../bookings/venue-payment.js";
+import { venueSourceText, paymentText, recordPayment, recordPaymentLabel } from "../bookings/venue-payment.js";
 import { button, html } from "../widgets/markup.js";
 import { formatDateTime, number, placeNames, formatTotals } from "../localization/localization.js";
 import { listedShowings } from "../showings/showing-search.js";
@@ -97,7 +91,10 @@ export function listDefinitions(shell) {
   ];
 
   /** @param {any} row */
-  const refundPayment = (row) => (isOnlinePayment(row) ? searchLink(row.payment_reference) : paymentSourceText(row));
+  const refundPayment = (row) =>
+    row.payment_place === "venue"
+      ? venueSourceText(row)
+      : [row.payment_place === "online" && `${messages.online} `, searchLink(row.payment_reference)];
 
   /** @param {any} row */
   function refundState(row) {

@@ -1,10 +1,11 @@
 // @ts-check
 // The report's sales by film, day and ticket type, from which a cinema settles with distributors.
 
-import { downloadButtons } from "../widgets/download-buttons.js";
-import { field, html, redraw, table } from "../widgets/markup.js";
-import { language, number, localizedTitle } from "../localization/localization.js";
-import { amountLines, openingFigures, ticketFigures, ticketTable } from "./ticket-table.js";
+import { reportDownloads } from "./report-downloads.js";
+import { field, html, redraw } from "../widgets/markup.js";
+import { number, localizedTitle } from "../localization/localization.js";
+import { formatDay } from "../schedule/programme-days.js";
+import { openingFigures, ticketFigures, ticketTable } from "./ticket-table.js";
 import { messages } from "./messages/report.messages.js";
 
 /** The most films that the table lists. An opening may have thousands of showings, each with a different title. */
@@ -16,36 +17,6 @@ const filmName = ({ film, titles }) => localizedTitle({ title: film, titles });
 /** @param {any} sales */
 const ticketTypeName = ({ ticket_type: title, titles }) =>
   title === null ? messages.noTicketType : localizedTitle({ title, titles });
-
-/** Formats in UTC, because the API sends the venue's local date, which JavaScript parses as midnight UTC.
- * @param {{day: string | null}} row */
-const dayName = ({ day }) =>
-  day === null
-    ? messages.unknownDay
-    : new Date(day).toLocaleDateString(language() === "ko" ? "ko" : "en-GB", {
-        weekday: "short",
-        day: "numeric",
-        month: "short",
-        year: "numeric",
-        timeZone: "UTC",
-      });
-
-/** What staff took at the venue on each day, for closing the till. @param {any} report */
-export function collectedPanel({ collected_by_day: days = [] }) {
-  if (days.length === 0) return "";
-  const headings = [messages.tickets, messages.amount].map((text) => html("th", { scope: "col", class: "n" }, text));
-  const rows = /** @type {any[]} */ (days).map((row) => [
-    html("th", { scope: "row" }, dayName(row)),
-    ...[number(row.tickets), amountLines(row.amount)].map((content) => html("td", { class: "n" }, content)),
-  ]);
-  return html(
-    "div",
-    { class: "collected" },
-    html("h3", {}, messages.collectedByDay),
-    table(messages.collectedByDay, [messages.day, ...headings], rows),
-    html("small", {}, messages.collectedNote),
-  );
-}
 
 /** The tables of sales by day and by ticket type, for `film` or, if it is omitted, for all films.
  * @param {any} report @param {any} [film] */
@@ -67,7 +38,7 @@ function breakdown(report, film) {
     html(
       "div",
       { class: "days" },
-      titledTable(messages.byDay(scope), messages.day, days, dayName),
+      titledTable(messages.byDay(scope), messages.day, days, ({ day }) => formatDay(day)),
       html("small", {}, messages.dayNote),
     ),
     html(
@@ -81,7 +52,7 @@ function breakdown(report, film) {
 /** @param {any} report @param {import("../shell/shell.js").Shell} shell */
 export function filmSalesPanel(report, shell) {
   /** @type {any[]} */
-  const films = report.films.toSorted((/** @type {any} */ a, /** @type {any} */ b) => b.tickets - a.tickets);
+  const films = [...report.films].sort((a, b) => b.tickets - a.tickets);
   const rows = films.slice(0, MAX_LISTED_FILMS).map((film) => ({ name: filmName(film), figures: ticketFigures(film) }));
   const details = html("div", { class: "breakdown" }, breakdown(report));
   /** @type {HTMLSelectElement} */
@@ -98,11 +69,7 @@ export function filmSalesPanel(report, shell) {
       "div",
       { class: "heading" },
       html("h3", {}, messages.byFilm),
-      html(
-        "p",
-        { class: "acts" },
-        downloadButtons(shell, "/report", () => ({ by: "film" }), "sales-by-film"),
-      ),
+      html("p", { class: "acts" }, reportDownloads(shell, report, "film")),
     ),
     html("div", { class: "films" }, ticketTable(messages.byFilm, messages.film, rows, openingFigures(report))),
     html(

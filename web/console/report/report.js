@@ -3,9 +3,9 @@
 
 import { drawLineChart } from "../widgets/chart.js";
 import { allBookings } from "../door/door-list.js";
-import { downloadButtons } from "../widgets/download-buttons.js";
+import { reportDownloads } from "./report-downloads.js";
 import { extractPanel } from "./extract.js";
-import { collectedPanel, filmSalesPanel } from "./film-sales.js";
+import { filmSalesPanel } from "./film-sales.js";
 import { revenueOf } from "./revenue.js";
 import { drawOverview } from "../hall/hall-drawing.js";
 import { button, html, redraw } from "../widgets/markup.js";
@@ -19,6 +19,7 @@ import {
 } from "../localization/localization.js";
 import { listedShowings, searchField } from "../showings/showing-search.js";
 import { openingFigures, sumFigures, ticketFigures, ticketTable } from "./ticket-table.js";
+import { TillPanel } from "./till.js";
 import { groupByVenue } from "./venue-groups.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { messages } from "./messages/report.messages.js";
@@ -226,9 +227,7 @@ export async function mount(section, shell) {
     redraw(sellThroughArea, sellThroughCharts(report, filteredVenues, showingLabel, shell));
   };
   show();
-  const fullest = showings.get(
-    /** @type {any[]} */ (report.showings).toSorted((a, b) => b.booked - a.booked)[0]?.showing,
-  );
+  const fullest = showings.get([...report.showings].sort((a, b) => b.booked - a.booked)[0]?.showing);
   const [sold, all, bookings] = [
     number(total.booked),
     number(sellableSeatCount(total)),
@@ -241,6 +240,8 @@ export async function mount(section, shell) {
     /** @type {string} */ title,
     /** @type {(Node | string)[]} */ ...content
   ) => html("div", { class: className }, html("h3", {}, title), content);
+  const till = new TillPanel(shell, report.as_of);
+  await till.refresh();
   section.append(
     html(
       "header",
@@ -265,7 +266,7 @@ export async function mount(section, shell) {
     ),
     // During a rolling release, the report may come from the previous release, which does not send `films`.
     report.films ? filmSalesPanel(report, shell) : "",
-    collectedPanel(report),
+    till.element,
     html(
       "div",
       { class: "money" },
@@ -273,11 +274,7 @@ export async function mount(section, shell) {
         "div",
         { class: "heading" },
         html("h3", {}, messages.byShowing),
-        html(
-          "p",
-          { class: "acts" },
-          downloadButtons(shell, "/report", () => ({ by: "showing" }), "sales-by-showing"),
-        ),
+        html("p", { class: "acts" }, reportDownloads(shell, report, "showing")),
       ),
       searchField(shell, show),
       revenueArea,
@@ -294,4 +291,5 @@ export async function mount(section, shell) {
     ),
     shell.may("manage") ? extractPanel(shell) : "",
   );
+  return { refresh: () => till.refresh() };
 }

@@ -6,7 +6,8 @@
  * @typedef {{tickets: number, amount: Price[]}} Subtotal
  * @typedef {{revenue: Subtotal, paid_online?: Subtotal, collected?: Subtotal, due?: Subtotal,
  *   never_collected?: Subtotal}} Takings
- * @typedef {{takings?: Takings} & (Subtotal | {booked: number, revenue: Price[], house_value: Price[]})} Sales
+ * @typedef {{takings?: Takings} & (Subtotal & {house?: Subtotal} |
+ *   {booked: number, revenue: Price[], house_booked: number, house_value: Price[]})} Sales
  *   The API's figures of a film, day or ticket type, or of a showing, price category or opening.
  */
 
@@ -20,3 +21,8 @@ export function takingsOf(sales) {
 
 /** @param {Sales} sales */
 export const revenueOf = (sales) => takingsOf(sales).revenue.amount;
+
+/** What staff sold at the box office. The API's `box_office` includes kiosks and other sales channels.
+ * @param {Sales} sales @returns {Subtotal | undefined} */
+export const houseSalesOf = (sales) =>
+  "tickets" in sales ? sales.house : { tickets: sales.house_booked, amount: sales.house_value };

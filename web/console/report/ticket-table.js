@@ -3,14 +3,14 @@
 
 import { html, table } from "../widgets/markup.js";
 import { number, formatTotals } from "../localization/localization.js";
-import { takingsOf } from "./revenue.js";
+import { houseSalesOf, takingsOf } from "./revenue.js";
 import { messages } from "./messages/report.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
 /**
  * @typedef {import("../localization/localization.js").Price} Price
  * @typedef {import("./revenue.js").Subtotal} Subtotal
- * @typedef {import("./revenue.js").Takings & {box_office?: Subtotal}} Figures
+ * @typedef {import("./revenue.js").Takings & {house?: Subtotal}} Figures
  * @typedef {{name: import("../widgets/markup.js").Content, figures: Figures, kind?: "sum" | "detail"}} Row
  */
 
@@ -21,14 +21,14 @@ const partColumns = () =>
     ["collected", messages.collected],
     ["due", messages.stillDue],
     ["never_collected", messages.neverCollected],
-    ["box_office", messages.boxOffice],
+    ["house", messages.boxOffice],
   ]);
 
-/** @param {import("./revenue.js").Sales & {box_office?: Subtotal}} sales @returns {Figures} */
-export const ticketFigures = (sales) => ({ ...takingsOf(sales), box_office: sales.box_office });
+/** @param {import("./revenue.js").Sales} sales @returns {Figures} */
+export const ticketFigures = (sales) => ({ ...takingsOf(sales), house: houseSalesOf(sales) });
 
 /** The figures of the whole opening. @param {any} report */
-export const openingFigures = ({ total, box_office }) => ticketFigures({ ...total, box_office });
+export const openingFigures = ({ total }) => ticketFigures(total);
 
 /** @param {Figures[]} all @returns {Figures} */
 export function sumFigures(all) {

@@ -16,7 +16,7 @@ export function groupByVenue(rows, showings, language) {
   const { compare } = new Intl.Collator(language, { numeric: true });
   /** @type {Map<string, Row[]>} */
   const groups = new Map(rows.map((row) => [venueOf(row), []]));
-  for (const row of rows.toSorted((a, b) => startOf(a) - startOf(b))) groups.get(venueOf(row))?.push(row);
+  for (const row of [...rows].sort((a, b) => startOf(a) - startOf(b))) groups.get(venueOf(row))?.push(row);
   return [...groups]
     .sort(([a], [b]) => Number(!a) - Number(!b) || compare(a, b))
     .map(([venue, venueRows]) => ({ venue, rows: venueRows }));

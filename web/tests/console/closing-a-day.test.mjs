@@ -62,7 +62,7 @@ async function takingsInSql(opening) {
   await readLog(opening, "export", "--format", "csv", "--out", folder);
   const query = await documentedQuery("audit/analytics.md", "and how was it paid?\n");
   return sumInDuckDb(
-    query.replace("analytics.booked_seats_v2", `'${folder}/booked_seats_v2.csv'`).replace("premiere", opening),
+    query.replace("analytics.booked_seats_v3", `'${folder}/booked_seats_v3.csv'`).replace("premiere", opening),
   );
 }
 
@@ -128,7 +128,7 @@ test("after a correction and a showing's end, the console, SQL, the public event
 
   const expected = [121_000, 27_000, 47_000 + 27_000, 20_000, 54_000];
   await goToScreen(page, "report");
-  await waitForText(page, "#report .collected tbody", "₩");
+  await waitForText(page, "#till tbody", "₩");
   assert.deepEqual(await takingsInConsole(page), expected, "console");
   assert.deepEqual(await takingsInSql(opening), expected, "SQL");
   assert.deepEqual(await takingsInEvents(opening), expected, "public events");

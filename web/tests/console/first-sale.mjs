@@ -116,7 +116,7 @@ export async function followFirstSale(browser, service, capture) {
   // The report is read once, when its screen opens.
   await pollOpening(service, OPENING, "/report", (report) => report.collected_by_day.length > 0);
   await goToScreen(consolePage, "report");
-  await waitForText(consolePage, "#report .collected tbody", "₩29,000");
+  await waitForText(consolePage, "#till tbody", "₩29,000");
   await capture(consolePage, "report");
   await closeContexts(operator, fan, door);
 }

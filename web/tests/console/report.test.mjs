@@ -124,7 +124,7 @@ test("the report totals a week by film, day and ticket type, with box office and
 test("the downloads have the screen's figures as numbers, and no formulas", async () => {
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { opening, screen: "report" });
-  const columns = ["film", "day", "ticket_type", "tickets", "amount", "box_office_amount", "unpaid_amount"];
+  const columns = ["film", "day", "ticket_type", "revenue_tickets", "revenue", "house_amount", "due"];
   /** @param {any} row */
   const figures = (row) => columns.map((column) => row[column]);
   assert.deepEqual((await downloadList(page, "xlsx", ".film-sales")).map(figures), [
@@ -134,7 +134,7 @@ test("the downloads have the screen's figures as numbers, and no formulas", asyn
     ["Northern Lights", "2036-03-02", "Youth", 1, 11_000, 0, 11_000],
   ]);
   assert.deepEqual(
-    (await downloadList(page, "csv", ".money")).map((/** @type {any} */ { hall, amount }) => [hall, amount]),
+    (await downloadList(page, "csv", ".money")).map((/** @type {any} */ { hall, revenue }) => [hall, revenue]),
     [
       ["Hall 8", 14_000],
       ["Hall 2", 28_000],

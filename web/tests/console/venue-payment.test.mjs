@@ -306,3 +306,33 @@ test("the box office lists unpaid bookings, records payments, and refunds only w
   await waitForText(log, "#acts", "counter recorded a payment");
   await closeContexts(context, operatorContext);
 });
+
+test("a stale dialog cancels nothing, and a second till learns that a refund was already paid", async () => {
+  const opening = await openSale();
+  const { booking, reference } = await joinAndBook(service, opening, ["C1", "C2"]);
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { screen: "find", opening }, boxOfficeKey);
+  await submitField(page, "#wanted", reference);
+  await page.click("#find [name=cancel]");
+  await waitForText(page, "dialog ul", "no refund is due");
+  const paid = await service.operate("PUT", `${opening}/bookings/${booking}/payment`, { amount: krw(54_000) });
+  await pollOpening(service, opening, `/bookings/${booking}?after=${paid.as_of}`);
+  await confirmDialog(page);
+  await waitForText(page, "#answer", "Nothing was cancelled");
+
+  await service.operate("DELETE", `${opening}/bookings/${booking}/seats/C2`);
+  await waitForText(page, "#find", /paid at the venue/);
+  await goToScreen(page, "lists");
+  await goToList(page, "refunds");
+  await page.click(`[name=paid][value="${booking}.1"]`);
+  await waitForText(page, "dialog", "It was paid at the venue");
+  await confirmDialog(page);
+  await waitForText(page, "#answer", "Marked as refunded.");
+
+  await service.operate("DELETE", `${opening}/bookings/${booking}`);
+  await page.click(`[name=paid][value="${booking}.0"]`);
+  await service.operate("PUT", `${opening}/refunds/${booking}.0/payment`);
+  await confirmDialog(page);
+  await waitForText(page, "#answer", "already marked as refunded");
+  await closeContexts(context);
+});

@@ -47,6 +47,13 @@ export const en = {
   markRefundedTitle: (amount) => `Has ${amount || "the payment"} been refunded?`,
   markRefundedNote:
     "This does not transfer money. It records the refund and notifies the shop, so that nobody refunds it twice.",
+  refundFromTill: "It was paid at the venue, so it counts as paid out of today's till.",
+  refundOnline: "It was paid online, so the shop or kiosk repays it. Do not pay it out of the till.",
+  /** @param {string} time */
+  alreadyRefunded: (time) => `This was already marked as refunded (${time}). Do not pay it out again.`,
+  /** @param {string} reference */
+  alreadyCancelled: (reference) => `Booking ${reference} was already cancelled.`,
+  bookingChanged: "Nothing was cancelled, because the booking's payment or seats have changed. Check it and try again.",
   notYet: "Not yet",
   markRefunded: "Mark as refunded",
   markedRefunded: "Marked as refunded.",

@@ -34,6 +34,11 @@ export const ko = {
   markRefundedTitle: (amount) => `${amount} 환불을 이미 마쳤나요?`,
   markRefundedNote:
     "여기서는 송금하지 않습니다. 이미 환불했다는 사실만 기록하고, 두 번 환불되지 않게 예매 사이트에 알립니다.",
+  refundFromTill: "현장에서 결제한 금액이므로 오늘 현장 출금으로 집계합니다.",
+  refundOnline: "온라인 결제이므로 결제한 판매처에서 환불합니다. 현금으로 지급하지 마세요.",
+  alreadyRefunded: (time) => `이미 환불 완료로 표시되었습니다(${time}). 다시 지급하지 마세요.`,
+  alreadyCancelled: (reference) => `이미 취소된 예매입니다: ${reference}.`,
+  bookingChanged: "예매의 결제 상태나 좌석이 바뀌어 취소하지 않았습니다. 확인한 뒤 다시 시도하세요.",
   notYet: "아직 안 함",
   markRefunded: "환불 완료로 표시",
   markedRefunded: "환불 완료로 표시했습니다.",

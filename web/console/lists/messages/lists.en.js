@@ -42,6 +42,7 @@ export const en = {
   seats: "Seats",
   amount: "Amount",
   visitor: "Visitor",
+  online: "online",
   boxOffice: "box office",
   markRefunded: "Mark as refunded…",
   releaseSeats: "Release seats…",

@@ -43,6 +43,7 @@ export const ko = {
   seats: "좌석",
   amount: "금액",
   visitor: "방문자",
+  online: "온라인 결제",
   boxOffice: "매표소",
   markRefunded: "환불 완료로 표시…",
   releaseSeats: "선점 해제…",

@@ -51,7 +51,7 @@ export const en = {
   /** @param {string} count @param {string} total */
   topFilms: (count, total) => `The ${count} best-selling of ${total} films. The total and the downloads include all.`,
   figuresNote:
-    "Revenue is what was paid online, collected at the venue or is still due. Box office sales are part of it. Tickets and Revenue leave out cancelled tickets, and those that were still unpaid when the showing ended.",
+    "Revenue is what was paid online, collected at the venue or is still due. Box office sales count as collected, and kiosks as paid online. Tickets and Revenue leave out cancelled tickets, and those that were still unpaid when the showing ended.",
   dayNote: "A showing that starts before 05:00 at the venue counts towards the day before.",
   film: "Film",
   day: "Day",
@@ -64,14 +64,23 @@ export const en = {
   collected: "Collected",
   stillDue: "Still due",
   neverCollected: "Never collected",
-  collectedByDay: "Collected at the venue, by day of payment",
-  collectedNote:
-    "Payments at the door and box office sales, from 05:00 to 05:00. Tickets that were cancelled since are left out.",
-  unknownDay: "Unknown",
+  till: "Till, for all openings",
+  tillNote:
+    "A day runs from 05:00 to 05:00, and never changes afterwards. A refund counts when it is marked as refunded. Cash from an offline door counts on the day of its upload. Rehearsals are left out.",
+  tillUpTo: "Two weeks up to",
+  tillEmpty: "Nothing was taken or paid out in these two weeks.",
+  tillUnavailable: "The till can't be read right now. It will appear here as soon as it can.",
+  payments: "Payments",
+  atVenue: "At the venue",
+  online: "Online and kiosks",
+  venue: "Venue",
+  allVenues: "All venues",
+  taken: "Taken",
+  paidOut: "Paid out",
+  balance: "Balance",
   cancelled: "Cancelled",
   nothingSoldInListed: "The listed showings have no bookings.",
   total: "Total",
-  amount: "Amount",
   showing: "Showing",
   nothingSold: "Nothing has been sold yet.",
   /** @param {string} time */
