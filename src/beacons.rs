@@ -4,7 +4,7 @@
 //! trusted.
 
 use std::collections::HashMap;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use serde::Deserialize;
 use tokio_util::sync::CancellationToken;
@@ -57,7 +57,7 @@ impl Relay {
 #[derive(Default)]
 struct PendingDraw {
     failed_attempts: u32,
-    next_attempt_at: Timestamp,
+    next_attempt_at: Option<Instant>,
     has_warned_overdue: bool,
 }
 
@@ -106,7 +106,7 @@ impl BeaconFetcher {
                 overdue += 1;
                 self.warn_overdue(&opening, &beacon);
             }
-            self.fetch_and_submit(opening, &beacon, now).await;
+            self.fetch_and_submit(opening, &beacon).await;
         }
         metrics::gauge!("usher_beacons_overdue").set(f64::from(overdue));
     }
@@ -123,10 +123,10 @@ impl BeaconFetcher {
     }
 
     /// Fetches and submits the opening's beacon round, unless a recent failure delays the next attempt.
-    async fn fetch_and_submit(&mut self, opening: OpeningId, beacon: &Beacon, now: Timestamp) {
+    async fn fetch_and_submit(&mut self, opening: OpeningId, beacon: &Beacon) {
         let Some(relay) = &self.relay else { return };
         let waiting = self.pending_draws.entry(opening.clone()).or_default();
-        if now < waiting.next_attempt_at {
+        if waiting.next_attempt_at.is_some_and(|at| Instant::now() < at) {
             return;
         }
         let submitted = match relay.fetch_round(beacon.round).await {
@@ -143,7 +143,7 @@ impl BeaconFetcher {
                     warn!(%opening, round = beacon.round, reason, "cannot use the relay's beacon round; retrying");
                 }
                 waiting.failed_attempts += 1;
-                waiting.next_attempt_at = Timestamp::now() + pause;
+                waiting.next_attempt_at = Some(Instant::now() + pause);
             }
         }
     }
@@ -240,7 +240,7 @@ mod tests {
                 tries,
                 "a failed fetch must not be retried before its backoff ends"
             );
-            beacons.pending_draws.get_mut(&concert).unwrap().next_attempt_at = Timestamp(0);
+            beacons.pending_draws.get_mut(&concert).unwrap().next_attempt_at = None;
             assert_eq!(
                 state.writers.awaited_beacons().len(),
                 1,

@@ -1,8 +1,10 @@
 //! Timestamps as the log stores them: whole milliseconds since the Unix epoch, UTC.
 
+pub(crate) mod steady;
+
 use std::fmt;
 use std::ops::{Add, Sub};
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
@@ -19,10 +21,9 @@ impl Timestamp {
     /// The latest representable time.
     pub const MAX: Self = Self(i64::MAX);
 
-    /// The current system time.
+    /// The current system time. In usher's servers, a step of the system clock takes effect only once it has lasted.
     pub fn now() -> Self {
-        let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-        Self(i64::try_from(since.as_millis()).unwrap_or(i64::MAX))
+        steady::SteadyClock::read().0
     }
 
     /// Returns an error message if the year is outside the range accepted as input. Databases and analytics

@@ -12,13 +12,14 @@ use std::time::Duration;
 
 use axum::body::Body;
 use axum::extract::{MatchedPath, Request};
-use axum::http::{HeaderMap, HeaderName, HeaderValue, Method};
+use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, header};
 use axum::response::{IntoResponse, Response};
 use futures::FutureExt;
 use futures::future::{BoxFuture, Either};
 use tokio::time::Instant;
 use tower::{Layer, Service};
 use tracing::{debug, error};
+use usher_events::internal::SteadyClock;
 
 use crate::problem::{InternalErrorDetail, Problem, ProblemType};
 use crate::request_metrics::RequestMetrics;
@@ -142,6 +143,10 @@ impl RequestContext {
         let (status, took_us) = (status.as_u16(), took.as_micros());
         debug!(target: LOG_TARGET, request = id_text, method, route, status, took_us, "answered");
         response.headers_mut().insert(REQUEST_ID_HEADER, request_id);
+        // Pages set their countdowns by this header. hyper's own follows the system clock forwards, but never back.
+        if let Some(Ok(date)) = SteadyClock::http_date_after_step().map(HeaderValue::try_from) {
+            response.headers_mut().insert(header::DATE, date);
+        }
         response
     }
 }

@@ -6,6 +6,7 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
+mod clock;
 #[cfg_attr(not(feature = "servers"), path = "no_connect.rs")]
 pub mod connect;
 mod deprecated;
@@ -16,6 +17,12 @@ pub mod metrics;
 pub mod open_files;
 pub mod shutdown;
 pub use crate::deprecated::root::*;
+
+/// Items for usher's other crates. Any release may change them.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::clock::accept_clock_correction;
+}
 
 /// An error that stops a role or a subcommand.
 #[derive(Debug, thiserror::Error)]

@@ -13,7 +13,7 @@ use utoipa::openapi::OpenApi;
 
 pub use crate::deprecated::listener::*;
 use crate::shutdown::Shutdown;
-use crate::{RoleError, description, open_files, other_error};
+use crate::{RoleError, clock, description, open_files, other_error};
 
 /// How long requests in flight may take once the role has been told to stop.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(10);
@@ -69,6 +69,7 @@ pub async fn serve(
         (document.to_string(), cors(config)?.with_public_routes(description::public_routes(&document)))
     };
     let ServerLayers { readiness, gate, metrics } = layers;
+    tokio::spawn(clock::watch_steps(readiness.clone()));
     let operations = OperationsState { readiness: readiness.clone(), metrics, openapi: openapi.into() };
     let timeout = Duration::from_secs(config.http.timeout_s);
     let router =
