@@ -107,6 +107,12 @@ async fn roles_report_each_server_outage_and_recover_after_it() {
         }
         assert!(started.elapsed() < DETECTION_TIMEOUT, "{response:?}: {}", roles.projector.output());
     }
+    for log in [roles.commands[0].output(), new_command.output()] {
+        assert!(
+            !log.contains("ERROR") && !log.contains("set `kafka."),
+            "a restart or a handover is routine: {log}"
+        );
+    }
     // Each outage is logged once per process, not by every partition or request.
     for (process, part) in
         [(&roles.query, "redis"), (&roles.query, "postgres"), (&roles.commands[0], "kafka")]

@@ -56,6 +56,7 @@ impl BrokerHealth {
 
     /// Records a response from a broker, and logs the end of an outage.
     pub(super) fn mark_reachable(&self) {
+        self.0.security.record_connection();
         if self.0.is_unreachable.load(Ordering::Relaxed)
             && self.0.is_unreachable.swap(false, Ordering::Relaxed)
         {
@@ -74,6 +75,15 @@ impl BrokerHealth {
     fn recent_failure_cause(&self) -> Option<String> {
         let why = self.0.last_failure_cause.lock();
         why.as_ref().filter(|(at, _)| at.elapsed() < FAILURE_CAUSE_TTL).map(|(_, why)| why.clone())
+    }
+
+    /// Explains a connection error. A broker that stops or starts hangs up just like one that expects another protocol,
+    /// so that is not blamed on settings that have worked.
+    fn diagnose(&self, reason: &str) -> Option<String> {
+        if self.0.security.has_connected() && reasons::is_hang_up(reason) {
+            return None;
+        }
+        reasons::diagnose_connection_error(reason)
     }
 
     /// Records and logs that a broker rejected the connection.
@@ -137,12 +147,13 @@ impl ClientContext for BrokerHealth {
         use RDKafkaLogLevel::{Alert, Critical, Debug, Emerg, Error, Info, Notice, Warning};
         // Some failures appear only in log lines, not in the error callback.
         if facility == "FAIL"
-            && let Some(why) = reasons::diagnose_connection_error(line)
+            && let Some(why) = self.diagnose(line)
         {
             return self.record_refusal(why);
         }
         // CONFWARN is expected, because some shared options apply only to producers or only to consumers.
-        if matches!(level, Notice | Info | Debug) || facility == "CONFWARN" {
+        // librdkafka's own line about a hang-up guesses at settings too.
+        if matches!(level, Notice | Info | Debug) || facility == "CONFWARN" || reasons::is_hang_up(line) {
             tracing::debug!(target: "librdkafka", facility, "{line}");
             return;
         }
@@ -167,7 +178,7 @@ impl ClientContext for BrokerHealth {
         if code == Some(RDKafkaErrorCode::AllBrokersDown) {
             return self.mark_unreachable(self.recent_failure_cause().as_deref().unwrap_or(reason));
         }
-        if let Some(why) = reasons::diagnose_connection_error(reason) {
+        if let Some(why) = self.diagnose(reason) {
             return self.record_refusal(why);
         }
         *self.0.last_failure_cause.lock() = None;
@@ -176,6 +187,7 @@ impl ClientContext for BrokerHealth {
             Some(RDKafkaErrorCode::BrokerTransportFailure | RDKafkaErrorCode::Resolve) => {
                 tracing::debug!(target: "librdkafka", "{reason}");
             }
+            _ if reasons::is_hang_up(reason) => tracing::debug!(target: "librdkafka", "{reason}"),
             code => {
                 let kind = code.map_or_else(|| fault.to_string(), |code| format!("{code:?}"));
                 if let Some(held_back) = self.throttle_log(&kind) {
@@ -255,6 +267,24 @@ mod tests {
             "each kind of log line must be throttled separately"
         );
         assert_eq!(contact.throttle_log_at("FAIL", start + LOG_THROTTLE_INTERVAL), Some(2));
+    }
+
+    #[test]
+    fn a_hang_up_is_blamed_on_the_settings_only_until_any_client_has_connected() {
+        for line in [
+            "a:1/1: Disconnected: connection reset by peer (after 4ms in state APIVERSION_QUERY)",
+            "a:1/1: Disconnected: connection closed by peer (after 300ms in state UP)",
+            "ssl://a:1/1: SSL handshake failed: Disconnected: connecting to a PLAINTEXT broker listener?",
+        ] {
+            let security = Security::default();
+            let health = BrokerHealth::new(&security);
+            assert!(health.diagnose(line).is_some(), "{line}");
+            BrokerHealth::new(&security).mark_reachable();
+            assert_eq!(health.diagnose(line), None);
+            assert!(
+                health.diagnose("sasl_ssl://a:1/1: SASL authentication error: Invalid password").is_some()
+            );
+        }
     }
 
     #[test]

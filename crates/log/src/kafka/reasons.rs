@@ -24,6 +24,12 @@ const KNOWN_ERRORS: [(&str, &str); 4] = [
 /// A disconnect within this time means that the broker rejected the client, not that the connection was idle.
 const IMMEDIATE_DISCONNECT_MS: u32 = 2_000;
 
+/// Whether `reason` says only that the broker closed the connection.
+pub(super) fn is_hang_up(reason: &str) -> bool {
+    (reason.contains("Disconnected") || reason.contains("Broker transport failure"))
+        && !reason.contains("alert")
+}
+
 /// Explains a disconnect without an error message, based on the protocol and the connection's state.
 fn diagnose_disconnect(protocol: &str, message: &str) -> Option<&'static str> {
     let (_, details) = message.strip_prefix("Disconnected: ")?.rsplit_once("(after ")?;

@@ -5,7 +5,7 @@
 
 use std::fmt;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, SystemTime};
 
 use parking_lot::{Mutex, MutexGuard};
@@ -83,6 +83,7 @@ struct SharedSecurityState {
     credential_updaters: Mutex<Vec<CredentialUpdater>>,
     /// Incremented when the certificates change. A client keeps the certificates that it was created with.
     certificate_generation: AtomicU64,
+    has_connected: AtomicBool,
     /// Notified when a token or a token error is set.
     token_changed: Notify,
     on_rejected: Option<Box<dyn Fn() + Send + Sync>>,
@@ -156,6 +157,15 @@ impl Security {
     /// The number of times that the certificates were replaced.
     pub(super) fn certificate_generation(&self) -> u64 {
         self.0.certificate_generation.load(Ordering::Relaxed)
+    }
+
+    /// Whether a broker has ever served a client with these settings.
+    pub(super) fn has_connected(&self) -> bool {
+        self.0.has_connected.load(Ordering::Relaxed)
+    }
+
+    pub(super) fn record_connection(&self) {
+        self.0.has_connected.store(true, Ordering::Relaxed);
     }
 
     /// Reports that the brokers rejected the credentials.
