@@ -6,6 +6,7 @@ mod exceptions;
 mod hold_log;
 mod outages;
 mod past_state;
+mod payments;
 mod prices;
 mod releases;
 mod sales;
@@ -20,6 +21,7 @@ use std::sync::Arc;
 
 use usher_events::event::{DrawHeld, Event, OpeningScheduled, PolicyChanged, RefusalsCounted, TicketState};
 use usher_events::ids::{ActorHeader, Hash, OpeningId, Ticket};
+use usher_events::internal::Till;
 use usher_events::ledger::{self, Cause};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
@@ -163,10 +165,13 @@ pub struct History {
     /// Who ended a visit, by the record's offset, for visits that staff, a shop or the gate ended.
     pub(crate) visits_ended_by: HashMap<Offset, Box<str>>,
     pub(crate) concessions: concessions::Concessions,
+    pub(crate) till: Till,
     has_per_source_limit: bool,
     seat_changes: stock::SeatChanges,
     releases: releases::SeatReleases,
     has_pending_takeover: bool,
+    /// Whether no visitor has been heard from since the last of `outages`.
+    may_outage_continue: bool,
     hold_log: Vec<HoldRecord>,
     /// Maps the subject of each identity claim to the index of the first visitor who presented it.
     first_visitor_by_subject: HashMap<Hash, u32>,
@@ -190,6 +195,7 @@ impl History {
         if std::mem::take(&mut self.has_pending_takeover) {
             self.record_outage(event);
         }
+        self.may_outage_continue &= !headers.actor.starts_with("visitor:");
         self.records += 1;
         self.last = (when, headers.chain);
         if let Event::HallChanged(event) = &**event
@@ -214,6 +220,7 @@ impl History {
             self.record_release(when, &headers.actor, entry);
             self.sales.apply((when, event.kind(), &headers.actor), entry, &self.halls, visitor);
             self.record_hold_change(when, &headers.actor, entry);
+            self.add_to_till(when.at, entry);
         }
         // Record every block, unblock and cancellation, even if staff did not cause it, because it explains why a seat
         // was or was not available.

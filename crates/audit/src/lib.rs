@@ -25,3 +25,9 @@ pub mod why;
 pub use crate::deprecated::root::*;
 #[allow(deprecated)]
 pub use crate::deprecated::told;
+
+/// Items for the workspace's other crates. Any release may change them.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::rule_checker::overlaps::{OverlappingShowings, overlapping_showings};
+}

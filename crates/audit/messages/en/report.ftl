@@ -139,7 +139,10 @@ value-after-start = { $time } after the start of the showing
 
 column-amount = Amount
 column-bookings = Bookings
-column-collected-on = Collected at the venue on
+column-till-venue = At the venue
+column-till-online = Online
+column-taken = Taken
+column-paid-out = Paid out
 column-count = Count
 column-due = Refund due since
 column-event = Event
@@ -429,6 +432,15 @@ takings-revenue = Revenue
 takings-never = Never collected
 takings-note = Amounts are the prices of the seats that are still booked. Sales channels count as paid online, and the box office as collected at the venue. An unpaid booking is still due until its showing ends. If that was by { $time }, it was never collected, and is not revenue.
 
+## Till
+
+till-question = What was taken and paid out?
+till-answer = { $n ->
+    [one] Money moved on 1 day.
+   *[other] Money moved on { $n } days.
+}
+till-note = A day runs from 05:00 to 05:00 in the time zone that the showing had at the time, or in UTC without one. A refund counts on the day when it was marked as paid, in the place where its payment was made.
+
 ## Payments
 
 money-question = What happened to the payments?
@@ -532,9 +544,9 @@ act-kind = { $kind ->
 wrong-question = What went wrong?
 wrong-nothing = The log shows no outage that could have affected visitors, and no entry while sold out.
 wrong-in-vain = { $visitors } entered while all seats were sold.
-wrong-outages = The server was restarted or replaced { $times }.
+wrong-outages = The sale was interrupted { $times }: the server was restarted, replaced or unreachable.
 wrong-draw-delayed = A server outage or restart may have delayed the draw by up to { $time }.
-wrong-text = The log does not show when a server stopped. Each gap runs from the last record, or from when the draw was due, to the next record, so no interruption was longer. Running deadlines were extended to at least { $grace } seconds after the change.
+wrong-text = The log does not show when a server stopped. Each gap runs from the last record, or from when the draw was due, to the next record. A stopped server was down no longer than that; an unreachable one may have been cut off earlier. Running deadlines were extended to at least { $grace } seconds after each restart, and for up to ten minutes while visitors were cut off.
 
 ## Reproducing the report
 

@@ -133,7 +133,10 @@ value-after-start = 회차 시작 { $time } 후
 
 column-amount = 금액
 column-bookings = 예매
-column-collected-on = 현장 수납일
+column-till-venue = 현장
+column-till-online = 온라인
+column-taken = 입금
+column-paid-out = 출금
 column-count = 건수
 column-due = 환불 발생 시각
 column-event = 내용
@@ -405,6 +408,12 @@ takings-revenue = 매출
 takings-never = 미수납
 takings-note = 금액은 취소되지 않은 좌석의 가격입니다. 판매 창구 판매분은 온라인 결제에, 매표소 판매분은 현장 수납에 포함합니다. 결제하지 않은 예매는 회차가 끝날 때까지 결제 예정입니다. { $time }까지 회차가 끝났다면 미수납이며 매출에서 제외합니다.
 
+## Till
+
+till-question = 입금과 출금은 얼마인가?
+till-answer = 입출금이 있었던 영업일은 { $n }일입니다.
+till-note = 영업일은 당시 회차의 시간대(없으면 UTC)로 05:00부터 다음 날 05:00까지입니다. 환불은 환불 완료로 표시한 날에, 결제한 곳의 출금으로 집계합니다.
+
 ## Payments
 
 money-question = 결제는 어떻게 처리되었나?
@@ -507,9 +516,9 @@ act-kind = { $kind ->
 wrong-question = 어떤 문제가 있었나?
 wrong-nothing = 방문자에게 영향을 줄 수 있었던 서버 중단이나 매진 상태에서의 입장은 로그에 없습니다.
 wrong-in-vain = { $visitors }이 매진 상태에서 입장했습니다.
-wrong-outages = 서버가 { $times } 재시작되거나 교체되었습니다.
+wrong-outages = 서버 재시작, 교체 또는 접속 장애로 판매가 { $times } 중단되었습니다.
 wrong-draw-delayed = 서버 중단이나 재시작으로 추첨이 최대 { $time } 늦어졌을 수 있습니다.
-wrong-text = 서버가 멈춘 시각은 로그에 남지 않습니다. 아래 간격은 직전 기록 또는 추첨 예정 시각부터 다음 기록까지이며, 중단 시간은 이를 넘지 않습니다. 진행 중이던 기한은 교체 후 최소 { $grace }초까지 연장되었습니다.
+wrong-text = 서버가 멈춘 시각은 로그에 남지 않습니다. 아래 간격은 직전 기록 또는 추첨 예정 시각부터 다음 기록까지이며, 서버가 멈춘 시간은 이를 넘지 않습니다. 접속 장애는 그보다 먼저 시작되었을 수 있습니다. 진행 중이던 기한은 재시작 후 최소 { $grace }초까지, 접속 장애 중에는 최대 10분 동안 연장되었습니다.
 
 ## Reproducing the report
 

@@ -1,12 +1,21 @@
 //! Determines which writer takeovers could have affected visitors, and the longest possible downtime of each.
 
-use usher_events::event::{Event, TicketState};
+use usher_events::event::{Event, TAKEOVER_GRACE_S, TicketState};
 use usher_events::time::Timestamp;
 
 use super::{History, Hold, OpeningEvent};
 
 /// The longest timer delay that is not an outage. Timers fire slightly late on a healthy writer too.
 const TIMER_TOLERANCE_MS: i64 = 1_000;
+
+/// Adds an outage, or prolongs the last. A writer that visitors cannot reach repeats its takeover within each grace
+/// period, and writes its timers' records in between.
+fn add_outage(outages: &mut Vec<(Timestamp, Timestamp)>, from: Timestamp, to: Timestamp, may_continue: bool) {
+    match outages.last_mut() {
+        Some((_, end)) if may_continue && from <= end.plus_s(TAKEOVER_GRACE_S) => *end = to.max(from),
+        _ => outages.push((from, to.max(from))),
+    }
+}
 
 impl History {
     /// Records that a new writer took over the opening's partition.
@@ -27,7 +36,19 @@ impl History {
             let was_admitting = matches!(next, Event::VisitorsAdmitted(next) if next.admission.is_none());
             (was_admitting || self.has_active_buyers()).then_some(last)
         };
-        self.outages.extend(from.map(|from| (from, to.max(from))));
+        if let Some(from) = from {
+            add_outage(&mut self.outages, from, to, self.may_outage_continue);
+            self.may_outage_continue = self.draw_due_at().is_none();
+        }
+    }
+
+    /// The outages, including one that no record has followed by `now`.
+    pub(crate) fn outages_until(&self, now: Option<Timestamp>) -> Vec<(Timestamp, Timestamp)> {
+        let mut outages = self.outages.clone();
+        if let Some(now) = now.filter(|_| self.has_pending_takeover && self.has_active_buyers()) {
+            add_outage(&mut outages, self.last.0.at, now, self.may_outage_continue);
+        }
+        outages
     }
 
     /// Returns when the next step of the draw is due: closing the lobby, or else using the beacon's value.

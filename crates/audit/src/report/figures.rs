@@ -108,7 +108,12 @@ pub struct ReportFigures {
 }
 
 impl ReportFigures {
-    pub(super) fn from_report(report: &Report<'_>, benefits: Vec<Benefit>, reasons_omitted: bool) -> Self {
+    pub(super) fn from_report(
+        report: &Report<'_>,
+        benefits: Vec<Benefit>,
+        options: super::ReportOptions,
+    ) -> Self {
+        let reasons_omitted = options.omit_reasons;
         let (history, validator) = (report.history, report.judge);
         let finding = |rule: Rule| RuleFinding {
             rule,
@@ -168,7 +173,11 @@ impl ReportFigures {
             channels: channel_totals(report),
             back,
             refunded,
-            outages: history.outages.iter().map(|(from, to)| Outage { from: *from, to: *to }).collect(),
+            outages: history
+                .outages_until(options.now)
+                .into_iter()
+                .map(|(from, to)| Outage { from, to })
+                .collect(),
             removals: removals(history),
             source_rules: source_rules(history),
             joins_without_source: history.joins_without_source,

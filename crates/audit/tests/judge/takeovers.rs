@@ -17,8 +17,23 @@ fn an_outage_that_delayed_the_draw_is_on_the_first_page_and_among_the_incidents(
     let [english, korean] = reports(&sale.log);
     let (header, rest) = english.split_once("</header>").unwrap();
     assert_contains_all(header, &["A server outage or restart may have delayed the draw by up to 40 s."]);
-    assert_contains_all(rest, &["The server was restarted or replaced once.", "<td>40 s</td>"]);
+    assert_contains_all(rest, &["The sale was interrupted once", "<td>40 s</td>"]);
     assert_contains_all(&korean, &["추첨이 최대 40초 늦어졌을 수 있습니다."]);
+}
+
+#[test]
+fn repeated_takeovers_are_one_interruption_until_a_visitor_gets_through() {
+    let mut sale = ScriptedSale::new(json!({}));
+    sale.join(1);
+    for second in [5, 25, 45, 65] {
+        sale.advance_to(second);
+        sale.take_over();
+        sale.submit(staff(), Command::SetMessage { message: Some(second.to_string()) });
+        if second == 45 {
+            sale.join(2);
+        }
+    }
+    assert_contains_all(&english_report(&sale.log), &["or unreachable", "<td>45 s</td>", "<td>20 s</td>"]);
 }
 
 #[test]
