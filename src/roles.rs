@@ -5,6 +5,7 @@ mod health;
 pub(crate) mod key;
 mod key_location;
 pub(crate) mod serve;
+mod service_health;
 pub(crate) mod settings_check;
 mod shared;
 pub(crate) mod signing_keys;

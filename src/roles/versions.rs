@@ -30,12 +30,10 @@ pub(super) async fn limit_format_to_members(
     let mut last_reported = None;
     loop {
         let found = members.borrow_and_update().clone();
-        if let Some(found) = found {
+        // An empty group says nothing about versions: this instance has not joined yet, or has given way.
+        if let Some(found) = found.filter(|found| found.count > 0) {
             format.store(found.format, Ordering::Relaxed);
-            // Do not warn about an empty consumer group: it reports the oldest format only because this
-            // instance has not joined yet.
-            let why =
-                (found.count > 0 && found.format < formats::NEWEST).then(|| older_instance_message(&found));
+            let why = (found.format < formats::NEWEST).then(|| older_instance_message(&found));
             match &why {
                 Some(why) if last_reported.as_ref() != Some(why) => {
                     warn!(why, "instances are running different versions");

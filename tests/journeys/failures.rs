@@ -1,5 +1,6 @@
 //! Tests in which Kafka, Redis or Postgres is down, slow, unresponsive or misconfigured.
 
+pub(crate) mod broken_host;
 pub(crate) mod database_failover;
 pub(crate) mod database_logins;
 pub(crate) mod degraded;

@@ -16,6 +16,7 @@
 //! [`Command::Return`]: usher_opening::Command::Return
 
 mod change;
+mod contact;
 mod heartbeat_interval;
 mod load;
 mod shard;
@@ -43,6 +44,7 @@ pub use crate::deprecated::Quiet;
 pub use crate::deprecated::presence::*;
 pub(crate) use change::push_changes;
 pub use change::{PresenceChange, PresenceChangeKind};
+use contact::Contact;
 pub use load::OpeningLoad;
 use table::PresenceTable;
 pub(crate) use visits::{OverdueCause, VisitTimeouts};
@@ -92,6 +94,7 @@ struct PartitionPresence {
     gate_flags: RwLock<HashMap<OpeningId, GateFlags>>,
     /// The log offset up to which the tables are up to date.
     position: AtomicU64,
+    contact: Contact,
 }
 
 /// The presence table of each opening; `None` for an evicted opening.
@@ -151,7 +154,8 @@ impl Presence {
         self.partitions.get(partition as usize)
     }
 
-    fn now_tick(&self) -> u32 {
+    /// The seconds for which this process has been running, without the time that it was suspended.
+    pub(crate) fn now_tick(&self) -> u32 {
         self.current_tick.load(Ordering::Relaxed)
     }
 
@@ -193,6 +197,7 @@ impl Presence {
     /// Stops tracking a partition that this instance has lost.
     pub(crate) fn stop_tracking(&self, partition: PartitionId) {
         if let Some(slot) = self.partition(partition) {
+            slot.remember_expected_heartbeats();
             slot.set_tables(None);
         }
     }
@@ -246,6 +251,7 @@ impl Presence {
         let slot = self.partition(partition)?;
         let position = slot.position.load(Ordering::Relaxed);
         self.heartbeat_count.fetch_add(1, Ordering::Relaxed);
+        slot.contact.record_request(self.now_tick());
         let outcome = match slot.find(opening)? {
             TableLookup::Table(table) => {
                 // Read this before the lookup, because the last load step may add the ticket just after the lookup.
@@ -299,6 +305,7 @@ impl Presence {
         ticket: &Ticket,
         is_done: bool,
     ) -> Option<bool> {
+        self.record_request(partition);
         Some(match self.partition(partition)?.find(opening)? {
             TableLookup::Table(table) => table.visits.record_activity(ticket, self.now_tick(), is_done),
             TableLookup::Evicted | TableLookup::UnknownOpening => false,
@@ -313,7 +320,8 @@ impl Presence {
         timeouts: VisitTimeouts,
         limit: usize,
     ) -> Vec<(Ticket, OverdueCause)> {
-        match self.partition(partition).and_then(|slot| slot.find(opening)) {
+        let slot = self.partition(partition).filter(|slot| !slot.contact.are_timeouts_paused());
+        match slot.and_then(|slot| slot.find(opening)) {
             Some(TableLookup::Table(table)) => table.visits.overdue_visits(self.now_tick(), timeouts, limit),
             _ => Vec::new(),
         }
@@ -355,6 +363,9 @@ impl Presence {
     /// Takes the visitors who missed their heartbeat deadline, in at most `limit` notices. Call this once per
     /// tick.
     pub(crate) fn take_timed_out(&self, partition: PartitionId, limit: usize) -> Vec<PresenceNotice> {
+        if self.partition(partition).is_some_and(|slot| slot.contact.are_timeouts_paused()) {
+            return Vec::new();
+        }
         let tick = self.now_tick();
         self.collect_notices(partition, limit, |table, members| table.take_timed_out(tick, members))
     }

@@ -1,5 +1,7 @@
 //! One shard of an opening's tickets, with each ticket's heartbeat deadline.
 
+use std::num::NonZeroU32;
+use std::ops::Range;
 use std::sync::Arc;
 
 use hashbrown::HashTable;
@@ -34,13 +36,15 @@ pub(super) struct TicketPresence {
     pub(super) waitlisted: bool,
 }
 
-/// One ticket's presence state, packed into 12 bytes because there may be millions.
+/// One ticket's presence state, packed into 16 bytes because there may be millions.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct PackedTicket {
     index: u32,
     /// For a waiting ticket, the tick by which its next heartbeat must arrive. For an away ticket, the
     /// deadline that will apply once the log records the visitor's return.
     deadline_tick: u32,
+    /// When the next heartbeat was asked for, if the last one was sent from the queue.
+    heartbeat_due_tick: Option<NonZeroU32>,
     /// The ticket's number in the low 24 bits, then its state, then three flags.
     packed_bits: u32,
 }
@@ -102,6 +106,19 @@ impl PackedTicket {
         };
         self.set_flag(INTERVAL_SENT_FLAG, is_heartbeat || self.has_flag(INTERVAL_SENT_FLAG));
         self.set_flag(WRITER_NOTIFIED_FLAG, false);
+    }
+
+    /// Sets when the next heartbeat is due, and returns when this one was.
+    pub(super) fn replace_heartbeat_due(&mut self, due: Option<u32>) -> Option<u32> {
+        std::mem::replace(&mut self.heartbeat_due_tick, due.and_then(NonZeroU32::new)).map(NonZeroU32::get)
+    }
+
+    /// Whether a heartbeat is due in `ticks`. A visitor who has entered may be on the shop's pages, which send none.
+    fn is_heartbeat_due_in(&self, ticks: &Range<u32>) -> bool {
+        self.heartbeat_due_tick.is_some_and(|due| ticks.contains(&due.get()))
+            && !(self.state() == TicketState::Inside
+                || self.state().is_final()
+                || self.has_flag(WAITLISTED_FLAG))
     }
 
     /// Records activity from an away visitor. Returns whether the writer must be notified.
@@ -179,7 +196,12 @@ impl Shard {
         let fingerprints = &self.fingerprints;
         self.index_by_fingerprint.insert_unique(fingerprint, at, |at| fingerprints[*at as usize]);
         self.fingerprints.push(fingerprint);
-        let mut slot = PackedTicket { index: logged.index, deadline_tick: grace, packed_bits: 0 };
+        let mut slot = PackedTicket {
+            index: logged.index,
+            deadline_tick: grace,
+            heartbeat_due_tick: None,
+            packed_bits: 0,
+        };
         slot.set_state(logged.state);
         slot.set_number(logged.number);
         slot.set_flag(WAITLISTED_FLAG, logged.waitlisted);
@@ -190,6 +212,18 @@ impl Shard {
     /// Assigns each ticket the number at its index in `drawn`.
     pub(super) fn set_drawn_numbers(&mut self, drawn: &Arc<[u32]>) {
         self.drawn_numbers = Arc::clone(drawn);
+    }
+
+    /// Counts up to `limit` tickets whose next heartbeat is due in `ticks`.
+    pub(super) fn count_due(&self, ticks: &Range<u32>, limit: usize) -> usize {
+        self.tickets.iter().filter(|slot| slot.is_heartbeat_due_in(ticks)).take(limit).count()
+    }
+
+    /// Moves the deadlines of waiting visitors by `ticks`, and at least to `earliest`.
+    pub(super) fn postpone_deadlines(&mut self, ticks: u32, earliest: u32) {
+        for slot in self.tickets.iter_mut().filter(|slot| is_waiting(slot.state())) {
+            slot.deadline_tick = (slot.deadline_tick + ticks).max(earliest);
+        }
     }
 
     /// Appends the tickets that missed their deadline to `silent`, up to `limit` in total. Each tick checks a

@@ -1,6 +1,7 @@
 //! The presence table of one opening's tickets.
 
 use std::hash::{BuildHasher, RandomState};
+use std::ops::Range;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 
 use parking_lot::{Mutex, MutexGuard};
@@ -17,6 +18,8 @@ use super::{OpeningLoad, PresenceChangeKind, PresentVisitor, heartbeat_interval}
 const SHARD_COUNT: usize = 16;
 /// The heartbeat interval for an away visitor, in seconds; short, so that the client soon sees its return.
 const AWAY_HEARTBEAT_INTERVAL_S: u32 = 2;
+/// A heartbeat that arrives more than this many seconds after it was due is probably a retry.
+const LATE_HEARTBEAT_S: u32 = 3;
 
 /// The number of tickets that one step of loading adds to a table. A step takes a few milliseconds.
 pub(super) const TICKETS_PER_LOAD_STEP: u32 = 8_192;
@@ -37,6 +40,7 @@ pub(super) struct PresenceTable {
     away_after_s: AtomicU32,
     serving_number: AtomicU32,
     is_over: AtomicBool,
+    last_late_heartbeat_tick: AtomicU32,
     pub(super) visits: Visits,
     load: Mutex<OpeningLoad>,
     has_seats: AtomicBool,
@@ -54,6 +58,7 @@ impl PresenceTable {
             away_after_s: AtomicU32::new(0),
             serving_number: AtomicU32::new(0),
             is_over: AtomicBool::new(false),
+            last_late_heartbeat_tick: AtomicU32::new(0),
             visits: Visits::default(),
             load: Mutex::default(),
             has_seats: AtomicBool::new(false),
@@ -197,9 +202,7 @@ impl PresenceTable {
             }
             TicketState::Away if !over => {
                 if slot.record_return(silent_until(heartbeat_interval::FRONT_INTERVAL_S)) {
-                    let index = slot.index();
-                    drop(shard);
-                    self.returned_indexes.lock().push(index);
+                    self.returned_indexes.lock().push(slot.index());
                 }
                 AWAY_HEARTBEAT_INTERVAL_S
             }
@@ -212,7 +215,32 @@ impl PresenceTable {
             // Admitted and inside visitors do not need heartbeats to keep their state.
             _ => max_heartbeat_interval_s(away_after_s),
         };
+        if is_heartbeat {
+            let is_queued = matches!(state, TicketState::Lobby | TicketState::Waiting | TicketState::Away);
+            let was_due = slot.replace_heartbeat_due(is_queued.then_some(tick + next_in_s));
+            if was_due.is_some_and(|due| tick > due + LATE_HEARTBEAT_S) {
+                self.last_late_heartbeat_tick.store(tick, Ordering::Relaxed);
+            }
+        }
         Ok(PresentVisitor::new(state, next_in_s))
+    }
+
+    pub(super) fn last_late_heartbeat_tick(&self) -> u32 {
+        self.last_late_heartbeat_tick.load(Ordering::Relaxed)
+    }
+
+    /// Counts up to `limit` visitors whose next heartbeat is due in `ticks`.
+    pub(super) fn count_due(&self, ticks: &Range<u32>, limit: usize) -> usize {
+        if self.is_over.load(Ordering::Relaxed) {
+            return 0;
+        }
+        self.shards.iter().fold(0, |count, shard| count + shard.lock().count_due(ticks, limit - count))
+    }
+
+    /// Keeps an outage of `ticks` from counting towards any timeout. Nobody is marked away before `earliest`.
+    pub(super) fn postpone_timeouts(&self, ticks: u32, earliest: u32) {
+        self.shards.iter().for_each(|shard| shard.lock().postpone_deadlines(ticks, earliest));
+        self.visits.postpone_idle_timeouts(earliest);
     }
 
     /// Takes at most `limit` away tickets that have been active again.

@@ -1,5 +1,7 @@
 //! Tests of heartbeat timeouts, returns and intervals.
 
+mod contact;
+
 use usher_events::event::TicketState;
 use usher_events::ids::{OpeningId, Ticket};
 use usher_opening::presence::{PresenceRules, TicketSnapshot};

@@ -60,6 +60,13 @@ impl Visits {
         true
     }
 
+    /// Counts idle time only from `tick`, unless the visitor is active earlier.
+    pub(super) fn postpone_idle_timeouts(&self, tick: u32) {
+        for shard in &self.0 {
+            shard.lock().values_mut().for_each(|visit| visit.last_active_tick = tick);
+        }
+    }
+
     /// Returns at most `limit` visits that have exceeded a timeout.
     pub(super) fn overdue_visits(
         &self,

@@ -38,6 +38,7 @@ struct FollowInstruction {
 #[derive(Debug, Clone)]
 pub(super) struct Followers {
     states: Arc<Vec<FollowerState>>,
+    has_group_contact: watch::Sender<bool>,
 }
 
 #[derive(Debug)]
@@ -88,6 +89,10 @@ impl Followers {
         (0..).zip(self.states.iter()).filter(move |(_, state)| behind(state)).map(|(partition, _)| partition)
     }
 
+    pub(super) fn set_group_contact(&self, has_contact: bool) {
+        self.has_group_contact.send_replace(has_contact);
+    }
+
     /// Stops all followers.
     pub(super) fn stop(&self) {
         for state in self.states.iter() {
@@ -99,6 +104,7 @@ impl Followers {
 /// Starts a follower for each partition, in the current runtime.
 pub(super) fn spawn_followers(log: &Arc<dyn Log>, inboxes: &[Sender]) -> Followers {
     let mut states = Vec::with_capacity(inboxes.len());
+    let has_group_contact = watch::Sender::new(true);
     for (partition, inbox) in (0..).zip(inboxes) {
         let (instruction, instructions) =
             watch::channel(FollowInstruction { generation: 0, start_offset: None, previous_token: None });
@@ -112,15 +118,34 @@ pub(super) fn spawn_followers(log: &Arc<dyn Log>, inboxes: &[Sender]) -> Followe
         });
         let follower =
             Follower { partition, log: Arc::clone(log), inbox: inbox.clone(), instructions, applied_offset };
+        let polling =
+            poll_end_without_group(partition, Arc::clone(log), inbox.clone(), has_group_contact.subscribe());
         tokio::spawn(async move {
             let mut stops = stops;
             tokio::select! {
                 () = follower.run() => {}
+                () = polling => {}
                 _ = stops.wait_for(|stopped| *stopped) => {}
             }
         });
     }
-    Followers { states: Arc::new(states) }
+    Followers { states: Arc::new(states), has_group_contact }
+}
+
+/// Reports the end offset while the consumer group is out of contact. Only that shows a writer between two tenures that
+/// no other instance has taken over.
+async fn poll_end_without_group(
+    partition: PartitionId,
+    log: Arc<dyn Log>,
+    inbox: Sender,
+    mut has_group_contact: watch::Receiver<bool>,
+) {
+    while has_group_contact.wait_for(|has_contact| !has_contact).await.is_ok() {
+        if let Ok(end) = log.end(partition).await {
+            drop(inbox.send(WriterInput::EndOffsetSeen(partition, end)));
+        }
+        tokio::time::sleep(READ_RETRY_DELAY).await;
+    }
 }
 
 struct Follower {

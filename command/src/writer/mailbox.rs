@@ -1,14 +1,14 @@
 //! Accepts commands for the writers. Each partition and priority has a bounded mailbox, and commands beyond
 //! it are refused immediately.
 
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot, watch};
 use usher_events::event::{Beacon, KeyChange, KeysChanged};
-use usher_events::ids::{CommandId, OpeningId, Ticket};
+use usher_events::ids::{Actor, CommandId, OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_log::Partition as PartitionId;
 use usher_log::partition::partition_of;
@@ -17,11 +17,12 @@ use usher_opening::{Command, CommandResult, Refusal, Request};
 use usher_trace::{Stage, Step};
 
 use super::config::WriterConfig;
+use super::custom_decision::CustomDecision;
 use super::inbox::Sender;
 use super::keys::LoggedKeys;
-use super::partition::SubmittedCommand;
+use super::partition::{PartitionHealth, SubmittedCommand};
 use super::priority::{ByPriority, Priority};
-use super::stalls::ProgressSample;
+use super::stalls::{Progress, ProgressSample};
 use super::state::PartitionState;
 use super::threads::WriterInput;
 use crate::presence::{Presence, PresentVisitor};
@@ -88,6 +89,7 @@ pub(super) struct ReplyTo {
     sender: oneshot::Sender<Reply>,
     /// The trace step for the writer's work, if the command is traced.
     trace_step: Option<Step>,
+    pub(super) custom_decision: Option<CustomDecision>,
     _permit: OwnedSemaphorePermit,
 }
 
@@ -149,10 +151,12 @@ struct Mailbox {
     owner: watch::Sender<Owner>,
     /// The consumer group has assigned the partition to another instance, which may already own it.
     is_retiring: AtomicBool,
+    /// The consumer group may have done so without telling this instance.
+    is_out_of_contact: AtomicBool,
     blocking_error: Mutex<Option<String>>,
     /// Whether the log lacks a record that this instance has applied.
     is_damaged: AtomicBool,
-    failure_count: AtomicU64,
+    progress: Progress,
     awaited_beacons: watch::Sender<Vec<(OpeningId, Beacon)>>,
 }
 
@@ -162,7 +166,8 @@ impl Mailbox {
     fn defer_if_retiring(&self, result: HeartbeatResult) -> HeartbeatResult {
         match result {
             (position, Err(Refusal::UnknownTicket | Refusal::UnknownOpening))
-                if self.is_retiring.load(Ordering::Relaxed) =>
+                if self.is_retiring.load(Ordering::Relaxed)
+                    || self.is_out_of_contact.load(Ordering::Relaxed) =>
             {
                 (position, Ok(None))
             }
@@ -179,9 +184,10 @@ impl Writers {
             permits: ByPriority::new(|| Arc::new(Semaphore::new(config.mailbox))),
             owner: watch::Sender::new(Owner::Nobody),
             is_retiring: AtomicBool::new(false),
+            is_out_of_contact: AtomicBool::new(false),
             blocking_error: Mutex::default(),
             is_damaged: AtomicBool::new(false),
-            failure_count: AtomicU64::new(0),
+            progress: Progress::default(),
             awaited_beacons: watch::Sender::default(),
         };
         let mailboxes = inboxes.into_iter().map(mailbox).collect();
@@ -279,15 +285,28 @@ impl Writers {
     /// Counts a command that failed because the partition's owner or its log did not respond.
     pub(crate) fn count_failure(&self, partition: PartitionId) {
         if let Some(mailbox) = self.mailbox(partition) {
-            mailbox.failure_count.fetch_add(1, Ordering::Relaxed);
+            mailbox.progress.count_failure();
         }
     }
 
-    pub(super) fn progress_sample(&self, partition: PartitionId, position: Offset) -> ProgressSample {
-        self.mailbox(partition).map_or_else(ProgressSample::default, |mailbox| ProgressSample {
-            has_owner: *mailbox.owner.borrow() != Owner::Nobody,
-            position,
-            failure_count: mailbox.failure_count.load(Ordering::Relaxed),
+    /// Counts a command that the partition's owner has decided.
+    pub(crate) fn count_success(&self, partition: PartitionId) {
+        if let Some(mailbox) = self.mailbox(partition) {
+            mailbox.progress.count_success();
+        }
+    }
+
+    pub(super) fn set_health(&self, partition: PartitionId, health: PartitionHealth) {
+        if let Some(mailbox) = self.mailbox(partition) {
+            mailbox.progress.set_health(health);
+        }
+    }
+
+    pub(super) fn progress_samples(&self) -> impl Iterator<Item = (Owner, PartitionHealth, ProgressSample)> {
+        self.shared.mailboxes.iter().map(|mailbox| {
+            let owner = mailbox.owner.borrow().clone();
+            let (health, sample) = mailbox.progress.sample(&owner);
+            (owner, health, sample)
         })
     }
 
@@ -331,14 +350,31 @@ impl Writers {
         opening: OpeningId,
         request: Request,
     ) -> impl Future<Output = Result<Reply, Overloaded>> + Send + use<> {
-        let receiver = self.submit(opening, request);
+        self.decide_with(opening, request, None)
+    }
+
+    pub(crate) fn decide_with(
+        &self,
+        opening: OpeningId,
+        request: Request,
+        custom_decision: Option<CustomDecision>,
+    ) -> impl Future<Output = Result<Reply, Overloaded>> + Send + use<> {
+        let receiver = self.submit(opening, request, custom_decision);
         // This wait needs no timeout, because the writer replies `Unknown` once the command's deadline has passed.
         async move { Ok(receiver?.await.unwrap_or(Reply::Unknown)) }
     }
 
-    fn submit(&self, opening: OpeningId, request: Request) -> Result<oneshot::Receiver<Reply>, Overloaded> {
+    fn submit(
+        &self,
+        opening: OpeningId,
+        request: Request,
+        custom_decision: Option<CustomDecision>,
+    ) -> Result<oneshot::Receiver<Reply>, Overloaded> {
         let partition = self.partition_of(&opening);
         let mailbox = self.mailbox(partition).ok_or(Overloaded)?;
+        if matches!(request.actor, Actor::Visitor(_)) {
+            self.shared.presence.record_request(partition);
+        }
         let permits = mailbox.permits.get(Priority::for_command(&request.command));
         let permit = Arc::clone(permits).try_acquire_owned().map_err(|_| {
             metrics::counter!("usher_mailbox_full_total").increment(1);
@@ -349,7 +385,7 @@ impl Writers {
             opening,
             request,
             patience_until: Timestamp::now() + self.shared.command_timeout,
-            reply_to: ReplyTo { sender, trace_step: None, _permit: permit },
+            reply_to: ReplyTo { sender, trace_step: None, custom_decision, _permit: permit },
         };
         // If the writer has stopped, the reply channel closes and the caller gets `Unknown`.
         drop(mailbox.inbox.send(WriterInput::Submit(partition, Box::new(submitted))));
@@ -411,6 +447,12 @@ impl Writers {
     pub(super) fn set_retiring(&self, partition: PartitionId, is_retiring: bool) {
         if let Some(mailbox) = self.mailbox(partition) {
             mailbox.is_retiring.store(is_retiring, Ordering::Relaxed);
+        }
+    }
+
+    pub(super) fn set_group_contact(&self, has_contact: bool) {
+        for mailbox in &self.shared.mailboxes {
+            mailbox.is_out_of_contact.store(!has_contact, Ordering::Relaxed);
         }
     }
 

@@ -6,8 +6,11 @@
 //! are in flight.
 
 mod config;
+mod custom_decision;
+mod driver;
 mod evicted;
 mod follow;
+mod give_way;
 mod halls;
 mod inbox;
 mod keys;
@@ -21,10 +24,19 @@ mod start;
 mod state;
 mod threads;
 
+/// The writer's part of [`crate::internal`].
+pub(crate) mod internal {
+    pub use super::give_way::{GiveWay, Surroundings, Trouble};
+    pub use super::partition::{ClockCheck, PartitionHealth, Signal};
+    pub use super::stalls::{PartitionReport, partition_health, partition_reports};
+    pub use super::threads::set_group_contact;
+}
+
 #[allow(deprecated)]
 pub use crate::deprecated::Place;
 pub use crate::deprecated::writer::*;
 pub use config::{LogLocation, WriterConfig, WriterRules};
+pub(crate) use custom_decision::CustomDecision;
 pub use keys::LoggedKeys;
 pub use mailbox::{Overloaded, Owner, Reply, Writers};
 pub use partition::{HashPurpose, HashRequest, Output, Partition, SubmittedCommand};

@@ -97,6 +97,9 @@ fn send_notices(presence: &Presence, inboxes: &[WriterInbox], is_new_tick: bool)
             writer.send_notice(partition, notice, |indexes| Command::Return { indexes });
         }
         if is_new_tick {
+            if let Some(signal) = presence.check_contact(partition) {
+                drop(writer.inbox.send(WriterInput::Signal(partition, signal)));
+            }
             for notice in presence.take_timed_out(partition, writer.available_permits()) {
                 writer.send_notice(partition, notice, |indexes| Command::GoAway { indexes });
             }

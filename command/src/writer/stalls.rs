@@ -1,25 +1,102 @@
 //! Measures how long each partition has made no progress, as seen from this instance.
 //!
-//! A partition is stalled while it has no owner, or while its commands fail and its log does not grow. The second
-//! condition also covers an owner that is lost but not replaced.
+//! A partition is stalled while it has no working owner, or while its commands fail and none succeeds. A growing log
+//! proves nothing, because an owner that nobody can reach still writes its timers' records.
 
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
+use parking_lot::Mutex;
 use usher_log::Partition as PartitionId;
-use usher_log::record::Offset;
 
-use super::WriterThreads;
+use super::partition::PartitionHealth;
+use super::{Owner, WriterThreads, Writers};
 
 /// How long a failed command counts as evidence of a stall. A client's retry fails again within this time.
 const FAILURE_MEMORY: Duration = Duration::from_secs(12);
+/// A writer's thread that has not reported for this long is stuck. It writes to the embedded log itself.
+const MAX_HEALTH_AGE: Duration = Duration::from_secs(3);
+
+/// The outcomes of one partition's commands on this instance, and its writer's latest report.
+#[derive(Debug, Default)]
+pub(super) struct Progress {
+    success_count: AtomicU64,
+    failure_count: AtomicU64,
+    health: Mutex<(PartitionHealth, Option<Instant>)>,
+}
+
+impl Progress {
+    pub(super) fn count_success(&self) {
+        self.success_count.fetch_add(1, Ordering::Relaxed);
+    }
+
+    pub(super) fn count_failure(&self) {
+        self.failure_count.fetch_add(1, Ordering::Relaxed);
+    }
+
+    pub(super) fn set_health(&self, health: PartitionHealth) {
+        *self.health.lock() = (health, Some(Instant::now()));
+    }
+
+    pub(super) fn sample(&self, owner: &Owner) -> (PartitionHealth, ProgressSample) {
+        let (mut health, reported_at) = self.health.lock().clone();
+        if *owner == Owner::Me && reported_at.is_some_and(|at| at.elapsed() > MAX_HEALTH_AGE) {
+            health.is_interrupted = true;
+            health.is_log_silent = true;
+        }
+        let sample = ProgressSample {
+            has_owner: *owner != Owner::Nobody && !health.is_interrupted,
+            success_count: self.success_count.load(Ordering::Relaxed),
+            failure_count: self.failure_count.load(Ordering::Relaxed),
+        };
+        (health, sample)
+    }
+}
 
 /// A partition's state at one moment.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct ProgressSample {
-    pub(super) has_owner: bool,
-    pub(super) position: Offset,
+    has_owner: bool,
+    success_count: u64,
     /// How many commands have ever failed here because their owner or its log did not respond.
-    pub(super) failure_count: u64,
+    failure_count: u64,
+}
+
+/// What an operator may need to know about one partition.
+#[derive(Debug)]
+pub struct PartitionReport {
+    /// The partition's number.
+    pub id: PartitionId,
+    /// Its owner, as far as this instance knows.
+    pub owner: Owner,
+    /// Its writer's latest report.
+    pub health: PartitionHealth,
+    /// Zero, unless it is stalled.
+    pub stalled_for: Duration,
+    /// Whether its waiting visitors have stopped reaching it.
+    pub are_visitors_cut_off: bool,
+}
+
+/// The latest health of each partition, in order.
+pub fn partition_health(writers: &Writers) -> Vec<PartitionHealth> {
+    writers.progress_samples().map(|(_, health, _)| health).collect()
+}
+
+/// Like [`StallMonitor::check`], with everything else that is known about each partition.
+pub fn partition_reports(monitor: &mut StallMonitor, writers: &Writers) -> Vec<PartitionReport> {
+    let samples: Vec<_> = writers.progress_samples().collect();
+    monitor.partitions.resize_with(samples.len(), Stall::default);
+    (0..)
+        .zip(&mut monitor.partitions)
+        .zip(samples)
+        .map(|((id, stall), (owner, health, sample))| PartitionReport {
+            id,
+            owner,
+            health,
+            stalled_for: stall.observe(sample, Instant::now()),
+            are_visitors_cut_off: writers.presence().are_visitors_cut_off(id),
+        })
+        .collect()
 }
 
 /// Finds the stalled partitions, by comparing each check with the previous one.
@@ -32,16 +109,17 @@ impl StallMonitor {
     /// Returns how long each partition has been stalled, which is zero for a healthy one. Call it about once a second,
     /// or more often.
     pub fn check(&mut self, threads: &WriterThreads) -> Vec<(PartitionId, Duration)> {
-        let (samples, now) = (threads.progress_samples(), Instant::now());
-        self.partitions.resize_with(samples.len(), Stall::default);
-        (0..).zip(self.partitions.iter_mut().zip(samples).map(|(stall, it)| stall.observe(it, now))).collect()
+        partition_reports(self, &threads.writers())
+            .iter()
+            .map(|report| (report.id, report.stalled_for))
+            .collect()
     }
 }
 
 #[derive(Debug, Default)]
 struct Stall {
     previous: ProgressSample,
-    /// When a command last failed, unless the log has grown since.
+    /// When a command last failed, unless one has succeeded since.
     failed_at: Option<Instant>,
     started_at: Option<Instant>,
 }
@@ -49,7 +127,7 @@ struct Stall {
 impl Stall {
     fn observe(&mut self, sample: ProgressSample, now: Instant) -> Duration {
         let previous = std::mem::replace(&mut self.previous, sample);
-        if sample.position != previous.position {
+        if sample.success_count != previous.success_count {
             self.failed_at = None;
         } else if sample.failure_count != previous.failure_count {
             self.failed_at = Some(now);
@@ -66,22 +144,22 @@ impl Stall {
 mod tests {
     use super::*;
 
-    /// Returns the seconds of stall after each of `(has_owner, position, failure_count)`, ten seconds apart.
-    fn stalls<const N: usize>(samples: [(bool, Offset, u64); N]) -> [u64; N] {
+    /// Returns the seconds of stall after each of `(has_owner, success_count, failure_count)`, ten seconds apart.
+    fn stalls<const N: usize>(samples: [(bool, u64, u64); N]) -> [u64; N] {
         let (mut stall, mut now) = (Stall::default(), Instant::now());
-        samples.map(|(has_owner, position, failure_count)| {
+        samples.map(|(has_owner, success_count, failure_count)| {
             now += Duration::from_secs(10);
-            stall.observe(ProgressSample { has_owner, position, failure_count }, now).as_secs()
+            stall.observe(ProgressSample { has_owner, success_count, failure_count }, now).as_secs()
         })
     }
 
     #[test]
-    fn a_partition_without_an_owner_is_stalled_even_if_takeovers_reach_the_log() {
+    fn a_partition_without_an_owner_is_stalled() {
         assert_eq!(stalls([(false, 1, 0), (false, 2, 0), (false, 3, 0), (true, 4, 0)]), [0, 10, 20, 0]);
     }
 
     #[test]
-    fn a_partition_whose_commands_keep_failing_is_stalled_until_its_log_grows() {
+    fn a_partition_whose_commands_keep_failing_is_stalled_until_one_succeeds() {
         assert_eq!(
             stalls([(true, 5, 0), (true, 5, 1), (true, 5, 2), (true, 5, 3), (true, 6, 4)]),
             [0, 0, 10, 20, 0]

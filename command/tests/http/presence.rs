@@ -256,3 +256,20 @@ async fn a_batch_of_more_than_256_heartbeats_is_refused() {
     instance.send(&heartbeat_batch(&vec![secret.as_str(); 257])).await.expect_problem(422, "invalid");
     instance.send(&post("/v1/heartbeats").json(&json!({}))).await.expect_status(422);
 }
+
+#[tokio::test]
+async fn after_nobody_could_reach_the_owner_the_lowest_number_goes_first() {
+    let instance = Instance::with_config(|config| config.presence_second = Duration::from_millis(50)).await;
+    instance.open_with(opening(-1)).await;
+    let fans: Vec<_> = ('a'..='l').map(visitor).collect();
+    for fan in &fans {
+        instance.send(&join(fan)).await.expect_status(201);
+    }
+    join_all(fans.iter().map(|fan| instance.heartbeat_until(fan, "waiting"))).await;
+
+    // The outage: sixty ticks, or twice the time after which a silent visitor is away.
+    tokio::time::sleep(Duration::from_secs(3)).await;
+    assert_eq!(instance.send(&heartbeat_request(&fans[11])).await.expect_status(200)["state"], "waiting");
+    instance.send(&admit(1, 1)).await.expect_status(201);
+    instance.send(&enter(&fans[0])).await.expect_status(201);
+}

@@ -188,7 +188,8 @@ impl World {
                 600..815 => self.send_next_request(),
                 815..830 => self.send_batch(),
                 830..840 => self.report_random_presence(),
-                840..974 => self.pass_time(2_000),
+                840..842 => self.signal_random_node(),
+                842..974 => self.pass_time(2_000),
                 975..980 => self.pass_time(40_000),
                 _ if self.is_calm && self.random.random_bool(0.7) => {}
                 974 => self.delay_random_node(),
@@ -208,6 +209,7 @@ impl World {
     /// Runs without faults until every caller has a reply.
     pub(crate) fn settle(&mut self) -> Result<(), String> {
         self.faults = FaultRates::NONE;
+        self.end_signalled_faults();
         for node in &mut self.nodes {
             (node.reports_delayed_until, node.reads_delayed_until) = (Timestamp(0), Timestamp(0));
         }

@@ -5,7 +5,7 @@ mod apply_errors;
 mod archiving;
 mod batching;
 mod cluster;
-mod commands;
+pub(crate) mod commands;
 mod eviction;
 mod formats;
 mod handover;

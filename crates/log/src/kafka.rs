@@ -14,7 +14,7 @@ mod headers;
 mod health;
 mod members;
 mod options;
-mod owner_group;
+pub(crate) mod owner_group;
 mod producer;
 mod reader;
 mod reasons;

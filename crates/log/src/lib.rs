@@ -41,6 +41,13 @@ pub mod tally;
 pub mod tenure;
 pub mod wire;
 
+/// Items for usher's other crates. Any release may change them.
+#[doc(hidden)]
+pub mod internal {
+    #[cfg(feature = "kafka")]
+    pub use crate::kafka::owner_group::rejoin;
+}
+
 use std::sync::Arc;
 
 use async_trait::async_trait;

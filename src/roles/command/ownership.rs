@@ -1,6 +1,8 @@
 //! Manages which partitions a `command` instance owns: membership of the owners' consumer group, and the
 //! handover at shutdown.
 
+mod participation;
+
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, AtomicUsize};
 use std::time::Duration;
@@ -11,6 +13,8 @@ use tokio::task::JoinHandle;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
+use usher_command::http::Forwarder;
+use usher_command::internal::set_group_contact;
 use usher_command::writer::WriterThreads;
 use usher_http::problem::ProblemType;
 use usher_http::server::{ApiGate, Readiness};
@@ -20,11 +24,12 @@ use usher_projector::lost_records::ProtectedTopic;
 use usher_reach::database::Database;
 use usher_runtime::RoleError;
 
-use super::{SAMPLE_POLL_INTERVAL, stalls};
+use self::participation::Participation;
+use super::SAMPLE_POLL_INTERVAL;
 use crate::roles::health::OwnerlessPartitions;
 use crate::roles::lost_records::{self, LossMonitor};
 use crate::roles::topic::{self, LogRisks};
-use crate::roles::{servers, versions};
+use crate::roles::{servers, service_health, versions};
 
 /// The tracing target. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher::roles::command::owning";
@@ -45,6 +50,7 @@ pub(super) struct OwnershipTask {
     pub(super) log: Arc<KafkaLog>,
     pub(super) database: Option<Database>,
     pub(super) writers: Arc<WriterThreads>,
+    pub(super) forwarder: Forwarder,
     /// The newest event format that the writers may use.
     pub(super) event_format: Arc<AtomicU32>,
     pub(super) max_record_bytes: Arc<AtomicUsize>,
@@ -81,7 +87,7 @@ impl OwnershipTask {
             readiness.clone(),
             stop.clone(),
         );
-        writers.writers().watch_log_reachability(is_log_reachable);
+        writers.writers().watch_log_reachability(is_log_reachable.clone());
         let Some(mut risks) = stop.run_until_cancelled(self.watch_risks(&facts, stop)).await else {
             return Ok(());
         };
@@ -100,70 +106,87 @@ impl OwnershipTask {
         }
         info!(target: LOG_TARGET, "caught up with the log; joining the writers' consumer group");
         let group = OwnerGroup::join(kafka).map_err(|error| RoleError::Other(error.to_string()))?;
-        let mut assignment = group.watch();
         let (members, format, version_readiness) =
             (group.members(), Arc::clone(&self.event_format), readiness.clone());
         tokio::spawn(stop.clone().run_until_cancelled_owned(async move {
             versions::limit_format_to_members(members, &format, &version_readiness).await;
         }));
-        let reporting = stalls::report_stalls(Arc::downgrade(writers), readiness.clone());
+        let reporting =
+            service_health::report(writers.writers(), Some(self.forwarder.clone()), readiness.clone());
         tokio::spawn(stop.clone().run_until_cancelled_owned(reporting));
-        let mut damaged = Vec::new();
-        let (mut owned, mut all_had_owner) = (Vec::new(), false);
+        let following = self.follow_group(&group, is_log_reachable, risks);
+        stop.run_until_cancelled(following).await.transpose()?;
+        self.hand_over(group).await;
+        Ok(())
+    }
+
+    /// Owns the partitions that the group assigns. Returns only if the group fails.
+    async fn follow_group(
+        &self,
+        group: &OwnerGroup,
+        is_log_reachable: watch::Receiver<bool>,
+        mut risks: watch::Receiver<LogRisks>,
+    ) -> Result<(), RoleError> {
+        let writers = self.writers.writers();
+        let mut participation = Participation::new(group, is_log_reachable);
         let mut unknown_members = Some(group.members());
-        while !stop.is_cancelled() {
-            let assigned: Vec<u32> = assignment.borrow_and_update().iter().copied().collect();
+        // The assignment that the writers have, or `None` if they must be told again.
+        let mut applied = None;
+        let mut damaged = Vec::new();
+        let mut owned = Vec::new();
+        let mut all_had_owner = false;
+        let mut had_contact = true;
+        set_group_contact(&self.writers, had_contact);
+        loop {
+            // Read this first and pass it on last, so that renewed contact never confirms the old assignment.
+            let has_contact = !group.is_out_of_contact();
+            let assigned = participation.update(&writers, &self.readiness);
             // Wait for the other instances' versions. Until they are known, only the oldest event format is
             // written, and commands that need a newer one would be refused.
             if let Some(mut members) = unknown_members.take_if(|_| !assigned.is_empty()) {
                 let known = members.wait_for(|members| members.as_ref().is_some_and(|it| it.count > 0));
                 drop(tokio::time::timeout(MEMBERS_TIMEOUT, known).await);
             }
-            self.assign(&assigned, *risks.borrow_and_update());
-            loop {
-                let now_damaged = writers.writers().damaged_partitions();
-                if now_damaged != damaged {
-                    damaged = now_damaged;
-                    lost_records::report_writer_loss(&damaged, readiness);
-                    break;
-                }
-                if group.is_out_of_contact() {
-                    writers.expect_competition();
-                }
-                let owns = writers.writers().owned_partitions();
-                if owns != owned {
-                    info!(target: LOG_TARGET, partitions = ?owns, "this instance now owns these partitions");
-                    owned = owns;
-                }
-                let ownerless = OwnerlessPartitions::from_writers(&writers.writers(), kafka.partitions);
-                all_had_owner |= !ownerless.has_waiting();
-                // Stay unready until the consumer group is joined, so that a rollout does not replace the
-                // last working instance with one that cannot own partitions.
-                match group.membership() {
-                    Membership::Joined => ownerless.report(readiness, all_had_owner),
-                    Membership::Joining => {
-                        readiness.set("writer", Err("joining the writers' consumer group".to_owned()));
-                    }
-                    Membership::Refused(why) => {
-                        readiness
-                            .set("writer", Err(format!("cannot join the writers' consumer group: {why}")));
-                    }
-                }
-                tokio::select! {
-                    changed = assignment.changed() => {
-                        if changed.is_err() {
-                            return Err(RoleError::Other("the consumer group has stopped".to_owned()));
-                        }
-                        break;
-                    }
-                    Ok(()) = risks.changed() => break,
-                    () = tokio::time::sleep(SAMPLE_POLL_INTERVAL) => {}
-                    () = stop.cancelled() => break,
-                }
+            if writers.damaged_partitions() != damaged {
+                damaged = writers.damaged_partitions();
+                lost_records::report_writer_loss(&damaged, &self.readiness);
+                applied = None;
+            }
+            if applied.as_ref() != Some(&assigned) {
+                self.assign(&assigned, *risks.borrow_and_update());
+                applied = Some(assigned);
+            }
+            if std::mem::replace(&mut had_contact, has_contact) != has_contact {
+                set_group_contact(&self.writers, has_contact);
+            }
+            if !has_contact {
+                self.writers.expect_competition();
+            }
+            let owns = writers.owned_partitions();
+            if owns != owned {
+                info!(target: LOG_TARGET, partitions = ?owns, "this instance now owns these partitions");
+                owned = owns;
+            }
+            self.report_readiness(group, &mut all_had_owner);
+            tokio::select! {
+                changed = participation.changed() => changed?,
+                Ok(()) = risks.changed() => applied = None,
+                () = tokio::time::sleep(SAMPLE_POLL_INTERVAL) => {}
             }
         }
-        self.hand_over(group).await;
-        Ok(())
+    }
+
+    /// Stays unready until the consumer group is joined, so that a rollout does not replace the last working instance
+    /// with one that cannot own partitions.
+    fn report_readiness(&self, group: &OwnerGroup, all_had_owner: &mut bool) {
+        let ownerless = OwnerlessPartitions::from_writers(&self.writers.writers(), self.kafka.partitions);
+        *all_had_owner |= !ownerless.has_waiting();
+        let why = match group.membership() {
+            Membership::Joined => return ownerless.report(&self.readiness, *all_had_owner),
+            Membership::Joining => "joining the writers' consumer group".to_owned(),
+            Membership::Refused(why) => format!("cannot join the writers' consumer group: {why}"),
+        };
+        self.readiness.set("writer", Err(why));
     }
 
     /// Starts monitoring the topic's settings and checking for lost records. The first check for lost records has run

@@ -1,10 +1,13 @@
 //! A machine is lost during a sale: its process is paused, or its packets are dropped, so it closes no connection.
 //!
-//! `benches/README.md` publishes the pauses that the trial prints.
+//! `benches/README.md` publishes the pauses that the trial prints. `USHER_STACK_ROWS=Proxy,Clock` runs only the rows
+//! whose names contain one of these words.
 
 mod brokers;
 mod deployment;
+mod fans;
 mod faults;
+mod impairments;
 mod pauses;
 mod visitors;
 
@@ -15,9 +18,10 @@ use usher_testing::succeeds;
 
 use self::deployment::{Cluster, Machine};
 use self::faults::{Fault, in_own_network};
+use self::impairments::{IMPAIRMENTS, impair};
 use self::pauses::Pauses;
-use self::visitors::VisitorsAtEveryStage;
-use crate::support::crowd::VisitorLoad;
+use self::visitors::{DEADLINE_S, VisitorsAtEveryStage};
+use crate::support::crowd::{AcknowledgedCommand, VisitorLoad};
 use crate::support::events::Subscriber;
 use crate::support::roles::PARTITIONS;
 use crate::support::{log, machine};
@@ -53,7 +57,7 @@ async fn lose(cluster: &Cluster, (fault, lost): (Fault, Machine), limit: Duratio
     let load = VisitorLoad::paced(&api, 2, SEATS, Duration::from_millis(300));
     load.wait_for_progress(6, Duration::from_mins(2)).await;
     let pauses = Pauses::watch(cluster, &api, &load);
-    let visitors = VisitorsAtEveryStage::arrive(&api, &stages, &lobby).await;
+    let visitors = VisitorsAtEveryStage::arrive(&api, &stages, &lobby, DEADLINE_S).await;
 
     let (injected, lost_at) = (fault.inject(&victim), Instant::now());
     let outage = async {
@@ -77,7 +81,12 @@ async fn lose(cluster: &Cluster, (fault, lost): (Fault, Machine), limit: Duratio
     pauses.wait_for_progress_after(Instant::now() + AFTERMATH).await;
     let row = pauses.finish(&format!("{fault:?} {lost:?}"), lost_at, available_at, limit);
 
-    let acknowledged = [(sale, load.stop().await), (stages, bought)];
+    assert_no_harm(cluster, [(sale, load.stop().await), (stages, bought)]).await;
+    row
+}
+
+/// Checks the log against each opening's `acknowledged` commands, and audits it.
+async fn assert_no_harm(cluster: &Cluster, acknowledged: [(String, Vec<AcknowledgedCommand>); 2]) {
     cluster.wait_until_whole().await;
     let records = log::read_all(&cluster.log(), PARTITIONS).await;
     for (opening, acknowledged) in acknowledged {
@@ -88,7 +97,6 @@ async fn lose(cluster: &Cluster, (fault, lost): (Fault, Machine), limit: Duratio
     }
     succeeds(&["audit", "check", "--log", "kafka"], &cluster.deployment.environment).await;
     Subscriber::new(&cluster.deployment).assert_matches_log(&cluster.deployment).await;
-    row
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -100,15 +108,25 @@ async fn a_sale_continues_when_the_leader_of_its_partition_is_paused() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "trial: needs root and nftables, and takes six minutes"]
+#[ignore = "trial: needs root and nftables, and takes twenty minutes"]
 async fn a_lost_machine_costs_seconds_and_nobodys_turn() {
     let _permit = machine::exclusive_permit().await;
     if !in_own_network("failures::lost_machine::a_lost_machine_costs_seconds_and_nobodys_turn") {
         return;
     }
-    let cluster = Cluster::start(true).await;
+    let rows = std::env::var("USHER_STACK_ROWS").unwrap_or_default();
+    let is_selected = |name: String| rows.split(',').any(|word| name.contains(word));
+    let cases: Vec<_> =
+        CASES.into_iter().filter(|(fault, lost)| is_selected(format!("{fault:?} {lost:?}"))).collect();
+    let impairments: Vec<_> = IMPAIRMENTS.into_iter().filter(|it| is_selected(format!("{it:?}"))).collect();
+    assert!(cases.len() + impairments.len() > 0, "USHER_STACK_ROWS must select a row");
+    let mut cluster = Cluster::start(true).await;
     println!("{}", Pauses::TABLE_HEADER);
-    for case in CASES {
+    // These come first, while the leaders are still spread over the brokers.
+    for impairment in impairments {
+        println!("{}", impair(&mut cluster, impairment).await);
+    }
+    for case in cases {
         println!("{}", lose(&cluster, case, Duration::from_secs(20)).await);
     }
 }

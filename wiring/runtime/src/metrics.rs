@@ -13,8 +13,9 @@ const LATENCY_BUCKETS_S: [f64; 12] =
     [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 5.0];
 
 /// The name and description of every counter.
-const COUNTER_DESCRIPTIONS: [(&str, &str); 15] = [
+const COUNTER_DESCRIPTIONS: [(&str, &str); 16] = [
     ("usher_booking_view_reads_total", "Reads of halls and seats from the booking view, by kind"),
+    ("usher_clock_steps_total", "Steps of the system clock by more than a second"),
     ("usher_connections_refused_total", "Connections refused at the open file limit"),
     ("usher_events_published_total", "Public events that were committed to their topic"),
     ("usher_heartbeats_total", "Visitor heartbeats received"),
@@ -35,7 +36,7 @@ const COUNTER_DESCRIPTIONS: [(&str, &str); 15] = [
 ];
 
 /// The name and description of every gauge.
-const GAUGE_DESCRIPTIONS: [(&str, &str); 18] = [
+const GAUGE_DESCRIPTIONS: [(&str, &str); 22] = [
     ("usher_audit_lag", "Records that `usher audit watch` has not checked yet"),
     ("usher_beacons_overdue", "Openings whose draw is waiting for an overdue beacon round"),
     ("usher_connections", "Open connections"),
@@ -43,9 +44,14 @@ const GAUGE_DESCRIPTIONS: [(&str, &str); 18] = [
     ("usher_events_lag_records", "Records whose public events are not published yet, by partition"),
     ("usher_gate_available", "0 while a protected site's `on_failure` applies"),
     ("usher_gate_bypass", "1 while the gate lets everybody through to a protected site"),
+    ("usher_log_ahead_seconds", "How far the newest time in the log is ahead of this instance's clock"),
+    (
+        "usher_owner_unreachable_seconds",
+        "Time for which requests that are forwarded to this owner have failed",
+    ),
     (
         "usher_partition_stalled_seconds",
-        "Time for which the partition has had no owner, or only failing commands",
+        "Time for which the partition has had no owner, a silent log, or only failing commands",
     ),
     ("usher_projection_deferred", "1 while the view deliberately waits for a stampede to pass"),
     ("usher_projection_lag", "Records in the log that the view has not applied yet"),
@@ -55,11 +61,13 @@ const GAUGE_DESCRIPTIONS: [(&str, &str); 18] = [
     ),
     ("usher_projection_stopped", "1 if the view has stopped until an operator intervenes"),
     ("usher_projector_partitions", "Partitions that this instance projects"),
+    ("usher_visitors_cut_off", "Partitions that their waiting visitors have stopped reaching"),
     ("usher_webhooks_gone", "1 if a receiver responded with 410 Gone"),
     ("usher_webhooks_oldest_pending_seconds", "Age of the oldest webhook that awaits delivery"),
     ("usher_webhooks_pending", "Webhooks that await delivery"),
     ("usher_webhooks_recently_dead", "Dead letters of the last 15 minutes that were not redriven"),
     ("usher_updates_connections", "Subscribers to server-sent events"),
+    ("usher_writer_outside_group", "1 while this instance has given way, or cannot reach the writers' group"),
 ];
 
 /// The name and description of every histogram. All are in seconds.

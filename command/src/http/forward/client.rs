@@ -15,6 +15,7 @@ use tracing::warn;
 use usher_http::problem::Problem;
 use usher_log::Partition;
 
+use super::unreachable::UnreachablePeers;
 use crate::http::problems;
 use crate::writer::{ByPriority, Priority};
 
@@ -33,6 +34,7 @@ pub struct Forwarder {
     shared_client: Http2Client,
     timeout: Duration,
     warning_throttle: Arc<LogThrottle>,
+    unreachable_peers: Arc<UnreachablePeers>,
 }
 
 /// The connection to a partition's owner for commands of one priority. Partitions and priorities do not share
@@ -81,7 +83,13 @@ impl Forwarder {
             last_logged_second: 0.into(),
             suppressed_count: 0.into(),
         };
-        Self { channels, shared_client: http2_client(), timeout, warning_throttle: Arc::new(throttle) }
+        Self {
+            channels,
+            shared_client: http2_client(),
+            timeout,
+            warning_throttle: Arc::new(throttle),
+            unreachable_peers: Arc::default(),
+        }
     }
 
     fn channel(&self, lane: ChannelKey) -> Result<&Channel, Problem> {
@@ -103,7 +111,9 @@ impl Forwarder {
         max_response_bytes: usize,
     ) -> Result<Response<Bytes>, Problem> {
         let exchange = exchange(&self.channel(lane)?.client, address, request, max_response_bytes);
-        match tokio::time::timeout(self.timeout, exchange).await {
+        let outcome = tokio::time::timeout(self.timeout, exchange).await;
+        self.unreachable_peers.record(address, matches!(outcome, Ok(Ok(_))), Instant::now());
+        match outcome {
             Ok(Ok(response)) => Ok(response),
             Ok(Err(ExchangeError::NotSent(fault))) => {
                 self.warn_throttled(address, &fault, "the owner cannot be reached");
@@ -128,11 +138,18 @@ impl Forwarder {
         body: Bytes,
     ) -> Result<Bytes, PostError> {
         let response =
-            exchange(&self.shared_client, address, post_json(path, body), MAX_RESPONSE_BYTES).await?;
+            exchange(&self.shared_client, address, post_json(path, body), MAX_RESPONSE_BYTES).await;
+        self.unreachable_peers.record(address, response.is_ok(), Instant::now());
+        let response = response?;
         if response.status() != StatusCode::OK {
             return Err(PostError::Status(response.status()));
         }
         Ok(response.into_body())
+    }
+
+    /// Records that the caller of [`Self::post`] has stopped waiting for `address`.
+    pub(super) fn record_timeout(&self, address: &str) {
+        self.unreachable_peers.record(address, false, Instant::now());
     }
 
     /// Logs a failure to communicate with the instance at `address`, at most once a second.
@@ -146,6 +163,11 @@ impl Forwarder {
         let held_back = suppressed_count.swap(0, Ordering::Relaxed);
         warn!(address, fault, held_back, "{message}");
     }
+}
+
+/// For how long no request of `forwarder` to the instance at `address` has got a response.
+pub fn unreachable_for(forwarder: &Forwarder, address: &str) -> Duration {
+    forwarder.unreachable_peers.failing_for(address, Instant::now())
 }
 
 /// Why a request to another instance has no usable response.

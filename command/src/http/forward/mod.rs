@@ -9,6 +9,7 @@ mod batcher;
 mod client;
 mod relay;
 mod signature;
+mod unreachable;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -28,8 +29,8 @@ use usher_http::problem::{Problem, TYPE_PREFIX};
 
 pub(super) use batch::{VisitorCommand, routes};
 pub(super) use batcher::MAX_BATCH_ITEMS;
-pub use client::Forwarder;
 pub(super) use client::PostError;
+pub use client::{Forwarder, unreachable_for};
 pub(super) use relay::HeartbeatRelay;
 
 use super::{CommandState, problems};
@@ -75,7 +76,7 @@ impl IntoResponse for ForwardToOwner {
     }
 }
 
-/// Returns the priority of a request whose route produces a [`VisitorCommand`], or `None` for other routes.
+/// Returns the priority of a request whose route itself returns [`ForwardToOwner`], or `None` for other routes.
 fn batch_priority(request: &Request<Bytes>) -> Option<Priority> {
     let route =
         request.extensions().get::<MatchedPath>()?.as_str().strip_prefix("/v1/openings/{opening}/")?;
@@ -83,6 +84,7 @@ fn batch_priority(request: &Request<Bytes>) -> Option<Priority> {
         (&Method::PUT, "tickets/{ticket}") | (&Method::POST, "tickets/{ticket}/receipt") => {
             Some(Priority::Low)
         }
+        (&Method::POST, "tickets/{ticket}/details" | "member-tickets") => Some(Priority::Low),
         (&Method::PUT, "tickets/{ticket}/entry" | "holds/{hold}") => Some(Priority::High),
         _ => None,
     }
@@ -199,8 +201,13 @@ impl ForwardingState {
                 Err(problems::outcome_unknown())
             }
         };
-        if response.as_ref().map_or(true, |response| response.status() == StatusCode::SERVICE_UNAVAILABLE) {
-            self.writers.count_failure(channel_key.partition);
+        match response.as_ref().map(Response::status) {
+            Err(_) | Ok(StatusCode::SERVICE_UNAVAILABLE) => self.writers.count_failure(channel_key.partition),
+            Ok(status) if status.is_success() || status == StatusCode::CONFLICT => {
+                self.writers.count_success(channel_key.partition);
+            }
+            // The owner may have refused the request without asking its writer.
+            Ok(_) => {}
         }
         response
     }

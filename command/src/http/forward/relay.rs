@@ -83,7 +83,8 @@ async fn post_heartbeats(
     let body = serde_json::to_vec(&heartbeats)?;
     let posted = forwarder.post(address, "/v1/heartbeats", Bytes::from(body));
     let response = tokio::time::timeout(RESPONSE_TIMEOUT, posted).await;
-    let body = response.map_err(|_| PostError::TimedOut)??;
+    let body =
+        response.inspect_err(|_| forwarder.record_timeout(address)).map_err(|_| PostError::TimedOut)??;
     let batch_outcome: HeartbeatBatchOutcome = serde_json::from_slice(&body)?;
     if batch_outcome.answers.len() == heartbeats.heartbeats.len() {
         Ok(batch_outcome.answers)

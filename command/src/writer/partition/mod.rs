@@ -6,6 +6,7 @@
 //! [`Partition`] coordinates parts with private fields, and only it changes several at once. Each folder is a feature:
 //! `mod.rs` has its `impl Partition`, and every other file has one part.
 
+mod clock;
 mod confirm;
 mod decide;
 mod eviction;
@@ -15,6 +16,7 @@ mod keys;
 mod outages;
 mod outputs;
 mod ownership;
+mod signals;
 mod timers;
 
 use std::sync::Arc;
@@ -25,16 +27,19 @@ use usher_log::Partition as PartitionId;
 use usher_log::tenure::{Cursor, TenureState};
 use usher_opening::Request;
 
+pub use self::clock::ClockCheck;
 use self::confirm::{Linger, PendingReplies, RecordPipeline};
 use self::decide::{Backlog, RefusalCounts, WorkingSet};
 use self::eviction::EvictionQueue;
 use self::following::Replay;
 pub use self::hashing::{HashPurpose, HashRequest};
-use self::outages::{LogSilence, Recovery};
+use self::outages::{LogSilence, Recovery, Renewal};
 pub use self::outputs::Output;
 use self::outputs::Outputs;
-use self::ownership::TakeoverState;
+use self::ownership::{Rivals, TakeoverState};
+pub use self::signals::{PartitionHealth, Signal};
 use super::config::WriterConfig;
+use super::custom_decision::Decider;
 use super::mailbox::Reply;
 use super::start;
 use super::state::PartitionState;
@@ -76,7 +81,10 @@ pub struct Partition<T> {
     takeover_state: TakeoverState,
     /// The fencing state of the current or latest tenure.
     tenure: TenureState,
+    rivals: Rivals,
+    clock_check: ClockCheck,
     recovery: Recovery,
+    renewal: Renewal,
     log_silence: LogSilence,
     backlog: Backlog<T>,
     working_set: WorkingSet,
@@ -86,6 +94,7 @@ pub struct Partition<T> {
     refusal_counts: RefusalCounts,
     eviction_queue: EvictionQueue,
     outputs: Outputs<T>,
+    decider: Decider<T>,
 }
 
 impl<T> Partition<T> {
@@ -101,7 +110,10 @@ impl<T> Partition<T> {
             replay: Replay::default(),
             takeover_state: TakeoverState::new(),
             tenure: TenureState::with_rules(start::tenure_rules(rules)),
+            rivals: Rivals::default(),
+            clock_check: ClockCheck::default(),
             recovery: Recovery::default(),
+            renewal: Renewal::default(),
             log_silence: LogSilence::default(),
             backlog: Backlog::new(),
             working_set: WorkingSet::default(),
@@ -111,7 +123,12 @@ impl<T> Partition<T> {
             refusal_counts: RefusalCounts::default(),
             eviction_queue: EvictionQueue::default(),
             outputs: Outputs::new(),
+            decider: |_, opening, request| opening.decide(request),
         }
+    }
+
+    pub(super) fn with_decider(self, decider: Decider<T>) -> Self {
+        Self { decider, ..self }
     }
 
     pub(super) fn id(&self) -> PartitionId {
@@ -137,6 +154,9 @@ impl<T> Partition<T> {
     pub fn next_tick(&self) -> Timestamp {
         let mut next = self.backlog.next_timeout().min(self.replies.next_timeout());
         next = next.min(self.linger.deadline().unwrap_or(Timestamp::MAX));
+        if self.is_serving() && self.pipeline.is_empty() {
+            next = next.min(self.next_renewal_at().unwrap_or(Timestamp::MAX));
+        }
         if self.is_deciding() {
             if self.has_capacity() {
                 next = next.min(self.working_set.first_timer().map_or(Timestamp::MAX, |(due, _)| *due));

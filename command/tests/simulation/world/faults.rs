@@ -1,6 +1,8 @@
 //! The faults of the simulated processes. The log injects its own.
 
 use rand::Rng;
+use rand::seq::IndexedRandom;
+use usher_command::internal::Signal;
 use usher_command::writer::Snapshots;
 use usher_events::time::Timestamp;
 
@@ -31,6 +33,29 @@ impl World {
         let node = &mut self.nodes[node_index];
         *if self.random.random() { &mut node.reports_delayed_until } else { &mut node.reads_delayed_until } =
             until;
+    }
+
+    /// Tells a process that its visitors or the consumer group are gone or back, whether or not that is true.
+    pub(super) fn signal_random_node(&mut self) {
+        use Signal::{GraceExhausted, GroupContact, VisitorsBack, VisitorsCutOff};
+        let signals = [VisitorsCutOff, VisitorsBack, GraceExhausted, GroupContact(false), GroupContact(true)];
+        let signal = *signals.choose(&mut self.random).unwrap();
+        if let Some(node_index) = self.random_running_node() {
+            self.signal(node_index, signal);
+        }
+    }
+
+    pub(super) fn end_signalled_faults(&mut self) {
+        for node_index in 0..NODE_COUNT {
+            self.resume(node_index);
+            self.signal(node_index, Signal::GroupContact(true));
+            self.signal(node_index, Signal::GraceExhausted);
+        }
+    }
+
+    fn signal(&mut self, node_index: usize, signal: Signal) {
+        signal.deliver(&mut self.nodes[node_index].partition, self.now, self.random.random());
+        self.execute_outputs(node_index);
     }
 
     /// Crashes a random process and replaces it. Waiting clients retry.

@@ -121,7 +121,9 @@ impl OwnerGroup {
         let (config, mut certificates) = (config.clone(), config.security.certificate_generation());
         let builder = std::thread::Builder::new().name("usher-owners".to_owned());
         let thread = builder.spawn(move || {
-            let (mut refreshed_at, mut left) = (Instant::now(), false);
+            let mut refreshed_at = Instant::now();
+            let mut left = false;
+            let mut refresh: Option<JoinHandle<()>> = None;
             while !has_ended.load(Ordering::Relaxed) {
                 // Records can arrive only between an assignment and the pause that follows it. Discard them.
                 drop(consumer.poll(POLL_INTERVAL));
@@ -139,13 +141,17 @@ impl OwnerGroup {
                 if !left && is_leaving.load(Ordering::Relaxed) {
                     consumer.unsubscribe();
                     left = true;
+                } else if left && !is_leaving.load(Ordering::Relaxed) {
+                    context.suggest.send_replace(BTreeSet::new());
+                    left = consumer.subscribe(&[&config.topic]).is_err();
                 }
                 let every = if left { MEMBER_REFRESH_INTERVAL_AFTER_LEAVING } else { MEMBER_REFRESH_INTERVAL };
-                if moved.swap(false, Ordering::Relaxed) || refreshed_at.elapsed() >= every {
-                    publish_members(Members::fetch(&consumer, &config.owners_group), &members_sender);
+                if refresh.as_ref().is_none_or(JoinHandle::is_finished) && (moved.swap(false, Ordering::Relaxed) || refreshed_at.elapsed() >= every) {
+                    refresh = refresh_members(Arc::clone(&consumer), config.owners_group.clone(), members_sender.clone());
                     refreshed_at = Instant::now();
                 }
             }
+            drop(refresh.map(JoinHandle::join));
         });
         let thread = thread.map_err(|fault| JoinGroupError(fault.to_string()))?;
         Ok(Self {
@@ -194,6 +200,25 @@ impl Drop for OwnerGroup {
             error!(target: LOG_TARGET, "the consumer group thread panicked");
         }
     }
+}
+
+/// Joins the group again after [`OwnerGroup::leave`]. The old assignment is stale until its watchers are next notified.
+pub fn rejoin(group: &OwnerGroup) {
+    group.is_leaving.store(false, Ordering::Relaxed);
+}
+
+/// Fetches the members on another thread. That takes seconds while any broker is silent, and the group's own thread
+/// must notice a rebalance or a loss of contact at once.
+fn refresh_members(
+    consumer: Arc<BaseConsumer<GroupListener>>,
+    group: String,
+    members: watch::Sender<Option<Members>>,
+) -> Option<JoinHandle<()>> {
+    let refresh = move || publish_members(Members::fetch(&consumer, &group), &members);
+    let spawned = std::thread::Builder::new().name("usher-members".to_owned()).spawn(refresh);
+    spawned
+        .inspect_err(|error| warn!(target: LOG_TARGET, %error, "cannot start a thread to list the writers"))
+        .ok()
 }
 
 /// Publishes the group's members. After an error, the last known list remains.

@@ -11,6 +11,7 @@ use uuid::Uuid;
 use super::brokers::{self, Coordinator};
 use super::faults::Victim;
 use super::pauses::metric_total;
+use crate::failures::broken_host::host::Host;
 use crate::support::events::TOPIC_SETTING;
 use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
@@ -41,7 +42,9 @@ impl Machine {
 }
 
 pub(super) struct Cluster {
-    roles: RoleProcesses,
+    pub(super) roles: RoleProcesses,
+    /// The machine of each `command` instance.
+    pub(super) hosts: [Host; 2],
     second_projector: Process,
     pub(super) deployment: Deployment,
     stack: Stack,
@@ -58,13 +61,18 @@ impl Cluster {
         let mut deployment = Deployment::on_servers(&stack.addresses()).await.with_events_topic();
         deployment.configure(&[("USHER_KAFKA__SESSION_TIMEOUT_MS", "1500".to_owned())]);
         let mut roles = RoleProcesses::start(&deployment, 0).await;
-        for group_id in (COMMAND_GROUP_IDS..).take(2) {
+        let hosts = [Host::new(), Host::new()];
+        for (group_id, host) in (COMMAND_GROUP_IDS..).zip(&hosts) {
             let group = format!("--regid={group_id}");
             let wrapper = if has_group_ids { &["setpriv", &group, "--keep-groups"][..] } else { &["env"] };
-            roles.commands.push(Process::start_via(wrapper, &["command"], &deployment.environment));
+            roles.commands.push(Process::start_via(
+                wrapper,
+                &["command"],
+                &host.environment(&deployment.environment),
+            ));
         }
         let second_projector = Process::start(&["projector"], &deployment.environment);
-        Self { roles, second_projector, deployment, stack }
+        Self { roles, hosts, second_projector, deployment, stack }
     }
 
     pub(super) fn projectors(&self) -> [&Process; 2] {
@@ -110,11 +118,41 @@ impl Cluster {
         }
     }
 
+    /// Waits until each `command` instance owns half of the partitions.
+    pub(super) async fn wait_for_balance(&self) {
+        let is_balanced = async || {
+            let mut owned_by_second = 0;
+            for [opening] in (0..PARTITIONS).map(Self::new_openings_in) {
+                owned_by_second += self.roles.owner_index(&opening).await;
+            }
+            owned_by_second == PARTITIONS as usize / 2
+        };
+        Wait::DEFAULT.every_ms(500).until("the instances to share the partitions", is_balanced).await;
+    }
+
     pub(super) fn new_openings<const N: usize>(&self) -> [String; N] {
+        Self::new_openings_in(PARTITION)
+    }
+
+    pub(super) fn new_openings_in<const N: usize>(partition: u32) -> [String; N] {
         let names = std::iter::repeat_with(|| format!("sale-{}", Uuid::new_v4().simple()));
         let mut names =
-            names.filter(|name| partition_of(&OpeningId::new(name).unwrap(), PARTITIONS) == PARTITION);
+            names.filter(|name| partition_of(&OpeningId::new(name).unwrap(), PARTITIONS) == partition);
         [(); N].map(|()| names.next().unwrap())
+    }
+
+    /// Finds a partition whose leader is not the coordinator of the writers' group. Returns it with these two brokers.
+    pub(super) fn leader_and_other_coordinator(&self) -> (u32, Victim, Victim) {
+        let any_broker = self.broker_address(1);
+        let coordinator = brokers::coordinator(
+            any_broker,
+            Coordinator::Group,
+            self.deployment.setting("USHER_KAFKA__GROUP"),
+        );
+        let partitions = brokers::partitions(any_broker, Some(&self.deployment.topic)).unwrap();
+        let found = (0..).zip(partitions).find(|(_, state)| state.leader != coordinator);
+        let (partition, state) = found.expect("one broker must not lead everything");
+        (partition, self.broker(state.leader), self.broker(coordinator))
     }
 
     fn server(&self, name: &str, address: &str) -> Victim {
@@ -126,7 +164,7 @@ impl Cluster {
         Victim { group_id, broker: Some(id), ..self.server(&format!("kafka-{id}"), self.broker_address(id)) }
     }
 
-    fn command(&self, index: usize) -> Victim {
+    pub(super) fn command(&self, index: usize) -> Victim {
         let (process, group_id) =
             (&self.roles.commands[index], COMMAND_GROUP_IDS + u32::try_from(index).unwrap());
         Victim {

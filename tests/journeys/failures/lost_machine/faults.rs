@@ -53,24 +53,32 @@ impl Fault {
                 InjectedFault::Paused(pids)
             }
             Self::DropPackets => {
-                assert!(
-                    std::env::var_os(OWN_NETWORK_VARIABLE).is_some(),
-                    "the machine's firewall must not change"
-                );
-                // Drop on input, because a sender learns at once of a packet that is dropped on output.
-                let marking =
-                    group_id.map(|id| format!("meta skgid {id} meta mark set 1;")).unwrap_or_default();
-                let rules = format!(
-                    "table inet fault {{ \
-                     chain sent {{ type filter hook output priority 0; {marking} }}; \
-                     chain received {{ type filter hook input priority 0; \
-                     meta mark 1 drop; tcp dport {port} drop; tcp sport {port} drop; }}; }}"
-                );
-                run("nft", &[&rules]);
-                InjectedFault::PacketsDropped
+                let own_sockets = group_id.map(|id| format!("meta skgid {id}"));
+                drop_packets(
+                    own_sockets.into_iter().chain([format!("tcp dport {port}"), format!("tcp sport {port}")]),
+                )
             }
         }
     }
+}
+
+/// Drops only the packets that `client` sends to `server`.
+pub(super) fn cut_link(client: &Victim, server: &Victim) -> InjectedFault {
+    drop_packets([format!("meta skgid {} tcp dport {}", client.group_id.unwrap(), server.port)])
+}
+
+/// Drops the packets that match any of these nftables expressions.
+fn drop_packets(matches: impl IntoIterator<Item = String>) -> InjectedFault {
+    assert!(std::env::var_os(OWN_NETWORK_VARIABLE).is_some(), "the machine's firewall must not change");
+    // Drop on input, because a sender learns at once of a packet that is dropped on output.
+    let marking: String = matches.into_iter().map(|packets| packets + " meta mark set 1; ").collect();
+    let rules = format!(
+        "table inet fault {{ \
+         chain sent {{ type filter hook output priority 0; {marking} }}; \
+         chain received {{ type filter hook input priority 0; meta mark 1 drop; }}; }}"
+    );
+    run("nft", &[&rules]);
+    InjectedFault::PacketsDropped
 }
 
 impl Drop for InjectedFault {

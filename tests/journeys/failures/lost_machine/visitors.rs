@@ -7,7 +7,7 @@ use uuid::Uuid;
 
 use crate::support::crowd::AcknowledgedCommand;
 
-const DEADLINE_S: u32 = 20;
+pub(super) const DEADLINE_S: u32 = 20;
 
 #[derive(Debug, Clone, Copy, PartialEq, PartialOrd)]
 enum Stage {
@@ -62,7 +62,7 @@ pub(super) struct VisitorsAtEveryStage {
 
 impl VisitorsAtEveryStage {
     /// Schedules the openings `sale` and `lobby` through `api`, and brings the visitors to their stages.
-    pub(super) async fn arrive(api: &ApiClient, sale: &str, lobby: &str) -> Self {
+    pub(super) async fn arrive(api: &ApiClient, sale: &str, lobby: &str, deadline_s: u32) -> Self {
         let [sale, lobby] =
             [sale, lobby].map(|opening| ApiClient { opening: opening.to_owned(), ..api.clone() });
         lobby.schedule_in(LONG_LOBBY_S, 10, 1).await;
@@ -73,7 +73,7 @@ impl VisitorsAtEveryStage {
         in_lobby.join(&lobby).await;
         sale.schedule_in(0, 10, 4).await;
         let policy =
-            json!({"enter_within_s": DEADLINE_S, "stay_for_s": DEADLINE_S, "hold_for_s": DEADLINE_S});
+            json!({"enter_within_s": deadline_s, "stay_for_s": deadline_s, "hold_for_s": deadline_s});
         let changed = sale.patch("/policy", OPERATOR_KEY, policy).await;
         assert_eq!(changed.status, 200, "{changed:?}");
         let mut buyers = Vec::new();

@@ -85,6 +85,11 @@ impl<T> Partition<T> {
                         target: PARTITION, partition = self.id, tenure = report.tenure, n = report.n, %reason,
                         "this instance has lost the partition"
                     );
+                    if report.outcome.is_ok() {
+                        self.rivals.record_foreign_records(self.confirmed_state.position + 1, now);
+                    } else {
+                        self.recovery.lift_limits();
+                    }
                     self.end_tenure(now);
                 }
                 Progress::Over => {}

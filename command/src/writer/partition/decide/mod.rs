@@ -131,14 +131,15 @@ impl<T> Partition<T> {
         }
         let Some(mut submitted) = self.with_hashes(submitted) else { return };
         let opening = submitted.opening.clone();
+        let decide = self.decider;
         let chained = self.working_copy(&opening);
         submitted.request.now = now.max(chained.last_at);
-        let mut decision = chained.opening.decide(&submitted.request);
+        let mut decision = decide(&submitted.reply_to, &chained.opening, &submitted.request);
         if let Err(refusal) = &decision
             && let Some(command) = Opening::command_to_make_room(&submitted.request, refusal)
             && self.try_timer_command(&opening, command, now)
         {
-            decision = self.working_copy(&opening).opening.decide(&submitted.request);
+            decision = decide(&submitted.reply_to, &self.working_copy(&opening).opening, &submitted.request);
         }
         let sent = self.tenure.sent();
         let (n, as_of, outcome) = match decision {
@@ -245,6 +246,9 @@ impl<T> Partition<T> {
         let numbering = request.command.drawn().map(|drawn| Arc::clone(&drawn.numbering));
         let affects_beacon =
             matches!(*event, Event::LobbyClosed(_) | Event::DrawHeld(_) | Event::OpeningClosed(_));
+        if let Event::VisitorsAdmitted(admitted) = &*event {
+            self.renewal.record_admission(admitted.enter_by);
+        }
         let by_visitor = matches!(request.actor, Actor::Visitor(_));
         let envelope =
             EventEnvelope { command_id: request.id, digest: request.digest, event, by_visitor, numbering };

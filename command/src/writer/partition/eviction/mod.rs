@@ -52,7 +52,7 @@ impl<T> Partition<T> {
             self.eviction_queue.note_success();
             changes.push(PresenceChange { opening, what: vec![PresenceChangeKind::Rests] });
         }
-        if !changes.is_empty() && self.is_serving() {
+        if !changes.is_empty() && (self.is_serving() || self.renewal.is_seamless()) {
             self.outputs.push(Output::Changed(changes, self.confirmed_state.position));
         }
     }

@@ -62,6 +62,9 @@ impl<T> Partition<T> {
         if self.is_serving() || self.replay.is_halted() {
             return;
         }
+        if let Some(newest) = records.last() {
+            self.check_clock_against_record(newest.stored.appended_at, now);
+        }
         if self.replay.verify_snapshot(&records, &self.confirmed_state).is_err() {
             self.discard_snapshot();
         }

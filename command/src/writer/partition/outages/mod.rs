@@ -4,12 +4,14 @@
 //! takes the partition over again before it runs another timer.
 
 mod recovery;
+mod renewal;
 mod silence;
 
 use tracing::warn;
 use usher_events::time::Timestamp;
 
 pub(super) use self::recovery::Recovery;
+pub(super) use self::renewal::Renewal;
 pub(super) use self::silence::LogSilence;
 use super::Partition;
 use super::log_target::OWNERSHIP;
@@ -35,8 +37,27 @@ impl<T> Partition<T> {
         if self.recovery.begin_after_pause(since) {
             let seconds = now.ms_since(since) / 1_000;
             warn!(target: OWNERSHIP, partition = self.id, seconds, "the writer was paused; extending deadlines");
+            self.look_for_successor(now, random);
             self.advance_ownership(now, random);
         }
+    }
+
+    /// Like [`Self::on_pause`], for a pause that cannot have been the writer's own work. It counts however soon it
+    /// follows the last outage.
+    pub(super) fn on_suspension(&mut self, since: Timestamp, now: Timestamp, random: u64) {
+        if is_outage(since, now) {
+            self.recovery.lift_limits();
+            self.on_pause(since, now, random);
+        }
+    }
+
+    /// When the takeover must be repeated, because visitors are or were cut off.
+    pub(super) fn next_renewal_at(&self) -> Option<Timestamp> {
+        self.renewal.due_at().filter(|_| self.may_take_over())
+    }
+
+    pub(super) fn is_renewal_due(&self) -> bool {
+        self.next_renewal_at().is_some_and(|at| at <= self.now)
     }
 
     /// Reports that the log has not responded to a request for its end offset, which was made at `asked_at`.

@@ -37,6 +37,12 @@ impl Recovery {
         true
     }
 
+    /// Forgets the earlier takeovers, after a new interruption that they cannot have caused.
+    pub(crate) fn lift_limits(&mut self) {
+        self.has_repeated_takeover = false;
+        self.outage_ended_at = None;
+    }
+
     /// Ends the recovery with the takeover that was sent at `sent_at`, and has just been read back. Returns false, at
     /// most once, if the takeover must be repeated instead.
     pub(crate) fn try_finish(&mut self, sent_at: Timestamp, now: Timestamp) -> bool {

@@ -21,6 +21,10 @@ impl LogSilence {
         self.unconfirmed_since.into_iter().chain(self.unreachable_since).min()
     }
 
+    pub(crate) fn is_long(&self, now: Timestamp) -> bool {
+        self.since().is_some_and(|since| now.ms_since(since) > HOLD_BACK_AFTER_MS)
+    }
+
     pub(crate) fn record_sent(&mut self, now: Timestamp) {
         self.unconfirmed_since.get_or_insert(now);
     }

@@ -105,8 +105,19 @@ impl TakeoverState {
     }
 
     /// The clock skew that the latest takeover shows, given the log's timestamp of its record.
-    pub(super) fn clock_skew_ms(&self, appended_at: Timestamp, now: Timestamp) -> i64 {
+    pub(crate) fn clock_skew_ms(&self, appended_at: Timestamp, now: Timestamp) -> i64 {
         start::clock_skew_ms(self.attempted_at, appended_at, now)
+    }
+
+    /// Follows a step of the clock, so that backoffs keep their length in monotonic time.
+    pub(crate) fn shift(&mut self, step_ms: i64) {
+        for time in [&mut self.contested_until, &mut self.attempted_at, &mut self.next_attempt_at] {
+            time.0 = time.0.saturating_add(step_ms);
+        }
+    }
+
+    pub(super) fn skip_backoff(&mut self) {
+        self.next_attempt_at = self.attempted_at;
     }
 
     /// Resets the backoff. Returns when the successful takeover was sent.

@@ -1,6 +1,7 @@
 //! Partition ownership: taking over, starting to serve, and ending a tenure.
 
 mod candidacy;
+mod rivals;
 
 use tracing::{debug, error, warn};
 use usher_events::event::{Event, WriterClaimed};
@@ -9,6 +10,7 @@ use usher_log::record::{Offset, Record};
 use usher_log::tenure;
 
 pub(super) use self::candidacy::TakeoverState;
+pub(super) use self::rivals::Rivals;
 use super::log_target::{OWNERSHIP, PARTITION};
 use super::{Output, Partition, Recovery};
 use crate::writer::{Owner, Reply, Takeover, start};
@@ -59,8 +61,10 @@ impl<T> Partition<T> {
         let expected = self.tenure.epoch().map(|epoch| epoch + self.tenure.sent() + 1);
         if self.is_serving() && expected.is_some_and(|expected| end > expected) {
             warn!(target: PARTITION, partition = self.id, end, "another writer has taken the partition over");
+            self.rivals.record_foreign_records(end, now);
             self.end_tenure(now);
         }
+        self.rivals.record_end(end, now);
         let unreachable_since = self.log_silence.record_reachable();
         self.end_silence(unreachable_since, now);
         self.advance_ownership(now, random);
@@ -77,14 +81,37 @@ impl<T> Partition<T> {
     }
 
     /// Whether this writer decides new commands. A writer that is releasing the partition, or must take it over again
-    /// after a pause, only finishes those in flight, because it would otherwise never become idle.
+    /// for an outage, only finishes those in flight, because it would otherwise never become idle.
     pub(super) fn is_deciding(&self) -> bool {
-        self.takeover_state.is_wanted() && self.is_serving() && !self.recovery.is_under_way()
+        self.takeover_state.is_wanted()
+            && self.is_serving()
+            && !self.recovery.is_under_way()
+            && !self.is_renewal_due()
+    }
+
+    /// Whether the partition is this instance's to take. Without contact with the consumer group, another instance's
+    /// takeover overrules the last assignment.
+    pub(super) fn may_take_over(&self) -> bool {
+        let is_replaced =
+            || self.foreign_takeover().is_some_and(|it| it.event.address != self.config.address);
+        self.takeover_state.next_attempt().is_some() && !(self.rivals.is_assignment_stale() && is_replaced())
+    }
+
+    /// Delays the next takeover of an instance that has not been running, so that it first hears from the log and the
+    /// consumer group.
+    pub(super) fn look_for_successor(&mut self, now: Timestamp, random: u64) {
+        if self.rivals.are_possible() {
+            self.takeover_state.defer(now, random);
+        }
     }
 
     /// When to send the next takeover, if one is needed and possible.
     pub(super) fn next_takeover_at(&self) -> Option<Timestamp> {
-        self.takeover_state.next_attempt().filter(|_| !self.tenure.is_active() && self.is_caught_up())
+        if self.tenure.is_active() || !self.is_caught_up() || !self.may_take_over() {
+            return None;
+        }
+        let earliest = self.rivals.earliest_takeover(self.confirmed_state.position, self.now)?;
+        Some(self.takeover_state.next_attempt()?.max(earliest))
     }
 
     /// Ends a tenure that decides no more commands once nothing is in flight, and starts a takeover that is due.
@@ -92,7 +119,8 @@ impl<T> Partition<T> {
         self.now = now;
         if self.is_serving() && !self.is_deciding() && self.pipeline.is_empty() {
             debug!(target: OWNERSHIP, partition = self.id, "ending the tenure");
-            self.end_tenure(now);
+            self.renewal.set_seamless(self.is_renewal_due() && !self.recovery.is_under_way());
+            self.close_tenure(now);
         }
         if self.next_takeover_at().is_some_and(|at| now >= at) {
             self.take_over(now, random);
@@ -107,12 +135,14 @@ impl<T> Partition<T> {
                     "the partition accepts no commands: restore the original draw key, in draw.keys or as `draw.key`"
                 );
             }
+            self.interrupt_renewal();
             return self.takeover_state.back_off(now, random);
         }
         self.recovery.begin(now);
+        self.renewal.record_takeover(now);
         let stamp = self.tenure.take_over(self.takeover_state.start_attempt(now, random));
         let takeover = WriterClaimed {
-            at: now,
+            at: self.takeover_time(now),
             address: self.config.address.clone(),
             version: env!("CARGO_PKG_VERSION").to_owned(),
             partitions: self.config.partitions,
@@ -135,6 +165,7 @@ impl<T> Partition<T> {
     /// Handles a takeover record that was read from the log.
     pub(super) fn on_takeover_folded(&mut self, appended_at: Timestamp, now: Timestamp, random: u64) {
         if self.foreign_takeover().is_some() {
+            self.interrupt_renewal();
             if !self.tenure.is_active() {
                 self.recovery = Recovery::default();
             }
@@ -153,18 +184,19 @@ impl<T> Partition<T> {
         if !self.tenure.on_folded(self.confirmed_state.position, &self.confirmed_state.cursor) {
             return;
         }
-        let takeover = self.confirmed_state.takeover.as_ref();
-        let skew =
-            takeover.map_or(0, |takeover| self.takeover_state.clock_skew_ms(takeover.appended_at, now));
-        if skew > start::MAX_CLOCK_SKEW_MS {
-            let fault = "clock skew between this instance and the log is too large";
-            if self.outputs.set_error(Some(fault.to_owned())) {
-                error!(target: OWNERSHIP, partition = self.id, skew_ms = skew, fault, "not serving");
-            }
+        let Some(takeover) = &self.confirmed_state.takeover else { return self.end_tenure(now) };
+        let logged_at = takeover.event.at;
+        if !self.check_clock_against_takeover(takeover.appended_at, now) {
+            self.takeover_state.defer(now, 0);
             return self.end_tenure(now);
         }
         self.outputs.set_error(None);
         let sent_at = self.takeover_state.record_success();
+        if logged_at != sent_at {
+            // This takeover has only checked the clock. The next one carries the time, and extends the deadlines.
+            self.takeover_state.skip_backoff();
+            return self.end_tenure(now);
+        }
         if !self.recovery.try_finish(sent_at, now) {
             let seconds = now.ms_since(sent_at) / 1_000;
             warn!(target: OWNERSHIP, partition = self.id, seconds, "the takeover was slow; repeating it to extend deadlines");
@@ -191,6 +223,19 @@ impl<T> Partition<T> {
     /// Discards everything that is not durable. Commands whose callers are still waiting are decided again, in a later
     /// tenure or by another instance.
     pub(super) fn end_tenure(&mut self, now: Timestamp) {
+        self.renewal.set_seamless(false);
+        self.close_tenure(now);
+    }
+
+    /// Stops acting as the owner between two tenures.
+    fn interrupt_renewal(&mut self) {
+        if self.renewal.is_seamless() {
+            self.renewal.set_seamless(false);
+            self.announce_owner();
+        }
+    }
+
+    fn close_tenure(&mut self, now: Timestamp) {
         self.tenure.end();
         if !self.config.rules.latch {
             return;
@@ -209,11 +254,12 @@ impl<T> Partition<T> {
 
     /// Publishes the owner. If it is another instance, redirects the waiting commands to it.
     pub(super) fn announce_owner(&mut self) {
+        if self.is_serving() || !self.may_take_over() {
+            self.renewal.set_seamless(false);
+        }
         let owner = match self.foreign_takeover() {
-            _ if self.is_serving() => Owner::Me,
-            Some(takeover) if self.takeover_state.next_attempt().is_none() => {
-                Owner::Other(takeover.event.address.as_str().into())
-            }
+            _ if self.is_serving() || self.renewal.is_seamless() => Owner::Me,
+            Some(takeover) if !self.may_take_over() => Owner::Other(takeover.event.address.as_str().into()),
             _ => Owner::Nobody,
         };
         self.outputs.set_owner(&owner);

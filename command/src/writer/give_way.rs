@@ -1,0 +1,141 @@
+//! Decides when an instance that cannot serve leaves the writers' consumer group, and when it joins again.
+//!
+//! The last member never leaves, and the others wait for a sign that the trouble is over. So trouble that all
+//! instances share does not move the partitions back and forth.
+
+use std::time::{Duration, Instant};
+
+use usher_log::record::Offset;
+use usher_reach::backoff::Backoff;
+
+use super::partition::{ClockCheck, PartitionHealth};
+
+/// A shorter interruption is an ordinary failover of a broker.
+const MAX_INTERRUPTION: Duration = Duration::from_secs(15);
+/// The longest backoff. An instance that stays in the group for this long starts again with the shortest.
+const MAX_BACKOFF: Duration = Duration::from_mins(10);
+const BACKOFF: Backoff = Backoff::new(Duration::from_secs(10), MAX_BACKOFF).with_jitter(1.0, 1.5);
+/// How long the list of members may take to show that this instance has left.
+const MEMBERS_LAG: Duration = Duration::from_secs(2);
+/// How long to stay after finding the group empty. The jitter keeps all instances from leaving together again.
+const MIN_STAY: Backoff = Backoff::new(Duration::from_secs(30), MAX_BACKOFF).with_jitter(1.0, 2.0);
+
+/// Why an instance has given way.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+pub enum Trouble {
+    /// A takeover has shown that its clock is wrong.
+    #[error(
+        "its clock differs from Kafka's by more than 2 s: check time synchronisation here and on the brokers"
+    )]
+    Clock,
+    /// It could not serve this partition for too long.
+    #[error(
+        "it could not serve partition {0}: see its earlier messages, and check its connection to each broker"
+    )]
+    Partition(usize),
+}
+
+/// What an instance knows at one moment.
+#[derive(Debug, Clone, Copy)]
+pub struct Surroundings<'a> {
+    /// The health of each partition, in order.
+    pub partitions: &'a [PartitionHealth],
+    /// The group's size, or `None` if it is unknown.
+    pub member_count: Option<usize>,
+    /// Whether the leaders of all partitions respond.
+    pub is_log_reachable: bool,
+}
+
+impl Surroundings<'_> {
+    /// Whether this instance's clock has failed a check, and passed none. Otherwise one broker's may be wrong instead.
+    pub fn is_clock_wrong(&self) -> bool {
+        let has = |result| self.partitions.iter().any(|health| health.clock == result);
+        has(ClockCheck::Failed) && !has(ClockCheck::Passed)
+    }
+}
+
+/// One instance's decision to be in the group or not.
+#[derive(Debug, Default)]
+pub struct GiveWay {
+    interrupted_since: Vec<Option<Instant>>,
+    absence: Option<Absence>,
+    absence_count: u32,
+    /// Until when this instance stays in the group after its last absence.
+    stay_until: Option<Instant>,
+}
+
+#[derive(Debug)]
+struct Absence {
+    trouble: Trouble,
+    since: Instant,
+    backoff: Duration,
+    /// The partition that could not be served, and its position then.
+    partition: usize,
+    position: Offset,
+    was_log_unreachable: bool,
+}
+
+impl GiveWay {
+    /// Returns why this instance must be outside the group now, if it must. `random` is from 0 to 1.
+    pub fn decide(&mut self, surroundings: Surroundings<'_>, now: Instant, random: f64) -> Option<Trouble> {
+        if let Some(absence) = &mut self.absence {
+            absence.was_log_unreachable |= !surroundings.is_log_reachable;
+            if surroundings.member_count == Some(0) && now - absence.since >= MEMBERS_LAG {
+                self.rejoin(now + MIN_STAY.jittered(self.absence_count, random));
+            } else if absence.is_over(surroundings, now) {
+                self.rejoin(now);
+            }
+        } else if let Some((partition, trouble)) = self.find_trouble(surroundings, now) {
+            if self.stay_until.is_some_and(|until| now > until + MAX_BACKOFF) {
+                self.absence_count = 0;
+            }
+            self.absence = Some(Absence {
+                trouble,
+                since: now,
+                backoff: BACKOFF.jittered(self.absence_count, random),
+                partition,
+                position: surroundings.partitions[partition].position,
+                was_log_unreachable: false,
+            });
+        }
+        self.absence.as_ref().map(|absence| absence.trouble)
+    }
+
+    fn rejoin(&mut self, stay_until: Instant) {
+        *self =
+            Self { absence_count: self.absence_count + 1, stay_until: Some(stay_until), ..Self::default() };
+    }
+
+    /// Finds a partition that another member might serve better.
+    fn find_trouble(&mut self, surroundings: Surroundings<'_>, now: Instant) -> Option<(usize, Trouble)> {
+        let Surroundings { partitions, member_count, .. } = surroundings;
+        let has_peers = member_count.is_some_and(|count| count > 1);
+        self.interrupted_since.resize(partitions.len(), None);
+        for (since, health) in self.interrupted_since.iter_mut().zip(partitions) {
+            *since = (has_peers && health.is_interrupted).then(|| since.unwrap_or(now));
+        }
+        if self.stay_until.is_some_and(|until| now < until) {
+            return None;
+        }
+        self.interrupted_since.iter().enumerate().find_map(|(partition, since)| {
+            let duration = now - (*since)?;
+            if partitions[partition].clock == ClockCheck::Failed {
+                return Some((partition, Trouble::Clock));
+            }
+            (duration >= MAX_INTERRUPTION).then_some((partition, Trouble::Partition(partition)))
+        })
+    }
+}
+
+impl Absence {
+    fn is_over(&self, surroundings: Surroundings<'_>, now: Instant) -> bool {
+        let health = &surroundings.partitions[self.partition];
+        let has_improved = match self.trouble {
+            Trouble::Clock => health.clock != ClockCheck::Failed,
+            Trouble::Partition(_) => self.was_log_unreachable || health.position > self.position,
+        };
+        surroundings.is_log_reachable
+            && !surroundings.is_clock_wrong()
+            && now - self.since >= if has_improved { self.backoff } else { MAX_BACKOFF }
+    }
+}
