@@ -141,3 +141,29 @@ tests:
         exp_samples:
           - { labels: '{alertname="RedisFull"}', value: 1 }
           - { labels: '{alertname="PostgresFull"}', value: 1 }
+
+  - name: cut-off visitors, unreachable owners and wrong clocks alert, but a short absence from the group does not
+    interval: 1m
+    input_series:
+      - series: usher_visitors_cut_off
+        values: "0 0 0 0 1"
+      - series: usher_owner_unreachable_seconds{owner="http://10.0.0.7:8081"}
+        values: "0 0 0 0 20"
+      - series: usher_writer_outside_group
+        values: "0 1 0 1 1"
+      - series: usher_clock_steps_total
+        values: "0 0 1 1 1"
+      - series: usher_log_ahead_seconds
+        values: "0 0 0 0 32400"
+    promql_expr_test:
+      - expr: count(ALERTS{alertstate="firing"}) or vector(0)
+        eval_time: 1m
+        exp_samples: [{ labels: "{}", value: 0 }]
+      - expr: count by (alertname, owner) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - { labels: '{alertname="VisitorsCutOff"}', value: 1 }
+          - { labels: '{alertname="OwnerUnreachable", owner="http://10.0.0.7:8081"}', value: 1 }
+          - { labels: '{alertname="WriterOutsideGroup"}', value: 1 }
+          - { labels: '{alertname="ClockStepped"}', value: 1 }
+          - { labels: '{alertname="LogAhead"}', value: 1 }

@@ -16,6 +16,37 @@ groups:
         annotations:
           summary: "No command has succeeded in partition {{ $labels.partition }} for 30 seconds"
           do: "Its sales have stopped. Read /health/ready of every `command`, and check Kafka."
+      - alert: VisitorsCutOff
+        expr: max(usher_visitors_cut_off) > 0
+        labels: { severity: page }
+        annotations:
+          summary: "Waiting visitors have stopped reaching usher"
+          do: "Check the proxy, the CDN and the network. Their turns and holds are kept for ten minutes at most."
+      - alert: OwnerUnreachable
+        expr: max by (owner) (usher_owner_unreachable_seconds) > 0
+        labels: { severity: page }
+        annotations:
+          summary: "The `command` at {{ $labels.owner }} does not respond to its peers"
+          do: "Check the network and its `http.advertise`, or stop it so that another instance takes over."
+      - alert: WriterOutsideGroup
+        expr: usher_writer_outside_group > 0
+        for: 1m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} has given way, or cannot reach the writers' group"
+          do: "Its /health/ready names the cause."
+      - alert: ClockStepped
+        expr: increase(usher_clock_steps_total[10m]) > 0
+        labels: { severity: page }
+        annotations:
+          summary: "The clock of {{ $labels.instance }} has jumped"
+          do: "Check its time synchronisation. usher follows the new time after five minutes."
+      - alert: LogAhead
+        expr: max(usher_log_ahead_seconds) > 0
+        labels: { severity: page }
+        annotations:
+          summary: "The log has records from the future"
+          do: "A clock is or was wrong, and admissions may have stopped. See docs/operate/clock.md."
       - alert: ViewStandsStill
         expr: max by (projection) (usher_projection_still_seconds) > 60
         for: 1m

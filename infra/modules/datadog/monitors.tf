@@ -29,6 +29,36 @@ locals {
       above = 30
       text  = "No command has succeeded in a partition for 30 seconds, so its sales have stopped. Read /health/ready of every `command`, and check Kafka."
     }
+    visitors-cut-off = {
+      page  = true
+      query = "max(last_1m):max:usher.visitors_cut_off{${local.env}}"
+      above = 0
+      text  = "Waiting visitors have stopped reaching usher. Check the proxy, the CDN and the network. Their turns and holds are kept for ten minutes at most."
+    }
+    owner-unreachable = {
+      page  = true
+      query = "max(last_1m):max:usher.owner_unreachable_seconds{${local.env}} by {owner}"
+      above = 0
+      text  = "The `command` at {{owner.name}} does not respond to its peers. Check the network and its `http.advertise`, or stop it so that another instance takes over."
+    }
+    writer-outside-group = {
+      page  = false
+      query = "min(last_1m):max:usher.writer_outside_group{${local.env}}"
+      above = 0
+      text  = "An instance has given way, or cannot reach the writers' group. Its /health/ready names the cause."
+    }
+    clock-stepped = {
+      page  = true
+      query = "sum(last_10m):sum:usher.clock_steps.count{${local.env}}.as_count()"
+      above = 0
+      text  = "The clock of an instance has jumped. Check its time synchronisation. usher follows the new time after five minutes."
+    }
+    log-ahead = {
+      page  = true
+      query = "max(last_1m):max:usher.log_ahead_seconds{${local.env}}"
+      above = 0
+      text  = "The log has records from the future. A clock is or was wrong, and admissions may have stopped. See docs/operate/clock.md."
+    }
     view-stands-still = {
       page  = true
       query = "min(last_2m):max:usher.projection_still_seconds{${local.env}} by {projection}"

@@ -60,6 +60,11 @@ MONITORS = {
     "load balancer errors": ("httpcode_elb_5xx", "> 30", True),
     "queue stalled": ("queues_stalled", "> 0", True),
     "partition stalled": ("partition_stalled_seconds", "> 30", True),
+    "visitors cut off": ("visitors_cut_off", "> 0", True),
+    "owner unreachable": ("owner_unreachable_seconds", "> 0", True),
+    "writer outside group": ("writer_outside_group", "> 0", False),
+    "clock stepped": ("clock_steps", "> 0", True),
+    "log ahead": ("log_ahead_seconds", "> 0", True),
     "view stands still": ("projection_still_seconds", "> 60", True),
     "view behind": ("projection_lag", "> 10000", False),
     "rule broken": ("rules_broken", "> 0", True),
@@ -162,9 +167,9 @@ def monitors() -> dict[str, dict[str, Any]]:
     return {name.removeprefix("usher-prod: "): it for name, it in root("prod").by("name", "datadog_monitor").items()}
 
 
-@pytest.mark.promise("23 monitors notify Slack", "their monitors are 15 minutes behind")
+@pytest.mark.promise("28 monitors notify Slack", "their monitors are 15 minutes behind")
 def test_datadog_monitors_notify_slack_and_have_the_listed_thresholds_and_paging(monitors: dict[str, Any]) -> None:
-    assert len(monitors) == 23 and set(monitors) == set(MONITORS) and monitors["queue stalled"]["notify_no_data"]
+    assert len(monitors) == 28 and set(monitors) == set(MONITORS) and monitors["queue stalled"]["notify_no_data"]
     for name, monitor in monitors.items():
         assert "@slack-example-tickets" in monitor["message"]
         assert monitor["evaluation_delay"] == 900 if ":aws." in monitor["query"] else not monitor["evaluation_delay"]

@@ -64,6 +64,22 @@ function bypassAlarm({ watch: monitor }) {
   );
 }
 
+/** Whether any instance reports a problem with `part` of its readiness.
+ * @param {SaleContext} sale @param {string} part */
+const isReported = ({ watch }, part) => watch.instances.some(({ unwell }) => unwell?.includes(part));
+
+/** @type {Alarm} */
+const visitorsCutOffAlarm = (sale) =>
+  isReported(sale, "visitors") && { name: "cut-off", says: messages.cutOff, more: messages.cutOffDetail };
+
+/** @type {Alarm} */
+const clockStepAlarm = (sale) =>
+  isReported(sale, "clock") && { name: "clock", says: messages.clockStep, more: messages.clockStepDetail };
+
+/** @type {Alarm} */
+const logAheadAlarm = (sale) =>
+  isReported(sale, "log-time") && { name: "clock", says: messages.logAhead, more: messages.logAheadDetail };
+
 /** @type {Alarm} */
 const untrustedProxyAlarm = ({ watch: monitor }) =>
   monitor.instances.some((instance) => instance.proxy) && {
@@ -73,13 +89,9 @@ const untrustedProxyAlarm = ({ watch: monitor }) =>
   };
 
 /** @type {Alarm} */
-const noAddressesAlarm = ({ watch: monitor }) =>
-  Boolean(monitor.policy?.max_per_source) &&
-  monitor.instances.some((instance) => instance.unwell.includes("sources")) && {
-    name: "no-addresses",
-    says: messages.noAddresses,
-    more: messages.noAddressesDetail,
-  };
+const noAddressesAlarm = (sale) =>
+  Boolean(sale.watch.policy?.max_per_source) &&
+  isReported(sale, "sources") && { name: "no-addresses", says: messages.noAddresses, more: messages.noAddressesDetail };
 
 /** @type {Alarm} */
 function admissionsStuckAlarm(sale) {
@@ -206,9 +218,11 @@ const deviceClockAlarm = ({ watch: { instances, serverAheadMs: skewMs } }) =>
 export function activeAlarm(sale) {
   const alarms = [
     noDataAlarm,
+    visitorsCutOffAlarm,
     bypassAlarm,
     untrustedProxyAlarm,
     admissionsStuckAlarm,
+    clockStepAlarm,
     serverClockAlarm,
     receiverFailingAlarm,
     deadLettersAlarm,
@@ -217,6 +231,7 @@ export function activeAlarm(sale) {
     noAddressesAlarm,
     soldOutAlarm,
     longPauseAlarm,
+    logAheadAlarm,
     deviceClockAlarm,
   ];
   return alarms.map((alarm) => alarm(sale)).find(Boolean) || null;

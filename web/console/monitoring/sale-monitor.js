@@ -3,6 +3,7 @@
 
 import { ignoreApiError } from "../shell/api-client.js";
 import { Flow } from "../flow.js";
+import { seatsLeft } from "../hall/seats-left.js";
 import { paceOf, soldOverTime } from "./pace.js";
 import { listedShowingsParam } from "../showings/showing-search.js";
 import { SourceReport } from "../sources/source-report.js";
@@ -32,7 +33,7 @@ export class SaleMonitor {
   sources = new SourceReport();
   /** The latest response of `/flow`. @type {Schemas["FlowDocument"] | null} */
   flowing = null;
-  /** @type {{total: SalesFigures & {bookings: number}, showings: ShowingSales[]} | null} */
+  /** @type {{total: SalesFigures & {bookings: number}, seats_left?: number, showings: ShowingSales[]} | null} */
   sales = null;
   /** @type {Record<string, Schemas["ViewDocument"] & {ageMs: number, end: number, since: number}>} */
   views = {};
@@ -174,7 +175,7 @@ export class SaleMonitor {
   get pace() {
     return paceOf(
       this.#salesByMinute,
-      this.sales?.total ?? this.#shell.status.seats,
+      { ...(this.sales?.total ?? this.#shell.status.seats), free: seatsLeft(this.#shell) },
       this.#shell.status,
       this.#shell.now(),
     );

@@ -5,6 +5,13 @@ export const en = {
   /** @param {string} time */
   noData: (time) => `No data since ${time}.`,
   noDataDetail: "The figures shown are out of date.",
+  cutOff: "Visitors cannot reach the server.",
+  cutOffDetail:
+    "Ask your administrator to check the proxy and the network. Turns and holds are kept for up to 10 minutes.",
+  clockStep: "A server's clock has jumped.",
+  clockStepDetail: "Sales keep the old time for 5 minutes.",
+  logAhead: "Some records are dated in the future.",
+  logAheadDetail: "A server's clock is or was wrong. Admissions may stop.",
   allRefused: "All visitors are being refused.",
   allRefusedDetail: "The proxy hides their addresses.",
   noAddresses: "The limit per address is not working.",

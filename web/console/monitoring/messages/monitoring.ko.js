@@ -5,6 +5,12 @@
 export const ko = {
   noData: (time) => `${time}부터 현황을 받지 못했습니다.`,
   noDataDetail: "표시된 수치는 최신이 아닙니다.",
+  cutOff: "방문자가 서버에 접속하지 못하고 있습니다.",
+  cutOffDetail: "관리자에게 프록시와 네트워크 점검을 요청하세요. 입장 순서와 선점은 최대 10분 동안 유지됩니다.",
+  clockStep: "서버 시계가 갑자기 바뀌었습니다.",
+  clockStepDetail: "판매는 5분 동안 기존 시각을 따릅니다.",
+  logAhead: "미래 시각으로 저장된 기록이 있습니다.",
+  logAheadDetail: "서버 시계가 틀렸거나 틀린 적이 있습니다. 입장이 멈출 수 있습니다.",
   allRefused: "모든 방문자가 거절되고 있습니다.",
   allRefusedDetail: "프록시가 주소를 가려 모두 한 사람으로 보입니다.",
   noAddresses: "주소별 한도가 적용되지 않고 있습니다.",
