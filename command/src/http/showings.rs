@@ -9,6 +9,7 @@ use usher_events::prices::Prices;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::body::{IdempotencyKey, Json, Path};
 use usher_http::problem::Problem;
+use usher_opening::internal::decide_if_unsold;
 use usher_opening::{Command, ShowingPatch};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -17,6 +18,7 @@ use super::callers::{BoxOffice, Operator};
 use super::openapi::ShowingResponse;
 use super::openings::{deserialize_present, deserialize_present_time};
 use super::{SharedState, response};
+use crate::writer::CustomDecision;
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new().routes(routes!(add_showing, change_showing)).routes(routes!(change_seats))
@@ -160,6 +162,10 @@ struct ShowingChanges {
     /// Prices for new holds. They override the plan's and replace earlier overrides; `{}` restores the plan's.
     /// Existing holds and bookings keep their prices.
     prices: Option<Prices>,
+    /// True refuses the change if a seat is held or booked. Instances before 0.6.0 refuse this field: try again after
+    /// the upgrade, and never without it.
+    #[schema(value_type = bool, required = false)]
+    only_if_unsold: Option<bool>,
 }
 
 /// Update, reschedule or cancel a showing, or change its hall or prices.
@@ -173,7 +179,7 @@ struct ShowingChanges {
     responses(
         (status = 200, description = "The current showing", body = ShowingResponse),
         (status = 404, description = "Problem `unknown-opening`, `unknown-showing` or `unknown-plan`"),
-        (status = 409, description = "Problem `hall-in-use` identifies a seat that the new plan does not preserve"),
+        (status = 409, description = "Problem `hall-in-use` identifies a seat that the new plan does not preserve; `seats-taken` names a seat that fails `only_if_unsold`"),
         (status = 422, description = "Problem `id-reused`")
     )
 )]
@@ -196,6 +202,7 @@ async fn change_showing(
         region,
         external_id,
         prices,
+        only_if_unsold,
     } = body;
     let prices = prices.map(Prices::normalized);
     let patch = ShowingPatch {
@@ -211,9 +218,10 @@ async fn change_showing(
         external_id,
         prices,
     };
-    response::created_as_ok(
-        state.decide(opening, Some(id), actor, Command::ChangeShowing { showing, patch }).await,
-    )
+    let command = Command::ChangeShowing { showing, patch };
+    let decision = (only_if_unsold == Some(true)).then(|| CustomDecision::new(decide_if_unsold));
+    let reply = state.submit_with(&opening, Some(id), actor, command, decision)?.await;
+    response::created_as_ok(response::respond(&opening, state.writers.partition_of(&opening), reply))
 }
 
 /// Seats to put on sale or to block.

@@ -22,7 +22,30 @@ use crate::{
 /// When some blocked seats of a showing go on sale.
 pub(crate) type SaleStart = (Timestamp, ShowingIndex);
 
+fn why_taken(state: SeatState) -> Option<SeatProblem> {
+    match state {
+        SeatState::Held => Some(SeatProblem::Held),
+        SeatState::Booked => Some(SeatProblem::Booked),
+        SeatState::Free | SeatState::Blocked => None,
+    }
+}
+
 impl Inventory {
+    /// Refuses if a seat of the showing is held or booked, and names the first.
+    pub(crate) fn check_no_seat_taken(&self, at: ShowingIndex) -> Result<(), Refusal> {
+        let mut states = (0..).map(SeatIndex::new).zip(&self.showing_seats(at).states);
+        let Some((index, why)) = states.find_map(|(index, state)| Some((index, why_taken(*state)?))) else {
+            return Ok(());
+        };
+        let conflicts =
+            self.seat_ids(at, &[index]).into_iter().map(|seat| SeatConflict { seat, why }).collect();
+        Err(Refusal::SeatsTaken {
+            showing: self.showing_id(at),
+            conflicts,
+            alternative: Alternative::from(None),
+        })
+    }
+
     /// Takes free seats off sale, all or none. Listed seats that were due to go on sale later become
     /// permanently blocked.
     pub(crate) fn block(
@@ -36,11 +59,7 @@ impl Inventory {
         check_text("reason", reason)?;
         let (at, indexes) = self.require_seats(showing, seats)?;
         let conflict = |(seat, index): (&SeatId, &SeatIndex)| {
-            let why = match self.showing_seats(at).states[index.position()] {
-                SeatState::Held => SeatProblem::Held,
-                SeatState::Booked => SeatProblem::Booked,
-                SeatState::Free | SeatState::Blocked => return None,
-            };
+            let why = why_taken(self.showing_seats(at).states[index.position()])?;
             Some(SeatConflict { seat: seat.clone(), why })
         };
         let conflicts: Vec<SeatConflict> = seats.iter().zip(&indexes).filter_map(conflict).collect();

@@ -5,7 +5,8 @@ use usher_events::plan::Showing;
 
 use super::fixtures::*;
 use super::{Command, Refusal, Scenario, at, given};
-use crate::{Alternative, SeatConflict, SeatProblem, ShowingPatch};
+use crate::internal::decide_if_unsold;
+use crate::{Alternative, Decision, SeatConflict, SeatProblem, ShowingPatch};
 
 fn change_showing_command(patch: ShowingPatch) -> Command {
     Command::ChangeShowing { showing: showing_id(EVENING_SHOWING), patch }
@@ -38,6 +39,26 @@ fn seats_blocked_event(names: &[&str]) -> Event {
         kept: Vec::new(),
     }
     .into()
+}
+
+#[test]
+fn a_change_only_if_unsold_is_refused_while_a_seat_is_held_or_booked() {
+    let cancel_if_unsold = |scenario: &Scenario| {
+        let request = scenario.when(cancel_showing()).request;
+        decide_if_unsold(&scenario.opening, &request)
+    };
+    let taken = |why| Refusal::SeatsTaken {
+        showing: showing_id(EVENING_SHOWING),
+        conflicts: vec![SeatConflict { seat: seats(&["A1"]).remove(0), why }],
+        alternative: Alternative::from(None),
+    };
+    let held = given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1"]));
+    assert_eq!(cancel_if_unsold(&held), Err(taken(SeatProblem::Held)));
+    let mut booked = held;
+    booked.execute(confirm(1, 1, "p-1"));
+    assert_eq!(cancel_if_unsold(&booked), Err(taken(SeatProblem::Booked)));
+    booked.execute(cancel(1));
+    assert!(matches!(cancel_if_unsold(&booked), Ok(Decision::Accepted(_))));
 }
 
 #[test]
