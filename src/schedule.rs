@@ -1,33 +1,30 @@
 //! `usher schedule`: imports a schedule file into an opening's JSON file, or into a published opening through the API,
 //! and writes templates for it.
 
-use std::collections::BTreeMap;
+mod api;
+mod next_opening;
+
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use std::time::Duration;
 
-use axum::http::{Method, Request, StatusCode, header};
+use axum::http::StatusCode;
 use clap::{Args, Subcommand};
-use futures::{StreamExt, TryStreamExt, stream};
-use secrecy::{ExposeSecret, SecretString};
-use serde::Deserialize;
-use serde_json::{Map, Value, json};
+use secrecy::SecretString;
+use serde_json::Value;
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
+use usher_import::internal::{ImportContext, PlannedImport, TemplateError, check_time_zone};
 use usher_import::schedule::{
-    ImportFiles, ImportTarget, OpeningContent, ScheduleAnswers, ScheduleError, ScheduleImport,
-    TemplateLanguage,
+    ImportFiles, ImportTarget, OpeningContent, ScheduleAnswers, ScheduleError, TemplateLanguage,
 };
-use usher_reach::fetch::{FetchError, Fetcher};
+use usher_reach::fetch::FetchError;
 use usher_text::terminal::{fail, print};
 use usher_text::text_file;
-use uuid::Uuid;
 
-const MAX_RESPONSE_BYTES: usize = 128 * 1024 * 1024;
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
-const MAX_CONCURRENT_REQUESTS: usize = 8;
+use self::api::Api;
+use self::next_opening::BlockedSeats;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum ScheduleCommand {
@@ -48,8 +45,8 @@ struct OpeningArgs {
     /// A published opening.
     #[arg(long, value_name = "ID", requires = "url")]
     opening: Option<OpeningId>,
-    /// URL of the usher server that hosts the opening.
-    #[arg(long, requires = "opening")]
+    /// URL of the usher server that hosts the opening. An import into a draft uses it to check the other openings.
+    #[arg(long)]
     url: Option<String>,
 }
 
@@ -74,6 +71,15 @@ pub(crate) struct ImportArgs {
     /// Make the changes, instead of only listing them.
     #[arg(long)]
     apply: bool,
+    /// Fail, and change nothing, if there is a warning.
+    #[arg(long)]
+    strict: bool,
+    /// Give the draft the halls, current prices and rules of this opening. What the draft has already stays.
+    #[arg(long, value_name = "ID", requires = "url", conflicts_with = "opening")]
+    from: Option<OpeningId>,
+    /// What to do with the seats that staff have blocked in the opening of --from.
+    #[arg(long, requires = "from")]
+    blocked_seats: Option<BlockedSeats>,
     #[command(flatten)]
     answers: ScheduleAnswers,
     #[command(flatten)]
@@ -100,6 +106,21 @@ enum CommandError {
     Refused(String, StatusCode, String),
     #[error("the response is not usher's; check --url: {0}")]
     Response(#[from] serde_json::Error),
+    #[error("--time-zone: {0}")]
+    TimeZone(#[from] TemplateError),
+    #[error("nothing was changed, because --strict allows no warnings\n{0}")]
+    Strict(String),
+    #[error(
+        "these seats are blocked in the earlier opening:{0}\n    block them again: --blocked-seats keep\n    \
+         put them on sale: --blocked-seats release"
+    )]
+    BlockedSeats(String),
+    #[error("{0}: a seat has just been held or booked, so this showing was left as it is")]
+    JustSold(String),
+    #[error(
+        "{0}: usher before 0.6.0 cannot check that this showing is unsold, so it was left as it is; upgrade first"
+    )]
+    OlderServer(String),
     #[error("{0}\nThe schedule may be imported in part. Run the same command again to import the rest.")]
     Interrupted(Box<Self>),
 }
@@ -109,7 +130,7 @@ impl ScheduleCommand {
         let key = config.auth.operator_key;
         let result = match self {
             Self::Import(args) => match &args.opening.draft {
-                Some(draft) => import_into_draft(draft, &args),
+                Some(draft) => import_into_draft(key, draft, &args).await,
                 None => import_into_published(key, &args).await,
             },
             Self::Template(args) => write_templates(key, &args).await,
@@ -118,13 +139,33 @@ impl ScheduleCommand {
     }
 }
 
-fn output(import: &ScheduleImport, args: &ImportArgs) -> String {
-    let outcome = match (import.is_empty(), args.apply) {
+/// Describes the import, or fails if `--strict` forbids it. `unchecked` has warnings about checks that could not run.
+fn output(planned: &PlannedImport, unchecked: &[String], args: &ImportArgs) -> Result<String, CommandError> {
+    let preview = &planned.import.preview;
+    let warnings =
+        String::from_iter(unchecked.iter().chain(&planned.warnings).map(|text| format!("warning: {text}\n")));
+    if args.strict && !warnings.is_empty() {
+        return Err(CommandError::Strict(format!("{preview}{}", warnings.trim_end())));
+    }
+    let outcome = match (planned.import.is_empty(), args.apply) {
         (true, _) => "Nothing to import.",
         (false, true) => "Imported.",
         (false, false) => "Nothing was changed. Add --apply to import.",
     };
-    format!("{}{outcome}\n", import.preview)
+    // Scripts read the totals and the outcome from the last two lines.
+    let (lines, totals) = preview.split_at(preview.trim_end().rfind('\n').map_or(0, |at| at + 1));
+    Ok(format!("{lines}{warnings}{totals}{outcome}\n"))
+}
+
+fn timestamp(value: &Value) -> Option<Timestamp> {
+    usher_events::time::rfc3339::deserialize(value.clone()).ok()
+}
+
+impl OpeningArgs {
+    fn published(&self, key: SecretString) -> Result<(Api, &OpeningId), CommandError> {
+        let (url, opening) = self.url.as_ref().zip(self.opening.as_ref()).ok_or(CommandError::NoTarget)?;
+        Ok((Api::new(url, key)?, opening))
+    }
 }
 
 fn file_error(file: &Path, cause: impl std::fmt::Display) -> CommandError {
@@ -140,9 +181,13 @@ fn read_draft(file: &Path) -> Result<(Value, OpeningContent), CommandError> {
 }
 
 async fn write_templates(key: SecretString, args: &TemplateArgs) -> Result<String, CommandError> {
+    check_time_zone(args.time_zone.as_deref())?;
     let content = match &args.opening.draft {
         Some(draft) => read_draft(draft)?.1,
-        None => OpeningApi::new(&args.opening, key)?.content().await?.0,
+        None => {
+            let (api, opening) = args.opening.published(key)?;
+            api.content(opening).await?.0
+        }
     };
     let templates = content.templates(args.language, args.time_zone.as_deref(), Timestamp::now());
     let files = [("schedule.csv".to_owned(), templates.schedule)].into_iter().chain(templates.prices);
@@ -159,12 +204,26 @@ async fn write_templates(key: SecretString, args: &TemplateArgs) -> Result<Strin
     Ok(output)
 }
 
-fn import_into_draft(file: &Path, args: &ImportArgs) -> Result<String, CommandError> {
+async fn import_into_draft(
+    key: SecretString,
+    file: &Path,
+    args: &ImportArgs,
+) -> Result<String, CommandError> {
     let (mut draft, content) = read_draft(file)?;
-    let import = content.import_into(ImportTarget::Draft, &args.files, &args.answers, Timestamp::now())?;
-    let output = output(&import, args);
-    if args.apply && !import.is_empty() {
-        import.apply_to_draft(&mut draft)?;
+    let mut context = ImportContext { closes_at: timestamp(&draft["closes_at"]), ..ImportContext::default() };
+    let mut unchecked = Vec::new();
+    if let Some(url) = &args.opening.url {
+        let api = Api::new(url, key)?;
+        context.other_openings = api.other_openings(None, &mut unchecked).await;
+        if let Some(earlier) = &args.from {
+            context.earlier_halls = next_opening::halls(&api, earlier, args.blocked_seats).await?;
+            draft["policy"] = next_opening::policy(&api, earlier, &draft["policy"]).await?;
+        }
+    }
+    let planned = context.plan(content, ImportTarget::Draft, &args.files, &args.answers, Timestamp::now())?;
+    let output = output(&planned, &unchecked, args)?;
+    if args.apply && !planned.import.is_empty() {
+        planned.import.apply_to_draft(&mut draft)?;
         replace_file(file, &format!("{draft:#}\n")).map_err(|cause| file_error(file, cause))?;
     }
     Ok(output)
@@ -181,118 +240,27 @@ fn replace_file(file: &Path, text: &str) -> std::io::Result<()> {
 }
 
 async fn import_into_published(key: SecretString, args: &ImportArgs) -> Result<String, CommandError> {
-    let api = OpeningApi::new(&args.opening, key)?;
-    let (content, bookings) = api.content().await?;
-    let import = content.import_into(
+    let (api, opening) = args.opening.published(key)?;
+    let status = api.read(opening, "?compact=true").await?;
+    let mut unchecked = Vec::new();
+    let context = ImportContext {
+        closes_at: timestamp(&status["closes_at"]),
+        other_openings: api.other_openings(Some(opening), &mut unchecked).await,
+        ..ImportContext::default()
+    };
+    let (content, bookings) = api.content(opening).await?;
+    let planned = context.plan(
+        content,
         ImportTarget::Published(bookings),
         &args.files,
         &args.answers,
         Timestamp::now(),
     )?;
-    let output = output(&import, args);
+    let output = output(&planned, &unchecked, args)?;
     if args.apply {
-        api.apply(import).await.map_err(|error| CommandError::Interrupted(error.into()))?;
+        api.apply(opening, &planned.requests)
+            .await
+            .map_err(|error| CommandError::Interrupted(error.into()))?;
     }
     Ok(output)
-}
-
-#[derive(Deserialize)]
-struct Sales {
-    showings: Vec<ShowingSales>,
-}
-
-#[derive(Deserialize)]
-struct ShowingSales {
-    showing: String,
-    bookings: u64,
-    booked: u64,
-    held: u64,
-}
-
-struct OpeningApi {
-    fetcher: Fetcher,
-    url: String,
-    key: SecretString,
-}
-
-impl OpeningApi {
-    fn new(args: &OpeningArgs, key: SecretString) -> Result<Self, CommandError> {
-        let (url, opening) = args.url.as_ref().zip(args.opening.as_ref()).ok_or(CommandError::NoTarget)?;
-        if key.expose_secret().is_empty() {
-            return Err(CommandError::NoKey);
-        }
-        Ok(Self {
-            fetcher: Fetcher::new()?,
-            url: format!("{}/v1/openings/{opening}", url.trim_end_matches('/')),
-            key,
-        })
-    }
-
-    async fn send(&self, method: Method, path: &str, body: Option<Value>) -> Result<Value, CommandError> {
-        let url = format!("{}{path}", self.url);
-        let authorization = format!("Bearer {}", self.key.expose_secret());
-        let mut request =
-            Request::builder().method(method).uri(&url).header(header::AUTHORIZATION, authorization);
-        if body.is_some() {
-            request = request
-                .header(header::CONTENT_TYPE, "application/json")
-                .header("idempotency-key", Uuid::new_v4().to_string());
-        }
-        let request = request.body(body.map(|body| body.to_string()).unwrap_or_default().into())?;
-        match self.fetcher.send(request, MAX_RESPONSE_BYTES, REQUEST_TIMEOUT).await {
-            Ok((status, body)) if status.is_success() => Ok(serde_json::from_slice(&body)?),
-            Ok((status, body)) => {
-                let problem: Value = serde_json::from_slice(&body).unwrap_or_default();
-                let cause = problem["detail"].as_str().or(problem["title"].as_str()).unwrap_or_default();
-                Err(CommandError::Refused(url, status, cause.to_owned()))
-            }
-            Err(error) => Err(CommandError::Fetch(url, error)),
-        }
-    }
-
-    /// Returns the opening, and the number of bookings of each showing.
-    async fn content(&self) -> Result<(OpeningContent, BTreeMap<String, u64>), CommandError> {
-        let mut listing = self.send(Method::GET, "/showings", None).await?;
-        let showings =
-            serde_json::from_value(listing.get_mut("showings").map(Value::take).unwrap_or_default())?;
-        let mut content = OpeningContent { showings, ..OpeningContent::default() };
-        for name in content.plans_in_use() {
-            let plan = self.send(Method::GET, &format!("/plans/{name}"), None).await?;
-            let plan = json!({"seating": plan["seating"], "details": plan["details"]});
-            content.plans.insert(name, serde_json::from_value(plan)?);
-        }
-        let sales: Sales = serde_json::from_value(self.send(Method::GET, "/sales", None).await?)?;
-        let bookings = sales.showings.iter().map(|it| (it.showing.clone(), it.bookings)).collect();
-        let sold = sales.showings.into_iter().map(|it| (it.showing, it.booked + it.held));
-        content.sold = sold.filter(|(_, seats)| *seats > 0).collect();
-        Ok((content, bookings))
-    }
-
-    /// Applies the import. Existing showings are cancelled and changed before new ones are added, so that a new showing
-    /// never overlaps one that has yet to move.
-    async fn apply(&self, import: ScheduleImport) -> Result<(), CommandError> {
-        let cancel = |id: &str| (id.to_owned(), Map::from_iter([("cancelled".to_owned(), true.into())]));
-        let cancelled = import.removed_showings().map(cancel).collect();
-        for (name, plan) in import.new_plans {
-            self.send(Method::PUT, &format!("/plans/{name}"), Some(serde_json::to_value(plan)?)).await?;
-        }
-        for (method, showings) in [
-            (Method::PATCH, cancelled),
-            (Method::PATCH, import.changed_showings),
-            (Method::PUT, import.new_showings),
-        ] {
-            let requests = stream::iter(showings).map(async |(id, body)| {
-                self.send(method.clone(), &format!("/showings/{id}"), Some(body.into())).await
-            });
-            let responses: Vec<Value> = requests.buffered(MAX_CONCURRENT_REQUESTS).try_collect().await?;
-            // Wait for the view, so that an immediately following import finds these showings. All `as_of` tokens are
-            // from one partition and differ only in the trailing offset, so the latest one sorts last by length and
-            // then by text.
-            let tokens = responses.iter().filter_map(|response| response["as_of"].as_str());
-            if let Some(as_of) = tokens.max_by_key(|token| (token.len(), *token)) {
-                self.send(Method::GET, &format!("/showings?after={as_of}"), None).await?;
-            }
-        }
-        Ok(())
-    }
 }

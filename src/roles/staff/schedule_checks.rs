@@ -13,7 +13,10 @@ use usher_events::time::Timestamp;
 use usher_http::auth::{Keys, Right};
 use usher_http::body::{LARGE_LIMIT_BYTES, Query};
 use usher_http::problem::Problem;
-use usher_import::schedule::{OptionsAndAnswers, Programme, ScheduleCheck, TemplateLanguage, Templates};
+use usher_import::internal::{ProgrammeCheck, TemplateError, checked_templates};
+use usher_import::schedule::{
+    OptionsAndAnswers, Programme, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates,
+};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -29,6 +32,7 @@ struct ScheduleChecksState {
 pub(super) fn routes(keys: Keys) -> OpenApiRouter {
     OpenApiRouter::new()
         .routes(routes!(check_schedule))
+        .routes(routes!(check_programme))
         .routes(routes!(schedule_templates))
         .with_state(ScheduleChecksState { keys, check_lock: Arc::default() })
 }
@@ -77,6 +81,45 @@ async fn check_schedule(
     checking.await.map_err(Problem::internal)?
 }
 
+/// An opening, and the showings to add to it.
+#[derive(Deserialize, utoipa::ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({
+    "programme": {"halls": [{"plan": "hall-1", "name": "Hall 1"}], "closes_at": "2036-03-01T15:00:00Z"},
+    "showings": [{"showing": "premiere", "title": "Paper Moons", "plan": "hall-1", "starts_at": "2036-03-02T10:00:00Z"}]
+}))]
+struct ProgrammeCheckBody {
+    programme: Programme,
+    /// The new showings. One whose `band` is the empty string gets its hall's current prices.
+    #[serde(default)]
+    showings: Vec<ScheduledShowing>,
+}
+
+/// Check new showings as an import would, and get each hall's current prices. Changes nothing.
+#[utoipa::path(
+    post, path = "/v1/programme-checks", tag = "console",
+    security(("operator" = [])),
+    request_body = ProgrammeCheckBody,
+    responses((status = 200, description = "Checked", body = ProgrammeCheck))
+)]
+async fn check_programme(
+    State(checks): State<ScheduleChecksState>,
+    _: Query<NoParams>,
+    request: Request,
+) -> Result<Response, Problem> {
+    checks.keys.caller(request.headers())?.authorize(Right::Manage, None)?;
+    let check_guard = checks.check_lock.lock_owned().await;
+    let ProgrammeCheckBody { programme, showings } = read_json_body::<_, LARGE_LIMIT_BYTES>(request).await?;
+    check_size(&programme)?;
+    let checking = tokio::task::spawn_blocking(move || {
+        let _check_guard = check_guard;
+        let check = ProgrammeCheck::new(&programme, showings)
+            .ok_or_else(|| Problem::invalid("showings", "more showings than an opening can have"))?;
+        Ok(Json(check).into_response())
+    });
+    checking.await.map_err(Problem::internal)?
+}
+
 fn check_size(programme: &Programme) -> Result<(), Problem> {
     if programme.is_too_large() {
         return Err(Problem::invalid("programme", "more halls or showings than an opening can have"));
@@ -115,7 +158,13 @@ async fn schedule_templates(
     check_size(&programme)?;
     let writing = tokio::task::spawn_blocking(move || {
         let _check_guard = check_guard;
-        Json(Templates::new(&programme, language, time_zone.as_deref(), Timestamp::now())).into_response()
+        match checked_templates(&programme, language, time_zone.as_deref(), Timestamp::now()) {
+            Ok(templates) => Ok(Json(templates).into_response()),
+            Err(error @ TemplateError::UnknownTimeZone) => {
+                Err(Problem::invalid("time_zone", error.to_string()))
+            }
+            Err(error) => Err(Problem::invalid("programme", error.to_string())),
+        }
     });
-    writing.await.map_err(Problem::internal)
+    writing.await.map_err(Problem::internal)?
 }

@@ -96,6 +96,9 @@ async fn an_import_adds_a_hall_and_moves_a_showing_with_held_seats_only_when_tol
         (format!("/holds/{}", Uuid::new_v4()), json!({"showing": "hall-1-0314-1900", "seats": ["A1", "A2"]}));
     let hold = cinema.api.command(Method::PUT, &path, OPERATOR_KEY, Some(seats)).await;
     assert_eq!(hold.status, 201, "{hold:?}");
+    let cancellation = json!({"cancelled": true, "only_if_unsold": true});
+    let refused = cinema.api.patch("/showings/hall-1-0314-1900", OPERATOR_KEY, cancellation).await;
+    assert_eq!((refused.status, &refused.body["seats"][0]["why"]), (409, &json!("held")), "{refused:?}");
     cinema.wait_for_sales(&hold.as_of()).await;
     cinema.run("echo 'Winter Train,,Star Cinema,3관,2036-03-15,14:00,,' >> schedule.csv");
     let correction = documented("Importing into a published opening");
@@ -132,6 +135,35 @@ async fn the_template_imports_unchanged_and_an_edited_one_replaces_a_pulled_film
     assert_eq!(cinema.showing("hall-2-0315-1400").await["cancelled"], true);
     assert_ne!(cinema.showing("hall-2-0314-2230").await["cancelled"], true);
     assert_eq!(cinema.showing("hall-2-0315-1330").await["title"], "Summer Orchard");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_next_opening_gets_halls_rules_and_blocked_seats_and_only_strict_stops_at_a_repeated_showing() {
+    let _permit = machine::light_permit().await;
+    let cinema = Cinema::start().await;
+    cinema.publish().await;
+    let block = json!({"block": ["A1"], "reason": "broken"});
+    let blocked = cinema.api.patch("/showings/hall-2-0315-1400/seats", OPERATOR_KEY, block).await;
+    cinema.wait_for_sales(&blocked.as_of()).await;
+    let draft = || -> Value {
+        serde_json::from_slice(&std::fs::read(cinema.files.path().join("next.json")).unwrap()).unwrap()
+    };
+    let next = documented("Starting the next opening");
+    let failing = |script: String| cinema.run(&format!("! {{ {script}\n}} 2>&1"));
+
+    let question = failing(next.replace("--blocked-seats keep", ""));
+    assert!(question.contains("Hall 2, A1: broken"), "{question}");
+    cinema.run(&next);
+    assert_eq!(draft()["details"]["hall-2"]["blocked"]["A1"], "broken");
+    assert_eq!(draft()["policy"]["payment"], "none");
+    assert_eq!(draft()["showings"][0]["time_zone"], "Asia/Seoul");
+
+    let repeated = next.replace("import next.csv", "import schedule.csv");
+    let warning = "warning: seats could be sold twice, because the opening `march`";
+    assert!(failing(repeated.clone()).contains(warning));
+    assert_eq!(draft()["showings"], Value::Null);
+    let output = cinema.run(&repeated.replace("--strict", ""));
+    assert!(output.contains(warning) && output.ends_with("Imported.\n"), "{output}");
 }
 
 #[tokio::test]

@@ -326,6 +326,7 @@ async fn invalid_staff_requests_return_the_expected_problem_types() {
     let with_body = [
         "POST keys",
         "POST plan-checks",
+        "POST programme-checks",
         "POST schedule-checks",
         "POST schedule-templates",
         "POST rehearsals",
@@ -348,6 +349,7 @@ async fn invalid_staff_requests_return_the_expected_problem_types() {
         ("DELETE keys/operator", Value::Null, 409, "own-key"),
         ("DELETE keys/%00", Value::Null, 404, "not-found"),
         ("POST plan-checks", json!({"plan": "{}"}), 422, "invalid"),
+        ("POST schedule-templates", json!({"programme": {}, "time_zone": "Asia/Seol"}), 422, "invalid"),
         ("POST schedule-checks", json!({"schedule": "{}"}), 422, "invalid"),
         ("POST rehearsals", json!({"opening": []}), 422, "invalid"),
         ("POST rehearsals", json!({"opening": draft_opening("A"), "visitors": 5_001}), 422, "invalid"),

@@ -100,7 +100,7 @@ causes! {
         UnsupportedUnit => "amounts in `{}` are not supported: write them in full, and remove the unit",
     }
     Name {
-        UnknownName => "the plan has no category and no seat `{}`",
+        UnknownName => "the plan has no category and no seat `{}`. Its categories are: {}",
         AmbiguousName => "`{}` can be {} `{}` or {} `{}`: use the exact spelling, under the heading `category` or \
             `seat`",
         WhichSection => "`{}` can be seat `{}` or `{}`: add a `Section` column",
@@ -201,7 +201,7 @@ causes! {
         NoTimeZone => "the time zone is not known: expected one like Asia/Seoul",
         UnknownHall => "the opening has no hall `{}`: add it, or use one of {}",
         AmbiguousHall => "several halls are called `{}`: add a `Venue` column, or name the plan: {}",
-        UnpricedBand => "the band `{}` has no prices",
+        UnpricedBand => "the band `{}` has no prices. The bands with prices are: {}",
         UnpricedHall => "`{}` has seats without a price",
         ShowingTwice => "line {} has the same hall and start: remove or correct one",
         Overlap => "this showing overlaps the one in line {}, in the same hall",
@@ -222,8 +222,8 @@ impl Cause {
 
     /// Returns whether the error may mean that the table is laid out in a way that usher cannot read.
     pub(crate) fn concerns_layout(self) -> bool {
-        use ImportErrorKind::{Column, Name, Table, Twice};
-        matches!(self.kind(), Table | Column | Name | Twice)
+        use ImportErrorKind::{Amount, Column, Name, Table, Twice};
+        matches!(self.kind(), Table | Column | Name | Twice | Amount)
             || matches!(
                 self,
                 Self::NotASchedule

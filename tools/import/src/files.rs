@@ -226,6 +226,11 @@ impl ImportError {
         (self, candidates)
     }
 
+    /// Returns whether no answer resolves the error, while starting from a template would. Halls have no template.
+    pub(super) fn suggests_template(&self) -> bool {
+        self.file != InputFile::Plan && self.candidates.is_empty() && self.cause.concerns_layout()
+    }
+
     pub(super) fn at_line(self, line: usize) -> Self {
         Self { line: Some(line), ..self }
     }
@@ -235,6 +240,21 @@ impl ImportError {
         let values = values.into_iter().map(str::to_owned).collect();
         Self { path: Some(path), problem, values, ..Self::new(cause, &[]) }
     }
+}
+
+/// Lists the valid names for an error message, as many as fit into one of its values.
+pub(super) fn listed<'a>(names: impl Iterator<Item = &'a str>) -> String {
+    const MORE: &str = ", …";
+    let mut names = BTreeSet::from_iter(names).into_iter();
+    let mut list = names.next().unwrap_or("-").to_owned();
+    for name in names {
+        let longer = format!("{list}, {name}");
+        if longer.chars().count() + MORE.len() > MAX_VALUE_CHARS {
+            return list + MORE;
+        }
+        list = longer;
+    }
+    list
 }
 
 impl fmt::Display for ImportError {

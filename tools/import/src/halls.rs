@@ -134,7 +134,10 @@ pub(crate) fn read(
     mapping: &HallMapping,
     is_price_table: bool,
 ) -> Result<(Plan, IgnoredParts), Vec<ImportError>> {
-    let found = find_seats(sheet, mapping, is_price_table).map_err(|fault| vec![fault])?;
+    let found = find_seats(sheet, mapping, is_price_table).map_err(|fault| {
+        let is_futile = only_answer_finds_no_seat(&fault, sheet, mapping, is_price_table);
+        vec![if is_futile { ImportError::new(Cause::NotAHall, &[]) } else { fault }]
+    })?;
     let ParsedSeats { mut entries, stage_side, ignored_parts, mut errors } = found;
     if entries.len() > MAX_SEATS {
         return Err(vec![ImportError::new(
@@ -174,6 +177,21 @@ pub(crate) fn read(
     Ok((plan, ignored_parts))
 }
 
+fn only_answer_finds_no_seat(
+    question: &ImportError,
+    sheet: &Sheet,
+    mapping: &HallMapping,
+    is_price_table: bool,
+) -> bool {
+    let [answer] = &*question.candidates else { return false };
+    if question.cause != Cause::WhichHallColumn {
+        return false;
+    }
+    let mut answered = mapping.clone();
+    answered.plan_columns.push(answer.value.clone());
+    find_seats(sheet, &answered, is_price_table).is_ok_and(|found| found.entries.is_empty())
+}
+
 fn find_seats(
     sheet: &Sheet,
     mapping: &HallMapping,
@@ -186,7 +204,7 @@ fn find_seats(
         Some(found) => found?,
         None => list::read(&rows, SeatListColumns::detect(&rows, &mapping.plan_columns)?, is_price_table)?,
     };
-    if found.errors.is_empty() {
+    if found.errors.is_empty() && !found.entries.is_empty() {
         found.errors = notes::apply(&mut found.entries, &rows, &found.ignored_parts.lines, &marks);
     }
     Ok(found)

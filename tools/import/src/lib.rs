@@ -19,6 +19,17 @@ mod sheet;
 mod svg;
 mod text;
 
+/// For the other crates of the workspace. Any release may change these items.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::schedule::next_opening::EarlierHall;
+    pub use crate::schedule::opening::{ImportContext, PlannedImport};
+    pub use crate::schedule::other_openings::OtherOpening;
+    pub use crate::schedule::programme_check::ProgrammeCheck;
+    pub use crate::schedule::requests::{PlannedRequest, RequestMethod};
+    pub use crate::schedule::template::limits::{TemplateError, check_time_zone, checked_templates};
+}
+
 use std::fmt::Write as _;
 use std::io::{Read as _, Write as _};
 use std::path::{Path, PathBuf};
@@ -129,9 +140,7 @@ fn check_plan(file: &Path, svg: Option<&Path>, pricing: &PricingOptions) -> Resu
             table.filter(|_| faults.iter().all(|fault| fault.file == InputFile::Prices)).unwrap_or(file);
         let mut output =
             format!("{}: {} wrong", named.display(), count_with_noun(faults.len(), "thing is", "things are"));
-        let suggests_template = faults
-            .iter()
-            .any(|it| it.file == InputFile::Prices && it.candidates.is_empty() && it.cause.concerns_layout());
+        let suggests_template = faults.iter().any(ImportError::suggests_template);
         output.extend(faults.into_iter().map(describe_error));
         if suggests_template {
             output

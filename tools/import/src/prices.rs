@@ -34,7 +34,7 @@ use self::reader::PriceReader;
 use self::seats::SeatIndex;
 pub use self::unit::Unit;
 use super::cause::Cause;
-use super::files::{ImportError, ImportErrorKind, MappingCandidate, MappingField};
+use super::files::{ImportError, ImportErrorKind, MappingCandidate, MappingField, listed};
 pub use super::halls::HallMapping;
 use super::sheet::{self, DecodedFile, Sheet, is_hangul};
 pub use crate::deprecated::prices::*;
@@ -144,7 +144,14 @@ pub(super) struct PriceLine {
 
 /// A plan's categories and seats, indexed by normalised name. Empty while reading a table that names none.
 #[derive(Default)]
-struct PlanNames(HashMap<String, Vec<PriceTarget>>);
+struct PlanNames {
+    targets: HashMap<String, Vec<PriceTarget>>,
+    category_list: String,
+}
+
+fn category_list(plan: &Plan) -> String {
+    listed(plan.seating.categories.iter().map(|category| category.name.as_str()))
+}
 
 fn normalize_name(name: &str) -> String {
     let mut name = name.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase();
@@ -160,21 +167,22 @@ impl PlanNames {
         for one in categories.chain(seats) {
             names.entry(normalize_name(one.name())).or_default().push(one);
         }
-        Self(names)
+        Self { targets: names, category_list: category_list(plan) }
     }
 
     fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.targets.is_empty()
     }
 
     fn contains_name(&self, name: &str) -> bool {
-        !name.is_empty() && self.0.contains_key(&normalize_name(name))
+        !name.is_empty() && self.targets.contains_key(&normalize_name(name))
     }
 
     /// Finds the category or seat called `name`. The column's role and the exact spelling matter only if
     /// several match.
     fn find(&self, name: &str, column: ColumnRole) -> Result<PriceTarget, ImportError> {
-        let mut found: Vec<&PriceTarget> = self.0.get(&normalize_name(name)).into_iter().flatten().collect();
+        let mut found: Vec<&PriceTarget> =
+            self.targets.get(&normalize_name(name)).into_iter().flatten().collect();
         // A number matches only seats in a seat column and only categories in a category column, because seat 1 and
         // category 1 are unrelated. Any other name falls back to the other kind if the column's kind has no match.
         if name.bytes().all(|byte| byte.is_ascii_digit()) || found.iter().any(|one| one.fits_column(column)) {
@@ -185,7 +193,7 @@ impl PlanNames {
         }
         match found[..] {
             [one] => Ok(one.clone()),
-            [] => Err(ImportError::new(Cause::UnknownName, &[&name])),
+            [] => Err(ImportError::new(Cause::UnknownName, &[&name, &self.category_list])),
             [one, other, ..] => Err(ImportError::new(
                 Cause::AmbiguousName,
                 &[&name, &one.noun(), &one.name(), &other.noun(), &other.name()],

@@ -8,22 +8,29 @@ mod answers;
 mod cells;
 mod changes;
 mod columns;
+mod current_prices;
 mod halls;
 mod headings;
 mod implied;
 mod inputs;
 mod names;
-mod opening;
+pub(crate) mod next_opening;
+pub(crate) mod opening;
+pub(crate) mod other_openings;
 mod preview;
+pub(crate) mod programme_check;
+pub(crate) mod requests;
 mod rows;
 mod skipped;
-mod template;
+pub(crate) mod template;
 mod times;
+mod warnings;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 
 use serde::{Deserialize, Serialize};
+use usher_events::internal::business_day_at;
 use usher_events::plan::Titles;
 use usher_events::prices::Prices;
 use usher_events::time::{Timestamp, rfc3339};
@@ -34,8 +41,11 @@ use self::columns::Columns;
 use self::headings::known_headings;
 pub use self::inputs::ImportFiles;
 pub use self::opening::{ImportTarget, OpeningContent, ScheduleError, ScheduleImport};
+use self::other_openings::OtherOpening;
+use self::requests::PlannedRequest;
 use self::skipped::SkippedLines;
 pub use self::template::{TemplateLanguage, Templates};
+use self::warnings::Warning;
 use crate::cause::Cause;
 use crate::files::{ImportError, InputFile, MAX_ERRORS, MappingCandidate, MappingField};
 use crate::sheet::{self, BYTES_PER_MB, DecodedFile, Sheet};
@@ -162,6 +172,14 @@ pub struct Programme {
     /// instead of being resolved to prices.
     #[serde(default)]
     draft: bool,
+    /// When the sale ends. Showings that start later get a warning.
+    #[serde(default, with = "rfc3339::option")]
+    #[schema(value_type = Option<String>, format = DateTime)]
+    closes_at: Option<Timestamp>,
+    /// The other openings, including closed ones but no rehearsals. A showing gets a warning if one of them uses its
+    /// hall at the same time.
+    #[serde(default)]
+    other_openings: Vec<OtherOpening>,
 }
 
 impl Programme {
@@ -214,6 +232,17 @@ struct Hall {
     /// The prices of each band, which override the plan's. The empty name stands for the standard prices.
     #[serde(default)]
     bands: BTreeMap<String, Prices>,
+    /// The names of the `bands` that come from an earlier import. Using one gets a warning if it looks outdated.
+    #[serde(default)]
+    remembered_bands: BTreeSet<String>,
+    /// The standard prices of an earlier import. They apply only while the hall's showings still have them.
+    remembered_standard: Option<Prices>,
+    /// True if the plan has yet to be added to the opening.
+    #[serde(default)]
+    is_new: bool,
+    /// Set if the hall comes from an earlier opening.
+    #[serde(skip)]
+    origin: Option<next_opening::Origin>,
 }
 
 /// A showing, before or after an import.
@@ -251,6 +280,10 @@ pub struct ScheduledShowing {
 }
 
 impl ScheduledShowing {
+    fn day(&self) -> jiff::civil::Date {
+        business_day_at(self.starts_at, self.time_zone.as_deref())
+    }
+
     /// Returns whether the showing has no end, and starts too shortly before `at` to be over by then.
     fn is_probably_running_at(&self, at: Timestamp) -> bool {
         self.ends_at.is_none() && (0..ASSUMED_LENGTH_MS).contains(&at.ms_since(self.starts_at))
@@ -292,6 +325,19 @@ struct ScheduleLine {
     keeps_own_prices: bool,
 }
 
+impl ScheduleLine {
+    /// Returns whether the showing is as the row says after the import.
+    fn is_imported(&self) -> bool {
+        matches!(self.change, Change::New | Change::Changed | Change::Unchanged)
+    }
+
+    /// Returns whether the import makes the showing occupy its hall at a new time.
+    fn is_rescheduled(&self) -> bool {
+        self.change == Change::New
+            || self.fields.iter().any(|field| field.ends_with("_at") || *field == "cancelled")
+    }
+}
+
 /// A hall that the schedule names and the opening lacks.
 #[derive(Debug, Serialize, utoipa::ToSchema)]
 #[schema(as = ScheduleNewHall)]
@@ -320,6 +366,12 @@ pub struct ScheduleCheck {
     ignored_columns: Vec<String>,
     /// The first 1,000 errors and questions; empty if the file can be imported.
     faults: Vec<ImportError>,
+    /// What is allowed, but probably not intended.
+    #[schema(required = false)]
+    warnings: Vec<Warning>,
+    /// The requests that import the file into a published opening. Empty if there are `faults`.
+    #[schema(required = false)]
+    requests: Vec<PlannedRequest>,
 }
 
 impl ScheduleCheck {
@@ -338,6 +390,9 @@ impl ScheduleCheck {
     ) -> Self {
         let mut check = Self::read(file, options, answers, programme, now)
             .unwrap_or_else(|faults| Self { faults, ..Self::default() });
+        if check.faults.is_empty() && programme.is_published() {
+            check.requests = requests::for_import(&check, programme, options, answers);
+        }
         check.faults.truncate(MAX_ERRORS);
         check.faults.iter_mut().for_each(|error| error.file = InputFile::Schedule);
         check

@@ -72,7 +72,12 @@ impl Trials<'_> {
             return Err(obstacles.into_iter().min_by_key(Vec::len).unwrap_or_default());
         }
         let is_answerable = |error: &ImportError| {
-            !error.candidates.is_empty() || matches!(error.cause, Cause::NoCurrency | Cause::AmbiguousAmount)
+            match error.cause {
+                Cause::NoCurrency | Cause::AmbiguousAmount => true,
+                // The trial has chosen a column twice.
+                Cause::UnknownColumn => false,
+                _ => !error.candidates.is_empty(),
+            }
         };
         if errors.iter().all(is_answerable) { Ok(()) } else { Err(errors) }
     }

@@ -68,6 +68,15 @@ pub(super) fn table_columns<'a>(table: &'a PriceTable, names: &PlanNames) -> Vec
 
 type ColumnRefs<'a> = Vec<&'a Column<'a>>;
 
+/// The answer that each price column is a band. It is not offered for reduced prices, which visitors could then not
+/// choose.
+fn headings_as_bands(columns: &[&Column<'_>]) -> Option<MappingCandidate> {
+    let has_types =
+        columns.iter().any(|column| heading::mentions(column.heading, heading::REDUCED_TYPE_WORDS));
+    (!has_types || bands::split_headings(columns).is_some())
+        .then(|| MappingCandidate::new(MappingField::BandColumns, bands::IN_HEADINGS, "all, as price bands"))
+}
+
 /// The columns of a price table that hold names, prices, ticket types and currencies.
 pub(super) struct PriceLayout<'a> {
     pub(super) table: &'a PriceTable,
@@ -158,8 +167,15 @@ impl<'a> PriceLayout<'a> {
         if layout.ticket_type_column.is_some()
             && layout.price_headings()?.iter().any(|one| !one.ticket_type.is_empty())
         {
-            let error = ImportError::new(Cause::OnePriceColumn, &[]);
-            return Err(layout.ambiguity_error(MappingField::PriceColumns, error, &layout.price_columns));
+            let columns = &layout.price_columns;
+            let single = columns.iter().map(|column| column.to_mapping_candidate(MappingField::PriceColumns));
+            let candidates = layout
+                .types_as_bands()
+                .into_iter()
+                .chain(single)
+                .chain(headings_as_bands(columns).filter(|_| !layout.has_band_headings));
+            let error = ImportError::new(Cause::OnePriceColumn, &[]).with_candidates(candidates.collect());
+            return Err(error.at_line(layout.heading_line()));
         }
         let has_currencies = |column: &&Column<'_>| match column.role {
             ColumnRole::Currency => true,
@@ -194,6 +210,18 @@ impl<'a> PriceLayout<'a> {
         self.has_band_headings |= self.price_columns.is_empty()
             && amounts.len() > 1
             && bands::split_headings(&amounts).is_some_and(|all| all.iter().all(is_band_and_type));
+    }
+
+    /// The answer that the column of ticket types names bands instead. `일반` (standard), for example, can be either.
+    pub(super) fn types_as_bands(&self) -> Option<MappingCandidate> {
+        let is_type =
+            |cell: &&str| heading::ticket_type_words(cell).iter().any(|word| !bands::is_standard(word));
+        let column = self.ticket_type_column.filter(|column| !column.cells.iter().any(is_type))?;
+        let has_times = bands::is_band_heading(column.heading)
+            || column.cells.iter().any(|cell| bands::mentions_band(cell));
+        let label = format!("column `{}` names price bands", column.heading_or_number());
+        (has_times || self.price_columns.len() > 1)
+            .then(|| MappingCandidate::new(MappingField::BandColumns, column.index + 1, label))
     }
 
     fn add_band_columns(&mut self, is_band: impl Fn(&Column<'_>) -> bool) {
@@ -358,12 +386,7 @@ impl<'a> PriceLayout<'a> {
             let mut ranked = found.to_vec();
             ranked.sort_by_key(|column| default_type::rank(column.heading));
             let columns = ranked.iter().map(|column| column.to_mapping_candidate(MappingField::PriceColumns));
-            let may_be_bands = self.ticket_type_column.is_some() || bands::split_headings(found).is_some();
-            let as_bands = may_be_bands.then(|| MappingCandidate {
-                field: MappingField::BandColumns,
-                value: bands::IN_HEADINGS.to_owned(),
-                label: "all, as price bands".to_owned(),
-            });
+            let as_bands = headings_as_bands(found);
             let error = ImportError::new(Cause::WhichPrices, &[]);
             return error.with_candidates(columns.chain(as_bands).collect()).at_line(self.heading_line());
         };

@@ -35,6 +35,7 @@ fn label_key(text: &str, counter: char) -> String {
 }
 
 pub(super) struct SeatIndex<'a> {
+    category_list: String,
     /// Maps a row name and a seat's number or id to the matching seats, each with the index of its zone.
     seats: HashMap<(String, String), Vec<(usize, &'a SeatId)>>,
     /// Each zone's name, split into words for matching against a price table's floor and section cells.
@@ -57,7 +58,11 @@ impl<'a> SeatIndex<'a> {
                 }
             }
         }
-        Self { seats, zones: plan.seating.zones.iter().map(|zone| words(&zone.name)).collect() }
+        Self {
+            seats,
+            category_list: super::category_list(plan),
+            zones: plan.seating.zones.iter().map(|zone| words(&zone.name)).collect(),
+        }
     }
 
     /// Finds a seat. `sections` has the cells that name its floor and section, if there are any.
@@ -79,7 +84,7 @@ impl<'a> SeatIndex<'a> {
         let name = format!("{} {row} {seat}", sections.join(" "));
         match found[..] {
             [(_, id)] => Ok(PriceTarget::Seat(id.clone())),
-            [] => Err(ImportError::new(Cause::UnknownName, &[&name.trim()])),
+            [] => Err(ImportError::new(Cause::UnknownName, &[&name.trim(), &self.category_list])),
             [(_, one), (_, other), ..] => {
                 Err(ImportError::new(Cause::WhichSection, &[&name.trim(), one, other]))
             }

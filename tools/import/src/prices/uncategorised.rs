@@ -77,11 +77,13 @@ fn names_seats(column: &Column<'_>, reader: &PriceReader<'_>) -> bool {
 /// Asks about rows that may not be ticket types, such as `3D glasses`, because a seat could be bought at their price.
 fn check_types(layout: &PriceLayout<'_>, mapping: &TableMapping) -> Result<(), ImportError> {
     let Some(column) = layout.ticket_type_column else { return Ok(()) };
+    let as_bands = || layout.types_as_bands().filter(|_| mapping.type_column.is_none());
     for row in &layout.table.rows {
         let cell = row.cell(column.index);
         let skip = unused::skip_line_candidate(row.line, "no, skip this line");
         if bands::is_band_name(cell) {
-            return Err(ImportError::new(Cause::BandAmongTypes, &[&cell]).at_line(row.line));
+            let error = ImportError::new(Cause::BandAmongTypes, &[&cell]);
+            return Err(error.with_candidates(Vec::from_iter(as_bands())).at_line(row.line));
         }
         // `2 adults` is the price of a pair, while `65+ Senior` has an age.
         let is_bundle = cell.split(' ').next().is_some_and(|count| matches!(count.parse::<u8>(), Ok(2..10)));
@@ -91,7 +93,9 @@ fn check_types(layout: &PriceLayout<'_>, mapping: &TableMapping) -> Result<(), I
             let label = "yes, and so are all other lines";
             let accept = MappingCandidate::new(MappingField::TypeColumn, column.index + 1, label);
             let error = ImportError::new(Cause::TypeOrOther, &[&cell]);
-            return Err(error.with_candidates(vec![accept, skip]).at_line(row.line));
+            return Err(error
+                .with_candidates([accept, skip].into_iter().chain(as_bands()).collect())
+                .at_line(row.line));
         }
     }
     Ok(())

@@ -4,17 +4,19 @@
 mod decisions;
 mod omitted;
 mod overlaps;
+mod pricing;
 
 use std::collections::{HashMap, HashSet};
 
 use jiff::civil::Date;
-use jiff::tz::TimeZone;
 use usher_events::time::Timestamp;
 
-use super::halls::{BandNames, Halls, Location, Room, with_seat_prices};
+use super::current_prices::PriceHistories;
+use super::halls::{BandNames, Halls, Location, Room};
 use super::names::{hall_key, name_key, shortened, tidy, unique_id};
 use super::rows::Entry;
-use super::times::{LocalTimes, wall_clock};
+use super::times::{LocalTimes, named_zone, wall_clock};
+use super::warnings::Warnings;
 use super::{
     Change, MAX_SHOWINGS, Programme, ScheduleAnswers, ScheduleCheck, ScheduleLine, ScheduleOptions,
     ScheduledShowing,
@@ -44,6 +46,8 @@ pub(super) struct Comparison<'a> {
     answers: &'a ScheduleAnswers,
     halls: Halls<'a>,
     bands: BandNames,
+    histories: PriceHistories<'a>,
+    warnings: Warnings<'a>,
     /// The opening's showings in each physical hall, as indexes into `programme.showings`.
     by_room: HashMap<Room, Vec<usize>>,
     matched: HashSet<usize>,
@@ -70,6 +74,8 @@ impl<'a> Comparison<'a> {
             answers,
             halls,
             bands: BandNames::new(programme),
+            histories: PriceHistories::new(programme),
+            warnings: Warnings::new(programme),
             by_room,
             matched: HashSet::new(),
             ids: programme.showings.iter().map(|showing| showing.showing.clone()).collect(),
@@ -102,12 +108,14 @@ impl<'a> Comparison<'a> {
             }
             lines.push(line);
         }
-        let (removed, kept): (Vec<_>, Vec<_>) = self
-            .omitted(&rows, now)
+        let omitted = self.omitted(&rows, now);
+        self.warn_of_omitted_days(&rows, &omitted, now);
+        let (removed, kept): (Vec<_>, Vec<_>) = omitted
             .into_iter()
             .partition(|at| self.options.remove_omitted && self.is_removable(&self.programme.showings[*at]));
         self.matched.extend(&removed);
         self.check_overlaps(&rows, &lines, &kept);
+        self.warn_of_times(&lines, &removed);
         self.check_answered_ids();
         let added = lines.iter().filter(|it| it.change == Change::New).count();
         // In a published opening, a removed showing is only cancelled, so it still counts towards the limit.
@@ -125,8 +133,26 @@ impl<'a> Comparison<'a> {
             showings: lines,
             new_halls: self.halls.new,
             faults: self.errors,
+            warnings: self.warnings.finish(),
             ..ScheduleCheck::default()
         }
+    }
+
+    /// Checks the sale's end and the other openings. A draft is checked as a whole, because none of it is on sale yet.
+    fn warn_of_times(&mut self, lines: &[ScheduleLine], removed: &[usize]) {
+        let imported = || lines.iter().filter(|line| line.is_imported());
+        self.warnings.name_halls(&self.halls.new);
+        self.warnings.check_sale_end(imported().map(|line| &line.showing));
+        if self.programme.is_published() {
+            let moved = imported().filter(|line| line.is_rescheduled());
+            return self.warnings.check_other_openings(moved.map(|line| &line.showing));
+        }
+        let all = &self.programme.showings;
+        let listed = || imported().map(|line| &line.showing);
+        let replaced =
+            HashSet::<_>::from_iter(listed().chain(removed.iter().map(|at| &all[*at])).map(|it| &it.showing));
+        let rest = all.iter().filter(|old| !old.cancelled && !replaced.contains(&old.showing));
+        self.warnings.check_other_openings(listed().chain(rest));
     }
 
     fn report_once(&mut self, error: ImportError, entry: &Entry) {
@@ -152,8 +178,7 @@ impl<'a> Comparison<'a> {
             };
             let of_hall = location.neighbour.and_then(|showing| showing.time_zone.as_ref());
             let name = options.time_zone.as_ref().or(of_hall).or(only_zone).map_or("", String::as_str);
-            let zone = TimeZone::get(name).ok().filter(|zone| zone.iana_name().is_some());
-            let Some(zone) = zone else {
+            let Some(zone) = named_zone(name) else {
                 self.report_once(ImportError::new(Cause::NoTimeZone, &[]), entry);
                 continue;
             };
@@ -238,20 +263,6 @@ impl<'a> Comparison<'a> {
         ScheduleLine { keeps_own_prices, ..line(change, fields, showing) }
     }
 
-    /// Gives `showing` the prices of the row's band. Returns true if it keeps its own prices although the price table
-    /// has other standard prices, because the file has no band column to say which apply.
-    fn apply_prices(&mut self, showing: &mut ScheduledShowing, exists: bool, row: &Placed<'_>) -> bool {
-        let table = row.location.hall.and_then(|hall| Some((hall, hall.bands.get("")?)));
-        match (row.entry.band.as_deref(), table) {
-            (Some(band), _) if exists && self.bands.means_current(band) => {}
-            (Some(band), _) => self.apply_band(showing, band, row.entry),
-            (None, Some(_)) if showing.prices.is_empty() => self.apply_band(showing, "", row.entry),
-            (None, Some((hall, _))) => return !hall.has_band(&showing.prices, ""),
-            (None, None) => {}
-        }
-        false
-    }
-
     fn new_showing(
         &mut self,
         Placed { entry, location, zone, starts_at, .. }: &Placed<'_>,
@@ -276,18 +287,6 @@ impl<'a> Comparison<'a> {
             cancelled: false,
         }
     }
-
-    fn apply_band(&mut self, showing: &mut ScheduledShowing, written: &str, entry: &Entry) {
-        let band = self.bands.resolve(written);
-        if let Some(hall) = self.halls.with_plan(&showing.plan).filter(|_| !self.programme.draft) {
-            match hall.band_prices(&band) {
-                Some(_) if hall.has_band(&showing.prices, &band) => {}
-                Some(prices) => showing.prices = with_seat_prices(prices, &showing.prices),
-                None => self.report_once(ImportError::new(Cause::UnpricedBand, &[&band]), entry),
-            }
-        }
-        showing.band = Some(band);
-    }
 }
 
 /// A schedule has no seconds, so they are not a difference.
@@ -295,11 +294,15 @@ fn is_same_minute(one: Timestamp, other: Timestamp) -> bool {
     one.0.div_euclid(MINUTE_MS) == other.0.div_euclid(MINUTE_MS)
 }
 
-/// Applies a row's film, times and venue. Fields that the file does not provide keep their values.
+/// Applies a row's film, times and venue. Fields that the file does not provide keep their values, except that
+/// another film does not inherit the end.
 fn with_row(mut showing: ScheduledShowing, row: &Placed<'_>) -> ScheduledShowing {
     let Placed { entry, location, starts_at, ends_at, .. } = row;
     let title = tidy(&showing.title);
     if !is_same_film(&showing, entry) {
+        if ends_at.is_none() && !is_same_film_in_any_format(&showing, entry) {
+            showing.ends_at = None;
+        }
         (showing.title, showing.titles) = (entry.title.clone(), entry.titles.clone());
     } else if !entry.titles.is_empty() || title.to_lowercase() == entry.title.to_lowercase() {
         if title != entry.title {

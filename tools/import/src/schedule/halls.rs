@@ -1,6 +1,6 @@
 //! Finds the hall that a schedule's row names, and that hall's prices for a price band such as `Weekend`.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use usher_events::plan::Money;
 use usher_events::prices::{Prices, TicketType};
@@ -9,12 +9,11 @@ use super::names::{hall_key, hall_slug, name_key, unique_id};
 use super::rows::Entry;
 use super::{Hall, NewHall, Programme, ScheduledShowing};
 use crate::cause::Cause;
-use crate::files::ImportError;
+use crate::files::{ImportError, listed};
 
 const STANDARD_BANDS: [&str; 7] = ["", "standard", "regular", "normal", "default", "일반", "기본"];
 /// The English and the Korean word in a band column for "leave this showing's prices as they are".
 pub(super) const CURRENT_PRICES: [&str; 2] = ["current", "유지"];
-const MAX_LISTED_NAMES: usize = 12;
 
 /// A physical hall, identified by its normalised venue and name. It is not identified by its plan: plans are
 /// immutable, so one hall's showings may use several.
@@ -131,7 +130,8 @@ impl<'a> Halls<'a> {
             let plans = listed(found.iter().map(|hall| hall.plan.as_str()));
             return Err(ImportError::new(Cause::AmbiguousHall, &[&entry.hall, &plans]));
         }
-        let neighbour = self.showings_in(usual).last().copied();
+        let neighbour =
+            self.showings_in(usual).last().copied().or(usual.origin.as_ref().map(|it| &it.last_showing));
         Ok(Location { room, plan: usual.plan.clone(), hall: Some(usual), neighbour })
     }
 
@@ -142,16 +142,6 @@ impl<'a> Halls<'a> {
             self.programme.halls.iter().map(|hall| name(hall.venue.as_ref(), &hall.name)).collect();
         let known = listed(known.iter().map(String::as_str));
         ImportError::new(Cause::UnknownHall, &[&name(entry.venue.as_ref(), &entry.hall), &known])
-    }
-}
-
-fn listed<'a>(names: impl Iterator<Item = &'a str>) -> String {
-    let names = Vec::from_iter(BTreeSet::from_iter(names));
-    let more = if names.len() > MAX_LISTED_NAMES { ", …" } else { "" };
-    if names.is_empty() {
-        "-".to_owned()
-    } else {
-        names[..names.len().min(MAX_LISTED_NAMES)].join(", ") + more
     }
 }
 
@@ -197,6 +187,20 @@ pub(super) fn with_seat_prices(mut prices: Prices, own: &Prices) -> Prices {
 }
 
 impl Hall {
+    /// Identifies the physical hall. Plans without a name are all different halls.
+    pub(super) fn room(&self) -> Room {
+        (venue_key(self.venue.as_ref()), hall_key(self.name_or_plan()))
+    }
+
+    pub(super) fn name_or_plan(&self) -> &str {
+        if self.name.trim().is_empty() { &self.plan } else { &self.name }
+    }
+
+    pub(super) fn unpriced_band_error(&self, band: &str) -> ImportError {
+        let named = self.bands.keys().map(String::as_str).filter(|name| !name.is_empty());
+        ImportError::new(Cause::UnpricedBand, &[&band, &listed(named)])
+    }
+
     /// Returns whether a showing with the overrides `own` already has the prices of `band`.
     pub(super) fn has_band(&self, own: &Prices, band: &str) -> bool {
         self.band_prices(band).is_some_and(|prices| {
@@ -210,13 +214,18 @@ impl Hall {
         let Some((_, prices)) = self.bands.iter().find(|(name, _)| name_key(name) == key) else {
             return band.is_empty().then(Prices::default);
         };
+        Some(self.overrides(prices))
+    }
+
+    /// Returns the part of `prices` that differs from the plan's.
+    pub(super) fn overrides(&self, prices: &Prices) -> Prices {
         let mut prices = self.restricted(prices.clone().normalized());
         prices.category_prices.retain(|name, price| self.prices.category_prices.get(name) != Some(price));
         prices.seat_prices.retain(|seat, price| self.prices.seat_prices.get(seat) != Some(price));
         if prices.ticket_types == self.prices.ticket_types {
             prices.ticket_types.clear();
         }
-        Some(prices)
+        prices
     }
 
     /// Removes from `prices` the categories that this hall lacks, and any non-default ticket type that is left

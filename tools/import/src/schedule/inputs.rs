@@ -1,6 +1,6 @@
 //! Reads the files that `usher schedule import` is given: the schedule, halls and a price table.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use usher_events::plan::{Category, Plan};
@@ -95,10 +95,16 @@ impl<'a> SharedPrices<'a> {
         Ok(Self { files, table, categories })
     }
 
-    /// Returns the prices of each band in a hall, with the standard ones under the empty name.
-    pub(super) fn bands_in(&self, plan: &Plan) -> Result<BTreeMap<String, Prices>, ScheduleError> {
+    /// Returns the prices of each band in a hall, with the standard ones under the empty name. What the table
+    /// omits keeps its `current` price.
+    pub(super) fn bands_in(
+        &self,
+        plan: &Plan,
+        current: &Prices,
+    ) -> Result<BTreeMap<String, Prices>, ScheduleError> {
         let Some((file, table)) = &self.table else { return Ok(BTreeMap::new()) };
         let mut widened = plan.clone();
+        set_prices(&mut widened, current.merged_over(&plan.details.prices()));
         widened.seating.categories = self.categories.values().cloned().collect();
         let (json, ImportFiles { hints, mapping, .. }) = (serde_json::to_vec(&widened)?, self.files);
         let mut result = ImportResult::with_mapping(json, Some(table), hints, mapping);
@@ -123,6 +129,10 @@ impl Hall {
             unpriced: unpriced.map(|seat| seat.category.clone()).collect(),
             prices,
             bands: BTreeMap::new(),
+            remembered_bands: BTreeSet::new(),
+            remembered_standard: None,
+            is_new: false,
+            origin: None,
         }
     }
 }

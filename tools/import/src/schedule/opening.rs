@@ -8,8 +8,12 @@ use usher_events::ids::SeatId;
 use usher_events::plan::Plan;
 use usher_events::time::Timestamp;
 
+use super::current_prices::PriceHistories;
 use super::inputs::{ImportFiles, SharedPrices, read_file, read_hall, set_prices};
-use super::names::{hall_key, hall_slug, name_key, unique_id};
+use super::names::{hall_key, hall_slug, name_key, shortened, unique_id};
+use super::next_opening::{EarlierHall, Origin};
+use super::other_openings::OtherOpening;
+use super::requests::{PlannedRequest, patch_body, put_body};
 use super::{
     Change, Hall, Programme, ScheduleAnswers, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates,
     preview,
@@ -61,6 +65,65 @@ pub struct ScheduleImport {
     removed_showings: BTreeSet<String>,
 }
 
+/// What an import needs to know besides its opening's content.
+#[derive(Debug, Default)]
+pub struct ImportContext {
+    pub closes_at: Option<Timestamp>,
+    pub other_openings: Vec<OtherOpening>,
+    /// The halls to add, unless the opening has them or gets them from a file.
+    pub earlier_halls: Vec<EarlierHall>,
+}
+
+/// An import with its warnings and, for a published opening, its requests.
+#[derive(Debug)]
+pub struct PlannedImport {
+    pub import: ScheduleImport,
+    /// Each warning with its remedy, for a terminal.
+    pub warnings: Vec<String>,
+    pub requests: Vec<PlannedRequest>,
+}
+
+impl ImportContext {
+    /// Works out how to import `files` into `content`, without changing anything.
+    pub fn plan(
+        self,
+        mut content: OpeningContent,
+        target: ImportTarget,
+        files: &ImportFiles,
+        answers: &ScheduleAnswers,
+        now: Timestamp,
+    ) -> Result<PlannedImport, ScheduleError> {
+        let schedule = read_file(&files.file)?;
+        let (halls, mut preview) = content.prepare_halls(files, self.earlier_halls)?;
+        let mut programme = Programme {
+            halls,
+            showings: content.showings,
+            sold: content.sold,
+            closes_at: self.closes_at,
+            other_openings: self.other_openings,
+            ..Programme::default()
+        };
+        match target {
+            ImportTarget::Draft => programme.is_file = true,
+            ImportTarget::Published(bookings) => programme.bookings = bookings,
+        }
+        let mut check = ScheduleCheck::with_answers(&schedule, &files.options, answers, &programme, now);
+        if !check.faults.is_empty() {
+            return Err(ScheduleError::Invalid(preview::errors(&files.file, check.faults)));
+        }
+        preview += &preview::describe(&check, &programme);
+        content.plans.retain(|name, _| programme.halls.iter().any(|hall| hall.is_new && hall.plan == *name));
+        let mut requests = std::mem::take(&mut check.requests);
+        for request in &mut requests {
+            if let Some(plan) = &request.plan {
+                request.body = serde_json::to_value(content.plans.get(plan))?;
+            }
+        }
+        let warnings = check.warnings.iter().map(preview::warning).collect();
+        Ok(PlannedImport { import: ScheduleImport::new(preview, check, content.plans), warnings, requests })
+    }
+}
+
 fn seat_ids(plan: &Plan) -> impl Iterator<Item = &SeatId> {
     plan.seating.seats().map(|seat| &seat.seat_guid)
 }
@@ -102,13 +165,16 @@ impl OpeningContent {
         venues
     }
 
-    /// Writes the opening as tables to edit and import. `zone` is for showings without a time zone.
-    pub fn templates(self, language: TemplateLanguage, zone: Option<&str>, now: Timestamp) -> Templates {
+    pub(super) fn programme(&self) -> Programme {
         let mut venues = self.venues();
         let halls =
             self.plans.iter().flat_map(|(name, plan)| at_venues(Hall::from_plan(name, plan), &mut venues));
-        let programme = Programme { halls: halls.collect(), showings: self.showings, ..Programme::default() };
-        Templates::new(&programme, language, zone, now)
+        Programme { halls: halls.collect(), showings: self.showings.clone(), ..Programme::default() }
+    }
+
+    /// Writes the opening as tables to edit and import. `zone` is for showings without a time zone.
+    pub fn templates(self, language: TemplateLanguage, zone: Option<&str>, now: Timestamp) -> Templates {
+        Templates::new(&self.programme(), language, zone, now)
     }
 
     /// Works out how to import `files` into a draft, without changing anything.
@@ -118,35 +184,76 @@ impl OpeningContent {
 
     /// Works out how to import `files` into `target`, without changing anything.
     pub fn import_into(
-        mut self,
+        self,
         target: ImportTarget,
         files: &ImportFiles,
         answers: &ScheduleAnswers,
         now: Timestamp,
     ) -> Result<ScheduleImport, ScheduleError> {
-        let (schedule, mut venues) = (read_file(&files.file)?, self.venues());
-        let (added, mut preview) = self.add_halls(files, &mut venues)?;
-        let (prices, mut halls) = (SharedPrices::read(files, self.plans.values())?, Vec::new());
+        Ok(ImportContext::default().plan(self, target, files, answers, now)?.import)
+    }
+
+    /// Adds the new halls and reads the price table. Returns all halls, and lines for the preview.
+    fn prepare_halls(
+        &mut self,
+        files: &ImportFiles,
+        earlier: Vec<EarlierHall>,
+    ) -> Result<(Vec<Hall>, String), ScheduleError> {
+        let before = self.programme();
+        let histories = PriceHistories::new(&before);
+        let mut venues = self.venues();
+        let (added, notes) = self.add_halls(files, &mut venues)?;
+        let mut origins = self.add_earlier_halls(earlier, &mut venues);
+        let table = SharedPrices::read(files, self.plans.values())?;
+        let mut halls = Vec::new();
         for (name, plan) in &mut self.plans {
-            let bands = prices.bands_in(plan)?;
+            let bands =
+                table.bands_in(plan, &histories.shared_standard(name).cloned().unwrap_or_default())?;
             if let Some(standard) = bands.get("").filter(|_| added.contains(name)) {
                 set_prices(plan, standard.clone());
             }
-            halls.extend(at_venues(Hall { bands, ..Hall::from_plan(name, plan) }, &mut venues));
+            let origin = origins.remove(name);
+            let is_new = added.contains(name) || origin.is_some();
+            halls.extend(at_venues(
+                Hall { bands, is_new, origin, ..Hall::from_plan(name, plan) },
+                &mut venues,
+            ));
         }
-        let (is_file, bookings) = match target {
-            ImportTarget::Draft => (true, BTreeMap::new()),
-            ImportTarget::Published(bookings) => (false, bookings),
+        Ok((halls, notes))
+    }
+
+    /// Finds the plan of the hall called `name`, at any venue if none is given.
+    fn find_hall(&self, venue: Option<&str>, name: &str, venues: &Venues) -> Option<&Plan> {
+        let is_at_venue = |id: &String| {
+            let mut known = venues.get(id).into_iter().flatten().flatten();
+            venue.is_none_or(|venue| known.any(|other| name_key(other) == name_key(venue)))
         };
-        let (showings, sold) = (self.showings, self.sold);
-        let programme = Programme { halls, showings, sold, bookings, is_file, draft: false };
-        let check = ScheduleCheck::with_answers(&schedule, &files.options, answers, &programme, now);
-        if !check.faults.is_empty() {
-            return Err(ScheduleError::Invalid(preview::errors(&files.file, check.faults)));
+        let found = self
+            .plans
+            .iter()
+            .find(|(id, plan)| hall_key(&plan.seating.name) == hall_key(name) && is_at_venue(id));
+        found.map(|(_, plan)| plan)
+    }
+
+    /// Adds those of an earlier opening's halls that this one lacks. Returns their origins, by plan.
+    fn add_earlier_halls(
+        &mut self,
+        mut halls: Vec<EarlierHall>,
+        venues: &mut Venues,
+    ) -> BTreeMap<String, Origin> {
+        halls.retain(|hall| {
+            self.find_hall(hall.origin.last_showing.venue.as_deref(), &hall.plan.seating.name, venues)
+                .is_none()
+        });
+        let mut taken = HashSet::from_iter(self.plans.keys().cloned());
+        let mut origins = BTreeMap::new();
+        for EarlierHall { plan, origin, .. } in halls {
+            let id = unique_id(shortened(&origin.last_showing.plan), &mut taken);
+            venues.insert(id.clone(), BTreeSet::from([origin.last_showing.venue.clone()]));
+            self.plans.insert(id.clone(), plan);
+            origins.insert(id, origin);
         }
-        preview += &preview::describe(&check, &programme);
-        self.plans.retain(|name, _| added.contains(name));
-        ScheduleImport::new(preview, check, self.plans)
+        origins
     }
 
     /// Adds the halls that the opening lacks. Returns the names of their plans, and lines for the preview.
@@ -159,16 +266,9 @@ impl OpeningContent {
         let mut taken = HashSet::from_iter(self.plans.keys().cloned());
         for argument in &files.halls {
             let (venue, plan) = read_hall(argument, &files.mapping)?;
-            let is_at_venue = |name: &String| {
-                let mut known = venues.get(name).into_iter().flatten().flatten();
-                venue.is_none_or(|venue| known.any(|other| name_key(other) == name_key(venue)))
-            };
-            let existing = self.plans.iter().find(|(name, other)| {
-                hall_key(&other.seating.name) == hall_key(&plan.seating.name) && is_at_venue(name)
-            });
             let name = sanitize(&plan.seating.name);
-            match existing {
-                Some((_, other)) if seat_ids(other).eq(seat_ids(&plan)) => {}
+            match self.find_hall(venue, &plan.seating.name, venues) {
+                Some(other) if seat_ids(other).eq(seat_ids(&plan)) => {}
                 Some(_) => notes += &format!("hall `{name}`: exists with other seats, which it keeps\n"),
                 None => {
                     let id = unique_id(&hall_slug(venue, &plan.seating.name), &mut taken);
@@ -185,29 +285,19 @@ impl OpeningContent {
 
 impl ScheduleImport {
     /// Builds the requests from `check`. Includes a plan from `added` only if a new showing uses it.
-    fn new(
-        preview: String,
-        check: ScheduleCheck,
-        mut added: BTreeMap<String, Plan>,
-    ) -> Result<Self, ScheduleError> {
+    fn new(preview: String, check: ScheduleCheck, mut added: BTreeMap<String, Plan>) -> Self {
         let removed_showings = check.removed.into_iter().map(|showing| showing.showing).collect();
         let mut import = Self { preview, removed_showings, ..Self::default() };
         for line in check.showings {
-            let mut body: Map<String, Value> = serde_json::from_value(serde_json::to_value(&line.showing)?)?;
+            let id = line.showing.showing.clone();
             if line.change == Change::New {
                 import.new_plans.extend(added.remove_entry(&line.showing.plan));
-                body.retain(|field, _| !["showing", "band"].contains(&field.as_str()));
-                import.new_showings.push((line.showing.showing, body));
+                import.new_showings.push((id, put_body(&line.showing)));
             } else if line.change == Change::Changed {
-                // Serialisation omits empty `titles` and `prices` from `body`. Send `{}` for a changed field that is
-                // missing, which makes the `PATCH` clear it.
-                body.insert("cancelled".to_owned(), line.showing.cancelled.into());
-                let fields =
-                    line.fields.iter().map(|it| ((*it).to_owned(), body.remove(*it).unwrap_or(json!({}))));
-                import.changed_showings.push((line.showing.showing, fields.collect()));
+                import.changed_showings.push((id, patch_body(&line)));
             }
         }
-        Ok(import)
+        import
     }
 
     /// Returns the ids of the showings to remove from a draft, or to cancel in a published opening.

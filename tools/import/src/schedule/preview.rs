@@ -8,9 +8,10 @@ use usher_events::plan::Money;
 use usher_events::prices::Prices;
 
 use super::times::wall_clock;
+use super::warnings::{Warning, WarningKind};
 use super::{Change, Hall, Programme, ScheduleCheck, ScheduleLine, ScheduledShowing};
 use crate::cause::Cause;
-use crate::files::{ImportError, InputFile};
+use crate::files::ImportError;
 use crate::text::sanitize;
 use crate::{count_with_noun, describe_error};
 
@@ -140,9 +141,7 @@ impl Preview<'_> {
 
 /// Returns a warning for each showing of the file that starts while the one before it is probably still running.
 fn close_start_warnings(check: &ScheduleCheck) -> Vec<String> {
-    let is_imported =
-        |line: &&ScheduleLine| matches!(line.change, Change::New | Change::Changed | Change::Unchanged);
-    let mut lines = Vec::from_iter(check.showings.iter().filter(is_imported));
+    let mut lines = Vec::from_iter(check.showings.iter().filter(|line| line.is_imported()));
     lines.sort_by_key(|line| (&line.showing.venue, &line.showing.plan, line.showing.starts_at));
     let warning = |(first, second): (&&ScheduleLine, &&ScheduleLine)| {
         let (earlier, later) = (&first.showing, &second.showing);
@@ -221,6 +220,25 @@ pub(super) fn describe(check: &ScheduleCheck, programme: &Programme) -> String {
     format!("{text}{}\n", totals.join(", "))
 }
 
+pub(super) fn warning(warning: &Warning) -> String {
+    let remedy = match warning.kind {
+        WarningKind::OtherOpening => {
+            "unless the openings sell different seats, delete the rows or skip them with --keep ID"
+        }
+        WarningKind::AfterSaleEnd => {
+            "to sell until they start, move the opening's `closes_at` before it passes"
+        }
+        WarningKind::UncertainPrices | WarningKind::OutdatedBand => {
+            "check the prices above, or give a table with --prices"
+        }
+        WarningKind::LowerPrices => "check that the price table is up to date",
+        WarningKind::OmittedDay => {
+            "cancel them yourself if they do not take place, or confirm them with --keep ID"
+        }
+    };
+    format!("{}\n  {remedy}", sanitize(&warning.message))
+}
+
 /// Returns a hint about the command-line flag that resolves `error`, if there is one.
 fn remedy(error: &ImportError) -> Option<&'static str> {
     match error.cause {
@@ -235,9 +253,7 @@ fn remedy(error: &ImportError) -> Option<&'static str> {
 pub(super) fn errors(file: &Path, mut errors: Vec<ImportError>) -> String {
     let mut text =
         format!("{}: {} wrong", file.display(), count_with_noun(errors.len(), "thing is", "things are"));
-    let suggests_template = errors
-        .iter()
-        .any(|it| it.file != InputFile::Plan && it.candidates.is_empty() && it.cause.concerns_layout());
+    let suggests_template = errors.iter().any(ImportError::suggests_template);
     errors.sort_by_key(|error| error.cause != Cause::SoldShowing);
     for error in errors {
         let remedy = remedy(&error).map(|remedy| format!("\n    {remedy}"));

@@ -1,17 +1,21 @@
 //! Writes an opening as a schedule and price tables. Importing them unedited changes nothing.
 
+pub(crate) mod limits;
+
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use jiff::civil::{Date, DateTime};
 use serde::{Deserialize, Serialize};
+use usher_events::internal::business_day;
 use usher_events::plan::{Money, Plan};
 use usher_events::prices::{Prices, TicketType};
 use usher_events::time::Timestamp;
 
 use super::cells::MAX_HOUR;
+use super::current_prices::PriceHistories;
 use super::halls::{CURRENT_PRICES, venue_key};
 use super::names::hall_key;
-use super::times::{programme_day, wall_clock};
+use super::times::wall_clock;
 use super::{Hall, Programme, ScheduledShowing};
 
 /// The most price lists of single showings in a table, which is well below the limit on its bands.
@@ -55,9 +59,44 @@ impl Templates {
         zone: Option<&str>,
         now: Timestamp,
     ) -> Self {
+        Tables::new(programme, language, now).write(zone)
+    }
+
+    pub(crate) fn for_plan(plan: &Plan, bands: BTreeMap<String, Prices>) -> String {
+        price_table(&Hall { bands, ..Hall::from_plan("", plan) }, TemplateLanguage::En)
+    }
+}
+
+/// Returns the halls with their current prices as the standard band, so that a template does not undo a price change.
+fn with_current_prices(programme: &Programme) -> Vec<Hall> {
+    let histories = PriceHistories::new(programme);
+    let mut halls = programme.halls.clone();
+    for hall in &mut halls {
+        if let Some(prices) = histories.shared_standard(&hall.plan).filter(|prices| !prices.is_empty()) {
+            hall.bands.entry(String::new()).or_insert_with(|| prices.clone());
+        }
+    }
+    halls
+}
+
+/// The content of the templates.
+struct Tables<'a> {
+    programme: &'a Programme,
+    halls: Vec<Hall>,
+    /// The halls that share a price table, merged into one.
+    groups: Vec<Hall>,
+    /// The showings whose prices would change if they got the table's standard prices.
+    protected: HashSet<&'a String>,
+    language: TemplateLanguage,
+    now: Timestamp,
+}
+
+impl<'a> Tables<'a> {
+    fn new(programme: &'a Programme, language: TemplateLanguage, now: Timestamp) -> Self {
+        let halls = with_current_prices(programme);
         let mut groups: Vec<Hall> = Vec::new();
         let mut group_of_plan = HashMap::new();
-        for hall in programme.halls.iter().filter(|hall| !hall.categories.is_empty()) {
+        for hall in halls.iter().filter(|hall| !hall.categories.is_empty()) {
             let at = groups.iter().position(|group| group.has_prices_of(hall)).unwrap_or(groups.len());
             group_of_plan.insert(&hall.plan, at);
             match groups.get_mut(at) {
@@ -71,28 +110,33 @@ impl Templates {
                 showings_of_group[*at].push(showing);
             }
         }
-        // The showings whose prices would change if they got the table's standard prices.
         let mut protected = HashSet::new();
-        for (group, showings) in
-            groups.iter_mut().zip(&showings_of_group).filter(|(group, _)| group.bands.is_empty())
+        for (group, showings) in groups
+            .iter_mut()
+            .zip(&showings_of_group)
+            .filter(|(group, _)| group.bands.keys().all(String::is_empty))
         {
             group.add_own_prices(showings, language);
             if group.name_default_type() {
                 protected.extend(showings.iter().map(|showing| &showing.showing));
             }
         }
-        let name = |hall: &Hall| match groups.len() {
+        Self { programme, halls, groups, protected, language, now }
+    }
+
+    fn write(&self, zone: Option<&str>) -> Templates {
+        let name = |hall: &Hall| match self.groups.len() {
             1 => "prices.csv".to_owned(),
             _ => format!("prices-{}.csv", hall.plan.replace(|c: char| !c.is_alphanumeric(), "-")),
         };
-        Self {
-            schedule: schedule(programme, &protected, language, zone, now),
-            prices: groups.iter().map(|group| (name(group), price_table(group, language))).collect(),
+        Templates {
+            schedule: schedule(self, zone),
+            prices: self
+                .groups
+                .iter()
+                .map(|group| (name(group), price_table(group, self.language)))
+                .collect(),
         }
-    }
-
-    pub(crate) fn for_plan(plan: &Plan, bands: BTreeMap<String, Prices>) -> String {
-        price_table(&Hall { bands, ..Hall::from_plan("", plan) }, TemplateLanguage::En)
     }
 }
 
@@ -115,10 +159,16 @@ impl Hall {
         for showing in showings {
             let own = Prices { seat_prices: BTreeMap::new(), ..showing.prices.clone() };
             // A table has one default ticket type.
-            let default = [&self.prices].into_iter().chain(&lists).find_map(|it| it.ticket_types.first());
+            let default = self
+                .bands
+                .values()
+                .chain([&self.prices])
+                .chain(&lists)
+                .find_map(|it| it.ticket_types.first());
             let fits =
                 default.zip(own.ticket_types.first()).is_none_or(|(one, other)| one.name == other.name);
-            if fits && !own.is_empty() && !lists.contains(&own) && lists.len() < MAX_OWN_PRICE_LISTS {
+            let is_standard = own.is_empty() || self.has_band(&own, "");
+            if fits && !is_standard && !lists.contains(&own) && lists.len() < MAX_OWN_PRICE_LISTS {
                 lists.push(own);
             }
         }
@@ -129,6 +179,9 @@ impl Hall {
     /// Gives standard prices without ticket types the bands' default type, because a table names a type in all rows or
     /// in none. Returns whether it did.
     fn name_default_type(&mut self) -> bool {
+        if self.bands.get("").is_some_and(|standard| !standard.ticket_types.is_empty()) {
+            return false;
+        }
         let default = self.bands.values().find_map(|prices| prices.ticket_types.first());
         let Some(default) = default.filter(|_| self.prices.ticket_types.is_empty()) else { return false };
         self.prices.ticket_types.push(TicketType { category_prices: BTreeMap::new(), ..default.clone() });
@@ -225,14 +278,9 @@ fn band<'a>(showing: &'a ScheduledShowing, hall: Option<&'a Hall>, language: Tem
     }
 }
 
-fn schedule(
-    programme: &Programme,
-    protected: &HashSet<&String>,
-    language: TemplateLanguage,
-    zone: Option<&str>,
-    now: Timestamp,
-) -> String {
-    let by_plan: HashMap<_, _> = programme.halls.iter().map(|hall| (&hall.plan, hall)).collect();
+fn schedule(tables: &Tables<'_>, zone: Option<&str>) -> String {
+    let &Tables { programme, ref halls, ref protected, language, now, .. } = tables;
+    let by_plan: HashMap<_, _> = halls.iter().map(|hall| (&hall.plan, hall)).collect();
     let mut by_name = HashMap::<_, BTreeSet<_>>::new();
     for hall in &programme.halls {
         by_name.entry(hall_key(&hall.name)).or_default().insert((venue_key(hall.venue.as_ref()), &hall.plan));
@@ -251,13 +299,13 @@ fn schedule(
         Vec::from_iter(programme.showings.iter().filter(|it| !it.cancelled && it.starts_at > now));
     let at = |showing: &ScheduledShowing, time| wall_clock(time, showing.time_zone.as_deref().or(zone));
     showings.sort_by_cached_key(|it| {
-        (programme_day(at(it, it.starts_at)), place(&it.plan, it.venue.as_ref()), it.starts_at)
+        (business_day(at(it, it.starts_at)), place(&it.plan, it.venue.as_ref()), it.starts_at)
     });
     let (mut rows, mut listed) = (Vec::new(), HashSet::new());
     for showing in showings {
         let (start, (venue, hall)) =
             (at(showing, showing.starts_at), place(&showing.plan, showing.venue.as_ref()));
-        let day = programme_day(start);
+        let day = business_day(start);
         listed.insert((venue.clone(), hall.clone()));
         rows.push([
             showing.title.clone(),

@@ -1,5 +1,6 @@
 mod corrections;
 mod layouts;
+mod season;
 
 use serde_json::{Value, json};
 

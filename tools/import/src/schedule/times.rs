@@ -6,6 +6,7 @@ use std::collections::HashMap;
 use jiff::ToSpan;
 use jiff::civil::{Date, DateTime};
 use jiff::tz::{AmbiguousOffset, TimeZone};
+pub(super) use usher_events::internal::local_time as wall_clock;
 use usher_events::time::DAY_START_HOUR;
 use usher_events::time::Timestamp;
 
@@ -247,13 +248,7 @@ impl LocalTimes {
     }
 }
 
-/// Returns the day of the programme that a wall-clock time belongs to.
-pub(super) fn programme_day(time: DateTime) -> Date {
-    time.saturating_sub(i64::from(DAY_START_MINUTES).minutes()).date()
-}
-
-/// Returns the wall-clock time of `at` in the zone named `zone`, or in UTC without one.
-pub(super) fn wall_clock(at: Timestamp, zone: Option<&str>) -> DateTime {
-    let zone = zone.and_then(|name| TimeZone::get(name).ok()).unwrap_or(TimeZone::UTC);
-    zone.to_datetime(jiff::Timestamp::from_millisecond(at.0).unwrap_or_default())
+/// Finds a time zone by its IANA name.
+pub(super) fn named_zone(name: &str) -> Option<TimeZone> {
+    TimeZone::get(name).ok().filter(|zone| zone.iana_name().is_some())
 }

@@ -99,3 +99,29 @@ fn an_answer_that_would_lead_to_an_error_is_not_offered() {
     let repeated = "Category,Channel,Price\nStandard,Online,14\nStandard,Counter,15";
     assert_eq!(read(ONE_CATEGORY, repeated, ""), "UnusedColumn --band-column 2 --type-column 2");
 }
+
+#[test]
+fn bands_are_offered_for_a_column_or_for_headings_that_usher_does_not_recognise() {
+    let by_day_and_time = "요일,시간대,일반,청소년\n평일,모닝,9,7\n,일반( 13:00~ ),13,10\n주말,모닝,10,8\n,일반( 13:00~ ),14,11";
+    assert!(read(ONE_CATEGORY, by_day_and_time, "").starts_with("OnePriceColumn --band-column 2"));
+    assert!(read(ONE_CATEGORY, by_day_and_time, "--band-column 2").starts_with("WhichStandardBand"));
+    let by_game = "Category,League,Cup\nStandard,14,20";
+    assert!(read(ONE_CATEGORY, by_game, "").ends_with("--band-column headings"));
+    let answers = "--band-column headings --standard-band League";
+    assert_eq!(read(ONE_CATEGORY, by_game, answers), "plan 14, Cup 20, League 14");
+}
+
+#[test]
+fn if_no_answer_works_the_errors_suggest_the_template() {
+    let partly_typed =
+        "Category,Type,Weekday,Weekend\nPrime,,20,22\nStandard,Adult,14,15\nStandard,Child,9,10";
+    let faults = import_into(TWO_CATEGORIES, partly_typed, "").faults;
+    assert!(faults[0].suggests_template(), "{faults:?}");
+    assert_eq!(read("Seat\nArena block A row 1 seat 1\nArena block A row 1 seat 2", "", ""), "NotAHall");
+}
+
+#[test]
+fn an_unknown_category_is_reported_with_the_known_ones() {
+    let faults = import_into(TWO_CATEGORIES, "Category,Price\nPrme,20", "").faults;
+    assert_eq!(*faults[0].values, ["Prme", "Prime, Standard"]);
+}

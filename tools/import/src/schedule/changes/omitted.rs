@@ -2,17 +2,18 @@
 
 use std::collections::{HashMap, HashSet};
 
+use usher_events::internal::business_day_at;
 use usher_events::time::Timestamp;
 
 use super::{Comparison, Placed};
 use crate::schedule::ScheduledShowing;
-use crate::schedule::times::{programme_day, wall_clock};
+use crate::schedule::warnings::Concern;
 
 impl Comparison<'_> {
     /// Returns the indexes of the omitted showings. The file covers a day in a hall if it has a showing there on that
     /// day. A published showing that has started is never omitted.
     pub(super) fn omitted(&self, rows: &[Placed<'_>], now: Timestamp) -> Vec<usize> {
-        let day = |at, zone: &str| programme_day(wall_clock(at, Some(zone)));
+        let day = |at, zone: &str| business_day_at(at, Some(zone));
         let mut covered = HashMap::<_, HashSet<_>>::new();
         // A row for 00:30 on Saturday belongs to Friday's programme, but does not make the file cover Friday.
         for row in rows.iter().filter(|row| day(row.starts_at, &row.zone) == row.date) {
@@ -30,6 +31,35 @@ impl Comparison<'_> {
         omitted.sort_by_key(|at: &usize| (self.programme.showings[*at].starts_at, *at));
         omitted.dedup();
         omitted
+    }
+
+    /// Warns about coming showings on days for which the file has no row in their hall, if their rows may have been
+    /// deleted. They are never removed, because a file need not be the whole programme.
+    pub(super) fn warn_of_omitted_days(&mut self, rows: &[Placed<'_>], omitted: &[usize], now: Timestamp) {
+        let Some(first) = rows.iter().min_by_key(|row| row.date) else { return };
+        let last_day = rows.iter().map(|row| row.date).max().unwrap_or(first.date);
+        let rooms = HashSet::<_>::from_iter(rows.iter().map(|row| &row.location.room));
+        let omitted = HashSet::<_>::from_iter(omitted);
+        let mut unlisted = HashMap::<_, Vec<_>>::new();
+        for room in self.by_room.keys() {
+            for (at, old) in self.unmatched_in(room) {
+                if !old.cancelled && old.starts_at > now && !omitted.contains(&at) && !self.is_kept(old) {
+                    let day = business_day_at(old.starts_at, old.time_zone.as_deref().or(Some(&first.zone)));
+                    unlisted.entry((room, day)).or_default().push(old);
+                }
+            }
+        }
+        let repeated = self.matched.len();
+        let repeats_most = unlisted.values().map(Vec::len).sum::<usize>() <= repeated.div_ceil(2);
+        unlisted.retain(|(room, day), showings| {
+            let days_outside = (first.date - *day).get_days().max((*day - last_day).get_days());
+            let is_gap = days_outside <= 0 && rooms.contains(room);
+            let was_only_row = repeated > 0 && days_outside <= 1 && showings.len() == 1;
+            repeats_most || is_gap || was_only_row
+        });
+        for showing in unlisted.into_values().flatten() {
+            self.warnings.add(Concern::OmittedDay, showing);
+        }
     }
 
     pub(super) fn is_removable(&self, showing: &ScheduledShowing) -> bool {

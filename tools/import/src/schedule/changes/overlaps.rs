@@ -14,11 +14,6 @@ use crate::schedule::{Change, ScheduleLine, ScheduledShowing};
 /// A showing as it would be after the import, and its row if the file has one.
 type Slot<'a> = (&'a ScheduledShowing, Option<&'a ScheduleLine>);
 
-fn is_rescheduled(line: &&ScheduleLine) -> bool {
-    line.change == Change::New
-        || line.fields.iter().any(|field| field.ends_with("_at") || *field == "cancelled")
-}
-
 fn end(showing: &ScheduledShowing) -> Timestamp {
     showing.ends_at.unwrap_or(Timestamp(showing.starts_at.0 + 1))
 }
@@ -80,7 +75,8 @@ impl Comparison<'_> {
             let Some((&(mut longest), rest)) = slots.split_first() else { continue };
             for &next in rest {
                 let mut pairs = [(next.1, longest), (longest.1, next)].into_iter();
-                let culprit = pairs.find_map(|(line, other)| Some((line.filter(is_rescheduled)?, other)));
+                let culprit =
+                    pairs.find_map(|(line, other)| Some((line.filter(|it| it.is_rescheduled())?, other)));
                 conflicts.extend(culprit.filter(|_| next.0.starts_at < end(longest.0)));
                 if end(next.0) > end(longest.0) {
                     longest = next;

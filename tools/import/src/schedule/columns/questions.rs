@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::Columns;
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingField};
+use crate::prices::heading::mentions;
 use crate::prices::mentions_band;
 use crate::schedule::headings::{Role, is_numbered_start, role_name};
 use crate::schedule::names::{is_numbered_hall, name_key};
@@ -13,6 +14,8 @@ use crate::sheet::is_hangul;
 
 /// Longer values are descriptions, and not the names of halls, venues, bands or formats.
 const MAX_LABEL_CHARS: usize = 40;
+/// Under a heading with one of these words, numbers can name films.
+const FILM_WORDS: &str = "film movie title 영화";
 const OPTIONAL_ROLES: [Role; 9] = [
     Role::Ignored,
     Role::Hall,
@@ -149,7 +152,9 @@ impl Columns<'_> {
             Role::Format => all(&is_word),
             _ if self.has(role) || self.names_day_or_hall(at) => false,
             Role::Film | Role::EnglishTitle | Role::KoreanTitle => {
-                all(&is_name) && self.mostly(at, |cell| cell.contains(char::is_alphabetic))
+                mentions(&self.headings.cell(at).replace('_', " "), FILM_WORDS)
+                    && all(&|cell| cell.parse::<u64>().is_ok())
+                    || all(&is_name) && self.mostly(at, |cell| cell.contains(char::is_alphabetic))
             }
             Role::TranslatedTitle => {
                 let is_korean = |at: usize| self.mostly(at, |cell| cell.contains(is_hangul));

@@ -3,7 +3,7 @@
 use super::*;
 
 /// A two-hour showing in March 2027. `start` is the day and the time in Seoul, as in `02 19:00`.
-fn showing(id: &str, title: &str, hall: u8, start: &str) -> Value {
+pub(super) fn showing(id: &str, title: &str, hall: u8, start: &str) -> Value {
     let at = Timestamp::parse_rfc3339(&format!("2027-03-{}:00+09:00", start.replace(' ', "T"))).unwrap();
     json!({
         "showing": id, "title": title, "plan": format!("plan-{hall}"), "time_zone": "Asia/Seoul",
@@ -19,7 +19,7 @@ fn with_bookings(showings: Value, ids: &[&str]) -> Value {
     opening
 }
 
-fn answered(text: &str, options: Value, opening: &Value) -> ScheduleCheck {
+pub(super) fn answered(text: &str, options: Value, opening: &Value) -> ScheduleCheck {
     check_bytes(rows(text).as_bytes(), &options, opening)
 }
 
@@ -83,6 +83,65 @@ fn a_pulled_film_is_removed_only_where_the_file_covers_the_hall_and_the_day_and_
 
     let options = json!({"remove_omitted": true, "night_times": "same-day"});
     assert!(answered("New,2,2027-03-03,00:30", options, &opening).removed.is_empty());
+}
+
+#[test]
+fn requests_that_rely_on_a_showing_being_unsold_make_the_writer_check_it() {
+    let showings = json!([
+        showing("pulled", "Old", 1, "02 10:00"),
+        showing("moved", "A", 1, "02 15:00"),
+        showing("booked", "B", 1, "02 19:00"),
+    ]);
+    let mut opening = with_bookings(showings, &["booked"]);
+    opening["halls"][1]["is_new"] = true.into();
+    let file = "C,2,2027-03-02,10:00\nA,1,2027-03-02,15:10\nB,1,2027-03-02,19:10";
+    let check = answered(file, json!({"remove_omitted": true, "change_showings": ["booked"]}), &opening);
+    let requests =
+        check.requests.iter().map(|it| (it.stage, it.path.as_str(), it.body["only_if_unsold"] == true));
+    assert_eq!(
+        Vec::from_iter(requests),
+        [
+            (0, "/showings/pulled", true),
+            (1, "/showings/moved", true),
+            (1, "/showings/booked", false),
+            (2, "/plans/plan-2", false),
+            (3, "/showings/plan-2-0302-1000", false),
+        ]
+    );
+}
+
+#[test]
+fn a_replacement_film_does_not_inherit_the_end_but_another_format_does() {
+    let opening = published(json!([showing("old", "A", 1, "02 19:00")]));
+    let replaced = answered("B,1,2027-03-02,19:00", json!({}), &opening);
+    assert_eq!(replaced.requests[0].body, json!({"title": "B", "ends_at": null, "only_if_unsold": true}));
+    assert_eq!(
+        changes(&check("Film,Format,Hall,Date,Start\nA,3D,1,2027-03-02,19:00", &opening)),
+        ["Changed title"]
+    );
+}
+
+#[test]
+fn an_unknown_band_is_reported_with_the_known_ones() {
+    let check = check("Film,Hall,Date,Start,Band\nA,1,2027-03-02,09:00,Mornig", &published(json!([])));
+    assert_eq!(*check.faults[0].values, ["Mornig", "Morning, weekend"]);
+}
+
+#[test]
+fn templates_refuse_an_unknown_time_zone_long_names_and_huge_tables() {
+    use crate::internal::{TemplateError, checked_templates};
+    let error = |hall: Value, zone| {
+        let programme = serde_json::from_value(json!({"halls": [hall]})).unwrap();
+        checked_templates(&programme, TemplateLanguage::En, Some(zone), Timestamp(0)).err()
+    };
+    let hall = |categories: Value, bands: Value| json!({"plan": "a", "name": "A", "categories": categories, "bands": bands});
+    assert_eq!(error(hall(json!(["Prime"]), json!({})), "Asia/Seoul"), None);
+    assert_eq!(error(hall(json!(["Prime"]), json!({})), "Asia/Seol"), Some(TemplateError::UnknownTimeZone));
+    let long = "x".repeat(201);
+    assert_eq!(error(hall(json!([long]), json!({})), "UTC"), Some(TemplateError::LongName(long)));
+    let names = || (0..1_000).map(|number| number.to_string());
+    let huge = hall(names().collect(), names().map(|name| (name, json!({}))).collect());
+    assert_eq!(error(huge, "UTC"), Some(TemplateError::TooLarge));
 }
 
 #[test]
@@ -184,7 +243,7 @@ fn own_prices_are_reset_only_by_a_band_column_and_the_preview_has_both_amounts()
     assert!(reset.contains("prices, reset to the standard: Standard 7000 KRW -> 14000 KRW"), "{reset}");
 }
 
-fn templates(opening: &Value, language: TemplateLanguage) -> Templates {
+pub(super) fn templates(opening: &Value, language: TemplateLanguage) -> Templates {
     let now = Timestamp::parse_rfc3339("2027-01-01T00:00:00Z").unwrap();
     Templates::new(&serde_json::from_value(opening.clone()).unwrap(), language, Some("Asia/Seoul"), now)
 }

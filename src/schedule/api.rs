@@ -1,0 +1,197 @@
+//! The requests that `usher schedule` sends to a server.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use axum::http::{Method, Request, header};
+use futures::{StreamExt, TryStreamExt, stream};
+use secrecy::{ExposeSecret, SecretString};
+use serde::Deserialize;
+use serde_json::{Value, json};
+use usher_events::ids::OpeningId;
+use usher_events::time::{Timestamp, rfc3339};
+use usher_import::internal::{OtherOpening, PlannedRequest, RequestMethod};
+use usher_import::schedule::{OpeningContent, ScheduledShowing};
+use usher_reach::fetch::Fetcher;
+use uuid::Uuid;
+
+use super::CommandError;
+
+const MAX_RESPONSE_BYTES: usize = 128 * 1024 * 1024;
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
+const MAX_CONCURRENT_REQUESTS: usize = 8;
+/// A closed opening whose last showing started longer ago than this no longer occupies a hall.
+const MAX_SHOWING_MS: i64 = 7 * 86_400_000;
+
+#[derive(Deserialize)]
+struct Showings<T> {
+    showings: Vec<T>,
+}
+
+#[derive(Deserialize)]
+struct ShowingSales {
+    showing: String,
+    bookings: u64,
+    booked: u64,
+    held: u64,
+}
+
+#[derive(Deserialize)]
+struct CallingKey {
+    prefixes: Vec<String>,
+}
+
+#[derive(Deserialize)]
+struct OpeningsPage {
+    openings: Vec<ListedOpening>,
+    next: Option<OpeningId>,
+}
+
+#[derive(Deserialize)]
+struct ListedOpening {
+    opening: OpeningId,
+    #[serde(default, with = "rfc3339::option")]
+    last_showing_at: Option<Timestamp>,
+}
+
+pub(super) struct Api {
+    fetcher: Fetcher,
+    url: String,
+    key: SecretString,
+}
+
+impl Api {
+    pub(super) fn new(url: &str, key: SecretString) -> Result<Self, CommandError> {
+        if key.expose_secret().is_empty() {
+            return Err(CommandError::NoKey);
+        }
+        Ok(Self { fetcher: Fetcher::new()?, url: format!("{}/v1", url.trim_end_matches('/')), key })
+    }
+
+    async fn send(&self, method: Method, path: &str, body: Option<&Value>) -> Result<Value, CommandError> {
+        let url = format!("{}{path}", self.url);
+        let authorization = format!("Bearer {}", self.key.expose_secret());
+        let mut request =
+            Request::builder().method(method).uri(&url).header(header::AUTHORIZATION, authorization);
+        if body.is_some() {
+            request = request
+                .header(header::CONTENT_TYPE, "application/json")
+                .header("idempotency-key", Uuid::new_v4().to_string());
+        }
+        let request = request.body(body.map(Value::to_string).unwrap_or_default().into())?;
+        match self.fetcher.send(request, MAX_RESPONSE_BYTES, REQUEST_TIMEOUT).await {
+            Ok((status, body)) if status.is_success() => Ok(serde_json::from_slice(&body)?),
+            Ok((status, body)) => {
+                let problem: Value = serde_json::from_slice(&body).unwrap_or_default();
+                let cause = problem["detail"].as_str().or(problem["title"].as_str()).unwrap_or_default();
+                Err(if problem["type"].as_str().is_some_and(|kind| kind.ends_with("seats-taken")) {
+                    CommandError::JustSold(url)
+                } else if cause.contains("unknown field `only_if_unsold`") {
+                    CommandError::OlderServer(url)
+                } else {
+                    CommandError::Refused(url, status, cause.to_owned())
+                })
+            }
+            Err(error) => Err(CommandError::Fetch(url, error)),
+        }
+    }
+
+    pub(super) async fn read(&self, opening: &OpeningId, path: &str) -> Result<Value, CommandError> {
+        self.send(Method::GET, &format!("/openings/{opening}{path}"), None).await
+    }
+
+    /// Returns the opening, and the number of bookings of each showing.
+    pub(super) async fn content(
+        &self,
+        opening: &OpeningId,
+    ) -> Result<(OpeningContent, BTreeMap<String, u64>), CommandError> {
+        let listing: Showings<ScheduledShowing> =
+            serde_json::from_value(self.read(opening, "/showings").await?)?;
+        let mut content = OpeningContent { showings: listing.showings, ..OpeningContent::default() };
+        for name in content.plans_in_use() {
+            let plan = self.read(opening, &format!("/plans/{name}")).await?;
+            let plan = json!({"seating": plan["seating"], "details": plan["details"]});
+            content.plans.insert(name, serde_json::from_value(plan)?);
+        }
+        let sales: Showings<ShowingSales> = serde_json::from_value(self.read(opening, "/sales").await?)?;
+        let bookings = sales.showings.iter().map(|it| (it.showing.clone(), it.bookings)).collect();
+        let sold = sales.showings.into_iter().map(|it| (it.showing, it.booked + it.held));
+        content.sold = sold.filter(|(_, seats)| *seats > 0).collect();
+        Ok((content, bookings))
+    }
+
+    /// Returns the openings other than `own` that the key may read and that may have showings to come. A failure only
+    /// adds to `warnings`, because the import itself does not need them.
+    pub(super) async fn other_openings(
+        &self,
+        own: Option<&OpeningId>,
+        warnings: &mut Vec<String>,
+    ) -> Vec<OtherOpening> {
+        let mut warn = |error: CommandError| {
+            warnings.push(format!("could not check whether other openings sell the same seats: {error}"));
+        };
+        let ids = self.current_opening_ids().await.map_err(&mut warn).unwrap_or_default();
+        let mut openings = Vec::new();
+        for opening in ids.iter().filter(|opening| Some(*opening) != own) {
+            openings.extend(self.other_opening(opening).await.map_err(&mut warn).ok());
+        }
+        openings
+    }
+
+    async fn other_opening(&self, opening: &OpeningId) -> Result<OtherOpening, CommandError> {
+        let listing = self.read(opening, "/showings").await?;
+        Ok(serde_json::from_value(json!({"opening": opening, "showings": listing["showings"]}))?)
+    }
+
+    /// The server's list has no rehearsals. It includes closed openings, whose bookings stay valid.
+    async fn current_opening_ids(&self) -> Result<Vec<OpeningId>, CommandError> {
+        let CallingKey { prefixes } =
+            serde_json::from_value(self.send(Method::GET, "/console", None).await?)?;
+        let is_wanted = |listed: &ListedOpening| {
+            (prefixes.is_empty() || prefixes.iter().any(|prefix| listed.opening.as_str().starts_with(prefix)))
+                && listed.last_showing_at.is_none_or(|at| Timestamp::now().ms_since(at) < MAX_SHOWING_MS)
+        };
+        let mut ids = Vec::new();
+        let mut cursor = String::new();
+        loop {
+            let path = format!("/openings?compact=true&limit=100{cursor}");
+            let page: OpeningsPage = serde_json::from_value(self.send(Method::GET, &path, None).await?)?;
+            ids.extend(page.openings.into_iter().filter(is_wanted).map(|listed| listed.opening));
+            let Some(next) = page.next else { return Ok(ids) };
+            cursor = format!("&cursor={next}");
+        }
+    }
+
+    /// Sends the requests stage by stage, and stops at the first failure.
+    pub(super) async fn apply(
+        &self,
+        opening: &OpeningId,
+        requests: &[PlannedRequest],
+    ) -> Result<(), CommandError> {
+        for stage in requests.chunk_by(|one, next| one.stage == next.stage) {
+            let sending = Vec::from_iter(stage.iter().map(|request| self.send_planned(opening, request)));
+            let responses: Vec<Value> =
+                stream::iter(sending).buffered(MAX_CONCURRENT_REQUESTS).try_collect().await?;
+            // Wait for the view, so that an immediately following import finds these showings. All `as_of` tokens are
+            // from one partition and differ only in the trailing offset, so the latest one sorts last by length and
+            // then by text.
+            let tokens = responses.iter().filter_map(|response| response["as_of"].as_str());
+            if let Some(as_of) = tokens.max_by_key(|token| (token.len(), *token)) {
+                self.read(opening, &format!("/showings?after={as_of}")).await?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn send_planned(
+        &self,
+        opening: &OpeningId,
+        request: &PlannedRequest,
+    ) -> Result<Value, CommandError> {
+        let method = match request.method {
+            RequestMethod::Put => Method::PUT,
+            RequestMethod::Patch => Method::PATCH,
+        };
+        self.send(method, &format!("/openings/{opening}{}", request.path), Some(&request.body)).await
+    }
+}

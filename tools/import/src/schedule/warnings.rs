@@ -1,0 +1,158 @@
+//! Warnings about what an import, a copy or a new opening may do, but probably does not intend.
+
+use std::collections::{BTreeMap, HashMap};
+
+use serde::Serialize;
+use usher_events::time::Timestamp;
+
+use super::other_openings::Occupancy;
+use super::times::wall_clock;
+use super::{NewHall, Programme, ScheduledShowing};
+use crate::count_with_noun;
+
+const MAX_NAMED_SHOWINGS: usize = 5;
+const MAX_NAME_CHARS: usize = 100;
+/// The most other openings that are reported for one showing, which bounds the size of the response.
+const MAX_OPENINGS_PER_SHOWING: usize = 10;
+
+/// What a warning is about. For a value that you do not know, show its `message`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
+#[serde(rename_all = "kebab-case")]
+#[schema(as = ScheduleWarningKind)]
+pub(super) enum WarningKind {
+    OtherOpening,
+    AfterSaleEnd,
+    UncertainPrices,
+    OutdatedBand,
+    LowerPrices,
+    OmittedDay,
+}
+
+/// Something that is allowed, but probably not intended.
+#[derive(Debug, Serialize, utoipa::ToSchema)]
+#[schema(as = ScheduleWarning)]
+pub(super) struct Warning {
+    pub(super) kind: WarningKind,
+    /// The cause and the first showings, in English.
+    pub(super) message: String,
+    /// The ids of the showings, by start.
+    pub(super) showings: Vec<String>,
+    /// For `other-opening`, the opening that uses the same hall.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) opening: Option<String>,
+    /// For `outdated-band`, the band's name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    band: Option<String>,
+}
+
+/// The showings with one concern share a warning. The most harmful comes first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Concern {
+    OtherOpening(String),
+    AfterSaleEnd(Timestamp),
+    UncertainPrices,
+    OutdatedBand(String),
+    LowerPrices,
+    OmittedDay,
+}
+
+impl Concern {
+    fn warning(self, showings: Vec<String>, names: &str, zone: Option<&str>) -> Warning {
+        let count = count_with_noun(showings.len(), "showing", "showings");
+        let new = |kind, cause: String| Warning {
+            kind,
+            message: format!("{cause}: {names}"),
+            showings,
+            opening: None,
+            band: None,
+        };
+        match self {
+            Self::OtherOpening(opening) => {
+                let cause = format!(
+                    "seats could be sold twice, because the opening `{opening}` uses the same hall during {count}"
+                );
+                Warning { opening: Some(opening), ..new(WarningKind::OtherOpening, cause) }
+            }
+            Self::AfterSaleEnd(at) => {
+                let end = wall_clock(at, zone).strftime("%F %R");
+                new(WarningKind::AfterSaleEnd, format!("the sale ends for good on {end}, before {count}"))
+            }
+            Self::UncertainPrices => new(
+                WarningKind::UncertainPrices,
+                format!("the hall's current prices are not certain, so the likeliest apply to {count}"),
+            ),
+            Self::OutdatedBand(band) => {
+                let cause = format!("the remembered prices of the band `{band}` may be outdated for {count}");
+                Warning { band: Some(band), ..new(WarningKind::OutdatedBand, cause) }
+            }
+            Self::LowerPrices => {
+                new(WarningKind::LowerPrices, format!("prices fall below the hall's current ones in {count}"))
+            }
+            Self::OmittedDay => new(
+                WarningKind::OmittedDay,
+                format!("the file has no row for the hall and day of {count}, which will stay on sale"),
+            ),
+        }
+    }
+}
+
+/// Collects the showings to warn about.
+pub(super) struct Warnings<'a> {
+    programme: &'a Programme,
+    /// Each hall's name, by plan.
+    hall_names: HashMap<String, String>,
+    showings: BTreeMap<Concern, Vec<ScheduledShowing>>,
+}
+
+impl<'a> Warnings<'a> {
+    pub(super) fn new(programme: &'a Programme) -> Self {
+        let names = programme.halls.iter().map(|hall| (hall.plan.clone(), hall.name_or_plan().to_owned()));
+        Self { programme, hall_names: names.collect(), showings: BTreeMap::new() }
+    }
+
+    pub(super) fn name_halls(&mut self, halls: &[NewHall]) {
+        self.hall_names.extend(halls.iter().map(|hall| (hall.plan.clone(), hall.name.clone())));
+    }
+
+    fn hall_name<'s>(&'s self, showing: &'s ScheduledShowing) -> &'s str {
+        self.hall_names.get(&showing.plan).unwrap_or(&showing.plan)
+    }
+
+    pub(super) fn add(&mut self, concern: Concern, showing: &ScheduledShowing) {
+        self.showings.entry(concern).or_default().push(showing.clone());
+    }
+
+    pub(super) fn check_sale_end<'s>(&mut self, showings: impl Iterator<Item = &'s ScheduledShowing>) {
+        let Some(closes_at) = self.programme.closes_at else { return };
+        for showing in showings.filter(|showing| showing.starts_at > closes_at) {
+            self.add(Concern::AfterSaleEnd(closes_at), showing);
+        }
+    }
+
+    pub(super) fn check_other_openings<'s>(&mut self, showings: impl Iterator<Item = &'s ScheduledShowing>) {
+        let occupancy = Occupancy::new(&self.programme.other_openings);
+        for showing in showings {
+            let openings = occupancy.openings_during(showing, self.hall_name(showing));
+            for opening in openings.into_iter().take(MAX_OPENINGS_PER_SHOWING) {
+                self.add(Concern::OtherOpening(opening.to_string()), showing);
+            }
+        }
+    }
+
+    fn label(&self, showing: &ScheduledShowing) -> String {
+        let start = wall_clock(showing.starts_at, showing.time_zone.as_deref()).strftime("%F %R");
+        let hall = self.hall_name(showing);
+        format!("{start} {:.MAX_NAME_CHARS$} · {hall:.MAX_NAME_CHARS$} ({})", showing.title, showing.showing)
+    }
+
+    pub(super) fn finish(mut self) -> Vec<Warning> {
+        let concerns = std::mem::take(&mut self.showings).into_iter();
+        Vec::from_iter(concerns.map(|(concern, mut showings)| {
+            showings.sort_by_cached_key(|it| (it.starts_at, it.showing.clone()));
+            let mut names = Vec::from_iter(showings.iter().take(MAX_NAMED_SHOWINGS).map(|it| self.label(it)));
+            names.extend((showings.len() > MAX_NAMED_SHOWINGS).then(|| "…".to_owned()));
+            let ids = showings.iter().map(|it| it.showing.clone()).collect();
+            concern.warning(ids, &names.join("; "), showings.first().and_then(|it| it.time_zone.as_deref()))
+        }))
+    }
+}
