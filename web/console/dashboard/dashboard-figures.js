@@ -2,6 +2,7 @@
 // The dashboard's detail section: all counts, queue flow, view lag, and sales by showing and category.
 
 import { STALE_AFTER_MS } from "../monitoring/alarms.js";
+import { isOver } from "../hall/seats-left.js";
 import { axisMaximum, drawLineChart } from "../widgets/chart.js";
 import { definitionList, html, table } from "../widgets/markup.js";
 import {
@@ -67,6 +68,7 @@ function viewLagList(shell) {
     analytics: messages.analyticsView,
     "seat-events": messages.seatAnalyticsView,
     outcomes: messages.outcomeAnalyticsView,
+    till: messages.tillView,
     webhooks: messages.webhookView,
   };
   const lag = (
@@ -82,7 +84,8 @@ function viewLagList(shell) {
 }
 
 /** @param {Shell} shell */
-function salesTable({ showings, watch: monitor }) {
+function salesTable(shell) {
+  const { showings, watch: monitor } = shell;
   const headers = [
     messages.showing,
     messages.category,
@@ -100,7 +103,7 @@ function salesTable({ showings, watch: monitor }) {
       (categoriesByShowing.get(showing.showing) ?? []).map((categorySales) => [
         `${showingName(showing)}, ${formatDateTime(showing.starts_at, showing.time_zone)}`,
         categorySales.category,
-        number(categorySales.free),
+        isOver(shell, showing) ? messages.over : number(categorySales.free),
         number(categorySales.held),
         number(categorySales.booked),
         formatTotals(revenueOf(categorySales)),

@@ -3,6 +3,7 @@
 
 import { drawOverview } from "../hall/hall-drawing.js";
 import { LiveSeats, categoryTitle } from "../hall/live-seats.js";
+import { isOver } from "../hall/seats-left.js";
 import { html, redraw } from "../widgets/markup.js";
 import { formatDateTime, number, showingName } from "../localization/localization.js";
 import { listedShowings } from "../showings/showing-search.js";
@@ -46,14 +47,16 @@ function createHallTile(shell, showing, isDrawn) {
     const sales = shell.watch.sales?.showings.find((candidate) => candidate.showing === showing.showing);
     if (showing.cancelled) return redraw(seatsLeft, messages.cancelled);
     if (!sales) return;
-    redraw(seatsLeft, html("b", {}, number(sales.free)), messages.seatsLeftSuffix);
+    const hasEnded = isOver(shell, showing);
+    redraw(seatsLeft, hasEnded ? messages.over : [html("b", {}, number(sales.free)), messages.seatsLeftSuffix]);
     if (!isDrawn || (JSON.stringify(sales) === lastDrawn.figures && Date.now() - lastDrawn.at < FORCED_REFRESH_MS))
       return;
     const [hall] = await Promise.all([shell.hall(showing.plan), seats.read()]);
     lastDrawn = { figures: JSON.stringify(sales), at: Date.now() };
     redraw(
       categories,
-      hall.used.length > 1 &&
+      !hasEnded &&
+        hall.used.length > 1 &&
         hall.used.map((categoryIndex) =>
           html(
             "tr",

@@ -3,9 +3,11 @@
 
 import { STALE_AFTER_MS, viewAgeMs, activeAlarm, isReceiverFailing } from "../monitoring/alarms.js";
 import { axisMaximum, drawLineChart, scaleSeries } from "../widgets/chart.js";
+import { seatsLeft } from "../hall/seats-left.js";
 import { definitionList, html, redraw } from "../widgets/markup.js";
 import { number, formatTotals, formatShortTime } from "../localization/localization.js";
 import { revenueOf } from "../report/revenue.js";
+import { saleEndNotices } from "../schedule/sale-end.js";
 import { searchField } from "../showings/showing-search.js";
 import { detailedFigures } from "./dashboard-figures.js";
 import { hallTiles } from "./dashboard-halls.js";
@@ -128,7 +130,7 @@ function queueAndSalesCharts(shell, { free, held, booked }) {
     100,
     scaleSeries(queueSeries).past,
   );
-  const { past, ahead } = scaleSeries(soldSeries, soldOutAt ? [soldOutAt, totalSeats] : null);
+  const { past, ahead } = scaleSeries(soldSeries, soldOutAt ? [soldOutAt, booked + held + seatsLeft(shell)] : null);
   drawLineChart(salesChart, Math.max(totalSeats, ...sold.map(([, count]) => count)), 100, past, ahead);
   const count = shell.showings.length > 0 ? 2 : 1;
   return [
@@ -156,10 +158,11 @@ export function mount(section, shell) {
     html("summary", {}, messages.allFigures),
     figuresArea,
   );
+  const saleEnds = saleEndNotices(shell);
   section.append(
     html("h2", { class: "unseen" }, messages.title),
     pipeline,
-    html("div", {}, searchField(shell), tiles.list),
+    html("div", {}, saleEnds.area, searchField(shell), tiles.list),
     chartArea,
     figuresDetails,
   );
@@ -172,7 +175,7 @@ export function mount(section, shell) {
   return {
     refresh() {
       show();
-      return tiles.refresh();
+      return Promise.all([tiles.refresh(), saleEnds.refresh()]);
     },
   };
 }

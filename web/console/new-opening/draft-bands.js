@@ -4,7 +4,8 @@
 import { bandFieldset } from "../prices/band-editor.js";
 import { button, field, form, html } from "../widgets/markup.js";
 import { bandNamed, nameKey } from "../prices/price-sheets.js";
-import { minutesIntoDay, programmeDay, weekdayName, weekdayOf } from "../schedule/programme-days.js";
+import { minutesIntoDay, weekdayName, weekdayOf } from "../schedule/programme-days.js";
+import { businessDay } from "../../shared/venue-calendar.js";
 import { messages } from "./messages/programme.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
@@ -23,7 +24,7 @@ function showingSelector(showings, onSelect) {
     const start = minutesIntoDay(local.slice(11));
     return (
       local !== "" &&
-      (ticked.length === 0 || ticked.includes(weekdayOf(programmeDay(local)))) &&
+      (ticked.length === 0 || ticked.includes(weekdayOf(businessDay(local)))) &&
       (!from.value || start >= minutesIntoDay(from.value)) &&
       // `minutesIntoDay` returns 0 for 05:00, but as an upper bound that time means the end of the programme day.
       (!before.value || start < (minutesIntoDay(before.value) || Infinity))

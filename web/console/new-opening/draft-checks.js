@@ -42,6 +42,12 @@ export function overlapText(draft, defaultLengthMs, message) {
 /** @param {Draft} draft */
 export const isForMembers = ({ policy, phases }) => [policy, ...phases].some(({ join }) => join === "claim");
 
+/** @param {Draft["halls"]} halls */
+export function uncertainPricesText(halls) {
+  const uncertain = halls.filter((hall) => hall.hasUncertainPrices);
+  return uncertain.length > 0 && messages.warnUncertainPrices(shortList(uncertain.map(placeOf)));
+}
+
 /** Returns warnings about probable mistakes. They do not prevent publishing, but the draft is not labelled "Ready".
  * @param {Draft} draft A valid draft @param {boolean} [hasIssuer] */
 export function doubts(draft, hasIssuer) {
@@ -49,6 +55,7 @@ export function doubts(draft, hasIssuer) {
   const unpricedText = draft.policy.payment === "merchant" ? messages.warnShopSetsPrices : messages.warnFreeSeats;
   return [
     unpriced !== "" && unpricedText(unpriced),
+    uncertainPricesText(draft.halls),
     overlapText(draft, SHORTEST_USUAL_SHOWING_MS, messages.warnMayOverlap),
     hasIssuer === undefined && isForMembers(draft) && messages.warnIssuerUnknown,
   ].filter((text) => text !== false);

@@ -4,10 +4,11 @@
 
 import { amountInput, parsePrice, invalidAmountMessage } from "../prices/amounts.js";
 import { bandsEditor } from "./draft-bands.js";
+import { uncertainPricesText } from "./draft-checks.js";
 import { placeOf } from "./draft-names.js";
 import { seatsOf, editablePrices } from "./draft.js";
 import { base64, selectInput, currencies, fileInput } from "../widgets/draft-fields.js";
-import { fileErrorList, ignoredText } from "../plans/file-errors.js";
+import { fileErrorList, ignoredText, priceTemplateHint } from "../plans/file-errors.js";
 import { programmeHalls } from "./hall-prices.js";
 import { priceTemplateButton } from "../schedule/templates.js";
 import { groupBy } from "../widgets/group-by.js";
@@ -53,6 +54,7 @@ async function importPriceTable({ draft, shell, again: rerender }, halls, upload
   if (types.length > 0)
     sheet.types = types.map((type) => Object.assign(sheet.types.find(({ name }) => name === type.name) ?? type, type));
   for (const hall of halls) {
+    hall.hasUncertainPrices = false;
     for (const { id } of seatsOf(hall)) {
       const amount = seatAmounts.get(id);
       if (amount) hall.seatAmounts.set(id, amount);
@@ -74,6 +76,7 @@ function priceTableErrors(context, halls) {
     "div",
     { role: "alert" },
     fileErrorList(file, faults, (answers) => importPriceTable(context, halls, { ...file, answers })),
+    priceTemplateHint(faults),
     button(messages.discardTable, () => {
       sheet.table = undefined;
       context.again();
@@ -167,6 +170,21 @@ function sharingControls({ draft, again: rerender }, halls) {
   ];
 }
 
+/** @param {StepContext} context @param {DraftHall[]} halls */
+function uncertainPricesNote({ again: rerender }, halls) {
+  const text = uncertainPricesText(halls);
+  const confirm = () => {
+    for (const hall of halls) hall.hasUncertainPrices = false;
+    rerender();
+  };
+  return (
+    text && [
+      html("p", { class: "fault" }, text),
+      html("p", {}, button(messages.confirmPrices, confirm, { name: "confirm-prices" })),
+    ]
+  );
+}
+
 /** @param {StepContext} context @param {DraftHall[]} halls Halls with one price sheet @param {string} title */
 function sheetEditor(context, halls, title) {
   const [sheet, categories, ids] = [sheetOf(halls[0]), categoriesOf(halls), new Set(halls.map(({ id }) => id))];
@@ -188,6 +206,7 @@ function sheetEditor(context, halls, title) {
     "div",
     { class: "step", "data-hall": halls[0].id, ...dropAttributes },
     html("h3", {}, title),
+    uncertainPricesNote(context, halls),
     sharingControls(context, halls),
     html(
       "div",

@@ -1,10 +1,12 @@
 // @ts-check
 // Imports and copies showings in a draft.
 
+import { draftId, editableTitles } from "./draft.js";
 import { hallName } from "./draft-names.js";
 import { programmeHalls } from "./hall-prices.js";
 import { lazyDetails } from "../widgets/long-lists.js";
 import { sheetOf } from "../prices/price-sheets.js";
+import { extensionButton } from "../schedule/sale-end.js";
 import { scheduleCopy } from "../schedule/schedule-copy.js";
 import { scheduleImport } from "../schedule/schedule-import.js";
 import { toTimestamp, toLocalTime } from "../localization/venue-time.js";
@@ -19,7 +21,7 @@ import { units } from "../localization/messages/units.messages.js";
 
 /** The showings that have a valid start, in the API's form. Each one's id is its index in the draft.
  * @param {Draft} draft @returns {ScheduledShowing[]} */
-function scheduledShowings({ halls, showings, zone }) {
+export function scheduledShowings({ halls, showings, zone }) {
   const hallsById = new Map(halls.map((hall) => [hall.id, hall]));
   return showings.flatMap(({ hall: plan, titles, starts, ends, band = "" }, index) => {
     const [hall, start, end] = [hallsById.get(plan), toTimestamp(starts, zone), toTimestamp(ends, zone)];
@@ -42,10 +44,9 @@ function scheduledShowings({ halls, showings, zone }) {
 
 /** @param {ScheduledShowing} showing @param {string} zone @returns {DraftShowing} */
 function draftShowing({ plan, title, titles, starts_at: start, ends_at: end, band }, zone) {
-  const isKorean = !titles?.ko && /\p{Script=Hangul}/u.test(title);
   return {
     hall: plan,
-    titles: isKorean ? { en: "", ko: title } : { en: title, ko: titles?.ko ?? "" },
+    titles: editableTitles({ title, titles }),
     starts: toLocalTime(Date.parse(start), zone),
     ends: end ? toLocalTime(Date.parse(end), zone) : { local: "" },
     band,
@@ -74,23 +75,33 @@ function addHalls(draft, newHalls) {
 }
 
 /** @param {import("./draft.js").StepContext} context @returns {import("../schedule/schedule-preview.js").ScheduleTarget} */
-function draftTarget({ draft, shell, again: rerender }) {
-  /** The draft's showings as of the last call to `showings()`. The ids that it returned are indexes into this array. */
+function draftTarget({ draft, shell, changed, again: rerender }) {
+  /** The draft's showings as of the last call to `describe()`. The ids that it returned are indexes into this array. */
   let described = draft.showings;
-  const showings = async () => {
-    described = [...draft.showings];
-    return scheduledShowings(draft);
-  };
   return {
+    opening: draftId(draft),
     zone: draft.zone,
     isDraft: true,
-    showings,
     hallOf: ({ plan }) => plan,
     async describe() {
       const halls = programmeHalls(draft.halls);
-      return { programme: { draft: true, halls, showings: await showings() }, zone: draft.zone };
+      const end = toTimestamp(draft.closes, draft.zone);
+      const closesAt = Number.isNaN(end) ? undefined : new Date(end).toISOString();
+      described = [...draft.showings];
+      return {
+        programme: { draft: true, halls, showings: scheduledShowings(draft), closes_at: closesAt },
+        zone: draft.zone,
+      };
     },
-    apply(lines, newHalls) {
+    extension: (later, checkAgain) =>
+      extensionButton(later, draft.policy, (end) => {
+        const drainsAt = toTimestamp(draft.drains, draft.zone) + end - toTimestamp(draft.closes, draft.zone);
+        if (!Number.isNaN(drainsAt)) draft.drains = toLocalTime(drainsAt, draft.zone);
+        draft.closes = toLocalTime(end, draft.zone);
+        changed();
+        return checkAgain();
+      }),
+    apply({ lines, newHalls = [] }) {
       const saved = lines.filter(({ change }) => change === "new" || change === "changed");
       const venueByHall = new Map(saved.map(({ showing }) => [showing.plan, showing.venue]));
       addHalls(

@@ -7,7 +7,8 @@ import { externalIdLabel } from "../showings/external-ids.js";
 import { groupBy } from "../widgets/group-by.js";
 import { button, field, html } from "../widgets/markup.js";
 import { findBand, sheetOf } from "../prices/price-sheets.js";
-import { formatDay, programmeDay } from "../schedule/programme-days.js";
+import { formatDay } from "../schedule/programme-days.js";
+import { businessDay } from "../../shared/venue-calendar.js";
 import { messages } from "./messages/programme.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
@@ -66,8 +67,8 @@ export function showingFields(context, hall, showings) {
       listed.map((showing) => showingItem(context, hall, showing, bands)),
     );
   if (showings.length <= MAX_SHOWINGS_WITHOUT_DAYS) return list(showings);
-  const byStart = showings.toSorted((a, b) => a.starts.local.localeCompare(b.starts.local));
-  const byDay = groupBy(byStart, ({ starts }) => programmeDay(starts.local));
+  const byStart = [...showings].sort((a, b) => a.starts.local.localeCompare(b.starts.local));
+  const byDay = groupBy(byStart, ({ starts }) => businessDay(starts.local));
   const days = [...byDay].filter(([day]) => day);
   const shownDay = days.find(([day]) => day === hall.shownDay)?.[0] ?? days[0]?.[0];
   const choices = days.map(([day, { length }]) => [day, `${formatDay(day)} (${units.showings(length)})`]);

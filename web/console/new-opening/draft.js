@@ -46,6 +46,7 @@ export { detailsOf, displayTitle, hallName, seatsOf };
  *   Overrides the hall's own prices. Halls that share prices all refer to the same object, so an edit applies to all
  *   of them. IndexedDB preserves that identity.
  * @property {Map<string, string>} seatAmounts
+ * @property {boolean} [hasUncertainPrices] Set while prices from an earlier opening need to be confirmed
  * @property {string} [venue]
  * @property {string} [region]
  * @property {boolean} [isOpen] Whether the hall is expanded in a long list of halls
@@ -80,9 +81,11 @@ export { detailsOf, displayTitle, hallName, seatsOf };
  * @property {(make: () => import("../widgets/markup.js").Content) => HTMLElement} live
  *   Creates an element that is rendered again after each change
  * @property {boolean} [hasIssuer] Whether the server can admit members; undefined if that is not known
+ * @property {import("../schedule/schedule-warnings.js").Warning[]} overlaps With other openings; only in the last step
  * @property {AbortSignal} left Aborts when the user leaves the step
  */
 
+export const DRAFT_KEY_PREFIX = "draft/";
 const LATE_SALES_WARNING_S = 3_600;
 /** A fan who has paid nothing can cancel until the showing starts, so that the seat is sold again. */
 const VENUE_CANCEL_UNTIL_S = 0;
@@ -172,6 +175,12 @@ export function uniqueId(preferred, takenIds) {
   let id = preferred;
   for (let count = 2; takenIds.includes(id); count++) id = `${preferred}-${count}`;
   return id;
+}
+
+/** @param {{title: string, titles?: Record<string, string>}} item @returns {Titles} */
+export function editableTitles({ title, titles }) {
+  const isKorean = !titles?.ko && /\p{Script=Hangul}/u.test(title);
+  return isKorean ? { en: titles?.en ?? "", ko: title } : { en: title, ko: titles?.ko ?? "" };
 }
 
 /** @param {Draft} draft */

@@ -7,9 +7,11 @@ import { slug, editablePrices, uniqueId } from "./draft.js";
 import { base64, selectInput, fileInput } from "../widgets/draft-fields.js";
 import { rebuildPlan } from "./draft-layout.js";
 import { blankShowing } from "./draft-showings.js";
+import { earlierHalls } from "./earlier-halls.js";
 import { needsAnswer } from "../plans/file-errors.js";
 import { hallOf, drawDetailed } from "../hall/hall-drawing.js";
 import { blankLayout } from "../plans/hall-layout.js";
+import { groupBy } from "../widgets/group-by.js";
 import { button, field, html } from "../widgets/markup.js";
 import { localizedTitle } from "../localization/localization.js";
 import { nameKey, sharePrices, sheetOf } from "../prices/price-sheets.js";
@@ -21,7 +23,7 @@ import { units } from "../localization/messages/units.messages.js";
  * @typedef {import("./draft.js").StepContext} StepContext
  * @typedef {import("./draft.js").Draft} Draft
  * @typedef {import("./draft.js").DraftHall} DraftHall
- * @typedef {Pick<DraftHall, "source" | "plan" | "faults" | "layout" | "upload" | "ignored">} Seats
+ * @typedef {Pick<DraftHall, "source" | "plan" | "faults" | "layout" | "upload" | "ignored" | "hasUncertainPrices">} Seats
  */
 
 /** @param {DraftHall} hall */
@@ -149,11 +151,14 @@ export function earlierHallPicker(context) {
   if (openings.length === 0) return null;
   const planButtons = html("p", { class: "acts earlier" });
   const copyPlans = async (/** @type {string} */ opening, /** @type {string[]} */ plans) => {
-    for (const plan of plans) {
-      const { seating, details } = await api.read(`/v1/openings/${opening}/plans/${plan}`);
-      // Drop `opens_at`: the earlier opening's on-sale times do not apply to this one.
-      const copy = { seating, details: { ...details, opens_at: {} } };
-      addHall(context, plan, { source: `${opening}/${plan}`, faults: [], plan: copy });
+    const halls = await earlierHalls(context.shell, context.shell.list.client(opening));
+    for (const [id, venues] of groupBy(halls, (hall) => hall.id)) {
+      if (!plans.includes(id)) continue;
+      const [{ plan }] = venues;
+      const hasUncertainPrices = venues.some(
+        (hall) => hall.hasUncertainPrices || JSON.stringify(hall.plan.details) !== JSON.stringify(plan.details),
+      );
+      addHall(context, id, { source: `${opening}/${id}`, faults: [], plan, hasUncertainPrices });
     }
   };
   const listPlans = async (/** @type {string} */ opening) => {

@@ -6,6 +6,7 @@ import { ApiError, errorMessage } from "../shell/api-client.js";
 import { parsePrice } from "../prices/amounts.js";
 import { ignoreApiError } from "../shell/api-client.js";
 import {
+  DRAFT_KEY_PREFIX,
   blankDraft,
   requestBody,
   withDefaults,
@@ -22,6 +23,10 @@ import { hallsStep } from "./draft-halls.js";
 import { pricesStep } from "./draft-prices.js";
 import { rehearsalStep, verdictText } from "./draft-rehearsal.js";
 import { rulesStep } from "./draft-rules.js";
+import { scheduledShowings } from "./draft-schedule.js";
+import { nextOpeningAction } from "./next-opening.js";
+import { checkOverlaps } from "../schedule/programme-checks.js";
+import { acceptsWarnings, warningElements } from "../schedule/schedule-warnings.js";
 import { acceptsDuplicates, duplicateWarnings } from "../showings/external-ids.js";
 import { SharedRecord, deleteStored, listStored } from "../shell/storage.js";
 import { groupBy } from "../widgets/group-by.js";
@@ -45,7 +50,6 @@ import { units } from "../localization/messages/units.messages.js";
 /** @typedef {import("./draft.js").StepContext} StepContext */
 /** @typedef {import("../widgets/markup.js").Content} Content */
 
-const DRAFT_KEY_PREFIX = "draft/";
 /** A change in any of these steps invalidates the last rehearsal. */
 const REHEARSED_STEPS = ["hall", "prices", "rules"];
 const MAX_TIMELINE_SHOWINGS = 10;
@@ -82,7 +86,13 @@ function jsonForm(shell) {
   const send = async () => {
     const json = (await file.files?.[0]?.text()) ?? text.value;
     try {
-      await scheduleOpening(shell, id.value.trim(), JSON.parse(json));
+      const opening = id.value.trim();
+      const body = JSON.parse(json);
+      /** @type {import("../schedule/schedule-preview.js").ScheduledShowing[]} */
+      const listed = Array.isArray(body?.showings) ? body.showings.filter(Boolean) : [];
+      const showings = listed.map((showing) => ({ ...showing, hall: body.plans?.[showing.plan]?.name }));
+      if (await acceptsWarnings(await checkOverlaps(shell, opening, showings), showings))
+        await scheduleOpening(shell, opening, body);
     } catch (error) {
       if (error instanceof SyntaxError) return shell.tell(messages.invalidJson(error.message), true);
       if (!(error instanceof ApiError && error.document.field)) throw error;
@@ -193,7 +203,7 @@ function inventorySummary({ halls, showings, isRoomOnly }) {
 /** The timeline's `[time, text]` entries for the showings. If there are many, one entry summarises the later ones.
  * @param {ReturnType<typeof requestBody>} body */
 function showingEvents({ showings, plans }) {
-  const byStart = showings.toSorted((a, b) => a.starts_at.localeCompare(b.starts_at));
+  const byStart = [...showings].sort((a, b) => a.starts_at.localeCompare(b.starts_at));
   const later = byStart.length > MAX_TIMELINE_SHOWINGS ? byStart.splice(MAX_TIMELINE_SHOWINGS / 2) : [];
   return [
     ...byStart.map((showing) => [showing.starts_at, showingName({ ...showing, hall: plans[showing.plan]?.name })]),
@@ -202,8 +212,9 @@ function showingEvents({ showings, plans }) {
 }
 
 /** @param {StepContext} context */
-function publishStep({ draft, shell, hasIssuer }) {
+function publishStep({ draft, shell, hasIssuer, overlaps }) {
   const body = requestBody(draft);
+  const showings = scheduledShowings(draft);
   const opensAtOnce = Date.parse(body.opens_at) <= shell.now();
   const upcomingEvents = [
     ...(body.beacon ? [[body.opens_at, messages.timelineLobbyCloses]] : []),
@@ -213,17 +224,18 @@ function publishStep({ draft, shell, hasIssuer }) {
     ...showingEvents(body),
   ].sort(([a], [b]) => a.localeCompare(b));
   const draftDoubts = doubts(draft, hasIssuer);
+  const isReady = draftDoubts.length + overlaps.length === 0;
   const draftWarnings = [...draftDoubts, ...warnings(draft, hasShop())];
   const warningsArea = html("div", { class: "warnings", "aria-live": "polite" });
   const showWarnings = (/** @type {string[]} */ texts) => {
-    warningsArea.hidden = texts.length === 0;
+    warningsArea.hidden = texts.length + overlaps.length === 0;
     redraw(
       warningsArea,
       html("h3", { class: "alarm" }, messages.warningsTitle),
       html(
         "ul",
         {},
-        texts.map((text) => html("li", {}, text)),
+        [...warningElements(overlaps, showings), ...texts].map((text) => html("li", {}, text)),
       ),
     );
   };
@@ -243,18 +255,29 @@ function publishStep({ draft, shell, hasIssuer }) {
         no: messages.cancel,
         yes: messages.publishAnyway,
       }));
-    if (isConfirmed && (await acceptsDuplicates(shell.desk, draftId(draft), body.showings)))
+    if (
+      isConfirmed &&
+      (await acceptsDuplicates(shell.desk, draftId(draft), body.showings)) &&
+      (await acceptsWarnings(await checkOverlaps(shell, draftId(draft), showings), showings, overlaps))
+    )
       await scheduleOpening(shell, draftId(draft), body, draft);
   }
   return [
-    html("h2", {}, draftDoubts.length > 0 ? messages.doubtfulPrefix : messages.readyPrefix, inventorySummary(draft)),
+    html("h2", {}, isReady ? messages.readyPrefix : messages.doubtfulPrefix, inventorySummary(draft)),
     warningsArea,
     timelineList([
       [messages.timelineNow, opensAtOnce ? messages.timelineOpensAtOnce : messages.timelineListed],
       ...upcomingEvents.map(([at, text]) => [formatDateTime(at, draft.zone), text]),
     ]),
     html("p", {}, messages.editableLater(draftId(draft)), draft.hasBeacon && messages.beaconFixesTime),
-    html("p", { class: "acts" }, button(messages.publishOpening, publish, { class: "main", name: "publish" })),
+    html(
+      "p",
+      { class: "acts" },
+      button(overlaps.length > 0 ? messages.publishAnyway : messages.publishOpening, publish, {
+        class: "main",
+        name: "publish",
+      }),
+    ),
   ];
 }
 
@@ -333,6 +356,9 @@ export async function mount(section, shell) {
   const vitals = await shell.desk.request("POST", "/v1/vitals").catch(ignoreApiError);
   /** @type {boolean | undefined} */
   const hasIssuer = vitals?.has_claim_issuer;
+  // Wait for this check, so that the last step never says "Ready" before it.
+  const overlaps =
+    currentStep.step === "publish" ? await checkOverlaps(shell, draftId(draft), scheduledShowings(draft)) : [];
   const next = steps[steps.indexOf(currentStep) + 1];
   const link = (/** @type {string} */ step) => shell.link("new-opening", { draft: key, step });
   const currentErrors = () =>
@@ -388,6 +414,7 @@ export async function mount(section, shell) {
     draft,
     shell,
     hasIssuer,
+    overlaps,
     left: leaveController.signal,
     changed() {
       store();
@@ -435,6 +462,7 @@ export async function mount(section, shell) {
           ),
         ),
       currentStep.step === "what" && [
+        draft.halls.length === 0 && nextOpeningAction(shell),
         otherDraftsList(
           shell,
           drafts.filter((other) => other.key !== key),

@@ -33,12 +33,15 @@ function answerLabel(cause, { field: name, value, label }) {
   const [choice] = value.split("=");
   if (cause === "hidden-cells") return value.endsWith("[all]") ? messages.readHidden : messages.skipHidden;
   if (cause === "unused-note") return messages.changesNothing;
-  if (cause === "type-or-other") return name === "type_column" ? messages.areTicketTypes : messages.skipLine;
+  if (cause === "type-or-other" && name !== "band_columns")
+    return name === "type_column" ? messages.areTicketTypes : messages.skipLine;
   if (cause === "which-categories" && value === "none") return messages.allCategories;
   if (name === "plan_marks") return value === "seat=*" ? messages.ignoreOtherNotes : messages.meanings[choice];
   if (cause === "unused-column" || cause === "prices-in-hall")
     return messages.columnUses[name === "plan_columns" ? choice : name];
   if (name === "band_columns" && value === "headings") return messages.useAsBands;
+  if (name === "band_columns" && cause !== "unknown-column" && cause !== "same-heading")
+    return messages.columnHasBands(value);
   if (name === "plan_columns" && value.endsWith("=none")) return messages.noneOfThem;
   return name === "unit" ? messages.amountUnits[value] : label;
 }
@@ -88,6 +91,12 @@ export const fileErrorText = (name, fileError) =>
 
 /** @param {FileError[]} fileErrors */
 export const needsAnswer = (fileErrors) => fileErrors.some(({ candidates, readings }) => candidates ?? readings);
+
+/** Recommends the template for a price table that no answer makes readable. @param {FileError[]} fileErrors */
+export const priceTemplateHint = (fileErrors) =>
+  !needsAnswer(fileErrors) && fileErrors.some(({ kind }) => kind !== "currency")
+    ? html("p", {}, messages.tryPriceTemplate)
+    : "";
 
 /**
  * @param {{name: string, answers?: Answers}} file

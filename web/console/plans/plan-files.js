@@ -36,6 +36,11 @@ function inheritDetails({ seating, details }, old) {
   return { seating, details: { ...old.details, ...details, ...Object.fromEntries(inherited), ticket_types: types } };
 }
 
+/** Safari lacks `requestSubmit` before version 16. @param {HTMLFormElement | null} form */
+function submit(form) {
+  if (form?.reportValidity()) form.dispatchEvent(new Event("submit", { cancelable: true }));
+}
+
 /** The inputs for a seating plan and its price table. `read` imports them; if they have errors, it shows those and
  * throws. Answering an import question submits the form again.
  * @param {import("../shell/shell.js").Shell} shell */
@@ -82,7 +87,7 @@ export function planFileFields(shell) {
       if (Object.keys(bands).length > 0 && !dropsBands) {
         const confirm = () => {
           dropsBands = true;
-          seating.form?.requestSubmit();
+          submit(seating.form);
         };
         errorArea.append(
           html("p", { class: "fault" }, messages.bandsNotInPlan(Object.keys(bands).join(", "))),
@@ -95,7 +100,7 @@ export function planFileFields(shell) {
       errorArea.append(
         fileErrorList({ name, answers }, faults, (newAnswers) => {
           answers = newAnswers;
-          seating.form?.requestSubmit();
+          submit(seating.form);
         }),
       );
       throw new ApiError(422, {

@@ -31,7 +31,7 @@ export const withOverrides = (plan, overrides) => ({
   ...new Fares(plan, overrides ?? {}).merged,
 });
 
-/** A price list's currency, or an empty string if it has no prices. @param {PriceList} list */
+/** A price list's currency, or an empty string if it has no prices. @param {Required<Prices>} list */
 export const currencyOf = (list) =>
   [list.category_prices, list.seat_prices, ...list.ticket_types.map((type) => type.category_prices ?? {})].flatMap(
     (prices) => Object.values(prices),

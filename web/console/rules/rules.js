@@ -14,6 +14,10 @@ import {
   venueFields,
 } from "../widgets/edits.js";
 import { acceptsDuplicates } from "../showings/external-ids.js";
+import { checkShowings } from "../schedule/programme-checks.js";
+import { PublishedHalls } from "../schedule/published-halls.js";
+import { acceptsWarnings } from "../schedule/schedule-warnings.js";
+import { unsentInput } from "../widgets/unsent-input.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { field, form, html, redraw } from "../widgets/markup.js";
 import { phasesForm, phasesTitle } from "./phases-editor.js";
@@ -117,13 +121,16 @@ function showingForm(shell, plan) {
       ["starts_at", "ends_at", "venue", "region", "external_id"].map((name) => [name, readInput(submittedForm[name])]),
     );
     const body = { title: title.value, ...details, time_zone: shell.zone, plan: plan.value };
-    if (
-      !(await acceptsDuplicates(shell.desk, shell.opening, [
-        { ...body, showing: id.value, starts_at: details.starts_at },
-      ]))
-    )
-      return;
-    if (await shell.send(messages.showingAdded, "PUT", `/showings/${id.value}`, body)) submittedForm.reset();
+    const showing = { ...body, showing: id.value, starts_at: details.starts_at };
+    if (!(await acceptsDuplicates(shell.desk, shell.opening, [showing]))) return;
+    const { showings } = await shell.fresh("/showings");
+    const programme = { halls: await new PublishedHalls(shell).describe(showings), showings };
+    // The empty band asks for the hall's current prices.
+    const { warnings, requests } = await checkShowings(shell, shell.opening, programme, [{ ...showing, band: "" }]);
+    if (!(await acceptsWarnings(warnings, [showing]))) return;
+    const { prices } = requests[0].body;
+    if (await shell.send(messages.showingAdded, "PUT", `/showings/${id.value}`, { ...body, prices }))
+      submittedForm.reset();
   };
   return form(
     { id: "showing", class: "fields" },
@@ -189,6 +196,7 @@ function beaconForm(shell, { source, round }) {
 
 /** @type {import("../screens.js").Mount} */
 export async function mount(section, shell) {
+  const unsent = unsentInput(section);
   const [{ beacon }, { policy: initialPolicy }] = await Promise.all([shell.fresh("/draw"), shell.fresh("/policy")]);
   const current = () => shell.watch.policy ?? initialPolicy;
   const [title, policy, phases, times] = [html("h2"), policyForm(shell, current), phasesForm(shell), timesForm(shell)];
@@ -219,20 +227,24 @@ export async function mount(section, shell) {
     ),
     html("div", {}, loggedField(messages.nextActionReason, reason, "wide"), actionLogArea),
   );
+  function refresh() {
+    const { status } = shell;
+    const [taken, capacity] = [status.admitted + status.inside, status.rate.capacity].map(number);
+    redraw(title, messages.occupancy(taken, capacity));
+    syncForm(policy, current());
+    updateDisabled();
+    phases.show(current().phases);
+    syncForm(times, { poster: null, ...status, ...titleValues(status) });
+    if (reason.value !== shell.reason) reason.value = shell.reason;
+    if (beaconSection) beaconSection.hidden = !["scheduled", "drawing"].includes(status.state);
+    redraw(actionLogArea, actionLog(shell));
+  }
+  refresh();
+  unsent.restore();
   return {
-    refresh() {
-      const { status } = shell;
-      const [taken, capacity] = [status.admitted + status.inside, status.rate.capacity].map(number);
-      redraw(title, messages.occupancy(taken, capacity));
-      syncForm(policy, current());
-      updateDisabled();
-      phases.show(current().phases);
-      syncForm(times, { poster: null, ...status, ...titleValues(status) });
-      if (reason.value !== shell.reason) reason.value = shell.reason;
-      if (beaconSection) beaconSection.hidden = !["scheduled", "drawing"].includes(status.state);
-      redraw(actionLogArea, actionLog(shell));
-    },
+    refresh,
     leave() {
+      unsent.keep();
       shell.reason = "";
     },
   };

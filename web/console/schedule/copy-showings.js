@@ -1,7 +1,8 @@
 // @ts-check
 // Computes the showings that copying a day or a week would add. It has no side effects.
 
-import { addDays, daysBetween, programmeDay } from "./programme-days.js";
+import { addDays, daysBetween } from "./programme-days.js";
+import { businessDay } from "../../shared/venue-calendar.js";
 import { groupBy } from "../widgets/group-by.js";
 import { possibleTimestamps, wallClock } from "../localization/venue-time.js";
 
@@ -30,7 +31,7 @@ export const localStart = ({ starts_at: at, time_zone: zone }, defaultZone) =>
 export function showingsToCopy(showings, { from, days }, zone) {
   const last = addDays(from, days - 1);
   return showings.filter((showing) => {
-    const day = programmeDay(localStart(showing, zone));
+    const day = businessDay(localStart(showing, zone));
     return !showing.cancelled && from <= day && day <= last;
   });
 }

@@ -18,7 +18,7 @@ const startOf = ({ showing }) => Date.parse(showing.starts_at);
 /** Returns the showings that start while the one before them is probably still running. @param {ScheduleLine[]} lines */
 function closeStarts(lines) {
   const imported = lines.filter(({ change }) => ["new", "changed", "unchanged"].includes(change));
-  const byStart = imported.toSorted((a, b) => startOf(a) - startOf(b));
+  const byStart = imported.sort((a, b) => startOf(a) - startOf(b));
   const halls = groupBy(byStart, ({ showing }) => JSON.stringify([showing.venue, showing.plan]));
   return [...halls.values()].flatMap((ofHall) =>
     ofHall.slice(1).flatMap((line, at) => {

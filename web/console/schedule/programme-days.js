@@ -2,10 +2,9 @@
 // The days of a programme. As in cinemas' listings, a showing after midnight belongs to the evening before.
 
 import { language } from "../localization/localization.js";
+import { DAY_START_HOUR } from "../../shared/venue-calendar.js";
 
-const [HOUR_MS, DAY_MS] = [3_600_000, 86_400_000];
-/** The hour at which a programme day starts. Must match `DAY_START_MINUTES` in tools/import/src/schedule/times.rs. */
-const DAY_START_HOUR = 5;
+const DAY_MS = 86_400_000;
 const A_SUNDAY = "2023-01-01";
 
 /** Adds whole days to a date or a wall-clock time. It computes in UTC, so daylight saving cannot shift the result.
@@ -15,12 +14,6 @@ export const addDays = (local, days) =>
 
 /** @param {string} from @param {string} to */
 export const daysBetween = (from, to) => (Date.parse(to) - Date.parse(from)) / DAY_MS;
-
-/** The date of a wall-clock time's programme day, or an empty string if the time is incomplete. @param {string} local */
-export function programmeDay(local) {
-  const ms = Date.parse(`${local}Z`) - DAY_START_HOUR * HOUR_MS;
-  return Number.isNaN(ms) ? "" : new Date(ms).toISOString().slice(0, 10);
-}
 
 /** The minutes from the start of the programme day to a time such as `19:30`. @param {string} time */
 export function minutesIntoDay(time) {

@@ -4,6 +4,8 @@
 import { loggedField } from "../widgets/logged-field.js";
 import { lazyDetails } from "../widgets/long-lists.js";
 import { html } from "../widgets/markup.js";
+import { nextOpeningAction } from "../new-opening/next-opening.js";
+import { saleEndNotices } from "./sale-end.js";
 import { publishedTarget } from "./published-schedule.js";
 import { scheduleCopy } from "./schedule-copy.js";
 import { scheduleImport } from "./schedule-import.js";
@@ -19,7 +21,10 @@ export function mount(section, shell) {
       shell.reason = input.value;
     },
   });
+  const saleEnds = saleEndNotices(shell);
   section.append(
+    saleEnds.area,
+    nextOpeningAction(shell),
     html("h2", {}, messages.importTitle),
     html("div", { id: "import-schedule" }, scheduleImport(shell, target)),
     lazyDetails({ id: "copy-schedule" }, {}, messages.copyTitle, () => scheduleCopy(shell, target, shell.showings)),
@@ -28,6 +33,7 @@ export function mount(section, shell) {
   return {
     refresh() {
       if (reason.value !== shell.reason) reason.value = shell.reason;
+      return saleEnds.refresh();
     },
     leave() {
       shell.reason = "";

@@ -6,7 +6,7 @@ import { amountTexts, parsePrices } from "../prices/amounts.js";
 import { bandFieldset } from "../prices/band-editor.js";
 import { base64, selectInput, currencies, fileInput } from "../widgets/draft-fields.js";
 import { currencyOf, withOverrides, priceListOf } from "../prices/fares.js";
-import { fileErrorList } from "../plans/file-errors.js";
+import { fileErrorList, priceTemplateHint } from "../plans/file-errors.js";
 import { groupBy } from "../widgets/group-by.js";
 import { shortList } from "../widgets/long-lists.js";
 import { button, field, form, html } from "../widgets/markup.js";
@@ -15,6 +15,7 @@ import { bandError, bandNamed, priceListFor, setBand } from "../prices/price-she
 import { readPriceTable } from "../prices/price-table.js";
 import { recallBands } from "../prices/remembered-bands.js";
 import { editableTypes } from "../prices/ticket-types.js";
+import { Fares } from "../../seats/fares.js";
 import { showingPlace } from "../../shared/showing-name.js";
 import { priceTemplateButton } from "./templates.js";
 import { uuid } from "../../shared/digest.js";
@@ -27,6 +28,7 @@ import { messages } from "./messages/schedule.messages.js";
  * @typedef {import("./schedule-preview.js").NewHall} NewHall
  * @typedef {import("./schedule-preview.js").ScheduledShowing} ScheduledShowing
  * @typedef {{name: string, prices: import("../prices/fares.js").PriceList, categories: string[], sheet: PriceSheet}} LoadedPlan
+ * @typedef {{plan: string, venue?: string, is_current: boolean, prices: Prices, is_certain: boolean, outdated_bands: string[]}} HallPrices
  */
 
 const MAX_SHOWN_NEW_HALLS = 10;
@@ -45,26 +47,33 @@ export class PublishedHalls {
   #standard = new Map();
   /** @type {import("./schedule-preview.js").ProgrammeHall[]} */
   #described = [];
+  /** @type {ScheduledShowing[]} */
+  #showings = [];
+  /** The remembered bands that staff have not confirmed since. @type {Set<import("../prices/price-sheets.js").Band>} */
+  #unconfirmed = new Set();
   #shell;
+  #opening;
 
   /** @param {import("../shell/shell.js").Shell} shell */
-  constructor(shell) {
+  constructor(shell, opening = shell.selected) {
     this.#shell = shell;
+    this.#opening = opening;
   }
 
   /** @param {string} id @param {string} name @param {LoadedPlan["prices"]} prices
    * @param {string} [model] The plan that this one is a copy of, and whose bands it shares */
   #register(id, name, prices, model = "") {
     const categories = [...new Set(prices.categories.values())].sort();
-    const { "": standard = this.#standard.get(model), ...named } = this.#remembered[id] ?? {};
+    const standard = this.#standard.get(model);
     if (standard) this.#standard.set(id, standard);
-    const bands = Object.entries(named);
+    const bands = Object.entries(this.#remembered[id] ?? {}).filter(([band]) => band);
     const signature = JSON.stringify([categories, prices.category_prices, prices.ticket_types, bands]);
     let sheet = this.#plans.get(model)?.sheet ?? this.#sheets.get(signature);
     if (!sheet) {
       const [amounts, types] = [amountTexts(prices.category_prices), editableTypes(prices.ticket_types)];
       sheet = { currency: currencyOf(prices), amounts, types };
       for (const [band, overrides] of bands) setBand(sheet, band, withOverrides(prices, overrides), prices);
+      for (const band of sheet.bands ?? []) this.#unconfirmed.add(band);
       this.#sheets.set(signature, sheet);
     }
     this.#plans.set(id, { name, prices, categories, sheet });
@@ -94,24 +103,52 @@ export class PublishedHalls {
     );
   }
 
+  /** Like `bands`, but keeps the standard prices of an earlier table. */
+  bandsToRemember() {
+    return Object.fromEntries(
+      Object.entries(this.bands()).map(([id, bands]) => [id, { ...this.#remembered[id], ...bands }]),
+    );
+  }
+
+  /** The current prices of the halls that `describe` has returned. @returns {Promise<HallPrices[]>} */
+  async currentPrices() {
+    const programme = { halls: this.#described, showings: this.#showings };
+    return (await this.#shell.desk.command("POST", "/v1/programme-checks", { programme })).halls;
+  }
+
+  /** A plan's prices with its hall's current overrides. @param {string} id @param {HallPrices[]} current */
+  #currentList(id, current) {
+    const { prices } = /** @type {LoadedPlan} */ (this.#plans.get(id));
+    return new Fares(prices, current.find(({ plan }) => plan === id)?.prices ?? {}).merged;
+  }
+
   /** Builds the `halls` field of a `POST /v1/schedule-checks` request. @param {ScheduledShowing[]} showings */
   async describe(showings) {
-    this.#remembered = await recallBands(this.#shell.opening);
+    this.#remembered = await recallBands(this.#opening.opening);
+    this.#showings = showings;
     const unloaded = [...new Set(showings.map(({ plan }) => plan))].filter((id) => !this.#plans.has(id));
-    const loaded = await Promise.all(unloaded.map((id) => this.#shell.plan(id)));
+    const loaded = await Promise.all(unloaded.map((id) => this.#opening.plan(id)));
     loaded.forEach(({ hall, prices }, index) => this.#register(unloaded[index], hall.name, prices));
     const places = [...showings, ...[...this.added].map(([plan, { venue }]) => ({ plan, venue }))];
     const bands = this.bands();
     this.#described = [...groupBy(places, ({ plan, venue }) => `${plan} ${venue ?? ""}`).values()].map(
       ([{ plan, venue }]) => {
-        const { name, categories, prices: list } = /** @type {LoadedPlan} */ (this.#plans.get(plan));
+        const { name, categories, prices: list, sheet } = /** @type {LoadedPlan} */ (this.#plans.get(plan));
         const { categories: seats, ...prices } = list;
         const unpriced = [...seats]
           .filter(
             ([seat, of]) => !Object.hasOwn(prices.seat_prices, seat) && !Object.hasOwn(prices.category_prices, of),
           )
           .map(([, category]) => category);
-        const details = { categories, unpriced: [...new Set(unpriced)], prices, bands: bands[plan] };
+        const details = {
+          categories,
+          unpriced: [...new Set(unpriced)],
+          prices,
+          bands: bands[plan],
+          remembered_bands: sheet.bands?.filter((band) => this.#unconfirmed.has(band)).map((band) => band.name),
+          remembered_standard: this.#remembered[plan]?.[""],
+          is_new: this.added.has(plan),
+        };
         return { plan, name, venue: venue ?? undefined, ...details };
       },
     );
@@ -133,7 +170,11 @@ export class PublishedHalls {
         this.#register(id, name, priceListOf(plan), model);
         return checkAgain();
       };
-      const copy = async (/** @type {string} */ id) => id && add(await this.#shell.read(`/plans/${id}`), id);
+      const copy = async (/** @type {string} */ id) => {
+        if (!id) return;
+        const { seating, details } = await this.#opening.read(`/plans/${id}`);
+        await add({ seating, details: { ...details, ...this.#currentList(id, await this.currentPrices()) } }, id);
+      };
       const files = planFileFields(this.#shell);
       return html(
         "fieldset",
@@ -159,17 +200,33 @@ export class PublishedHalls {
   async #importBands(upload, ids) {
     const all = [...this.#plans.values()].flatMap(({ categories }) => categories);
     const updates = [];
-    for (const [sheet, plans] of groupBy(ids, (plan) => /** @type {LoadedPlan} */ (this.#plans.get(plan)).sheet)) {
+    const current = await this.currentPrices();
+    const bySheet = groupBy(ids, (plan) => this.#plans.get(plan)?.sheet);
+    const groups = [...bySheet.values()].flatMap((plans) => [
+      ...groupBy(plans, (plan) => JSON.stringify(this.#currentList(plan, current))).values(),
+    ]);
+    for (const plans of groups) {
       const [id] = plans;
+      const { sheet } = /** @type {LoadedPlan} */ (this.#plans.get(id));
+      // What the table omits keeps its current price, and does not fall back to the plan's.
+      const list = this.#currentList(id, current);
+      const base = {
+        currency: sheet.currency || currencyOf(list),
+        amounts: amountTexts(list.category_prices),
+        types: editableTypes(list.ticket_types),
+      };
       const { seating } = this.added.get(id)?.plan ?? (await this.#shell.read(`/plans/${id}`));
-      const { faults, standard, bands } = await readPriceTable(this.#shell.desk, upload, sheet, seating, all);
+      const { faults, standard, bands } = await readPriceTable(this.#shell.desk, upload, base, seating, all);
       if (faults.length > 0) return faults;
       updates.push({ sheet, plans, standard, bands });
     }
     for (const { sheet, plans, standard, bands } of updates) {
       const { category_prices, seat_prices, ticket_types } = standard;
       for (const id of plans) this.#standard.set(id, { category_prices, seat_prices, ticket_types });
-      for (const [name, prices] of Object.entries(bands)) setBand(sheet, name, prices, standard);
+      for (const [name, prices] of Object.entries(bands)) {
+        setBand(sheet, name, prices, standard);
+        this.#unconfirmed.delete(bandNamed(sheet, name));
+      }
     }
     return [];
   }
@@ -184,7 +241,11 @@ export class PublishedHalls {
     const importTable = async (/** @type {import("../plans/file-errors.js").Upload} */ upload) => {
       const faults = await this.#importBands(upload, [...new Set(inKnownHalls.map(({ plan }) => plan))]);
       if (faults.length === 0) await checkAgain();
-      else errorArea.replaceChildren(fileErrorList(upload, faults, (answers) => importTable({ ...upload, answers })));
+      else
+        errorArea.replaceChildren(
+          fileErrorList(upload, faults, (answers) => importTable({ ...upload, answers })),
+          priceTemplateHint(faults),
+        );
     };
     const { picker } = fileInput({ shell: this.#shell }, "band-prices", async (file) =>
       importTable({ name: file.name, bytes: await base64(file) }),
@@ -201,9 +262,14 @@ export class PublishedHalls {
             selectInput("band-currency", currencies(sheet.currency), sheet.currency, setCurrency),
           ),
         ...[...bands].map((band) => bandFieldset(sheet, band, planOf(ofSheet[0]).categories)),
-        html("p", {}, priceTemplateButton(this.#shell, halls)),
+        html("p", {}, priceTemplateButton(this.#shell, halls, this.#showings)),
       ];
     });
+    const confirmBands = () => {
+      for (const showing of inKnownHalls)
+        if (showing.band) this.#unconfirmed.delete(bandNamed(planOf(showing).sheet, showing.band));
+      return checkAgain();
+    };
     return html(
       "details",
       { class: "band-prices", open: isIncomplete },
@@ -213,7 +279,7 @@ export class PublishedHalls {
         { class: "step" },
         html("div", { class: "fields" }, field(messages.bandTable, picker), errorArea),
         sheets,
-        html("p", {}, button(messages.useBandPrices, checkAgain, { name: "use-bands" })),
+        html("p", {}, button(messages.useBandPrices, confirmBands, { name: "use-bands" })),
       ),
     );
   }

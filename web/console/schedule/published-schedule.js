@@ -2,8 +2,12 @@
 // Imports and copies showings in a published opening.
 
 import { ApiError, errorMessage } from "../shell/api-client.js";
-import { html } from "../widgets/markup.js";
-import { formatDateTime, number } from "../localization/localization.js";
+import { number } from "../localization/localization.js";
+import { problemKind } from "../localization/problems.js";
+import { explainOlderInstance } from "./programme-checks.js";
+import { extendSale, extensionButton } from "./sale-end.js";
+import { isChange } from "./schedule-preview.js";
+import { groupBy } from "../widgets/group-by.js";
 import { PublishedHalls } from "./published-halls.js";
 import { rememberBands } from "../prices/remembered-bands.js";
 import { messages } from "./messages/schedule.messages.js";
@@ -11,35 +15,10 @@ import { units } from "../localization/messages/units.messages.js";
 
 /**
  * @typedef {import("../shell/shell.js").Shell} Shell
- * @typedef {import("./schedule-preview.js").ScheduleLine} ScheduleLine
- * @typedef {{method: string, path: string, body: unknown}} Request
+ * @typedef {import("./programme-checks.js").PlannedRequest} Request
  */
 
 const MAX_CONCURRENT_REQUESTS = 6;
-/** The fields sent for a new showing. A copy does not inherit `external_id`, which identifies one performance. */
-const NEW_SHOWING_FIELDS = [
-  "title",
-  "titles",
-  "starts_at",
-  "ends_at",
-  "time_zone",
-  "plan",
-  "venue",
-  "region",
-  "prices",
-];
-
-/** @param {ScheduleLine} line @returns {Request} */
-function showingRequest({ change, showing, fields = [] }) {
-  /** @type {Record<string, unknown>} */
-  const values = { cancelled: false, ...showing };
-  const path = `/showings/${showing.showing}`;
-  if (change === "removed") return { method: "PATCH", path, body: { cancelled: true } };
-  // A removed field is sent as `{}`, which clears it. Only `titles` and `prices` can be removed.
-  if (change === "changed")
-    return { method: "PATCH", path, body: Object.fromEntries(fields.map((name) => [name, values[name] ?? {}])) };
-  return { method: "PUT", path, body: Object.fromEntries(NEW_SHOWING_FIELDS.map((name) => [name, values[name]])) };
-}
 
 /** Sends groups of requests (`stages`) in order, and stops at the first failure. Returns whether all succeeded.
  * @param {Shell} shell @param {string} opening Stays the same if the user selects another one meanwhile
@@ -49,7 +28,9 @@ async function sendAll(shell, opening, stages) {
   const total = number(stages.flat().length);
   let sent = 0;
   const send = async (/** @type {Request} */ { method, path, body }) => {
-    const { as_of: asOf } = await shell.desk.command(method, `/v1/openings/${opening}${path}${query}`, body);
+    const { as_of: asOf } = await shell.desk
+      .command(method, `/v1/openings/${opening}${path}${query}`, body)
+      .catch(explainOlderInstance);
     shell.saw(opening, asOf);
     sent += 1;
   };
@@ -62,7 +43,8 @@ async function sendAll(shell, opening, stages) {
       const error = results.find((result) => result.status === "rejected")?.reason;
       if (!error) continue;
       if (!(error instanceof ApiError)) throw error;
-      shell.tell(messages.partlySaved(number(sent), total, errorMessage(error)), true);
+      const cause = problemKind(error.document) === "seats-taken" ? messages.justSold : errorMessage(error);
+      shell.tell(messages.partlySaved(number(sent), total, cause), true);
       return false;
     }
   }
@@ -72,53 +54,53 @@ async function sendAll(shell, opening, stages) {
 
 /** @param {Shell} shell @returns {import("./schedule-preview.js").ScheduleTarget} */
 export function publishedTarget(shell) {
-  const { opening } = shell;
+  const { opening, selected } = shell;
   const halls = new PublishedHalls(shell);
   const zone = shell.zone ?? new Intl.DateTimeFormat().resolvedOptions().timeZone;
   /** @returns {Promise<import("../shell/shell.js").Showing[]>} */
-  const showings = async () => (await shell.fresh("/showings")).showings;
+  const showings = async () => (await selected.fresh("/showings")).showings;
   return {
+    opening,
     zone,
     isDraft: false,
-    showings,
     hallOf: ({ venue, hall, plan }) => JSON.stringify([venue ?? "", hall ?? plan]),
     async describe() {
-      const [current, sales] = await Promise.all([showings(), shell.fresh("/sales")]);
+      const [current, sales] = await Promise.all([showings(), selected.fresh("/sales")]);
       /** @type {[string, number][]} */
       const taken = sales.showings.map((/** @type {any} */ { showing, booked, held }) => [showing, booked + held]);
       const sold = Object.fromEntries(taken.filter(([, seats]) => seats > 0));
       const bookings = Object.fromEntries(sales.showings.map((/** @type {any} */ it) => [it.showing, it.bookings]));
       return {
-        programme: { halls: await halls.describe(current), showings: current, sold, bookings },
+        programme: {
+          halls: await halls.describe(current),
+          showings: current,
+          sold,
+          bookings,
+          closes_at: selected.status.closes_at,
+        },
         zone: current.some((showing) => showing.time_zone) ? undefined : zone,
       };
     },
-    remedies: ({ lines, newHalls, faults }, checkAgain) => [
+    remedies: ({ lines, newHalls, faults, warnings }, checkAgain) => [
       halls.newHallForms(newHalls, checkAgain),
       halls.bandsEditor(
         lines.map(({ showing }) => showing),
-        faults.some(({ cause }) => cause === "unpriced-band" || cause === "unpriced-hall"),
+        faults.some(({ cause }) => cause === "unpriced-band" || cause === "unpriced-hall") ||
+          warnings.some(({ kind }) => kind === "outdated-band"),
         checkAgain,
       ),
     ],
     reset: () => halls.added.clear(),
-    notes(changes) {
-      const { closes_at: closesAt } = shell.status;
-      const outlastsSale = changes.some(({ showing }) => Date.parse(showing.starts_at) > Date.parse(closesAt));
-      return outlastsSale && html("p", {}, messages.saleEndsEarlier(formatDateTime(closesAt, zone)));
-    },
-    async apply(lines) {
-      const [removed, changed, added] = ["removed", "changed", "new"].map((kind) =>
-        lines.filter(({ change }) => change === kind),
+    extension: (later, checkAgain) =>
+      selected.status.state !== "closed" &&
+      extensionButton(later, selected.status.rules, (end) => extendSale(shell, selected, end).then(checkAgain)),
+    async apply({ lines, requests }) {
+      await rememberBands(opening, halls.bandsToRemember());
+      const complete = requests.map((request) =>
+        request.plan ? { ...request, body: halls.added.get(request.plan)?.plan } : request,
       );
-      const plans = [...halls.added]
-        .filter(([id]) => added.some(({ showing }) => showing.plan === id))
-        .map(([id, { plan }]) => ({ method: "PUT", path: `/plans/${id}`, body: plan }));
-      await rememberBands(opening, halls.bands());
-      // Cancel first, to leave a visitor the least time to book a showing that was just found unsold.
-      const stages = [removed.map(showingRequest), plans, changed.map(showingRequest), added.map(showingRequest)];
-      if (await sendAll(shell, opening, stages))
-        shell.tell(messages.saved(units.showings(removed.length + changed.length + added.length)));
+      if (await sendAll(shell, opening, [...groupBy(complete, ({ stage }) => stage).values()]))
+        shell.tell(messages.saved(units.showings(lines.filter(isChange).length)));
       void shell.refresh();
     },
   };

@@ -4,12 +4,19 @@
 import { MAX_SHOWINGS, copyShowings, localStart, showingsToCopy } from "./copy-showings.js";
 import { selectInput } from "../widgets/draft-fields.js";
 import { field, form, html } from "../widgets/markup.js";
-import { addDays, programmeDay } from "./programme-days.js";
+import { addDays } from "./programme-days.js";
+import { businessDay } from "../../shared/venue-calendar.js";
 import { number } from "../localization/localization.js";
+import { checkShowings } from "./programme-checks.js";
+import { acceptsWarnings, warningElements } from "./schedule-warnings.js";
 import { schedulePreview } from "./schedule-preview.js";
 import { messages } from "./messages/schedule.messages.js";
 
-const [WEEK_DAYS, MAX_COPIES] = [7, 60];
+const WEEK_DAYS = 7;
+const MAX_COPIES = 60;
+
+/** What must not change between the preview and the copy. @param {{added: unknown, warnings: unknown}} planned */
+const fingerprint = ({ added, warnings }) => JSON.stringify([added, warnings]);
 
 /** @param {import("../shell/shell.js").Shell} shell @param {import("./schedule-preview.js").ScheduleTarget} target
  * @param {import("./schedule-preview.js").ScheduledShowing[]} known The showings from which the dates are proposed */
@@ -21,7 +28,7 @@ export function scheduleCopy(shell, target, known) {
   );
   const copies = html("input", { name: "copies", type: "number", required: true, min: 1, max: MAX_COPIES, value: 1 });
   const days = known
-    .flatMap((showing) => (showing.cancelled ? [] : programmeDay(localStart(showing, target.zone))))
+    .flatMap((showing) => (showing.cancelled ? [] : businessDay(localStart(showing, target.zone))))
     .sort();
   const spans = [
     ["1", messages.oneDay],
@@ -37,32 +44,53 @@ export function scheduleCopy(shell, target, known) {
     to.value = addDays(from.value, Number(span.value));
   }
 
-  /** Returns the preview's lines, or an error message if there is nothing to copy or there would be too many
+  /** Returns the checked copies, or an error message if there is nothing to copy or there would be too many
    * showings. */
   async function plan() {
     const request = { from: from.value, days: Number(span.value), to: to.value, copies: copies.valueAsNumber };
-    const showings = await target.showings();
+    const { programme } = await target.describe();
+    const { showings } = programme;
     const count = showingsToCopy(showings, request, target.zone).length * request.copies;
     if (count === 0) return messages.nothingToCopy;
     const tooMany = messages.tooManyShowings(number(MAX_SHOWINGS));
     if (count > MAX_SHOWINGS) return tooMany;
     const lines = copyShowings(showings, request, { zone: target.zone, now: shell.now(), hallOf: target.hallOf });
-    return showings.length + lines.filter(({ change }) => change === "new").length > MAX_SHOWINGS ? tooMany : lines;
+    const newLines = lines.filter(({ change }) => change === "new");
+    if (showings.length + newLines.length > MAX_SHOWINGS) return tooMany;
+    const added = newLines.map(({ showing }) => showing);
+    const { warnings, requests } = await checkShowings(shell, target.opening, programme, added);
+    // Preview the prices that the server has planned, which follow a change of the hall's prices.
+    const bodies = new Map(requests.map(({ path, body }) => [path, body]));
+    const halls = new Map(programme.halls.map((hall) => [hall.plan, { ...hall, isDraft: target.isDraft }]));
+    for (const line of newLines) {
+      line.showing.prices = bodies.get(`/showings/${line.showing.showing}`)?.prices;
+      line.hall = halls.get(line.showing.plan);
+    }
+    return { lines, added, warnings, requests };
   }
 
-  /** @param {Awaited<ReturnType<typeof plan>>} lines */
-  function show(lines) {
-    if (typeof lines === "string") return result.replaceChildren(html("p", { class: "fault", role: "alert" }, lines));
-    async function apply() {
+  /** @param {Awaited<ReturnType<typeof plan>>} planned */
+  function show(planned) {
+    if (typeof planned === "string")
+      return result.replaceChildren(html("p", { class: "fault", role: "alert" }, planned));
+    const apply = async () => {
       const current = await plan();
-      if (typeof current === "string" || JSON.stringify(current) !== JSON.stringify(lines)) {
+      if (typeof current === "string" || fingerprint(current) !== fingerprint(planned)) {
         shell.tell(messages.previewOutdated, true);
         return show(current);
       }
-      await target.apply(current, []);
+      if (!target.isDraft && !(await acceptsWarnings(current.warnings, current.added, planned.warnings))) return;
+      await target.apply(current);
       discard();
-    }
-    result.replaceChildren(schedulePreview(target, lines, { confirm: messages.addShowings, apply, discard }));
+    };
+    const warnings = warningElements(
+      planned.warnings,
+      planned.added,
+      ({ kind }, later) => kind === "after-sale-end" && target.extension(later, async () => show(await plan())),
+    );
+    result.replaceChildren(
+      schedulePreview(target, planned.lines, { warnings, confirm: messages.addShowings, apply, discard }),
+    );
   }
 
   proposeDates();

@@ -9,8 +9,10 @@ import { importWarnings } from "./import-warnings.js";
 import { shortList } from "../widgets/long-lists.js";
 import { button, field, html } from "../widgets/markup.js";
 import { localizedTitle } from "../localization/localization.js";
+import { sendCheck } from "./programme-checks.js";
+import { acceptsWarnings, warningElements } from "./schedule-warnings.js";
 import { scheduleErrorList } from "./schedule-errors.js";
-import { schedulePreview } from "./schedule-preview.js";
+import { isChange, schedulePreview } from "./schedule-preview.js";
 import { showingPlace } from "../../shared/showing-name.js";
 import { scheduleTemplateButton } from "./templates.js";
 import { messages as fileMessages } from "../plans/messages/plans.messages.js";
@@ -26,6 +28,9 @@ import { messages } from "./messages/schedule.messages.js";
  * @property {import("./schedule-preview.js").NewHall[]} newHalls
  * @property {{lines: number[], columns: string[]}} ignored
  * @property {import("../plans/file-errors.js").FileError[]} faults
+ * @property {import("./schedule-warnings.js").Warning[]} warnings
+ * @property {import("./programme-checks.js").PlannedRequest[]} requests
+ * @property {ScheduleLine["showing"][]} showings The opening's showings, followed by the file's
  */
 
 /** The server's size limit for a schedule file. It is checked here too, so that a larger file is never uploaded. */
@@ -46,7 +51,7 @@ const LAYOUT_CAUSES = [
 async function checkSchedule(shell, target, { bytes, answers }) {
   const { programme, zone } = await target.describe();
   const options = { time_zone: zone, ...answers, remove_omitted: Boolean(answers?.remove_omitted) };
-  const check = await shell.desk.command("POST", "/v1/schedule-checks", { schedule: bytes, options, programme });
+  const check = await sendCheck(shell, target.opening, "/v1/schedule-checks", { schedule: bytes, options, programme });
   const hallNames = new Map([...programme.halls, ...check.new_halls].map(({ plan, name }) => [plan, name]));
   /** @type {(change: ScheduleLine["change"], showings: ScheduleLine["showing"][]) => ScheduleLine[]} */
   const linesOf = (change, showings) => showings.map((showing) => ({ change, showing }));
@@ -74,14 +79,22 @@ async function checkSchedule(shell, target, { bytes, answers }) {
     newHalls: check.new_halls,
     ignored: { lines: check.ignored_lines, columns: check.ignored_columns },
     faults: check.faults,
+    warnings: check.warnings,
+    requests: check.requests,
+    showings: [...programme.showings, ...lines.map(({ showing }) => showing)],
   };
 }
 
 /** What must not change between the preview and the import. It omits the counts of bookings, because sales go on. A
  * showing's first booking still shows, as it changes what happens to that showing.
  * @param {ScheduleCheck} check */
-const fingerprint = ({ lines, ...rest }) =>
-  JSON.stringify([rest, lines.map(({ change, showing, before, proposed }) => [change, showing, before, proposed])]);
+const fingerprint = ({ lines, newHalls, faults, warnings }) =>
+  JSON.stringify([
+    newHalls,
+    faults,
+    warnings,
+    lines.map(({ change, showing, before, proposed }) => [change, showing, before, proposed]),
+  ]);
 
 /** @param {ScheduleTarget} target @param {ScheduleLine[]} lines @param {boolean} isChecked
  * @param {(isChecked: boolean) => unknown} onChange */
@@ -117,7 +130,8 @@ export function scheduleImport(shell, target) {
       shell.tell(messages.previewOutdated, true);
       return show(upload, current);
     }
-    await target.apply(current.lines, current.newHalls);
+    if (!target.isDraft && !(await acceptsWarnings(current.warnings, current.showings, previewed.warnings))) return;
+    await target.apply(current);
     discard();
   }
 
@@ -131,6 +145,15 @@ export function scheduleImport(shell, target) {
     const decide = (id, decision) => answer(withDecision(latestUpload.answers ?? {}, id, decision));
     const setRemoval = (/** @type {boolean} */ isOn) =>
       answer({ ...latestUpload.answers, remove_omitted: isOn ? "true" : undefined });
+    /** @type {import("./schedule-warnings.js").Remedy} */
+    const remedy = ({ kind, showings: ids }, showings) => {
+      if (kind === "after-sale-end") return target.extension(showings, () => preview(latestUpload));
+      const skip = () =>
+        answer({ ...latestUpload.answers, keep_showings: [...(latestUpload.answers?.keep_showings ?? []), ...ids] });
+      const canSkip =
+        kind === "other-opening" && lines.some((line) => isChange(line) && ids.includes(line.showing.showing));
+      return canSkip && button(messages.skipOverlapping, skip, { name: "skip-overlapping" });
+    };
     const isRefused = errors.some(({ candidates, cause }) => !candidates && LAYOUT_CAUSES.includes(cause));
     const content = html(
       "div",
@@ -147,6 +170,7 @@ export function scheduleImport(shell, target) {
             [messages.newHalls, shortList(newHalls.map(({ name, venue }) => showingPlace({ venue, hall: name })))],
             [messages.ignored, ignoredText(ignored)],
           ],
+          warnings: warningElements(check.warnings, check.showings, remedy),
           confirm: messages.importShowings,
           apply: () => apply(check),
           discard,

@@ -26,6 +26,7 @@ import { units } from "../localization/messages/units.messages.js";
  * @property {ScheduledShowing[]} showings
  * @property {Record<string, number>} [sold]
  * @property {Record<string, number>} [bookings]
+ * @property {string} [closes_at]
  *
  * @typedef {object} ScheduleLine
  * @property {keyof typeof messages.changes} change
@@ -40,14 +41,15 @@ import { units } from "../localization/messages/units.messages.js";
  * @property {string} [local] The wall-clock time of a copy, if the clocks skip it
  *
  * @typedef {object} ScheduleTarget A draft or a published opening
+ * @property {string} opening Its id
  * @property {string} zone The time zone of showings that have none
  * @property {boolean} isDraft
- * @property {() => Promise<ScheduledShowing[]>} showings
  * @property {(showing: ScheduledShowing) => string} hallOf Identifies the room that a showing occupies
  * @property {() => Promise<{programme: Programme, zone?: string}>} describe
  *   The `programme` for `POST /v1/schedule-checks`, and the time zone of the file's times unless each hall has its own
- * @property {(lines: ScheduleLine[], newHalls: NewHall[]) => unknown} apply
- * @property {(lines: ScheduleLine[]) => Content} [notes] Consequences to show in a preview
+ * @property {(plan: {lines: ScheduleLine[], newHalls?: NewHall[], requests: import("./programme-checks.js").PlannedRequest[]}) => unknown} apply
+ * @property {(later: ScheduledShowing[], checkAgain: () => unknown) => import("../widgets/markup.js").Child} extension
+ *   The button that extends the sale to include the `later` showings
  * @property {(check: import("./schedule-import.js").ScheduleCheck, checkAgain: () => unknown) => Content} [remedies]
  *   Form controls with which staff add the halls and prices that the schedule file uses but the opening lacks
  * @property {() => void} [reset] Forgets the halls that were supplied for the previous file
@@ -147,7 +149,7 @@ function overview(showings, zone) {
     const distinct = [...new Set(showings.flatMap((showing) => nameOf(showing) || []))];
     return distinct.length > 1 ? `${shortList(distinct)} (${number(distinct.length)})` : distinct[0];
   };
-  const byStart = showings.toSorted((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
+  const byStart = [...showings].sort((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
   const startOf = (/** @type {ScheduledShowing} */ { starts_at: at, time_zone: own }) =>
     formatDateTime(at, own ?? zone);
   return [
@@ -164,13 +166,18 @@ function overview(showings, zone) {
  * @param {ScheduleLine[]} lines
  * @param {object} options
  * @param {Content[][]} [options.facts]
+ * @param {HTMLElement[]} options.warnings
  * @param {(showings: string) => string} options.confirm
  * @param {() => unknown} options.apply
  * @param {() => unknown} options.discard
  * @param {(showing: string) => unknown} [options.reinstate]
  * @param {number} [options.undecided] The number of showings with bookings that still need a decision
  */
-export function schedulePreview(target, lines, { facts = [], confirm, apply, discard, reinstate, undecided = 0 }) {
+export function schedulePreview(
+  target,
+  lines,
+  { facts = [], warnings, confirm, apply, discard, reinstate, undecided = 0 },
+) {
   const byChange = groupBy(lines, ({ change }) => change);
   const present = CHANGES.filter((change) => byChange.has(change));
   const changes = lines.filter(isChange);
@@ -179,6 +186,7 @@ export function schedulePreview(target, lines, { facts = [], confirm, apply, dis
     .filter((line) => line.change !== "unchanged" || line.keeps_own_prices)
     .sort((a, b) => Number(!a.sales) - Number(!b.sales));
   const repriced = changes.filter(({ fields = [] }) => fields.includes("prices") || fields.includes("band"));
+  const action = confirm(units.showings(changes.length));
   const incoming = changes.filter(({ change }) => change !== "removed").map(({ showing }) => showing);
   return html(
     "div",
@@ -194,14 +202,14 @@ export function schedulePreview(target, lines, { facts = [], confirm, apply, dis
     definitionList([...overview(incoming, target.zone), ...facts]),
     listed.length > 0 && linesTable(listed, (line) => row(line, target, reinstate)),
     repriced.length > 0 && html("p", {}, html("b", {}, messages.repriced(units.showings(repriced.length)))),
-    target.notes?.(changes),
+    warnings.length > 0 && [html("h3", { class: "alarm" }, messages.warningsTitle), ...warnings],
     undecided > 0 && html("p", { class: "fault" }, messages.undecided(units.showings(undecided))),
     html(
       "p",
       { class: "acts" },
       changes.length > 0 &&
-        button(confirm(units.showings(changes.length)), apply, {
-          class: "main",
+        button(warnings.length > 0 ? messages.anyway(action) : action, apply, {
+          class: warnings.length === 0 && "main",
           name: "apply-schedule",
           disabled: undecided > 0,
         }),

@@ -3,6 +3,7 @@
 
 import { button, saveFile } from "../widgets/markup.js";
 import { language } from "../localization/localization.js";
+import { explainOlderInstance } from "./programme-checks.js";
 import { messages } from "./messages/schedule.messages.js";
 
 /**
@@ -13,7 +14,9 @@ import { messages } from "./messages/schedule.messages.js";
 /** @param {Shell} shell @param {object} programme @param {string} [zone]
  * @returns {Promise<{schedule: string, prices: Record<string, string>}>} */
 const templates = (shell, programme, zone) =>
-  shell.desk.command("POST", "/v1/schedule-templates", { programme, language: language(), time_zone: zone });
+  shell.desk
+    .command("POST", "/v1/schedule-templates", { programme, language: language(), time_zone: zone })
+    .catch(explainOlderInstance);
 
 /** @param {string} name @param {string} text */
 const saveCsv = (name, text) => saveFile(new Blob([text], { type: "text/csv" }), name);
@@ -27,10 +30,11 @@ export function scheduleTemplateButton(shell, target) {
   return button(messages.scheduleTemplate, download, { name: "schedule-template" });
 }
 
-/** @param {Shell} shell @param {() => ProgrammeHall[]} halls */
-export function priceTemplateButton(shell, halls) {
+/** @param {Shell} shell @param {() => ProgrammeHall[]} halls
+ * @param {import("./schedule-preview.js").ScheduledShowing[]} [showings] They determine the halls' current prices */
+export function priceTemplateButton(shell, halls, showings = []) {
   const download = async () => {
-    const { prices } = await templates(shell, { halls: halls() });
+    const { prices } = await templates(shell, { halls: halls(), showings });
     for (const [name, text] of Object.entries(prices)) saveCsv(name, text);
   };
   return button(messages.priceTemplate, download, { name: "price-template" });

@@ -157,10 +157,11 @@ function planReplacement(shell) {
 
 /** @param {Shell} shell @param {ChangeImpact["showing"]} showing
  * @param {import("../prices/fares.js").PriceList} prices The prices of the showing's plan
+ * @param {import("../prices/ticket-types.js").EditableTicketType[]} types The showing's ticket types, to edit
  * @returns {Record<string, ChangeKind>} */
-export const changeKinds = (shell, showing, prices) => ({
+export const changeKinds = (shell, showing, prices, types) => ({
   correct: correctionChange(shell, showing),
-  prices: priceChange(shell, showing, prices),
+  prices: priceChange(shell, showing, prices, types),
   postpone: postponementChange(shell, showing),
   ...(showing.cancelled ? { reopen: reopeningChange(shell) } : { cancel: cancellationChange(shell) }),
   plan: planReplacement(shell),

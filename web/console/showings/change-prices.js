@@ -20,11 +20,12 @@ const formatPrices = (prices = {}) =>
 
 /**
  * @param {import("../shell/shell.js").Shell} shell @param {Showing} showing @param {import("../prices/fares.js").PriceList} plan
+ * @param {import("../prices/ticket-types.js").EditableTicketType[]} types Edited in place
  * @returns {import("./change-kinds.js").ChangeKind}
  */
-export function priceChange(shell, showing, plan) {
+export function priceChange(shell, showing, plan, types) {
   const currentPrices = withOverrides(plan, showing.prices);
-  const [amounts, types] = [amountTexts(currentPrices.category_prices), editableTypes(currentPrices.ticket_types)];
+  const amounts = amountTexts(currentPrices.category_prices);
   const categories = [...new Set(plan.categories.values())].filter(Boolean);
   const showingsInHall = () =>
     shell.showings.filter(

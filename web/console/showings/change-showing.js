@@ -4,6 +4,9 @@
 import { changeKinds } from "./change-kinds.js";
 import { ApiError, errorMessage } from "../shell/api-client.js";
 import { syncForm, titleValues } from "../widgets/edits.js";
+import { unsentInput } from "../widgets/unsent-input.js";
+import { withOverrides } from "../prices/fares.js";
+import { editableTypes } from "../prices/ticket-types.js";
 import { form, html, redraw } from "../widgets/markup.js";
 import { reasonField } from "../widgets/dialogs.js";
 import { formatTotals } from "../localization/localization.js";
@@ -13,11 +16,13 @@ import { messages } from "./messages/showings.messages.js";
 
 /** @type {import("../screens.js").Mount} */
 export async function mount(section, shell) {
+  const unsent = unsentInput(section);
   const initial = shell.showings.find(({ showing }) => showing === shell.asked.get("showing"));
   if (!initial) return section.append(html("h2", {}, messages.unknownShowing));
   const { showing: id, plan, cancelled, prices: initialPrices } = initial;
   const { hall, prices } = await shell.plan(plan);
-  const kinds = changeKinds(shell, initial, prices);
+  const types = unsent.state ?? editableTypes(withOverrides(prices, initialPrices).ticket_types);
+  const kinds = changeKinds(shell, initial, prices, types);
   let [kind, hasSent] = [kinds.correct, false];
   const [title, fields, consequenceList, reason] = [
     html("h2"),
@@ -127,5 +132,7 @@ export async function mount(section, shell) {
       ),
     ),
   );
-  return { refresh };
+  refresh();
+  unsent.restore();
+  return { refresh, leave: () => unsent.keep(types) };
 }

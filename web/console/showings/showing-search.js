@@ -3,6 +3,7 @@
 
 import { field, html } from "../widgets/markup.js";
 import { language, formatDateTime, number } from "../localization/localization.js";
+import { LATE_ARRIVAL_MS } from "../shell/next-showing.js";
 import { messages } from "./messages/showings.messages.js";
 
 /**
@@ -13,8 +14,6 @@ import { messages } from "./messages/showings.messages.js";
 /** An opening with up to this many showings lists them all, without a search field. */
 const MAX_SHOWINGS_WITHOUT_SEARCH = 100;
 const MAX_LISTED_SHOWINGS = 42;
-/** A showing counts as upcoming for this long after its start. */
-const UPCOMING_GRACE_MS = 3_600_000;
 const DEBOUNCE_MS = 250;
 
 const normalizeForSearch = (/** @type {string} */ text) => text.normalize("NFKC").toLowerCase();
@@ -44,7 +43,7 @@ function searchText(showing) {
     ));
 }
 
-/** @param {Shell} shell */
+/** @param {Pick<Shell, "showings">} shell */
 export const hasManyShowings = ({ showings }) => showings.length > MAX_SHOWINGS_WITHOUT_SEARCH;
 
 /** Splits a search into the texts that a showing must contain. @param {Showing[]} showings @param {string} search */
@@ -73,22 +72,22 @@ const contains = (text, term) =>
 
 /** The showings that match every word of `search`, upcoming ones first. Numbers must match exactly: "hall 1" does not
  * find "hall 12".
- * @param {Shell} shell @param {string} search */
+ * @param {Pick<Shell, "showings" | "now">} shell @param {string} search */
 export function matchingShowings(shell, search) {
   const terms = searchTerms(shell.showings, search);
   const found = shell.showings.filter((showing) => terms.every((term) => contains(searchText(showing), term)));
   const next = Math.max(
-    found.findIndex(({ starts_at: at }) => Date.parse(at) + UPCOMING_GRACE_MS > shell.now()),
+    found.findIndex(({ starts_at: at }) => Date.parse(at) + LATE_ARRIVAL_MS > shell.now()),
     0,
   );
   return [...found.slice(next), ...found.slice(0, next)];
 }
 
 /** The showings that a screen should list. The selected showing is always included.
- * @param {Shell} shell @param {string | null} [selected] @param {string} [search] */
-export function listedShowings(shell, selected = shell.asked.get("showing"), search = shell.search) {
+ * @param {Shell} shell @param {string | null} [selected] */
+export function listedShowings(shell, selected = shell.asked.get("showing")) {
   if (!hasManyShowings(shell)) return shell.showings;
-  const found = matchingShowings(shell, search).slice(0, MAX_LISTED_SHOWINGS);
+  const found = matchingShowings(shell, shell.search).slice(0, MAX_LISTED_SHOWINGS);
   return [
     ...shell.showings.filter((candidate) => candidate.showing === selected && !found.includes(candidate)),
     ...found,

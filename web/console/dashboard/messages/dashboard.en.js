@@ -13,6 +13,7 @@ export const en = {
   historyView: "Queue ticket history",
   analyticsView: "Analytics",
   seatAnalyticsView: "Analytics: seats",
+  tillView: "Till",
   outcomeAnalyticsView: "Analytics: outcomes",
   webhookView: "Webhooks",
   viewNeverSeen: "no status yet",
@@ -45,6 +46,7 @@ export const en = {
   boxOfficeSales: "Of which box office",
 
   cancelled: "Cancelled",
+  over: "over",
   seatsLeftSuffix: " left",
 
   outOf: "of",

@@ -12,6 +12,7 @@ export const ko = {
   historyView: "대기표 이력",
   analyticsView: "분석",
   seatAnalyticsView: "분석: 좌석",
+  tillView: "일일 정산",
   outcomeAnalyticsView: "분석: 결과",
   webhookView: "웹훅",
   viewNeverSeen: "확인된 적 없음",
@@ -43,6 +44,7 @@ export const ko = {
   boxOfficeSales: "그중 현장 판매",
 
   cancelled: "취소됨",
+  over: "종료",
   seatsLeftSuffix: "석 남음",
 
   outOf: "/",

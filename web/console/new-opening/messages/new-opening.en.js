@@ -153,6 +153,15 @@ export const en = {
   timelineLobbyCloses: "The lobby closes.",
   timelineDraw: "The order is drawn, and the sale begins.",
   timelineSaleEnds: "The sale ends.",
+  /** @param {string} halls */
+  warnUncertainPrices: (halls) =>
+    `Check the prices of ${halls}. The earlier opening does not show for certain which are the standard ones.`,
+  confirmPrices: "These prices are correct",
+  nextOpening: "Start the next opening",
+  /** @param {string} title @param {string} id */
+  nextOpeningHint: (title, id) => `Makes a draft with the halls, rules and current prices of “${title}” (${id}).`,
+  blockedSeatsTitle: "Which seats stay blocked?",
+  blockedSeatsHint: "Ticked seats are blocked in every showing of the next opening. The others go on sale.",
   warningsTitle: "Check before you publish",
   unpayableTitle: "Publish a sale in which fans cannot pay?",
   cancel: "Cancel",

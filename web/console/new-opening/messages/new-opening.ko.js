@@ -130,6 +130,13 @@ export const ko = {
   timelineLobbyCloses: "대기실을 마감합니다.",
   timelineDraw: "순서를 추첨하고 판매를 시작합니다.",
   timelineSaleEnds: "판매가 끝납니다.",
+  warnUncertainPrices: (halls) =>
+    `${halls}의 가격을 확인하세요. 이전 티켓 오픈만으로는 어느 것이 일반 가격인지 확실하지 않습니다.`,
+  confirmPrices: "이 가격이 맞습니다",
+  nextOpening: "다음 티켓 오픈 만들기",
+  nextOpeningHint: (title, id) => `“${title}”(${id})의 상영관, 규칙, 현재 가격으로 초안을 만듭니다.`,
+  blockedSeatsTitle: "어느 좌석을 계속 판매하지 않을까요?",
+  blockedSeatsHint: "선택한 좌석은 다음 티켓 오픈의 모든 회차에서 판매하지 않습니다. 나머지는 판매합니다.",
   warningsTitle: "공개 전에 확인하세요",
   unpayableTitle: "결제할 수 없는 상태로 공개할까요?",
   cancel: "취소",

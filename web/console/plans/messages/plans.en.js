@@ -5,6 +5,9 @@ export const en = {
   noneOfThem: "None of them",
   usePrices: "Use these prices",
   defaultType: "Default ticket type",
+  /** @param {string} column */
+  columnHasBands: (column) => `Column ${column} names price bands`,
+  tryPriceTemplate: "If this table cannot be read, download the prices as a template and fill it in.",
   useAsBands: "Use all as price bands",
   skipHidden: "Skip hidden cells",
   readHidden: "Read hidden cells too",

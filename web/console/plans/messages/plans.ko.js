@@ -6,6 +6,8 @@ export const ko = {
   noneOfThem: "없음",
   usePrices: "이 가격 쓰기",
   defaultType: "기본 권종",
+  columnHasBands: (column) => `${column}번째 칸은 요금대`,
+  tryPriceTemplate: "이 표를 읽지 못한다면 현재 가격을 양식으로 내려받아 채우세요.",
   useAsBands: "모두 요금대로 쓰기",
   skipHidden: "숨긴 셀 빼고 읽기",
   readHidden: "숨긴 셀도 읽기",

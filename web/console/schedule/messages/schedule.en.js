@@ -97,9 +97,38 @@ export const en = {
   cancel: "Cancel",
   close: "Close",
   previewOutdated: "Something changed since the preview, so nothing was saved. Check the new preview.",
+
+  /** @param {string} opening @param {string} showings */
+  otherOpening: (opening, showings) =>
+    `The same seats could be sold twice: the opening “${opening}” uses the same hall during ${showings}.`,
+  otherOpeningTitle: "Sell this hall in two openings?",
+  otherOpeningHint: "Continue only if each opening blocks the seats that the other sells.",
+  otherOpeningsUnchecked: "The other openings could not be checked, so they may sell the same seats.",
+  skipOverlapping: "Leave these showings out",
+  /** @param {string} showings */
+  afterSaleEnd: (showings) => `The sale ends before ${showings}. Once it has ended, it cannot be extended.`,
+  /** @param {string} showings */
+  uncertainPrices: (showings) =>
+    `Check the prices of ${showings}. The hall’s standard prices are not certain, so the likeliest apply.`,
+  /** @param {string} band @param {string} showings */
+  outdatedBand: (band, showings) =>
+    `Prices have changed since this browser saved the band “${band}”. Check it under “Prices” for ${showings}.`,
+  /** @param {string} showings */
+  lowerPrices: (showings) => `Prices would fall below the hall’s current ones in ${showings}.`,
+  /** @param {string} showings */
+  omittedDay: (showings) =>
+    `The file has no row for the hall and day of ${showings}, which will be kept. Cancel or remove any that do not take place.`,
+  warningsTitle: "Is this what you intend?",
+  /** @param {string} action */
+  anyway: (action) => `${action} anyway`,
+  continueAnyway: "Continue anyway",
+  /** @param {string} title @param {string} time @param {string} showings */
+  saleEndsSoon: (title, time, showings) =>
+    `The sale of “${title}” ends on ${time}, before ${showings}. Once it has ended, it cannot be extended.`,
   /** @param {string} time */
-  saleEndsEarlier: (time) =>
-    `The sale ends on ${time}, before some of these showings. You can extend it in Rules, under “Title, poster and times”.`,
+  extendSale: (time) => `Extend the sale to ${time}`,
+  saleExtended: "The sale was extended.",
+  justSold: "A seat has just been held or booked, so its showing was left as it is.",
 
   /** @param {string} hall */
   addHall: (hall) => `Add ${hall}`,

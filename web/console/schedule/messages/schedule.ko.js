@@ -86,8 +86,29 @@ export const ko = {
   cancel: "취소",
   close: "닫기",
   previewOutdated: "미리 보기 이후에 바뀐 내용이 있어 저장하지 않았습니다. 새 미리 보기를 확인하세요.",
-  saleEndsEarlier: (time) =>
-    `일부 회차보다 판매 종료(${time})가 빠릅니다. 규칙의 “제목, 포스터, 시간”에서 늦출 수 있습니다.`,
+
+  otherOpening: (opening, showings) =>
+    `같은 좌석이 두 번 팔릴 수 있습니다. 티켓 오픈 “${opening}”에서도 ${showings}와 같은 시간에 같은 상영관을 씁니다.`,
+  otherOpeningTitle: "이 상영관을 두 티켓 오픈에서 판매할까요?",
+  otherOpeningHint: "두 티켓 오픈이 서로 다른 좌석만 판매할 때에만 계속하세요.",
+  otherOpeningsUnchecked: "다른 티켓 오픈을 확인하지 못했습니다. 같은 좌석을 판매하고 있을 수 있습니다.",
+  skipOverlapping: "이 회차 제외",
+  afterSaleEnd: (showings) => `${showings}보다 판매가 먼저 끝납니다. 끝난 판매는 연장할 수 없습니다.`,
+  uncertainPrices: (showings) =>
+    `${showings}의 가격을 확인하세요. 상영관의 일반 가격이 확실하지 않아 가장 유력한 가격을 적용합니다.`,
+  outdatedBand: (band, showings) =>
+    `이 브라우저에 ${band} 요금대를 저장한 뒤 가격이 바뀌었습니다. ${showings}에 적용하기 전에 “가격”에서 확인하세요.`,
+  lowerPrices: (showings) => `${showings}의 가격이 상영관의 현재 가격보다 낮습니다.`,
+  omittedDay: (showings) =>
+    `파일에 해당 상영관과 날짜의 줄이 없어 ${showings}를 그대로 둡니다. 상영하지 않는 회차는 직접 취소하거나 삭제하세요.`,
+  warningsTitle: "의도한 내용이 맞나요?",
+  anyway: (action) => `그래도 ${action}`,
+  continueAnyway: "그래도 계속",
+  saleEndsSoon: (title, time, showings) =>
+    `“${title}”의 판매가 ${showings}를 남기고 ${time}에 끝납니다. 끝난 판매는 연장할 수 없습니다.`,
+  extendSale: (time) => `${time}까지 판매 연장`,
+  saleExtended: "판매를 연장했습니다.",
+  justSold: "방금 좌석이 선점되거나 예매된 회차는 그대로 두었습니다.",
 
   addHall: (hall) => `${hall} 추가`,
   sameHallAs: "좌석 배치와 가격이 같은 상영관",

@@ -1,0 +1,121 @@
+// @ts-check
+// Starts the draft of a season's next opening from the selected one.
+
+import { DRAFT_KEY_PREFIX, blankDraft, editablePrices, editableTitles, slug, uniqueId } from "./draft.js";
+import { blockedSeats, earlierHalls } from "./earlier-halls.js";
+import { setBand, sharePrices } from "../prices/price-sheets.js";
+import { hasShop } from "../shell/links.js";
+import { putStored } from "../shell/storage.js";
+import { confirmDialog } from "../widgets/dialogs.js";
+import { groupBy } from "../widgets/group-by.js";
+import { shortList } from "../widgets/long-lists.js";
+import { button, html } from "../widgets/markup.js";
+import { localizedTitle } from "../localization/localization.js";
+import { showingPlace } from "../../shared/showing-name.js";
+import { uuid } from "../../shared/digest.js";
+import { messages } from "./messages/new-opening.messages.js";
+
+/**
+ * @typedef {import("../shell/shell.js").Shell} Shell
+ * @typedef {import("./earlier-halls.js").EarlierHall} EarlierHall
+ */
+
+/** Asks which blocked seats stay blocked, and writes those into the halls' plans. Returns false if the user cancels.
+ * @param {Shell["selected"]} opening @param {EarlierHall[]} halls */
+async function chooseBlockedSeats(opening, halls) {
+  const choices = [];
+  for (const hall of halls) {
+    const groups = groupBy(await blockedSeats(opening, hall), (it) => `${it.isStillBlocked} ${it.reason}`);
+    for (const seats of groups.values()) {
+      const checkbox = html("input", { type: "checkbox", name: "keep-blocked", checked: seats[0].isStillBlocked });
+      const names = shortList(seats.map(({ label }) => label));
+      const text = `${showingPlace(hall.showings[0]) || hall.id}: ${names} (${seats[0].reason})`;
+      choices.push({ hall, seats, checkbox, label: html("label", { class: "tick" }, checkbox, text) });
+    }
+  }
+  const isConfirmed =
+    choices.length === 0 ||
+    (await confirmDialog({
+      title: messages.blockedSeatsTitle,
+      lines: [messages.blockedSeatsHint],
+      fields: choices.map(({ label }) => label),
+      no: messages.cancel,
+      yes: messages.nextOpening,
+    }));
+  for (const hall of halls) {
+    const kept = choices.flatMap((choice) => (choice.hall === hall && choice.checkbox.checked ? choice.seats : []));
+    hall.plan.details.blocked = Object.fromEntries(kept.map(({ seat, reason }) => [seat, reason]));
+  }
+  return isConfirmed;
+}
+
+/** Halls with the same prices share them, so that the next change is typed once.
+ * @param {string} opening @param {EarlierHall[]} earlier */
+function draftHalls(opening, earlier) {
+  /** @type {import("./draft.js").DraftHall[]} */
+  const halls = [];
+  const byPrices = new Map();
+  for (const { id, plan, bands, hasUncertainPrices, showings } of earlier) {
+    /** @type {import("./draft.js").DraftHall} */
+    const hall = {
+      id: uniqueId(
+        slug(id),
+        halls.map((other) => other.id),
+      ),
+      source: `${opening}/${id}`,
+      plan,
+      faults: [],
+      venue: showings[0].venue ?? undefined,
+      region: showings[0].region ?? undefined,
+      hasUncertainPrices,
+      ...editablePrices(plan.details, ""),
+    };
+    for (const [name, prices] of bands) setBand(hall, name, prices, plan.details);
+    const signature = JSON.stringify([hall.currency, plan.details.category_prices, plan.details.ticket_types, bands]);
+    if (byPrices.has(signature)) sharePrices(byPrices.get(signature), [hall]);
+    else byPrices.set(signature, hall);
+    halls.push(hall);
+  }
+  return halls;
+}
+
+/** Proposes `week-10` after `week-09`, and `spring-2` after `spring`. @param {string} id */
+const nextId = (id) =>
+  /\d$/.test(id)
+    ? id.replace(/\d{1,9}$/, (digits) => String(Number(digits) + 1).padStart(digits.length, "0"))
+    : `${id}-2`;
+
+/** @param {Shell} shell */
+async function startNextOpening(shell) {
+  const last = shell.selected;
+  const halls = (await earlierHalls(shell, last)).filter(({ isCurrent, showings }) => isCurrent && showings.length > 0);
+  if (!(await chooseBlockedSeats(last, halls))) return;
+  const { policy } = await last.fresh("/policy");
+  const { beacon } = await last.fresh("/draw");
+  // The sale's times and later phases stay empty, because they have dates.
+  const draft = {
+    ...blankDraft(uuid(), last.zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone, hasShop()),
+    id: nextId(last.opening),
+    titles: editableTitles(last.status),
+    poster: last.status.poster ?? "",
+    hasBeacon: Boolean(beacon),
+    isRoomOnly: last.showings.length === 0,
+    halls: draftHalls(last.opening, halls),
+    policy,
+  };
+  await putStored(DRAFT_KEY_PREFIX + draft.key, draft).then(
+    () => shell.go("new-opening", { draft: draft.key }),
+    () => shell.tell(messages.storageFull, true),
+  );
+}
+
+/** @param {Shell} shell */
+export const nextOpeningAction = (shell) =>
+  shell.isLoaded && !shell.status.rehearsal
+    ? html(
+        "p",
+        { class: "acts offer" },
+        button(messages.nextOpening, () => startNextOpening(shell), { name: "next-opening" }),
+        html("small", {}, messages.nextOpeningHint(localizedTitle(shell.status), shell.opening)),
+      )
+    : "";

@@ -1,0 +1,87 @@
+// @ts-check
+// Shows the server's warnings about new showings, and asks whether to go on.
+
+import { confirmDialog } from "../widgets/dialogs.js";
+import { html } from "../widgets/markup.js";
+import { formatDateTime, showingName } from "../localization/localization.js";
+import { messages } from "./messages/schedule.messages.js";
+import { units } from "../localization/messages/units.messages.js";
+
+/**
+ * @typedef {{kind: string, message: string, showings: string[], opening?: string, band?: string, otherHasVenue?: boolean}} Warning
+ * @typedef {import("./schedule-preview.js").ScheduledShowing} ScheduledShowing
+ * @typedef {(warning: Warning, showings: ScheduledShowing[]) => import("../widgets/markup.js").Child} Remedy
+ */
+
+const MAX_NAMED_SHOWINGS = 3;
+
+/** @param {Warning} warning */
+function warningText({ kind, message, showings, opening = "", band = "" }) {
+  const count = units.showings(showings.length);
+  switch (kind) {
+    case "other-opening":
+      return messages.otherOpening(opening, count);
+    case "other-openings-unchecked":
+      return messages.otherOpeningsUnchecked;
+    case "after-sale-end":
+      return messages.afterSaleEnd(count);
+    case "uncertain-prices":
+      return messages.uncertainPrices(count);
+    case "outdated-band":
+      return messages.outdatedBand(band, count);
+    case "lower-prices":
+      return messages.lowerPrices(count);
+    case "omitted-day":
+      return messages.omittedDay(count);
+    default:
+      return message;
+  }
+}
+
+/** @param {Warning} warning @param {ScheduledShowing[]} known */
+function showingsOf(warning, known) {
+  const byId = new Map(known.map((showing) => [showing.showing, showing]));
+  return warning.showings.flatMap((id) => byId.get(id) ?? []);
+}
+
+/** @param {Warning[]} warnings @param {ScheduledShowing[]} known Includes the showings that they name
+ * @param {Remedy} [remedy] */
+export const warningElements = (warnings, known, remedy) =>
+  warnings.map((warning) => {
+    const showings = showingsOf(warning, known);
+    const names = showings
+      .slice(0, MAX_NAMED_SHOWINGS)
+      .map((showing) => `${formatDateTime(showing.starts_at, showing.time_zone)} · ${showingName(showing)}`);
+    if (showings.length > names.length) names.push("…");
+    const control = remedy?.(warning, showings);
+    return html(
+      "div",
+      { "data-warning": warning.kind },
+      html("p", {}, html("b", {}, warningText(warning))),
+      names.map((name) => html("p", {}, html("small", {}, name))),
+      control && html("p", { class: "offer" }, control),
+    );
+  });
+
+/**
+ * Asks in a dialog about the warnings that the user has not seen. It asks a second time before a named venue's hall is
+ * sold twice. If either opening names no venue, the halls may only have the same name.
+ * @param {Warning[]} warnings @param {ScheduledShowing[]} known @param {Warning[]} [seen]
+ */
+export async function acceptsWarnings(warnings, known, seen = []) {
+  const isOverlap = (/** @type {Warning} */ { kind }) => kind === "other-opening";
+  const open = warnings.filter(
+    (warning) =>
+      !seen.some(({ message }) => message === warning.message) ||
+      (warning.otherHasVenue && showingsOf(warning, known).some(({ venue }) => venue)),
+  );
+  if (open.length === 0) return true;
+  const hasOverlap = open.some(isOverlap);
+  return confirmDialog({
+    title: hasOverlap ? messages.otherOpeningTitle : messages.warningsTitle,
+    lines: [...warningElements(open, known), hasOverlap && messages.otherOpeningHint],
+    danger: hasOverlap,
+    no: messages.cancel,
+    yes: messages.continueAnyway,
+  });
+}

@@ -1,0 +1,159 @@
+// @ts-check
+// Browser tests of going from one week or opening to the next.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  DESKTOP,
+  NEXT_YEAR,
+  applySchedule,
+  assertAccessibleFullPage,
+  closeContexts,
+  confirmDialog,
+  csvFile,
+  goToScreen,
+  goToStep,
+  inHours,
+  joinAndBook,
+  krw,
+  newContext,
+  openConsole,
+  pollOpening,
+  startBrowserAndService,
+  waitForText,
+} from "../support/index.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+const { service, browser } = await startBrowserAndService();
+const PHONE_WIDTH = { width: 390 };
+
+/** Publishes an evening showing on each of the `days` of next June. Its price has risen from 14,000 to 15,000.
+ * @param {string} venue @param {number[]} days @param {object} [more] */
+async function publishWeek(venue, days, more) {
+  const showings = days.map((day) => ({
+    showing: `day-${day}`,
+    title: "Paper Moons",
+    starts_at: `${NEXT_YEAR}-06-${day}T19:00:00+09:00`,
+    ends_at: `${NEXT_YEAR}-06-${day}T21:00:00+09:00`,
+    time_zone: "Asia/Seoul",
+    plan: "hall",
+    venue,
+    prices: { category_prices: { All: krw(15_000) } },
+  }));
+  const details = { hall: { category_prices: { All: krw(14_000) } } };
+  const halls = { showings, details, closes_at: `${NEXT_YEAR}-07-01T00:00:00Z`, ...more };
+  const opening = await service.schedule({ opensInS: 0, policy: { max_seats: 7 }, halls });
+  await pollOpening(service, opening, "/showings");
+  return opening;
+}
+
+/** @param {Page} page @param {number[]} days */
+function chooseSchedule(page, days, start = "19:00") {
+  const rows = days.map((day) => ["Paper Moons", "Hall", `${NEXT_YEAR}-06-${day}`, start]);
+  return page.setInputFiles("[name=schedule]", csvFile("week.csv", [["Film", "Hall", "Date", "Start"], ...rows]));
+}
+
+test("the next opening has the last one's halls, rules, prices and blocked seats, and asks before repeating a showing", async () => {
+  const last = await publishWeek("Star", [10, 11]);
+  await service.operate("PATCH", `${last}/showings/day-10/seats`, { block: ["G6"], reason: "a camera" });
+  await service.operate("PATCH", `${last}/showings/day-11/seats`, { block: ["G8"], reason: "broken" });
+  await service.operate("POST", `${last}/close`);
+  await pollOpening(service, last, "", ({ state }) => state === "closed");
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { screen: "programme", opening: last });
+  await page.click("[name=next-opening]");
+  await waitForText(page, "dialog", /broken.*a camera/);
+  await assertAccessibleFullPage(page, "next-opening-blocked", PHONE_WIDTH);
+  await confirmDialog(page);
+  await page.fill("#new-opening [name=id]", "second");
+  await goToStep(page, "when");
+  await page.fill("[name=opens]", `${NEXT_YEAR}-06-01T10:00`);
+  await page.fill("[name=closes]", `${NEXT_YEAR}-06-15T10:00`);
+  await goToStep(page, "hall");
+  await chooseSchedule(page, [11, 17]);
+  await waitForText(page, "[data-warning=other-opening]", last);
+  await assertAccessibleFullPage(page, "next-opening-warnings", PHONE_WIDTH);
+  await page.click("[name=extend-sale]");
+  await page.waitForSelector("[data-warning=after-sale-end]", { state: "detached" });
+  await applySchedule(page);
+  await goToStep(page, "publish");
+  await waitForText(page, "[data-step=publish] h2", "Read the warnings first");
+  await page.click("[name=publish]");
+  await waitForText(page, "dialog", "Sell this hall in two openings?");
+  await confirmDialog(page);
+
+  const { details } = await pollOpening(service, "second", "/plans/hall");
+  assert.deepEqual([details.category_prices.All, details.blocked], [krw(15_000), { G8: "broken" }]);
+  const policyOf = async (/** @type {string} */ opening) => (await pollOpening(service, opening, "/policy")).policy;
+  assert.deepEqual(await policyOf("second"), await policyOf(last));
+  await closeContexts(context);
+});
+
+test("a sale that ends soon can be extended, and copies and imports warn of another opening", async () => {
+  const other = await publishWeek("Moon", [12]);
+  const opening = await publishWeek("Moon", [10, 11], { closes_at: inHours(48) });
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { opening });
+  await waitForText(page, "[data-ending]", "before 2 showings");
+  await assertAccessibleFullPage(page, "sale-ends-soon");
+  await page.click("[name=extend-sale]");
+  await page.waitForSelector("[data-ending]", { state: "detached" });
+
+  await goToScreen(page, "programme");
+  await page.click("#copy-schedule summary");
+  await page.click("[name=preview-copy]");
+  await waitForText(page, "[data-warning=other-opening]", other);
+  await assertAccessibleFullPage(page, "copy-warnings");
+  await page.click("[name=discard-schedule]");
+  await chooseSchedule(page, [12, 13]);
+  await page.click("[name=skip-overlapping]");
+  await waitForText(page, ".schedule-preview", "Skipped, as you chose: 1");
+  await page.click("[name=extend-sale]");
+  await page.waitForSelector("[data-warning]", { state: "detached" });
+  await applySchedule(page);
+  const added = await pollOpening(service, opening, "/showings/hall-0613-1900");
+  assert.deepEqual(added.effective_prices.category_prices.All, krw(15_000));
+  assert.ok((await pollOpening(service, opening)).closes_at > added.starts_at);
+  await closeContexts(context);
+});
+
+test("an import does not cancel a showing that is booked after its last check", async () => {
+  const opening = await publishWeek("Sun", [10, 11]);
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { screen: "programme", opening });
+  await chooseSchedule(page, [10], "14:00");
+  await page.check("[name=remove-omitted]");
+  await waitForText(page, ".schedule-preview", "To be cancelled: 1");
+  await page.route("**/showings/day-10", async (route) => {
+    await joinAndBook(service, opening, ["G6"], { showing: "day-10" });
+    await route.continue();
+  });
+  await applySchedule(page);
+  await waitForText(page, "#answer", /Only 0 of 2.*has just been held or booked/);
+  assert.equal((await pollOpening(service, opening, "/showings/day-10")).cancelled, undefined);
+  await closeContexts(context);
+});
+
+test("switching language keeps what was entered into a showing's forms", async () => {
+  const opening = await publishWeek("Comet", [10, 11]);
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { screen: "change", opening, showing: "day-10" });
+  await page.check("[name=kind][value=prices]");
+  await page.fill("[name=amount]", "16000");
+  await page.click("[name=add-type]");
+  await page.keyboard.type("Youth");
+  await page.fill("[name=type-amount]", "9000");
+  await page.click("[data-language=ko]");
+  await page.click("[name=change]");
+  const { prices } = await pollOpening(service, opening, "/showings/day-10", (showing) => showing.prices.ticket_types);
+  assert.deepEqual([prices.category_prices.All, prices.ticket_types[1].category_prices.All], [krw(16_000), krw(9_000)]);
+
+  await goToScreen(page, "rules");
+  await page.click("details:has(#showing) summary");
+  await page.fill("#showing [name=title]", "Encore");
+  await page.click("[data-language=en]");
+  await page.waitForSelector("#showing");
+  assert.equal(await page.inputValue("#showing [name=title]"), "Encore");
+  await closeContexts(context);
+});
