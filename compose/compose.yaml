@@ -41,6 +41,8 @@ x-usher: &usher
     USHER_RECEIPT__KEYS: '[{id = "compose-receipts", secret = "cmVjZWlwdC1rZXktZm9yLXRyeWluZy11c2hlci1vdXQ"}]'
     # To protect a site, add USHER_GATE__SITES (docs/integrate/gate.md).
     USHER_GATE__ROOM_URL: http://127.0.0.1:8080
+    # For sign-in, add USHER_CLAIMS__ISSUERS (docs/integrate/claims.md). "true" then shows members their tickets.
+    USHER_CLAIMS__MEMBER_TICKETS: "false"
     # To send webhooks, add USHER_WEBHOOKS__RECEIVERS with an https URL (docs/integrate/webhooks.md).
 
 services:

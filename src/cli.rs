@@ -12,6 +12,7 @@ use usher_audit_cli::verify_draw::VerifyDraw;
 use usher_audit_cli::{AuditCommand, events};
 use usher_backup::log_copy::{self, LogCommand};
 use usher_config::Config;
+use usher_config::internal::ExtraSettings;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_import::PlanCommand;
@@ -234,7 +235,7 @@ impl Cli {
             Role::Plan(plan) => return plan.run(),
             _ => {}
         }
-        let (file, config) = match self.load_settings() {
+        let (file, config, extra) = match self.load_settings() {
             Ok(loaded) => loaded,
             Err(error) => return codes.fail(error),
         };
@@ -249,15 +250,15 @@ impl Cli {
             Ok(runtime) => runtime,
             Err(error) => return codes.fail(format!("cannot start the runtime: {error}")),
         };
-        let code = runtime.block_on(self.role.run(config, file.as_deref(), codes));
+        let code = runtime.block_on(self.role.run(config, extra, file.as_deref(), codes));
         usher_trace::stop();
         // Limit the wait, because the Kafka client's threads may hang while a broker is unavailable.
         runtime.shutdown_timeout(Duration::from_secs(5));
         code
     }
 
-    /// Returns the settings, and the file that they came from.
-    fn load_settings(&self) -> Result<(Option<PathBuf>, Config), RoleError> {
+    /// Returns the settings, and the file that they came from. Only servers read the extra settings.
+    fn load_settings(&self) -> Result<(Option<PathBuf>, Config, ExtraSettings), RoleError> {
         let given = match &self.role {
             Role::Settings { act: Some(SettingsAction::Check(options)) } => options.file.as_ref(),
             _ => None,
@@ -265,8 +266,8 @@ impl Cli {
         let given = given.or(self.config.as_ref()).cloned();
         // A server that is started by hand, such as a demo, must never write to the service's log.
         if self.role.starts_a_server() {
-            let config = Config::load(given.as_deref())?;
-            return Ok((given, config));
+            let (config, extra) = usher_config::internal::load(given.as_deref())?;
+            return Ok((given, config, extra));
         }
         let service = ServicePaths::packaged();
         let file = given.or_else(|| match self.role {
@@ -275,7 +276,7 @@ impl Cli {
             _ => service.readable_settings(),
         });
         let config = service.load(file.as_deref())?;
-        Ok((file, config))
+        Ok((file, config, ExtraSettings::default()))
     }
 }
 
@@ -292,7 +293,13 @@ impl Role {
     }
 
     /// Runs a subcommand that needs the settings.
-    async fn run(self, config: Config, file: Option<&Path>, codes: ExitCodes) -> ExitCode {
+    async fn run(
+        self,
+        config: Config,
+        extra: ExtraSettings,
+        file: Option<&Path>,
+        codes: ExitCodes,
+    ) -> ExitCode {
         match self {
             Self::Rehearse(options) => match Shutdown::on_signal(Duration::ZERO) {
                 Ok(shutdown) => usher_rehearsal::run(config, file, *options, shutdown.stop).await,
@@ -315,19 +322,19 @@ impl Role {
             }
             role => {
                 let format = config.trace.format;
-                let result = run_role(role, config).await;
+                let result = run_role(role, config, extra).await;
                 result.map_or_else(|error| codes.fail_in_log(format, error), |()| ExitCode::SUCCESS)
             }
         }
     }
 }
 
-async fn run_role(role: Role, config: Config) -> Result<(), RoleError> {
+async fn run_role(role: Role, config: Config, extra: ExtraSettings) -> Result<(), RoleError> {
     let shutdown = Shutdown::on_signal(Duration::from_secs(config.http.shutdown_delay_s))?;
     match role {
-        Role::Serve(options) => roles::serve::run(config, options, shutdown).await,
+        Role::Serve(options) => roles::serve::run(config, extra, options, shutdown).await,
         #[cfg(feature = "servers")]
-        Role::Command { sample } => roles::command::run(config, sample, shutdown).await,
+        Role::Command { sample } => roles::command::run(config, extra, sample, shutdown).await,
         #[cfg(feature = "servers")]
         Role::Projector(ProjectorArgs { act: None }) => roles::projector::run(config, shutdown).await,
         #[cfg(feature = "servers")]

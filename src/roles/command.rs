@@ -1,7 +1,6 @@
 //! The command role, which decides commands and appends their events to Kafka.
 
 mod ownership;
-mod stalls;
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -15,6 +14,7 @@ use usher_command::claims::Claims;
 use usher_command::http::{CommandState, Forwarder};
 use usher_command::writer::{WriterThreads, Writers};
 use usher_config::Config;
+use usher_config::internal::ExtraSettings;
 use usher_events::formats;
 use usher_http::server::{ApiGate, Readiness};
 use usher_keys::{LogWriterContext, Registrar};
@@ -36,7 +36,12 @@ const SAMPLE_POLL_INTERVAL: Duration = Duration::from_millis(200);
 const WRITER_STOP_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Runs the command role until shutdown.
-pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Result<(), RoleError> {
+pub(crate) async fn run(
+    config: Config,
+    extra: ExtraSettings,
+    sample: bool,
+    shutdown: Shutdown,
+) -> Result<(), RoleError> {
     let stop = shutdown.stop.clone();
     let kafka = connect::kafka(&config)?;
     config.check_timeouts()?;
@@ -61,7 +66,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     // Write only the oldest format until the other instances' versions are known.
     format.store(1, Ordering::Relaxed);
     let writers = Arc::new(WriterThreads::start(writer_config, Arc::clone(&log) as Arc<dyn Log>)?);
-    let claims = claim_verifier(&config, writers.writers(), stop.clone()).await?;
+    let claims = claim_verifier(&config, extra, writers.writers(), stop.clone()).await?;
     let join_rates = shared::join_rate_limits(&config)?;
     shared::report_proxies(&join_rates, readiness.clone());
     let has_database = !config.postgres.url.expose_secret().is_empty();
@@ -94,6 +99,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     // While snapshots are downloading, commands are refused instead of waiting for Postgres.
     let gate = ApiGate::new(download.is_none());
     let ownership_task = OwnershipTask {
+        forwarder,
         kafka,
         log,
         database,
@@ -165,6 +171,7 @@ async fn add_sample(state: CommandState, partitions: u32, format: Arc<AtomicU32>
 /// issuers are configured.
 async fn claim_verifier(
     config: &Config,
+    extra: ExtraSettings,
     writers: Writers,
     stop: CancellationToken,
 ) -> Result<Arc<Claims>, RoleError> {
@@ -172,7 +179,7 @@ async fn claim_verifier(
         return Ok(Arc::new(Claims::none()));
     }
     let store = connect::subject_keys(config)?;
-    let claims = subjects::claim_verifier(config, &store).await?;
+    let claims = subjects::claim_verifier(config, extra, &store).await?;
     subjects::spawn_key_expiry(config, store, writers, stop);
     Ok(claims)
 }

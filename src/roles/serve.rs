@@ -14,6 +14,7 @@ use usher_backup::extract;
 use usher_backup::inventory::{DRAW_KEY_FILE, LOG_FILE, OPERATOR_HASH_FILE, PASS_KEY_FILE, RECEIPT_KEY_FILE};
 use usher_command::http::CommandState;
 use usher_command::writer::{self, WriterThreads};
+use usher_config::internal::ExtraSettings;
 use usher_config::{Config, TraceFormat};
 use usher_events::event::{KeyPurpose, KeysChanged};
 use usher_events::ids::Hash;
@@ -42,7 +43,7 @@ use super::capabilities::{self, Service};
 use super::health::{self, OwnerlessPartitions};
 use super::staff::{ExtractLog, StaffRoutes};
 use super::webhooks::Webhooks;
-use super::{shared, subjects};
+use super::{service_health, shared, subjects};
 use crate::demo::Demo;
 use crate::welcome::{KeySource, Welcome};
 use crate::{logging, sample};
@@ -76,6 +77,7 @@ fn parse_listen_address(text: &str) -> Result<String, &'static str> {
 /// Runs all roles until shutdown.
 pub(crate) async fn run(
     mut config: Config,
+    extra: ExtraSettings,
     options: ServeOptions,
     shutdown: Shutdown,
 ) -> Result<(), RoleError> {
@@ -108,7 +110,7 @@ pub(crate) async fn run(
             .await?;
     let receipts = Some(key_rings::receipt_keys(&config, generated)?);
     let subject_keys = subjects::store_in_directory(&dir);
-    let claims = subjects::claim_verifier(&config, &subject_keys).await?;
+    let claims = subjects::claim_verifier(&config, extra, &subject_keys).await?;
     let (keys, key_source) = api_keys(&config, &dir)?;
     let webhooks = Webhooks::in_directory(&config, &dir)?;
 
@@ -304,6 +306,7 @@ impl Startup {
         };
         tokio::select! {
             never = background_task => never,
+            never = service_health::report(state.writers.clone(), None, self.readiness.clone()) => Ok(never),
             Some(never) = OptionFuture::from(demo) => Ok(never),
         }
     }

@@ -7,6 +7,7 @@ use tokio_util::sync::CancellationToken;
 use usher_command::claims::{Claims, KeyFiles, SubjectKeyStore};
 use usher_command::writer::Writers;
 use usher_config::Config;
+use usher_config::internal::ExtraSettings;
 use usher_events::ids::OpeningId;
 use usher_runtime::{RoleError, other_error};
 use usher_text::terminal;
@@ -23,6 +24,7 @@ pub(crate) fn store_in_directory(dir: &Path) -> Arc<dyn SubjectKeyStore> {
 /// Builds the entry claim verifier from the settings.
 pub(crate) async fn claim_verifier(
     config: &Config,
+    extra: ExtraSettings,
     store: &Arc<dyn SubjectKeyStore>,
 ) -> Result<Arc<Claims>, RoleError> {
     for file in key_set_files(config) {
@@ -30,7 +32,9 @@ pub(crate) async fn claim_verifier(
             .map_err(|error| RoleError::Setting(format!("claims.issuers: {}: {error}", file.display())))?;
     }
     let claims = Claims::start(config.claims.issuers.clone(), Arc::clone(store)).await;
-    claims.map(Arc::new).map_err(|error| RoleError::Setting(format!("claims.issuers: {error}")))
+    let mut claims = claims.map_err(|error| RoleError::Setting(format!("claims.issuers: {error}")))?;
+    usher_command::internal::set_member_tickets(&mut claims, extra.member_tickets);
+    Ok(Arc::new(claims))
 }
 
 /// The files from which the issuers' public keys are read.

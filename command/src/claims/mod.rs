@@ -28,7 +28,7 @@ pub use verify::{ClaimError, IssuerConfig, Person};
 
 pub use crate::deprecated::claims::*;
 use subject_keys::SubjectKeys;
-use verify::Issuers;
+use verify::{Issuers, VerifiedClaim};
 
 /// An entry claim issuer's keys could not be loaded at startup.
 #[derive(Debug, thiserror::Error)]
@@ -46,12 +46,14 @@ pub struct Claims {
     issuers: Issuers,
     /// The per-opening keys that hash identities, or `None` if no key store is configured.
     subject_keys: Option<SubjectKeys>,
+    /// Whether a claim also gives the door codes of its member's bookings.
+    pub(crate) gives_member_tickets: bool,
 }
 
 impl Claims {
     /// Creates a verifier with no issuers and no key store, which rejects every claim.
     pub fn none() -> Self {
-        Self { issuers: Issuers::default(), subject_keys: None }
+        Self { issuers: Issuers::default(), subject_keys: None, gives_member_tickets: false }
     }
 
     /// Loads the keys of `issuers` and creates a verifier whose subject keys are in `store`.
@@ -61,7 +63,7 @@ impl Claims {
     ) -> Result<Self, IssuerError> {
         let issuers = Issuers::start(issuers).await;
         let issuers = issuers.map_err(|(issuer, error)| IssuerError { issuer, error })?;
-        Ok(Self { issuers, subject_keys: Some(SubjectKeys::new(store)) })
+        Ok(Self { issuers, subject_keys: Some(SubjectKeys::new(store)), gives_member_tickets: false })
     }
 
     /// Whether any issuer is configured. A policy may require entry claims only if one is.
@@ -76,6 +78,15 @@ impl Claims {
         opening: &OpeningId,
         now: Timestamp,
     ) -> Result<Person, ClaimError> {
+        Ok(self.verify_with_expiry(claim, opening, now).await?.person)
+    }
+
+    pub(crate) async fn verify_with_expiry(
+        &self,
+        claim: &str,
+        opening: &OpeningId,
+        now: Timestamp,
+    ) -> Result<VerifiedClaim, ClaimError> {
         self.issuers.verify(claim, opening, now).await
     }
 

@@ -10,20 +10,21 @@ use usher_events::ids::{Actor, BookingId, HoldId, OpeningId, PaymentReference, R
 use usher_events::plan::Money;
 use usher_http::body::{IdempotencyKey, Json, Path, Query};
 use usher_http::problem::Problem;
-use usher_opening::{Command, CommandResult};
+use usher_opening::{Command, CommandResult, internal};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::callers::{BookingManager, BoxOffice, Cashier, Payer, Seller};
 use super::openapi::{BookingResponse, RefundPaidResponse};
 use super::{SharedState, response};
-use crate::writer::Reply;
+use crate::writer::{CustomDecision, Reply};
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
         .routes(routes!(confirm_booking, move_booking, cancel_booking))
         .routes(routes!(record_payment))
         .routes(routes!(cancel_seat))
+        .routes(routes!(cancel_for_visitor))
         .routes(routes!(mark_refund_paid))
 }
 
@@ -215,6 +216,47 @@ async fn cancel_seat(
 ) -> Result<Response, Problem> {
     let command = params.into_command(&actor, booking, Some(seat))?;
     response::created_as_ok(state.decide(opening, None, actor, command).await)
+}
+
+/// What to cancel on a visitor's behalf.
+#[derive(Debug, Deserialize, utoipa::ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({}))]
+struct VisitorCancellationBody {
+    /// The one seat to cancel. If omitted, the whole booking is cancelled.
+    #[serde(default)]
+    #[schema(value_type = Option<String>, example = "G7")]
+    seat: Option<SeatId>,
+}
+
+/// Cancel a booking or one seat under the visitor's rules.
+///
+/// For a shop that cancels at a customer's request. It succeeds only where the visitor could cancel: within the
+/// policy's `cancel_until_s`, and before check-in. The log names the caller. The request is safe to repeat.
+#[utoipa::path(
+    post, path = "/v1/openings/{opening}/bookings/{booking}/visitor-cancellation", tag = "seats",
+    security(("merchant" = []), ("operator" = []), ("channel" = [])),
+    params(("opening" = String, Path), ("booking" = uuid::Uuid, Path)),
+    request_body = VisitorCancellationBody,
+    responses(
+        (status = 200, description = "Cancelled, now or earlier; returns the current booking", body = BookingResponse),
+        (status = 403, description = "Problem `merchant-cancels` with `until`: visitors cannot cancel, or the \
+            deadline has passed"),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
+        (status = 409, description = "Problem `already-in`: a seat to cancel is checked in"),
+        (status = 422, description = "Problem `unknown-seats`: the seat was never part of this booking")
+    )
+)]
+async fn cancel_for_visitor(
+    State(state): State<SharedState>,
+    Path((opening, booking)): Path<(OpeningId, BookingId)>,
+    Seller(actor): Seller,
+    Json(VisitorCancellationBody { seat }): Json<VisitorCancellationBody>,
+) -> Result<Response, Problem> {
+    let decision = CustomDecision::new(internal::decide_under_visitor_rules);
+    let command = Command::Cancel { booking, seat };
+    let reply = state.submit_with(&opening, None, actor, command, Some(decision))?.await;
+    response::created_as_ok(response::respond(&opening, state.writers.partition_of(&opening), reply))
 }
 
 /// A booking's new seats.

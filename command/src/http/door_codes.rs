@@ -1,27 +1,30 @@
 //! Routes for door codes: the signed QR codes that guests show at the door.
 
 use axum::extract::State;
-use axum::http::{HeaderValue, StatusCode, header};
-use axum::response::Response;
+use axum::response::{ErrorResponse, Response};
 use qrcode::{Color, EcLevel, QrCode};
 use serde::{Deserialize, Serialize};
-use usher_events::ids::{BookingId, OpeningId, SeatId, ShowingId, Ticket};
+use usher_events::ids::{BookingId, OpeningId, SeatId, ShowingId};
 use usher_events::plan::{Money, SeatLabel};
 use usher_events::states::BookingState;
+use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
 use usher_http::body::{IdempotencyKey, Json, Path};
 use usher_http::door_code::DoorCode;
 use usher_http::problem::Problem;
-use usher_opening::{Command, CommandResult, Refusal};
+use usher_http::receipt::ReceiptKeys;
+use usher_opening::internal::{self, AdmissionTicket};
+use usher_opening::{CheckIn, Command, CommandResult, NamedSeats, Opening, Refusal};
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::callers::{BookingManager, Seller};
 use super::openapi::BookingResponse;
+use super::response::no_store_response;
 use super::tickets::EmptyBody;
 use super::{SharedState, problems, receipts, response};
-use crate::writer::Reply;
+use crate::writer::{Priority, Reply};
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new().routes(routes!(get_door_code, replace_door_code)).routes(routes!(look_up_door_code))
@@ -44,6 +47,25 @@ fn fitting_seat_labels(places: &[SeatLabel]) -> (Vec<String>, Option<usize>) {
     let labels: Vec<String> = places.iter().map(SeatLabel::text).take_while(fits).collect();
     let count = (labels.len() < places.len()).then_some(places.len());
     (labels, count)
+}
+
+fn sign_door_code(
+    keys: &ReceiptKeys,
+    opening: &OpeningId,
+    booking: BookingId,
+    reference: Option<&str>,
+    showing: &ShowingId,
+    places: &NamedSeats,
+) -> Result<String, Problem> {
+    let (seats, count) = fitting_seat_labels(&places.places());
+    keys.sign_booking(&DoorCode {
+        opening: opening.clone(),
+        showing: showing.clone(),
+        reference: reference.map_or_else(|| booking.0.to_string(), str::to_owned),
+        booking: Some(booking),
+        seats,
+        count,
+    })
 }
 
 /// Renders a door code as a QR code. Returns the SVG path and the width in modules.
@@ -119,10 +141,7 @@ async fn get_door_code(
         return response::respond(&opening, partition, reply);
     };
     ensure_not_cancelled(*booked)?;
-    let reference = reference.clone().unwrap_or_else(|| booking.0.to_string());
-    let (seats, count) = fitting_seat_labels(&places.places());
-    let (showing, booking) = (showing.clone(), Some(booking));
-    let code = keys.sign_booking(&DoorCode { opening, showing, reference, booking, seats, count })?;
+    let code = sign_door_code(keys, &opening, booking, reference.as_deref(), showing, places)?;
     let (qr, qr_size) = render_qr(&code)?;
     no_store_response(&DoorCodeResponse { code, qr, qr_size, as_of: AsOf::one(partition, *position) })
 }
@@ -163,7 +182,10 @@ struct CodeBody {
 /// The booking that a door code belongs to.
 #[derive(Serialize, ToSchema)]
 #[schema(as = CodedAnswer)]
-struct DoorCodeLookupResponse {
+pub(super) struct AdmissionTicketResponse {
+    /// The door code. Omitted if the request contained it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    code: Option<String>,
     /// The QR code, as returned to the visitor who booked.
     #[schema(example = "M0 0.5h7M8 0.5h1M11 0.5h3")]
     qr: String,
@@ -187,8 +209,59 @@ struct DoorCodeLookupResponse {
     /// The amount to pay at the venue. Omitted if nothing is due.
     #[serde(skip_serializing_if = "Option::is_none")]
     due: Option<Money>,
+    /// When the ticket was used. Omitted if nobody has checked in.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    check_ins: Vec<TicketUse>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
+}
+
+/// A check-in, as the ticket's holder sees it.
+#[derive(Serialize, ToSchema)]
+struct TicketUse {
+    #[serde(with = "rfc3339")]
+    #[schema(value_type = String, format = DateTime, example = "2026-03-02T09:41:00Z")]
+    at: Timestamp,
+    /// The seats that were checked in; empty for the whole booking.
+    #[schema(value_type = Vec<String>, example = json!(["G7"]))]
+    seats: Vec<SeatId>,
+}
+
+impl AdmissionTicketResponse {
+    fn new(ticket: AdmissionTicket, code: &str, as_of: AsOf) -> Result<Self, Problem> {
+        let AdmissionTicket { booking, reference, showing, seats, places, due, check_ins, .. } = ticket;
+        let (qr, qr_size) = render_qr(code)?;
+        let places = places.places();
+        let check_ins =
+            check_ins.into_iter().map(|CheckIn { at, seats, .. }| TicketUse { at, seats }).collect();
+        Ok(Self {
+            code: None,
+            qr,
+            qr_size,
+            booking,
+            reference,
+            showing,
+            seats,
+            places,
+            due,
+            check_ins,
+            as_of,
+        })
+    }
+
+    /// Describes a ticket to its owner, who does not have the door code yet.
+    pub(super) fn with_code(
+        ticket: AdmissionTicket,
+        keys: &ReceiptKeys,
+        opening: &OpeningId,
+        as_of: AsOf,
+    ) -> Result<Self, Problem> {
+        let AdmissionTicket { booking, reference, showing, places, .. } = &ticket;
+        let code = sign_door_code(keys, opening, *booking, reference.as_deref(), showing, places)?;
+        let response = Self::new(ticket, &code, as_of)?;
+        Ok(Self { code: Some(code), ..response })
+    }
 }
 
 /// Look up an admission ticket by its door code.
@@ -200,7 +273,7 @@ struct DoorCodeLookupResponse {
     params(("opening" = String, Path)),
     request_body = CodeBody,
     responses(
-        (status = 200, description = "The current booking", body = DoorCodeLookupResponse),
+        (status = 200, description = "The current booking", body = AdmissionTicketResponse),
         (status = 404, description = "Problem `unknown-opening`; `unknown-booking`: no booking in this opening has \
             this code; `not-found` if `receipt.keys` is not set"),
         (status = 409, description = "Problem `booking-cancelled` or `code-replaced`")
@@ -210,40 +283,18 @@ async fn look_up_door_code(
     State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
     Json(CodeBody { code }): Json<CodeBody>,
-) -> Result<Response, Problem> {
-    let partition = state.writers.partition_of(&opening);
+) -> Result<Response, ErrorResponse> {
+    state.check_opening_known(&opening)?;
     let unknown = || problems::from_refusal(&Refusal::UnknownBooking);
-    // Anybody can call this route, so reject unknown openings with a heartbeat, which puts no load on the writer.
-    if let Some((position, Err(refusal @ Refusal::UnknownOpening))) =
-        state.writers.heartbeat(&opening, &Ticket::HOUSE)
-    {
-        return Err(problems::from_refusal(&refusal).with("as_of", AsOf::one(partition, position)));
-    }
     let door_code = verify_door_code(&state, &code)?;
     let door_code = door_code.filter(|door_code| door_code.opening == opening).ok_or_else(unknown)?;
     let reply = find_booking(&state, &door_code).await?;
-    let Reply::Done { resource, position, .. } = &reply else {
-        return response::respond(&opening, partition, Ok(reply));
-    };
-    let CommandResult::Booking { booking, state: booked, showing, seats, places, reference, due, .. } =
-        &**resource
-    else {
-        return response::respond(&opening, partition, Ok(reply));
-    };
-    ensure_not_cancelled(*booked)?;
-    let (booking, reference, showing) = (*booking, reference.clone(), showing.clone());
-    let ((qr, qr_size), as_of) = (render_qr(&code)?, AsOf::one(partition, *position));
-    no_store_response(&DoorCodeLookupResponse {
-        qr,
-        qr_size,
-        booking,
-        reference,
-        showing,
-        seats: seats.clone(),
-        places: places.places(),
-        due: due.clone(),
-        as_of,
-    })
+    if !matches!(reply, Reply::Done { .. }) {
+        return Ok(response::respond(&opening, state.writers.partition_of(&opening), Ok(reply))?);
+    }
+    let read = move |opening: &Opening| internal::admission_ticket(opening, &door_code.reference);
+    let (ticket, as_of) = state.read(&opening, Priority::High, read).await?;
+    Ok(no_store_response(&AdmissionTicketResponse::new(ticket, &code, as_of)?)?)
 }
 
 /// Asks the writer for the booking that has the code's reference. Fails if the code is for another booking.
@@ -276,11 +327,4 @@ fn ensure_not_cancelled(booked: BookingState) -> Result<(), Problem> {
         BookingState::Booked => Ok(()),
         BookingState::Cancelled => Err(problems::from_refusal(&Refusal::BookingCancelled)),
     }
-}
-
-/// Builds a JSON response with `Cache-Control: no-store`.
-fn no_store_response(payload: &impl Serialize) -> Result<Response, Problem> {
-    let mut response = response::json_response(StatusCode::OK, payload)?;
-    response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
-    Ok(response)
 }

@@ -6,11 +6,12 @@ mod bookings;
 mod callers;
 mod check_ins;
 mod door_codes;
-mod forward;
+pub(crate) mod forward;
 pub mod gate;
 mod heartbeats;
 mod holds;
 mod joining;
+mod members;
 mod openapi;
 mod opening_control;
 mod opening_lookup;
@@ -25,6 +26,7 @@ mod response;
 mod seating;
 mod showings;
 mod sources;
+mod ticket_details;
 mod tickets;
 
 use std::ops::Deref;
@@ -32,9 +34,10 @@ use std::sync::Arc;
 
 use axum::Router;
 use axum::middleware::from_fn_with_state;
-use axum::response::Response;
-use usher_events::ids::{Actor, CommandId, OpeningId};
+use axum::response::{ErrorResponse, Response};
+use usher_events::ids::{Actor, CommandId, OpeningId, Ticket};
 use usher_events::time::Timestamp;
+use usher_http::as_of::AsOf;
 use usher_http::auth::Keys;
 use usher_http::pass::PassKeys;
 use usher_http::problem::Problem;
@@ -52,13 +55,13 @@ pub use rate_limit::JoinRateLimits;
 
 use alternatives::AlternativeSeatFinder;
 use forward::{ForwardingState, HeartbeatRelay};
-use usher_opening::{Command, Request};
+use usher_opening::{Command, Opening, Refusal, Request};
 use usher_trace::Step;
 
 use crate::claims::Claims;
 pub use crate::deprecated::http::*;
 use crate::draw_keys::DrawKeys;
-use crate::writer::{Overloaded, Owner, Reply, Writers};
+use crate::writer::{CustomDecision, Overloaded, Owner, Priority, Reply, Writers};
 
 /// The dependencies of the command routes.
 #[derive(Debug, Clone)]
@@ -131,12 +134,49 @@ impl CommandState {
         async move { response::respond(&opening, partition, reply?.await) }
     }
 
+    /// Reads from the opening on its writer.
+    async fn read<T: Send + 'static>(
+        &self,
+        opening: &OpeningId,
+        priority: Priority,
+        read: impl Fn(&Opening) -> Result<T, Refusal> + Send + Sync + 'static,
+    ) -> Result<(T, AsOf), ErrorResponse> {
+        let partition = self.writers.partition_of(opening);
+        match self.writers.read(opening, priority, read).await {
+            Ok((value, position)) => Ok((value, AsOf::one(partition, position))),
+            Err(reply) => Err(response::respond(opening, partition, reply).into()),
+        }
+    }
+
+    /// Refuses an opening that this instance, as the partition's owner, knows not to exist. Routes without
+    /// credentials call this first, because it puts no load on the writer.
+    fn check_opening_known(&self, opening: &OpeningId) -> Result<(), Problem> {
+        match self.writers.heartbeat(opening, &Ticket::HOUSE) {
+            Some((position, Err(refusal @ Refusal::UnknownOpening))) => {
+                let as_of = AsOf::one(self.writers.partition_of(opening), position);
+                Err(problems::from_refusal(&refusal).with("as_of", as_of))
+            }
+            _ => Ok(()),
+        }
+    }
+
     fn submit(
         &self,
         opening: &OpeningId,
         id: Option<CommandId>,
         actor: Actor,
         command: Command,
+    ) -> Result<impl Future<Output = Result<Reply, Overloaded>> + Send + use<>, Problem> {
+        self.submit_with(opening, id, actor, command, None)
+    }
+
+    fn submit_with(
+        &self,
+        opening: &OpeningId,
+        id: Option<CommandId>,
+        actor: Actor,
+        command: Command,
+        decision: Option<CustomDecision>,
     ) -> Result<impl Future<Output = Result<Reply, Overloaded>> + Send + use<>, Problem> {
         let digest = command.digest(opening);
         let id = id.or_else(|| command.own_id(&digest));
@@ -149,7 +189,7 @@ impl CommandState {
         }
         let step = Step::request(id, command.name(), !matches!(actor, Actor::Visitor(_)));
         let request = Request { id, digest, actor, now: Timestamp::default(), command };
-        let deciding = self.writers.decide(opening.clone(), request);
+        let deciding = self.writers.decide_with(opening.clone(), request, decision);
         Ok(async move {
             let reply = deciding.await;
             if let Some(step) = step {
@@ -178,6 +218,8 @@ fn routes() -> OpenApiRouter<SharedState> {
         .merge(receipts::routes())
         .merge(beacon::routes())
         .merge(tickets::routes())
+        .merge(ticket_details::routes())
+        .merge(members::routes())
         .merge(sources::routes())
         .merge(heartbeats::routes())
         .merge(holds::routes())

@@ -2,6 +2,7 @@
 //! credentials.
 
 mod default_limits;
+mod lookups;
 mod origin;
 mod rate;
 mod unlisted;
@@ -19,6 +20,7 @@ use axum::response::{IntoResponseParts, ResponseParts};
 use default_limits::PerClientUsage;
 use governor::Quota;
 use governor::clock::DefaultClock;
+use lookups::LookupLimits;
 pub(super) use origin::ClientAddress;
 use origin::JoinOrigin;
 use rate::{RateLimit, RemainingQuota};
@@ -43,6 +45,7 @@ pub struct JoinRateLimits {
     unlisted_proxies: UnlistedProxyTracker,
     unnamed_joins: UnnamedJoins,
     exempt_networks: Proxies,
+    lookups: LookupLimits,
 }
 
 #[derive(Debug)]
@@ -84,6 +87,7 @@ impl JoinRateLimits {
             unlisted_proxies: UnlistedProxyTracker::default(),
             unnamed_joins: UnnamedJoins::default(),
             exempt_networks: Proxies::default(),
+            lookups: LookupLimits::default(),
         }
     }
 

@@ -110,3 +110,10 @@ pub(super) fn created_as_ok(response: Result<Response, Problem>) -> Result<Respo
         response
     })
 }
+
+/// Builds a JSON response with `Cache-Control: no-store`.
+pub(super) fn no_store_response(payload: &impl Serialize) -> Result<Response, Problem> {
+    let mut response = json_response(StatusCode::OK, payload)?;
+    response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
+    Ok(response)
+}

@@ -55,7 +55,7 @@ struct JoinBody {
 /// Join the queue.
 ///
 /// The ticket is the lower-case hexadecimal SHA-256 of the visitor's secret of 32 random bytes. Joining again with
-/// the same ticket returns its current state.
+/// the same ticket returns its current state, unless the claim names somebody other than the person who joined with it.
 ///
 /// If the policy requires claims, each person has one place. A new ticket with a claim for the same person takes
 /// over the place and its number, and the earlier ticket is marked as left.
@@ -72,7 +72,7 @@ struct JoinBody {
         (status = 404, description = "Problem `unknown-opening`"),
         (status = 409, description = "Problem `full` or `wrong-state`; `inside-elsewhere`, `already-served` with \
             the state of the person's ticket, or `too-many-tickets`; `source-limit` with `retry_at` if there is a \
-            place behind the draw"),
+            place behind the draw; `id-in-use` if the ticket is another person's"),
         (status = 410, description = "Problem `subjects-destroyed`: the opening ended long ago, and its subject \
             key was destroyed"),
         (status = 429, description = "Problem `too-many-joins`: the per-address or per-opening rate limit was \
@@ -286,6 +286,7 @@ async fn list_showings(
     responses(
         (status = 201, description = "Entered", body = EntryResponse),
         (status = 200, description = "Already inside; returns a new pass"),
+        (status = 401, description = "Problem `pass-refused`"),
         (status = 403, description = "Problem `not-your-turn` with state, number, position and serving number; \
             `not-inside` for a merchant"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`"),
@@ -350,6 +351,7 @@ async fn refuse_unless_inside(state: &CommandState, opening: &OpeningId, ticket:
     params(("opening" = String, Path), ("ticket" = String, Path)),
     responses(
         (status = 200, description = "Left the seat window, now or earlier", body = EntryResponse),
+        (status = 401, description = "Problem `pass-refused`"),
         (status = 403, description = "Problem `not-inside`"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`")
     )

@@ -1,12 +1,13 @@
 //! Tests of authorisation, which runs before the body is read or a writer is involved.
 
 use axum::http::Method;
-use serde_json::Value;
+use serde_json::{Value, json};
 
+use crate::http::claims::{ClaimsFixture, claim_for, join_as};
 use crate::http::fixtures::{CONCERT_PATH, confirm_hold, hold, join, schedule};
 use crate::http::instance::Instance;
 use crate::http::requests::{
-    MERCHANT_KEY, OPERATOR_KEY, RESTRICTED_OPERATOR_KEY, TestRequest, put, test_id, visitor,
+    MERCHANT_KEY, OPERATOR_KEY, RESTRICTED_OPERATOR_KEY, TestRequest, post, put, test_id, visitor,
 };
 
 /// Builds a request for the route with no credentials and an invalid body.
@@ -42,6 +43,8 @@ async fn only_the_expected_public_routes_need_no_credentials() {
         ("/.well-known/usher-receipts.json", "get"),
         ("/v1/heartbeats", "post"),
         ("/v1/openings/{opening}/codes", "post"),
+        // The claim in its body is the credential.
+        ("/v1/openings/{opening}/member-tickets", "post"),
         ("/v1/openings/{opening}/tickets/{ticket}", "put"),
     ];
     assert_eq!(open, expected);
@@ -144,4 +147,22 @@ async fn joining_needs_no_credentials_and_ignores_invalid_ones() {
         .send_expecting_refusal(confirm_hold(1, 2, "p-1").bearer("short"))
         .await
         .expect_problem(401, "unauthorized");
+}
+
+#[tokio::test]
+async fn only_a_claim_gives_member_tickets_and_it_authorises_no_protected_route() {
+    let shop = ClaimsFixture::with_member_tickets().await;
+    let instance = &shop.instance;
+    instance.open().await;
+    instance.send(&join_as('a', "kim")).await.expect_status(201);
+    for credential in [OPERATOR_KEY, MERCHANT_KEY, &visitor('a').secret] {
+        let call = post(format!("{CONCERT_PATH}/member-tickets")).json(&json!({"claim": credential}));
+        instance.send(&call.bearer(credential)).await.expect_problem(403, "claim-refused");
+    }
+    for (template, method, operation) in instance.api_spec.operations() {
+        if !accepted_roles(operation).is_empty() {
+            let call = anonymous_request(template, method).bearer(&claim_for("kim"));
+            assert_eq!(instance.send(&call).await.status, 401, "{method} {template}");
+        }
+    }
 }

@@ -27,9 +27,9 @@ fn shop_signing_key() -> EncodingKey {
 }
 
 /// An instance that accepts claims from the issuer `shop`, with its subject key store.
-struct ClaimsFixture {
-    instance: Instance,
-    subject_key_store: Arc<dyn SubjectKeyStore>,
+pub(super) struct ClaimsFixture {
+    pub(super) instance: Instance,
+    pub(super) subject_key_store: Arc<dyn SubjectKeyStore>,
     _dir: TempDir,
 }
 
@@ -39,6 +39,14 @@ impl ClaimsFixture {
     }
 
     async fn with_config(set: impl FnOnce(&mut WriterConfig)) -> Self {
+        Self::start(false, set).await
+    }
+
+    pub(super) async fn with_member_tickets() -> Self {
+        Self::start(true, |_| {}).await
+    }
+
+    async fn start(member_tickets: bool, set: impl FnOnce(&mut WriterConfig)) -> Self {
         let dir = TempDir::new().unwrap();
         let file = dir.path().join("jwks.json");
         let mut key =
@@ -49,12 +57,13 @@ impl ClaimsFixture {
         let jwks = file.to_str().unwrap().to_owned();
         let issuer = IssuerConfig { issuer: "shop".to_owned(), audience: String::new(), jwks };
         let store: Arc<dyn SubjectKeyStore> = Arc::new(KeyFiles::new(dir.path().join("subjects")));
-        let claims = Claims::start(vec![issuer], Arc::clone(&store)).await.unwrap();
+        let mut claims = Claims::start(vec![issuer], Arc::clone(&store)).await.unwrap();
+        usher_command::internal::set_member_tickets(&mut claims, member_tickets);
         Self { instance: Instance::with_claims(claims, set).await, subject_key_store: store, _dir: dir }
     }
 
     /// Creates the fixture with an open opening that requires claims.
-    async fn with_open_opening() -> Self {
+    pub(super) async fn with_open_opening() -> Self {
         let shop = Self::new().await;
         shop.instance.open_with(with_claims_required(opening(-1))).await;
         shop
@@ -66,24 +75,24 @@ fn with_claims_required(mut opening: Value) -> Value {
     opening
 }
 
-fn claim_for(person: &str) -> String {
+pub(super) fn claim_for(person: &str) -> String {
     sign_claims(&json!({"iss": "shop", "aud": "concert", "sub": person, "exp": unix_time_from_now(60)}))
 }
 
-fn unix_time_from_now(seconds: i64) -> i64 {
+pub(super) fn unix_time_from_now(seconds: i64) -> i64 {
     Timestamp::now().0 / 1_000 + seconds
 }
 
-fn sign_claims(claims: &Value) -> String {
+pub(super) fn sign_claims(claims: &Value) -> String {
     let header = Header { kid: Some("a".to_owned()), ..Header::new(Algorithm::EdDSA) };
     jsonwebtoken::encode(&header, claims, &shop_signing_key()).unwrap()
 }
 
-fn with_claim(call: TestRequest, claim: &str) -> TestRequest {
+pub(super) fn with_claim(call: TestRequest, claim: &str) -> TestRequest {
     call.json(&json!({ "claim": claim }))
 }
 
-fn join_as(letter: char, person: &str) -> TestRequest {
+pub(super) fn join_as(letter: char, person: &str) -> TestRequest {
     with_claim(join(&visitor(letter)), &claim_for(person))
 }
 

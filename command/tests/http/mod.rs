@@ -15,6 +15,7 @@ mod gate;
 mod handover;
 mod holds;
 pub(crate) mod instance;
+mod members;
 mod openapi;
 mod openings;
 mod overload;

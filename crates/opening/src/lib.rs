@@ -21,6 +21,8 @@ mod deprecated;
 mod draw;
 mod holds;
 mod indexes;
+#[doc(hidden)]
+pub mod internal;
 mod inventory;
 mod joining;
 mod queue;

@@ -123,7 +123,9 @@ pub enum Refusal {
     InsideElsewhere,
     #[error("the person had their turn in this opening")]
     AlreadyServed { state: TicketState },
-    #[error("the person has reached this opening's limit of queue tickets")]
+    #[error(
+        "the person has joined this opening {max_tickets} times, counting every visit and change of device"
+    )]
     TooManyTickets { max_tickets: u32 },
     #[error("the opening has reached its limit of queue tickets")]
     Full { max_tickets: u32 },

@@ -10,6 +10,8 @@ mod environment;
 mod errors;
 mod file;
 mod gate;
+#[doc(hidden)]
+pub mod internal;
 mod pages;
 pub mod secrets;
 mod servers;
@@ -237,7 +239,7 @@ pub struct SigningKey {
 }
 
 #[derive(Debug, Deserialize, Validate)]
-#[serde(deny_unknown_fields)]
+#[serde(from = "internal::ClaimsSection")]
 pub struct Claims {
     #[garde(range(min = 1, max = 3_650))]
     pub keep_days: u32,
@@ -330,10 +332,15 @@ fn defaults_and_file(file: Option<&Path>) -> Result<Figment, ConfigError> {
     Ok(defaults.merge(file::SettingsFile::read(file)?))
 }
 
+/// Returns the defaults, overridden by `file` and then by the environment.
+fn all_layers(file: Option<&Path>) -> Result<Figment, ConfigError> {
+    Ok(environment::merge_environment(defaults_and_file(file)?, &defaults()))
+}
+
 impl Config {
     /// Reads the defaults, then `file` if there is one, then the environment.
     pub fn load(file: Option<&Path>) -> Result<Self, ConfigError> {
-        Self::from_layers(environment::merge_environment(defaults_and_file(file)?, &defaults()))
+        Self::from_layers(all_layers(file)?)
     }
 
     /// Like `load`, with another default for `data.dir`.

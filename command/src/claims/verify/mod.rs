@@ -44,9 +44,29 @@ pub struct Person {
     pub(crate) groups: Vec<String>,
 }
 
+impl Person {
+    /// What stays the same in all of a person's claims.
+    pub(crate) fn identity(&self) -> (&str, &str) {
+        (&self.issuer, &self.subject)
+    }
+}
+
 impl std::fmt::Debug for Person {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("Person").field("issuer", &self.issuer).finish_non_exhaustive()
+    }
+}
+
+/// A valid entry claim.
+#[derive(Debug)]
+pub(crate) struct VerifiedClaim {
+    pub(crate) person: Person,
+    expires_in_s: f64,
+}
+
+impl VerifiedClaim {
+    pub(crate) fn expires_within(&self, seconds: u32) -> bool {
+        self.expires_in_s <= f64::from(seconds) + MAX_CLOCK_SKEW_S
     }
 }
 
@@ -179,13 +199,13 @@ impl Issuers {
         self.issuers.is_empty()
     }
 
-    /// Verifies `claim` for `opening` at `now` and returns the person that it identifies.
+    /// Verifies `claim` for `opening` at `now`.
     pub(super) async fn verify(
         &self,
         claim: &str,
         opening: &OpeningId,
         now: Timestamp,
-    ) -> Result<Person, ClaimError> {
+    ) -> Result<VerifiedClaim, ClaimError> {
         if claim.len() > MAX_CLAIM_BYTES {
             return Err(ClaimError::TooLarge);
         }
@@ -216,11 +236,12 @@ impl Issuers {
         if claims.sub.is_empty() || claims.sub.len() > MAX_SUBJECT_BYTES {
             return Err(ClaimError::Subject);
         }
-        Ok(Person {
+        let person = Person {
             issuer: Arc::clone(&issuer.name),
             subject: claims.sub,
             groups: string_list(claims.groups),
-        })
+        };
+        Ok(VerifiedClaim { person, expires_in_s: claims.exp - unix_seconds(now) })
     }
 }
 
@@ -239,9 +260,13 @@ fn decode_part<T: DeserializeOwned>(text: &str) -> Result<T, ClaimError> {
     serde_json::from_slice(&json).map_err(|_| ClaimError::Malformed)
 }
 
+#[allow(clippy::cast_precision_loss, reason = "times are far below 2^53 ms")]
+fn unix_seconds(at: Timestamp) -> f64 {
+    at.0 as f64 / 1_000.0
+}
+
 fn check_validity_period((exp, nbf): (f64, Option<f64>), now: Timestamp) -> Result<(), ClaimError> {
-    #[allow(clippy::cast_precision_loss, reason = "times are far below 2^53 ms")]
-    let now = now.0 as f64 / 1_000.0;
+    let now = unix_seconds(now);
     if exp + MAX_CLOCK_SKEW_S <= now {
         return Err(ClaimError::Expired);
     }

@@ -90,7 +90,7 @@ fn signed_with_ed25519(claims: &Value) -> String {
 
 async fn verify(issuers: &Issuers, claim: &str) -> Result<String, ClaimError> {
     let opening = OpeningId::new("concert").unwrap();
-    issuers.verify(claim, &opening, NOW).await.map(|person| person.subject)
+    issuers.verify(claim, &opening, NOW).await.map(|verified| verified.person.subject)
 }
 
 #[tokio::test]
@@ -212,6 +212,6 @@ async fn malformed_or_oversized_claims_are_rejected() {
 async fn debug_output_omits_the_persons_subject() {
     let (issuers, _dir) = start_issuers("").await;
     let opening = OpeningId::new("concert").unwrap();
-    let person = issuers.verify(&signed_with_ed25519(&valid_claims()), &opening, NOW).await.unwrap();
+    let person = issuers.verify(&signed_with_ed25519(&valid_claims()), &opening, NOW).await.unwrap().person;
     assert!(!format!("{person:?}").contains("kim"));
 }

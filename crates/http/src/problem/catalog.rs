@@ -41,8 +41,8 @@ problem_types! {
         cause: "The id was already accepted with different content.",
         remedy: "Retry with the original content, or use a new id for a new action.";
     IdInUse = CONFLICT "id-in-use" "The id is in use",
-        cause: "The id belongs to another visitor.",
-        remedy: "Generate a new random UUID.";
+        cause: "The id belongs to another visitor, or the queue ticket to somebody whom the claim does not name.",
+        remedy: "Generate a new random UUID, or join with a new secret.";
     Internal = INTERNAL_SERVER_ERROR "internal" "Internal server error",
         cause: "usher failed unexpectedly, and logged the cause.",
         remedy: "Retry with the same id. If it persists, give the operator the `X-Request-Id`.";
@@ -98,7 +98,7 @@ problem_types! {
         cause: "This queue ticket has not joined the opening.",
         remedy: "Join with `PUT .../tickets/{ticket}`.";
     TooManyJoins = TOO_MANY_REQUESTS "too-many-joins" "Join rate limit exceeded",
-        cause: "Joins exceed the rate limit that `limit` names.",
+        cause: "Joins, or requests for a member's tickets, exceed the rate limit that `limit` names.",
         remedy: "Retry after `Retry-After`. In the lobby, a later join has the same chance.";
     Full = CONFLICT "full" "The opening is full",
         cause: "The opening has as many live queue tickets as `max_tickets` allows, or has issued its lifetime limit.",
@@ -132,8 +132,8 @@ problem_types! {
         remedy: "None, unless the operator turns on the policy's `rejoin`.",
         fields: {"state": "done"};
     TooManyTickets = CONFLICT "too-many-tickets" "The person has had too many tickets",
-        cause: "The person has used up their queue tickets for this opening.",
-        remedy: "Continue with the latest ticket.";
+        cause: "The person has joined this opening 16 times, counting every visit and change of device.",
+        remedy: "Continue on the latest device if it still has a place. Otherwise buy at the box office.";
     NotYourTurn = FORBIDDEN "not-your-turn" "It is not this visitor's turn",
         cause: "The visitor has not been admitted yet.",
         remedy: "Keep sending heartbeats, and enter once the ticket is `admitted`.",

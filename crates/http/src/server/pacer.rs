@@ -27,13 +27,18 @@ const MAX_WAITING: usize = 16_384;
 /// With at most this many connections, a request waits for no more than two rounds anyway, so turns would only cost time.
 const MAX_UNPACED_CONNECTIONS: usize = 2 * TURNS_PER_ROUND;
 
-/// Whether a request is a join, a heartbeat or a request for a receipt: high in volume, and safe to delay.
+/// Whether a request is one that every waiting visitor sends: high in volume, and safe to delay.
 fn is_from_crowd(method: &Method, path: &str) -> bool {
     let Some(rest) = path.strip_prefix("/v1/openings/") else { return false };
     let mut segments = rest.split('/').skip(1);
-    let (resource, action) = (segments.next(), segments.nth(1));
-    resource == Some("tickets")
-        && matches!((method, action), (&Method::PUT, None) | (&Method::POST, Some("presence" | "receipt")))
+    let resource = segments.next();
+    let action = segments.nth(1);
+    matches!(
+        (method, resource, action),
+        (&Method::PUT, Some("tickets"), None)
+            | (&Method::POST, Some("tickets"), Some("presence" | "receipt" | "details"))
+            | (&Method::POST, Some("member-tickets"), None)
+    )
 }
 
 /// Marks a request that has waited for a turn. The middleware takes its response's turn, and measures both waits.
@@ -224,11 +229,13 @@ mod tests {
     }
 
     #[test]
-    fn only_joins_heartbeats_and_receipts_are_the_crowds() {
+    fn only_the_requests_of_waiting_visitors_are_the_crowds() {
         for (method, path, expected) in [
             (Method::PUT, "tickets/t", true),
             (Method::POST, "tickets/t/presence", true),
             (Method::POST, "tickets/t/receipt", true),
+            (Method::POST, "tickets/t/details", true),
+            (Method::POST, "member-tickets", true),
             (Method::PUT, "tickets/t/entry", false),
             (Method::DELETE, "tickets/t", false),
             (Method::PUT, "holds/h", false),

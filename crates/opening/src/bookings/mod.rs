@@ -1,5 +1,6 @@
 //! Bookings: confirmed holds, with their references and check-ins.
 
+mod admission_tickets;
 mod cancelling;
 mod check_ins;
 mod moving;
@@ -16,6 +17,7 @@ use usher_events::reference::BookingReference;
 use usher_events::states::BookingState;
 use usher_events::time::Timestamp;
 
+pub use self::admission_tickets::AdmissionTicket;
 pub(crate) use self::cancelling::Cancellation;
 pub use self::check_ins::{Arrival, CheckIn};
 use crate::draw::Draw;
@@ -26,6 +28,7 @@ use crate::{ApplyError, CommandResult, Decision, Refusal};
 
 /// All bookings, including cancelled ones. References are never forgotten, so none is issued twice.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(from = "BookingsSnapshot")]
 pub(crate) struct Bookings {
     by_id: HashMap<BookingId, Booking>,
     /// Booking ids by current or replaced reference. A booking without a reference is listed under its id.
@@ -34,6 +37,28 @@ pub(crate) struct Bookings {
     by_check_in: HashMap<CheckInId, BookingId>,
     /// The bookings that a timer still has to cancel, because their showing was cancelled.
     to_cancel: BTreeSet<BookingId>,
+    /// Booking ids by the queue ticket that made them.
+    #[serde(skip)]
+    by_ticket: HashMap<Ticket, Vec<BookingId>>,
+}
+
+/// The serialised bookings. The index by queue ticket is rebuilt on loading.
+#[derive(Deserialize)]
+struct BookingsSnapshot {
+    by_id: HashMap<BookingId, Booking>,
+    by_reference: HashMap<String, BookingId>,
+    by_check_in: HashMap<CheckInId, BookingId>,
+    to_cancel: BTreeSet<BookingId>,
+}
+
+impl From<BookingsSnapshot> for Bookings {
+    fn from(BookingsSnapshot { by_id, by_reference, by_check_in, to_cancel }: BookingsSnapshot) -> Self {
+        let mut by_ticket: HashMap<Ticket, Vec<BookingId>> = HashMap::new();
+        for (id, booking) in &by_id {
+            by_ticket.entry(booking.ticket).or_default().push(*id);
+        }
+        Self { by_id, by_reference, by_check_in, to_cancel, by_ticket }
+    }
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -156,6 +181,7 @@ impl Bookings {
             is_paid: !by_visitor,
         };
         self.by_id.insert(event.booking, booking);
+        self.by_ticket.entry(event.ticket).or_default().push(event.booking);
         let reference = event.reference.clone().unwrap_or_else(|| event.booking.to_string());
         self.by_reference.insert(reference, event.booking);
     }

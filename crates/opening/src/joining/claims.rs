@@ -14,6 +14,16 @@ impl Opening {
         self.subjects.person(ticket, &self.queue)
     }
 
+    /// Refuses a repeated join whose claim names somebody other than the ticket's owner. That happens when two
+    /// members share a browser.
+    pub(super) fn check_same_person(&self, at: TicketIndex, joiner: &Joiner) -> Result<(), Refusal> {
+        if joiner.groups.is_none() || !self.subjects.is_identified(at) {
+            return Ok(());
+        }
+        let subject = joiner.pseudonyms.ok_or(Refusal::KeyNeeded)?.subject.ok_or(Refusal::ClaimNeeded)?;
+        if self.subjects.owns(&subject, at) { Ok(()) } else { Err(Refusal::IdInUse) }
+    }
+
     /// Selects which of a joiner's hashed identity and address the log records: only what the policy needs.
     pub(super) fn recorded_pseudonyms(&self, joiner: &Joiner) -> Result<Pseudonyms, Refusal> {
         let policy = &self.policy;

@@ -61,8 +61,8 @@ impl Opening {
         if ticket.is_reserved() {
             return Err(Refusal::invalid("ticket", "this ticket is reserved"));
         }
-        if self.queue.get(&ticket).is_some() {
-            return Ok(Decision::Repeated);
+        if let Some(at) = self.queue.find(&ticket) {
+            return self.check_same_person(at, joiner).map(|()| Decision::Repeated);
         }
         self.lifecycle.check_not_closed()?;
         if self.queue.len() >= self.policy.max_tickets_ever() as usize {

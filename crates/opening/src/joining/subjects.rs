@@ -6,6 +6,7 @@ use usher_events::ids::{Hash, Ticket};
 
 use crate::Queue;
 use crate::indexes::TicketIndex;
+use crate::queue::IndexSet;
 
 /// The maximum number of tickets per person in one opening. Each transfer or rejoin adds a ticket, and all
 /// stay in memory.
@@ -18,10 +19,39 @@ pub(crate) struct Person(Ticket);
 
 /// Links each subject to their newest ticket, and each later ticket to their first. Takes no memory without claims.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(from = "SubjectsSnapshot")]
 pub(crate) struct Subjects {
     newest: NewestTickets,
     /// Maps each later ticket to the person's first one. First tickets have no entry.
     first_tickets: HashMap<TicketIndex, TicketIndex>,
+    /// The inverse of `first_tickets`.
+    #[serde(skip)]
+    later_tickets: HashMap<TicketIndex, Vec<TicketIndex>>,
+    /// The tickets that belong to any subject.
+    #[serde(skip)]
+    identified: IndexSet,
+}
+
+/// The serialised subjects. The other fields are rebuilt on loading.
+#[derive(Deserialize)]
+struct SubjectsSnapshot {
+    newest: NewestTickets,
+    first_tickets: HashMap<TicketIndex, TicketIndex>,
+}
+
+impl From<SubjectsSnapshot> for Subjects {
+    fn from(SubjectsSnapshot { newest, first_tickets }: SubjectsSnapshot) -> Self {
+        let mut subjects = Self { newest, ..Self::default() };
+        for entry in &subjects.newest.entries {
+            subjects.identified.insert(entry.at.into());
+        }
+        for (later, first) in first_tickets {
+            subjects.identified.insert(first.into());
+            subjects.identified.insert(later.into());
+            subjects.add_later_ticket(first, later);
+        }
+        subjects
+    }
 }
 
 impl Subjects {
@@ -33,6 +63,26 @@ impl Subjects {
     pub(super) fn newest_ticket(&self, subject: &Hash) -> Option<(TicketIndex, bool)> {
         let entry = &self.newest.entries[self.newest.find(&to_subject_key(subject))?];
         Some((entry.at, entry.tickets < MAX_TICKETS_PER_SUBJECT))
+    }
+
+    /// Whether the ticket was joined with a claim whose subject the log records.
+    pub(crate) fn is_identified(&self, at: TicketIndex) -> bool {
+        self.identified.contains(at.into())
+    }
+
+    /// Every ticket that `subject` has had, in no particular order.
+    pub(crate) fn tickets_of(&self, subject: &Hash) -> impl Iterator<Item = TicketIndex> {
+        let first = self.newest_ticket(subject).map(|(newest, _)| self.first_ticket(newest));
+        let later = first.and_then(|first| self.later_tickets.get(&first));
+        first.into_iter().chain(later.into_iter().flatten().copied())
+    }
+
+    pub(crate) fn owns(&self, subject: &Hash, at: TicketIndex) -> bool {
+        self.tickets_of(subject).any(|own| own == at)
+    }
+
+    fn first_ticket(&self, at: TicketIndex) -> TicketIndex {
+        self.first_tickets.get(&at).copied().unwrap_or(at)
     }
 
     pub(crate) fn person(&self, ticket: &Ticket, queue: &Queue) -> Person {
@@ -47,10 +97,15 @@ impl Subjects {
     /// Makes `ticket`, which is in the queue, the newest one of `subject`.
     pub(crate) fn link_ticket(&mut self, ticket: &Ticket, subject: &Hash, queue: &Queue) {
         let Some(at) = queue.find(ticket) else { return };
+        self.identified.insert(at.into());
         if let Some(earlier) = self.newest.replace(to_subject_key(subject), at) {
-            let first = self.first_tickets.get(&earlier).copied().unwrap_or(earlier);
-            self.first_tickets.insert(at, first);
+            self.add_later_ticket(self.first_ticket(earlier), at);
         }
+    }
+
+    fn add_later_ticket(&mut self, first: TicketIndex, later: TicketIndex) {
+        self.first_tickets.insert(later, first);
+        self.later_tickets.entry(first).or_default().push(later);
     }
 }
 

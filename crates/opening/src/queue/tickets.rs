@@ -67,7 +67,7 @@ impl From<Tickets> for Vec<Ticket> {
 
 /// A bit set of indexes.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub(super) struct IndexSet {
+pub(crate) struct IndexSet {
     words: Vec<u64>,
     len: u32,
 }
@@ -77,11 +77,11 @@ impl IndexSet {
         self.len
     }
 
-    pub(super) fn contains(&self, index: u32) -> bool {
+    pub(crate) fn contains(&self, index: u32) -> bool {
         self.words.get(index as usize / 64).is_some_and(|word| word >> (index % 64) & 1 == 1)
     }
 
-    pub(super) fn insert(&mut self, index: u32) {
+    pub(crate) fn insert(&mut self, index: u32) {
         let (word, bit) = (index as usize / 64, 1 << (index % 64));
         if self.words.len() <= word {
             self.words.resize(word + 1, 0);

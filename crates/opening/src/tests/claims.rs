@@ -7,7 +7,7 @@ use usher_events::states::OpeningState;
 
 use super::fixtures::*;
 use super::{Refusal, Scenario, at, given};
-use crate::{Command, Schedule};
+use crate::{Command, Joiner, Pseudonyms, Schedule, internal};
 
 const KIM_SUBJECT: Hash = Hash([0x6b; 32]);
 const LEE_SUBJECT: Hash = Hash([0x1e; 32]);
@@ -59,7 +59,67 @@ fn joining_without_a_required_claim_is_refused() {
 #[test]
 fn retrying_a_join_needs_no_claim() {
     two_queued_with_claims().when(Command::Join { ticket: ANN }).then_repeated();
-    two_queued_with_claims().when(join_as(ANN, LEE_SUBJECT)).then_repeated();
+}
+
+fn from_snapshot(scenario: Scenario) -> Scenario {
+    let snapshot = serde_json::to_string(&scenario.opening).unwrap();
+    Scenario { opening: serde_json::from_str(&snapshot).unwrap(), ..scenario }
+}
+
+#[test]
+fn a_repeated_join_with_somebody_elses_claim_is_refused_for_every_ticket_that_the_person_had() {
+    let moved_twice = || {
+        two_queued_with_claims()
+            .and(ticket_moved_event(ANN, CAT, Some(1), TicketState::Waiting).into())
+            .and(ticket_moved_event(CAT, DAN, Some(1), TicketState::Waiting).into())
+    };
+    for queue in [moved_twice(), from_snapshot(moved_twice()), moved_twice().and(closed_event(at(1)))] {
+        for ticket in [ANN, CAT, DAN] {
+            queue.when(join_as(ticket, KIM_SUBJECT)).then_repeated();
+            queue.when(join_as(ticket, LEE_SUBJECT)).then_refused(Refusal::IdInUse);
+        }
+        queue.when(join_as(BEN, Hash([3; 32]))).then_refused(Refusal::IdInUse);
+    }
+}
+
+#[test]
+fn a_ticket_without_a_pseudonym_repeats_with_any_claim_but_belongs_to_nobody() {
+    let queue = two_queued_with_claims().and(joined_event(CAT, 3));
+    queue.when(join_as(CAT, KIM_SUBJECT)).then_repeated();
+    let is_kims = |ticket| internal::is_ticket_of(&queue.opening, &ticket, &KIM_SUBJECT);
+    assert_eq!([ANN, BEN, CAT].map(is_kims), [Some(true), Some(false), None]);
+}
+
+#[test]
+fn a_repeated_join_with_a_claim_is_refused_while_the_subject_key_is_unavailable() {
+    let join =
+        |pseudonyms| Command::JoinWith { ticket: ANN, joiner: Joiner { groups: Some(vec![]), pseudonyms } };
+    two_queued_with_claims().when(join(None)).then_refused(Refusal::KeyNeeded);
+    two_queued_with_claims().when(join(Some(Pseudonyms::default()))).then_refused(Refusal::ClaimNeeded);
+}
+
+#[test]
+fn a_missed_turn_still_counts_on_the_next_device() {
+    let queue = two_queued_with_claims()
+        .and(admitted_event(at(1), &[(ANN, 1)]))
+        .and(AdmissionsExpired { at: at(1), away: vec![ANN], spent: vec![] }.into())
+        .and(ticket_moved_event(ANN, CAT, Some(1), TicketState::Waiting).into());
+    assert_eq!(internal::missed_turns(&queue.opening, &CAT), Ok(1));
+    assert_eq!(internal::missed_turns(&queue.opening, &BEN), Ok(0));
+}
+
+#[test]
+fn a_members_ticket_is_found_after_a_change_of_device_and_a_snapshot() {
+    let sale = two_queued_with_claims()
+        .and(ticket_moved_event(ANN, CAT, Some(1), TicketState::Waiting).into())
+        .and(admitted_event(at(1), &[(CAT, 1)]))
+        .and(entered_event(CAT, at(1)))
+        .and(held_event(at(1), 1, CAT, &["A1"]))
+        .and(booked_event(at(1), 1, CAT, &["A1"]).into());
+    let opening = from_snapshot(sale).opening;
+    let tickets = internal::member_tickets(&opening, &KIM_SUBJECT);
+    assert_eq!(tickets.iter().map(|ticket| ticket.booking).collect::<Vec<_>>(), [booking_id(1)]);
+    assert!(internal::member_tickets(&opening, &LEE_SUBJECT).is_empty());
 }
 
 #[test]
@@ -192,9 +252,7 @@ fn ticket_transfers_work_while_full_or_draining_but_not_after_the_close() {
 
 #[test]
 fn subjects_survive_a_snapshot_and_similar_hashes_stay_distinct() {
-    let queue = two_queued_with_claims();
-    let snapshot = serde_json::to_string(&queue.opening).unwrap();
-    let queue = Scenario { opening: serde_json::from_str(&snapshot).unwrap(), ..queue };
+    let queue = from_snapshot(two_queued_with_claims());
     queue.when(join_as(CAT, KIM_SUBJECT)).then(ticket_moved_event(ANN, CAT, Some(1), TicketState::Waiting));
     let mut close = KIM_SUBJECT;
     close.0[15] ^= 1;

@@ -1,0 +1,61 @@
+//! Reads and decisions that only usher's own crates need. Unsupported: any release may change them.
+//!
+//! They are functions because [`Command`] and its results are exhaustive, so a new variant would break other programs.
+
+use usher_events::ids::{Actor, Hash, Ticket};
+
+pub use crate::bookings::AdmissionTicket;
+use crate::{Command, Decision, Opening, Refusal, Request};
+
+/// Whether the log records the pseudonym of anyone in this opening.
+pub fn has_subjects(opening: &Opening) -> bool {
+    opening.subjects.count() > 0
+}
+
+/// Whether `subject` joined with `ticket`. `None` if the queue ticket is unknown or has no pseudonym.
+pub fn is_ticket_of(opening: &Opening, ticket: &Ticket, subject: &Hash) -> Option<bool> {
+    let at = opening.queue.find(ticket).filter(|at| opening.subjects.is_identified(*at))?;
+    Some(opening.subjects.owns(subject, at))
+}
+
+/// How many turns the visitor has missed while keeping their place, also on earlier devices.
+pub fn missed_turns(opening: &Opening, ticket: &Ticket) -> Result<u32, Refusal> {
+    Ok(opening.queue.require(ticket)?.missed_admissions.into())
+}
+
+/// The admission ticket of the booking that now has this reference.
+pub fn admission_ticket(opening: &Opening, reference: &str) -> Result<AdmissionTicket, Refusal> {
+    let booking = opening.bookings.find_by_reference(reference)?;
+    opening.bookings.admission_ticket(booking, &opening.inventory, &opening.holds)
+}
+
+/// The admission tickets from all visits of `subject`, earliest showing first.
+pub fn member_tickets(opening: &Opening, subject: &Hash) -> Vec<AdmissionTicket> {
+    let Opening { subjects, queue, bookings, inventory, holds, .. } = opening;
+    let mut tickets: Vec<AdmissionTicket> = subjects
+        .tickets_of(subject)
+        .flat_map(|at| bookings.made_with(queue.ticket_at(at)))
+        .filter_map(|booking| bookings.admission_ticket(*booking, inventory, holds).ok())
+        .collect();
+    tickets.sort_by_key(|ticket| (ticket.starts_at, ticket.booking));
+    tickets
+}
+
+/// Like [`Opening::decide`], but accepts a cancellation only if the booking's visitor could have made it too.
+pub fn decide_under_visitor_rules(opening: &Opening, request: &Request) -> Result<Decision, Refusal> {
+    let decision = opening.decide(request)?;
+    if let Command::Cancel { booking, .. } = request.command {
+        let actor = Actor::Visitor(opening.bookings.owning_ticket(booking)?);
+        opening.decide(&Request { actor, ..request.clone() })?;
+    }
+    Ok(decision)
+}
+
+/// Like [`Opening::decide`], but changes a showing only if none of its seats is held or booked.
+pub fn decide_if_unsold(opening: &Opening, request: &Request) -> Result<Decision, Refusal> {
+    let decision = opening.decide(request)?;
+    if let (Command::ChangeShowing { showing, .. }, Decision::Accepted(_)) = (&request.command, &decision) {
+        opening.inventory.check_no_seat_taken(opening.inventory.require(showing)?)?;
+    }
+    Ok(decision)
+}
