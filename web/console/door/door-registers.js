@@ -72,8 +72,11 @@ export class DoorRegisters {
     for (const { list } of this.all) await list.followOtherTabs();
     try {
       await this.#upload();
-      const keys = due.length > 0 || connection.offlineSince ? await this.#fetchVerificationKeys() : [];
-      for (const register of due) await register.downloadList(keys);
+      if (due.length === 0 && !connection.offlineSince) return;
+      // Another role serves the keys. If only that one is down, the door goes offline with current lists.
+      const [keys] = await Promise.allSettled([this.#fetchVerificationKeys()]);
+      for (const register of due) await register.downloadList(keys.status === "fulfilled" ? keys.value : null);
+      if (keys.status === "rejected") throw keys.reason;
       connection.offlineSince = 0;
     } catch (error) {
       // A `view-behind` error delays only the booking list. The server can still decide check-ins, so stay online.

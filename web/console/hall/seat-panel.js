@@ -96,6 +96,10 @@ function ownerDetails(panel, { booking, hold: held, reason, sold_from: from, his
 }
 
 /** @param {PanelContext} panel */
+const isCancelled = (panel) =>
+  panel.shell.showings.some(({ showing, cancelled }) => showing === panel.showing && cancelled);
+
+/** @param {PanelContext} panel */
 function actionButtons(panel) {
   const { shell, seats, look: stateOf, hall, prices, told: seatDetails } = panel;
   const { booking, hold: held } = seatDetails ?? {};
@@ -126,7 +130,7 @@ function actionButtons(panel) {
       actionButton("release", messages.releaseSeats, () => releaseHold(panel, held.hold)),
     ];
   }
-  if (shell.showings.some(({ showing, cancelled }) => showing === panel.showing && cancelled)) return [];
+  if (isCancelled(panel)) return [];
   const isSellable = allInState("free", "house");
   return [
     isSellable && actionButton("book", messages.sellSeats, () => bookSeats(panel)),
@@ -139,6 +143,7 @@ function actionButtons(panel) {
 /** The actions on all future showings of the hall. A seat can break while it is sold, so any seat has them.
  * @param {PanelContext} panel */
 function futureShowingButtons(panel) {
+  if (isCancelled(panel)) return [];
   const { seats, look: stateOf, told: seatDetails } = panel;
   const isBlocked = seats.every((seat) => stateOf(seat) === "blocked") && !isWithheld(seatDetails?.history.at(-1));
   const reason = (isBlocked && seatDetails?.reason) || undefined;

@@ -75,11 +75,11 @@ export class OpeningClient {
   }
 
   /** Takes the status from the list of openings, unless a newer one is known.
-   * @param {Status} listed @param {boolean} loadsShowings */
-  async update(listed, loadsShowings) {
+   * @param {Status} listed */
+  async update(listed) {
     const newest = () =>
       this.#status && Date.parse(this.#status.server_time) >= Date.parse(listed.server_time) ? this.#status : listed;
-    if (loadsShowings) await this.#loadShowings(newest());
+    await this.#loadShowings(newest());
     this.#status = newest();
   }
 

@@ -61,12 +61,12 @@ export class OpeningsList {
 
   /**
    * All current openings that the key may see, ordered by id and without rehearsals. A sale can close long before its
-   * showings, so a closed opening counts if it closed, or its last showing starts, after `since`.
-   * @param {{since?: number, reload?: boolean, showings?: boolean}} [options]
-   *   `reload` bypasses the cache, and `showings: false` does not load the openings' showings
+   * showings, so this includes closed openings.
+   * @param {{reload?: boolean}} [options] `reload` bypasses the cache
    * @returns {Promise<OpeningClient[]>}
    */
-  async current({ since = this.#shell.now() - STAYS_CURRENT_MS, reload = false, showings = true } = {}) {
+  async current({ reload = false } = {}) {
+    const since = this.#shell.now() - STAYS_CURRENT_MS;
     if (reload) {
       this.#nextReadAt = 0;
       this.#nextClosedReadAt = 0;
@@ -81,9 +81,9 @@ export class OpeningsList {
       statuses.map(async (status) => {
         const client = this.client(status.opening);
         // The server's list can be a second old, and so lack this console's last change to the showings.
-        await (reload && showings ? client.refresh() : client.update(status, showings));
+        await (reload ? client.refresh() : client.update(status));
         // A status has no showings while the booking view is unavailable.
-        if (showings && !client.isLoaded) throw new ApiError(503, { type: "view-unavailable" });
+        if (!client.isLoaded) throw new ApiError(503, { type: "view-unavailable" });
         return client;
       }),
     );

@@ -41,7 +41,8 @@ export const en = {
   unknownBooking: "Booking not found",
   unknownBookingAdvice: "Check whether the ticket is for another event.",
   notOnList: "Not on this list",
-  notOnListAdvice: "The reference is mistyped, for another showing or just booked. Scan the ticket’s QR code.",
+  notOnListAdvice:
+    "The reference is mistyped, for another showing or just booked. Scan the ticket’s QR code, or ask the box office.",
   invalidCode: "Not valid",
   invalidCodeAdvice: "The reference is mistyped, or the code is not a ticket for this event.",
   chooseSeat: "Choose at least one seat.",

@@ -36,7 +36,7 @@ export const ko = {
   unknownBooking: "없는 예매",
   unknownBookingAdvice: "다른 공연의 티켓인지 확인하세요.",
   notOnList: "명단에 없음",
-  notOnListAdvice: "잘못 입력했거나, 다른 회차이거나, 방금 한 예매입니다. QR 코드를 확인하세요.",
+  notOnListAdvice: "잘못 입력했거나, 다른 회차이거나, 방금 한 예매입니다. QR 코드를 스캔하거나 매표소에 문의하세요.",
   invalidCode: "유효하지 않음",
   invalidCodeAdvice: "예매 번호가 틀렸거나 이 공연의 티켓이 아닙니다.",
   chooseSeat: "좌석을 하나 이상 고르세요.",

@@ -49,6 +49,6 @@ export const en = {
   close: "Close",
 
   /** @param {string} title */
-  continuesIn: (title) => `These showings are past. Go to the next ones: ${title}`,
+  nextShowingIn: (title) => `The next showing is in another opening: ${title}`,
   noOpenings: "There are no openings yet.",
 };
