@@ -11,6 +11,7 @@
 mod format_3;
 mod format_4;
 mod staff;
+mod till;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -291,6 +292,7 @@ pub(crate) async fn check_released_data_directory(folder: &Path, data: &Path) {
     if let Some(issued) = &recorded.format_4 {
         issued.assert_still_valid(&at(format_4::OPENING_ID)).await;
     }
+    till::assert_matches_log(&recorded, at, data.to_str().unwrap(), &settings).await;
     if let Some(issued) = &recorded.staff {
         issued.assert_still_valid(&at(staff::OPENING_ID), data.to_str().unwrap(), &settings).await;
     }
@@ -386,6 +388,7 @@ async fn topics_and_databases_of_earlier_releases_open_intact_and_keep_working()
         if let Some(issued) = &recorded.format_4 {
             issued.assert_still_valid(&at(format_4::OPENING_ID)).await;
         }
+        till::assert_matches_log(&recorded, at, "kafka", &deployment.environment).await;
         if let Some(issued) = &recorded.staff {
             issued.assert_still_valid(&at(staff::OPENING_ID), "kafka", &deployment.environment).await;
         }
