@@ -94,7 +94,7 @@ export function listDefinitions(shell) {
   const refundPayment = (row) =>
     row.payment_place === "venue"
       ? venueSourceText(row)
-      : [row.payment_place === "online" && `${messages.online} `, searchLink(row.payment_reference)];
+      : html("span", {}, row.payment_place === "online" && `${messages.online} `, searchLink(row.payment_reference));
 
   /** @param {any} row */
   function refundState(row) {

@@ -21,6 +21,7 @@ function tillTable(days) {
       html("th", { scope: "row" }, formatDay(day)),
       ...[taken, paidOut, balance].map((amounts) => html("td", { class: "n" }, amountLines(amounts))),
     ]),
+    "rows takings",
   );
   days.forEach(({ day }, index) => drawn.querySelectorAll("tbody tr")[index].setAttribute("data-day", day));
   return drawn;
