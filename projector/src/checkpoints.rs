@@ -11,6 +11,7 @@ use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_log::tenure::Cursor;
 use usher_reach::database::{Database, timeout_error};
+use usher_reach::internal::PooledConnection;
 
 pub use self::migrations::{MIGRATIONS, migrate};
 pub(crate) use self::rebuild::is_in_partition;
@@ -197,7 +198,7 @@ impl Checkpoints {
         skip: Option<&Skip>,
         act: &OperatorAction,
     ) -> Result<(), StoreError> {
-        let mut connection = self.pool.acquire().await.map_err(store_error)?;
+        let mut connection = PooledConnection::acquire(&self.pool).await.map_err(store_error)?;
         let mut transaction = match skip {
             Some(Skip { follows, to }) => {
                 let step = Batch { partition, follows: *follows, to: *to, events: Vec::new() };

@@ -6,11 +6,11 @@ use std::convert::identity;
 use std::io;
 use std::time::Duration;
 
-use sqlx::pool::PoolConnection;
 use sqlx::postgres::{PgConnectOptions, PgConnection, PgPool, PgPoolOptions};
-use sqlx::{Connection, Error, Postgres, Row};
+use sqlx::{Connection, Error, Row};
 use tokio::time::{Instant, sleep, timeout};
 use usher_reach::database::{Database, connect_options, timeout_error, with_response_timeout};
+use usher_reach::internal::PooledConnection;
 use usher_reach::rotation::Rotating;
 
 /// Timeout for the ping before a connection is used. It is short so that a caller can discard several dead
@@ -49,6 +49,7 @@ pub fn database(server: Rotating<PgConnectOptions>, connections: u32) -> Databas
         // Ping with our own timeout below, because the pool's built-in connection test has none.
         .test_before_acquire(false)
         .before_acquire(|connection, metadata| Box::pin(is_reusable(connection, metadata.age)))
+        // For callers that take sqlx's own connection type instead of a `PooledConnection`.
         .after_release(|connection, _| Box::pin(responds_to_ping(connection, RELEASE_PING_TIMEOUT)));
     Database::new(server, pool)
 }
@@ -66,7 +67,8 @@ pub async fn shares_sessions(database: &Database) -> Result<bool, Error> {
         return Err(Error::Configuration("detecting a pooler requires two connections".into()));
     }
     let operation = async {
-        let (mut one, mut other) = (database.acquire().await?, database.acquire().await?);
+        let mut one = PooledConnection::acquire(database).await?;
+        let mut other = PooledConnection::acquire(database).await?;
         let (mut first_pids, mut second_pids) = (HashSet::new(), HashSet::new());
         for _ in 0..SESSION_PROBE_COUNT {
             first_pids.insert(backend_pid(&mut one).await?);
@@ -144,13 +146,13 @@ async fn session_lost(pool: &PgPool, pid: &str) -> Error {
 /// A connection for a transaction that may be cancelled halfway. It returns to
 /// the pool only after [`Self::release`], so it cannot take an open transaction there.
 pub(crate) struct CancellableConnection {
-    pub(crate) connection: PoolConnection<Postgres>,
+    pub(crate) connection: PooledConnection,
     is_released: bool,
 }
 
 impl CancellableConnection {
     pub(crate) async fn acquire(pool: &Database) -> Result<Self, Error> {
-        Ok(Self { connection: pool.acquire().await?, is_released: false })
+        Ok(Self { connection: PooledConnection::acquire(pool).await?, is_released: false })
     }
 
     pub(crate) fn release(mut self) {

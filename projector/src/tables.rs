@@ -6,6 +6,7 @@ use async_trait::async_trait;
 use sqlx::PgConnection;
 use usher_log::Partition;
 use usher_reach::database::{timeout_error, with_response_timeout};
+use usher_reach::internal::PooledConnection;
 
 use crate::checkpoints::{Checkpoints, store_error};
 use crate::progress::EndOffsets;
@@ -101,7 +102,7 @@ const BATCH_TIMEOUT: Duration = Duration::from_secs(20);
 /// Applies a batch within `BATCH_TIMEOUT`. After a timeout, the stored checkpoint shows whether the batch was
 /// committed.
 async fn apply_with_timeout(tables: &impl Tables, batch: &Batch) -> Result<(), StoreError> {
-    let mut connection = tables.checkpoints().pool.acquire().await.map_err(store_error)?;
+    let mut connection = PooledConnection::acquire(&tables.checkpoints().pool).await.map_err(store_error)?;
     match tokio::time::timeout(BATCH_TIMEOUT, write_in_transaction(tables, &mut connection, batch)).await {
         Ok(applied) => applied,
         Err(_) => {

@@ -1,5 +1,7 @@
 //! A Postgres connection pool whose password can be rotated.
 
+pub(crate) mod pooled_connection;
+
 use std::convert::identity;
 use std::io;
 use std::ops::Deref;
@@ -17,6 +19,7 @@ use sqlx::{Acquire, Either, Error, Execute, Executor, Postgres, SqlStr, Transact
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
 
+use self::pooled_connection::PooledConnection;
 pub use crate::deprecated::database::*;
 use crate::rotation::Rotating;
 use crate::trust;
@@ -93,6 +96,10 @@ impl Database {
 
     /// Acquires a connection, and retries if the password was rejected and has since been rotated.
     pub async fn acquire(&self) -> Result<PoolConnection<Postgres>, Error> {
+        self.acquire_as().await
+    }
+
+    async fn acquire_as<C: From<PoolConnection<Postgres>> + Send + 'static>(&self) -> Result<C, Error> {
         loop {
             let current_options = self.refresh_options();
             match self.acquire_or_connect().await {
@@ -105,9 +112,11 @@ impl Database {
     }
 
     /// Acquires an idle connection, or opens one once fewer than `MAX_CONCURRENT_CONNECTS` are being opened.
-    async fn acquire_or_connect(&self) -> Result<PoolConnection<Postgres>, Error> {
+    async fn acquire_or_connect<C: From<PoolConnection<Postgres>> + Send + 'static>(
+        &self,
+    ) -> Result<C, Error> {
         if self.pool.num_idle() > 0 || self.pool.size() >= self.pool.options().get_max_connections() {
-            return self.pool.acquire().await;
+            return self.pool.acquire().await.map(C::from);
         }
         let throttled = async {
             let (turn, pool) = (Arc::clone(&self.connect_permits).acquire_owned().await, self.pool.clone());
@@ -115,7 +124,7 @@ impl Database {
             // out after a long wait. Otherwise a queue of such callers would cancel every connection attempt.
             let login = tokio::spawn(async move {
                 let _turn = turn;
-                pool.acquire().await
+                pool.acquire().await.map(C::from)
             });
             login.await.unwrap_or(Err(Error::WorkerCrashed))
         };
@@ -195,7 +204,7 @@ impl<'p> Executor<'p> for &'_ Database {
     {
         let database = self.clone();
         let fetching = async move {
-            let mut connection = database.acquire().await?;
+            let mut connection = PooledConnection::acquire(&database).await?;
             // Collect all rows here: usher's result sets are bounded, and callers collect them anyway.
             let all: Vec<_> =
                 with_response_timeout(connection.fetch_many(query).try_collect(), identity).await?;
@@ -210,7 +219,8 @@ impl<'p> Executor<'p> for &'_ Database {
     {
         let database = self.clone();
         Box::pin(async move {
-            with_response_timeout(database.acquire().await?.fetch_optional(query), identity).await
+            with_response_timeout(PooledConnection::acquire(&database).await?.fetch_optional(query), identity)
+                .await
         })
     }
 
@@ -224,7 +234,11 @@ impl<'p> Executor<'p> for &'_ Database {
     {
         let database = self.clone();
         Box::pin(async move {
-            with_response_timeout(database.acquire().await?.prepare_with(sql, parameters), identity).await
+            with_response_timeout(
+                PooledConnection::acquire(&database).await?.prepare_with(sql, parameters),
+                identity,
+            )
+            .await
         })
     }
 }

@@ -2,14 +2,14 @@
 
 use serde::Serialize;
 use serde_json::Value;
-use sqlx::FromRow;
-use sqlx::Row;
 use sqlx::postgres::PgRow;
+use sqlx::{Connection, FromRow, Row};
 use usher_events::ids::BookingId;
 use usher_events::ledger;
 use usher_log::record::Offset;
 use usher_log::{Log, Partition, ReadError};
 use usher_reach::database::Database;
+use usher_reach::internal::PooledConnection;
 
 use crate::checkpoints::{from_bigint, is_in_partition, store_error, to_bigint};
 use crate::store::StoreError;
@@ -122,7 +122,8 @@ async fn newest_changes(
     openings: &[String],
     before: Offset,
 ) -> Result<Vec<ChangeRow>, sqlx::Error> {
-    let mut transaction = pool.begin().await?;
+    let mut connection = PooledConnection::acquire(pool).await?;
+    let mut transaction = connection.begin().await?;
     sqlx::query("SET LOCAL statement_timeout = '15min'").execute(&mut *transaction).await?;
     let query = sqlx::query_as(NEWEST_CHANGES_SQL).bind(openings).bind(to_bigint(before));
     let rows = query.fetch_all(&mut *transaction).await?;

@@ -13,10 +13,11 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use sqlx::postgres::PgRow;
-use sqlx::{PgConnection, Postgres, Row, Transaction};
+use sqlx::{Connection, PgConnection, Postgres, Row, Transaction};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_reach::database::Database;
+use usher_reach::internal::PooledConnection;
 use uuid::Uuid;
 
 use super::PROJECTION_NAME;
@@ -90,9 +91,16 @@ impl PostgresOutbox {
         }
     }
 
+    async fn connection(&self) -> Result<PooledConnection, OutboxError> {
+        PooledConnection::acquire(&self.checkpoints.pool).await.map_err(outbox_error)
+    }
+
     /// Begins a transaction that locks the queue. Fails if the caller has lost the lease.
-    async fn lock_queue(&self, queue: &DeliveryQueue) -> Result<Transaction<'static, Postgres>, OutboxError> {
-        let mut transaction = self.checkpoints.pool.begin().await.map_err(outbox_error)?;
+    async fn lock_queue<'c>(
+        connection: &'c mut PgConnection,
+        queue: &DeliveryQueue,
+    ) -> Result<Transaction<'c, Postgres>, OutboxError> {
+        let mut transaction = connection.begin().await.map_err(outbox_error)?;
         let lock = sqlx::query(
             "SELECT FROM usher_webhooks.lines WHERE receiver = $1 AND opening = $2 AND lease = $3 FOR UPDATE",
         );
@@ -127,7 +135,7 @@ impl PostgresOutbox {
     }
 
     async fn extend_lease(
-        mut transaction: Transaction<'static, Postgres>,
+        mut transaction: Transaction<'_, Postgres>,
         queue: &DeliveryQueue,
         lease: Duration,
     ) -> Result<(), OutboxError> {
@@ -141,7 +149,7 @@ impl PostgresOutbox {
     }
 
     async fn end_lease(
-        mut transaction: Transaction<'static, Postgres>,
+        mut transaction: Transaction<'_, Postgres>,
         queue: &DeliveryQueue,
         retry_delay: Duration,
     ) -> Result<(), OutboxError> {
@@ -295,7 +303,8 @@ impl Outbox for PostgresOutbox {
         message: &Message,
         lease: Duration,
     ) -> Result<(), OutboxError> {
-        let mut transaction = self.lock_queue(queue).await?;
+        let mut connection = self.connection().await?;
+        let mut transaction = Self::lock_queue(&mut connection, queue).await?;
         let delete = sqlx::query(
             "DELETE FROM usher_webhooks.messages
              WHERE receiver = $1 AND opening = $2 AND at_offset = $3 AND part = $4",
@@ -316,7 +325,8 @@ impl Outbox for PostgresOutbox {
         failure: &DeliveryFailure,
         retry_delay: Duration,
     ) -> Result<(), OutboxError> {
-        let mut transaction = self.lock_queue(queue).await?;
+        let mut connection = self.connection().await?;
+        let mut transaction = Self::lock_queue(&mut connection, queue).await?;
         Self::record_failure(&mut transaction, queue, message, failure, false).await?;
         Self::end_lease(transaction, queue, retry_delay).await
     }
@@ -328,13 +338,15 @@ impl Outbox for PostgresOutbox {
         failure: &DeliveryFailure,
         lease: Duration,
     ) -> Result<(), OutboxError> {
-        let mut transaction = self.lock_queue(queue).await?;
+        let mut connection = self.connection().await?;
+        let mut transaction = Self::lock_queue(&mut connection, queue).await?;
         Self::record_failure(&mut transaction, queue, message, failure, true).await?;
         Self::extend_lease(transaction, queue, lease).await
     }
 
     async fn give_back(&self, queue: &DeliveryQueue) -> Result<(), OutboxError> {
-        let transaction = self.lock_queue(queue).await?;
+        let mut connection = self.connection().await?;
+        let transaction = Self::lock_queue(&mut connection, queue).await?;
         Self::end_lease(transaction, queue, Duration::ZERO).await
     }
 
@@ -372,7 +384,8 @@ impl Outbox for PostgresOutbox {
     }
 
     async fn redrive(&self, receiver: &str, opening: &OpeningId) -> Result<u64, OutboxError> {
-        let mut transaction = self.checkpoints.pool.begin().await.map_err(outbox_error)?;
+        let mut connection = self.connection().await?;
+        let mut transaction = connection.begin().await.map_err(outbox_error)?;
         let revive = sqlx::query(
             "UPDATE usher_webhooks.messages SET died_at = NULL, since = $3, attempts = 0, refusals = 0
              WHERE receiver = $1 AND opening = $2 AND died_at IS NOT NULL",

@@ -125,9 +125,13 @@ impl KeyStore {
             }
             #[cfg(feature = "servers")]
             Self::Database(database) => {
+                use sqlx::Connection;
+                use usher_reach::internal::PooledConnection;
+
                 usher_reach::database::with_response_timeout(
                     async {
-                        let mut transaction = database.begin().await.map_err(to_register_error)?;
+                        let mut connection = PooledConnection::acquire(database).await.map_err(to_register_error)?;
+let mut transaction = connection.begin().await.map_err(to_register_error)?;
                         // Insert the row or, if it exists, lock it.
                         let locking = sqlx::query_scalar(
                             "INSERT INTO usher_staff.keys (register) VALUES ('{}')

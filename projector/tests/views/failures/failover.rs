@@ -1,7 +1,9 @@
-//! Redis failover, where another server takes over at the same address.
+//! Redis and Postgres failover, where another server takes over at the same address.
 
+use sqlx::postgres::{PgConnectOptions, PgPoolOptions};
 use usher_projector::queue::redis::{self, RedisQueues};
-use usher_testing::{RedisServer, TcpProxy};
+use usher_reach::database::Database;
+use usher_testing::{RedisServer, TcpProxy, stack_env};
 
 use crate::support::harness::WAIT;
 
@@ -43,4 +45,19 @@ async fn reconnects_when_the_server_stops_responding() {
     let views = connected_views(&proxy).await;
     proxy.fail_over_to(&new.address);
     WAIT.until("a write to succeed", async || views.set_partition_count(2).await.is_ok()).await;
+}
+
+#[tokio::test]
+async fn a_connection_that_falls_silent_on_its_return_to_the_pool_frees_its_slot() {
+    const PING: &str = "S\0\0\0\x04";
+    let server: PgConnectOptions = stack_env("USHER_POSTGRES__URL").parse().unwrap();
+    let proxy = TcpProxy::to(&format!("{}:{}", server.get_host(), server.get_port()));
+    let port = proxy.address.rsplit_once(':').unwrap().1.parse().unwrap();
+    let database = Database::new(server.port(port).into(), PgPoolOptions::new().max_connections(1));
+
+    proxy.stall_on(Some(PING));
+    sqlx::raw_sql("SELECT").execute(&database).await.unwrap();
+    WAIT.until("the ping to stall", async || proxy.stalled() == 1).await;
+
+    sqlx::raw_sql("SELECT").execute(&database).await.expect("the only slot must become free");
 }

@@ -42,7 +42,10 @@ fn head_from_row((position, tenure, rank): (i64, i64, i64)) -> Option<SnapshotHe
 
 async fn begin(database: &Database) -> Result<Transaction<'static, Postgres>> {
     with_timeout("connecting to Postgres", RESPONSE_TIMEOUT, async {
-        let mut transaction = database.begin().await?;
+        let mut connection = database.acquire().await?;
+        // Unlike sqlx's return to the pool, closing has a timeout. Transfers are too rare to need reuse.
+        connection.close_on_drop();
+        let mut transaction = Transaction::begin(connection, None).await?;
         sqlx::raw_sql(TRANSFER_TIMEOUTS_SQL).execute(&mut *transaction).await?;
         Ok(transaction)
     })
