@@ -6,7 +6,7 @@ use std::process::Command;
 use std::time::Duration;
 
 use serde_json::json;
-use tempfile::TempDir;
+use tempfile::{NamedTempFile, TempDir};
 use usher_testing::{ChildGuard, Nginx, NginxLimits};
 
 use super::crowd::Crowd;
@@ -95,10 +95,10 @@ fn server_block(subject: &MeasuredBinary) -> String {
     };
     let between = |start, end| Some(manual.split_once(start)?.1.split_once(end)?.0);
     let block = between("```nginx\n", "```").unwrap();
-    match between("sed -i 's/", "/'").and_then(|expression| expression.split_once('/')) {
-        Some((old, new)) => block.replace(old, new),
-        None => block.to_owned(),
-    }
+    let script = between("sed -i '", "' /etc/nginx/conf.d/usher.conf").unwrap_or_default();
+    let file = NamedTempFile::new().unwrap();
+    fs::write(&file, block).unwrap();
+    output_of(Command::new("sed").args(["-e", script]).arg(file.path()))
 }
 
 fn output_of(command: &mut Command) -> String {
