@@ -334,6 +334,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/openings/{opening}/bookings/{booking}/visitor-cancellation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Cancel a booking or one seat under the visitor's rules.
+         * @description For a shop that cancels at a customer's request. It succeeds only where the visitor could cancel: within the
+         *     policy's `cancel_until_s`, and before check-in. The log names the caller. The request is safe to repeat.
+         */
+        post: operations["cancel_for_visitor"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/openings/{opening}/check-ins/{check_in}": {
         parameters: {
             query?: never;
@@ -605,6 +626,28 @@ export interface paths {
          *     once if the visit has ended.
          */
         delete: operations["end"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/openings/{opening}/member-tickets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List a member's admission tickets.
+         * @description Requires the setting `claims.member_tickets`. It finds the bookings of every visit for which the opening stores the
+         *     person's pseudonym, until the subject key is destroyed. The request changes nothing, and its response allows
+         *     check-in but not cancellation. It is a POST so that the claim stays out of URLs.
+         */
+        post: operations["list_member_tickets"];
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -953,7 +996,7 @@ export interface paths {
         /**
          * Join the queue.
          * @description The ticket is the lower-case hexadecimal SHA-256 of the visitor's secret of 32 random bytes. Joining again with
-         *     the same ticket returns its current state.
+         *     the same ticket returns its current state, unless the claim names somebody other than the person who joined with it.
          *
          *     If the policy requires claims, each person has one place. A new ticket with a claim for the same person takes
          *     over the place and its number, and the earlier ticket is marked as left.
@@ -988,6 +1031,27 @@ export interface paths {
          *     is free that was not free when they declined.
          */
         delete: operations["decline_admission"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/openings/{opening}/tickets/{ticket}/details": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get a queue ticket's missed turns, and check whose it is.
+         * @description A device may have slept through a turn, or have stored another member's secret. The request changes nothing, is not
+         *     a heartbeat, and works in every state. It is a POST because the opening's writer answers it.
+         */
+        post: operations["get_ticket_details"];
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -1274,6 +1338,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/programme-checks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Check new showings as an import would, and get each hall's current prices. Changes nothing. */
+        post: operations["check_programme"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/rehearsals": {
         parameters: {
             query?: never;
@@ -1319,6 +1400,27 @@ export interface paths {
         put?: never;
         /** Write an opening's halls, showings and prices as CSV files, to edit and import. Changes nothing. */
         post: operations["schedule_templates"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/till": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the money taken and paid out on each business day.
+         * @description It covers every opening that the key may read, including closed ones, but no rehearsal. A day that is over never
+         *     changes. An opening's report has its own share.
+         */
+        get: operations["till"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -2107,6 +2209,10 @@ export interface components {
             as_of: string;
             /** Format: uuid */
             booking: string;
+            /** @description When the ticket was used. Omitted if nobody has checked in. */
+            check_ins?: components["schemas"]["TicketUse"][];
+            /** @description The door code. Omitted if the request contained it. */
+            code?: string | null;
             due?: components["schemas"]["Price"] | null;
             /**
              * @description Each seat's label, ticket type and price.
@@ -3165,6 +3271,12 @@ export interface components {
              * @example 2026-03-01T11:15:00Z
              */
             paid_at: string | null;
+            /**
+             * @description Where the payment was made. The refund counts as repaid in the same place.
+             *
+             *     Known values: `online`, `venue`.
+             */
+            payment_place: "online" | "venue" | (string & {});
             /** @example payment-4711 */
             payment_reference: string;
             /**
@@ -3284,6 +3396,24 @@ export interface components {
          * @enum {string}
          */
         MappingField: "name_column" | "price_columns" | "type_column" | "default_type" | "band_columns" | "standard_band" | "ignore_columns" | "plan_marks" | "unit" | "prices_sheet" | "plan_sheet" | "plan_columns" | "schedule_sheet" | "schedule_columns" | "date_order" | "year" | "night_times" | "repeated_times" | "empty_cells" | "sold_showings" | "keep_showings" | "change_showings" | "remove_omitted" | "skip_notes" | "only_hall" | "only_date";
+        /** @description The member whose tickets to list. */
+        MemberBody: {
+            /**
+             * @description An entry claim that expires within 15 minutes.
+             * @example eyJhbGciOiJFZERTQSJ9...
+             */
+            claim: string;
+        };
+        /** @description A member's admission tickets. */
+        MemberTickets: {
+            /** @example 3.1042 */
+            as_of: string;
+            /**
+             * @description The bookings that are not cancelled, each with its `code`, earliest showing first.
+             * @example []
+             */
+            tickets: components["schemas"]["CodedAnswer"][];
+        };
         /** @description A message shown to all visitors. */
         MessageBody: {
             /**
@@ -3417,7 +3547,10 @@ export interface components {
             box_office: components["schemas"]["Subtotal"];
             /** @description The part of `total` that each sales channel sold, ordered by name. Omitted if there is none. */
             channels?: components["schemas"]["ChannelSales"][];
-            /** @description `total.takings.collected` by the day of the payment, earliest first. */
+            /**
+             * @description `total.takings.collected` by the day of the payment, earliest first. Cancellations change it, so close a day from
+             *     `till` instead.
+             */
             collected_by_day: components["schemas"]["DayCollection"][];
             /** @description The booked seats of all films by day, earliest first. */
             days: components["schemas"]["DaySales"][];
@@ -3432,6 +3565,11 @@ export interface components {
             showings: components["schemas"]["ShowingSales"][];
             /** @description The booked seats of all films by ticket type, ordered by name. */
             ticket_types: components["schemas"]["TicketTypeSales"][];
+            /**
+             * @description The money that this opening took and paid out on each day, earliest first. Null while the till is unavailable or
+             *     catching up with the log, as after an upgrade.
+             */
+            till?: components["schemas"]["TillLine"][] | null;
             total: components["schemas"]["SalesTotal"];
             /** @description The booked seats that are unpaid: `due` and `never_collected` in `total.takings`. */
             unpaid: components["schemas"]["Subtotal"];
@@ -3481,6 +3619,8 @@ export interface components {
          * @example merchant
          */
         PaymentMode: "merchant" | "none" | (string & {});
+        /** @description Where a payment was made. Its refund counts as repaid in the same place. */
+        PaymentPlace: "online" | "venue" | (string & {});
         /** @description A scheduled change of who may join and of the seat limit, such as the general sale after a presale. */
         Phase: {
             /**
@@ -4374,6 +4514,56 @@ export interface components {
         ProblemState: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {});
         /** @description `urn:usher:problem:` followed by a stable name. */
         ProblemType: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:payment-due" | "urn:usher:problem:nothing-due" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
+        /**
+         * @description An opening, and the showings to add to it.
+         * @example {
+         *       "programme": {
+         *         "closes_at": "2036-03-01T15:00:00Z",
+         *         "halls": [
+         *           {
+         *             "name": "Hall 1",
+         *             "plan": "hall-1"
+         *           }
+         *         ]
+         *       },
+         *       "showings": [
+         *         {
+         *           "plan": "hall-1",
+         *           "showing": "premiere",
+         *           "starts_at": "2036-03-02T10:00:00Z",
+         *           "title": "Paper Moons"
+         *         }
+         *       ]
+         *     }
+         */
+        ProgrammeCheckBody: {
+            programme: components["schemas"]["ScheduleProgramme"];
+            /** @description The new showings. One whose `band` is the empty string gets its hall's current prices. */
+            showings?: components["schemas"]["ScheduledShowing"][];
+        };
+        /** @description What adding showings to an opening would do. */
+        ProgrammeCheckDocument: {
+            /** @description The halls' current prices, without the new showings. */
+            halls: components["schemas"]["ProgrammeHallPrices"][];
+            /** @description The requests that add the showings to a published opening. */
+            requests: components["schemas"]["ScheduleRequest"][];
+            /** @description What is allowed, but probably not intended. */
+            warnings: components["schemas"]["ScheduleWarning"][];
+        };
+        /** @description A hall's prices at the end of its programme. */
+        ProgrammeHallPrices: {
+            /** @description False if `prices` are only the likeliest. */
+            is_certain: boolean;
+            /** @description False if the hall has no showings, or mostly uses another plan now. */
+            is_current: boolean;
+            /** @description The `remembered_bands` whose prices seem to have changed. */
+            outdated_bands: string[];
+            /** @example hall-1 */
+            plan: string;
+            /** @description The standard prices, as overrides of the plan's. */
+            prices: components["schemas"]["Prices"];
+            venue?: string | null;
+        };
         /** @description Merkle proofs that a ticket was in the lobby, and of its drawn position. */
         ProofDocument: {
             /** @example 3.1042 */
@@ -4988,6 +5178,12 @@ export interface components {
         Sales: {
             /** @example 3.1042 */
             as_of: string;
+            /**
+             * Format: int64
+             * @description The `free` seats of the showings that have not ended.
+             * @example 58
+             */
+            seats_left?: number;
             /** @description Each showing's sales, in the order in which the showings were added. */
             showings: components["schemas"]["ShowingSales"][];
             total: components["schemas"]["SalesTotal"];
@@ -5176,8 +5372,12 @@ export interface components {
             not_in_file: components["schemas"]["ScheduledShowing"][];
             /** @description The omitted showings that this import removes. Empty unless `remove_omitted` is set. */
             removed: components["schemas"]["ScheduledShowing"][];
+            /** @description The requests that import the file into a published opening. Empty if there are `faults`. */
+            requests?: components["schemas"]["ScheduleRequest"][];
             /** @description The file's showings. Incomplete if there are `faults`. */
             showings: components["schemas"]["ScheduleLine"][];
+            /** @description What is allowed, but probably not intended. */
+            warnings?: components["schemas"]["ScheduleWarning"][];
         };
         /** @description A hall that a schedule can name. */
         ScheduleHall: {
@@ -5187,6 +5387,8 @@ export interface components {
             };
             /** @description The plan's categories. */
             categories?: string[];
+            /** @description True if the plan has yet to be added to the opening. */
+            is_new?: boolean;
             /**
              * @description The hall's own name: its plan's `seating.name`.
              * @example Hall 1
@@ -5199,6 +5401,9 @@ export interface components {
             plan: string;
             /** @description The plan's prices. */
             prices?: components["schemas"]["Prices"];
+            /** @description The names of the `bands` that come from an earlier import. Using one gets a warning if it looks outdated. */
+            remembered_bands?: string[];
+            remembered_standard?: components["schemas"]["Prices"] | null;
             /** @description The categories with seats that have no price in the plan. */
             unpriced?: string[];
             venue?: string | null;
@@ -5293,6 +5498,28 @@ export interface components {
              */
             year?: string | null;
         };
+        /** @description Another opening, with its showings as `GET .../showings` lists them. */
+        ScheduleOtherOpening: {
+            /** @example week-9 */
+            opening: string;
+            showings: components["schemas"]["ScheduleOtherShowing"][];
+        };
+        /** @description Where and when a showing of another opening takes place. */
+        ScheduleOtherShowing: {
+            cancelled?: boolean;
+            /** Format: date-time */
+            ends_at?: string | null;
+            /** @description The hall's name. Defaults to `plan`. */
+            hall?: string | null;
+            /** @example hall-1 */
+            plan: string;
+            /**
+             * Format: date-time
+             * @example 2036-03-02T10:00:00Z
+             */
+            starts_at: string;
+            venue?: string | null;
+        };
         /** @description The opening that a schedule is compared with. */
         ScheduleProgramme: {
             /** @description The number of bookings of each showing in `sold`, for the questions about them. */
@@ -5300,12 +5527,22 @@ export interface components {
                 [key: string]: number;
             };
             /**
+             * Format: date-time
+             * @description When the sale ends. Showings that start later get a warning.
+             */
+            closes_at?: string | null;
+            /**
              * @description True if halls and prices can still be added. Unknown halls are then accepted, and bands are returned by name
              *     instead of being resolved to prices.
              */
             draft?: boolean;
             /** @description The opening's halls: one entry for each combination of plan and venue. */
             halls?: components["schemas"]["ScheduleHall"][];
+            /**
+             * @description The other openings, including closed ones but no rehearsals. A showing gets a warning if one of them uses its
+             *     hall at the same time.
+             */
+            other_openings?: components["schemas"]["ScheduleOtherOpening"][];
             /** @description The opening's showings, as `GET .../showings` lists them. */
             showings?: components["schemas"]["ScheduledShowing"][];
             /** @description The number of booked and held seats of each showing that has any. */
@@ -5313,6 +5550,31 @@ export interface components {
                 [key: string]: number;
             };
         };
+        /** @description A request to send unchanged. */
+        ScheduleRequest: {
+            /** @description The JSON body. Omitted if `plan` is set. */
+            body?: Record<string, unknown>;
+            /**
+             * @description A request's HTTP method.
+             *
+             *     Known values: `PUT`, `PATCH`.
+             */
+            method: "PUT" | "PATCH" | (string & {});
+            /**
+             * @description The path below `/v1/openings/{opening}`.
+             * @example /showings/hall-1-0302-1900
+             */
+            path: string;
+            /** @description The name of the new hall's plan that you must send as the body. */
+            plan?: string | null;
+            /**
+             * Format: int32
+             * @description Requests of one stage can be sent together, once all those of lower stages have succeeded.
+             */
+            stage: number;
+        };
+        /** @description A request's HTTP method. */
+        ScheduleRequestMethod: "PUT" | "PATCH" | (string & {});
         /** @description An opening as CSV files to edit and import. */
         ScheduleTemplates: {
             /** @description Price tables by file name. Halls with the same prices share one. */
@@ -5349,6 +5611,25 @@ export interface components {
             /** @description IANA time zone for showings that have none. Defaults to UTC. */
             time_zone?: string | null;
         };
+        /** @description Something that is allowed, but probably not intended. */
+        ScheduleWarning: {
+            /** @description For `outdated-band`, the band's name. */
+            band?: string | null;
+            /**
+             * @description What a warning is about. For a value that you do not know, show its `message`.
+             *
+             *     Known values: `other-opening`, `after-sale-end`, `uncertain-prices`, `outdated-band`, `lower-prices`, `omitted-day`.
+             */
+            kind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | (string & {});
+            /** @description The cause and the first showings, in English. */
+            message: string;
+            /** @description For `other-opening`, the opening that uses the same hall. */
+            opening?: string | null;
+            /** @description The ids of the showings, by start. */
+            showings: string[];
+        };
+        /** @description What a warning is about. For a value that you do not know, show its `message`. */
+        ScheduleWarningKind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | (string & {});
         /** @description A showing, before or after an import. */
         ScheduledShowing: {
             /** @description The price band; empty for the standard prices. Remove this field before sending the showing to an opening. */
@@ -5758,6 +6039,11 @@ export interface components {
             ends_at?: string | null;
             /** @description The performance's id in your own system; null removes it. */
             external_id?: string | null;
+            /**
+             * @description True refuses the change if a seat is held or booked. Instances before 0.6.0 refuse this field: try again after
+             *     the upgrade, and never without it.
+             */
+            only_if_unsold?: boolean;
             /**
              * @description The name of another of the opening's seating plans to switch to. If nothing is held and nothing was
              *     ever booked, any plan is allowed. Otherwise it must keep every seat's label and price, and can add
@@ -6172,6 +6458,12 @@ export interface components {
              */
             inside: number;
             /**
+             * Format: date-time
+             * @description Only for a closed opening with showings: when the last one starts, which may be long after `closes_at`.
+             * @example 2026-03-14T10:00:00Z
+             */
+            last_showing_at?: string | null;
+            /**
              * Format: int32
              * @example 100
              */
@@ -6368,6 +6660,32 @@ export interface components {
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
         };
+        /** @description A queue ticket's missed turns and owner. */
+        TicketDetails: {
+            /** @example 3.1042 */
+            as_of: string;
+            /**
+             * Format: int32
+             * @description The turns that the visitor has missed while keeping this place, on any device. Once it reaches the policy's
+             *     `misses`, the next miss ends the place.
+             * @example 0
+             */
+            missed: number;
+            /**
+             * @description Whether the claim names the person who joined with this queue ticket. Null without a claim, or if the queue
+             *     ticket has no pseudonym.
+             * @example true
+             */
+            same_person: boolean | null;
+        };
+        /**
+         * @description The person to compare with a queue ticket's owner.
+         * @example {}
+         */
+        TicketDetailsBody: {
+            /** @description An entry claim, as for a join. */
+            claim?: string | null;
+        };
         /** @description A queue ticket's state and position. */
         TicketDocument: {
             /**
@@ -6435,6 +6753,8 @@ export interface components {
         TicketFigures: components["schemas"]["Subtotal"] & {
             /** @description The booked seats that staff and sales channels sold. */
             box_office: components["schemas"]["Subtotal"];
+            /** @description The part of `box_office` that staff sold. */
+            house: components["schemas"]["Subtotal"];
             takings: components["schemas"]["Takings"];
             /** @description The booked seats that are unpaid: `due` and `never_collected` in `takings`. */
             unpaid: components["schemas"]["Subtotal"];
@@ -6484,6 +6804,52 @@ export interface components {
             titles?: {
                 [key: string]: string;
             };
+        };
+        /** @description A check-in, as the ticket's holder sees it. */
+        TicketUse: {
+            /**
+             * Format: date-time
+             * @example 2026-03-02T09:41:00Z
+             */
+            at: string;
+            /**
+             * @description The seats that were checked in; empty for the whole booking.
+             * @example [
+             *       "G7"
+             *     ]
+             */
+            seats: string[];
+        };
+        /** @description The money taken and paid out. */
+        TillDocument: {
+            /** @example 3.1042_7.12 */
+            as_of: string;
+            /** @description A line for each day, venue, place of payment and currency in which money moved, earliest day first. */
+            till: components["schemas"]["TillLine"][];
+        };
+        /** @description The money that moved on one day, for one venue, in one place and currency. */
+        TillLine: {
+            /**
+             * Format: date
+             * @description The business day, from 05:00 to 05:00 in the time zone that the showing had when the money moved, or else in UTC.
+             * @example 2026-03-02
+             */
+            day: string;
+            /** @description The refunds that were marked as paid on that day. */
+            paid_out: components["schemas"]["Price"];
+            /**
+             * @description Where the payments were made.
+             *
+             *     Known values: `online`, `venue`.
+             */
+            payment_place: "online" | "venue" | (string & {});
+            /** @description The payments of that day, including those that were refunded later or booked nothing. */
+            taken: components["schemas"]["Price"];
+            /**
+             * @description The showing's venue when the money moved; null if it had none.
+             * @example Gangnam
+             */
+            venue: string | null;
         };
         /** @description Request statistics for the last 30 seconds. */
         Traffic: {
@@ -6580,6 +6946,17 @@ export interface components {
         /** @description A webhook whose `type` is `visitor.admitted`. */
         VisitorAdmittedEvent: components["schemas"]["WebhookEvent"] & {
             data: components["schemas"]["VisitorAdmittedData"];
+        };
+        /**
+         * @description What to cancel on a visitor's behalf.
+         * @example {}
+         */
+        VisitorCancellationBody: {
+            /**
+             * @description The one seat to cancel. If omitted, the whole booking is cancelled.
+             * @example G7
+             */
+            seat?: string | null;
         };
         /** @description A page of visitors. */
         VisitorsDocument: {
@@ -9048,6 +9425,135 @@ export interface operations {
             };
         };
     };
+    cancel_for_visitor: {
+        parameters: {
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
+            header?: never;
+            path: {
+                opening: string;
+                booking: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["VisitorCancellationBody"];
+            };
+        };
+        responses: {
+            /** @description Cancelled, now or earlier; returns the current booking */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BookingAnswer"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: missing or unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `merchant-cancels` with `until`: visitors cannot cancel, or the deadline has passed. Problem `forbidden`: these credentials lack permission */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening` or `unknown-booking` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `already-in`: a seat to cancel is checked in */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `too-large` */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unsupported-media-type` */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-seats`: the seat was never part of this booking. Problem `invalid` identifies the field */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     check_in: {
         parameters: {
             query?: {
@@ -11085,6 +11591,122 @@ export interface operations {
             };
         };
     };
+    list_member_tickets: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                opening: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MemberBody"];
+            };
+        };
+        responses: {
+            /** @description The tickets, if any */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MemberTickets"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `claim-refused`, with a reason as for a join, or long-lived */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening`; `not-found` if `claims.member_tickets` or `receipt.keys` is not set */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `subjects-destroyed`. Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `too-large` */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unsupported-media-type` */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid` identifies the field */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `too-many-joins`: the rate limit per address or member was exceeded */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `claims-unavailable`. Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     set_message: {
         parameters: {
             query?: {
@@ -12054,6 +12676,11 @@ export interface operations {
                  *     ticket type
                  */
                 by?: string;
+                /**
+                 * @description The table's figures: `revenue` for those that the console shows, or `booked` (the default) to begin with all booked
+                 *     seats, even those that were never paid for
+                 */
+                figures?: string;
                 /** @description Decimal separator for amounts in CSV: `point` or `comma` */
                 decimal?: string;
                 /** @description An `as_of` token: wait until the view reaches it */
@@ -12699,7 +13326,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `hall-in-use` identifies a seat that the new plan does not preserve */
+            /** @description Problem `hall-in-use` identifies a seat that the new plan does not preserve; `seats-taken` names a seat that fails `only_if_unsold` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -13524,7 +14151,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `full` or `wrong-state`; `inside-elsewhere`, `already-served` with the state of the person's ticket, or `too-many-tickets`; `source-limit` with `retry_at` if there is a place behind the draw */
+            /** @description Problem `full` or `wrong-state`; `inside-elsewhere`, `already-served` with the state of the person's ticket, or `too-many-tickets`; `source-limit` with `retry_at` if there is a place behind the draw; `id-in-use` if the ticket is another person's */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -13791,6 +14418,123 @@ export interface operations {
             };
         };
     };
+    get_ticket_details: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                opening: string;
+                ticket: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TicketDetailsBody"];
+            };
+        };
+        responses: {
+            /** @description The details */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketDetails"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: missing or unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `claim-refused`, with a reason as for a join. Problem `forbidden`: these credentials lack permission */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening` or `unknown-ticket` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `subjects-destroyed`. Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `too-large` */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unsupported-media-type` */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid` identifies the field */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `claims-unavailable`. Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     enter: {
         parameters: {
             query?: never;
@@ -13834,7 +14578,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: missing or unknown credentials */
+            /** @description Problem `pass-refused`. Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -13956,7 +14700,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: missing or unknown credentials */
+            /** @description Problem `pass-refused`. Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -15153,6 +15897,102 @@ export interface operations {
             };
         };
     };
+    check_programme: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ProgrammeCheckBody"];
+            };
+        };
+        responses: {
+            /** @description Checked */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProgrammeCheckDocument"];
+                };
+            };
+            /** @description Problem `malformed` */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized` */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden` */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `too-large` */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unsupported-media-type` */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid` */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     rehearse: {
         parameters: {
             query?: never;
@@ -15440,6 +16280,87 @@ export interface operations {
                 };
             };
             /** @description On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    till: {
+        parameters: {
+            query?: {
+                /** @description The first business day, such as `2026-03-01`. A request covers at most 366 days, and by default 14 */
+                from?: string;
+                /** @description The last business day. By default, the latest that has begun in any time zone */
+                to?: string;
+                /** @description An `as_of` token: wait until the view reaches it */
+                after?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The current state */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TillDocument"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden` */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid`: `from` is after `to`, or too long before it */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
