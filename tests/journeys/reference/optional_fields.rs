@@ -162,7 +162,7 @@ async fn read_opening(client: &mut Recorder, ticket: &str) {
     }
 }
 
-/// Takes a visitor from the lobby to the door, and then cancels the showing.
+/// Takes a visitor from the lobby to the door, and then cancels the showing and closes the opening.
 async fn sell(client: &mut Recorder, opening: Value) {
     let is_elaborate = opening.get("details").is_some();
     let (visitor, none) = (Visitor::new(), || Value::Null);
@@ -205,6 +205,8 @@ async fn sell(client: &mut Recorder, opening: Value) {
     sell_through_a_channel(client).await;
     client.call("PATCH /showings/evening", OPERATOR_KEY, json!({"cancelled": true})).await;
     read_opening(client, &ticket).await;
+    client.call("POST /close", OPERATOR_KEY, none()).await;
+    client.get("").await;
 }
 
 async fn sell_through_a_channel(client: &mut Recorder) {
