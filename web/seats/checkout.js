@@ -4,7 +4,7 @@ import { HoldSchedule } from "./hold-schedule.js";
 import { Holds } from "./holds.js";
 import { Purchase } from "./purchase.js";
 import { Problem } from "../shared/session.js";
-import { redirectWithPass, ticketCode } from "../shared/onward.js";
+import { clearFragment, redirectWithPass, ticketCode } from "../shared/onward.js";
 import { clock as formatDuration } from "../shared/words.js";
 
 /** The visitor is warned once, this long before a hold expires. */
@@ -126,6 +126,11 @@ export class Checkout {
     await Promise.all([code && this.find(code), this.findMemberTickets()]);
     this.isFinding = false;
     this.page.update();
+  }
+
+  /** Takes a member's own ticket out of the address, where the Back button would show it to the next person. */
+  hideOwnLink() {
+    if (this.session.wasSignedIn && this.holds.linked) clearFragment();
   }
 
   async findMemberTickets(isSkipped) {

@@ -44,11 +44,15 @@ export class Holds {
 
   get opening() { return this.session.opening; }
   get live() { return this.all.filter(({ state }) => state === "live"); }
+  /** Each booking once. A shop sends the buyer to the ticket's link, which stands in until the own record has its code. */
   get booked() {
     const own = [...this.all, ...this.member.all].filter(({ booking }) => booking);
-    // A shop sends the buyer to the ticket's link, also in the browser that has the booking.
-    return [...own, ...this.found.filter((found) => !own.some(({ booking }) => booking.reference === found.booking.reference))];
+    const { linked } = this;
+    const hasTakenOver = linked && (linked.code !== undefined || linked.booking.state === "cancelled");
+    return hasTakenOver ? own : [...own.filter((kept) => kept !== linked), ...this.found];
   }
+  /** The visitor's own booking that the page's link also leads to. */
+  get linked() { return [...this.all, ...this.member.all].find(({ booking }) => booking && this.found.some((found) => found.booking.reference === booking.reference)); }
   /** Those that wait for a slow payment, and outlast the visit. */
   get slow() { return this.live.filter(({ payBy }) => payBy); }
 

@@ -156,8 +156,8 @@ export class SeatWindow {
     const next = chooses ? this.own && this.words.mySeats : isOpen && this.room > 0 && this.words.chooseMore;
     const second = next ? { second: { does: "turnOver", text: next } } : {};
     const kept = this.#holds.live.at(-1);
-    if (chooses || !kept) return { name: !chooses ? "mine" : this.programme.isOpen ? "programme" : "map", ...second };
-    return { name: "mine", ...second, ...this.#holdScreen(kept) };
+    if (chooses) return { name: this.programme.isOpen ? "programme" : "map", ...second };
+    return { name: "mine", ...second, ...(kept ? this.#holdScreen(kept) : { headline: this.filmIn(this.tag) }) };
   }
 
   #holdScreen(kept) {
@@ -344,6 +344,7 @@ export class SeatWindow {
     this.notice(this.#payment.take(this.words, this.#holds));
     if (this.checkout.isFinding) await this.checkout.findAll();
     await Promise.all(this.#holds.all.map((kept) => this.checkout.look(kept)));
+    this.checkout.hideOwnLink();
     if (this.#holds.live.length > 0) {
       this.#chooses = false;
       // A screen reader has only been told to choose seats so far.

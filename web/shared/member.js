@@ -4,6 +4,7 @@
 // An opening's first user gets the key that releases before 0.6.0 use, so that a personal device also works with their
 // pages during a rolling release. Everybody else gets a key of their own.
 
+import { clearFragment } from "./onward.js";
 import { Session, stored } from "./session.js";
 
 /** The member's hash, and the openings in which they have presented a claim.
@@ -63,6 +64,6 @@ export function followMember(listener, signal) {
 /** Signs out if the page's address ends in `#sign-out`. */
 export function takeSignOut() {
   if (location.hash !== "#sign-out") return;
-  history.replaceState(history.state, "", `${location.pathname}${location.search}`);
+  clearFragment();
   signOut();
 }

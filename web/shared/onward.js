@@ -22,6 +22,9 @@ export function redirectWithPass(url, pass) {
   location.assign(`${url}#pass=${pass}`);
 }
 
+/** Removes the fragment from the address and from the tab's history. */
+export const clearFragment = () => history.replaceState(history.state, "", `${location.pathname}${location.search}`);
+
 /**
  * Reads the payment result from the `#payment=` fragment when the visitor returns from the shop. Removes the fragment,
  * so that a reload does not report the result again.
@@ -29,7 +32,7 @@ export function redirectWithPass(url, pass) {
  */
 export function takePaymentResult() {
   const result = new URLSearchParams(location.hash.slice(1)).get("payment");
-  if (result) history.replaceState(history.state, "", `${location.pathname}${location.search}`);
+  if (result) clearFragment();
   return result;
 }
 

@@ -45,7 +45,9 @@ export class HallView {
     } = this;
     const showsOwnSeats = view === "mine" || scene.name === "done";
     const ownHall = showsOwnSeats && ownPurchase ? auditorium.knownHall(ownPurchase.showing) : null;
-    const isAboutSeats = !showsOwnSeats && !SCENES_WITHOUT_HALL.includes(scene.name);
+    // After the close, free seats would look as if they were on sale.
+    const hasUnsoldSeats = scene.name === "closed" && !auditorium.isOff;
+    const isAboutSeats = !showsOwnSeats && !hasUnsoldSeats && !SCENES_WITHOUT_HALL.includes(scene.name);
     const showsProgramme = isAboutSeats && scene.name !== "closed" && this.programme.isOpen;
     const isVisible = !showsProgramme && (view === "map" || Boolean(ownHall) || (isAboutSeats && Boolean(hall)));
     $("hall").hidden = !isVisible;

@@ -3,6 +3,7 @@
 
 import { button, element, fill as renderIfChanged } from "../seats/element.js";
 import { currentKey, followMember, memberOf, signOut, takeSignOut } from "../shared/member.js";
+import { clearFragment } from "../shared/onward.js";
 import { Problem, Session, pause } from "../shared/session.js";
 import { fetchMemberCodes, memberId, signIn } from "../shared/sign-in.js";
 
@@ -10,8 +11,6 @@ import { fetchMemberCodes, memberId, signIn } from "../shared/sign-in.js";
 const MAX_WAIT_MS = 3_000;
 
 const claimInAddress = () => new URLSearchParams(location.hash.slice(1)).get("claim");
-/** The history, and whoever copies the address, must not get a claim or the previous member's ticket. */
-const clearFragment = () => history.replaceState(history.state, "", `${location.pathname}${location.search}`);
 
 export class Membership {
   /** The claim whose tickets have not been requested yet. @type {string | null} */
@@ -46,6 +45,7 @@ export class Membership {
       if (currentKey(opening) === this.session.key) return;
       this.session.stop();
       document.body.hidden = true;
+      // The address can have the previous member's ticket.
       if (!claimInAddress()) clearFragment();
       location.reload();
     });

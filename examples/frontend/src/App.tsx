@@ -6,12 +6,12 @@ import { useQueue, useSeats } from "./usher";
 
 export function App() {
   const { status, phase, error: queueError, connectionError } = useQueue();
-  const { canJoin, holds, lostHold, isLoadingHolds, error: seatsError } = useSeats();
+  const { bookings, canJoin, holds, lostHold, isLoadingHolds, error: seatsError } = useSeats();
   return (
     <>
       <h1>{status?.title ?? "Tickets"}</h1>
       <p role="alert">{(connectionError ?? queueError ?? seatsError)?.message}</p>
-      <Tickets />
+      <Tickets bookings={bookings} />
       <WaitingRoom canJoin={canJoin} />
       {lostHold && <p>Your hold has ended. {lostHold.wasPaying && "A payment that books no seats is refunded."}</p>}
       {holds.map((hold) => (

@@ -1,5 +1,4 @@
 import type { Booking, BookingChange, Place, Showing } from "usher-client/browser";
-import { useSeats } from "./usher";
 
 const formatSeats = (places: Place[]) => places.map(({ row, number }) => `Row ${row}, seat ${number}`).join("; ");
 const formatStart = ({ starts_at }: Pick<Showing, "starts_at">) => new Date(starts_at).toLocaleString();
@@ -10,8 +9,7 @@ function formatPrevious({ kind, previous }: BookingChange) {
   return kind === "seats" ? formatSeats(previous) : previous;
 }
 
-export function Tickets() {
-  const { bookings } = useSeats();
+export function Tickets({ bookings }: { bookings: Booking[] }) {
   const ticket = ({ id, reference, state, showingDetails: showing, places, usedSeats, changes, code }: Booking) => {
     const used = places.filter(({ seat }) => usedSeats.includes(seat));
     return (

@@ -86,6 +86,11 @@ test("two members share a browser from the lobby to a booking, and each is check
     assert.deepEqual(await seatsIn(page), [seat]);
     await waitForText(startPage, "#tickets", film);
     assert.equal(await startPage.locator("#tickets li").count(), 1);
+    // A shop ends a payment at the ticket's link, which must not stay in the tab's history.
+    const link = await page.inputValue("#bookings [name^=link]");
+    await page.goto(service.base);
+    await page.goto(link);
+    await page.waitForURL(url);
   });
   await startPage.waitForSelector("#mine", { state: "hidden" });
   await closeContexts(shared);
