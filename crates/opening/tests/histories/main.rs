@@ -6,6 +6,7 @@
 mod command_ids;
 mod faults;
 mod greedy;
+mod members;
 mod mixed_sales;
 mod plans;
 mod policies;

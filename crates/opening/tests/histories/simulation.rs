@@ -16,6 +16,7 @@ use uuid::Uuid;
 
 use crate::command_ids::{has_client_chosen_id, id_owner, is_state_setting, reserves_its_id};
 use crate::faults::CheckerInput;
+use crate::members::joins_with_anothers_ticket;
 use crate::steps::{DRAW_SEED, START_TIME, Step, audited_actor, holding_actor, join_command};
 
 /// The maximum number of timers that may be due at once.
@@ -427,6 +428,10 @@ impl Simulation {
 
     /// Checks that a reused command id with other content is refused.
     fn check_id_rules(&self, request: &Request, decided: &Result<Decision, Refusal>) -> Result<(), String> {
+        if joins_with_anothers_ticket(&self.history, &request.command) {
+            rule!(decided == &Err(Refusal::IdInUse), "a join with another person's ticket got {decided:?}");
+            return Ok(());
+        }
         let Some((digest, owner)) = self.reserved_ids.get(&request.id) else {
             rule!(decided != &Err(Refusal::IdInUse), "an unused id was refused as in use");
             return Ok(());
