@@ -55,7 +55,7 @@ export function saleEndNotices(shell) {
   /** @param {import("../shell/shell.js").Status} listed */
   async function notice(listed) {
     const opening = shell.list.client(listed.opening);
-    await opening.update(listed, true);
+    await opening.update(listed);
     const { status, showings, zone } = opening;
     const later = showings.filter(
       ({ starts_at: at, cancelled }) => !cancelled && Date.parse(at) > Date.parse(status.closes_at),

@@ -13,6 +13,8 @@ use super::{Hall, Programme, ScheduledShowing};
 
 /// Bands repeat weekly, so this many days show all the prices that are in use.
 const WEEK_DAYS: i32 = 7;
+/// Other prices for no more than this many days are more likely a weekend's band than a change.
+const WEEKEND_DAYS: i32 = 3;
 /// The index of the plan's own prices in `PriceHistory::lists`.
 const PLAN_PRICES: usize = 0;
 
@@ -114,8 +116,9 @@ impl<'a> PriceHistory<'a> {
             *counts.entry(showing.list).or_default() += 1;
         }
         // While the plan's prices are in use, the others are more likely bands. Of equally common lists, the latest wins.
-        let rank =
-            |it: &&&PricedShowing<'_>| (it.list == PLAN_PRICES && it.day == last.day, counts[&it.list]);
+        let rank = |it: &&&PricedShowing<'_>| {
+            (it.list == PLAN_PRICES && (last.day - it.day).get_days() <= WEEKEND_DAYS, counts[&it.list])
+        };
         let list = unbanded.iter().max_by_key(rank).unwrap_or(last).list;
         // A single showing may be a gala, and cheaper ones may all be matinees.
         let may_be_special = list != PLAN_PRICES
@@ -213,9 +216,13 @@ impl<'a> PriceHistories<'a> {
         venues.get(&venue_key(showing.venue.as_ref())).or_else(|| venues.values().next())
     }
 
-    /// Returns a plan's latest standard prices, unless they differ between venues.
-    pub(super) fn shared_standard(&self, plan: &str) -> Option<&Prices> {
-        let mut lists = self.0.get(plan)?.values().map(|history| history.latest_standard().prices);
-        lists.next().filter(|first| lists.all(|other| other == *first))
+    /// Returns the standard prices that have replaced a plan's for a whole week, unless they differ between venues.
+    pub(super) fn changed_standard(&self, plan: &str) -> Option<&Prices> {
+        let venues = self.0.get(plan)?;
+        let prices = venues.values().next()?.latest_standard().prices;
+        let has_changed = venues.values().all(|history| {
+            history.latest_standard().prices == prices && !history.is_in_use(&Prices::default(), Date::MAX)
+        });
+        (has_changed && !prices.is_empty()).then_some(prices)
     }
 }

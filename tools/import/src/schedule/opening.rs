@@ -208,7 +208,7 @@ impl OpeningContent {
         let mut halls = Vec::new();
         for (name, plan) in &mut self.plans {
             let bands =
-                table.bands_in(plan, &histories.shared_standard(name).cloned().unwrap_or_default())?;
+                table.bands_in(plan, &histories.changed_standard(name).cloned().unwrap_or_default())?;
             if let Some(standard) = bands.get("").filter(|_| added.contains(name)) {
                 set_prices(plan, standard.clone());
             }

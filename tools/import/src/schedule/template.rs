@@ -72,7 +72,7 @@ fn with_current_prices(programme: &Programme) -> Vec<Hall> {
     let histories = PriceHistories::new(programme);
     let mut halls = programme.halls.clone();
     for hall in &mut halls {
-        if let Some(prices) = histories.shared_standard(&hall.plan).filter(|prices| !prices.is_empty()) {
+        if let Some(prices) = histories.changed_standard(&hall.plan) {
             hall.bands.entry(String::new()).or_insert_with(|| prices.clone());
         }
     }

@@ -248,7 +248,7 @@ fn a_row_that_matches_a_showing_entered_by_hand_keeps_its_id_and_omitted_fields(
         ("Dune,plan-1,2027-03-02,19:00,21:10", "Changed ends_at"),
         ("Dune,1,2027-03-02,19:20", "Changed starts_at ends_at"),
         ("DUNE,1,2027-03-02,19:00", "Changed title"),
-        ("Other,1,2027-03-02,19:00", "Changed title titles"),
+        ("Other,1,2027-03-02,19:00", "Changed title titles ends_at"),
     ] {
         let check = check(&rows(text), &opening);
         assert_eq!(
@@ -278,7 +278,7 @@ fn the_film_and_the_start_of_a_showing_with_sold_seats_change_only_when_confirme
     assert_eq!(changes(&check(&rows("Dune,1,2027-03-02,19:00,21:10"), &opening)), ["Changed ends_at"]);
     for (text, changed) in [
         ("Dune,1,2027-03-02,19:20", "Changed starts_at ends_at"),
-        ("Other,1,2027-03-02,19:00", "Changed title titles"),
+        ("Other,1,2027-03-02,19:00", "Changed title titles ends_at"),
     ] {
         let answered = |answer| {
             changes(&check_bytes(rows(text).as_bytes(), &json!({"sold_showings": answer}), &opening))

@@ -48,6 +48,7 @@ changed: Tue 2027-03-02 19:20-21:20  A · 1관 [bookings: 2, seats booked or hel
   end: 2027-03-02 21:00 -> 2027-03-02 21:20
 kept for its buyers: Tue 2027-03-02 19:00-21:00  B · 2관 [bookings: 2, seats booked or held: 3]
   not applied: film: B -> A
+  not applied: end: 2027-03-02 21:00 -> none
 new: Tue 2027-03-02 10:00  C · 1관
   prices: Standard 14000 KRW
 band `Morning`: the file gives it to no showing; name it in a `Band` column

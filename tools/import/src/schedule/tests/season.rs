@@ -97,7 +97,7 @@ fn a_new_showing_gets_the_halls_current_prices_with_a_warning_unless_they_are_ce
         ("no change", &[(1, 14_000), (2, 14_000)][..], 14_000, true),
         ("a rise", &[(1, 14_000), (2, 14_000), (3, 14_000), (10, 15_000), (11, 15_000)], 15_000, true),
         ("a rise or a gala", &[(1, 14_000), (10, 15_000)], 15_000, false),
-        ("a dearer weekend", &[(4, 14_000), (5, 14_000), (6, 16_000)], 14_000, false),
+        ("a dearer weekend", &[(4, 14_000), (5, 16_000), (6, 16_000), (7, 16_000)], 14_000, false),
         ("a rise with a matinee", &[(4, 15_000), (5, 15_000), (6, 9_000)], 15_000, false),
         ("a cut or only matinees", &[(4, 9_000), (5, 9_000)], 9_000, false),
         ("a later change", &[(1, 14_000), (30, 30_000)], 14_000, false),
