@@ -15,6 +15,7 @@ const MAX_CLOCK_SKEW_MS = 60_000;
 export class Checkout {
   busy = false;
   #schedule;
+  #hasFoundAll = false;
   #holdsWarnedOfExpiry = new Set();
 
   /** `page` is the seat window's controller, which renders the state and announces messages. */
@@ -22,8 +23,11 @@ export class Checkout {
     Object.assign(this, { session, page });
     this.holds = new Holds(session, page.onTrouble);
     this.#schedule = new HoldSchedule(session, this.holds);
-    /** Whether tickets that this device has only a code for are still to be loaded. */
-    this.isFinding = Boolean(ticketCode() || session.recall("codes")?.length);
+  }
+
+  /** Whether tickets that this device has only a code for are still to be loaded. */
+  get isFinding() {
+    return !this.#hasFoundAll && Boolean(ticketCode() || this.session.recall("codes")?.length);
   }
 
   #seatNames(holdRecord) {
@@ -124,7 +128,7 @@ export class Checkout {
   async findAll() {
     const code = ticketCode();
     await Promise.all([code && this.find(code), this.findMemberTickets()]);
-    this.isFinding = false;
+    this.#hasFoundAll = true;
     this.page.update();
   }
 

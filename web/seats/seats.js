@@ -342,7 +342,7 @@ export class SeatWindow {
   async #begin() {
     this.#begun = true;
     this.notice(this.#payment.take(this.words, this.#holds));
-    if (this.checkout.isFinding) await this.checkout.findAll();
+    await this.checkout.findAll();
     await Promise.all(this.#holds.all.map((kept) => this.checkout.look(kept)));
     this.checkout.hideOwnLink();
     if (this.#holds.live.length > 0) {
