@@ -77,7 +77,7 @@ pub(crate) struct ImportArgs {
     /// Give the draft the halls, current prices and rules of this opening. What the draft has already stays.
     #[arg(long, value_name = "ID", requires = "url", conflicts_with = "opening")]
     from: Option<OpeningId>,
-    /// What to do with the seats that staff have blocked in the opening of --from.
+    /// What to do with the seats that are blocked in the opening of --from.
     #[arg(long, requires = "from")]
     blocked_seats: Option<BlockedSeats>,
     #[command(flatten)]

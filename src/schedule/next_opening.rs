@@ -38,7 +38,7 @@ pub(super) async fn policy(api: &Api, earlier: &OpeningId, own: &Value) -> Resul
     Ok(policy.into())
 }
 
-/// Returns the earlier opening's halls. Fails with a question if staff have blocked seats and there is no `answer`.
+/// Returns the earlier opening's halls. Fails with a question if seats are blocked and there is no `answer`.
 pub(super) async fn halls(
     api: &Api,
     earlier: &OpeningId,
@@ -47,11 +47,15 @@ pub(super) async fn halls(
     let mut halls = EarlierHall::all_of(&api.content(earlier).await?.0);
     let mut question = String::new();
     for hall in &mut halls {
-        let mut blocked = still_blocked(api, earlier, hall).await?;
-        // The plan may block a seat that an earlier `--from` carried over, and that has since been repaired.
-        hall.plan.details.blocked.retain(|seat, _| blocked.remove(seat).is_some());
+        let blocked = still_blocked(api, earlier, hall).await?;
+        // The plan's blocks need an answer too, because they include those that an earlier `--from` kept.
+        let mut planned = std::mem::take(&mut hall.plan.details.blocked);
         for (seat, showing) in blocked {
-            let Some(reason) = staff_reason(api, earlier, &showing, &seat).await? else { continue };
+            let reason = match planned.remove(&seat) {
+                Some(reason) => Some(reason),
+                None => staff_reason(api, earlier, &showing, &seat).await?,
+            };
+            let Some(reason) = reason else { continue };
             match answer {
                 Some(BlockedSeats::Keep) => hall.plan.details.blocked.extend([(seat, reason)]),
                 Some(BlockedSeats::Release) => {}

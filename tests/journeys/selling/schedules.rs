@@ -164,6 +164,16 @@ async fn the_next_opening_gets_halls_rules_and_blocked_seats_and_only_strict_sto
     assert_eq!(draft()["showings"], Value::Null);
     let output = cinema.run(&repeated.replace("--strict", ""));
     assert!(output.contains(warning) && output.ends_with("Imported.\n"), "{output}");
+
+    // A block that was kept once is offered again a week later.
+    let second = ApiClient::new(vec![cinema.usher.url()], cinema.usher.url(), "second");
+    let published = second.command(reqwest::Method::PUT, "", OPERATOR_KEY, Some(draft())).await;
+    assert_eq!(second.query(&format!("/sales?after={}", published.as_of()), OPERATOR_KEY).await.status, 200);
+    let third = next.replace("--from march", "--from second");
+    let question = failing(third.replace("--blocked-seats keep", ""));
+    assert!(question.contains("Hall 2, A1: broken"), "{question}");
+    cinema.run(&third.replace("--blocked-seats keep", "--blocked-seats release"));
+    assert_eq!(draft()["details"]["hall-2"]["blocked"]["A1"], Value::Null);
 }
 
 #[tokio::test]
