@@ -167,7 +167,7 @@ async fn the_next_opening_gets_halls_rules_and_blocked_seats_and_only_strict_sto
 
     // A block that was kept once is offered again a week later.
     let second = ApiClient::new(vec![cinema.usher.url()], cinema.usher.url(), "second");
-    let published = second.command(reqwest::Method::PUT, "", OPERATOR_KEY, Some(draft())).await;
+    let published = second.command(Method::PUT, "", OPERATOR_KEY, Some(draft())).await;
     assert_eq!(second.query(&format!("/sales?after={}", published.as_of()), OPERATOR_KEY).await.status, 200);
     let third = next.replace("--from march", "--from second");
     let question = failing(third.replace("--blocked-seats keep", ""));
