@@ -8,7 +8,7 @@ use bytes::Bytes;
 use http_body_util::{BodyExt, Full};
 use hyper::body::Incoming;
 use hyper::client::conn::http1::{SendRequest, handshake};
-use hyper::{Request, Response, header};
+use hyper::{Method, Request, Response, header};
 use hyper_util::rt::TokioIo;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::sync::mpsc;
@@ -232,6 +232,7 @@ async fn send_and_receive(
     {
         *open = None;
     }
+    let is_reused = open.is_some();
     let connection = match open {
         Some(connection) => connection,
         None => open.insert(connect(address).await?),
@@ -239,14 +240,19 @@ async fn send_and_receive(
     let ApiRequest { drop_connection, seat_choice, ticket_to_rank, keep_body, .. } = api_request;
     let mut request = build_http_request(api_request)?;
     request.headers_mut().insert(header::HOST, address.host_header.clone());
+    // A proxy at its limit closes idle connections, even as they are reused. HTTP clients then repeat a GET.
+    let retry = (is_reused && request.method() == Method::GET).then(|| request.clone());
     let response_future = connection.send_request(request);
     if drop_connection {
         drop(tokio::time::timeout(DROP_CONNECTION_AFTER, response_future).await);
         return Err(NoResponse::DroppedOnPurpose);
     }
     let full_response = async {
-        let response = response_future.await.map_err(|_| NoResponse::ConnectionBroken)?;
-        read_response(response).await
+        let response = match (response_future.await, retry) {
+            (Err(_), Some(request)) => open.insert(connect(address).await?).send_request(request).await,
+            (response, _) => response,
+        };
+        read_response(response.map_err(|_| NoResponse::ConnectionBroken)?).await
     };
     let (head, body) =
         tokio::time::timeout(RESPONSE_TIMEOUT, full_response).await.map_err(|_| NoResponse::TimedOut)??;
@@ -312,4 +318,36 @@ pub(super) fn parse_response(
     data.lowest_rank = rank_of.and_then(|ticket| lowest_rank(&body, &ticket));
     data.body = keep_body.then_some(body);
     RequestOutcome::Response { status, response: data }
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
+    use tokio::net::TcpListener;
+
+    use super::*;
+    use crate::request::RequestKind;
+    use crate::request_factory::basic_request;
+
+    /// Responds to the first request of each connection, and closes it when the second arrives.
+    async fn close_on_reuse(listener: TcpListener) {
+        while let Ok((stream, _)) = listener.accept().await {
+            let mut lines = BufReader::new(stream).lines();
+            while lines.next_line().await.unwrap().is_some_and(|line| !line.is_empty()) {}
+            lines.get_mut().write_all(b"HTTP/1.1 204 No Content\r\n\r\n").await.unwrap();
+            lines.next_line().await.unwrap();
+        }
+    }
+
+    #[tokio::test]
+    async fn only_a_get_is_repeated_when_its_connection_closes_on_reuse() {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let address = Address::parse(&format!("http://{}", listener.local_addr().unwrap())).unwrap();
+        tokio::spawn(close_on_reuse(listener));
+        let mut connection = None;
+        for (method, succeeds) in [(Method::GET, true), (Method::GET, true), (Method::PUT, false)] {
+            let request = basic_request(RequestKind::Status, method, "/".to_owned());
+            assert_eq!(send_and_receive(&mut connection, &address, request).await.is_ok(), succeeds);
+        }
+    }
 }
