@@ -68,7 +68,8 @@ fn visitors_have_thirty_seconds_to_return_and_visits_do_not_become_idle() {
     let timeouts = VisitTimeouts { idle_timeout_s: 20, done_grace_s: 0 };
     queue.silence(300);
     assert_eq!(queue.0.overdue_visits(0, &opening_id(), timeouts, 1), []);
-    queue.heartbeats(0..5);
+    queue.heartbeats(0..1);
+    queue.set_ticket(0, 1, TicketState::Left);
     assert_eq!(queue.silence(30), protected(&[(1, VisitorsBack)]));
     assert_eq!(queue.0.overdue_visits(0, &opening_id(), timeouts, 1), []);
     assert_eq!(queue.silence(10), UNPROTECTED);

@@ -35,6 +35,8 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 const MEMBER_REFRESH_INTERVAL: Duration = Duration::from_secs(5);
 /// How often the member list is refreshed after leaving the group, while other instances take over.
 const MEMBER_REFRESH_INTERVAL_AFTER_LEAVING: Duration = Duration::from_millis(200);
+/// How long the coordinator may take to show that it is reachable.
+const COORDINATOR_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The writers' consumer group could not be joined.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -62,6 +64,7 @@ pub struct OwnerGroup {
     membership: watch::Receiver<Membership>,
     is_leaving: Arc<AtomicBool>,
     is_out_of_contact: Arc<AtomicBool>,
+    is_coordinator_silent: Arc<AtomicBool>,
     should_stop: Arc<AtomicBool>,
     thread: Option<JoinHandle<()>>,
 }
@@ -99,6 +102,7 @@ impl OwnerGroup {
         let leaving = Arc::new(AtomicBool::new(false));
         let moved = Arc::new(AtomicBool::new(false));
         let is_out_of_contact = Arc::new(AtomicBool::new(false));
+        let is_coordinator_silent = Arc::new(AtomicBool::new(false));
         let broker_health = BrokerHealth::new(&config.security);
         let context = GroupListener {
             broker_health: broker_health.clone(),
@@ -107,6 +111,7 @@ impl OwnerGroup {
             membership: set_membership,
             is_leaving: Arc::clone(&leaving),
             is_out_of_contact: Arc::clone(&is_out_of_contact),
+            is_coordinator_silent: Arc::clone(&is_coordinator_silent),
             has_rebalanced: Arc::clone(&moved),
         };
         let join = |config: &KafkaConfig, context: &GroupListener| {
@@ -146,8 +151,10 @@ impl OwnerGroup {
                     left = consumer.subscribe(&[&config.topic]).is_err();
                 }
                 let every = if left { MEMBER_REFRESH_INTERVAL_AFTER_LEAVING } else { MEMBER_REFRESH_INTERVAL };
-                if refresh.as_ref().is_none_or(JoinHandle::is_finished) && (moved.swap(false, Ordering::Relaxed) || refreshed_at.elapsed() >= every) {
-                    refresh = refresh_members(Arc::clone(&consumer), config.owners_group.clone(), members_sender.clone());
+                if refresh.as_ref().is_none_or(JoinHandle::is_finished)
+                    && (moved.swap(false, Ordering::Relaxed) || refreshed_at.elapsed() >= every)
+                {
+                    refresh = refresh_members(Arc::clone(&consumer), config.clone(), members_sender.clone());
                     refreshed_at = Instant::now();
                 }
             }
@@ -160,6 +167,7 @@ impl OwnerGroup {
             membership,
             is_leaving: leaving,
             is_out_of_contact,
+            is_coordinator_silent,
             should_stop,
             thread: Some(thread),
         })
@@ -172,7 +180,7 @@ impl OwnerGroup {
 
     /// Whether this instance has lost contact with the group, which may have assigned its partitions to others since.
     pub fn is_out_of_contact(&self) -> bool {
-        self.is_out_of_contact.load(Ordering::Relaxed)
+        self.is_out_of_contact.load(Ordering::Relaxed) || self.is_coordinator_silent.load(Ordering::Relaxed)
     }
 
     /// Watches the group's members. `None` until the brokers have reported them.
@@ -211,14 +219,31 @@ pub fn rejoin(group: &OwnerGroup) {
 /// must notice a rebalance or a loss of contact at once.
 fn refresh_members(
     consumer: Arc<BaseConsumer<GroupListener>>,
-    group: String,
+    config: KafkaConfig,
     members: watch::Sender<Option<Members>>,
 ) -> Option<JoinHandle<()>> {
-    let refresh = move || publish_members(Members::fetch(&consumer, &group), &members);
+    let refresh = move || {
+        let response = Members::fetch(&consumer, &config.owners_group);
+        let is_any_broker_silent = response.is_err();
+        publish_members(response, &members);
+        let listener = consumer.context();
+        let is_silent = is_any_broker_silent
+            && !listener.is_leaving.load(Ordering::Relaxed)
+            && !coordinator_responds(&consumer, &config.topic)
+            && !listener.has_rebalanced.load(Ordering::Relaxed);
+        listener.is_coordinator_silent.store(is_silent, Ordering::Relaxed);
+    };
     let spawned = std::thread::Builder::new().name("usher-members".to_owned()).spawn(refresh);
     spawned
         .inspect_err(|error| warn!(target: LOG_TARGET, %error, "cannot start a thread to list the writers"))
         .ok()
+}
+
+/// Asks the coordinator for an offset, because librdkafka does not time its session out during a rebalance.
+fn coordinator_responds(consumer: &BaseConsumer<GroupListener>, topic: &str) -> bool {
+    let mut partitions = TopicPartitionList::new();
+    partitions.add_partition(topic, 0);
+    consumer.committed_offsets(partitions, COORDINATOR_TIMEOUT).is_ok()
 }
 
 /// Publishes the group's members. After an error, the last known list remains.
@@ -247,6 +272,7 @@ struct GroupListener {
     membership: watch::Sender<Membership>,
     is_leaving: Arc<AtomicBool>,
     is_out_of_contact: Arc<AtomicBool>,
+    is_coordinator_silent: Arc<AtomicBool>,
     /// Whether a rebalance has happened since the member list was last refreshed.
     has_rebalanced: Arc<AtomicBool>,
 }
@@ -328,6 +354,7 @@ impl GroupListener {
         self.suggest(before.union(partitions).copied().collect());
         self.membership.send_replace(Membership::Joined);
         self.is_out_of_contact.store(false, Ordering::Relaxed);
+        self.is_coordinator_silent.store(false, Ordering::Relaxed);
         Ok(())
     }
 
@@ -363,5 +390,22 @@ impl GroupListener {
             *last = suggestion;
             true
         });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::net::TcpListener;
+
+    use usher_testing::Wait;
+
+    use super::*;
+
+    #[test]
+    fn a_silent_coordinator_is_noticed_before_a_rebalance_has_finished() {
+        let silent_broker = TcpListener::bind("127.0.0.1:0").unwrap();
+        let group =
+            OwnerGroup::join(&KafkaConfig::new(&silent_broker.local_addr().unwrap().to_string())).unwrap();
+        Wait::DEFAULT.until_blocking("the loss of contact", || group.is_out_of_contact());
     }
 }
