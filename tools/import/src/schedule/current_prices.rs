@@ -5,16 +5,19 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use jiff::civil::Date;
+use jiff::civil::{Date, Weekday};
 use usher_events::prices::Prices;
 
 use super::halls::{Room, venue_key};
+use super::times::wall_clock;
 use super::{Hall, Programme, ScheduledShowing};
 
 /// Bands repeat weekly, so this many days show all the prices that are in use.
 const WEEK_DAYS: i32 = 7;
 /// Other prices for no more than this many days are more likely a weekend's band than a change.
 const WEEKEND_DAYS: i32 = 3;
+/// In finding a showing's counterpart, another weekday counts like this difference in the time of day.
+const OTHER_DAY_MINUTES: i64 = 120;
 /// The index of the plan's own prices in `PriceHistory::lists`.
 const PLAN_PRICES: usize = 0;
 
@@ -27,12 +30,30 @@ pub(super) struct StandardPrices<'a> {
 struct PriceList {
     overrides: Prices,
     is_band: bool,
+    /// Whether these are the standard prices or a band of the price table.
+    is_in_table: bool,
 }
 
 struct PricedShowing<'a> {
     showing: &'a ScheduledShowing,
     day: Date,
+    minutes_into_day: i64,
     list: usize,
+}
+
+fn minutes_into_day(showing: &ScheduledShowing) -> i64 {
+    let start = wall_clock(showing.starts_at, showing.time_zone.as_deref());
+    start.duration_since(showing.day().at(0, 0, 0, 0)).as_mins()
+}
+
+impl PricedShowing<'_> {
+    /// Measures how unlike this showing's time of the week is to another. Bands follow the hour and the weekend.
+    fn distance(&self, day: Date, minutes_into_day: i64) -> i64 {
+        let is_weekend = |day: Date| matches!(day.weekday(), Weekday::Saturday | Weekday::Sunday);
+        let days = i64::from(self.day.weekday() != day.weekday())
+            + i64::from(is_weekend(self.day) != is_weekend(day));
+        (self.minutes_into_day - minutes_into_day).abs() + days * OTHER_DAY_MINUTES
+    }
 }
 
 /// The prices of one plan's showings at one venue.
@@ -43,6 +64,8 @@ pub(super) struct PriceHistory<'a> {
     remembered: Option<usize>,
     /// In order, without the cancelled ones.
     showings: Vec<PricedShowing<'a>>,
+    /// The hall's last week in the opening that it comes from.
+    inherited: Vec<PricedShowing<'a>>,
     /// Whether something other than these showings casts doubt on their prices.
     is_doubtful: bool,
 }
@@ -54,26 +77,26 @@ impl<'a> PriceHistory<'a> {
         let mut intern = |prices: &Prices, may_be_band: bool| {
             let overrides = hall.overrides(prices);
             *indexes.entry(serde_json::json!(overrides).to_string()).or_insert_with(|| {
-                let is_band = may_be_band
-                    && hall.bands.keys().any(|name| !name.is_empty() && hall.has_band(&overrides, name));
-                lists.push(PriceList { overrides, is_band });
+                let is_in_table = hall.bands.keys().any(|name| hall.has_band(&overrides, name));
+                let is_band = may_be_band && is_in_table && !hall.has_band(&overrides, "");
+                lists.push(PriceList { overrides, is_band, is_in_table });
                 lists.len() - 1
             })
         };
         // The standard prices come first, because a band such as `Weekday` may equal them.
         intern(&Prices::default(), false);
         let remembered = hall.remembered_standard.as_ref().map(|prices| intern(prices, false));
-        if let Some(table) = hall.bands.get("") {
-            intern(table, false);
-        }
-        let mut showings = Vec::from_iter(showings.into_iter().map(|showing| PricedShowing {
+        let mut priced = |showing: &'a ScheduledShowing| PricedShowing {
             showing,
             day: showing.day(),
+            minutes_into_day: minutes_into_day(showing),
             list: intern(&showing.prices, true),
-        }));
+        };
+        let inherited = hall.origin.iter().flat_map(|origin| &origin.last_week).map(&mut priced).collect();
+        let mut showings = Vec::from_iter(showings.into_iter().map(priced));
         showings.sort_by_key(|it| (it.day, it.showing.starts_at));
         let is_doubtful = hall.origin.as_ref().is_some_and(|origin| !origin.has_certain_prices);
-        Self { hall, lists, remembered, showings, is_doubtful }
+        Self { hall, lists, remembered, showings, inherited, is_doubtful }
     }
 
     pub(super) fn latest_first(&self) -> impl Iterator<Item = &'a ScheduledShowing> {
@@ -86,6 +109,10 @@ impl<'a> PriceHistory<'a> {
         let (earlier, later) = self.showings.split_at(self.showings.partition_point(|it| it.day <= day));
         let last_day = earlier.last().map_or(day, |last| last.day);
         (&earlier[earlier.partition_point(|it| (last_day - it.day).get_days() >= WEEK_DAYS)..], later)
+    }
+
+    pub(super) fn last_week(&self) -> impl Iterator<Item = &'a ScheduledShowing> {
+        self.week_and_later(Date::MAX).0.iter().map(|it| it.showing)
     }
 
     pub(super) fn latest_standard(&self) -> StandardPrices<'_> {
@@ -148,6 +175,25 @@ impl<'a> PriceHistory<'a> {
 
     pub(super) fn is_undercut_by(&self, prices: &Prices, day: Date) -> bool {
         self.is_cheaper(prices, self.standard_on(day).prices)
+    }
+
+    /// Returns whether `showing`, priced from `band`, is cheaper than that band has been. Showings do not store their
+    /// band, so it is compared with the one at the most similar time of the last week that has no other band's prices.
+    pub(super) fn is_lowered_by(&self, showing: &ScheduledShowing, band: &str) -> bool {
+        let day = showing.day();
+        let standard = self.standard_on(day);
+        if band.is_empty() && standard.is_certain {
+            return self.is_cheaper(&showing.prices, standard.prices);
+        }
+        let has_table = self.hall.bands.contains_key("");
+        let week = self.week_and_later(day).0.iter().chain(&self.inherited).filter(|it| {
+            let list = &self.lists[it.list];
+            let is_other_band = list.is_in_table || (!has_table && list.overrides == *standard.prices);
+            !is_other_band || list.overrides == showing.prices
+        });
+        let minutes = minutes_into_day(showing);
+        let counterpart = week.rev().min_by_key(|it| it.distance(day, minutes));
+        counterpart.is_some_and(|it| self.is_cheaper(&showing.prices, &self.lists[it.list].overrides))
     }
 
     /// Returns whether a remembered band is no longer in use, while prices that the client does not know are.

@@ -11,6 +11,8 @@ use super::{OpeningContent, ScheduledShowing};
 pub(super) struct Origin {
     /// Supplies the venue, the region and the time zone.
     pub(super) last_showing: ScheduledShowing,
+    /// With their complete prices, to compare a price table with.
+    pub(super) last_week: Vec<ScheduledShowing>,
     pub(super) has_certain_prices: bool,
 }
 
@@ -35,10 +37,14 @@ impl EarlierHall {
             // The times at which seats went on sale belong to the earlier sale.
             plan.details.opens_at.clear();
             let last_showing = history.latest_first().next()?.clone();
+            let last_week = Vec::from_iter(history.last_week().map(|showing| ScheduledShowing {
+                prices: showing.prices.merged_over(&history.hall.prices),
+                ..showing.clone()
+            }));
             Some(Self {
                 plan,
                 showings: history.latest_first().map(|showing| showing.showing.clone()).collect(),
-                origin: Origin { last_showing, has_certain_prices: standard.is_certain },
+                origin: Origin { last_showing, last_week, has_certain_prices: standard.is_certain },
             })
         });
         halls.collect()

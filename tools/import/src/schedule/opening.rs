@@ -209,10 +209,11 @@ impl OpeningContent {
         for (name, plan) in &mut self.plans {
             let bands =
                 table.bands_in(plan, &histories.changed_standard(name).cloned().unwrap_or_default())?;
-            if let Some(standard) = bands.get("").filter(|_| added.contains(name)) {
+            let origin = origins.remove(name);
+            let is_guessed = origin.as_ref().is_some_and(|origin| !origin.has_certain_prices);
+            if let Some(standard) = bands.get("").filter(|_| is_guessed || added.contains(name)) {
                 set_prices(plan, standard.clone());
             }
-            let origin = origins.remove(name);
             let is_new = added.contains(name) || origin.is_some();
             halls.extend(at_venues(
                 Hall { bands, is_new, origin, ..Hall::from_plan(name, plan) },

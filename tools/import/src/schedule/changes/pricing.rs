@@ -43,7 +43,7 @@ impl Comparison<'_> {
         showing.prices = with_seat_prices(prices, &showing.prices);
         if history.is_outdated(&band, showing.day()) {
             self.warnings.add(Concern::OutdatedBand(band), showing);
-        } else if band.is_empty() && history.is_undercut_by(&showing.prices, showing.day()) {
+        } else if history.is_lowered_by(showing, &band) {
             self.warnings.add(Concern::LowerPrices, showing);
         }
     }

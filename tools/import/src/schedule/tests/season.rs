@@ -137,6 +137,15 @@ fn a_table_below_the_current_prices_applies_with_a_warning() {
 }
 
 #[test]
+fn a_table_that_lowers_only_a_band_gets_a_warning() {
+    for (price, warnings) in [(15_000, vec![LowerPrices]), (16_000, vec![]), (17_000, vec![])] {
+        let mut opening = priced(&[(11, 14_000), (13, 16_000), (14, 16_000)]);
+        opening["halls"][0]["bands"] = json!({"": won(14_000), "Weekend": won(price)});
+        assert_eq!(import_with_band("Weekend", &opening), (price, warnings));
+    }
+}
+
+#[test]
 fn a_copy_from_before_a_rise_gets_the_current_prices_or_a_warning() {
     let opening = priced(&[(1, 14_000), (2, 9_000), (10, 15_000), (11, 15_000)]);
     let programme = serde_json::from_value(opening).unwrap();
