@@ -159,6 +159,18 @@ test("a guest pays, returns in another browser, and has the ticket there", async
   await closeContexts(bankApp);
 });
 
+test("after a payment, the Back button does not lead to the order", async () => {
+  const { context, page } = await holdTwoSeats(PHONE);
+  await goToPaymentPage(page);
+  await page.click("#back");
+  await goToPaymentPage(page);
+  await page.click("[value=good]");
+  await waitForBooking(page);
+  const { entries } = await (await context.newCDPSession(page)).send("Page.getNavigationHistory");
+  assert.doesNotMatch(entries.map(({ url }) => url).join(), /\/(pay|return)\?/);
+  await closeContexts(context);
+});
+
 test("after a declined card, the visitor keeps the hold and can pay with another card", async () => {
   const { opening, context, page } = await holdTwoSeats(PHONE);
   await goToPaymentPage(page);
