@@ -16,6 +16,7 @@ export class Checkout {
   busy = false;
   #schedule;
   #hasFoundAll = false;
+  #lackedNewCode = false;
   #holdsWarnedOfExpiry = new Set();
 
   /** `page` is the seat window's controller, which renders the state and announces messages. */
@@ -139,6 +140,9 @@ export class Checkout {
 
   async findMemberTickets(isSkipped) {
     await this.holds.member.review(isSkipped);
+    const { lacksNewCode } = this.holds.member;
+    if (lacksNewCode !== this.#lackedNewCode) this.page.notice(lacksNewCode ? (words) => words.codeReplaced : null);
+    this.#lackedNewCode = lacksNewCode;
     for (const { showing } of this.holds.member.all) this.loadHall(showing);
     this.page.update();
   }

@@ -13,6 +13,8 @@ export class MemberTickets {
   #stored;
   /** By booking id. @type {Map<string, HoldRecord>} */
   #records = new Map();
+  /** The bookings whose stored code the server has reported as replaced. @type {Set<string>} */
+  #replaced = new Set();
 
   /** @param {import("../shared/session.js").Session} session @param {import("./holds.js").Holds} holds */
   constructor(session, holds) {
@@ -28,6 +30,11 @@ export class MemberTickets {
   /** Those that count towards the member's seat limit. A link can be anybody's. */
   get own() {
     return this.all.filter(({ isLink }) => !isLink);
+  }
+
+  /** Whether a ticket is missing because staff have replaced its code. */
+  get lacksNewCode() {
+    return [...this.#replaced].some((id) => !this.has(id));
   }
 
   /** @param {string} id @param {string} code */
@@ -67,6 +74,7 @@ export class MemberTickets {
           if (problem.kind !== "code-replaced" || this.#stored.get(id)?.code !== code) return;
           this.#stored.delete(id);
           this.#records.delete(id);
+          this.#replaced.add(id);
         }
       }),
     );

@@ -11,6 +11,8 @@ import { fetchMemberCodes, memberId, signIn } from "../shared/sign-in.js";
 const MAX_WAIT_MS = 3_000;
 
 const claimInAddress = () => new URLSearchParams(location.hash.slice(1)).get("claim");
+/** A claim that lasts too long gives no tickets, but is valid for joining. @param {Problem} problem */
+const isInvalidClaim = ({ kind, document }) => kind === "claim-refused" && document.reason !== "long-lived";
 
 export class Membership {
   /** The claim whose tickets have not been requested yet. @type {string | null} */
@@ -19,6 +21,8 @@ export class Membership {
   isLoading = false;
   /** Whether the server could not be asked about the claim. */
   hasFailed = false;
+  /** Whether the server has refused the latest claim, so the member's place and tickets may be missing. */
+  isRefused = false;
 
   /** Signs in or out as the page's address says. @param {string} opening */
   static async start(opening) {
@@ -26,14 +30,17 @@ export class Membership {
     const claim = claimInAddress();
     if (!claim) return new Membership(opening);
     clearFragment();
+    let isRefused = false;
     const isUsable = await signIn(opening, claim, { retryForMs: MAX_WAIT_MS }).catch((problem) => {
       if (!(problem instanceof Problem)) throw problem;
       // A join with this claim is refused too, and the page then explains that.
-      return problem.kind === "claim-refused";
+      isRefused = isInvalidClaim(problem);
+      return isRefused;
     });
     const membership = new Membership(opening);
     if (isUsable) membership.#use(claim);
     else membership.hasFailed = true;
+    membership.isRefused = isRefused;
     return membership;
   }
 
@@ -53,6 +60,7 @@ export class Membership {
 
   /** @param {string} claim */
   #use(claim) {
+    this.isRefused = false;
     this.session.useClaim(claim);
     if (memberOf(this.session.opening)) this.#claim = claim;
   }
@@ -86,6 +94,8 @@ export class Membership {
     this.isLoading = true;
     const loaded = fetchMemberCodes(this.session, claim).then(onCodes, (problem) => {
       if (!(problem instanceof Problem)) throw problem;
+      this.isRefused = isInvalidClaim(problem);
+      onChange();
     });
     await Promise.race([loaded, pause(MAX_WAIT_MS)]);
     this.isLoading = false;
@@ -95,15 +105,11 @@ export class Membership {
   /** @param {any} words @param {(() => void) | null} onSignIn Null if the page has no use for a sign-in link. */
   render(words, onSignIn) {
     const isSignedIn = Boolean(memberOf(this.session.opening));
-    this.#links.hidden = !isSignedIn && !onSignIn;
-    renderIfChanged(this.#links, [words.signIn, isSignedIn, this.#links.hidden], () =>
-      this.#links.hidden
-        ? []
-        : [
-            isSignedIn
-              ? button("sign-out", words.signOut, signOut, { class: "link" })
-              : button("sign-in", words.signIn, onSignIn, { class: "link" }),
-          ],
-    );
+    const offersSignIn = Boolean(onSignIn) && (!isSignedIn || this.isRefused);
+    this.#links.hidden = !isSignedIn && !offersSignIn;
+    renderIfChanged(this.#links, [words.signIn, isSignedIn, offersSignIn], () => [
+      ...(offersSignIn ? [button("sign-in", words.signIn, onSignIn, { class: "link" })] : []),
+      ...(isSignedIn ? [button("sign-out", words.signOut, signOut, { class: "link" })] : []),
+    ]);
   }
 }

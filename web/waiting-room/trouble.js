@@ -12,6 +12,7 @@
  * @property {boolean} areViewsDown
  * @property {boolean} areSeatsStale
  * @property {boolean} isTicketDelayed Whether a booking is confirmed, but its admission ticket cannot be loaded.
+ * @property {boolean} [isSignInRefused] Whether a refused claim has left the visitor without a place or a ticket.
  * @property {string} scene
  */
 
@@ -35,5 +36,6 @@ export function troubleNotice(symptoms) {
     if (areViewsDown) return scene === "turn" ? "canStillEnter" : "updatesDelayed";
   }
   if (lastProblem?.passing) return "busy";
+  if (symptoms.isSignInRefused) return "signInFailed";
   return areSeatsStale ? "seatsStale" : null;
 }

@@ -163,6 +163,7 @@ function renderTrouble({ name, light }) {
   const notice = troubleNotice({
     hindrance, lastProblem, heartbeat: heartbeat.outcome, areViewsDown: place.views.isDown,
     areSeatsStale: Boolean(model.status?.seats_stale) && !model.onward, isTicketDelayed: seatWindow.isTicketDelayed, scene: name,
+    isSignInRefused: membership.isRefused && !place.isLive && !refusal.kind && seatWindow.booked.length === 0,
   });
   document.body.dataset.screen = ["offline", "interrupted"].includes(notice) ? "still" : light;
   const show = model.busy || seatWindow.checkout.busy ? showNotice : setText;

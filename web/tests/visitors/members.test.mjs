@@ -133,3 +133,33 @@ test("the chosen showing survives sign-in on every visit, and signing out reache
   await waitForScene(page, "open");
   await closeContexts(context);
 });
+
+test("a member on another device is told when an expired claim or a replaced code hides their ticket", async () => {
+  const { opening, url } = await openCinema(service, { join: "claim", rejoin: true });
+  const [{ name, showing, seat, film }] = MEMBERS;
+  const home = await newContext(browser, SMALL_PHONE);
+  const page = await openPage(home, url + claimOf(name));
+  await tapTime(page, showing);
+  await holdSeat(page, seat);
+  await confirmHold(page);
+  await closeContexts(home);
+
+  const device = await newContext(browser, SMALL_PHONE);
+  const phone = await openPage(device, `${url}#claim=${service.frontend.claim(name, { expiresInS: -300 })}`);
+  await waitForText(phone, "#trouble", "Signing in did not work");
+  await phone.getByRole("button", { name: "Sign in" }).waitFor();
+  await phone.goto(url + claimOf(name));
+  await waitForText(phone, "#headline", film);
+  assert.ok(await phone.isHidden("#trouble"));
+
+  const { tickets } = await service.operate("POST", `${opening}/member-tickets`, {
+    claim: service.frontend.claim(name),
+  });
+  await service.operate("DELETE", `${opening}/bookings/${tickets[0].booking}/code`);
+  await phone.reload();
+  await phone.locator("#seat-notice", { hasText: "code was replaced" }).waitFor();
+  await phone.goto(url + claimOf(name));
+  await waitForText(phone, "#headline", film);
+  await phone.waitForSelector("#seat-notice", { state: "hidden" });
+  await closeContexts(device);
+});
