@@ -546,7 +546,7 @@ wrong-nothing = The log shows no outage that could have affected visitors, and n
 wrong-in-vain = { $visitors } entered while all seats were sold.
 wrong-outages = The sale was interrupted { $times }: the server was restarted, replaced or unreachable.
 wrong-draw-delayed = A server outage or restart may have delayed the draw by up to { $time }.
-wrong-text = The log does not show when a server stopped. Each gap runs from the last record, or from when the draw was due, to the next record. A stopped server was down no longer than that; an unreachable one may have been cut off earlier. Running deadlines were extended to at least { $grace } seconds after each restart, and for up to ten minutes while visitors were cut off.
+wrong-text = The log does not show when a server stopped. Each gap runs from the last record, or from when the draw was due, to the next record. A stopped server was down no longer than that; an unreachable one may have been cut off earlier. A jump of the server's clock also appears as a gap. Running deadlines were extended to at least { $grace } seconds after each restart, and for up to ten minutes while visitors were cut off.
 
 ## Reproducing the report
 
