@@ -1,5 +1,6 @@
 //! Isolated Redis and Postgres fixtures for each test.
 
+use sqlx::migrate::Migrate;
 use sqlx::postgres::PgPool;
 use usher_projector::checkpoints;
 use usher_projector::queue::redis::{self, RedisQueues};
@@ -88,8 +89,12 @@ impl PostgresFixture {
 
     pub(crate) async fn remove(self) {
         let drop = format!("DROP SCHEMA {} CASCADE", self.schema);
-        sqlx::query(sqlx::AssertSqlSafe(drop)).execute(&self.pool).await.unwrap();
+        // This also drops views in the shared schema `analytics`, so it must not overlap with another test's migration.
+        let mut connection = self.pool.acquire().await.unwrap().detach();
         self.pool.close().await;
+        sqlx::raw_sql("SET statement_timeout = 0").execute(&mut connection).await.unwrap();
+        Migrate::lock(&mut connection).await.unwrap();
+        sqlx::query(sqlx::AssertSqlSafe(drop)).execute(&mut connection).await.unwrap();
     }
 }
 
