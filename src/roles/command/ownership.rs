@@ -138,7 +138,8 @@ impl OwnershipTask {
         let mut had_contact = true;
         set_group_contact(&self.writers, had_contact);
         loop {
-            // Read this first and pass it on last, so that renewed contact never confirms the old assignment.
+            // Check contact with the group before reading the assignment, and tell the writers after applying it.
+            // Otherwise an instance that has just reconnected could take back a partition that it has lost.
             let has_contact = !group.is_out_of_contact();
             let assigned = participation.update(&writers, &self.readiness);
             // Wait for the other instances' versions. Until they are known, only the oldest event format is

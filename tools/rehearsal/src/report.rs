@@ -120,7 +120,7 @@ pub(super) struct RequestStats {
     pub(super) lost: BTreeMap<&'static str, u64>,
 }
 
-/// The page loads and event streams of whole visitors.
+/// Statistics on page loads and event streams, in a run with `--whole-visitors`.
 #[derive(Debug, Serialize)]
 pub(super) struct PageStats {
     /// Times from arrival until the page had its files and its hall.

@@ -148,7 +148,7 @@ impl Frames {
         self.has_diverged |= self.opened_file.as_ref().is_some_and(is_replaced);
         if let Some(bookmark) = self.bookmark {
             self.has_diverged |= match bookmark.is_in(&mut self.window) {
-                // The file shrank while it was being read, so the next call decides.
+                // The file shrank while it was being read, so check for a replacement on the next call.
                 Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => false,
                 is_there => !is_there?,
             };
