@@ -179,7 +179,7 @@ async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_3b93b69()
 #[ignore = "trial: needs the binary of release 0de062d"]
 async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_0de062d() {
     let _permit = machine::exclusive_permit().await;
-    upgrade_and_roll_back_during_a_sale(&released_binary(&["0de062d", "release"]), "0.4.0").await;
+    upgrade_and_roll_back_during_a_sale(&released_binary(&["0de062d"]), "0.4.0").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
