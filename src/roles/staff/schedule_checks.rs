@@ -122,7 +122,8 @@ async fn check_programme(
 
 fn check_size(programme: &Programme) -> Result<(), Problem> {
     if programme.is_too_large() {
-        return Err(Problem::invalid("programme", "more halls or showings than an opening can have"));
+        let reason = "more halls or showings than an opening can have, or a name of over 2,000 characters";
+        return Err(Problem::invalid("programme", reason));
     }
     Ok(())
 }

@@ -52,6 +52,8 @@ use crate::sheet::{self, BYTES_PER_MB, DecodedFile, Sheet};
 
 /// The most showings that an opening can have.
 const MAX_SHOWINGS: usize = 5_000;
+/// The longest venue or region that an opening can have.
+const MAX_TEXT_CHARS: usize = 2_000;
 /// The maximum size of a schedule file: about a kilobyte for each of `MAX_SHOWINGS`.
 const MAX_FILE_MB: usize = 5;
 const MAX_COLUMNS: usize = 100;
@@ -183,10 +185,14 @@ pub struct Programme {
 }
 
 impl Programme {
-    /// Returns whether there are more halls or showings than an opening can have. Callers reject such a programme to
-    /// bound the cost of the comparison.
+    /// Returns whether there are more halls or showings than an opening can have, or overlong names. Callers reject
+    /// such a programme to bound the cost of the comparison, whose result repeats names for every showing.
     pub fn is_too_large(&self) -> bool {
+        let venues = self.halls.iter().filter_map(|hall| hall.venue.as_deref());
+        let regions = self.showings.iter().filter_map(|showing| showing.region.as_deref());
+        let mut names = template::limits::names_in(self).chain(venues).chain(regions);
         self.halls.len().max(self.showings.len()) > MAX_SHOWINGS
+            || names.any(|name| name.chars().nth(MAX_TEXT_CHARS).is_some())
     }
 
     fn is_published(&self) -> bool {

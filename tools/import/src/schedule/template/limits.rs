@@ -34,9 +34,7 @@ pub fn checked_templates(
     now: Timestamp,
 ) -> Result<Templates, TemplateError> {
     check_time_zone(zone)?;
-    let of_showings = programme.showings.iter().flat_map(|showing| type_names(&showing.prices));
-    let mut names = programme.halls.iter().flat_map(repeated_names).chain(of_showings);
-    if let Some(name) = names.find(|name| name.chars().nth(MAX_NAME_CHARS).is_some()) {
+    if let Some(name) = names_in(programme).find(|name| name.chars().nth(MAX_NAME_CHARS).is_some()) {
         return Err(TemplateError::LongName(name.to_owned()));
     }
     let tables = Tables::new(programme, language, now);
@@ -45,6 +43,12 @@ pub fn checked_templates(
         return Err(TemplateError::TooLarge);
     }
     Ok(tables.write(zone))
+}
+
+/// Returns the names of all plans, halls, categories, bands and ticket types.
+pub(crate) fn names_in(programme: &Programme) -> impl Iterator<Item = &str> {
+    let of_showings = programme.showings.iter().flat_map(|showing| type_names(&showing.prices));
+    programme.halls.iter().flat_map(repeated_names).chain(of_showings)
 }
 
 fn repeated_names(hall: &Hall) -> impl Iterator<Item = &str> {
