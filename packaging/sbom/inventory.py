@@ -41,12 +41,17 @@ def standard_texts(licence: str, node_modules: Path) -> list[str]:
     return [json.loads((folder / f"{name}.json").read_bytes())["licenseText"] for name in names]
 
 
+def is_flattened_link(path: Path) -> bool:
+    """A crate that was published from Windows has the target of each symbolic link as that file's text."""
+    return re.fullmatch(r"\S*", read_notice(path).strip()) is not None
+
+
 def crate_url(crate: Crate) -> str:
     return f"https://crates.io/crates/{crate.name}/{crate.version}"
 
 
 def crate_component(crate: Crate, rules: Rules, node_modules: Path) -> Component:
-    names = [name for name in crate.files if NOTICE.search(name)]
+    names = [name for name in crate.files if NOTICE.search(name) and not is_flattened_link(crate.folder / name)]
     own_names = [name for name in names if NOTICE.match(name)]
     # An embedded library's component has its notices.
     notices = [read_notice(crate.folder / name) for name in (own_names if rules.libraries_in(crate) else names)]
