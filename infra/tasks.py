@@ -6,6 +6,7 @@ import time
 from collections.abc import Callable
 from typing import Any, TypeVar
 
+import boto3
 from botocore.exceptions import ClientError
 
 T = TypeVar("T")
@@ -23,10 +24,12 @@ class DeployError(Exception):
     """A deployment step failed."""
 
 
-def honour_aws_region() -> None:
+def select_region() -> None:
     """Terraform and the AWS CLI read AWS_REGION, but boto3 reads only AWS_DEFAULT_REGION."""
     if region := os.environ.get("AWS_REGION"):
         os.environ["AWS_DEFAULT_REGION"] = region
+    if not boto3.Session().region_name:
+        raise DeployError("no region is set: export AWS_REGION with the deployment's region")
 
 
 def run(ecs: Any, service: Any, definition: str, command: list[str] | None = None, timeout_s: int = TIMEOUT_S) -> None:

@@ -240,6 +240,16 @@ def test_scripts_use_the_region_from_the_aws_region_variable(command: list[str])
     assert "elsewhere has no service command" in result.stderr
 
 
+@pytest.mark.parametrize("command", [["release", "usher-prod"], ["run", "usher-prod", "command"]])
+def test_scripts_ask_for_a_missing_region(command: list[str]) -> None:
+    environment = {name: value for name, value in os.environ.items() if not name.endswith("_REGION")}
+    environment["AWS_CONFIG_FILE"] = os.devnull
+    result = subprocess.run(
+        [sys.executable, *command], cwd=INFRA, env=environment, text=True, capture_output=True, check=False
+    )
+    assert result.returncode == 1 and "export AWS_REGION" in result.stderr and "Traceback" not in result.stderr
+
+
 @pytest.mark.parametrize(("options", "settings"), [([], "old"), (["--new-settings"], "new")])
 def test_a_one_off_command_uses_the_running_services_settings_unless_new_settings_is_passed(
     options: list[str], settings: str, monkeypatch: pytest.MonkeyPatch

@@ -4,6 +4,7 @@ import json
 import logging
 import os
 import re
+import shutil
 import signal
 import subprocess
 import textwrap
@@ -79,6 +80,11 @@ class Terminal:
         [commands] = documented("README.md", "1. Create the Terraform state bucket")
         # Version 1 of the AWS CLI, the only one on PyPI, does not read AWS_REGION.
         self.run(f"set -e\nexport AWS_DEFAULT_REGION={region}\n{commands.replace(PRIMARY, region)}{then}")
+
+    def prepare_as_new_clone(self, root: str, region: str) -> None:
+        shutil.rmtree(self.workspace.path / root / ".terraform")
+        [commands] = documented("releases.md", "From a new terminal")
+        self.run(f"set -e\nexport AWS_REGION={region} ROOT=infra/{root}\n{commands}")
 
 
 def finish(process: Process, *, fails: bool = False) -> str:
@@ -163,6 +169,7 @@ def failover(terminal: Terminal) -> str:
     (terminal.workspace.path / "dr/alone.auto.tfvars").write_text("datadog = null")
     (terminal.workspace.path / "modules/kafka/main.tf").write_text(BROKERS)
     terminal.create_bucket(STANDBY, 'terraform -chdir=infra/dr init "${BACKEND[@]}"\nterraform -chdir=infra/dr apply')
+    terminal.prepare_as_new_clone("dr", STANDBY)
     return f"{documented('failover.md', 'Failover')[0].strip()} --primary-is-lost"
 
 
@@ -173,6 +180,16 @@ def assert_is_adopted(database: Any) -> None:
     assert settings["POSTGRES_ADMIN"] == database.master_user_secret.secret_arn
     assert settings["POSTGRES_HOST"] == database.address
     assert database.status == "available" and database.deletion_protection and database.backup_retention_period == 14
+
+
+def assert_rotates_only_postgres_passwords(terminal: Terminal, commands: str) -> None:
+    secrets = boto3.client("secretsmanager")
+    names = [it["Name"] for it in secrets.list_secrets()["SecretList"] if it["Name"].startswith("usher-prod/")]
+    # moto has not run the function that generates the first values.
+    for name in names:
+        secrets.put_secret_value(SecretId=name, SecretString="{}")
+    rotated = set(re.findall(r'"Name": "(.*)"', terminal.run(commands)))
+    assert rotated and rotated == {name for name in names if name.endswith("/postgres")}
 
 
 @pytest.mark.promise("it continues where it stopped")
@@ -276,7 +293,10 @@ def test_prod_and_its_standby_adopt_a_restored_database_each_time(terminal: Term
         PRIMARY, 'terraform -chdir=infra/prod init "${BACKEND[@]}"\nterraform -chdir=infra/prod apply'
     )
     terminal.create_bucket(STANDBY, *documented("standby.md", "Setting up the standby"))
-    backups, rename, restore, add_secret, adopt, replicate = documented("backups.md", "Restoring the database")
+    terminal.prepare_as_new_clone("dr", STANDBY)
+    terminal.prepare_as_new_clone("prod", PRIMARY)
+    steps = documented("backups.md", "Restoring the database")
+    backups, rename, restore, add_secret, adopt, replicate, rotate, delete_old = steps
 
     def choose_backup() -> None:
         [[source, window]] = json.loads(terminal.run(backups))
@@ -308,6 +328,9 @@ def test_prod_and_its_standby_adopt_a_restored_database_each_time(terminal: Term
     assert_is_adopted(database)
     assert_is_replicated(database)
     assert old.db_instance_identifier == "usher-prod-old" and old.status == "available"
+    assert_rotates_only_postgres_passwords(terminal, rotate)
+    terminal.run(delete_old)
+    assert old.status == "deleting" and database.status == "available"
 
     # Later, somebody deletes the database.
     terminal.shell = "bash"
