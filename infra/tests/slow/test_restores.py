@@ -69,7 +69,9 @@ class Terminal:
     def start(self, commands: str) -> Process:
         log = self.logs / f"{len(list(self.logs.iterdir())):02}.log"
         options = {"cwd": self.workspace.path.parent, "env": self.environment, "stdin": subprocess.DEVNULL}
-        process = Process(self.cleanup, log, [self.shell, "-c", commands], start_new_session=True, **options)
+        # Under nohup or in the background, the shell would inherit that SIGHUP and SIGINT are ignored.
+        shell = ["env", "--default-signal", self.shell, "-c", commands]
+        process = Process(self.cleanup, log, shell, start_new_session=True, **options)
         self.cleanup.callback(lambda: kill_tree(process.child.pid) if process.child.poll() is None else None)
         return process
 
