@@ -5565,7 +5565,7 @@ export interface components {
              * @example /showings/hall-1-0302-1900
              */
             path: string;
-            /** @description The name of the new hall's plan that you must send as the body. */
+            /** @description If set, the request adds a hall: send the plan with this name as its body. */
             plan?: string | null;
             /**
              * Format: int32

@@ -15,7 +15,7 @@ use super::draw_lists::TICKETS_PER_CHUNK;
 use super::{RedisQueues, store_error, unexpected_response};
 use crate::store::StoreError;
 
-/// A reader indexes a list of up to this many tickets itself, which takes milliseconds.
+/// Draws of up to this many tickets get no stored index, because a reader builds one in milliseconds.
 const MAX_UNINDEXED_TICKETS: usize = TICKETS_PER_CHUNK;
 /// How often to look for draws to index.
 const INDEX_INTERVAL: Duration = Duration::from_secs(1);

@@ -43,7 +43,7 @@ pub struct PlannedRequest {
     #[serde(skip_serializing_if = "Value::is_null")]
     #[schema(value_type = Object, required = false)]
     pub body: Value,
-    /// The name of the new hall's plan that you must send as the body.
+    /// If set, the request adds a hall: send the plan with this name as its body.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub plan: Option<String>,
 }
