@@ -14,6 +14,7 @@ mod deprecated;
 mod film;
 mod groups;
 mod keys;
+mod limits;
 mod opening;
 mod takings;
 mod tenure_records;
@@ -42,6 +43,7 @@ pub mod time;
 pub mod internal {
     pub use crate::calendar::{BusinessDay, business_day, business_day_at, local_time, showing_end};
     pub use crate::film::{FilmNames, film_key, film_spelling};
+    pub use crate::limits::{MAX_SHOWINGS, MAX_TEXT_CHARS};
     pub use crate::takings::{BookingPayment, PaymentPlace, TakingsPart};
     pub use crate::till::{SaleFacts, ShowingPayment, Till, TillLine, Venue};
     pub use crate::time::steady::SteadyClock;

@@ -9,6 +9,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde::Deserialize;
 use tokio::sync::Mutex;
+use usher_events::internal::MAX_TEXT_CHARS;
 use usher_events::time::Timestamp;
 use usher_http::auth::{Keys, Right};
 use usher_http::body::{LARGE_LIMIT_BYTES, Query};
@@ -122,7 +123,9 @@ async fn check_programme(
 
 fn check_size(programme: &Programme) -> Result<(), Problem> {
     if programme.is_too_large() {
-        let reason = "more halls or showings than an opening can have, or a name of over 2,000 characters";
+        let reason = format!(
+            "more halls or showings than an opening can have, or a name of over {MAX_TEXT_CHARS} characters"
+        );
         return Err(Problem::invalid("programme", reason));
     }
     Ok(())

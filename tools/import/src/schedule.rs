@@ -30,7 +30,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 
 use serde::{Deserialize, Serialize};
-use usher_events::internal::business_day_at;
+use usher_events::internal::{MAX_SHOWINGS, MAX_TEXT_CHARS, business_day_at};
 use usher_events::plan::Titles;
 use usher_events::prices::Prices;
 use usher_events::time::{Timestamp, rfc3339};
@@ -50,10 +50,6 @@ use crate::cause::Cause;
 use crate::files::{ImportError, InputFile, MAX_ERRORS, MappingCandidate, MappingField};
 use crate::sheet::{self, BYTES_PER_MB, DecodedFile, Sheet};
 
-/// The most showings that an opening can have.
-const MAX_SHOWINGS: usize = 5_000;
-/// The longest venue or region that an opening can have.
-const MAX_TEXT_CHARS: usize = 2_000;
 /// The maximum size of a schedule file: about a kilobyte for each of `MAX_SHOWINGS`.
 const MAX_FILE_MB: usize = 5;
 const MAX_COLUMNS: usize = 100;

@@ -3,6 +3,7 @@
 use garde::Validate;
 use jiff::tz::TimeZone;
 use usher_events::event::Beacon;
+use usher_events::internal::{MAX_SHOWINGS, MAX_TEXT_CHARS};
 use usher_events::plan::{Plan, Showing, Titles};
 use usher_events::policy::{Join, Policy};
 use usher_events::text;
@@ -10,8 +11,6 @@ use usher_events::time::Timestamp;
 
 use crate::{Refusal, quicknet};
 
-/// The maximum showings per opening, enough for a blockbuster's first week in a cinema chain.
-const MAX_SHOWINGS: usize = 5_000;
 /// The maximum plans per opening. Every showing may have its own hall.
 const MAX_PLANS: usize = MAX_SHOWINGS;
 /// The maximum seats across an opening's plans, enough for 150 cinemas with eight halls each.
@@ -21,8 +20,6 @@ const MAX_TOTAL_PLAN_SEATS: usize = 500_000;
 const MAX_TOTAL_SHOWING_SEATS: usize = 10_000_000;
 /// The maximum number of translations of a title.
 const MAX_LANGUAGES: usize = 20;
-/// The longest title or message, in characters.
-const MAX_TEXT_CHARS: usize = 2_000;
 
 pub(crate) fn check_text(field: &str, text: &str) -> Result<(), Refusal> {
     if text.trim().is_empty() {
