@@ -9,12 +9,11 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde::Deserialize;
 use tokio::sync::Mutex;
-use usher_events::internal::MAX_TEXT_CHARS;
 use usher_events::time::Timestamp;
 use usher_http::auth::{Keys, Right};
 use usher_http::body::{LARGE_LIMIT_BYTES, Query};
 use usher_http::problem::Problem;
-use usher_import::internal::{ProgrammeCheck, TemplateError, checked_templates};
+use usher_import::internal::{ProgrammeCheck, TemplateError, check_programme_size, checked_templates};
 use usher_import::schedule::{
     OptionsAndAnswers, Programme, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates,
 };
@@ -115,20 +114,14 @@ async fn check_programme(
     let checking = tokio::task::spawn_blocking(move || {
         let _check_guard = check_guard;
         let check = ProgrammeCheck::new(&programme, showings)
-            .ok_or_else(|| Problem::invalid("showings", "more showings than an opening can have"))?;
+            .map_err(|error| Problem::invalid("showings", error.to_string()))?;
         Ok(Json(check).into_response())
     });
     checking.await.map_err(Problem::internal)?
 }
 
 fn check_size(programme: &Programme) -> Result<(), Problem> {
-    if programme.is_too_large() {
-        let reason = format!(
-            "more halls or showings than an opening can have, or a name of over {MAX_TEXT_CHARS} characters"
-        );
-        return Err(Problem::invalid("programme", reason));
-    }
-    Ok(())
+    check_programme_size(programme).map_err(|error| Problem::invalid("programme", error.to_string()))
 }
 
 /// The opening to write as tables.

@@ -27,6 +27,7 @@ pub mod internal {
     pub use crate::schedule::other_openings::OtherOpening;
     pub use crate::schedule::programme_check::ProgrammeCheck;
     pub use crate::schedule::requests::{PlannedRequest, RequestMethod};
+    pub use crate::schedule::size::{SizeError, check_programme_size};
     pub use crate::schedule::template::limits::{TemplateError, check_time_zone, checked_templates};
 }
 

@@ -21,6 +21,7 @@ mod preview;
 pub(crate) mod programme_check;
 pub(crate) mod requests;
 mod rows;
+pub(crate) mod size;
 mod skipped;
 pub(crate) mod template;
 mod times;
@@ -30,7 +31,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 
 use serde::{Deserialize, Serialize};
-use usher_events::internal::{MAX_SHOWINGS, MAX_TEXT_CHARS, business_day_at};
+use usher_events::internal::{MAX_SHOWINGS, business_day_at};
 use usher_events::plan::Titles;
 use usher_events::prices::Prices;
 use usher_events::time::{Timestamp, rfc3339};
@@ -181,14 +182,9 @@ pub struct Programme {
 }
 
 impl Programme {
-    /// Returns whether there are more halls or showings than an opening can have, or overlong names. Callers reject
-    /// such a programme to bound the cost of the comparison, whose result repeats names for every showing.
+    /// Returns whether there are more halls or showings than an opening can have, or overlong names.
     pub fn is_too_large(&self) -> bool {
-        let venues = self.halls.iter().filter_map(|hall| hall.venue.as_deref());
-        let regions = self.showings.iter().filter_map(|showing| showing.region.as_deref());
-        let mut names = template::limits::names_in(self).chain(venues).chain(regions);
-        self.halls.len().max(self.showings.len()) > MAX_SHOWINGS
-            || names.any(|name| name.chars().nth(MAX_TEXT_CHARS).is_some())
+        size::check_programme_size(self).is_err()
     }
 
     fn is_published(&self) -> bool {

@@ -15,6 +15,7 @@ use super::current_prices::PriceHistories;
 use super::halls::{BandNames, Halls, Location, Room};
 use super::names::{hall_key, name_key, shortened, tidy, unique_id};
 use super::rows::Entry;
+use super::size::{MAX_SHOWINGS_MB, ResultSize};
 use super::times::{LocalTimes, named_zone, wall_clock};
 use super::warnings::Warnings;
 use super::{
@@ -97,8 +98,13 @@ impl<'a> Comparison<'a> {
             && (self.programme.halls.iter().any(|hall| !hall.prices.is_empty())
                 || self.programme.showings.iter().any(|showing| !showing.prices.is_empty()));
         let mut lines = Vec::new();
+        let mut size = ResultSize::default();
         for (row, found) in rows.iter().zip(matches) {
             let line = self.line(row, found.map(|at| &self.programme.showings[at]), now);
+            if size.add(&line).is_err() {
+                let error = ImportError::new(Cause::ShowingsTooLarge, &[&MAX_SHOWINGS_MB]);
+                return ScheduleCheck { faults: vec![error], ..ScheduleCheck::default() };
+            }
             let is_repriced = line.change == Change::New || line.fields.contains(&"prices");
             if let Some(hall) = self.halls.with_plan(&line.showing.plan)
                 && is_on_sale_with_prices

@@ -51,9 +51,9 @@ pub(super) fn hall_slug(venue: Option<&str>, name: &str) -> String {
     shortened(&words.join("-")).to_owned()
 }
 
-/// Shortens an id, which is ASCII, so that a suffix fits.
+/// Shortens an id so that a suffix fits. The id has not been validated yet, so it may not be ASCII.
 pub(super) fn shortened(id: &str) -> &str {
-    id[..id.len().min(MAX_SLUG_CHARS)].trim_end_matches('-')
+    id[..id.floor_char_boundary(MAX_SLUG_CHARS)].trim_end_matches('-')
 }
 
 /// Returns `preferred`, with a numeric suffix if it is already in `taken`, and adds the result to `taken`.

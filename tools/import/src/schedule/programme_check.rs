@@ -8,6 +8,7 @@ use usher_events::prices::Prices;
 
 use super::current_prices::{PriceHistories, PriceHistory};
 use super::requests::{self, PlannedRequest};
+use super::size::{ResultSize, SizeError};
 use super::warnings::{Concern, Warning, Warnings};
 use super::{MAX_SHOWINGS, Programme, ScheduledShowing};
 
@@ -42,14 +43,14 @@ pub struct ProgrammeCheck {
 }
 
 impl ProgrammeCheck {
-    /// Returns `None` if there are more showings than an opening can have.
-    pub fn new(programme: &Programme, mut showings: Vec<ScheduledShowing>) -> Option<Self> {
+    pub fn new(programme: &Programme, mut showings: Vec<ScheduledShowing>) -> Result<Self, SizeError> {
         if showings.len() > MAX_SHOWINGS {
-            return None;
+            return Err(SizeError::TooMany);
         }
         let histories = PriceHistories::new(programme);
         let mut warnings = Warnings::new(programme);
         let mut requests = Vec::new();
+        let mut size = ResultSize::default();
         if programme.is_published() {
             for showing in &mut showings {
                 if let Some(concern) =
@@ -57,12 +58,13 @@ impl ProgrammeCheck {
                 {
                     warnings.add(concern, showing);
                 }
+                size.add(showing)?;
             }
             requests = requests::for_new_showings(&Vec::from_iter(&showings), programme);
         }
         warnings.check_sale_end(showings.iter());
         warnings.check_other_openings(showings.iter());
-        Some(Self { warnings: warnings.finish(), requests, halls: hall_prices(&histories) })
+        Ok(Self { warnings: warnings.finish(), requests, halls: hall_prices(&histories, &mut size)? })
     }
 }
 
@@ -80,19 +82,21 @@ fn update_prices(showing: &mut ScheduledShowing, history: &PriceHistory<'_>) -> 
     (!may_be_band && history.is_undercut_by(&showing.prices, day)).then_some(Concern::LowerPrices)
 }
 
-fn hall_prices(histories: &PriceHistories<'_>) -> Vec<HallPrices> {
+fn hall_prices(histories: &PriceHistories<'_>, size: &mut ResultSize) -> Result<Vec<HallPrices>, SizeError> {
     let current = HashSet::<_>::from_iter(histories.current().map(|it| (&it.hall.plan, &it.hall.venue)));
-    Vec::from_iter(histories.all().map(|history| {
+    Result::from_iter(histories.all().map(|history| {
         let hall = history.hall;
         let standard = history.latest_standard();
         let outdated = hall.remembered_bands.iter().filter(|band| history.is_outdated(band, Date::MAX));
-        HallPrices {
+        let prices = HallPrices {
             plan: hall.plan.clone(),
             venue: hall.venue.clone(),
             is_current: current.contains(&(&hall.plan, &hall.venue)),
             prices: standard.prices.clone(),
             is_certain: standard.is_certain,
             outdated_bands: outdated.cloned().collect(),
-        }
+        };
+        size.add(&prices)?;
+        Ok(prices)
     }))
 }

@@ -1,6 +1,7 @@
 mod corrections;
 mod layouts;
 mod season;
+mod size;
 
 use serde_json::{Value, json};
 

@@ -146,22 +146,6 @@ fn templates_refuse_an_unknown_time_zone_long_names_and_huge_tables() {
 }
 
 #[test]
-fn a_name_that_every_new_showing_would_repeat_is_at_most_as_long_as_an_openings_text() {
-    for pointer in ["/halls/0/plan", "/halls/0/venue", "/halls/0/categories/0", "/showings/0/region"] {
-        let is_too_large = |length: usize| {
-            let mut programme = json!({
-                "halls": [{"plan": "a", "name": "A", "venue": "Yongsan", "categories": ["Prime"]}],
-                "showings": [showing("first", "Old", 1, "02 19:00")],
-            });
-            programme["showings"][0]["region"] = "Seoul".into();
-            *programme.pointer_mut(pointer).unwrap() = "관".repeat(length).into();
-            serde_json::from_value::<Programme>(programme).unwrap().is_too_large()
-        };
-        assert_eq!([2_000, 2_001].map(is_too_large), [false, true], "{pointer}");
-    }
-}
-
-#[test]
 fn a_showing_that_has_started_is_never_removed() {
     let mut started = showing("started", "Old", 1, "02 19:00");
     (started["starts_at"], started["ends_at"]) = ("2026-12-31T23:00:00Z".into(), Value::Null);

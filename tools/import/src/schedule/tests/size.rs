@@ -1,0 +1,60 @@
+//! Tests of the limits on names, and on the size of a check's result.
+
+use super::corrections::showing;
+use super::*;
+use crate::schedule::programme_check::ProgrammeCheck;
+use crate::schedule::size::SizeError;
+
+#[test]
+fn a_name_that_every_new_showing_would_repeat_is_at_most_as_long_as_an_openings_text() {
+    for pointer in ["/halls/0/plan", "/halls/0/venue", "/halls/0/categories/0", "/showings/0/region"] {
+        let is_too_large = |length: usize| {
+            let mut programme = json!({
+                "halls": [{"plan": "a", "name": "A", "venue": "Yongsan", "categories": ["Prime"]}],
+                "showings": [showing("first", "Old", 1, "02 19:00")],
+            });
+            programme["showings"][0]["region"] = "Seoul".into();
+            *programme.pointer_mut(pointer).unwrap() = "관".repeat(length).into();
+            serde_json::from_value::<Programme>(programme).unwrap().is_too_large()
+        };
+        assert_eq!([2_000, 2_001].map(is_too_large), [false, true], "{pointer}");
+    }
+}
+
+/// An opening whose first hall has standard prices of a little over 2 MB.
+fn with_huge_prices() -> Value {
+    let mut prices = won(15_000);
+    prices["ticket_types"] = json!([{"name": "Adult", "titles": {"ko": "a".repeat(2 * BYTES_PER_MB)}}]);
+    let mut opening = published(json!([showing("first", "Dune", 1, "01 19:00")]));
+    opening["showings"][0]["prices"] = prices.clone();
+    opening["halls"][0]["bands"] = json!({"": prices});
+    opening
+}
+
+#[test]
+fn a_file_is_refused_once_its_showings_repeat_more_than_30_mb() {
+    let causes = |count| {
+        let days = (10..).take(count).map(|day| format!("Dune,1,2027-03-{day},19:00,21:00\n"));
+        let faults = check(&rows(&String::from_iter(days)), &with_huge_prices()).faults;
+        Vec::from_iter(faults.iter().map(|fault| fault.cause))
+    };
+    assert_eq!([14, 15].map(causes), [vec![], vec![Cause::ShowingsTooLarge]]);
+}
+
+#[test]
+fn copies_are_refused_once_they_repeat_more_than_30_mb() {
+    let programme = serde_json::from_value(with_huge_prices()).unwrap();
+    let error = |count| {
+        let mut copy = showing("copy", "Dune", 1, "10 19:00");
+        copy["band"] = "".into();
+        ProgrammeCheck::new(&programme, vec![serde_json::from_value(copy).unwrap(); count]).err()
+    };
+    assert_eq!([2, 15].map(error), [None, Some(SizeError::TooLarge)]);
+}
+
+#[test]
+fn a_long_plan_name_is_shortened_between_characters() {
+    let opening = json!({"halls": [{"plan": "가".repeat(14), "name": "Hall 1"}]});
+    let check = check(&rows("Dune,1,2027-03-10,19:00,21:00"), &opening);
+    assert_eq!(check.showings[0].showing.showing, format!("{}-0310-1900", "가".repeat(13)));
+}
