@@ -137,7 +137,8 @@ impl Fixture {
             let is_reached = || self.namespace.query_number(query).cast_unsigned() == expected;
             DEFAULT_WAIT.every_ms(250).until_blocking(what, is_reached);
         };
-        let positions = "SELECT CASE WHEN count(*) = 5 THEN min(position) ELSE 0 END FROM places";
+        // Each projection adds its row with its first batch, long before any of them reaches the end.
+        let positions = "SELECT coalesce(min(position), 0) FROM places";
         let elapsed_s = seconds(|| wait_for("the views to catch up", positions, end));
         let summaries = "SELECT coalesce(sum(cardinality(openings)), 0) FROM queue_summaries";
         wait_for("the closed openings to be archived", summaries, closed.into());
