@@ -171,7 +171,6 @@ causes! {
         NotASchedule => "no showings were found: expected a row for each under the headings Film, Hall, Date and Start",
         UnsupportedLayout => "the times under `{}` cannot be assigned to a day, a hall and a start",
         TooManyShowings => "this makes {} showings, but an opening has at most {}: put the rest into another one",
-        ShowingsTooLarge => "the showings are larger than {} MB with their names and prices: import fewer at once",
         MissingScheduleColumn => "no column is headed as each showing's {}",
         UnknownScheduleColumn => "column `{}`, with `{}`, may change what is sold: say what it is, or ignore it",
         EmptyScheduleCell => "the cell under `{}` is empty: fill it, or confirm that empty cells repeat the one above",

@@ -15,7 +15,7 @@ use super::current_prices::PriceHistories;
 use super::halls::{BandNames, Halls, Location, Room};
 use super::names::{hall_key, name_key, shortened, tidy, unique_id};
 use super::rows::Entry;
-use super::size::{MAX_SHOWINGS_MB, ResultSize};
+use super::size::ResultSize;
 use super::times::{LocalTimes, named_zone, wall_clock};
 use super::warnings::Warnings;
 use super::{
@@ -101,8 +101,10 @@ impl<'a> Comparison<'a> {
         let mut size = ResultSize::default();
         for (row, found) in rows.iter().zip(matches) {
             let line = self.line(row, found.map(|at| &self.programme.showings[at]), now);
-            if size.add(&line).is_err() {
-                let error = ImportError::new(Cause::ShowingsTooLarge, &[&MAX_SHOWINGS_MB]);
+            if let Err(reason) = size.add(&line) {
+                // Released clients accept no new cause. With this one, they say how many showings fit.
+                let mut error = ImportError::new(Cause::TooManyShowings, &[&rows.len(), &lines.len()]);
+                error.problem = reason.to_string();
                 return ScheduleCheck { faults: vec![error], ..ScheduleCheck::default() };
             }
             let is_repriced = line.change == Change::New || line.fields.contains(&"prices");

@@ -9,7 +9,7 @@ use super::template::limits::names_in;
 use crate::sheet::BYTES_PER_MB;
 
 /// Allows about 6 kB of names and prices for each of `MAX_SHOWINGS`.
-pub(super) const MAX_SHOWINGS_MB: usize = 30;
+const MAX_SHOWINGS_MB: usize = 30;
 
 /// Why a programme is too large to check.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
@@ -18,7 +18,7 @@ pub enum SizeError {
     TooMany,
     #[error("longer than {MAX_TEXT_CHARS} characters: shorten the name that starts with `{0:.20}`")]
     LongName(String),
-    #[error("larger than {MAX_SHOWINGS_MB} MB with their names and prices: check fewer at once")]
+    #[error("the showings exceed {MAX_SHOWINGS_MB} MB with their names and prices: add fewer at once")]
     TooLarge,
 }
 
