@@ -26,7 +26,7 @@ pub struct Appended {
 /// Log readers skip it.
 pub const AUXILIARY_PARTITION: Partition = Partition::MAX;
 
-/// Why the next append cannot be read from a log file.
+/// Why the next batch of records cannot be read from a log file.
 #[derive(Debug, thiserror::Error)]
 pub enum FramesError {
     /// The file cannot be read.

@@ -102,7 +102,7 @@ impl<'a> Comparison<'a> {
         for (row, found) in rows.iter().zip(matches) {
             let line = self.line(row, found.map(|at| &self.programme.showings[at]), now);
             if let Err(reason) = size.add(&line) {
-                // Released clients accept no new cause. With this one, they say how many showings fit.
+                // Released clients reject unknown causes, so reuse this one. Its limit is the number of rows that fit.
                 let mut error = ImportError::new(Cause::TooManyShowings, &[&rows.len(), &lines.len()]);
                 error.problem = reason.to_string();
                 return ScheduleCheck { faults: vec![error], ..ScheduleCheck::default() };
