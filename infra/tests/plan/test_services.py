@@ -102,7 +102,7 @@ def test_containers_are_unprivileged_pinned_and_fit_fargate(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", ["prod", "dr"])
-@pytest.mark.promise("Each `command` task has 50 GiB of disk", "a third of a `command` instance's core")
+@pytest.mark.promise("Each `command` task has 50 GiB of disk", "a quarter of a `command` instance's core")
 def test_production_tasks_are_large_enough_and_their_logs_are_kept_for_a_year(name: str) -> None:
     definitions = root(name).by("family", "aws_ecs_task_definition")
     for role, (cpu, memory) in {"command": (1024, 4096), "query": (512, 2048), "projector": (1024, 2048)}.items():
