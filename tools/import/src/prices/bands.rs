@@ -87,15 +87,23 @@ pub(super) fn split_headings(columns: &[&Column<'_>]) -> Option<Vec<PriceHeading
 }
 
 /// Returns, for each of `bands`, whether its prices are the standard prices. That is always true of the unnamed band.
-pub(super) fn find_standard(bands: &[String], chosen: Option<&str>) -> Result<Vec<bool>, ImportError> {
-    let chosen = chosen.map(|name| index_of_name(bands, name));
-    let is_match = |(at, name): (usize, &String)| match chosen {
-        Some(chosen) => chosen == Some(at) || name.is_empty(),
-        None => is_standard(name),
+/// `is_valid` says whether the table can be read with such a result.
+pub(super) fn find_standard(
+    bands: &[String],
+    chosen: Option<&str>,
+    is_valid: impl Fn(&[bool]) -> bool,
+) -> Result<Vec<bool>, ImportError> {
+    let with_choice = |chosen: &str| {
+        let chosen = index_of_name(bands, chosen);
+        Vec::from_iter(bands.iter().enumerate().map(|(at, name)| chosen == Some(at) || name.is_empty()))
     };
-    let standard = Vec::from_iter(bands.iter().enumerate().map(is_match));
-    if standard.contains(&true) {
-        return Ok(standard);
+    let standard = chosen.map_or_else(|| bands.iter().map(|name| is_standard(name)).collect(), with_choice);
+    let named = || bands.iter().filter(|name| !name.is_empty());
+    let is_unknown = chosen.is_some_and(|name| !is_standard(name) && index_of_name(bands, name).is_none());
+    // A script may pass one name with every table, so an unknown name is an error only if the table leaves a choice.
+    let may_be_mistyped = is_unknown && named().any(|name| is_valid(&with_choice(name)));
+    if may_be_mistyped || !standard.contains(&true) {
+        return Err(choice_error(Cause::WhichStandardBand, MappingField::StandardBand, named()));
     }
-    Err(choice_error(Cause::WhichStandardBand, MappingField::StandardBand, bands.iter()))
+    Ok(standard)
 }

@@ -317,8 +317,10 @@ impl PriceCells<'_> {
             let default = default_type::choose(reader, &self.ticket_types, self.is_first_type_dearest());
             self.make_default(default.map_err(|error| vec![error])?);
         }
-        let is_standard = bands::find_standard(&self.bands, reader.mapping.standard_band.as_deref())
-            .map_err(|error| vec![error])?;
+        let is_valid = |is_standard: &[bool]| self.lines_in(is_standard, None).is_ok();
+        let is_standard =
+            bands::find_standard(&self.bands, reader.mapping.standard_band.as_deref(), is_valid)
+                .map_err(|error| vec![error])?;
         *standard_lines = self.lines_in(&is_standard, None)?;
         // Leave out the standard band if it has a name such as `Standard`, because the schedule import already takes
         // that name to mean the plan's own prices.

@@ -117,6 +117,23 @@ fn the_user_must_choose_the_standard_band_if_no_band_is_named_standard() {
 }
 
 #[test]
+fn a_mistyped_standard_band_is_asked_for_again_although_some_rows_have_no_band() {
+    let table = "Category,Day,Price\nStandard,,9\nR석,Weekend,15\nR석,Weekday,13";
+    let faults = import(table, "--standard-band Wekday").faults;
+    assert_eq!(Vec::from_iter(faults.iter().map(|fault| fault.cause)), [Cause::WhichStandardBand]);
+    assert_eq!(Vec::from_iter(faults[0].candidates.iter().map(|it| &it.value)), ["Weekend", "Weekday"]);
+    assert_eq!(band_prices(table, "--standard-band Weekday"), "plan 13, Weekday 13, Weekend 15");
+    assert_eq!(summary(table, "--standard-band regular"), "Standard 9");
+}
+
+#[test]
+fn an_unknown_standard_band_is_ignored_if_only_the_rows_without_a_band_can_be_standard() {
+    let table = "Category,Day,Price\nR석,,13\nR석,Weekend,15";
+    assert_eq!(band_prices(table, "--standard-band Weekday"), "plan 13, Weekend 15");
+    assert_eq!(band_prices("Category,Price\nR석,13", "--standard-band Weekday"), "plan 13");
+}
+
+#[test]
 fn row_and_seat_columns_match_seats_and_never_categories_with_the_same_name() {
     for table in ["Row,Seat,Price\nC,1,5\nc,2,6", "구역,열,번호,가격\nStalls,C열,1번,5\nStalls,C,2,6"]
     {
