@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use usher_events::plan::{Category, Plan};
 use usher_events::prices::Prices;
 
+use super::size::check_name_lengths;
 use super::{Hall, ScheduleError, ScheduleOptions, preview};
 use crate::CheckError;
 use crate::files::ImportResult;
@@ -61,6 +62,8 @@ pub(super) fn read_hall<'a>(
     mapping.hall.hall_name = mapping.hall.hall_name.or(stem);
     let mut result = ImportResult::with_mapping(read_file(file)?, None, &PriceHints::default(), &mapping);
     let mut plan = valid_plan(&mut result, file)?;
+    check_name_lengths([name.unwrap_or(&plan.seating.name)])
+        .map_err(|error| ScheduleError::Invalid(format!("--hall: {error}")))?;
     let Some(name) = name else { return Ok((None, plan)) };
     let (venue, name) = name.split_once('/').map_or((None, name), |(venue, name)| (Some(venue), name));
     name.clone_into(&mut plan.seating.name);

@@ -29,8 +29,11 @@ pub fn check_programme_size(programme: &Programme) -> Result<(), SizeError> {
     }
     let venues = programme.halls.iter().filter_map(|hall| hall.venue.as_deref());
     let regions = programme.showings.iter().filter_map(|showing| showing.region.as_deref());
-    let mut names = names_in(programme).chain(venues).chain(regions);
-    let long_name = names.find(|name| name.chars().nth(MAX_TEXT_CHARS).is_some());
+    check_name_lengths(names_in(programme).chain(venues).chain(regions))
+}
+
+pub(super) fn check_name_lengths<'a>(names: impl IntoIterator<Item = &'a str>) -> Result<(), SizeError> {
+    let long_name = names.into_iter().find(|name| name.chars().nth(MAX_TEXT_CHARS).is_some());
     long_name.map_or(Ok(()), |name| Err(SizeError::LongName(name.to_owned())))
 }
 

@@ -58,3 +58,12 @@ fn a_long_plan_name_is_shortened_between_characters() {
     let check = check(&rows("Dune,1,2027-03-10,19:00,21:00"), &opening);
     assert_eq!(check.showings[0].showing.showing, format!("{}-0310-1900", "가".repeat(13)));
 }
+
+#[test]
+fn the_command_line_refuses_a_hall_name_that_schedule_checks_would_refuse() {
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/samples/hall.csv");
+    let error =
+        |length| inputs::read_hall(&format!("{}={file}", "관".repeat(length)), &Default::default()).err();
+    assert!(error(2_000).is_none());
+    assert!(error(2_001).unwrap().to_string().contains("--hall: longer than 2000 characters"));
+}
