@@ -202,7 +202,7 @@ causes! {
         UnknownHall => "the opening has no hall `{}`: add it, or use one of {}",
         AmbiguousHall => "several halls are called `{}`: add a `Venue` column, or name the plan: {}",
         UnpricedBand => "the band `{}` has no prices. The bands with prices are: {}",
-        UnpricedHall => "`{}` has seats without a price",
+        UnpricedHall => "`{}` has seats without a price: {}",
         ShowingTwice => "line {} has the same hall and start: remove or correct one",
         Overlap => "this showing overlaps the one in line {}, in the same hall",
         OverlapWithExisting => "this showing overlaps `{}` at {}, which is not in the file: remove or move that, or skip \

@@ -3,7 +3,8 @@
 
 import { bandFieldset } from "../prices/band-editor.js";
 import { button, field, form, html } from "../widgets/markup.js";
-import { bandNamed, nameKey } from "../prices/price-sheets.js";
+import { bandKey } from "../prices/band-names.js";
+import { bandNamed } from "../prices/price-sheets.js";
 import { minutesIntoDay, weekdayName, weekdayOf } from "../schedule/programme-days.js";
 import { businessDay } from "../../shared/venue-calendar.js";
 import { messages } from "./messages/programme.messages.js";
@@ -57,8 +58,8 @@ function showingSelector(showings, onSelect) {
 export function bandsEditor({ again: rerender }, sheet, categories, showings) {
   for (const name of new Set(showings.flatMap(({ band }) => band || []))) bandNamed(sheet, name);
   const fieldsets = (sheet.bands ?? []).map((band) => {
-    const key = nameKey(band.name);
-    const assigned = showings.filter((showing) => showing.band && nameKey(showing.band) === key);
+    const key = bandKey(band.name);
+    const assigned = showings.filter((showing) => showing.band && bandKey(showing.band) === key);
     const assign = (/** @type {DraftShowing[]} */ selected, /** @type {string} */ name) => {
       for (const showing of selected) showing.band = name;
       rerender();
@@ -82,7 +83,7 @@ export function bandsEditor({ again: rerender }, sheet, categories, showings) {
   });
   const name = html("input", { name: "band-name", required: true, maxlength: MAX_BAND_NAME_LENGTH, size: 12 });
   const add = () => {
-    if (nameKey(name.value)) bandNamed(sheet, name.value.trim());
+    if (bandKey(name.value)) bandNamed(sheet, name.value.trim());
     rerender();
   };
   return [

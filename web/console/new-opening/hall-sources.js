@@ -14,7 +14,7 @@ import { blankLayout } from "../plans/hall-layout.js";
 import { groupBy } from "../widgets/group-by.js";
 import { button, field, html } from "../widgets/markup.js";
 import { localizedTitle } from "../localization/localization.js";
-import { nameKey, sharePrices, sheetOf } from "../prices/price-sheets.js";
+import { sharePrices, sheetOf } from "../prices/price-sheets.js";
 import { showingPlace } from "../../shared/showing-name.js";
 import { messages } from "./messages/programme.messages.js";
 import { units } from "../localization/messages/units.messages.js";
@@ -28,6 +28,14 @@ import { units } from "../localization/messages/units.messages.js";
 
 /** @param {DraftHall} hall */
 export const lacksLayout = ({ plan, layout, source }) => !plan && !layout && !source;
+
+/** The form in which names of halls and venues are compared: without case, spaces and punctuation.
+ * @param {string} name */
+const nameKey = (name) =>
+  name
+    .normalize("NFKC")
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}+]/gu, "");
 
 /** Normalises a hall's name as the schedule import does, so that `Hall 1`, `screen-01` and `1` are equal.
  * @param {string} name */

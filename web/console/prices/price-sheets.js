@@ -2,6 +2,7 @@
 // A price sheet holds the prices of one or several halls as staff type them: the standard prices, and named bands such
 // as "morning". The API has no bands; a showing gets its band's prices as overrides.
 
+import { bandKey } from "./band-names.js";
 import { amountTexts, parsePrice, parsePrices } from "./amounts.js";
 import { ticketTypesOf, editableTypes } from "./ticket-types.js";
 import { messages } from "./messages/prices.messages.js";
@@ -29,14 +30,6 @@ import { messages } from "./messages/prices.messages.js";
  * @property {string[]} [ignoredPriceColumns] The headings of the columns that it skipped
  */
 
-/** The form in which names of bands and halls are compared: without case, spaces and punctuation.
- * @param {string} name */
-export const nameKey = (name) =>
-  name
-    .normalize("NFKC")
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N}+]/gu, "");
-
 /** The sheet that prices a draft's hall. @param {PriceSheet & {shared?: PriceSheet}} hall @returns {PriceSheet} */
 export const sheetOf = (hall) => hall.shared ?? hall;
 
@@ -51,7 +44,7 @@ export function sharePrices(source, halls) {
 }
 
 /** @param {PriceSheet} sheet @param {string} name */
-export const findBand = ({ bands = [] }, name) => bands.find((band) => nameKey(band.name) === nameKey(name));
+export const findBand = ({ bands = [] }, name) => bands.find((band) => bandKey(band.name) === bandKey(name));
 
 /** Finds a band, or adds it without prices. @param {PriceSheet} sheet @param {string} name @returns {Band} */
 export function bandNamed(sheet, name) {

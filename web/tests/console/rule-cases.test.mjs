@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { STAFF_TICKET, takingsPart } from "../../console/bookings/takings.js";
 import { wallClock } from "../../console/localization/venue-time.js";
+import { bandKey } from "../../console/prices/band-names.js";
 import { tillDays } from "../../console/report/till-days.js";
 import { businessDay, showingEnd } from "../../shared/venue-calendar.js";
 
@@ -30,6 +31,12 @@ test("a booking's price is in one part of the takings", () => {
       paid_at: row.payment_recorded ? "2030-07-06T19:00:00Z" : null,
     };
     assert.equal(takingsPart(booking, row.ended), row.part, JSON.stringify(row));
+  }
+});
+
+test("price bands differ by their words, symbols and open ends", () => {
+  for (const row of cases.band_names) {
+    assert.equal(bandKey(row.one) === bandKey(row.other), row.same, JSON.stringify(row));
   }
 });
 

@@ -5,7 +5,8 @@ use std::collections::HashSet;
 use super::columns::{Column, PriceHeading};
 use super::heading::{self, ColumnRole, is_in_word_list, words};
 use super::table::PriceTable;
-use super::{PlanNames, choice_error, index_of_name};
+use super::{PlanNames, choice_error};
+use crate::band_names::band_key;
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingField};
 
@@ -41,6 +42,16 @@ pub(super) fn is_band_name(text: &str) -> bool {
 
 pub(super) fn is_standard(name: &str) -> bool {
     words(name).iter().all(|word| is_in_word_list(word, STANDARD_WORDS))
+}
+
+/// Returns whether `name` only says "standard", without a symbol that would make it another band in a schedule.
+pub(super) fn is_implicit(name: &str) -> bool {
+    is_standard(name) && band_key(name).chars().all(char::is_alphabetic)
+}
+
+pub(super) fn index_of(bands: &[String], name: &str) -> Option<usize> {
+    let key = band_key(name);
+    bands.iter().position(|band| band_key(band) == key)
 }
 
 pub(super) fn is_band_heading(text: &str) -> bool {
@@ -94,12 +105,12 @@ pub(super) fn find_standard(
     is_valid: impl Fn(&[bool]) -> bool,
 ) -> Result<Vec<bool>, ImportError> {
     let with_choice = |chosen: &str| {
-        let chosen = index_of_name(bands, chosen);
+        let chosen = index_of(bands, chosen);
         Vec::from_iter(bands.iter().enumerate().map(|(at, name)| chosen == Some(at) || name.is_empty()))
     };
     let standard = chosen.map_or_else(|| bands.iter().map(|name| is_standard(name)).collect(), with_choice);
     let named = || bands.iter().filter(|name| !name.is_empty());
-    let is_unknown = chosen.is_some_and(|name| !is_standard(name) && index_of_name(bands, name).is_none());
+    let is_unknown = chosen.is_some_and(|name| !is_standard(name) && index_of(bands, name).is_none());
     // A script may pass one name with every table, so an unknown name is an error only if the table leaves a choice.
     let may_be_mistyped = is_unknown && named().any(|name| is_valid(&with_choice(name)));
     if may_be_mistyped || !standard.contains(&true) {

@@ -22,8 +22,10 @@ const MAX_BANDS: usize = 50;
 /// The limit on the number of bands times the number of seat prices, because each band stores a copy of all seat
 /// prices.
 const MAX_PRICES_IN_BANDS: usize = 1_000_000;
-/// Names of bands and ticket types are truncated to this length, because every price stores a copy of them.
+/// Limits the names of bands and ticket types, because every price stores a copy of them.
 const MAX_NAME_CHARS: usize = 200;
+const TWO_STANDARD_PRICES: &str = ", and both prices count as standard (one without a band always does): change a \
+    band's name, or which band is the standard";
 
 #[derive(Clone, Copy)]
 pub(super) struct PriceReader<'a> {
@@ -123,14 +125,21 @@ struct PriceCells<'a> {
 }
 
 /// Returns the index of `name`, after adding it if it is new. Returns `None` if there would be over `max` names.
-fn intern(names: &mut Vec<String>, name: &str, max: usize) -> Option<usize> {
-    let name = format!("{name:.MAX_NAME_CHARS$}");
-    let known = names.iter().position(|known| *known == name).or_else(|| index_of_name(names, &name));
-    if known.is_some() || names.len() >= max {
-        return known;
+fn intern(
+    names: &mut Vec<String>,
+    name: &str,
+    index_of: fn(&[String], &str) -> Option<usize>,
+    max: usize,
+) -> Result<Option<usize>, ImportError> {
+    if name.chars().nth(MAX_NAME_CHARS).is_some() {
+        return Err(ImportError::new(Cause::BadName, &[&name, &MAX_NAME_CHARS]));
     }
-    names.push(name);
-    Some(names.len() - 1)
+    let known = names.iter().position(|known| known == name).or_else(|| index_of(names, name));
+    if known.is_some() || names.len() >= max {
+        return Ok(known);
+    }
+    names.push(name.to_owned());
+    Ok(Some(names.len() - 1))
 }
 
 struct RowParser<'a> {
@@ -211,12 +220,13 @@ impl<'a> RowParser<'a> {
         let mut cells: Vec<PriceCell<'a>> = Vec::new();
         for (column, heading) in self.layout.price_columns.iter().zip(&self.headings) {
             let parts = band.iter().copied().chain([heading.band.as_str()]).filter(|part| !part.is_empty());
-            let band = intern(&mut parsed.bands, &Vec::from_iter(parts).join(" "), max_bands)
-                .ok_or_else(|| ImportError::new(Cause::TooManyBands, &[&max_bands]))?;
+            let band =
+                intern(&mut parsed.bands, &Vec::from_iter(parts).join(" "), bands::index_of, max_bands)?
+                    .ok_or_else(|| ImportError::new(Cause::TooManyBands, &[&max_bands]))?;
             let ticket_type = match row_type.unwrap_or(&heading.ticket_type) {
                 "" => None,
                 name => Some(
-                    intern(&mut parsed.ticket_types, name, MAX_TICKET_TYPES)
+                    intern(&mut parsed.ticket_types, name, index_of_name, MAX_TICKET_TYPES)?
                         .ok_or_else(|| ImportError::new(Cause::TooManyTypes, &[&MAX_TICKET_TYPES]))?,
                 ),
             };
@@ -324,7 +334,7 @@ impl PriceCells<'_> {
         *standard_lines = self.lines_in(&is_standard, None)?;
         // Leave out the standard band if it has a name such as `Standard`, because the schedule import already takes
         // that name to mean the plan's own prices.
-        let is_listed = |&(band, name): &(usize, &String)| !(is_standard[band] && bands::is_standard(name));
+        let is_listed = |&(band, name): &(usize, &String)| !(is_standard[band] && bands::is_implicit(name));
         for (band, name) in self.bands.iter().enumerate().filter(is_listed) {
             band_lines.push((
                 name.clone(),
@@ -364,7 +374,11 @@ impl PriceCells<'_> {
             if let Some(before) = replaced.filter(|_| is_standard[cell.band]) {
                 let values: [&dyn std::fmt::Display; 3] =
                     [&cell.target.noun(), &cell.target.name(), &before.row.line];
-                return Err(vec![ImportError::new(Cause::PricedTwice, &values).at_line(cell.row.line)]);
+                let mut error = ImportError::new(Cause::PricedTwice, &values).at_line(cell.row.line);
+                if before.band != cell.band {
+                    error.problem += TWO_STANDARD_PRICES;
+                }
+                return Err(vec![error]);
             }
         }
         let applies = |cell: &PriceCell<'_>| {

@@ -113,7 +113,7 @@ impl<'a> Comparison<'a> {
                 && is_repriced
                 && !hall.is_priced_with(&line.showing.prices)
             {
-                self.report_once(ImportError::new(Cause::UnpricedHall, &[&hall.name]), row.entry);
+                self.report_once(hall.unpriced_seats_error(&line.showing.prices), row.entry);
             }
             lines.push(line);
         }

@@ -8,6 +8,7 @@ use usher_events::prices::{Prices, TicketType};
 use super::names::{hall_key, hall_slug, name_key, unique_id};
 use super::rows::Entry;
 use super::{Hall, NewHall, Programme, ScheduledShowing};
+use crate::band_names::band_key;
 use crate::cause::Cause;
 use crate::files::{ImportError, listed};
 
@@ -137,10 +138,12 @@ impl<'a> Halls<'a> {
     }
 
     pub(super) fn unknown_hall_error(&self, entry: &Entry) -> ImportError {
-        let name =
-            |venue: Option<&String>, hall: &str| venue.map_or(hall.to_owned(), |it| format!("{it} {hall}"));
+        // For a row without a venue, list the names as its hall cell must have them.
+        let name = |venue: Option<&String>, hall: &str| {
+            venue.filter(|_| entry.venue.is_some()).map_or(hall.to_owned(), |it| format!("{it} {hall}"))
+        };
         let known: Vec<_> =
-            self.programme.halls.iter().map(|hall| name(hall.venue.as_ref(), &hall.name)).collect();
+            self.programme.halls.iter().map(|hall| name(hall.venue.as_ref(), hall.name_or_plan())).collect();
         let known = listed(known.iter().map(String::as_str));
         ImportError::new(Cause::UnknownHall, &[&name(entry.venue.as_ref(), &entry.hall), &known])
     }
@@ -159,19 +162,19 @@ impl BandNames {
         let names =
             programme.showings.iter().filter_map(|showing| showing.band.as_ref()).chain(priced.clone());
         Self {
-            spellings: names.map(|name| (name_key(name), name.clone())).collect(),
-            priced: priced.map(|name| name_key(name)).collect(),
+            spellings: names.map(|name| (band_key(name), name.clone())).collect(),
+            priced: priced.map(|name| band_key(name)).collect(),
         }
     }
 
     pub(super) fn means_current(&self, written: &str) -> bool {
-        let key = name_key(written);
+        let key = band_key(written);
         CURRENT_PRICES.contains(&key.as_str()) && !self.priced.contains(&key)
     }
 
     /// Returns the band's name, which is empty for the standard prices.
     pub(super) fn resolve(&mut self, written: &str) -> String {
-        let key = name_key(written);
+        let key = band_key(written);
         if !self.spellings.contains_key(&key) && STANDARD_BANDS.contains(&key.as_str()) {
             return String::new();
         }
@@ -211,8 +214,8 @@ impl Hall {
 
     /// Returns the overrides that give a showing the prices of `band`, or `None` if this hall has no prices for it.
     pub(super) fn band_prices(&self, band: &str) -> Option<Prices> {
-        let key = name_key(band);
-        let Some((_, prices)) = self.bands.iter().find(|(name, _)| name_key(name) == key) else {
+        let key = band_key(band);
+        let Some((_, prices)) = self.bands.iter().find(|(name, _)| band_key(name) == key) else {
             return band.is_empty().then(Prices::default);
         };
         Some(self.overrides(prices))
@@ -242,6 +245,14 @@ impl Hall {
     }
 
     pub(super) fn is_priced_with(&self, overrides: &Prices) -> bool {
-        self.unpriced.iter().all(|category| overrides.category_prices.contains_key(category))
+        self.unpriced_with(overrides).next().is_none()
+    }
+
+    pub(super) fn unpriced_seats_error(&self, overrides: &Prices) -> ImportError {
+        ImportError::new(Cause::UnpricedHall, &[&self.name, &listed(self.unpriced_with(overrides))])
+    }
+
+    fn unpriced_with(&self, overrides: &Prices) -> impl Iterator<Item = &str> {
+        self.unpriced.iter().map(String::as_str).filter(|name| !overrides.category_prices.contains_key(*name))
     }
 }

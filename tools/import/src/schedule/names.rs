@@ -1,4 +1,4 @@
-//! Compares the names of halls, venues, films and bands, and derives ids from them.
+//! Compares the names of halls, venues and films, and derives ids from them.
 
 use std::collections::HashSet;
 

@@ -247,7 +247,9 @@ fn remedy(error: &ImportError) -> Option<&'static str> {
     match error.cause {
         Cause::UnknownHall => Some("add a hall with --hall NAME=FILE, or VENUE/NAME=FILE"),
         Cause::UnpricedBand => Some("check its spelling, and give a price table that has it with --prices"),
-        Cause::UnpricedHall => Some("give a price table with --prices"),
+        Cause::UnpricedHall => Some(
+            "give a table with standard prices for these categories: --prices, and --standard-band if needed",
+        ),
         Cause::NoTimeZone => Some("give it with --time-zone"),
         _ => None,
     }

@@ -1,5 +1,6 @@
 mod corrections;
 mod layouts;
+mod names;
 mod season;
 mod size;
 

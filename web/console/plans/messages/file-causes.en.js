@@ -3,10 +3,11 @@
 
 export const en = {
   /** Message templates, keyed by error cause. `{0}` is replaced by the error's first value. Other causes show the
-   * API's own English message. The ones here replace messages that name a request field, which staff never see.
+   * API's own English message. The ones here replace messages that name a request field, or are too technical.
    * @type {Partial<Record<import("../file-causes.js").FileError["cause"], string>>} */
   causes: {
     "no-currency": "choose the currency",
+    "bad-name": "“{0}” is not a valid name. Use up to {1} characters on one line.",
     "ambiguous-amount": "which amount is {0}?",
     "prices-in-hall":
       "the column “{0}” has prices. Make each price a category, or ignore it here and add this file as the price table too",

@@ -111,6 +111,7 @@ export const ko = {
     "stray-category": "배치도에 없는 등급입니다: {0}",
     "control-character": "제어 문자가 들어 있습니다: {0}",
     "bad-id": "좌석 ID는 제어 문자 없이 1~{0}자여야 합니다.",
+    "bad-name": "이름으로 쓸 수 없습니다: {0}. 줄바꿈 없이 {1}자까지 쓰세요.",
     "invalid-value": "값이 올바르지 않습니다. ({0})",
   }),
   columnRoles: {

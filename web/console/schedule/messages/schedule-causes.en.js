@@ -21,7 +21,6 @@ export const en = {
     "one-end-for-several":
       "the end “{0}” cannot apply to several starts. Write ranges like 10:00~11:50, or give a running time.",
     "unknown-showing": "one of your answers is about a showing that has changed since. Choose again.",
-    "bad-name": "“{0}” is not a valid name. Use up to {1} characters on one line.",
     "unknown-language": "the language of “{0}” is unclear. Head its column “English title” or “Korean title”.",
     "bad-date": "“{0}” is not a date. Write it like 2027-03-02.",
     "bad-time": "“{0}” is not a time. Write it like 19:30, 7:30 PM or 25:10, without a remark.",
@@ -39,7 +38,7 @@ export const en = {
     "unknown-hall": "this opening has no hall “{0}”. Add it below, or use one of these: {1}",
     "ambiguous-hall": "several halls are called “{0}”. Add a Venue column, or write one of these instead: {1}",
     "unpriced-band": "a price for the band “{0}” is missing or unclear. Enter it below. Bands with prices: {1}",
-    "unpriced-hall": "“{0}” has seats without a price.",
+    "unpriced-hall": "“{0}” has seats without a price: {1}",
     "showing-twice": "line {0} has the same hall and start. Remove or correct one of them.",
     overlap: "this showing overlaps the one in line {0}, in the same hall.",
     "overlap-with-existing":

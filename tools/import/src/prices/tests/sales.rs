@@ -134,6 +134,33 @@ fn an_unknown_standard_band_is_ignored_if_only_the_rows_without_a_band_can_be_st
 }
 
 #[test]
+fn spellings_that_a_schedule_cannot_tell_apart_are_one_band() {
+    let table = "Category,Band,Price\nR석,,13\nStandard,Off-peak,7\nR석,off peak,9";
+    assert_eq!(band_prices(table, ""), "plan 13, Off-peak 9");
+    assert_eq!(first_cause(&format!("{table}\nR석,Off-peak,8")), Some(Cause::PricedTwice));
+}
+
+#[test]
+fn a_standard_band_with_a_symbol_is_listed_so_that_a_schedule_can_name_it() {
+    assert_eq!(
+        band_prices("Category,Band,Price\nR석,Regular*,13\nR석,Late,9", ""),
+        "plan 13, Late 9, Regular* 13"
+    );
+}
+
+#[test]
+fn a_standard_band_that_conflicts_with_rows_without_a_band_is_explained() {
+    let faults = import("Category,Day,Price\nR석,,13\nR석,Weekend,15", "--standard-band Weekend").faults;
+    assert!(faults[0].problem.contains("line 2 too, and both prices count as standard"), "{faults:?}");
+}
+
+#[test]
+fn a_band_name_over_200_characters_is_refused_instead_of_cut() {
+    let cause = |length| first_cause(&format!("Category,Band,Price\nR석,,13\nR석,{},9", "밤".repeat(length)));
+    assert_eq!([200, 201].map(cause), [None, Some(Cause::BadName)]);
+}
+
+#[test]
 fn row_and_seat_columns_match_seats_and_never_categories_with_the_same_name() {
     for table in ["Row,Seat,Price\nC,1,5\nc,2,6", "구역,열,번호,가격\nStalls,C열,1번,5\nStalls,C,2,6"]
     {

@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 
 use super::Columns;
+use crate::band_names::band_key;
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingField};
 use crate::prices::heading::mentions;
 use crate::prices::mentions_band;
 use crate::schedule::headings::{Role, is_numbered_start, role_name};
-use crate::schedule::names::{is_numbered_hall, name_key};
+use crate::schedule::names::is_numbered_hall;
 use crate::schedule::{Programme, cells, question};
 use crate::sheet::is_hangul;
 
@@ -137,7 +138,7 @@ impl Columns<'_> {
                 .halls
                 .iter()
                 .flat_map(|hall| hall.bands.keys())
-                .any(|band| name_key(band) == name_key(cell))
+                .any(|band| band_key(band) == band_key(cell))
         };
         let is_in_first_row = || {
             let showings = self

@@ -1,0 +1,40 @@
+//! Tests of how a schedule names bands and halls, and of the names that its errors offer.
+
+use super::*;
+
+fn showing_in_band(band: &str) -> ScheduleCheck {
+    let mut opening = published(json!([]));
+    opening["halls"][0]["bands"] =
+        json!({"": won(1), "★": won(2), "★★": won(3), "~10시": won(4), "10시~": won(5), "Off-peak": won(6)});
+    check(&format!("Film,Hall,Date,Start,Band\nA,1,2027-03-02,20:00,{band}"), &opening)
+}
+
+#[test]
+fn bands_that_differ_only_in_symbols_keep_their_own_prices() {
+    let price = |band| showing_in_band(band).showings[0].showing.prices.category_prices["Standard"].amount;
+    assert_eq!(["", "-", "★", "★★", "~10시", "10시~", "off peak"].map(price), [1, 1, 2, 3, 4, 5, 6]);
+}
+
+#[test]
+fn a_symbol_that_is_not_a_band_is_refused() {
+    for band in ["★★★", "?", "Off-peak*"] {
+        assert_eq!(outcome(&showing_in_band(band)), ["2 UnpricedBand"], "{band}");
+    }
+}
+
+#[test]
+fn the_hall_that_an_error_offers_works_in_a_file_without_venues() {
+    let opening = json!({"halls": [{"plan": "main", "name": "Hall 1", "venue": "Star Cinema"}]});
+    let in_hall = |hall: &str| check(&rows(&format!("A,{hall},2027-03-02,20:00")), &opening);
+    assert_eq!(outcome(&in_hall(&in_hall("Hall 9").faults[0].values[1])), ["A main 2027-03-02 11:00"]);
+}
+
+#[test]
+fn an_error_about_seats_without_a_price_names_their_categories() {
+    let mut opening = published(json!([]));
+    let categories = ["Prime", "Standard"];
+    opening["halls"][1] = json!({
+        "plan": "plan-2", "name": "2관", "categories": categories, "unpriced": categories, "bands": {"": won(9_000)},
+    });
+    assert_eq!(*check(&rows("A,2,2027-03-02,20:00"), &opening).faults[0].values, ["2관", "Prime"]);
+}
