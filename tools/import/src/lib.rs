@@ -206,10 +206,12 @@ fn check_plan(file: &Path, svg: Option<&Path>, pricing: &PricingOptions) -> Resu
 fn describe_error(error: ImportError) -> String {
     let as_line = |MappingCandidate { field, value, label }: &MappingCandidate| {
         let is_plain = value.chars().all(|c| c.is_alphanumeric() || "=-_.:".contains(c));
+        // As a separate argument, a value that starts with a dash would be read as a flag.
+        let joiner = if value.starts_with('-') { '=' } else { ' ' };
         let value = match field {
             MappingField::RemoveOmitted => String::new(),
-            _ if is_plain => format!(" {value}"),
-            _ => format!(" '{}'", value.replace('\'', r"'\''")),
+            _ if is_plain => format!("{joiner}{value}"),
+            _ => format!("{joiner}'{}'", value.replace('\'', r"'\''")),
         };
         format!("\n    {}", text::sanitize(&format!("{label}: {}{value}", field.flag())))
     };
@@ -354,6 +356,14 @@ mod tests {
         );
         let output = run(&format!("{bands} --standard-band 평일")).unwrap();
         assert!(output.contains("`Prime`, band `주말`: 30500 KRW"), "{output}");
+    }
+
+    #[test]
+    fn a_suggested_value_that_starts_with_a_dash_is_joined_to_its_flag() {
+        let answer = MappingCandidate::new(MappingField::StandardBand, "-10:00", "early".to_owned());
+        let question =
+            ImportError::new(crate::cause::Cause::WhichStandardBand, &[]).with_candidates(vec![answer]);
+        assert!(describe_error(question).ends_with("early: --standard-band=-10:00"));
     }
 
     #[test]

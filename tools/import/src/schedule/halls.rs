@@ -138,12 +138,15 @@ impl<'a> Halls<'a> {
     }
 
     pub(super) fn unknown_hall_error(&self, entry: &Entry) -> ImportError {
-        // For a row without a venue, list the names as its hall cell must have them.
-        let name = |venue: Option<&String>, hall: &str| {
-            venue.filter(|_| entry.venue.is_some()).map_or(hall.to_owned(), |it| format!("{it} {hall}"))
+        let name =
+            |venue: Option<&String>, hall: &str| venue.map_or(hall.to_owned(), |it| format!("{it} {hall}"));
+        // A row without a venue needs a name that identifies the hall by itself.
+        let offered = |hall: &Hall| match entry.venue {
+            Some(_) => name(hall.venue.as_ref(), hall.name_or_plan()),
+            None if self.by_name[&hall_key(&hall.name)].len() > 1 => hall.plan.clone(),
+            None => hall.name_or_plan().to_owned(),
         };
-        let known: Vec<_> =
-            self.programme.halls.iter().map(|hall| name(hall.venue.as_ref(), hall.name_or_plan())).collect();
+        let known: Vec<_> = self.programme.halls.iter().map(offered).collect();
         let known = listed(known.iter().map(String::as_str));
         ImportError::new(Cause::UnknownHall, &[&name(entry.venue.as_ref(), &entry.hall), &known])
     }

@@ -23,10 +23,14 @@ fn a_symbol_that_is_not_a_band_is_refused() {
 }
 
 #[test]
-fn the_hall_that_an_error_offers_works_in_a_file_without_venues() {
-    let opening = json!({"halls": [{"plan": "main", "name": "Hall 1", "venue": "Star Cinema"}]});
+fn the_halls_that_an_error_offers_work_in_a_file_without_venues() {
+    let hall = |plan, name, venue| json!({"plan": plan, "name": name, "venue": venue});
+    let halls = [hall("n1", "Hall 1", "North"), hall("s1", "Hall 1", "South"), hall("s2", "Hall 2", "South")];
+    let opening = json!({"halls": halls});
     let in_hall = |hall: &str| check(&rows(&format!("A,{hall},2027-03-02,20:00")), &opening);
-    assert_eq!(outcome(&in_hall(&in_hall("Hall 9").faults[0].values[1])), ["A main 2027-03-02 11:00"]);
+    let offered = &in_hall("Hall 9").faults[0].values[1];
+    assert_eq!(offered, "Hall 2, n1, s1");
+    assert!(offered.split(", ").all(|hall| in_hall(hall).faults.is_empty()));
 }
 
 #[test]
