@@ -3,21 +3,25 @@
 
 use usher_events::text;
 
-const SEPARATORS: &str = ".,:;/_&·・()[]（）'\"‘’“”";
-/// The soft hyphen, zero-width characters and the emoji variation selector.
-const INVISIBLE: &str = "\u{ad}\u{200b}\u{200c}\u{200d}\u{fe0f}\u{feff}";
+const SEPARATORS: &str = " ,:;/_&·・()[]（）'\"‘’“”";
+/// The full stop of an abbreviation, the soft hyphen, zero-width characters and the emoji variation selector.
+const IGNORED: &str = ".\u{ad}\u{200b}\u{200c}\u{200d}\u{fe0f}\u{feff}";
 const RANGE_MARKS: &str = "-‐‑–—―−－~～〜∼";
 
 /// Returns the form in which bands are compared: without case, spaces and separators. Symbols count, as in `★★` or
-/// `A*`. So does a dash or tilde at either end, because `~10:00` is the opposite of `10:00~`.
+/// `A*`. So does a dash or tilde that does not join two words, because `~10:00` is the opposite of `10:00~`.
 pub(crate) fn band_key(name: &str) -> String {
-    let mut name = name.to_lowercase();
+    let name =
+        name.to_lowercase().replace(|c| IGNORED.contains(c), "").replace(|c| RANGE_MARKS.contains(c), "~");
+    let mut name = Vec::from_iter(name.split_whitespace()).join(" ").replace(" ~ ", "~");
     text::normalize(&mut name);
-    name.retain(|c| !(c.is_whitespace() || SEPARATORS.contains(c) || INVISIBLE.contains(c)));
-    let is_range_mark = |c| RANGE_MARKS.contains(c);
-    let middle = name.replace(is_range_mark, "");
-    let mark = |is_open: bool| if is_open && !middle.is_empty() { "~" } else { "" };
-    [mark(name.starts_with(is_range_mark)), &middle, mark(name.ends_with(is_range_mark))].concat()
+    let joins_words = |at: usize| {
+        name[..at].ends_with(char::is_alphabetic) && name[at + 1..].starts_with(char::is_alphabetic)
+    };
+    let is_separator = |at, c| SEPARATORS.contains(c) || (c == '~' && joins_words(at));
+    let key = String::from_iter(name.char_indices().filter(|&(at, c)| !is_separator(at, c)).map(|(_, c)| c));
+    // A dash alone stands for an empty cell.
+    if key.chars().all(|c| c == '~') { String::new() } else { key }
 }
 
 #[cfg(test)]

@@ -1,16 +1,18 @@
 // @ts-check
 // Decides which spellings name the same price band, as tools/import/src/band_names.rs does.
 
-const SEPARATORS = /[\s.,:;/_&·・()[\]（）'"‘’“”]/gu;
-/** The soft hyphen, zero-width characters and the emoji variation selector. */
-const INVISIBLE = /\u00ad|[\u200b-\u200d]|\ufe0f|\ufeff/gu;
-const RANGE_MARKS = /[-‐‑–—―−－~～〜∼]/u;
+const SEPARATORS = /[\s,:;/_&·・()[\]（）'"‘’“”]/gu;
+/** The full stop of an abbreviation, the soft hyphen, zero-width characters and the emoji variation selector. */
+const IGNORED = /\.|\u00ad|[\u200b-\u200d]|\ufe0f|\ufeff/gu;
+const RANGE_MARKS = /[-‐‑–—―−－~～〜∼]/gu;
+const MARK_BETWEEN_WORDS = /(\p{Alphabetic})(?:~|\s+~\s+)(?=\p{Alphabetic})/gu;
 
-/** The form in which bands are compared: without case, spaces and separators. Symbols count, and so does a dash or
- * tilde at either end, because `~10:00` is the opposite of `10:00~`.
+/** The form in which bands are compared: without case, spaces and separators. Symbols count. So does a dash or tilde
+ * that does not join two words, because `~10:00` is the opposite of `10:00~`.
  * @param {string} name */
 export function bandKey(name) {
-  const parts = name.toLowerCase().normalize().replace(SEPARATORS, "").replace(INVISIBLE, "").split(RANGE_MARKS);
-  const middle = parts.join("");
-  return middle && `${parts[0] ? "" : "~"}${middle}${parts[parts.length - 1] ? "" : "~"}`;
+  const text = name.toLowerCase().replace(IGNORED, "").replace(RANGE_MARKS, "~").normalize();
+  const key = text.replace(MARK_BETWEEN_WORDS, "$1").replace(SEPARATORS, "");
+  // A dash alone stands for an empty cell.
+  return /^~*$/.test(key) ? "" : key;
 }
