@@ -2,6 +2,7 @@
 
 use std::collections::HashSet;
 
+use super::amount::is_blank;
 use super::columns::{Column, PriceHeading};
 use super::heading::{self, ColumnRole, is_in_word_list, words};
 use super::table::PriceTable;
@@ -19,6 +20,8 @@ const BAND_WORDS: &str = "morning matinee matinée afternoon daytime evening nig
     평일 주중 주말 공휴일 휴일 성수기 비수기 월 화 수 목 금 토 일 월요일 화요일 수요일 목요일 금요일 토요일 일요일 금토일";
 /// Words that may be part of a band's name, as in `Off-peak` or `Early bird`.
 const FILLER_WORDS: &str = "off bird show shows and & to before after until from am pm 및 이전 이후 전 후";
+/// Symbols that stand between a band and a ticket type, as in `Weekend | Adult`.
+const DIVIDERS: &str = "| ｜ > › » → •";
 const STANDARD_WORDS: &str = "standard regular normal default 일반 기본";
 const HEADING_WORDS: &str = "band timeband time times showtime slot timeslot session daypart day days weekday period \
     season zeit uhrzeit tag wochentag 시간대 시간 요일 회차 시즌 요금대";
@@ -67,10 +70,52 @@ pub(super) fn has_band_names(column: &Column<'_>, table: &PriceTable, names: &Pl
         && values.iter().all(|cell| is_standard(cell) || heading::ticket_type_words(cell).is_empty())
 }
 
+/// Returns whether `token` is part of a band's name if it stands beside one, as `★`, `~10:00` and `before` are.
+fn qualifies_band(token: &str) -> bool {
+    let token = token.to_lowercase();
+    let is_divider = band_key(&token).is_empty() || is_in_word_list(&token, DIVIDERS);
+    let is_symbol = !token.contains(char::is_alphanumeric) && !is_divider;
+    let is_time =
+        token.contains(char::is_numeric) && [":", "시", "am", "pm"].iter().any(|it| token.contains(it));
+    is_symbol || is_time || is_in_word_list(&token, FILLER_WORDS)
+}
+
+/// Splits `name` into the words of its band and the rest.
+fn split_tokens(name: &str) -> (Vec<&str>, Vec<&str>) {
+    let tokens = Vec::from_iter(name.split([' ', '(', ')']).filter(|token| !token.is_empty()));
+    let fits_band = |token: &str| is_band_name(token) || qualifies_band(token);
+    let runs = tokens.chunk_by(|one, next| fits_band(one) && fits_band(next));
+    let (band, rest): (Vec<_>, Vec<_>) = runs.partition(|run| run.iter().any(|token| is_band_name(token)));
+    let rest = rest.concat();
+    // Unless a word is left to name the ticket type, a qualifier may belong to the type, as in `Weekend from 65`.
+    if rest.iter().any(|token| token.starts_with(char::is_alphabetic)) {
+        return (band.concat(), rest);
+    }
+    tokens.iter().partition(|token| is_band_name(token))
+}
+
+/// Returns the headings of price columns without their words for money: `Weekend` for `Price - Weekend`.
+pub(super) fn heading_names(columns: &[&Column<'_>]) -> Vec<String> {
+    // Beside `$$`, the heading `$` is a name and not a currency.
+    let are_symbols =
+        columns.len() > 1 && !columns.iter().any(|it| it.heading.contains(char::is_alphanumeric));
+    let name = |heading: &str| {
+        if are_symbols {
+            return heading.to_owned();
+        }
+        let name = heading::ticket_type_name(heading);
+        let mut tokens = Vec::from_iter(name.split(' '));
+        // A dash that is now at an end stood between the name and a removed word.
+        tokens.pop_if(|last| is_blank(last) && !heading.ends_with(*last));
+        let starts_with_dash = tokens.first().is_some_and(|it| is_blank(it) && !heading.starts_with(it));
+        tokens[usize::from(starts_with_dash)..].join(" ")
+    };
+    columns.iter().map(|column| name(column.heading)).collect()
+}
+
 /// Splits a name such as `평일 성인` or `Adult (matinee)` into its band, which may be empty, and its ticket type.
 pub(super) fn split_name(name: &str) -> PriceHeading {
-    let tokens = name.split([' ', '(', ')']).filter(|token| !token.is_empty());
-    let (band, rest): (Vec<_>, Vec<_>) = tokens.partition(|token| is_band_name(token));
+    let (band, rest) = split_tokens(name);
     let ticket_type = if band.is_empty() { name.to_owned() } else { rest.join(" ") };
     PriceHeading { band: band.join(" "), ticket_type }
 }
@@ -78,15 +123,14 @@ pub(super) fn split_name(name: &str) -> PriceHeading {
 /// Splits price column headings, such as `Weekday` or `조조 성인` (morning, adult), into a band and a ticket type.
 /// Returns `None` unless the headings name bands.
 pub(super) fn split_headings(columns: &[&Column<'_>]) -> Option<Vec<PriceHeading>> {
-    let names = Vec::from_iter(columns.iter().map(|column| heading::ticket_type_name(column.heading)));
+    let names = heading_names(columns);
     let has_types = !names.iter().any(|name| is_band_name(name));
     let split = |name: &String| {
         if !has_types {
             let heading = PriceHeading { band: name.clone(), ticket_type: String::new() };
             return (is_band_name(name) || is_standard(name)).then_some(heading);
         }
-        let tokens = name.split([' ', '(', ')']).filter(|token| !token.is_empty());
-        let (mut band, mut rest): (Vec<_>, Vec<_>) = tokens.partition(|token| is_band_name(token));
+        let (mut band, mut rest) = split_tokens(name);
         if band.is_empty() && rest.len() > 1 && is_standard(rest[0]) {
             band.push(rest.remove(0));
         }

@@ -420,12 +420,11 @@ impl<'a> PriceLayout<'a> {
     /// Returns the band and the ticket type of each price column.
     pub(super) fn price_headings(&self) -> Result<Vec<PriceHeading>, ImportError> {
         if self.has_band_headings {
-            let whole = |column: &&Column<'_>| PriceHeading {
-                band: heading::ticket_type_name(column.heading),
-                ticket_type: String::new(),
-            };
+            let whole = |band| PriceHeading { band, ticket_type: String::new() };
             let split = bands::split_headings(&self.price_columns);
-            return Ok(split.unwrap_or_else(|| self.price_columns.iter().map(whole).collect()));
+            return Ok(split.unwrap_or_else(|| {
+                bands::heading_names(&self.price_columns).into_iter().map(whole).collect()
+            }));
         }
         if let [one] = self.price_columns[..]
             && (self.ticket_type_column.is_some() || one.role != ColumnRole::TicketTypePrice)

@@ -161,6 +161,37 @@ fn a_band_name_over_200_characters_is_refused_instead_of_cut() {
 }
 
 #[test]
+fn a_bands_symbols_and_times_in_a_heading_do_not_become_a_ticket_type() {
+    for (written, band) in [
+        ("Weekend ★", "Weekend ★"),
+        ("조조(~10:00)", "조조 ~10:00"),
+        ("조조 10시 이전", "조조 10시 이전"),
+        ("Off peak", "Off peak"),
+    ] {
+        let table =
+            format!("Category,Adult,Child to 12,{written} Adult,{written} Child to 12\nR석,14,9,10,7");
+        assert_eq!(band_prices(table, "--band-column headings"), format!("plan 14/9, {band} 10/7"));
+    }
+}
+
+#[test]
+fn a_divider_before_the_ticket_type_is_not_part_of_the_band() {
+    for divider in ["-", "/", "|", ">"] {
+        let table = format!("Category,Weekday {divider} Adult,Weekend {divider} Adult\nR석,13,15");
+        let prices = band_prices(table, "--band-column headings --standard-band Weekday");
+        assert_eq!(prices, "plan 13, Weekday 13, Weekend 15", "{divider}");
+    }
+}
+
+#[test]
+fn a_heading_names_its_band_without_the_word_for_money_and_its_dash() {
+    let table = "Category,Price - Standard,Price - Weekend,Late - KRW\nR석,13,15,9";
+    assert_eq!(band_prices(table, "--band-column headings"), "plan 13, Late 9, Weekend 15");
+    let table = "Category,₩,₩₩\nR석,9,13";
+    assert_eq!(band_prices(table, "--band-column headings --standard-band ₩₩"), "plan 13, ₩ 9, ₩₩ 13");
+}
+
+#[test]
 fn row_and_seat_columns_match_seats_and_never_categories_with_the_same_name() {
     for table in ["Row,Seat,Price\nC,1,5\nc,2,6", "구역,열,번호,가격\nStalls,C열,1번,5\nStalls,C,2,6"]
     {
