@@ -1,7 +1,7 @@
 //! Decides which spellings name the same price band. Price tables and schedules must agree on this, or a showing gets
 //! another band's prices.
 
-use usher_events::text;
+use crate::prices::normalize_name;
 
 const SEPARATORS: &str = " ,:;/_&·・()[]（）'\"‘’“”";
 /// The full stop of an abbreviation, the soft hyphen, zero-width characters and the emoji variation selector.
@@ -11,10 +11,8 @@ const RANGE_MARKS: &str = "-‐‑–—―−－~～〜∼";
 /// Returns the form in which bands are compared: without case, spaces and separators. Symbols count, as in `★★` or
 /// `A*`. So does a dash or tilde that does not join two words, because `~10:00` is the opposite of `10:00~`.
 pub(crate) fn band_key(name: &str) -> String {
-    let name =
-        name.to_lowercase().replace(|c| IGNORED.contains(c), "").replace(|c| RANGE_MARKS.contains(c), "~");
-    let mut name = Vec::from_iter(name.split_whitespace()).join(" ").replace(" ~ ", "~");
-    text::normalize(&mut name);
+    let name = name.replace(|c| IGNORED.contains(c), "").replace(|c| RANGE_MARKS.contains(c), "~");
+    let name = normalize_name(&name).replace(" ~ ", "~");
     let joins_words = |at: usize| {
         name[..at].ends_with(char::is_alphabetic) && name[at + 1..].starts_with(char::is_alphabetic)
     };

@@ -153,7 +153,7 @@ fn category_list(plan: &Plan) -> String {
     listed(plan.seating.categories.iter().map(|category| category.name.as_str()))
 }
 
-fn normalize_name(name: &str) -> String {
+pub(crate) fn normalize_name(name: &str) -> String {
     let mut name = name.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase();
     text::normalize(&mut name);
     name
