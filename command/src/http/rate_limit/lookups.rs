@@ -13,7 +13,7 @@ use crate::claims::Person;
 
 /// Limits the signature checks for one address, and still lets a school of 2,000 sign in at once.
 const LOOKUPS_PER_ADDRESS_PER_MINUTE: NonZeroU32 = NonZeroU32::new(2_000).unwrap();
-/// Limits the door codes that are signed and drawn for one member of one opening.
+/// The limit applies per opening. A lookup is costly, because it signs door codes and renders them as QR codes.
 const LOOKUPS_PER_MEMBER_PER_MINUTE: NonZeroU32 = NonZeroU32::new(60).unwrap();
 
 #[derive(Debug)]

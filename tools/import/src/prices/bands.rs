@@ -87,7 +87,7 @@ fn split_tokens(name: &str) -> (Vec<&str>, Vec<&str>) {
     let runs = tokens.chunk_by(|one, next| fits_band(one) && fits_band(next));
     let (band, rest): (Vec<_>, Vec<_>) = runs.partition(|run| run.iter().any(|token| is_band_name(token)));
     let rest = rest.concat();
-    // Unless a word is left to name the ticket type, a qualifier may belong to the type, as in `Weekend from 65`.
+    // The ticket type must keep a word. In `Weekend from 65`, it is `from 65` and not `65`.
     if rest.iter().any(|token| token.starts_with(char::is_alphabetic)) {
         return (band.concat(), rest);
     }
@@ -105,7 +105,7 @@ pub(super) fn heading_names(columns: &[&Column<'_>]) -> Vec<String> {
         }
         let name = heading::ticket_type_name(heading);
         let mut tokens = Vec::from_iter(name.split(' '));
-        // A dash that is now at an end stood between the name and a removed word.
+        // Removing `Price` from `Price - Weekend` leaves a dash. Drop it, unless the heading starts or ends with it.
         tokens.pop_if(|last| is_blank(last) && !heading.ends_with(*last));
         let starts_with_dash = tokens.first().is_some_and(|it| is_blank(it) && !heading.starts_with(it));
         tokens[usize::from(starts_with_dash)..].join(" ")

@@ -140,7 +140,7 @@ impl<'a> Halls<'a> {
     pub(super) fn unknown_hall_error(&self, entry: &Entry) -> ImportError {
         let name =
             |venue: Option<&String>, hall: &str| venue.map_or(hall.to_owned(), |it| format!("{it} {hall}"));
-        // A row without a venue needs a name that identifies the hall by itself.
+        // If the schedule's row has no venue, a name that several halls share is ambiguous, so offer the plan's name.
         let offered = |hall: &Hall| match entry.venue {
             Some(_) => name(hall.venue.as_ref(), hall.name_or_plan()),
             None if self.by_name[&hall_key(&hall.name)].len() > 1 => hall.plan.clone(),
