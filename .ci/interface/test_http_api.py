@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from http_api import LAST_UNCHECKED, released_descriptions, violations
+from http_api import LAST_UNCHECKED, released_descriptions, version, violations
 
 RELEASES = released_descriptions()
 TEXT = json.dumps(RELEASES[LAST_UNCHECKED])
@@ -25,7 +25,7 @@ class Changes(unittest.TestCase):
         self.releases[version] = json.loads(json.dumps(self.current)) | {"info": {"version": version}}
 
     def test_a_closed_enumeration_keeps_its_released_values_and_gets_no_more(self):
-        self.releases = RELEASES
+        self.releases = {commit: it for commit, it in RELEASES.items() if version(it) <= version(self.current)}
         self.schemas["FileFaultCause"]["enum"].append("new")
         self.assert_reports("FileFault.cause is a closed enumeration, and gained `new`")
 

@@ -186,7 +186,14 @@ async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_0de062d()
 #[ignore = "trial: needs the binary of release df24ca8a"]
 async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_df24ca8a() {
     let _permit = machine::exclusive_permit().await;
-    upgrade_and_roll_back_during_a_sale(&released_binary(&["df24ca8a", "release"]), "0.5.0").await;
+    upgrade_and_roll_back_during_a_sale(&released_binary(&["df24ca8a"]), "0.5.0").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "trial: needs the binary of release d76d8a15"]
+async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_d76d8a15() {
+    let _permit = machine::exclusive_permit().await;
+    upgrade_and_roll_back_during_a_sale(&released_binary(&["d76d8a15", "release"]), "0.6.0").await;
 }
 
 /// With a sale in every partition, old and new instances forward every kind of visitor command to each other.

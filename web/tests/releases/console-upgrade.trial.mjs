@@ -29,7 +29,7 @@ import {
 } from "../support/index.mjs";
 
 const RELEASED_BINARY = process.env.RELEASED_BINARY;
-assert.ok(RELEASED_BINARY, "set RELEASED_BINARY=$(.ci/released df24ca8a release)");
+assert.ok(RELEASED_BINARY, "set RELEASED_BINARY=$(.ci/released d76d8a15 release)");
 const browser = await launchBrowser();
 after(() => browser.close());
 
