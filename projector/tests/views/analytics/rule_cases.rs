@@ -33,6 +33,19 @@ async fn a_business_day_starts_at_five_on_the_venues_clock() {
 }
 
 #[tokio::test]
+async fn an_old_zone_name_is_read_as_its_current_one_which_every_postgres_has() {
+    let database = PostgresDatabase::new().await;
+    for (name, current) in
+        [("CET", "Europe/Brussels"), ("asia/CALCUTTA", "Asia/Kolkata"), ("Asia/Seoul", "Asia/Seoul")]
+    {
+        let query = sqlx::query_scalar("SELECT analytics.current_zone_name($1)").bind(name);
+        let found: String = query.fetch_one(&database.pool).await.unwrap();
+        assert_eq!(found, current);
+    }
+    database.remove().await;
+}
+
+#[tokio::test]
 async fn a_showing_without_an_end_time_ends_with_its_sale_but_not_before_it_starts() {
     let database = PostgresDatabase::new().await;
     for case in cases("showing_end") {
