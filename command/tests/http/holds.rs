@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 use usher_testing::Wait;
+use usher_testing::events::parse_time;
 
 use crate::http::fixtures::{
     CONCERT_PATH, confirm_hold, extend_hold, hold, hold_best, opening, release_hold, swap_seats,
@@ -115,7 +116,7 @@ async fn hold_extensions_are_idempotent_and_limited_by_the_policy() {
     assert_eq!(held["extensions_left"], 1);
     let extended = instance.send(&extend_hold(1, 2, &a)).await.expect_status(201);
     assert_eq!(extended["extensions_left"], 0);
-    assert!(extended["expires_at"].as_str() > held["expires_at"].as_str(), "{extended}");
+    assert!(parse_time(&extended["expires_at"]) > parse_time(&held["expires_at"]), "{extended}");
     let repeated = instance.send(&extend_hold(1, 2, &a)).await.expect_status(200);
     assert_eq!(repeated["expires_at"], extended["expires_at"]);
     let refused = instance

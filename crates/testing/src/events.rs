@@ -65,3 +65,9 @@ pub fn held(ticket: Ticket, hold: HoldId, names: &[&str]) -> Event {
     }
     .into()
 }
+
+/// Parses a time in a response. Times cannot be compared as text, because their number of decimals varies.
+#[cfg(any(feature = "client", feature = "router"))]
+pub fn parse_time(value: &serde_json::Value) -> Timestamp {
+    Timestamp::parse_rfc3339(value.as_str().unwrap()).unwrap()
+}

@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 use usher_events::event::*;
+use usher_testing::events::parse_time;
 
 use crate::fixtures::*;
 use crate::requests::get;
@@ -55,9 +56,9 @@ async fn closed_parameter_selects_unclosed_closed_or_all_openings() {
 async fn only_a_closed_opening_says_when_its_last_showing_starts() {
     let (world, as_of) = app_with_openings(&["premiere"]).await;
     let full = world.get_after("/v1/openings/old-1", &as_of).await;
-    let starts = full["showings"].as_array().unwrap().iter().map(|showing| showing["starts_at"].as_str());
+    let starts = full["showings"].as_array().unwrap().iter().map(|showing| parse_time(&showing["starts_at"]));
     let listed = world.get_after("/v1/openings?compact=true", &as_of).await;
-    assert_eq!(listed["openings"][0]["last_showing_at"], starts.flatten().max().unwrap());
+    assert_eq!(parse_time(&listed["openings"][0]["last_showing_at"]), starts.max().unwrap());
     assert_eq!(listed["openings"][3]["opening"], "premiere");
     assert_eq!(listed["openings"][3].get("last_showing_at"), None);
 }

@@ -60,7 +60,7 @@ async function publishedShowings(opening, count) {
   const { showings } = await pollOpening(service, opening, "/showings", (body) => body.showings.length === count);
   return showings.sort(
     (/** @type {any} */ a, /** @type {any} */ b) =>
-      a.starts_at.localeCompare(b.starts_at) || a.hall.localeCompare(b.hall),
+      Date.parse(a.starts_at) - Date.parse(b.starts_at) || a.hall.localeCompare(b.hall),
   );
 }
 
