@@ -6,20 +6,22 @@ use crate::cause::Cause;
 use crate::files::{ImportError, MappingCandidate, MappingField};
 use crate::sheet::Sheet;
 
-/// Limits the work for one question: the table's size times the number of trials. Untried answers stay on offer.
-const MAX_TRIED_BYTES: usize = 256 * 1024;
-const MAX_TRIALS: usize = 200;
+/// Limits the work for one question: the table's size times the number of trials. Each answer gets an equal share,
+/// so that the first ones cannot use it up. Untried answers stay on offer.
+const MAX_TRIED_BYTES: usize = 1024 * 1024;
+const MAX_TRIALS_PER_ANSWER: usize = 200;
 
 /// Reads the table. If no answer to its question would work, returns the errors that the user would meet instead.
 pub(super) fn read(reader: PriceReader<'_>, sheet: &Sheet) -> ParsedPrices {
     let mut read = reader.read(sheet);
     let Some(question) = read.errors.pop_if(|error| is_triable(error)) else { return read };
     let (question, mut candidates) = question.split_candidates();
-    let mut trials = Trials { sheet, remaining: MAX_TRIALS.min(MAX_TRIED_BYTES / sheet.len().max(1)) };
+    let share = MAX_TRIALS_PER_ANSWER.min(MAX_TRIED_BYTES / (sheet.len() * candidates.len()).max(1));
     let mut obstacles = Vec::new();
     // A reduced price may be missing in some categories, so its column works only after that of the default type.
     let after_default = candidates.first().map(|first| with_answer(reader.mapping.clone(), first));
     candidates.retain(|candidate| {
+        let mut trials = Trials { sheet, remaining: share };
         let Err(errors) = trials.follow(reader, candidate) else { return true };
         obstacles.push(errors);
         let mapping = after_default.as_ref().filter(|_| candidate.field == MappingField::PriceColumns);

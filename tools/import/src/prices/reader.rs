@@ -214,6 +214,13 @@ impl<'a> RowParser<'a> {
         row_type: Option<&str>,
     ) -> Result<(), ImportError> {
         self.layout.reject_unquoted_decimal_comma(row)?;
+        // A cell that is no amount comes before a missing currency, because no answer can make the table readable.
+        for cell in self.layout.price_columns.iter().map(|column| row.spanning_cell(column.index)) {
+            if !amount::is_blank(cell) {
+                amount::split_amount(amount::spelled_amount(cell).as_deref().unwrap_or(cell))?;
+            }
+        }
+
         let is_seat = matches!(target, PriceTarget::Seat(_));
         let seat_prices = self.layout.table.rows.len() + self.reader.plan.details.seat_prices.len();
         let max_bands = (MAX_PRICES_IN_BANDS / seat_prices).clamp(1, MAX_BANDS);

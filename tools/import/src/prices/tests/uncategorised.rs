@@ -125,3 +125,16 @@ fn an_unknown_category_is_reported_with_the_known_ones() {
     let faults = import_into(TWO_CATEGORIES, "Category,Price\nPrme,20", "").faults;
     assert_eq!(*faults[0].values, ["Prme", "Prime, Standard"]);
 }
+
+#[test]
+fn weekday_columns_are_not_offered_as_bands_if_a_cell_is_a_surcharge() {
+    let offers_bands = |sunday: &str| {
+        let table = format!(
+            "Category,Mon,Tue,Wed,Thu,Fri,Sat,Sun\nStandard,8,8,8,8,9,9,9\nPrime,9,9,9,9,9,9,{sunday}"
+        );
+        let result =
+            ImportResult::from_files(plan_json(json!({})), Some(table.as_bytes()), &PriceHints::default());
+        result.faults[0].candidates.iter().any(|one| one.field == MappingField::BandColumns)
+    };
+    assert_eq!(["12", "+3"].map(offers_bands), [true, false]);
+}
