@@ -534,6 +534,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/openings/{opening}/halls": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the halls with their standard prices and blocked seats, for staff. */
+        get: operations["halls"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/openings/{opening}/holds": {
         parameters: {
             query?: never;
@@ -1347,7 +1364,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Check new showings as an import would, and get each hall's current prices. Changes nothing. */
+        /** Check new showings or prices as an import would, and get each hall's standard prices. Changes nothing. */
         post: operations["check_programme"];
         delete?: never;
         options?: never;
@@ -2710,6 +2727,95 @@ export interface components {
             seats: string[];
             /** @example gangnam-1-1900 */
             showing: string;
+        };
+        /** @description Seats that are blocked in the same way. */
+        HallBlock: {
+            /**
+             * @description The upcoming showings that were added after the block, and lack it.
+             * @example []
+             */
+            missing_in: string[];
+            /** @example broken */
+            reason: string;
+            /**
+             * @description Who blocked the seats, and where: the plan (`layout`), staff in several showings (`lasting`), or staff in what was
+             *     then the hall's `last-showing` or in `one-showing` before it. `released` seats are blocked in the plan, but staff
+             *     have put them on sale.
+             *
+             *     Known values: `lasting`, `layout`, `last-showing`, `one-showing`, `released`.
+             */
+            scope: "lasting" | "layout" | "last-showing" | "one-showing" | "released" | (string & {});
+            seats: components["schemas"]["HallBlockedSeat"][];
+            /**
+             * @description The showing, if the seats were blocked or released in only one.
+             * @example hall-1-0302-1900
+             */
+            showing?: string | null;
+        };
+        /**
+         * @description Who blocked the seats, and where: the plan (`layout`), staff in several showings (`lasting`), or staff in what was
+         *     then the hall's `last-showing` or in `one-showing` before it. `released` seats are blocked in the plan, but staff
+         *     have put them on sale.
+         */
+        HallBlockScope: "lasting" | "layout" | "last-showing" | "one-showing" | "released" | (string & {});
+        /** @description A seat of the hall's plan. */
+        HallBlockedSeat: {
+            /** @example Balcony G7 */
+            label: string;
+            /** @example G7 */
+            seat: string;
+        };
+        /** @description A plan at a venue, with its standard prices and blocked seats. */
+        HallDocument: {
+            blocks: components["schemas"]["HallBlock"][];
+            /** @description True if neither a showing nor a record says where the plan is used. */
+            is_spare: boolean;
+            /**
+             * @description The hall's name, or the plan's if it has none.
+             * @example Hall 1
+             */
+            name: string;
+            /** @example hall-1 */
+            plan: string;
+            /** @example Seoul */
+            region?: string | null;
+            /**
+             * Format: int32
+             * @description The highest revision of the opening's hall records, or 0.
+             * @example 0
+             */
+            revision: number;
+            standard: components["schemas"]["HallStandard"];
+            /** @example Asia/Seoul */
+            time_zone?: string | null;
+            /** @example Lumen Gangnam */
+            venue?: string | null;
+        };
+        /** @description What a showing without a price band costs. */
+        HallStandard: {
+            /** @description Up to 20 earlier standard prices in this opening, starting with the plan's. */
+            former: components["schemas"]["Prices"][];
+            /** @description The complete price list. */
+            prices: components["schemas"]["Prices"];
+            /**
+             * @description Where standard prices come from: the `plan`, a `change` that staff recorded, or the `repricing` of all upcoming
+             *     showings.
+             *
+             *     Known values: `plan`, `change`, `repricing`.
+             */
+            source: "plan" | "change" | "repricing" | (string & {});
+        };
+        /**
+         * @description Where standard prices come from: the `plan`, a `change` that staff recorded, or the `repricing` of all upcoming
+         *     showings.
+         */
+        HallStandardSource: "plan" | "change" | "repricing" | (string & {});
+        /** @description An opening's halls. */
+        HallsDocument: {
+            /** @example 3.1042 */
+            as_of: string;
+            /** @description One entry for each combination of plan and venue, including halls without showings. */
+            halls: components["schemas"]["HallDocument"][];
         };
         /** @description An event in a visitor's history. */
         HappenedDocument: {
@@ -4537,31 +4643,58 @@ export interface components {
          *     }
          */
         ProgrammeCheckBody: {
+            /** @description At most one for each hall. */
+            price_changes?: components["schemas"]["ProgrammePriceChange"][];
             programme: components["schemas"]["ScheduleProgramme"];
-            /** @description The new showings. One whose `band` is the empty string gets its hall's current prices. */
+            /** @description The new showings. One whose `band` is the empty string gets its hall's standard prices. */
             showings?: components["schemas"]["ScheduledShowing"][];
+            /**
+             * @description Whether seats that staff blocked in a single showing are also blocked in the new ones.
+             *
+             *     Known values: `keep`, `release`.
+             */
+            single_blocks?: "keep" | "release" | (string & {}) | null;
         };
         /** @description What adding showings to an opening would do. */
         ProgrammeCheckDocument: {
-            /** @description The halls' current prices, without the new showings. */
+            /** @description The halls' standard prices before the changes. */
             halls: components["schemas"]["ProgrammeHallPrices"][];
-            /** @description The requests that add the showings to a published opening. */
+            /** @description For a draft, the plans to publish with it, by name. They keep the venue and time zone of halls without showings. */
+            records?: {
+                [key: string]: Record<string, unknown>;
+            };
+            /** @description The requests that make the changes in a published opening. */
             requests: components["schemas"]["ScheduleRequest"][];
             /** @description What is allowed, but probably not intended. */
             warnings: components["schemas"]["ScheduleWarning"][];
         };
-        /** @description A hall's prices at the end of its programme. */
+        /** @description A hall's standard prices. */
         ProgrammeHallPrices: {
-            /** @description False if `prices` are only the likeliest. */
+            doubt?: components["schemas"]["SchedulePriceDoubt"] | null;
+            /** @description False if there is a `doubt`. */
             is_certain: boolean;
-            /** @description False if the hall has no showings, or mostly uses another plan now. */
+            /** @description False if the hall mostly uses another plan now, or has neither showings nor `stated`. */
             is_current: boolean;
-            /** @description The `remembered_bands` whose prices seem to have changed. */
+            /** @description The `remembered_bands` from before the last change of the standard prices. */
             outdated_bands: string[];
             /** @example hall-1 */
             plan: string;
             /** @description The standard prices, as overrides of the plan's. */
             prices: components["schemas"]["Prices"];
+            venue?: string | null;
+        };
+        /** @description New prices for a hall of a published opening. */
+        ProgrammePriceChange: {
+            /** @description True makes them the hall's standard, and also gives them to its upcoming showings without prices of their own. */
+            from_now_on?: boolean;
+            /** @example hall-1 */
+            plan: string;
+            /** @description What they omit costs what the plan says. */
+            prices: components["schemas"]["Prices"];
+            /** @description True also removes the showings' own prices of single seats. */
+            resets_seat_prices?: boolean;
+            /** @description The ids of the hall's showings that get them. */
+            showings?: string[];
             venue?: string | null;
         };
         /** @description Merkle proofs that a ticket was in the lobby, and of its drawn position. */
@@ -5190,6 +5323,8 @@ export interface components {
         };
         /** @description Seat and guest totals. */
         SalesTotal: components["schemas"]["Figures"] & components["schemas"]["DoorFigures"];
+        /** @description Whether blocked seats are also blocked in new showings. */
+        ScheduleBlockChoice: "keep" | "release" | (string & {});
         /** @description A new opening. */
         ScheduleBody: {
             beacon?: components["schemas"]["NamedBeacon"] | null;
@@ -5376,6 +5511,8 @@ export interface components {
             requests?: components["schemas"]["ScheduleRequest"][];
             /** @description The file's showings. Incomplete if there are `faults`. */
             showings: components["schemas"]["ScheduleLine"][];
+            /** @description The halls whose standard prices the price table changes. Empty unless they are `stated`. */
+            standard_changes?: components["schemas"]["ScheduleStandardChange"][];
             /** @description What is allowed, but probably not intended. */
             warnings?: components["schemas"]["ScheduleWarning"][];
         };
@@ -5401,9 +5538,16 @@ export interface components {
             plan: string;
             /** @description The plan's prices. */
             prices?: components["schemas"]["Prices"];
-            /** @description The names of the `bands` that come from an earlier import. Using one gets a warning if it looks outdated. */
+            region?: string | null;
+            /**
+             * @description The names of the `bands` that come from an earlier import. Using one gets a warning if the standard prices
+             *     have changed since.
+             */
             remembered_bands?: string[];
             remembered_standard?: components["schemas"]["Prices"] | null;
+            stated?: components["schemas"]["HallDocument"] | null;
+            /** @description The hall's own time zone. In a draft, it overrides the `time_zone` of the options. */
+            time_zone?: string | null;
             /** @description The categories with seats that have no price in the plan. */
             unpriced?: string[];
             venue?: string | null;
@@ -5462,6 +5606,8 @@ export interface components {
              *     Known values: `same-day`, `next-day`.
              */
             night_times?: "same-day" | "next-day" | (string & {}) | null;
+            /** @description Apply the price table only to the file's showings, and leave the halls' standard prices as they are. */
+            one_off_prices?: boolean;
             /** @description The date of all showings, for a file without dates. */
             only_date?: string | null;
             /** @description The hall of all showings, for a file without a hall column. */
@@ -5481,6 +5627,12 @@ export interface components {
             schedule_columns?: string[];
             /** @description Sheet with the schedule, in a workbook that has several. */
             schedule_sheet?: string | null;
+            /**
+             * @description Whether seats that staff blocked in a single showing are also blocked in the new showings.
+             *
+             *     Known values: `keep`, `release`.
+             */
+            single_blocks?: "keep" | "release" | (string & {}) | null;
             /** @description Numbers of the lines whose notes or comments change nothing. */
             skip_notes?: string[];
             /**
@@ -5519,6 +5671,21 @@ export interface components {
              */
             starts_at: string;
             venue?: string | null;
+        };
+        /** @description Why standard prices may not be the ones that staff expect. */
+        SchedulePriceDoubt: {
+            /** @description True if they come from repricing all upcoming showings, and false if no showing of the last week has them. */
+            is_from_repricing: boolean;
+            /**
+             * @description The amounts before the repricing, or the most common ones of that week.
+             * @example Prime 15.00 EUR
+             */
+            other: string;
+            /**
+             * @description The amounts that apply.
+             * @example Prime 16.00 EUR
+             */
+            standard: string;
         };
         /** @description The opening that a schedule is compared with. */
         ScheduleProgramme: {
@@ -5568,6 +5735,13 @@ export interface components {
             /** @description If set, the request adds a hall: send the plan with this name as its body. */
             plan?: string | null;
             /**
+             * @description A request that needs care. If one for `seats` gets `seats-taken`, send it again without those seats. If a `record`
+             *     fails, the showings are saved, but the hall's standard prices are not.
+             *
+             *     Known values: `seats`, `record`.
+             */
+            purpose?: "seats" | "record" | (string & {}) | null;
+            /**
              * Format: int32
              * @description Requests of one stage can be sent together, once all those of lower stages have succeeded.
              */
@@ -5575,6 +5749,19 @@ export interface components {
         };
         /** @description A request's HTTP method. */
         ScheduleRequestMethod: "PUT" | "PATCH" | (string & {});
+        /**
+         * @description A request that needs care. If one for `seats` gets `seats-taken`, send it again without those seats. If a `record`
+         *     fails, the showings are saved, but the hall's standard prices are not.
+         */
+        ScheduleRequestPurpose: "seats" | "record" | (string & {});
+        /** @description A hall's old and new standard prices. They are equal if a table confirms prices that came from a repricing. */
+        ScheduleStandardChange: {
+            after: components["schemas"]["Prices"];
+            before: components["schemas"]["Prices"];
+            /** @example hall-1 */
+            plan: string;
+            venue?: string | null;
+        };
         /** @description An opening as CSV files to edit and import. */
         ScheduleTemplates: {
             /** @description Price tables by file name. Halls with the same prices share one. */
@@ -5615,21 +5802,24 @@ export interface components {
         ScheduleWarning: {
             /** @description For `outdated-band`, the band's name. */
             band?: string | null;
+            doubt?: components["schemas"]["SchedulePriceDoubt"] | null;
             /**
              * @description What a warning is about. For a value that you do not know, show its `message`.
              *
-             *     Known values: `other-opening`, `after-sale-end`, `uncertain-prices`, `outdated-band`, `lower-prices`, `omitted-day`.
+             *     Known values: `other-opening`, `after-sale-end`, `uncertain-prices`, `outdated-band`, `lower-prices`, `omitted-day`, `single-block`, `new-standard`.
              */
-            kind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | (string & {});
+            kind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "single-block" | "new-standard" | (string & {});
             /** @description The cause and the first showings, in English. */
             message: string;
             /** @description For `other-opening`, the opening that uses the same hall. */
             opening?: string | null;
+            /** @description For `single-block`, the seats and why they are blocked. */
+            seats?: string | null;
             /** @description The ids of the showings, by start. */
             showings: string[];
         };
         /** @description What a warning is about. For a value that you do not know, show its `message`. */
-        ScheduleWarningKind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | (string & {});
+        ScheduleWarningKind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "single-block" | "new-standard" | (string & {});
         /** @description A showing, before or after an import. */
         ScheduledShowing: {
             /** @description The price band; empty for the standard prices. Remove this field before sending the showing to an opening. */
@@ -10656,6 +10846,85 @@ export interface operations {
                 };
             };
             /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    halls: {
+        parameters: {
+            query?: {
+                /** @description An `as_of` token: wait until the view reaches it */
+                after?: string;
+            };
+            header?: never;
+            path: {
+                opening: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description By venue and name */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HallsDocument"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden` */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `not-found`: no such opening at `as_of` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;

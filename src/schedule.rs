@@ -2,7 +2,6 @@
 //! and writes templates for it.
 
 mod api;
-mod next_opening;
 
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
@@ -11,11 +10,14 @@ use std::process::ExitCode;
 use axum::http::StatusCode;
 use clap::{Args, Subcommand};
 use secrecy::SecretString;
-use serde_json::Value;
+use serde::Deserialize;
+use serde_json::{Map, Value};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
-use usher_import::internal::{ImportContext, PlannedImport, TemplateError, check_time_zone};
+use usher_import::internal::{
+    BlockChoice, EarlierOpening, ImportContext, PlannedImport, TemplateError, check_time_zone,
+};
 use usher_import::schedule::{
     ImportFiles, ImportTarget, OpeningContent, ScheduleAnswers, ScheduleError, TemplateLanguage,
 };
@@ -23,8 +25,7 @@ use usher_reach::fetch::FetchError;
 use usher_text::terminal::{fail, print};
 use usher_text::text_file;
 
-use self::api::Api;
-use self::next_opening::BlockedSeats;
+use self::api::{Api, PublishedOpening};
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum ScheduleCommand {
@@ -74,12 +75,13 @@ pub(crate) struct ImportArgs {
     /// Fail, and change nothing, if there is a warning.
     #[arg(long)]
     strict: bool,
-    /// Give the draft the halls, current prices and rules of this opening. What the draft has already stays.
+    /// Give the draft the halls, standard prices and rules of this opening. Halls that the draft has already only get
+    /// its blocked seats.
     #[arg(long, value_name = "ID", requires = "url", conflicts_with = "opening")]
     from: Option<OpeningId>,
     /// What to do with the seats that are blocked in the opening of --from.
     #[arg(long, requires = "from")]
-    blocked_seats: Option<BlockedSeats>,
+    blocked_seats: Option<BlockChoice>,
     #[command(flatten)]
     answers: ScheduleAnswers,
     #[command(flatten)]
@@ -111,12 +113,13 @@ enum CommandError {
     #[error("nothing was changed, because --strict allows no warnings\n{0}")]
     Strict(String),
     #[error(
-        "these seats are blocked in the earlier opening:{0}\n    block them again: --blocked-seats keep\n    \
-         put them on sale: --blocked-seats release"
+        "usher before 0.7.0 cannot list the standard prices and blocked seats of `{0}`; upgrade the server"
     )]
-    BlockedSeats(String),
+    NoHallList(OpeningId),
+    #[error("the showings were imported, but --strict allows no warnings\n{0}")]
+    StrictAfterImport(String),
     #[error("{0}: a seat has just been held or booked, so this showing was left as it is")]
-    JustSold(String),
+    JustSold(String, Vec<Value>),
     #[error(
         "{0}: usher before 0.6.0 cannot check that this showing is unsold, so it was left as it is; upgrade first"
     )]
@@ -139,22 +142,28 @@ impl ScheduleCommand {
     }
 }
 
-/// Describes the import, or fails if `--strict` forbids it. `unchecked` has warnings about checks that could not run.
-fn output(planned: &PlannedImport, unchecked: &[String], args: &ImportArgs) -> Result<String, CommandError> {
-    let preview = &planned.import.preview;
-    let warnings =
-        String::from_iter(unchecked.iter().chain(&planned.warnings).map(|text| format!("warning: {text}\n")));
-    if args.strict && !warnings.is_empty() {
-        return Err(CommandError::Strict(format!("{preview}{}", warnings.trim_end())));
+fn warning_lines(warnings: &[String]) -> String {
+    warnings.iter().map(|text| format!("warning: {text}\n")).collect()
+}
+
+fn check_strict(planned: &PlannedImport, args: &ImportArgs) -> Result<(), CommandError> {
+    if args.strict && !planned.warnings.is_empty() {
+        let warnings = warning_lines(&planned.warnings);
+        return Err(CommandError::Strict(format!("{}{}", planned.import.preview, warnings.trim_end())));
     }
-    let outcome = match (planned.import.is_empty(), args.apply) {
+    Ok(())
+}
+
+fn output(planned: &PlannedImport, args: &ImportArgs) -> String {
+    let preview = &planned.import.preview;
+    let outcome = match (planned.is_empty(), args.apply) {
         (true, _) => "Nothing to import.",
         (false, true) => "Imported.",
         (false, false) => "Nothing was changed. Add --apply to import.",
     };
     // Scripts read the totals and the outcome from the last two lines.
     let (lines, totals) = preview.split_at(preview.trim_end().rfind('\n').map_or(0, |at| at + 1));
-    Ok(format!("{lines}{warnings}{totals}{outcome}\n"))
+    format!("{lines}{}{totals}{outcome}\n", warning_lines(&planned.warnings))
 }
 
 fn timestamp(value: &Value) -> Option<Timestamp> {
@@ -182,14 +191,17 @@ fn read_draft(file: &Path) -> Result<(Value, OpeningContent), CommandError> {
 
 async fn write_templates(key: SecretString, args: &TemplateArgs) -> Result<String, CommandError> {
     check_time_zone(args.time_zone.as_deref())?;
-    let content = match &args.opening.draft {
-        Some(draft) => read_draft(draft)?.1,
+    let zone = args.time_zone.as_deref();
+    let templates = match &args.opening.draft {
+        Some(draft) => read_draft(draft)?.1.templates(args.language, zone, Timestamp::now()),
         None => {
             let (api, opening) = args.opening.published(key)?;
-            api.content(opening).await?.0
+            let PublishedOpening { content, stated, .. } = api.opening(opening).await?;
+            let context = ImportContext { stated: stated.unwrap_or_default(), ..ImportContext::default() };
+            context.templates(content, args.language, zone, Timestamp::now())
         }
     };
-    let templates = content.templates(args.language, args.time_zone.as_deref(), Timestamp::now());
+
     let files = [("schedule.csv".to_owned(), templates.schedule)].into_iter().chain(templates.prices);
     let files = Vec::from_iter(files.map(|(name, text)| (args.directory.join(name), text)));
     if let Some((file, _)) = files.iter().find(|(file, _)| file.exists()) {
@@ -216,17 +228,33 @@ async fn import_into_draft(
         let api = Api::new(url, key)?;
         context.other_openings = api.other_openings(None, &mut unchecked).await;
         if let Some(earlier) = &args.from {
-            context.earlier_halls = next_opening::halls(&api, earlier, args.blocked_seats).await?;
-            draft["policy"] = next_opening::policy(&api, earlier, &draft["policy"]).await?;
+            let PublishedOpening { content, stated, .. } = api.opening(earlier).await?;
+            let stated = stated.ok_or_else(|| CommandError::NoHallList(earlier.clone()))?;
+            let id = earlier.to_string();
+            context.earlier = Some(EarlierOpening { id, content, stated, blocked_seats: args.blocked_seats });
+            draft["policy"] = inherited_policy(&api, earlier, &draft["policy"]).await?;
         }
     }
-    let planned = context.plan(content, ImportTarget::Draft, &args.files, &args.answers, Timestamp::now())?;
-    let output = output(&planned, &unchecked, args)?;
-    if args.apply && !planned.import.is_empty() {
+
+    let mut planned =
+        context.plan(content, ImportTarget::Draft, &args.files, &args.answers, Timestamp::now())?;
+    planned.warnings.splice(..0, unchecked);
+    check_strict(&planned, args)?;
+
+    let output = output(&planned, args);
+    if args.apply && !planned.is_empty() {
         planned.import.apply_to_draft(&mut draft)?;
         replace_file(file, &format!("{draft:#}\n")).map_err(|cause| file_error(file, cause))?;
     }
     Ok(output)
+}
+
+/// Returns the earlier opening's rules, overridden by the draft's `own`. Phases are left out, because they have dates.
+async fn inherited_policy(api: &Api, earlier: &OpeningId, own: &Value) -> Result<Value, CommandError> {
+    let mut policy = Map::deserialize(&api.read(earlier, "/policy").await?["policy"])?;
+    policy.remove("phases");
+    policy.extend(own.as_object().cloned().unwrap_or_default());
+    Ok(policy.into())
 }
 
 /// Replaces `file` atomically, so that a full disk cannot destroy the draft.
@@ -243,24 +271,26 @@ async fn import_into_published(key: SecretString, args: &ImportArgs) -> Result<S
     let (api, opening) = args.opening.published(key)?;
     let status = api.read(opening, "?compact=true").await?;
     let mut unchecked = Vec::new();
-    let context = ImportContext {
-        closes_at: timestamp(&status["closes_at"]),
-        other_openings: api.other_openings(Some(opening), &mut unchecked).await,
-        ..ImportContext::default()
-    };
-    let (content, bookings) = api.content(opening).await?;
-    let planned = context.plan(
-        content,
-        ImportTarget::Published(bookings),
-        &args.files,
-        &args.answers,
-        Timestamp::now(),
-    )?;
-    let output = output(&planned, &unchecked, args)?;
+    let other_openings = api.other_openings(Some(opening), &mut unchecked).await;
+    let PublishedOpening { content, bookings, stated } = api.opening(opening).await?;
+    unchecked.extend(stated.is_none().then(|| CommandError::NoHallList(opening.clone()).to_string()));
+
+    let closes_at = timestamp(&status["closes_at"]);
+    let context =
+        ImportContext { closes_at, other_openings, stated: stated.unwrap_or_default(), earlier: None };
+    let target = ImportTarget::Published(bookings);
+    let mut planned = context.plan(content, target, &args.files, &args.answers, Timestamp::now())?;
+    planned.warnings.splice(..0, unchecked);
+    check_strict(&planned, args)?;
+
     if args.apply {
-        api.apply(opening, &planned.requests)
-            .await
-            .map_err(|error| CommandError::Interrupted(error.into()))?;
+        let applied = api.apply(opening, &planned.requests).await;
+        planned.warnings.extend(applied.map_err(|error| CommandError::Interrupted(error.into()))?);
+        if args.strict && !planned.warnings.is_empty() {
+            return Err(CommandError::StrictAfterImport(
+                warning_lines(&planned.warnings).trim_end().to_owned(),
+            ));
+        }
     }
-    Ok(output)
+    Ok(output(&planned, args))
 }

@@ -32,6 +32,7 @@ use usher_events::prices::Fares;
 use usher_events::reference::BookingReference;
 use usher_events::states::{HoldState, SeatState};
 use usher_events::time::Timestamp;
+use usher_halls::internal::HallHistory;
 use usher_log::Partition;
 use usher_log::record::Offset;
 
@@ -385,6 +386,16 @@ pub trait BookingReader: Send + Sync + 'static {
             confirmed.extend(found.filter(BookingView::is_confirmed_by_visitor).map(|found| found.booking));
         }
         Ok(confirmed)
+    }
+
+    /// Returns what staff did to an opening's showings and seats. Any release may change this method.
+    #[doc(hidden)]
+    async fn hall_history(
+        &self,
+        _opening: &OpeningId,
+        _partition: Partition,
+    ) -> Result<AsOf<HallHistory>, ViewError> {
+        Err(ViewError { view: "booking view", reason: "it has no history of halls".to_owned() })
     }
 
     /// Returns the view's checkpoint for `partition`.

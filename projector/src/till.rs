@@ -111,7 +111,7 @@ fn line_row(
 }
 
 /// Returns the showings whose title, venue or plan `event` sets.
-fn showings_in(event: &Event) -> &[Showing] {
+pub(crate) fn showings_in(event: &Event) -> &[Showing] {
     match event {
         Event::OpeningScheduled(event) => &event.showings,
         Event::ShowingAdded(ShowingAdded { showing, .. })

@@ -33,6 +33,7 @@ pub fn router(state: QueryState) -> (Router, utoipa::openapi::OpenApi) {
         .merge(seats::holds::routes())
         .merge(staff::lists::routes())
         .merge(staff::seat::routes())
+        .merge(staff::halls::routes())
         .merge(staff::sales::routes())
         .merge(staff::report::routes())
         .merge(staff::till::routes())

@@ -2,6 +2,7 @@
 
 pub(crate) mod console;
 pub(crate) mod flow;
+pub(crate) mod halls;
 pub(crate) mod lists;
 pub(crate) mod report;
 pub(crate) mod sales;

@@ -84,6 +84,8 @@ pub struct QueryServices {
     pub(crate) api_keys: Keys,
     pub(crate) config: QueryConfig,
     pub(crate) waiter_permits: Arc<Semaphore>,
+    /// Lets one request at a time list an opening's halls, because it holds all their plans in memory.
+    pub(crate) hall_list_lock: Arc<tokio::sync::Mutex<()>>,
     pub(crate) rebuild_guard: RebuildGuard,
     pub(crate) rebuild_tracker: RebuildTracker,
     pub(crate) queue_positions: PositionCache,
@@ -133,6 +135,7 @@ impl QueryState {
             api_keys: keys,
             config,
             waiter_permits: Arc::new(Semaphore::new(config.after_waiters)),
+            hall_list_lock: Arc::default(),
             rebuild_guard: RebuildGuard::new(config.partitions),
             rebuild_tracker: RebuildTracker::new(config.partitions),
             queue_positions: PositionCache::new(config.partitions),

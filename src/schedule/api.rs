@@ -3,14 +3,15 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use axum::http::{Method, Request, header};
+use axum::http::{Method, Request, StatusCode, header};
 use futures::{StreamExt, TryStreamExt, stream};
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use usher_events::ids::OpeningId;
 use usher_events::time::{Timestamp, rfc3339};
-use usher_import::internal::{OtherOpening, PlannedRequest, RequestMethod};
+use usher_halls::internal::StatedHall;
+use usher_import::internal::{OtherOpening, PlannedRequest, RequestMethod, RequestPurpose};
 use usher_import::schedule::{OpeningContent, ScheduledShowing};
 use usher_reach::fetch::Fetcher;
 use uuid::Uuid;
@@ -54,6 +55,20 @@ struct ListedOpening {
     last_showing_at: Option<Timestamp>,
 }
 
+pub(super) struct PublishedOpening {
+    pub(super) content: OpeningContent,
+    /// The number of bookings of each showing.
+    pub(super) bookings: BTreeMap<String, u64>,
+    /// `None` if the server is older than 0.7.0.
+    pub(super) stated: Option<Vec<StatedHall>>,
+}
+
+#[derive(Default)]
+struct Outcome {
+    as_of: Option<String>,
+    warnings: Vec<String>,
+}
+
 pub(super) struct Api {
     fetcher: Fetcher,
     url: String,
@@ -85,7 +100,8 @@ impl Api {
                 let problem: Value = serde_json::from_slice(&body).unwrap_or_default();
                 let cause = problem["detail"].as_str().or(problem["title"].as_str()).unwrap_or_default();
                 Err(if problem["type"].as_str().is_some_and(|kind| kind.ends_with("seats-taken")) {
-                    CommandError::JustSold(url)
+                    let seats = problem["seats"].as_array().into_iter().flatten();
+                    CommandError::JustSold(url, seats.map(|it| it["seat"].clone()).collect())
                 } else if cause.contains("unknown field `only_if_unsold`") {
                     CommandError::OlderServer(url)
                 } else {
@@ -100,24 +116,28 @@ impl Api {
         self.send(Method::GET, &format!("/openings/{opening}{path}"), None).await
     }
 
-    /// Returns the opening, and the number of bookings of each showing.
-    pub(super) async fn content(
-        &self,
-        opening: &OpeningId,
-    ) -> Result<(OpeningContent, BTreeMap<String, u64>), CommandError> {
+    pub(super) async fn opening(&self, opening: &OpeningId) -> Result<PublishedOpening, CommandError> {
         let listing: Showings<ScheduledShowing> =
             serde_json::from_value(self.read(opening, "/showings").await?)?;
         let mut content = OpeningContent { showings: listing.showings, ..OpeningContent::default() };
-        for name in content.plans_in_use() {
+        let stated: Option<Vec<StatedHall>> = match self.read(opening, "/halls").await {
+            Err(CommandError::Refused(_, StatusCode::NOT_FOUND, _)) => None,
+            listing => Some(Vec::deserialize(&listing?["halls"])?),
+        };
+
+        let mut plans = content.plans_in_use();
+        plans.extend(stated.iter().flatten().map(|hall| hall.plan.clone()));
+        for name in plans {
             let plan = self.read(opening, &format!("/plans/{name}")).await?;
             let plan = json!({"seating": plan["seating"], "details": plan["details"]});
             content.plans.insert(name, serde_json::from_value(plan)?);
         }
+
         let sales: Showings<ShowingSales> = serde_json::from_value(self.read(opening, "/sales").await?)?;
         let bookings = sales.showings.iter().map(|it| (it.showing.clone(), it.bookings)).collect();
         let sold = sales.showings.into_iter().map(|it| (it.showing, it.booked + it.held));
         content.sold = sold.filter(|(_, seats)| *seats > 0).collect();
-        Ok((content, bookings))
+        Ok(PublishedOpening { content, bookings, stated })
     }
 
     /// Returns the openings other than `own` that the key may read and that may have showings to come. A failure only
@@ -162,36 +182,62 @@ impl Api {
         }
     }
 
-    /// Sends the requests stage by stage, and stops at the first failure.
+    /// Sends the requests stage by stage, and stops at the first failure. Returns warnings.
     pub(super) async fn apply(
         &self,
         opening: &OpeningId,
         requests: &[PlannedRequest],
-    ) -> Result<(), CommandError> {
+    ) -> Result<Vec<String>, CommandError> {
+        let mut warnings = Vec::new();
         for stage in requests.chunk_by(|one, next| one.stage == next.stage) {
             let sending = Vec::from_iter(stage.iter().map(|request| self.send_planned(opening, request)));
-            let responses: Vec<Value> =
+            let outcomes: Vec<Outcome> =
                 stream::iter(sending).buffered(MAX_CONCURRENT_REQUESTS).try_collect().await?;
             // Wait for the view, so that an immediately following import finds these showings. All `as_of` tokens are
             // from one partition and differ only in the trailing offset, so the latest one sorts last by length and
             // then by text.
-            let tokens = responses.iter().filter_map(|response| response["as_of"].as_str());
+            let tokens = outcomes.iter().filter_map(|outcome| outcome.as_of.as_deref());
             if let Some(as_of) = tokens.max_by_key(|token| (token.len(), *token)) {
                 self.read(opening, &format!("/showings?after={as_of}")).await?;
             }
+            warnings.extend(outcomes.into_iter().flat_map(|outcome| outcome.warnings));
         }
-        Ok(())
+        Ok(warnings)
     }
 
     async fn send_planned(
         &self,
         opening: &OpeningId,
         request: &PlannedRequest,
-    ) -> Result<Value, CommandError> {
+    ) -> Result<Outcome, CommandError> {
         let method = match request.method {
             RequestMethod::Put => Method::PUT,
             RequestMethod::Patch => Method::PATCH,
         };
-        self.send(method, &format!("/openings/{opening}{}", request.path), Some(&request.body)).await
+        let path = format!("/openings/{opening}{}", request.path);
+        let mut body = request.body.clone();
+        let mut outcome = Outcome::default();
+        loop {
+            match (self.send(method.clone(), &path, Some(&body)).await, request.purpose) {
+                (Ok(response), _) => outcome.as_of = response["as_of"].as_str().map(str::to_owned),
+                (Err(error), Some(RequestPurpose::Record)) => outcome.warnings.push(format!(
+                    "a hall's standard prices were not recorded: {error}\n  give the price table with the next import"
+                )),
+                (Err(CommandError::JustSold(_, taken)), Some(RequestPurpose::Seats)) => {
+                    outcome.warnings.push(format!(
+                        "{path}: held or booked, and so not blocked: {}\n  move the bookings to other seats",
+                        json!(taken)
+                    ));
+                    let seats = body["block"].as_array().cloned().unwrap_or_default();
+                    let rest = Vec::from_iter(seats.iter().filter(|seat| !taken.contains(seat)));
+                    if (1..seats.len()).contains(&rest.len()) {
+                        body["block"] = json!(rest);
+                        continue;
+                    }
+                }
+                (Err(error), _) => return Err(error),
+            }
+            return Ok(outcome);
+        }
     }
 }

@@ -33,7 +33,7 @@ const TROUBLESHOOTING_DOC: &str = "docs/operate/troubleshooting.md";
 /// Tables that need no backup, because `migrate`, the projector or `command_process` rebuilds them.
 const CACHE_TABLES: &str = "
     _sqlx_migrations places stops acts log_ends rebuilds plans showings changed_seats holds bookings
-    settlements seat_steps refunds ticket_history operated archived_queues archived_tickets
+    settlements seat_steps hall_steps refunds ticket_history operated archived_queues archived_tickets
     queue_summaries protected_partitions
     analytics.watermarks analytics.openings analytics.plans analytics.showings analytics.visitors
     analytics.holds analytics.sales analytics.refusals analytics.conflicts analytics.seat_events

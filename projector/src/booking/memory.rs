@@ -19,6 +19,7 @@ use usher_events::ids::{
 use usher_events::internal::{BusinessDay, TillLine};
 use usher_events::plan::{Plan, Showing};
 use usher_events::reference::BookingReference;
+use usher_halls::internal::HallHistory;
 use usher_log::{Log, Partition};
 use usher_shelf::{SpillError, SpillFile};
 
@@ -82,6 +83,7 @@ impl PartitionState<Bookings> {
             opening
                 .validate_changes(&changes)
                 .map_err(|error| StoreError::Poison { offset: located.offset, reason: error.to_string() })?;
+            opening.add_hall_step(located.offset, &located.event);
             let mut bumped = Vec::new();
             changes.into_iter().for_each(|change| opening.apply(change, located.offset, houses, &mut bumped));
             opening.add_to_till(located);
@@ -390,6 +392,15 @@ impl BookingReader for MemoryBookings {
             })?;
         }
         Ok(AsOf { position, takeover, value: lines })
+    }
+
+    async fn hall_history(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+    ) -> Result<AsOf<HallHistory>, ViewError> {
+        let read = |all: Option<&Bookings>| all.map(Bookings::hall_history).unwrap_or_default();
+        self.store.read_opening(opening, partition, read).await
     }
 
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {

@@ -1,5 +1,6 @@
 //! Booking views in Postgres.
 
+mod hall_history;
 mod halls;
 mod lists;
 mod read;
@@ -50,6 +51,7 @@ impl Tables for PostgresBookings {
         connection: &mut PgConnection,
         batch: &Batch,
     ) -> Result<(), TableWriteError> {
+        hall_history::write_steps(connection, &batch.events).await?;
         for rows in BookingRows::from_events(&batch.events) {
             write::write_rows(connection, &self.halls, rows).await?;
         }

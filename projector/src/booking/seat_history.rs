@@ -2,13 +2,17 @@
 
 use serde::{Deserialize, Serialize};
 use usher_events::event::Event;
-use usher_events::ids::{BookingId, Ticket};
+use usher_events::ids::{BookingId, SeatId, ShowingId, Ticket};
 use usher_events::ledger::{Cause, Entry};
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
+use usher_halls::internal::SeatStatement;
 
 /// The maximum number of history entries returned for a seat; the newest are returned.
 pub const MAX_SEAT_HISTORY_ENTRIES: usize = 100;
+
+/// The types of the events that put blocked seats on sale.
+pub(super) const RELEASE_EVENTS: [&str; 2] = ["SeatsUnblocked", "HouseSeatsReleased"];
 
 /// One state change in the history of one or more seats.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -34,6 +38,18 @@ pub struct SeatHistoryEntry {
 }
 
 impl SeatHistoryEntry {
+    /// Returns the entry as a block or a release by staff. Sales are neither, nor are seats that a timer withholds.
+    pub(super) fn statement(&self, showing: &ShowingId, seats: &[SeatId]) -> Option<SeatStatement> {
+        let is_block = self.state == SeatState::Blocked;
+        let is_statement = self.by.is_some() && (is_block || RELEASE_EVENTS.contains(&self.what.as_str()));
+        is_statement.then(|| SeatStatement {
+            showing: showing.clone(),
+            seats: seats.to_vec(),
+            at: self.at,
+            reason: is_block.then(|| self.reason.clone().unwrap_or_default()),
+        })
+    }
+
     /// Builds a history entry from one `entry` of `event`; `None` if that changes no seat's state.
     pub(super) fn from_entry(entry: &Entry<'_>, event: &Event) -> Option<Self> {
         let reason = match entry.cause {

@@ -8,6 +8,7 @@ use usher_events::ledger::{Cause, Entry};
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 use usher_events::{queue_events, sale_events, writer_events};
+use usher_halls::internal::{HallRecord, price_list};
 
 use crate::store::PositionedEvent;
 
@@ -72,7 +73,12 @@ fn describe_event(event: &Event) -> String {
                 event.reason
             )
         }
-        Event::PlanAdded(event) => event.name.to_string(),
+        Event::PlanAdded(event) => match HallRecord::decode_price_change(event.name.as_str(), &event.plan) {
+            Some(record) => {
+                format!("standard prices of {}: {}", record.hall_name(), price_list(&record.prices))
+            }
+            None => event.name.to_string(),
+        },
         Event::ShowingAdded(event) => event.showing.showing.to_string(),
         Event::ShowingChanged(event) => {
             let Showing { showing, title, starts_at, cancelled, prices, .. } = &event.showing;

@@ -28,6 +28,7 @@ const TABLES_BY_OPENING: [(&str, &[&str]); 6] = [
             "showings",
             "changed_seats",
             "seat_steps",
+            "hall_steps",
             "holds",
             "bookings",
             "settlements",

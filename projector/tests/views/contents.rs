@@ -1,6 +1,7 @@
 //! What the queue and booking views contain after each event, in every store.
 
 pub(crate) mod every_event;
+pub(crate) mod hall_history;
 pub(crate) mod ignored;
 pub(crate) mod queue_events;
 pub(crate) mod recomputed;

@@ -78,6 +78,7 @@ async fn malformed_parameter_returns_400_naming_the_parameter() {
         (format!("{PREMIERE_PATH}/acts?after=x"), "after"),
         (format!("{PREMIERE_PATH}/views?all=1"), "all"),
         (format!("{PREMIERE_PATH}/flow?minutes=9"), "minutes"),
+        (format!("{PREMIERE_PATH}/halls?venue=star"), "venue"),
         (format!("{PREMIERE_PATH}/policy?after=x"), "after"),
         ("/v1/console?all=1".to_owned(), "all"),
     ] {

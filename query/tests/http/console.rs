@@ -3,6 +3,7 @@
 use serde_json::json;
 use usher_events::event::*;
 use usher_events::time::Timestamp;
+use usher_testing::events::parse_time;
 
 use crate::fixtures::*;
 use crate::requests::{MERCHANT_KEY, OPERATOR_KEY, PLAYS_OPERATOR_KEY, get, visitor_secret_and_ticket};
@@ -40,6 +41,21 @@ async fn staff_actions_are_visible_only_to_the_openings_operators() {
 }
 
 #[tokio::test]
+async fn halls_are_listed_only_for_the_openings_staff() {
+    let world = TestApp::with_events([opening_scheduled().into()]).await;
+    let path = format!("{PREMIERE_PATH}/halls");
+    let listed = world.send(&get(&path).bearer(OPERATOR_KEY)).await.expect_status(200);
+    assert_eq!(listed["halls"][0]["standard"]["source"], "plan");
+
+    world.send(&get(&path)).await.expect_problem(401, "unauthorized");
+    world.send(&get(&path).bearer(PLAYS_OPERATOR_KEY)).await.expect_problem(403, "forbidden");
+    world
+        .send(&get("/v1/openings/nowhere/halls").bearer(OPERATOR_KEY))
+        .await
+        .expect_problem(404, "not-found");
+}
+
+#[tokio::test]
 async fn each_views_lag_is_measured_against_the_end_of_the_log() {
     let world = TestApp::with_events([opening_scheduled().into()]).await;
     world.apply_to_queue_view("premiere", &[joined(ANN, None), joined(BEN, None)]).await;
@@ -49,7 +65,7 @@ async fn each_views_lag_is_measured_against_the_end_of_the_log() {
     let behind = |view: &str| (&response["views"][view]["position"], &response["views"][view]["behind"]);
     assert_eq!(behind("queue"), (&json!(3), &json!(2)));
     assert_eq!(behind("booking"), (&json!(1), &json!(4)));
-    assert!(response["views"]["queue"]["seen_at"].as_str() <= response["server_time"].as_str());
+    assert!(parse_time(&response["views"]["queue"]["seen_at"]) <= parse_time(&response["server_time"]));
 }
 
 #[tokio::test]

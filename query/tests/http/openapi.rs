@@ -29,6 +29,7 @@ async fn openapi_lists_exactly_the_expected_get_routes() {
         "/v1/openings/{opening}/acts",
         "/v1/openings/{opening}/views",
         "/v1/openings/{opening}/flow",
+        "/v1/openings/{opening}/halls",
         "/v1/openings/{opening}/policy",
         "/v1/openings/{opening}/holds",
         "/v1/openings/{opening}/refunds",

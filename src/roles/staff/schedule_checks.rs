@@ -13,7 +13,10 @@ use usher_events::time::Timestamp;
 use usher_http::auth::{Keys, Right};
 use usher_http::body::{LARGE_LIMIT_BYTES, Query};
 use usher_http::problem::Problem;
-use usher_import::internal::{ProgrammeCheck, TemplateError, check_programme_size, checked_templates};
+use usher_import::internal::{
+    BlockChoice, PriceChange, ProgrammeChanges, ProgrammeCheck, TemplateError, check_programme_size,
+    checked_templates,
+};
 use usher_import::schedule::{
     OptionsAndAnswers, Programme, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates,
 };
@@ -90,12 +93,17 @@ async fn check_schedule(
 }))]
 struct ProgrammeCheckBody {
     programme: Programme,
-    /// The new showings. One whose `band` is the empty string gets its hall's current prices.
+    /// The new showings. One whose `band` is the empty string gets its hall's standard prices.
     #[serde(default)]
     showings: Vec<ScheduledShowing>,
+    /// Whether seats that staff blocked in a single showing are also blocked in the new ones.
+    single_blocks: Option<BlockChoice>,
+    /// At most one for each hall.
+    #[serde(default)]
+    price_changes: Vec<PriceChange>,
 }
 
-/// Check new showings as an import would, and get each hall's current prices. Changes nothing.
+/// Check new showings or prices as an import would, and get each hall's standard prices. Changes nothing.
 #[utoipa::path(
     post, path = "/v1/programme-checks", tag = "console",
     security(("operator" = [])),
@@ -109,11 +117,13 @@ async fn check_programme(
 ) -> Result<Response, Problem> {
     checks.keys.caller(request.headers())?.authorize(Right::Manage, None)?;
     let check_guard = checks.check_lock.lock_owned().await;
-    let ProgrammeCheckBody { programme, showings } = read_json_body::<_, LARGE_LIMIT_BYTES>(request).await?;
+    let ProgrammeCheckBody { programme, showings, single_blocks, price_changes } =
+        read_json_body::<_, LARGE_LIMIT_BYTES>(request).await?;
     check_size(&programme)?;
     let checking = tokio::task::spawn_blocking(move || {
         let _check_guard = check_guard;
-        let check = ProgrammeCheck::new(&programme, showings)
+        let changes = ProgrammeChanges { showings, single_blocks, price_changes };
+        let check = ProgrammeCheck::new(&programme, changes, Timestamp::now())
             .map_err(|error| Problem::invalid("showings", error.to_string()))?;
         Ok(Json(check).into_response())
     });

@@ -1,5 +1,7 @@
 //! Imports schedules with the documented commands, and through the console's route.
 
+mod seasons;
+
 use std::path::Path;
 
 use base64::Engine;
@@ -174,6 +176,39 @@ async fn the_next_opening_gets_halls_rules_and_blocked_seats_and_only_strict_sto
     assert!(question.contains("Hall 2, A1: broken"), "{question}");
     cinema.run(&third.replace("--blocked-seats keep", "--blocked-seats release"));
     assert_eq!(draft()["details"]["hall-2"]["blocked"]["A1"], Value::Null);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_rise_is_previewed_first_and_an_earlier_draft_learns_of_it_and_of_a_block() {
+    let _permit = machine::light_permit().await;
+    let cinema = Cinema::start().await;
+    cinema.publish().await;
+    cinema.run(&documented("Starting the next opening"));
+
+    let rise = documented("Changing the standard prices");
+    let output = cinema.run(&rise);
+    assert!(output.starts_with("Prices:\n"), "{output}");
+    assert!(output.contains("from now on:\n  Standard Adult 14000 KRW -> 14500 KRW in Star"), "{output}");
+    assert!(cinema.run(&rise).ends_with("Nothing to import.\n"));
+    let acts = cinema.api.query("/acts", OPERATOR_KEY).await.body;
+    assert!(acts["acts"][0]["detail"].as_str().unwrap().starts_with("standard prices of Star"), "{acts}");
+
+    let block = json!({"block": ["A1"], "reason": "broken"});
+    let blocked = cinema.api.patch("/showings/hall-2-0315-1400/seats", OPERATOR_KEY, block).await;
+    cinema.wait_for_sales(&blocked.as_of()).await;
+    let next = documented("Starting the next opening").replace("--strict", "");
+    let again = cinema.run(&format!("{}\ncat next.json", &next[next.find("usher").unwrap()..]));
+    assert!(
+        again.contains("of the earlier opening: Standard Adult 14000 KRW -> 14500 KRW")
+            && again.contains(r#""A1": "broken""#),
+        "{again}"
+    );
+
+    let close = cinema.api.client.post(format!("{}/v1/openings/march/close", cinema.usher.url()));
+    send_validated(close.bearer_auth(OPERATOR_KEY).header("Idempotency-Key", Uuid::new_v4().to_string()))
+        .await;
+    let output = cinema.run(&rise.replace("14500", "14900"));
+    assert!(output.contains("warning: a hall's standard prices were not recorded"), "{output}");
 }
 
 #[tokio::test]

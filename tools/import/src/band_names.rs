@@ -1,6 +1,8 @@
 //! Decides which spellings name the same price band. Price tables and schedules must agree on this, or a showing gets
 //! another band's prices.
 
+use usher_halls::internal::name_key;
+
 use crate::prices::normalize_name;
 
 const SEPARATORS: &str = " ,:;/_&·・()[]（）'\"‘’“”";
@@ -20,6 +22,12 @@ pub(crate) fn band_key(name: &str) -> String {
     let key = String::from_iter(name.char_indices().filter(|&(at, c)| !is_separator(at, c)).map(|(_, c)| c));
     // A dash alone stands for an empty cell.
     if key.chars().all(|c| c == '~') { String::new() } else { key }
+}
+
+/// Like `band_key`, but without symbols, unless the name has nothing else. A schedule's `3-D` means the table's `3D` if
+/// no other band has the same key.
+pub(crate) fn loose_band_key(name: &str) -> String {
+    Some(name_key(name)).filter(|key| !key.is_empty()).unwrap_or_else(|| band_key(name))
 }
 
 #[cfg(test)]

@@ -23,11 +23,12 @@ mod text;
 /// For the other crates of the workspace. Any release may change these items.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::schedule::next_opening::EarlierHall;
+    pub use crate::schedule::blocks::BlockChoice;
+    pub use crate::schedule::next_opening::EarlierOpening;
     pub use crate::schedule::opening::{ImportContext, PlannedImport};
     pub use crate::schedule::other_openings::OtherOpening;
-    pub use crate::schedule::programme_check::ProgrammeCheck;
-    pub use crate::schedule::requests::{PlannedRequest, RequestMethod};
+    pub use crate::schedule::programme_check::{PriceChange, ProgrammeChanges, ProgrammeCheck};
+    pub use crate::schedule::requests::{PlannedRequest, RequestMethod, RequestPurpose};
     pub use crate::schedule::size::{SizeError, check_programme_size};
     pub use crate::schedule::template::limits::{TemplateError, check_time_zone, checked_templates};
 }

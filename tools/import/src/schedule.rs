@@ -5,10 +5,10 @@
 //! open question is not imported at all.
 
 mod answers;
+pub(crate) mod blocks;
 mod cells;
 mod changes;
 mod columns;
-mod current_prices;
 mod halls;
 mod headings;
 mod implied;
@@ -17,12 +17,15 @@ mod names;
 pub(crate) mod next_opening;
 pub(crate) mod opening;
 pub(crate) mod other_openings;
+mod prepared_halls;
 mod preview;
 pub(crate) mod programme_check;
 pub(crate) mod requests;
 mod rows;
 pub(crate) mod size;
 mod skipped;
+mod standard_changes;
+mod standards;
 pub(crate) mod template;
 mod times;
 mod warnings;
@@ -35,6 +38,7 @@ use usher_events::internal::{MAX_SHOWINGS, business_day_at};
 use usher_events::plan::Titles;
 use usher_events::prices::Prices;
 use usher_events::time::{Timestamp, rfc3339};
+use usher_halls::internal::StatedHall;
 
 pub use self::answers::{OptionsAndAnswers, ScheduleAnswers};
 use self::changes::Comparison;
@@ -45,6 +49,7 @@ pub use self::opening::{ImportTarget, OpeningContent, ScheduleError, ScheduleImp
 use self::other_openings::OtherOpening;
 use self::requests::PlannedRequest;
 use self::skipped::SkippedLines;
+use self::standard_changes::StandardChange;
 pub use self::template::{TemplateLanguage, Templates};
 use self::warnings::Warning;
 use crate::cause::Cause;
@@ -191,6 +196,11 @@ impl Programme {
         !self.draft && !self.is_file
     }
 
+    /// Programs written for earlier releases send no `stated`, and get only the kinds of request that they know.
+    fn accepts_records(&self) -> bool {
+        self.is_file || (!self.draft && self.halls.iter().any(|hall| hall.stated.is_some()))
+    }
+
     fn sold_seats(&self, showing: &ScheduledShowing) -> u64 {
         self.sold.get(&showing.showing).copied().unwrap_or(0)
     }
@@ -230,17 +240,23 @@ struct Hall {
     /// The prices of each band, which override the plan's. The empty name stands for the standard prices.
     #[serde(default)]
     bands: BTreeMap<String, Prices>,
-    /// The names of the `bands` that come from an earlier import. Using one gets a warning if it looks outdated.
+    /// The names of the `bands` that come from an earlier import. Using one gets a warning if the standard prices
+    /// have changed since.
     #[serde(default)]
     remembered_bands: BTreeSet<String>,
-    /// The standard prices of an earlier import. They apply only while the hall's showings still have them.
+    /// The standard prices of an earlier import. Without `stated`, they apply while the hall's showings still have them.
     remembered_standard: Option<Prices>,
     /// True if the plan has yet to be added to the opening.
     #[serde(default)]
     is_new: bool,
-    /// Set if the hall comes from an earlier opening.
+    /// The hall as `GET .../halls` lists it. With it, `requests` also block seats and record standard prices.
+    stated: Option<StatedHall>,
+    /// The hall's own time zone. In a draft, it overrides the `time_zone` of the options.
+    time_zone: Option<String>,
+    region: Option<String>,
+    /// The opening that the hall is copied from.
     #[serde(skip)]
-    origin: Option<next_opening::Origin>,
+    origin: Option<String>,
 }
 
 /// A showing, before or after an import.
@@ -370,6 +386,9 @@ pub struct ScheduleCheck {
     /// The requests that import the file into a published opening. Empty if there are `faults`.
     #[schema(required = false)]
     requests: Vec<PlannedRequest>,
+    /// The halls whose standard prices the price table changes. Empty unless they are `stated`.
+    #[schema(required = false)]
+    standard_changes: Vec<StandardChange>,
 }
 
 impl ScheduleCheck {
@@ -388,9 +407,6 @@ impl ScheduleCheck {
     ) -> Self {
         let mut check = Self::read(file, options, answers, programme, now)
             .unwrap_or_else(|faults| Self { faults, ..Self::default() });
-        if check.faults.is_empty() && programme.is_published() {
-            check.requests = requests::for_import(&check, programme, options, answers);
-        }
         check.faults.truncate(MAX_ERRORS);
         check.faults.iter_mut().for_each(|error| error.file = InputFile::Schedule);
         check
@@ -415,7 +431,7 @@ impl ScheduleCheck {
         Ok(Self {
             ignored_lines,
             ignored_columns: columns.ignored,
-            ..Comparison::new(programme, options, answers, &entries).run(&entries, &times, now)
+            ..Comparison::new(programme, options, answers, &entries, now).run(&entries, &times, now)
         })
     }
 }

@@ -532,6 +532,7 @@ act-scheduled = Scheduled the opening with { $count }.
 act-reserved = Used a plan that blocks { $count }, sells them later or keeps them for the house.
 act-rescheduled = Changed the opening: { $list }.
 act-policy = Changed the policy: { $list }.
+act-standard-prices = Set the standard prices of { $name }: { $list }.
 act-plan = Added the seating plan { $name }.
 act-showing-added = Added the showing “{ $title }” at { $time }.
 act-showing-changed = Changed the showing “{ $title }” ({ $time }): { $list }.

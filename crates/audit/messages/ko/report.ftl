@@ -499,6 +499,7 @@ act-scheduled = { $count }으로 오픈을 등록했습니다.
 act-reserved = { $count }을 판매 중지, 추후 판매 또는 초대석으로 둔 배치도를 적용했습니다.
 act-rescheduled = 오픈 정보를 변경했습니다: { $list }.
 act-policy = 정책을 변경했습니다: { $list }.
+act-standard-prices = { $name }의 일반 가격을 정했습니다: { $list }.
 act-plan = 좌석 배치도를 추가했습니다: { $name }.
 act-showing-added = “{ $title }” 회차({ $time })를 추가했습니다.
 act-showing-changed = “{ $title }” 회차({ $time })를 변경했습니다: { $list }.

@@ -8,6 +8,7 @@ use usher_events::event::{Event, GateChanged, HallChanged, ShowingChanged};
 use usher_events::ids::{ActorHeader, SeatId, ShowingId};
 use usher_events::plan::{Money, Showing};
 use usher_events::{queue_events, sale_events, writer_events};
+use usher_halls::internal::{HallRecord, price_list};
 
 use super::action_totals::{ActionTotals, kind_id};
 use super::benefits::find_seats;
@@ -147,7 +148,17 @@ impl ReportPage<'_> {
                         .differences(policy::changed_by(&self.policy_changes, act).filter(is_of_kind))
                 )
             }
-            Event::PlanAdded(event) => t!(self, "act-plan", name = event.name.to_string()),
+            Event::PlanAdded(event) => {
+                match HallRecord::decode_price_change(event.name.as_str(), &event.plan) {
+                    Some(record) => t!(
+                        self,
+                        "act-standard-prices",
+                        name = record.hall_name(),
+                        list = price_list(&record.prices)
+                    ),
+                    None => t!(self, "act-plan", name = event.name.to_string()),
+                }
+            }
             Event::ShowingAdded(event) => on_showing("act-showing-added", &event.showing),
             Event::ShowingChanged(ShowingChanged { showing, .. })
             | Event::HallChanged(HallChanged { showing, .. }) => {

@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, VecDeque};
 use std::sync::{Arc, OnceLock};
 
 use serde::{Deserialize, Serialize};
-use usher_events::event::HallChanged;
+use usher_events::event::{Event, HallChanged};
 use usher_events::ids::{BookingId, Hash, HoldId, PaymentReference, PlanName, RefundId, SeatId, ShowingId};
 use usher_events::internal::Till;
 use usher_events::plan::Showing;
+use usher_halls::internal::{HallHistory, HallStep};
 use usher_log::record::Offset;
 use usher_shelf::{Extent, SpillError, SpillFile, SpillHandle};
 
@@ -72,6 +73,7 @@ pub(crate) struct Bookings {
     pub(super) refunds: CowMap<RefundId, Refund>,
     /// The most recent operator actions, newest first.
     pub(super) operated: VecDeque<StaffAction>,
+    hall_steps: CowMap<Offset, HallStep>,
 }
 
 impl OpeningView for Bookings {
@@ -302,6 +304,29 @@ impl Bookings {
     fn change_hold(&mut self, hold: HoldId, change: impl FnOnce(&mut HoldView)) {
         if let Some(existing) = self.holds.get_mut(&hold) {
             change(existing);
+        }
+    }
+
+    /// Stores the event's step, if it has one. Call this before the event's changes are applied.
+    pub(super) fn add_hall_step(&mut self, offset: Offset, event: &Event) {
+        let former = |id: &ShowingId| {
+            self.brief.showing_summary(id).map(|it| (&it.showing.prices, it.showing.cancelled))
+        };
+        if let Some(step) = HallStep::from_event(event, former) {
+            self.hall_steps.insert(offset, step);
+        }
+    }
+
+    pub(super) fn hall_history(&self) -> HallHistory {
+        let ids = self.brief.showings.iter().map(|it| &it.showing.showing);
+        let statements =
+            BTreeMap::from_iter(ids.zip(&self.seats)).into_iter().flat_map(|(showing, seats)| {
+                seats.history().filter_map(|(seats, entry)| entry.statement(showing, seats))
+            });
+        HallHistory {
+            plans: self.brief.plans.keys().cloned().collect(),
+            steps: BTreeMap::from_iter(self.hall_steps.iter()).into_values().cloned().collect(),
+            statements: statements.collect(),
         }
     }
 

@@ -57,10 +57,15 @@ impl ShowingSeats {
         self.states.iter().copied().collect()
     }
 
+    /// Returns all history entries with their seats, oldest first.
+    pub(super) fn history(&self) -> impl DoubleEndedIterator<Item = &(Vec<SeatId>, SeatHistoryEntry)> {
+        (1..=self.version).filter_map(|version| self.steps.get(&version)).flatten()
+    }
+
     /// Returns the latest history entries of `seat`, oldest first.
     pub(super) fn history_of(&self, seat: &SeatId) -> Vec<SeatHistoryEntry> {
-        let all = (1..=self.version).filter_map(|version| self.steps.get(&version)).flatten();
-        let own = all.rev().filter(|(seats, _)| seats.contains(seat)).take(MAX_SEAT_HISTORY_ENTRIES);
+        let own =
+            self.history().rev().filter(|(seats, _)| seats.contains(seat)).take(MAX_SEAT_HISTORY_ENTRIES);
         let mut steps: Vec<_> = own.map(|(_, step)| step.clone()).collect();
         steps.reverse();
         steps

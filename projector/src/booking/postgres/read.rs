@@ -16,6 +16,7 @@ use usher_events::plan::{Plan, Showing};
 use usher_events::reference::BookingReference;
 use usher_events::states::{BookingState, HoldState, SeatState};
 use usher_events::time::Timestamp;
+use usher_halls::internal::HallHistory;
 use usher_log::Partition;
 use uuid::Uuid;
 
@@ -486,6 +487,14 @@ impl BookingReader for PostgresBookings {
     ) -> Result<BTreeSet<BookingId>, ViewError> {
         let rows = self.fetch(ListQueries(opening, partition).confirmed_by_visitors(bookings)).await?;
         rows.value.iter().map(|row| row.try_get("booking").map(BookingId).map_err(view_error)).collect()
+    }
+
+    async fn hall_history(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+    ) -> Result<AsOf<HallHistory>, ViewError> {
+        super::hall_history::read(&self.checkpoints.pool, opening, partition).await
     }
 
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {

@@ -202,6 +202,7 @@ pub(crate) async fn query_results(view: &dyn BookingReader) -> Vec<String> {
     for filter in due {
         lines.push(format!("{:?}", all_refunds(view, &filter).await));
     }
+    lines.push(format!("{:?}", view.hall_history(opening_id, PARTITION).await.unwrap()));
     for showing in [evening(), matinee_showing()] {
         lines.push(format!("{:?}", view.plan_of(opening_id, PARTITION, &showing).await.unwrap()));
         for seat in seats(&["A2", "A3", "B2"]) {

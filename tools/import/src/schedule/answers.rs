@@ -7,6 +7,7 @@ use utoipa::openapi::{RefOr, Schema};
 use utoipa::{PartialSchema, ToSchema};
 
 use super::ScheduleOptions;
+use super::blocks::BlockChoice;
 
 /// The answers that accompany [`ScheduleOptions`].
 #[derive(Debug, Clone, Default, Deserialize, clap::Args, ToSchema)]
@@ -30,6 +31,13 @@ pub struct ScheduleAnswers {
     /// The date of all showings, for a file without dates.
     #[arg(long, value_name = "DATE")]
     pub only_date: Option<String>,
+    /// Apply the price table only to the file's showings, and leave the halls' standard prices as they are.
+    #[arg(long)]
+    #[serde(default, deserialize_with = "deserialize_switch")]
+    pub(super) one_off_prices: bool,
+    /// Whether seats that staff blocked in a single showing are also blocked in the new showings.
+    #[arg(long)]
+    pub(super) single_blocks: Option<BlockChoice>,
 }
 
 /// The `options` of `POST /v1/schedule-checks`, which has the fields of both types in one object.

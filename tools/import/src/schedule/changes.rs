@@ -4,6 +4,7 @@
 mod decisions;
 mod omitted;
 mod overlaps;
+mod planning;
 mod pricing;
 
 use std::collections::{HashMap, HashSet};
@@ -11,15 +12,15 @@ use std::collections::{HashMap, HashSet};
 use jiff::civil::Date;
 use usher_events::time::Timestamp;
 
-use super::current_prices::PriceHistories;
 use super::halls::{BandNames, Halls, Location, Room};
 use super::names::{hall_key, name_key, shortened, tidy, unique_id};
 use super::rows::Entry;
-use super::size::ResultSize;
+use super::size::{ResultSize, SizeError};
+use super::standards::Standards;
 use super::times::{LocalTimes, named_zone, wall_clock};
 use super::warnings::Warnings;
 use super::{
-    Change, MAX_SHOWINGS, Programme, ScheduleAnswers, ScheduleCheck, ScheduleLine, ScheduleOptions,
+    Change, Hall, MAX_SHOWINGS, Programme, ScheduleAnswers, ScheduleCheck, ScheduleLine, ScheduleOptions,
     ScheduledShowing,
 };
 use crate::cause::Cause;
@@ -47,7 +48,7 @@ pub(super) struct Comparison<'a> {
     answers: &'a ScheduleAnswers,
     halls: Halls<'a>,
     bands: BandNames,
-    histories: PriceHistories<'a>,
+    standards: Standards<'a>,
     warnings: Warnings<'a>,
     /// The opening's showings in each physical hall, as indexes into `programme.showings`.
     by_room: HashMap<Room, Vec<usize>>,
@@ -64,6 +65,7 @@ impl<'a> Comparison<'a> {
         options: &'a ScheduleOptions,
         answers: &'a ScheduleAnswers,
         entries: &[Entry],
+        now: Timestamp,
     ) -> Self {
         let halls = Halls::new(programme, entries);
         let mut by_room = HashMap::<_, Vec<_>>::new();
@@ -76,7 +78,7 @@ impl<'a> Comparison<'a> {
             answers,
             halls,
             bands: BandNames::new(programme),
-            histories: PriceHistories::new(programme),
+            standards: Standards::new(programme, now),
             warnings: Warnings::new(programme),
             by_room,
             matched: HashSet::new(),
@@ -102,10 +104,7 @@ impl<'a> Comparison<'a> {
         for (row, found) in rows.iter().zip(matches) {
             let line = self.line(row, found.map(|at| &self.programme.showings[at]), now);
             if let Err(reason) = size.add(&line) {
-                // Released clients reject unknown causes, so reuse this one. Its limit is the number of rows that fit.
-                let mut error = ImportError::new(Cause::TooManyShowings, &[&rows.len(), &lines.len()]);
-                error.problem = reason.to_string();
-                return ScheduleCheck { faults: vec![error], ..ScheduleCheck::default() };
+                return too_large(&reason, rows.len(), lines.len());
             }
             let is_repriced = line.change == Change::New || line.fields.contains(&"prices");
             if let Some(hall) = self.halls.with_plan(&line.showing.plan)
@@ -136,14 +135,23 @@ impl<'a> Comparison<'a> {
         self.errors.sort_by_key(|error| error.line);
         let all = &self.programme.showings;
         let showings = |indexes: Vec<usize>| indexes.into_iter().map(|at| all[at].clone()).collect();
-        ScheduleCheck {
+        let mut check = ScheduleCheck {
             not_in_file: showings(kept),
             removed: showings(removed),
             showings: lines,
+            ..ScheduleCheck::default()
+        };
+
+        if self.errors.is_empty()
+            && let Err(reason) = self.plan_requests(&mut check, now)
+        {
+            return too_large(&reason, rows.len(), 0);
+        }
+        ScheduleCheck {
             new_halls: self.halls.new,
             faults: self.errors,
             warnings: self.warnings.finish(),
-            ..ScheduleCheck::default()
+            ..check
         }
     }
 
@@ -186,8 +194,10 @@ impl<'a> Comparison<'a> {
             else {
                 continue;
             };
-            let of_hall = location.neighbour.and_then(|showing| showing.time_zone.as_ref());
-            let name = options.time_zone.as_ref().or(of_hall).or(only_zone).map_or("", String::as_str);
+            let of_showing = location.neighbour.and_then(|showing| showing.time_zone.as_ref());
+            let of_hall = location.hall.and_then(Hall::time_zone);
+            let chosen = of_hall.filter(|_| self.programme.draft).or(options.time_zone.as_ref());
+            let name = chosen.or(of_showing).or(of_hall).or(only_zone).map_or("", String::as_str);
             let Some(zone) = named_zone(name) else {
                 self.report_once(ImportError::new(Cause::NoTimeZone, &[]), entry);
                 continue;
@@ -263,7 +273,7 @@ impl<'a> Comparison<'a> {
             return line(change, Vec::new(), current);
         }
         let mut showing = with_row(current, row);
-        let keeps_own_prices = self.apply_prices(&mut showing, old.is_some(), row);
+        let keeps_own_prices = self.apply_prices(&mut showing, old, row);
         let fields = old.map(|old| changed_fields(old, &showing, self.programme.draft)).unwrap_or_default();
         let change = match old {
             None => Change::New,
@@ -291,12 +301,22 @@ impl<'a> Comparison<'a> {
             time_zone: Some(zone.clone()),
             plan: location.plan.clone(),
             venue: None,
-            region: location.neighbour.and_then(|showing| showing.region.clone()),
+            region: location
+                .neighbour
+                .map_or(location.hall.and_then(Hall::region), |it| it.region.as_ref())
+                .cloned(),
             prices: Default::default(),
             band: None,
             cancelled: false,
         }
     }
+}
+
+fn too_large(reason: &SizeError, rows: usize, fitting_rows: usize) -> ScheduleCheck {
+    // Released clients reject unknown causes, so reuse this one.
+    let mut error = ImportError::new(Cause::TooManyShowings, &[&rows, &fitting_rows]);
+    error.problem = reason.to_string();
+    ScheduleCheck { faults: vec![error], ..ScheduleCheck::default() }
 }
 
 /// A schedule has no seconds, so they are not a difference.

@@ -219,9 +219,14 @@ impl<'a> Columns<'a> {
         }
         // A template for an opening without showings has only halls under its headings.
         if self.by_role.keys().all(|role| matches!(role, Role::Venue | Role::Hall)) {
-            for at in empty {
+            for &at in &empty {
                 heading_role(self.headings.cell(at)).into_iter().for_each(|role| self.add(role, at));
             }
+        }
+        // An empty band means the standard prices, even if every row has one.
+        let role = |at: &usize| chosen.get(at).copied().or_else(|| heading_role(self.headings.cell(*at)));
+        if let Some(at) = empty.into_iter().find(|at| role(at) == Some(Role::Band)) {
+            self.add(Role::Band, at);
         }
         unknown
     }

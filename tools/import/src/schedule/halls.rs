@@ -4,25 +4,19 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use usher_events::plan::Money;
 use usher_events::prices::{Prices, TicketType};
+use usher_halls::internal::place_name;
+pub(super) use usher_halls::internal::{Room, venue_key};
 
-use super::names::{hall_key, hall_slug, name_key, unique_id};
+use super::names::{hall_key, hall_slug, unique_id};
 use super::rows::Entry;
 use super::{Hall, NewHall, Programme, ScheduledShowing};
-use crate::band_names::band_key;
+use crate::band_names::{band_key, loose_band_key};
 use crate::cause::Cause;
 use crate::files::{ImportError, listed};
 
 const STANDARD_BANDS: [&str; 7] = ["", "standard", "regular", "normal", "default", "일반", "기본"];
 /// The English and the Korean word in a band column for "leave this showing's prices as they are".
 pub(super) const CURRENT_PRICES: [&str; 2] = ["current", "유지"];
-
-/// A physical hall, identified by its normalised venue and name. It is not identified by its plan: plans are
-/// immutable, so one hall's showings may use several.
-pub(super) type Room = (String, String);
-
-pub(super) fn venue_key(venue: Option<&String>) -> String {
-    venue.map(|venue| name_key(venue)).unwrap_or_default()
-}
 
 /// Where a row's showing takes place.
 #[derive(Clone)]
@@ -132,8 +126,7 @@ impl<'a> Halls<'a> {
             let plans = listed(found.iter().map(|hall| hall.plan.as_str()));
             return Err(ImportError::new(Cause::AmbiguousHall, &[&entry.hall, &plans]));
         }
-        let neighbour =
-            self.showings_in(usual).last().copied().or(usual.origin.as_ref().map(|it| &it.last_showing));
+        let neighbour = self.showings_in(usual).last().copied();
         Ok(Location { room, plan: usual.plan.clone(), hall: Some(usual), neighbour })
     }
 
@@ -155,8 +148,8 @@ impl<'a> Halls<'a> {
 /// Maps each normalised band name to one spelling, so that `Weekend` and `weekend` are the same band.
 pub(super) struct BandNames {
     spellings: HashMap<String, String>,
-    /// The normalised names of the bands that have prices.
-    priced: HashSet<String>,
+    /// The normalised names of the bands that have prices, by `loose_band_key`.
+    priced: HashMap<String, HashSet<String>>,
 }
 
 impl BandNames {
@@ -164,33 +157,33 @@ impl BandNames {
         let priced = programme.halls.iter().flat_map(|hall| hall.bands.keys());
         let names =
             programme.showings.iter().filter_map(|showing| showing.band.as_ref()).chain(priced.clone());
-        Self {
-            spellings: names.map(|name| (band_key(name), name.clone())).collect(),
-            priced: priced.map(|name| band_key(name)).collect(),
+        let mut by_loose_key = HashMap::<_, HashSet<_>>::new();
+        for name in priced {
+            by_loose_key.entry(loose_band_key(name)).or_default().insert(band_key(name));
         }
+        Self { spellings: names.map(|name| (band_key(name), name.clone())).collect(), priced: by_loose_key }
     }
 
     pub(super) fn means_current(&self, written: &str) -> bool {
-        let key = band_key(written);
-        CURRENT_PRICES.contains(&key.as_str()) && !self.priced.contains(&key)
+        let key = loose_band_key(written);
+        CURRENT_PRICES.contains(&key.as_str()) && !self.priced.contains_key(&key)
     }
 
-    /// Returns the band's name, which is empty for the standard prices.
+    /// Returns the band's name, which is empty for the standard prices. Symbols count only if they tell bands apart.
     pub(super) fn resolve(&mut self, written: &str) -> String {
         let key = band_key(written);
-        if !self.spellings.contains_key(&key) && STANDARD_BANDS.contains(&key.as_str()) {
-            return String::new();
+        if let Some(name) = self.spellings.get(&key) {
+            return name.clone();
         }
-        self.spellings.entry(key).or_insert_with(|| written.to_owned()).clone()
-    }
-}
 
-/// Adds a showing's `own` prices of single seats to a band's `prices`, unless the band has some.
-pub(super) fn with_seat_prices(mut prices: Prices, own: &Prices) -> Prices {
-    if prices.seat_prices.is_empty() {
-        prices.seat_prices.clone_from(&own.seat_prices);
+        let loose_key = loose_band_key(written);
+        match Vec::from_iter(self.priced.get(&loose_key).into_iter().flatten())[..] {
+            _ if STANDARD_BANDS.contains(&key.as_str()) => String::new(),
+            [] if STANDARD_BANDS.contains(&loose_key.as_str()) => String::new(),
+            [only] => self.spellings[only].clone(),
+            _ => self.spellings.entry(key).or_insert_with(|| written.to_owned()).clone(),
+        }
     }
-    prices
 }
 
 impl Hall {
@@ -203,6 +196,32 @@ impl Hall {
         if self.name.trim().is_empty() { &self.plan } else { &self.name }
     }
 
+    pub(super) fn place_name(&self) -> String {
+        place_name(self.venue.as_ref(), self.name_or_plan())
+    }
+
+    pub(super) fn time_zone(&self) -> Option<&String> {
+        self.time_zone.as_ref().or_else(|| self.stated.as_ref()?.time_zone.as_ref())
+    }
+
+    pub(super) fn region(&self) -> Option<&String> {
+        self.region.as_ref().or_else(|| self.stated.as_ref()?.region.as_ref())
+    }
+
+    /// Returns whether the hall is only a plan that a published opening has never used.
+    pub(super) fn is_spare(&self) -> bool {
+        self.stated.as_ref().is_some_and(|stated| stated.is_spare)
+    }
+
+    /// Adds a showing's `own` prices of single seats to a band's `prices`, unless the band has some. In a hall without
+    /// categories they are a whole price list, and so are not kept.
+    pub(super) fn with_own_seat_prices(&self, mut prices: Prices, own: &Prices) -> Prices {
+        if prices.seat_prices.is_empty() && self.categories.iter().ne([""]) {
+            prices.seat_prices.clone_from(&own.seat_prices);
+        }
+        prices
+    }
+
     pub(super) fn unpriced_band_error(&self, band: &str) -> ImportError {
         let named = self.bands.keys().map(String::as_str).filter(|name| !name.is_empty());
         ImportError::new(Cause::UnpricedBand, &[&band, &listed(named)])
@@ -211,7 +230,7 @@ impl Hall {
     /// Returns whether a showing with the overrides `own` already has the prices of `band`.
     pub(super) fn has_band(&self, own: &Prices, band: &str) -> bool {
         self.band_prices(band).is_some_and(|prices| {
-            with_seat_prices(prices, own).merged_over(&self.prices) == own.merged_over(&self.prices)
+            self.with_own_seat_prices(prices, own).merged_over(&self.prices) == own.merged_over(&self.prices)
         })
     }
 

@@ -7,7 +7,7 @@ use super::halls::venue_key;
 use super::headings::Role;
 use super::names::{hall_key, is_numbered_hall, name_key};
 use super::rows::Entry;
-use super::{Programme, ScheduleAnswers, cells, question};
+use super::{Hall, Programme, ScheduleAnswers, cells, question};
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingField};
 use crate::sheet::is_hangul;
@@ -93,7 +93,8 @@ fn hall_in_titles(columns: &Columns<'_>) -> Option<String> {
 
 fn only_hall(entry: &Entry, columns: &Columns<'_>, programme: &Programme) -> Result<String, ImportError> {
     let mut rooms = BTreeMap::new();
-    for hall in &programme.halls {
+    let are_all_spare = programme.halls.iter().all(Hall::is_spare);
+    for hall in programme.halls.iter().filter(|hall| are_all_spare || !hall.is_spare()) {
         let venue = venue_key(hall.venue.as_ref());
         if venue.is_empty() || entry.venue.as_ref().is_none_or(|own| name_key(own) == venue) {
             rooms.insert((venue, hall_key(&hall.name)), hall);

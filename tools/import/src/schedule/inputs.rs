@@ -138,6 +138,9 @@ impl Hall {
             remembered_bands: BTreeSet::new(),
             remembered_standard: None,
             is_new: false,
+            stated: None,
+            time_zone: None,
+            region: None,
             origin: None,
         }
     }

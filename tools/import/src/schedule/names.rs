@@ -2,39 +2,11 @@
 
 use std::collections::HashSet;
 
-use usher_events::text;
+pub(super) use usher_halls::internal::{hall_key, name_key, tidy};
 
-/// Generic words for a hall. They are ignored, so that `Hall 1`, `Screen 1`, `1관` and `1` name the same hall.
-const HALL_WORDS: [&str; 9] = ["", "hall", "screen", "auditorium", "room", "관", "제관", "상영관", "스크린"];
 /// The maximum length of the part of an id that is derived from a name. It leaves room in a 64-character id for a date,
 /// a time and a counter.
 const MAX_SLUG_CHARS: usize = 40;
-
-/// Returns `text` in Unicode NFC, with single spaces.
-pub(super) fn tidy(text: &str) -> String {
-    let mut text = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    text::normalize(&mut text);
-    text
-}
-
-/// Returns the form in which names are compared: without case, spaces and punctuation.
-pub(super) fn name_key(name: &str) -> String {
-    tidy(name).to_lowercase().chars().filter(|c| c.is_alphanumeric() || *c == '+').collect()
-}
-
-/// Like `name_key`, but gives the same key to all spellings of a numbered hall, such as `Screen 1` and `1관`.
-pub(super) fn hall_key(name: &str) -> String {
-    let key = name_key(name);
-    let numbers: Vec<_> = name.split(|c: char| !c.is_ascii_digit()).filter(|it| !it.is_empty()).collect();
-    match numbers[..] {
-        [number] if HALL_WORDS.contains(&key.replace(number, "").as_str()) => {
-            format!("hall{}", number.trim_start_matches('0'))
-        }
-        // Append the name's numbers with spaces between them, because `name_key` alone makes `1-1` equal to `11`.
-        [_, _, ..] => format!("{key} {}", numbers.join(" ")),
-        _ => key,
-    }
-}
 
 /// Returns whether `name` has a word for a hall and a number, as `Screen 1` and `1관` do.
 pub(super) fn is_numbered_hall(name: &str) -> bool {

@@ -1,52 +1,100 @@
-//! Carries an opening's halls over to the next one, with their current prices.
+//! Carries an opening's halls over to the next one, with their standard prices and blocked seats.
 
 use usher_events::plan::Plan;
+use usher_events::time::Timestamp;
+use usher_halls::internal::{Block, BlockScope, SeatLabels, StatedHall};
 
-use super::current_prices::PriceHistories;
+use super::blocks::{self, BlockChoice};
 use super::inputs::set_prices;
-use super::{OpeningContent, ScheduledShowing};
+use super::prepared_halls::PreparedHalls;
+use super::standards::{PriceDoubt, Standards};
+use super::{OpeningContent, ScheduleError};
+use crate::text::sanitize;
 
-/// What a hall keeps from an earlier opening besides its plan.
-#[derive(Debug, Clone)]
-pub(super) struct Origin {
-    /// Supplies the venue, the region and the time zone.
-    pub(super) last_showing: ScheduledShowing,
-    /// With their complete prices, to compare a price table with.
-    pub(super) last_week: Vec<ScheduledShowing>,
-    pub(super) has_certain_prices: bool,
-}
+pub(super) const SINGLE_BLOCK_REMEDY: &str =
+    "block them in the new showings with --single-blocks keep, or sell them with --single-blocks release";
 
-/// A hall of an earlier opening.
+/// The opening that a draft is made from.
 #[derive(Debug)]
-pub struct EarlierHall {
-    /// The hall's plan, with its current prices.
-    pub plan: Plan,
-    /// The ids of the hall's showings, the latest first.
-    pub showings: Vec<String>,
-    pub(super) origin: Origin,
+pub struct EarlierOpening {
+    pub id: String,
+    pub content: OpeningContent,
+    pub stated: Vec<StatedHall>,
+    pub blocked_seats: Option<BlockChoice>,
 }
 
-impl EarlierHall {
-    pub fn all_of(content: &OpeningContent) -> Vec<Self> {
-        let programme = content.programme();
-        let histories = PriceHistories::new(&programme);
-        let halls = histories.current().filter_map(|history| {
-            let standard = history.latest_standard();
-            let mut plan = content.plans.get(&history.hall.plan)?.clone();
-            set_prices(&mut plan, standard.prices.merged_over(&history.hall.prices));
+pub(super) struct EarlierHall {
+    /// With the standard prices and the blocks that are kept.
+    pub(super) plan: Plan,
+    pub(super) stated: StatedHall,
+    pub(super) doubt: Option<PriceDoubt>,
+    pub(super) kept_blocks: Vec<Block>,
+}
+
+/// Blocks the seats in `plan`, which may be another layout of their hall.
+pub(super) fn add_blocks(plan: &mut Plan, blocks: &[Block]) {
+    let labels = SeatLabels::new(plan);
+    let seats = Vec::from_iter(blocks.iter().flat_map(|block| {
+        block.seats.iter().filter_map(|seat| Some((labels.find(seat)?.clone(), block.reason.clone())))
+    }));
+    for (seat, reason) in seats {
+        plan.details.opens_at.remove(&seat);
+        plan.details.blocked.entry(seat).or_insert(reason);
+    }
+}
+
+impl EarlierOpening {
+    /// Fails with a question if seats are blocked and there is no answer. A block in the middle of a programme is
+    /// usually meant for that showing, so it only adds to `warnings`.
+    pub(super) fn halls(
+        self,
+        single_blocks: Option<BlockChoice>,
+        warnings: &mut Vec<String>,
+        now: Timestamp,
+    ) -> Result<Vec<EarlierHall>, ScheduleError> {
+        let choice_for = |block: &Block| match block.scope {
+            BlockScope::Lasting | BlockScope::Layout => self.blocked_seats,
+            BlockScope::LastShowing => single_blocks.or(self.blocked_seats),
+            BlockScope::OneShowing => {
+                single_blocks.or(self.blocked_seats.filter(|it| *it == BlockChoice::Release))
+            }
+            BlockScope::Released => Some(BlockChoice::Release),
+        };
+        let PreparedHalls { plans, programme, .. } = PreparedHalls::published(self.content, self.stated);
+
+        let mut halls = Vec::new();
+        let mut question = String::new();
+        for standard in Standards::new(&programme, now).all().filter(|it| it.is_current) {
+            let hall = standard.hall;
+            let Some((mut plan, stated)) = plans.get(&hall.plan).cloned().zip(hall.stated.clone()) else {
+                continue;
+            };
+            for block in stated.blocks.iter().filter(|block| choice_for(block).is_none()) {
+                let seats = sanitize(&format!("{}, {}", hall.place_name(), blocks::describe(block)));
+                match block.showing.as_ref().filter(|_| block.scope == BlockScope::OneShowing) {
+                    Some(showing) => warnings.push(format!(
+                        "seats that are blocked only in `{showing}` will be on sale: {seats}\n  {SINGLE_BLOCK_REMEDY}"
+                    )),
+                    None => question += &format!("\n  {seats}"),
+                }
+            }
+
+            let mut kept_blocks = stated.blocks.clone();
+            kept_blocks.retain(|block| choice_for(block) == Some(BlockChoice::Keep));
+            set_prices(&mut plan, standard.complete(&standard.standard.prices));
             // The times at which seats went on sale belong to the earlier sale.
             plan.details.opens_at.clear();
-            let last_showing = history.latest_first().next()?.clone();
-            let last_week = Vec::from_iter(history.last_week().map(|showing| ScheduledShowing {
-                prices: showing.prices.merged_over(&history.hall.prices),
-                ..showing.clone()
-            }));
-            Some(Self {
-                plan,
-                showings: history.latest_first().map(|showing| showing.showing.clone()).collect(),
-                origin: Origin { last_showing, last_week, has_certain_prices: standard.is_certain },
-            })
-        });
-        halls.collect()
+            plan.details.blocked.clear();
+            add_blocks(&mut plan, &kept_blocks);
+            halls.push(EarlierHall { plan, stated, doubt: standard.doubt.clone(), kept_blocks });
+        }
+
+        if question.is_empty() {
+            return Ok(halls);
+        }
+        Err(ScheduleError::Invalid(format!(
+            "these seats are blocked in the earlier opening:{question}\n    block them again: --blocked-seats keep\n    \
+             put them on sale: --blocked-seats release"
+        )))
     }
 }

@@ -1,24 +1,19 @@
 //! Imports schedule files into an opening's plans and showings, for `usher schedule import`.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use serde_json::{Map, Value, json};
-use usher_events::ids::SeatId;
 use usher_events::plan::Plan;
 use usher_events::time::Timestamp;
+use usher_halls::internal::StatedHall;
 
-use super::current_prices::PriceHistories;
-use super::inputs::{ImportFiles, SharedPrices, read_file, read_hall, set_prices};
-use super::names::{hall_key, hall_slug, name_key, shortened, unique_id};
-use super::next_opening::{EarlierHall, Origin};
+use super::inputs::{ImportFiles, read_file};
+use super::next_opening::EarlierOpening;
 use super::other_openings::OtherOpening;
+use super::prepared_halls::PreparedHalls;
 use super::requests::{PlannedRequest, patch_body, put_body};
-use super::{
-    Change, Hall, Programme, ScheduleAnswers, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates,
-    preview,
-};
-use crate::text::sanitize;
+use super::{Change, ScheduleAnswers, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates, preview};
 
 /// Why a schedule cannot be imported.
 #[derive(Debug, thiserror::Error)]
@@ -50,9 +45,6 @@ pub enum ImportTarget {
     Published(BTreeMap<String, u64>),
 }
 
-/// The venues of each plan's showings.
-type Venues = BTreeMap<String, BTreeSet<Option<String>>>;
-
 /// The requests that import a schedule, with a description for the user.
 #[derive(Debug, Default)]
 pub struct ScheduleImport {
@@ -70,8 +62,9 @@ pub struct ScheduleImport {
 pub struct ImportContext {
     pub closes_at: Option<Timestamp>,
     pub other_openings: Vec<OtherOpening>,
-    /// The halls to add, unless the opening has them or gets them from a file.
-    pub earlier_halls: Vec<EarlierHall>,
+    /// The halls of a published opening, as the server lists them.
+    pub stated: Vec<StatedHall>,
+    pub earlier: Option<EarlierOpening>,
 }
 
 /// An import with its warnings and, for a published opening, its requests.
@@ -83,55 +76,78 @@ pub struct PlannedImport {
     pub requests: Vec<PlannedRequest>,
 }
 
+impl PlannedImport {
+    pub fn is_empty(&self) -> bool {
+        self.import.is_empty() && self.requests.is_empty()
+    }
+}
+
 impl ImportContext {
     /// Works out how to import `files` into `content`, without changing anything.
     pub fn plan(
         self,
-        mut content: OpeningContent,
+        content: OpeningContent,
         target: ImportTarget,
         files: &ImportFiles,
         answers: &ScheduleAnswers,
         now: Timestamp,
     ) -> Result<PlannedImport, ScheduleError> {
         let schedule = read_file(&files.file)?;
-        let (halls, mut preview) = content.prepare_halls(files, self.earlier_halls)?;
-        let mut programme = Programme {
-            halls,
-            showings: content.showings,
-            sold: content.sold,
-            closes_at: self.closes_at,
-            other_openings: self.other_openings,
-            ..Programme::default()
+        let (mut halls, bookings) = match target {
+            ImportTarget::Draft => (PreparedHalls::draft(content, now), BTreeMap::new()),
+            ImportTarget::Published(bookings) => (PreparedHalls::published(content, self.stated), bookings),
         };
-        match target {
-            ImportTarget::Draft => programme.is_file = true,
-            ImportTarget::Published(bookings) => programme.bookings = bookings,
+        halls.programme.bookings = bookings;
+        halls.programme.closes_at = self.closes_at;
+        halls.programme.other_openings = self.other_openings;
+
+        halls.add_files(files)?;
+        if let Some(earlier) = self.earlier {
+            halls.add_earlier(earlier, files, answers, now)?;
         }
-        let mut check = ScheduleCheck::with_answers(&schedule, &files.options, answers, &programme, now);
+        halls.read_table(files, answers, now)?;
+
+        let mut check =
+            ScheduleCheck::with_answers(&schedule, &files.options, answers, &halls.programme, now);
+        halls.check_table(&check)?;
         if !check.faults.is_empty() {
             return Err(ScheduleError::Invalid(preview::errors(&files.file, check.faults)));
         }
-        preview += &preview::describe(&check, &programme);
-        content.plans.retain(|name, _| programme.halls.iter().any(|hall| hall.is_new && hall.plan == *name));
+
+        halls.warn_of_outdated_prices(&check);
+        let summary = preview::summary(&check, &halls, answers, now);
+        let preview = halls.notes.clone() + &preview::describe(&check, &halls.programme);
+        let mut warnings = std::mem::take(&mut halls.warnings);
+        warnings.extend(check.warnings.iter().map(preview::warning));
+
+        let plans = halls.into_plans(&mut check)?;
         let mut requests = std::mem::take(&mut check.requests);
         for request in &mut requests {
             if let Some(plan) = &request.plan {
-                request.body = serde_json::to_value(content.plans.get(plan))?;
+                request.body = serde_json::to_value(plans.get(plan))?;
             }
         }
-        let warnings = check.warnings.iter().map(preview::warning).collect();
-        Ok(PlannedImport { import: ScheduleImport::new(preview, check, content.plans), warnings, requests })
+
+        let mut planned =
+            PlannedImport { import: ScheduleImport::new(preview, check, plans), warnings, requests };
+        if !planned.is_empty() {
+            planned.import.preview.insert_str(0, &summary);
+        }
+        Ok(planned)
     }
-}
 
-fn seat_ids(plan: &Plan) -> impl Iterator<Item = &SeatId> {
-    plan.seating.seats().map(|seat| &seat.seat_guid)
-}
-
-/// Returns a copy of `hall` for each venue that uses its plan.
-fn at_venues(hall: Hall, venues: &mut Venues) -> Vec<Hall> {
-    let venues = venues.remove(&hall.plan).unwrap_or_else(|| BTreeSet::from([None]));
-    venues.into_iter().map(|venue| Hall { venue, ..hall.clone() }).collect()
+    /// Like [`OpeningContent::templates`], for a published opening.
+    pub fn templates(
+        self,
+        content: OpeningContent,
+        language: TemplateLanguage,
+        zone: Option<&str>,
+        now: Timestamp,
+    ) -> Templates {
+        let mut programme = PreparedHalls::published(content, self.stated).programme;
+        programme.halls.retain(|hall| !hall.is_spare());
+        Templates::new(&programme, language, zone, now)
+    }
 }
 
 impl OpeningContent {
@@ -158,24 +174,9 @@ impl OpeningContent {
         self.showings.iter().map(|showing| showing.plan.clone()).collect()
     }
 
-    fn venues(&self) -> Venues {
-        let mut venues = Venues::new();
-        for showing in &self.showings {
-            venues.entry(showing.plan.clone()).or_default().insert(showing.venue.clone());
-        }
-        venues
-    }
-
-    pub(super) fn programme(&self) -> Programme {
-        let mut venues = self.venues();
-        let halls =
-            self.plans.iter().flat_map(|(name, plan)| at_venues(Hall::from_plan(name, plan), &mut venues));
-        Programme { halls: halls.collect(), showings: self.showings.clone(), ..Programme::default() }
-    }
-
     /// Writes the opening as tables to edit and import. `zone` is for showings without a time zone.
     pub fn templates(self, language: TemplateLanguage, zone: Option<&str>, now: Timestamp) -> Templates {
-        Templates::new(&self.programme(), language, zone, now)
+        Templates::new(&PreparedHalls::draft(self, now).programme, language, zone, now)
     }
 
     /// Works out how to import `files` into a draft, without changing anything.
@@ -193,108 +194,15 @@ impl OpeningContent {
     ) -> Result<ScheduleImport, ScheduleError> {
         Ok(ImportContext::default().plan(self, target, files, answers, now)?.import)
     }
-
-    /// Adds the new halls and reads the price table. Returns all halls, and lines for the preview.
-    fn prepare_halls(
-        &mut self,
-        files: &ImportFiles,
-        earlier: Vec<EarlierHall>,
-    ) -> Result<(Vec<Hall>, String), ScheduleError> {
-        let before = self.programme();
-        let histories = PriceHistories::new(&before);
-        let mut venues = self.venues();
-        let (added, notes) = self.add_halls(files, &mut venues)?;
-        let mut origins = self.add_earlier_halls(earlier, &mut venues);
-        let table = SharedPrices::read(files, self.plans.values())?;
-        let mut halls = Vec::new();
-        for (name, plan) in &mut self.plans {
-            let bands =
-                table.bands_in(plan, &histories.changed_standard(name).cloned().unwrap_or_default())?;
-            let origin = origins.remove(name);
-            let is_guessed = origin.as_ref().is_some_and(|origin| !origin.has_certain_prices);
-            if let Some(standard) = bands.get("").filter(|_| is_guessed || added.contains(name)) {
-                set_prices(plan, standard.clone());
-            }
-            let is_new = added.contains(name) || origin.is_some();
-            halls.extend(at_venues(
-                Hall { bands, is_new, origin, ..Hall::from_plan(name, plan) },
-                &mut venues,
-            ));
-        }
-        Ok((halls, notes))
-    }
-
-    /// Finds the plan of the hall called `name`, at any venue if none is given.
-    fn find_hall(&self, venue: Option<&str>, name: &str, venues: &Venues) -> Option<&Plan> {
-        let is_at_venue = |id: &String| {
-            let mut known = venues.get(id).into_iter().flatten().flatten();
-            venue.is_none_or(|venue| known.any(|other| name_key(other) == name_key(venue)))
-        };
-        let found = self
-            .plans
-            .iter()
-            .find(|(id, plan)| hall_key(&plan.seating.name) == hall_key(name) && is_at_venue(id));
-        found.map(|(_, plan)| plan)
-    }
-
-    /// Adds those of an earlier opening's halls that this one lacks. Returns their origins, by plan.
-    fn add_earlier_halls(
-        &mut self,
-        mut halls: Vec<EarlierHall>,
-        venues: &mut Venues,
-    ) -> BTreeMap<String, Origin> {
-        halls.retain(|hall| {
-            self.find_hall(hall.origin.last_showing.venue.as_deref(), &hall.plan.seating.name, venues)
-                .is_none()
-        });
-        let mut taken = HashSet::from_iter(self.plans.keys().cloned());
-        let mut origins = BTreeMap::new();
-        for EarlierHall { plan, origin, .. } in halls {
-            let id = unique_id(shortened(&origin.last_showing.plan), &mut taken);
-            venues.insert(id.clone(), BTreeSet::from([origin.last_showing.venue.clone()]));
-            self.plans.insert(id.clone(), plan);
-            origins.insert(id, origin);
-        }
-        origins
-    }
-
-    /// Adds the halls that the opening lacks. Returns the names of their plans, and lines for the preview.
-    fn add_halls(
-        &mut self,
-        files: &ImportFiles,
-        venues: &mut Venues,
-    ) -> Result<(BTreeSet<String>, String), ScheduleError> {
-        let mut added = BTreeSet::new();
-        let mut notes = String::new();
-        let mut taken = HashSet::from_iter(self.plans.keys().cloned());
-        for argument in &files.halls {
-            let (venue, plan) = read_hall(argument, &files.mapping)?;
-            let name = sanitize(&plan.seating.name);
-            match self.find_hall(venue, &plan.seating.name, venues) {
-                Some(other) if seat_ids(other).eq(seat_ids(&plan)) => {}
-                Some(_) => notes += &format!("hall `{name}`: exists with other seats, which it keeps\n"),
-                None => {
-                    let id = unique_id(&hall_slug(venue, &plan.seating.name), &mut taken);
-                    notes += &format!("hall `{name}`: new, with {} seats\n", plan.seating.seats().count());
-                    venues.insert(id.clone(), BTreeSet::from([venue.map(str::to_owned)]));
-                    added.insert(id.clone());
-                    self.plans.insert(id, plan);
-                }
-            }
-        }
-        Ok((added, notes))
-    }
 }
 
 impl ScheduleImport {
-    /// Builds the requests from `check`. Includes a plan from `added` only if a new showing uses it.
-    fn new(preview: String, check: ScheduleCheck, mut added: BTreeMap<String, Plan>) -> Self {
+    fn new(preview: String, check: ScheduleCheck, new_plans: BTreeMap<String, Plan>) -> Self {
         let removed_showings = check.removed.into_iter().map(|showing| showing.showing).collect();
-        let mut import = Self { preview, removed_showings, ..Self::default() };
+        let mut import = Self { preview, new_plans, removed_showings, ..Self::default() };
         for line in check.showings {
             let id = line.showing.showing.clone();
             if line.change == Change::New {
-                import.new_plans.extend(added.remove_entry(&line.showing.plan));
                 import.new_showings.push((id, put_body(&line.showing)));
             } else if line.change == Change::Changed {
                 import.changed_showings.push((id, patch_body(&line)));
@@ -309,13 +217,19 @@ impl ScheduleImport {
     }
 
     pub fn is_empty(&self) -> bool {
-        self.new_showings.is_empty() && self.changed_showings.is_empty() && self.removed_showings.is_empty()
+        self.new_plans.is_empty()
+            && self.new_showings.is_empty()
+            && self.changed_showings.is_empty()
+            && self.removed_showings.is_empty()
     }
 
     /// Applies the import to the `draft` that [`OpeningContent::from_draft`] has read.
     pub fn apply_to_draft(self, draft: &mut Value) -> Result<(), ScheduleError> {
         for (name, plan) in self.new_plans {
-            draft["plans"][&name] = serde_json::to_value(plan.seating)?;
+            // An existing layout may have fields that usher does not read.
+            if draft["plans"][&name].is_null() {
+                draft["plans"][&name] = serde_json::to_value(plan.seating)?;
+            }
             draft["details"][&name] = serde_json::to_value(plan.details)?;
         }
         let mut showings: Vec<Map<String, Value>> =

@@ -1,13 +1,13 @@
 //! Finds the other openings that use a hall at the same time. Each opening has its own seats, so both would sell them.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::ops::Range;
 
 use serde::Deserialize;
 use usher_events::ids::OpeningId;
 use usher_events::time::{Timestamp, rfc3339};
 
-use super::halls::venue_key;
+use super::halls::{Room, venue_key};
 use super::names::hall_key;
 use super::{ASSUMED_LENGTH_MS, ScheduledShowing};
 
@@ -67,6 +67,15 @@ impl<'a> Occupancy<'a> {
             }
         }
         Self(halls)
+    }
+
+    /// Returns the openings with upcoming showings in a hall.
+    pub(super) fn openings_in(&self, (venue, hall): &Room, now: Timestamp) -> BTreeSet<&'a OpeningId> {
+        let slots = self.0.get(hall).into_iter().flatten();
+        slots
+            .filter(|slot| slot.venue == *venue && slot.period.start > now)
+            .map(|slot| slot.opening)
+            .collect()
     }
 
     /// Returns the openings that use the hall named `hall` during `showing`. A missing venue may be any venue.

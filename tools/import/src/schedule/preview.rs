@@ -1,12 +1,16 @@
 //! Describes an import, or its errors, for a terminal.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+mod summary;
+
+use std::collections::{BTreeSet, HashMap};
 use std::fmt::Write as _;
 use std::path::Path;
 
-use usher_events::plan::Money;
 use usher_events::prices::Prices;
+use usher_halls::internal::{price_differences, price_list};
 
+pub(super) use self::summary::summary;
+use super::next_opening::SINGLE_BLOCK_REMEDY;
 use super::times::wall_clock;
 use super::warnings::{Warning, WarningKind};
 use super::{Change, Hall, Programme, ScheduleCheck, ScheduleLine, ScheduledShowing};
@@ -15,6 +19,7 @@ use crate::files::ImportError;
 use crate::text::sanitize;
 use crate::{count_with_noun, describe_error};
 
+pub(super) const PRICES_REMEDY: &str = "state the standard prices with a table: --prices";
 const CHANGES: [(Change, &str); 7] = [
     (Change::New, "new"),
     (Change::Changed, "changed"),
@@ -24,8 +29,6 @@ const CHANGES: [(Change, &str); 7] = [
     (Change::Cancelled, "left cancelled"),
     (Change::Past, "skipped as past"),
 ];
-/// A showing can have a price for each of its seats, and the preview has a line for each showing.
-const MAX_LISTED_PRICES: usize = 24;
 
 struct Preview<'a> {
     programme: &'a Programme,
@@ -33,33 +36,14 @@ struct Preview<'a> {
     before: HashMap<&'a String, &'a ScheduledShowing>,
 }
 
-/// Returns each price by what it is for, such as `Prime` or `Prime Youth`.
-fn amounts(prices: Prices) -> BTreeMap<String, Money> {
-    let default = prices.ticket_types.first().map(|kind| format!(" {}", kind.name)).unwrap_or_default();
-    let standard = prices.category_prices.into_iter().map(|(name, price)| (name + &default, price));
-    let typed = prices.ticket_types.into_iter().flat_map(|kind| {
-        kind.category_prices.into_iter().map(move |(name, price)| (format!("{name} {}", kind.name), price))
-    });
-    let seats = prices.seat_prices.into_iter().map(|(seat, price)| (format!("seat {seat}"), price));
-    standard.chain(typed).chain(seats).collect()
-}
-
-fn listed(items: impl Iterator<Item = String>) -> String {
-    let mut items = Vec::from_iter(items.take(MAX_LISTED_PRICES + 1));
-    if let Some(last) = items.get_mut(MAX_LISTED_PRICES) {
-        "…".clone_into(last);
-    }
-    items.join(", ")
-}
-
 impl Preview<'_> {
-    fn prices(&self, showing: &ScheduledShowing) -> BTreeMap<String, Money> {
+    fn prices(&self, showing: &ScheduledShowing) -> Prices {
         let hall = self.halls.get(&showing.plan);
-        amounts(hall.map_or_else(|| showing.prices.clone(), |hall| showing.prices.merged_over(&hall.prices)))
+        hall.map_or_else(|| showing.prices.clone(), |hall| showing.prices.merged_over(&hall.prices))
     }
 
     fn price_list(&self, showing: &ScheduledShowing) -> String {
-        listed(self.prices(showing).into_iter().map(|(name, price)| format!("{name} {price}")))
+        price_list(&self.prices(showing))
     }
 
     fn summary(&self, showing: &ScheduledShowing) -> String {
@@ -98,18 +82,15 @@ impl Preview<'_> {
         let mut lines = Vec::from_iter(
             fields.filter_map(|((name, old), (_, new))| Some(format!("{name}: {}", arrow(old, new)?))),
         );
-        let before = self.prices(old);
-        let after = self.prices(new);
-        let prices = BTreeSet::from_iter(before.keys().chain(after.keys())).into_iter().filter_map(|name| {
-            let [old, new] = [&before, &after].map(|prices| prices.get(name).map(Money::to_string));
-            Some(format!("{name} {}", arrow(old, new)?))
-        });
-        if before != after {
-            let is_reset = !old.prices.is_empty() && new.prices.is_empty();
+        let prices = price_differences(&self.prices(old), &self.prices(new));
+        if !prices.is_empty() {
+            let is_reset = !old.prices.is_empty()
+                && new.prices.is_empty()
+                && new.band.as_deref().is_none_or(str::is_empty);
             lines.push(format!(
                 "prices{}: {}",
                 if is_reset { ", reset to the standard" } else { "" },
-                listed(prices)
+                prices
             ));
         }
         lines
@@ -231,9 +212,9 @@ pub(super) fn warning(warning: &Warning) -> String {
         WarningKind::AfterSaleEnd => {
             "to sell until they start, move the opening's `closes_at` before it passes"
         }
-        WarningKind::UncertainPrices | WarningKind::OutdatedBand => {
-            "check the prices above, or give a table with --prices"
-        }
+        WarningKind::UncertainPrices | WarningKind::OutdatedBand => PRICES_REMEDY,
+        WarningKind::NewStandard => "for a special event, add --one-off-prices",
+        WarningKind::SingleBlock => SINGLE_BLOCK_REMEDY,
         WarningKind::LowerPrices => "check that the price table is up to date",
         WarningKind::OmittedDay => {
             "cancel them yourself if they do not take place, or confirm them with --keep ID"

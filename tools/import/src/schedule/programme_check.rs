@@ -1,18 +1,48 @@
-//! Checks showings that do not come from a file: copies, a showing from a form, or those of a draft.
+//! Checks changes that do not come from a file: copies, a showing from a form, a draft, or new prices.
 
-use std::collections::HashSet;
+use std::collections::BTreeMap;
 
-use jiff::civil::Date;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
 use usher_events::prices::Prices;
+use usher_events::time::Timestamp;
 
-use super::current_prices::{PriceHistories, PriceHistory};
+use super::blocks::{self, BlockChoice};
 use super::requests::{self, PlannedRequest};
 use super::size::{ResultSize, SizeError};
+use super::standards::{HallStandard, PriceDoubt, Standards};
 use super::warnings::{Concern, Warning, Warnings};
 use super::{MAX_SHOWINGS, Programme, ScheduledShowing};
 
-/// A hall's prices at the end of its programme.
+/// New prices for a hall of a published opening.
+#[derive(Debug, Deserialize, utoipa::ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = ProgrammePriceChange)]
+pub struct PriceChange {
+    #[schema(example = "hall-1")]
+    plan: String,
+    venue: Option<String>,
+    /// What they omit costs what the plan says.
+    prices: Prices,
+    /// The ids of the hall's showings that get them.
+    #[serde(default)]
+    showings: Vec<String>,
+    /// True makes them the hall's standard, and also gives them to its upcoming showings without prices of their own.
+    #[serde(default)]
+    from_now_on: bool,
+    /// True also removes the showings' own prices of single seats.
+    #[serde(default)]
+    resets_seat_prices: bool,
+}
+
+#[derive(Debug, Default)]
+pub struct ProgrammeChanges {
+    pub showings: Vec<ScheduledShowing>,
+    pub single_blocks: Option<BlockChoice>,
+    pub price_changes: Vec<PriceChange>,
+}
+
+/// A hall's standard prices.
 #[derive(Debug, Serialize, utoipa::ToSchema)]
 #[schema(as = ProgrammeHallPrices)]
 struct HallPrices {
@@ -20,13 +50,15 @@ struct HallPrices {
     plan: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     venue: Option<String>,
-    /// False if the hall has no showings, or mostly uses another plan now.
+    /// False if the hall mostly uses another plan now, or has neither showings nor `stated`.
     is_current: bool,
     /// The standard prices, as overrides of the plan's.
     prices: Prices,
-    /// False if `prices` are only the likeliest.
+    /// False if there is a `doubt`.
     is_certain: bool,
-    /// The `remembered_bands` whose prices seem to have changed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    doubt: Option<PriceDoubt>,
+    /// The `remembered_bands` from before the last change of the standard prices.
     outdated_bands: Vec<String>,
 }
 
@@ -36,65 +68,120 @@ struct HallPrices {
 pub struct ProgrammeCheck {
     /// What is allowed, but probably not intended.
     pub(super) warnings: Vec<Warning>,
-    /// The requests that add the showings to a published opening.
+    /// The requests that make the changes in a published opening.
     pub(super) requests: Vec<PlannedRequest>,
-    /// The halls' current prices, without the new showings.
+    /// The halls' standard prices before the changes.
     halls: Vec<HallPrices>,
+    /// For a draft, the plans to publish with it, by name. They keep the venue and time zone of halls without showings.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    #[schema(value_type = BTreeMap<String, Object>, required = false)]
+    records: BTreeMap<String, Value>,
 }
 
 impl ProgrammeCheck {
-    pub fn new(programme: &Programme, mut showings: Vec<ScheduledShowing>) -> Result<Self, SizeError> {
-        if showings.len() > MAX_SHOWINGS {
+    pub fn new(programme: &Programme, changes: ProgrammeChanges, now: Timestamp) -> Result<Self, SizeError> {
+        let ProgrammeChanges { mut showings, single_blocks, price_changes } = changes;
+        if showings.len().max(price_changes.len()) > MAX_SHOWINGS {
             return Err(SizeError::TooMany);
         }
-        let histories = PriceHistories::new(programme);
+
+        let standards = Standards::new(programme, now);
         let mut warnings = Warnings::new(programme);
         let mut requests = Vec::new();
         let mut size = ResultSize::default();
         if programme.is_published() {
             for showing in &mut showings {
-                if let Some(concern) =
-                    histories.of(showing).and_then(|history| update_prices(showing, history))
-                {
+                if let Some(concern) = standards.of(showing).and_then(|it| update_prices(showing, it)) {
                     warnings.add(concern, showing);
                 }
                 size.add(showing)?;
             }
             requests = requests::for_new_showings(&Vec::from_iter(&showings), programme);
+            let added = showings.iter().map(|showing| (showing, true));
+            requests.extend(blocks::requests(added, &standards, single_blocks, &mut warnings)?);
+            for change in &price_changes {
+                requests.extend(change.requests(programme, &standards, &mut size, now)?);
+            }
+            requests.sort_by_key(|request| request.stage);
         }
         warnings.check_sale_end(showings.iter());
         warnings.check_other_openings(showings.iter());
-        Ok(Self { warnings: warnings.finish(), requests, halls: hall_prices(&histories, &mut size)? })
+
+        let unused = standards.all().filter(|it| programme.draft && it.showings.is_empty());
+        let records = unused.filter_map(|it| it.hall.place_record()).map(|it| (it.plan_name(), it.encode()));
+        let halls = hall_prices(&standards, &mut size)?;
+        Ok(Self { warnings: warnings.finish(), requests, halls, records: records.collect() })
     }
 }
 
-/// Gives a showing the hall's current prices if it asks for the standard band, or has the plan's prices after the hall
-/// has left them behind. Any other copy keeps its original's.
-fn update_prices(showing: &mut ScheduledShowing, history: &PriceHistory<'_>) -> Option<Concern> {
-    let day = showing.day();
-    let is_in_use = history.is_in_use(&showing.prices, day);
-    if showing.band.as_deref() == Some("") || (showing.prices.is_empty() && !is_in_use) {
-        let standard = history.standard_on(day);
-        showing.prices = standard.prices.clone();
-        return (!standard.is_certain).then_some(Concern::UncertainPrices);
+impl PriceChange {
+    fn requests(
+        &self,
+        programme: &Programme,
+        standards: &Standards<'_>,
+        size: &mut ResultSize,
+        now: Timestamp,
+    ) -> Result<Vec<PlannedRequest>, SizeError> {
+        let Some(standard) = standards.at(&self.plan, self.venue.as_ref()) else { return Ok(Vec::new()) };
+        let hall = standard.hall;
+        let named = programme
+            .showings
+            .iter()
+            .filter(|it| it.plan == self.plan && self.showings.contains(&it.showing));
+        let ordinary = standard.upcoming_at_standard(now).filter(|_| self.from_now_on);
+
+        let mut repriced = Vec::new();
+        for old in BTreeMap::from_iter(named.chain(ordinary).map(|it| (&it.showing, it))).into_values() {
+            let mut prices = hall.overrides(&self.prices);
+            if !self.resets_seat_prices {
+                prices = hall.with_own_seat_prices(prices, &old.prices);
+            }
+            let showing = ScheduledShowing { prices, ..old.clone() };
+            size.add(&showing)?;
+            repriced.extend((showing.prices != old.prices).then_some(showing));
+        }
+
+        let mut requests = Vec::from_iter(repriced.iter().map(requests::prices_request));
+        if programme.accepts_records() {
+            let change = self.from_now_on.then(|| standard.change_to(&self.prices)).flatten();
+            let record = standard.record_after(change.as_ref(), &Vec::from_iter(&repriced), &[], now);
+            let request = record.map(requests::record_request);
+            size.add(&request)?;
+            requests.extend(request);
+        }
+        Ok(requests)
     }
-    let may_be_band = is_in_use && !showing.prices.is_empty();
-    (!may_be_band && history.is_undercut_by(&showing.prices, day)).then_some(Concern::LowerPrices)
 }
 
-fn hall_prices(histories: &PriceHistories<'_>, size: &mut ResultSize) -> Result<Vec<HallPrices>, SizeError> {
-    let current = HashSet::<_>::from_iter(histories.current().map(|it| (&it.hall.plan, &it.hall.venue)));
-    Result::from_iter(histories.all().map(|history| {
-        let hall = history.hall;
-        let standard = history.latest_standard();
-        let outdated = hall.remembered_bands.iter().filter(|band| history.is_outdated(band, Date::MAX));
+/// Gives a showing the standard prices if it asks for them, or has earlier ones. Any other copy keeps its original's.
+fn update_prices(showing: &mut ScheduledShowing, standard: &HallStandard<'_>) -> Option<Concern> {
+    if showing.band.as_deref() == Some("") {
+        showing.prices = Prices::default();
+    }
+    if !standard.is_ordinary(&showing.prices) {
+        return standard.is_left_behind(&showing.prices).then_some(Concern::LowerPrices);
+    }
+
+    showing.prices = standard.hall.with_own_seat_prices(standard.overrides(), &showing.prices);
+    standard.doubt.clone().map(Concern::UncertainPrices)
+}
+
+fn hall_prices(standards: &Standards<'_>, size: &mut ResultSize) -> Result<Vec<HallPrices>, SizeError> {
+    Result::from_iter(standards.all().map(|standard| {
+        let hall = standard.hall;
         let prices = HallPrices {
             plan: hall.plan.clone(),
             venue: hall.venue.clone(),
-            is_current: current.contains(&(&hall.plan, &hall.venue)),
-            prices: standard.prices.clone(),
-            is_certain: standard.is_certain,
-            outdated_bands: outdated.cloned().collect(),
+            is_current: standard.is_current && (hall.stated.is_some() || !standard.showings.is_empty()),
+            prices: standard.overrides(),
+            is_certain: standard.doubt.is_none(),
+            doubt: standard.doubt.clone(),
+            outdated_bands: hall
+                .remembered_bands
+                .iter()
+                .filter(|band| standard.is_outdated(band))
+                .cloned()
+                .collect(),
         };
         size.add(&prices)?;
         Ok(prices)

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use serde::Serialize;
 use serde_json::{Map, Value, json};
+use usher_halls::internal::HallRecord;
 
 use super::{
     Change, Programme, ScheduleAnswers, ScheduleCheck, ScheduleLine, ScheduleOptions, ScheduledShowing,
@@ -18,6 +19,18 @@ enum Stage {
     Change,
     AddPlans,
     AddShowings,
+    Seats,
+    Record,
+}
+
+/// A request that needs care. If one for `seats` gets `seats-taken`, send it again without those seats. If a `record`
+/// fails, the showings are saved, but the hall's standard prices are not.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
+#[serde(rename_all = "lowercase")]
+#[schema(as = ScheduleRequestPurpose)]
+pub enum RequestPurpose {
+    Seats,
+    Record,
 }
 
 /// A request's HTTP method.
@@ -46,6 +59,8 @@ pub struct PlannedRequest {
     /// If set, the request adds a hall: send the plan with this name as its body.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub plan: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub purpose: Option<RequestPurpose>,
 }
 
 fn showing_request(
@@ -60,6 +75,27 @@ fn showing_request(
         path: format!("/showings/{}", showing.showing),
         body,
         plan: None,
+        purpose: None,
+    }
+}
+
+pub(super) fn prices_request(showing: &ScheduledShowing) -> PlannedRequest {
+    showing_request(Stage::Change, RequestMethod::Patch, showing, json!({"prices": showing.prices}))
+}
+
+pub(super) fn seats_request(showing: &ScheduledShowing, body: Value) -> PlannedRequest {
+    let request = showing_request(Stage::Seats, RequestMethod::Patch, showing, body);
+    PlannedRequest { path: request.path + "/seats", purpose: Some(RequestPurpose::Seats), ..request }
+}
+
+pub(super) fn record_request(record: HallRecord) -> PlannedRequest {
+    PlannedRequest {
+        stage: Stage::Record as u8,
+        method: RequestMethod::Put,
+        path: format!("/plans/{}", record.plan_name()),
+        body: record.encode(),
+        plan: None,
+        purpose: Some(RequestPurpose::Record),
     }
 }
 
@@ -92,6 +128,7 @@ pub(super) fn for_new_showings(showings: &[&ScheduledShowing], programme: &Progr
         path: format!("/plans/{plan}"),
         body: Value::Null,
         plan: Some(plan.clone()),
+        purpose: None,
     });
     let added = showings
         .iter()

@@ -216,7 +216,7 @@ impl<'a> RowReader<'a> {
 
     fn ask_about_empty(&self, role: Role) -> ImportError {
         let columns = self.columns;
-        let has_empty_band = columns.has(Role::Band)
+        let has_empty_band = columns.rows.iter().any(|row| !columns.cell(row, Role::Band).is_empty())
             && columns.rows.iter().any(|row| columns.cell(row, Role::Band).is_empty());
         let choices = [
             ("repeat", "repeat the film, venue, hall and date"),

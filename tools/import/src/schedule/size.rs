@@ -27,9 +27,10 @@ pub fn check_programme_size(programme: &Programme) -> Result<(), SizeError> {
     if programme.halls.len().max(programme.showings.len()) > MAX_SHOWINGS {
         return Err(SizeError::TooMany);
     }
-    let venues = programme.halls.iter().filter_map(|hall| hall.venue.as_deref());
+    let places =
+        programme.halls.iter().flat_map(|hall| [hall.venue.as_ref(), hall.region(), hall.time_zone()]);
     let regions = programme.showings.iter().filter_map(|showing| showing.region.as_deref());
-    check_name_lengths(names_in(programme).chain(venues).chain(regions))
+    check_name_lengths(names_in(programme).chain(places.flatten().map(String::as_str)).chain(regions))
 }
 
 pub(super) fn check_name_lengths<'a>(names: impl IntoIterator<Item = &'a str>) -> Result<(), SizeError> {

@@ -12,9 +12,9 @@ use usher_events::prices::{Prices, TicketType};
 use usher_events::time::Timestamp;
 
 use super::cells::MAX_HOUR;
-use super::current_prices::PriceHistories;
 use super::halls::{CURRENT_PRICES, venue_key};
 use super::names::hall_key;
+use super::standards::Standards;
 use super::times::wall_clock;
 use super::{Hall, Programme, ScheduledShowing};
 
@@ -67,13 +67,13 @@ impl Templates {
     }
 }
 
-/// Returns the halls with their current prices as the standard band, so that a template does not undo a price change.
-fn with_current_prices(programme: &Programme) -> Vec<Hall> {
-    let histories = PriceHistories::new(programme);
+/// Returns the halls with their standard prices as the unnamed band, so that a template does not undo a price change.
+fn with_standard_prices(programme: &Programme, now: Timestamp) -> Vec<Hall> {
+    let standards = Standards::new(programme, now);
     let mut halls = programme.halls.clone();
     for hall in &mut halls {
-        if let Some(prices) = histories.changed_standard(&hall.plan) {
-            hall.bands.entry(String::new()).or_insert_with(|| prices.clone());
+        if let Some(prices) = standards.changed_standard(&hall.plan) {
+            hall.bands.entry(String::new()).or_insert(prices);
         }
     }
     halls
@@ -93,7 +93,7 @@ struct Tables<'a> {
 
 impl<'a> Tables<'a> {
     fn new(programme: &'a Programme, language: TemplateLanguage, now: Timestamp) -> Self {
-        let halls = with_current_prices(programme);
+        let halls = with_standard_prices(programme, now);
         let mut groups: Vec<Hall> = Vec::new();
         let mut group_of_plan = HashMap::new();
         for hall in halls.iter().filter(|hall| !hall.categories.is_empty()) {

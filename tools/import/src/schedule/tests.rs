@@ -1,26 +1,32 @@
+mod blocks;
 mod corrections;
 mod layouts;
 mod names;
 mod season;
 mod size;
+mod standards;
 
 use serde_json::{Value, json};
 
+use super::programme_check::{ProgrammeChanges, ProgrammeCheck};
 use super::*;
 
 const SAMPLE: &str = include_str!("../../../../docs/samples/schedule.csv");
 const HEADINGS: &str = "Film,Hall,Date,Start,End\n";
 
+fn now() -> Timestamp {
+    Timestamp::parse_rfc3339("2027-01-01T00:00:00Z").unwrap()
+}
+
 fn check_bytes(file: &[u8], options: &Value, programme: &Value) -> ScheduleCheck {
     let OptionsAndAnswers { mut options, answers } = serde_json::from_value(options.clone()).unwrap();
     options.time_zone.get_or_insert("Asia/Seoul".to_owned());
-    let now = Timestamp::parse_rfc3339("2027-01-01T00:00:00Z").unwrap();
     ScheduleCheck::with_answers(
         file,
         &options,
         &answers,
         &serde_json::from_value(programme.clone()).unwrap(),
-        now,
+        now(),
     )
 }
 

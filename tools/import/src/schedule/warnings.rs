@@ -6,6 +6,7 @@ use serde::Serialize;
 use usher_events::time::Timestamp;
 
 use super::other_openings::Occupancy;
+use super::standards::PriceDoubt;
 use super::times::wall_clock;
 use super::{NewHall, Programme, ScheduledShowing};
 use crate::count_with_noun;
@@ -26,6 +27,8 @@ pub(super) enum WarningKind {
     OutdatedBand,
     LowerPrices,
     OmittedDay,
+    SingleBlock,
+    NewStandard,
 }
 
 /// Something that is allowed, but probably not intended.
@@ -43,6 +46,12 @@ pub(super) struct Warning {
     /// For `outdated-band`, the band's name.
     #[serde(skip_serializing_if = "Option::is_none")]
     band: Option<String>,
+    /// For `uncertain-prices`, the cause and both amounts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    doubt: Option<PriceDoubt>,
+    /// For `single-block`, the seats and why they are blocked.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    seats: Option<String>,
 }
 
 /// The showings with one concern share a warning. The most harmful comes first.
@@ -50,7 +59,9 @@ pub(super) struct Warning {
 pub(super) enum Concern {
     OtherOpening(String),
     AfterSaleEnd(Timestamp),
-    UncertainPrices,
+    UncertainPrices(PriceDoubt),
+    NewStandard,
+    SingleBlock(String),
     OutdatedBand(String),
     LowerPrices,
     OmittedDay,
@@ -65,6 +76,8 @@ impl Concern {
             showings,
             opening: None,
             band: None,
+            doubt: None,
+            seats: None,
         };
         match self {
             Self::OtherOpening(opening) => {
@@ -77,17 +90,28 @@ impl Concern {
                 let end = wall_clock(at, zone).strftime("%F %R");
                 new(WarningKind::AfterSaleEnd, format!("the sale ends for good on {end}, before {count}"))
             }
-            Self::UncertainPrices => new(
-                WarningKind::UncertainPrices,
-                format!("the hall's current prices are not certain, so the likeliest apply to {count}"),
+            Self::UncertainPrices(doubt) => {
+                let cause = format!("{doubt}. The standard applies to {count}");
+                Warning { doubt: Some(doubt), ..new(WarningKind::UncertainPrices, cause) }
+            }
+            Self::NewStandard => new(
+                WarningKind::NewStandard,
+                format!("the price table becomes the hall's standard, but may be meant only for {count}"),
             ),
+            Self::SingleBlock(seats) => {
+                let cause = format!(
+                    "seats that are blocked in the hall's last showing ({seats}) will be on sale in {count}"
+                );
+                Warning { seats: Some(seats), ..new(WarningKind::SingleBlock, cause) }
+            }
             Self::OutdatedBand(band) => {
                 let cause = format!("the remembered prices of the band `{band}` may be outdated for {count}");
                 Warning { band: Some(band), ..new(WarningKind::OutdatedBand, cause) }
             }
-            Self::LowerPrices => {
-                new(WarningKind::LowerPrices, format!("prices fall below the hall's current ones in {count}"))
-            }
+            Self::LowerPrices => new(
+                WarningKind::LowerPrices,
+                format!("prices fall below the hall's standard ones in {count}"),
+            ),
             Self::OmittedDay => new(
                 WarningKind::OmittedDay,
                 format!("the file has no row for the hall and day of {count}, which will stay on sale"),

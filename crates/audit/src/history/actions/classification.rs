@@ -10,6 +10,7 @@ use usher_events::ids::{SeatId, Ticket};
 use usher_events::ledger::{Cause, Entry};
 use usher_events::plan::Showing;
 use usher_events::prices::Fares;
+use usher_halls::internal::HallRecord;
 
 use super::{ActionKind as Kind, Audience, Effect, Terms};
 use crate::halls::ShowingState;
@@ -79,7 +80,11 @@ impl History {
                     || event.visits.iter().all(|it| it.state == TicketState::Done && it.released.is_empty());
                 vec![self.on_visits(if is_exit { Kind::Other } else { Kind::VisitEnd }, &event.visits)]
             }
-            Event::PlanAdded(_) => vec![Effect::on_seats(Kind::Plan, 0)],
+            Event::PlanAdded(event) => {
+                let is_price_change =
+                    HallRecord::decode_price_change(event.name.as_str(), &event.plan).is_some();
+                vec![Effect::on_seats(if is_price_change { Kind::Price } else { Kind::Plan }, 0)]
+            }
             Event::ShowingAdded(event) => {
                 self.new_halls(Kind::NewShowing, std::slice::from_ref(&event.showing))
             }

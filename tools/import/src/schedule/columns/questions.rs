@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::Columns;
-use crate::band_names::band_key;
+use crate::band_names::loose_band_key;
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingField};
 use crate::prices::heading::mentions;
@@ -138,7 +138,7 @@ impl Columns<'_> {
                 .halls
                 .iter()
                 .flat_map(|hall| hall.bands.keys())
-                .any(|band| band_key(band) == band_key(cell))
+                .any(|band| loose_band_key(band) == loose_band_key(cell))
         };
         let is_in_first_row = || {
             let showings = self

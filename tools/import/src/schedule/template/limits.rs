@@ -53,7 +53,8 @@ pub(crate) fn names_in(programme: &Programme) -> impl Iterator<Item = &str> {
 
 fn repeated_names(hall: &Hall) -> impl Iterator<Item = &str> {
     let names = [&hall.plan, &hall.name].into_iter().chain(&hall.categories).chain(hall.bands.keys());
-    let lists = hall.bands.values().chain([&hall.prices]).chain(&hall.remembered_standard);
+    let stated = hall.stated.iter().map(|stated| &stated.standard.prices);
+    let lists = hall.bands.values().chain([&hall.prices]).chain(&hall.remembered_standard).chain(stated);
     names.map(String::as_str).chain(lists.flat_map(type_names))
 }
 

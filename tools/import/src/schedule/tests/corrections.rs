@@ -245,8 +245,7 @@ fn own_prices_are_reset_only_by_a_band_column_and_the_preview_has_both_amounts()
 }
 
 pub(super) fn templates(opening: &Value, language: TemplateLanguage) -> Templates {
-    let now = Timestamp::parse_rfc3339("2027-01-01T00:00:00Z").unwrap();
-    Templates::new(&serde_json::from_value(opening.clone()).unwrap(), language, Some("Asia/Seoul"), now)
+    Templates::new(&serde_json::from_value(opening.clone()).unwrap(), language, Some("Asia/Seoul"), now())
 }
 
 #[test]

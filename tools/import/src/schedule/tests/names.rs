@@ -16,8 +16,8 @@ fn bands_that_differ_only_in_symbols_keep_their_own_prices() {
 }
 
 #[test]
-fn a_symbol_that_is_not_a_band_is_refused() {
-    for band in ["★★★", "?", "Off-peak*"] {
+fn a_name_that_fits_no_band_or_several_is_refused() {
+    for band in ["★★★", "?", "10시"] {
         assert_eq!(outcome(&showing_in_band(band)), ["2 UnpricedBand"], "{band}");
     }
 }

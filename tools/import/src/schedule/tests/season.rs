@@ -1,20 +1,17 @@
-//! Tests of going from one week or opening to the next: warnings and current prices.
+//! Tests of the warnings about times, when going from one week or opening to the next.
 
-use super::corrections::{answered, showing, templates};
+use super::corrections::{answered, showing};
 use super::*;
-use crate::schedule::programme_check::ProgrammeCheck;
-use crate::schedule::warnings::WarningKind::{
-    self, AfterSaleEnd, LowerPrices, OmittedDay, OutdatedBand, UncertainPrices,
-};
+use crate::schedule::warnings::WarningKind::{self, AfterSaleEnd, OmittedDay};
 
-const PLAN_PRICE: u64 = 14_000;
+pub(super) const PLAN_PRICE: u64 = 14_000;
 
-fn kinds(warnings: &[Warning]) -> Vec<WarningKind> {
+pub(super) fn kinds(warnings: &[Warning]) -> Vec<WarningKind> {
     warnings.iter().map(|warning| warning.kind).collect()
 }
 
 /// An opening without known bands, whose first hall has a showing at each day of March and price.
-fn priced(days: &[(u8, u64)]) -> Value {
+pub(super) fn priced(days: &[(u8, u64)]) -> Value {
     let showings = days.iter().map(|&(day, price)| {
         let mut showing = showing(&format!("day-{day}"), "A", 1, &format!("{day:02} 19:00"));
         showing["prices"] = if price == PLAN_PRICE { json!({}) } else { won(price) };
@@ -23,17 +20,6 @@ fn priced(days: &[(u8, u64)]) -> Value {
     let mut opening = published(showings.collect());
     opening["halls"][0]["bands"] = json!({});
     opening
-}
-
-fn price_and_warnings(requests: &[PlannedRequest], warnings: &[Warning]) -> (u64, Vec<WarningKind>) {
-    let price = requests[0].body["prices"]["category_prices"]["Standard"]["amount"].as_u64();
-    (price.unwrap_or(PLAN_PRICE), kinds(warnings))
-}
-
-/// Imports a showing on 20 March.
-fn import_with_band(band: &str, opening: &Value) -> (u64, Vec<WarningKind>) {
-    let check = check(&format!("Film,Hall,Date,Start,Band\nB,1,2027-03-20,19:00,{band}"), opening);
-    price_and_warnings(&check.requests, &check.warnings)
 }
 
 #[test]
@@ -89,81 +75,4 @@ fn a_day_whose_only_row_is_deleted_is_mentioned_and_not_cancelled() {
         assert!(check.requests.is_empty());
     }
     assert_eq!(kinds(&answered("A,1,2027-03-17,19:00", json!({}), &opening).warnings), []);
-}
-
-#[test]
-fn a_new_showing_gets_the_halls_current_prices_with_a_warning_unless_they_are_certain() {
-    for (case, days, price, is_certain) in [
-        ("no change", &[(1, 14_000), (2, 14_000)][..], 14_000, true),
-        ("a rise", &[(1, 14_000), (2, 14_000), (3, 14_000), (10, 15_000), (11, 15_000)], 15_000, true),
-        ("a rise or a gala", &[(1, 14_000), (10, 15_000)], 15_000, false),
-        ("a dearer weekend", &[(4, 14_000), (5, 16_000), (6, 16_000), (7, 16_000)], 14_000, false),
-        ("a rise with a matinee", &[(4, 15_000), (5, 15_000), (6, 9_000)], 15_000, false),
-        ("a cut or only matinees", &[(4, 9_000), (5, 9_000)], 9_000, false),
-        ("a later change", &[(1, 14_000), (30, 30_000)], 14_000, false),
-    ] {
-        let warnings = Vec::from_iter((!is_certain).then_some(UncertainPrices));
-        for band in ["", "standard"] {
-            assert_eq!(import_with_band(band, &priced(days)), (price, warnings.clone()), "{case}");
-        }
-    }
-}
-
-#[test]
-fn prices_that_a_browser_remembers_do_not_undo_a_later_rise_in_silence() {
-    let remembering = |days: &[(u8, u64)]| {
-        let mut opening = priced(days);
-        let hall = &mut opening["halls"][0];
-        hall["bands"] = json!({"Morning": won(9_000)});
-        hall["remembered_bands"] = json!(["Morning"]);
-        hall["remembered_standard"] = won(PLAN_PRICE);
-        opening
-    };
-    let unchanged = remembering(&[(1, 14_000), (2, 9_000)]);
-    assert_eq!(import_with_band("standard", &unchanged), (14_000, vec![]));
-    assert_eq!(import_with_band("Morning", &unchanged), (9_000, vec![]));
-    let raised = remembering(&[(1, 15_000), (2, 15_000)]);
-    assert_eq!(import_with_band("standard", &raised), (15_000, vec![]));
-    assert_eq!(import_with_band("Morning", &raised), (9_000, vec![OutdatedBand]));
-}
-
-#[test]
-fn a_table_below_the_current_prices_applies_with_a_warning() {
-    let mut opening = priced(&[(1, 15_000), (2, 15_000)]);
-    opening["halls"][0]["bands"][""] = won(14_000);
-    assert_eq!(import_with_band("", &opening), (14_000, vec![LowerPrices]));
-    opening["halls"][0]["bands"][""] = won(16_000);
-    assert_eq!(import_with_band("", &opening), (16_000, vec![]));
-}
-
-#[test]
-fn a_table_that_lowers_only_a_band_gets_a_warning() {
-    for (price, warnings) in [(15_000, vec![LowerPrices]), (16_000, vec![]), (17_000, vec![])] {
-        let mut opening = priced(&[(11, 14_000), (13, 16_000), (14, 16_000)]);
-        opening["halls"][0]["bands"] = json!({"": won(14_000), "Weekend": won(price)});
-        assert_eq!(import_with_band("Weekend", &opening), (price, warnings));
-    }
-}
-
-#[test]
-fn a_copy_from_before_a_rise_gets_the_current_prices_or_a_warning() {
-    let opening = priced(&[(1, 14_000), (2, 9_000), (10, 15_000), (11, 15_000)]);
-    let programme = serde_json::from_value(opening).unwrap();
-    let copy = |price| {
-        let copies = serde_json::from_value(priced(&[(20, price)])["showings"].take()).unwrap();
-        let check = ProgrammeCheck::new(&programme, copies).unwrap();
-        price_and_warnings(&check.requests, &check.warnings)
-    };
-    assert_eq!(copy(14_000), (15_000, vec![]));
-    assert_eq!(copy(9_000), (9_000, vec![LowerPrices]));
-}
-
-#[test]
-fn after_a_rise_the_templates_have_the_current_prices_and_import_unchanged() {
-    let mut opening = priced(&[(8, 14_000), (9, 14_000), (10, 15_000), (16, 15_000)]);
-    let Templates { schedule, prices } = templates(&opening, TemplateLanguage::En);
-    assert_eq!(prices["prices-plan-1.csv"], "\u{feff}Category,Price (KRW)\r\nStandard,15000\r\n");
-    assert_eq!(changes(&check(&schedule, &opening)), ["Unchanged"; 4]);
-    opening["halls"][0]["bands"][""] = won(15_000);
-    assert_eq!(changes(&check(&schedule, &opening)), ["Unchanged"; 4]);
 }

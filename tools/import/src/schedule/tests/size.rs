@@ -2,7 +2,6 @@
 
 use super::corrections::showing;
 use super::*;
-use crate::schedule::programme_check::ProgrammeCheck;
 use crate::schedule::size::SizeError;
 
 #[test]
@@ -47,7 +46,8 @@ fn copies_are_refused_once_they_repeat_more_than_30_mb() {
     let error = |count| {
         let mut copy = showing("copy", "Dune", 1, "10 19:00");
         copy["band"] = "".into();
-        ProgrammeCheck::new(&programme, vec![serde_json::from_value(copy).unwrap(); count]).err()
+        let showings = vec![serde_json::from_value(copy).unwrap(); count];
+        ProgrammeCheck::new(&programme, ProgrammeChanges { showings, ..Default::default() }, now()).err()
     };
     assert_eq!([2, 15].map(error), [None, Some(SizeError::TooLarge)]);
 }

@@ -1,0 +1,51 @@
+//! Writes price lists as text.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use usher_events::plan::Money;
+use usher_events::prices::Prices;
+
+/// A hall can have a price for each of its seats.
+const MAX_LISTED_ITEMS: usize = 24;
+
+/// Returns each price by what it is for, such as `Prime` or `Prime Youth`.
+fn amounts(prices: Prices) -> BTreeMap<String, Money> {
+    let default = prices.ticket_types.first().map(|kind| format!(" {}", kind.name)).unwrap_or_default();
+    let standard = prices.category_prices.into_iter().map(|(name, price)| (name + &default, price));
+    let typed = prices.ticket_types.into_iter().flat_map(|kind| {
+        kind.category_prices.into_iter().map(move |(name, price)| (format!("{name} {}", kind.name), price))
+    });
+    let seats = prices.seat_prices.into_iter().map(|(seat, price)| (format!("seat {seat}"), price));
+    standard.chain(typed).chain(seats).collect()
+}
+
+/// Joins the first items with commas.
+pub fn short_list(items: impl Iterator<Item = String>) -> String {
+    let mut items = Vec::from_iter(items.take(MAX_LISTED_ITEMS + 1));
+    if let Some(last) = items.get_mut(MAX_LISTED_ITEMS) {
+        "…".clone_into(last);
+    }
+    items.join(", ")
+}
+
+/// Returns each price as text, such as `Prime Youth 11.00 EUR`.
+pub fn named_amounts(prices: &Prices) -> impl Iterator<Item = String> {
+    amounts(prices.clone()).into_iter().map(|(name, price)| format!("{name} {price}"))
+}
+
+pub fn price_list(prices: &Prices) -> String {
+    short_list(named_amounts(prices))
+}
+
+/// Lists the amounts that differ, as in `Prime 15.00 EUR -> 16.00 EUR`. Empty if none does.
+pub fn price_differences(before: &Prices, after: &Prices) -> String {
+    let before = amounts(before.clone());
+    let after = amounts(after.clone());
+    let shown = |price: Option<&Money>| price.map_or("none".to_owned(), Money::to_string);
+
+    let names = BTreeSet::from_iter(before.keys().chain(after.keys()));
+    let changed = names.into_iter().filter(|name| before.get(*name) != after.get(*name));
+    short_list(
+        changed.map(|name| format!("{name} {} -> {}", shown(before.get(name)), shown(after.get(name)))),
+    )
+}

@@ -1,0 +1,236 @@
+//! A hall's blocked seats. Only staff release a block: a showing in which the seat was never blocked does not.
+
+use std::collections::{BTreeMap, HashMap};
+
+use serde::{Deserialize, Serialize};
+use usher_events::ids::{SeatId, ShowingId};
+use usher_events::plan::{Names, Plan, Showing};
+use usher_events::time::Timestamp;
+
+use crate::history::SeatStatement;
+
+/// Who blocked the seats, and where: the plan (`layout`), staff in several showings (`lasting`), or staff in what was
+/// then the hall's `last-showing` or in `one-showing` before it. `released` seats are blocked in the plan, but staff
+/// have put them on sale.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, utoipa::ToSchema)]
+#[serde(rename_all = "kebab-case")]
+#[schema(as = HallBlockScope)]
+pub enum BlockScope {
+    Lasting,
+    Layout,
+    LastShowing,
+    OneShowing,
+    Released,
+}
+
+/// A seat of the hall's plan.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, utoipa::ToSchema)]
+#[schema(as = HallBlockedSeat)]
+pub struct BlockedSeat {
+    #[schema(value_type = String, example = "G7")]
+    pub seat: SeatId,
+    #[schema(example = "Balcony G7")]
+    pub label: String,
+}
+
+/// Seats that are blocked in the same way.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, utoipa::ToSchema)]
+#[schema(as = HallBlock)]
+pub struct Block {
+    pub scope: BlockScope,
+    #[schema(example = "broken")]
+    pub reason: String,
+    /// The showing, if the seats were blocked or released in only one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "hall-1-0302-1900")]
+    pub showing: Option<String>,
+    /// The upcoming showings that were added after the block, and lack it.
+    #[schema(example = json!([]))]
+    pub missing_in: Vec<String>,
+    pub seats: Vec<BlockedSeat>,
+}
+
+/// Finds a seat in another plan of its hall by its label, because plan editors generate new ids.
+#[derive(Default)]
+pub struct SeatLabels<'a> {
+    by_seat: HashMap<&'a SeatId, String>,
+    by_label: HashMap<String, Vec<&'a SeatId>>,
+}
+
+impl<'a> SeatLabels<'a> {
+    pub fn new(plan: &'a Plan) -> Self {
+        let names = Names::from_plan(plan);
+        let mut labels = Self::default();
+        for (nth, seat) in plan.seating.seats().map(|seat| &seat.seat_guid).enumerate() {
+            let label = names.label(nth, seat.clone()).map(|it| it.text()).unwrap_or_default();
+            labels.by_label.entry(label.clone()).or_default().push(seat);
+            labels.by_seat.insert(seat, label);
+        }
+        labels
+    }
+
+    pub fn labelled(&self, seat: &SeatId) -> Option<BlockedSeat> {
+        Some(BlockedSeat { seat: seat.clone(), label: self.by_seat.get(seat)?.clone() })
+    }
+
+    pub fn find(&self, other: &BlockedSeat) -> Option<&'a SeatId> {
+        match self.by_label.get(&other.label)?[..] {
+            [only] => Some(only),
+            ref several => several.iter().copied().find(|seat| **seat == other.seat),
+        }
+    }
+}
+
+pub(crate) struct RoomShowing<'a> {
+    pub(crate) showing: &'a Showing,
+    /// `None` if the opening was published with it.
+    pub(crate) added_at: Option<Timestamp>,
+    pub(crate) statements: &'a [&'a SeatStatement],
+}
+
+impl RoomShowing<'_> {
+    fn is_added_since(&self, at: Timestamp) -> bool {
+        self.added_at.is_some_and(|added_at| added_at >= at)
+    }
+}
+
+/// The latest statement about one seat in each showing that has any.
+#[derive(Default)]
+struct SeatStatements<'a>(BTreeMap<&'a ShowingId, (&'a Showing, &'a SeatStatement)>);
+
+impl<'a> SeatStatements<'a> {
+    /// Returns the releases, that of the last showing first.
+    fn releases(&self) -> Vec<(&'a Showing, Timestamp)> {
+        let releases = self.0.values().filter(|(_, statement)| statement.reason.is_none());
+        let mut releases = Vec::from_iter(releases.map(|(showing, statement)| (*showing, statement.at)));
+        releases.sort_by_key(|(showing, _)| std::cmp::Reverse(showing.starts_at));
+        releases
+    }
+
+    /// Returns the blocks that no release has ended, the earliest first.
+    fn active_blocks(&self) -> Vec<(&'a Showing, &'a SeatStatement)> {
+        let releases = self.releases();
+        let mut blocks = Vec::from_iter(self.0.values().copied().filter(|(showing, statement)| {
+            statement.reason.is_some() && !is_ended(showing, statement.at, &releases)
+        }));
+        blocks.sort_by_key(|(_, statement)| statement.at);
+        blocks
+    }
+}
+
+/// Staff release a repaired seat only in the showings to come, so those releases also end the blocks before them. While
+/// the blocked showing is still to come, a release in one other is only an exception.
+fn is_ended(blocked: &Showing, blocked_at: Timestamp, releases: &[(&Showing, Timestamp)]) -> bool {
+    let mut later = releases.iter().filter(|(released, at)| {
+        *at > blocked_at && (blocked.cancelled || released.starts_at >= blocked.starts_at)
+    });
+    later
+        .next()
+        .is_some_and(|(_, at)| blocked.cancelled || blocked.starts_at <= *at || later.next().is_some())
+}
+
+/// The showings of a physical hall, whatever their plans.
+pub(crate) struct RoomBlocks<'a> {
+    pub(crate) showings: Vec<RoomShowing<'a>>,
+    pub(crate) labels: HashMap<&'a str, SeatLabels<'a>>,
+    pub(crate) now: Timestamp,
+}
+
+impl RoomBlocks<'_> {
+    /// Returns the blocks, with the seat ids of the plan `name`.
+    pub(crate) fn in_plan(&self, name: &str, plan: &Plan) -> Vec<Block> {
+        let Some(labels) = self.labels.get(name) else { return Vec::new() };
+        let layout = &plan.details.blocked;
+        let mut by_seat = BTreeMap::from_iter(layout.keys().map(|seat| (seat, SeatStatements::default())));
+        for RoomShowing { showing, statements, .. } in &self.showings {
+            let Some(own) = self.labels.get(showing.plan.as_str()) else { continue };
+            for statement in *statements {
+                for seat in statement.seats.iter().filter_map(|seat| labels.find(&own.labelled(seat)?)) {
+                    by_seat.entry(seat).or_default().0.insert(&showing.showing, (showing, statement));
+                }
+            }
+        }
+
+        let mut groups = BTreeMap::<Block, Vec<_>>::new();
+        for (seat, statements) in by_seat {
+            let by_staff = self.staff_block(&statements, name);
+            let block = match layout.get(seat) {
+                Some(reason) => Some(self.layout_block(&statements, name, reason, by_staff)),
+                None => by_staff,
+            };
+            if let Some(block) = block {
+                groups.entry(block).or_default().extend(labels.labelled(seat));
+            }
+        }
+        groups.into_iter().map(|(block, seats)| Block { seats, ..block }).collect()
+    }
+
+    fn on_sale(&self) -> impl Iterator<Item = &RoomShowing<'_>> {
+        self.showings.iter().filter(|it| !it.showing.cancelled)
+    }
+
+    /// Returns the plan's showings in which staff have neither blocked nor released the seat.
+    fn untouched(&self, statements: &SeatStatements<'_>, plan: &str) -> Vec<&RoomShowing<'_>> {
+        let is_untouched = |it: &Showing| it.plan.as_str() == plan && !statements.0.contains_key(&it.showing);
+        self.on_sale().filter(|it| is_untouched(it.showing)).collect()
+    }
+
+    fn staff_block(&self, statements: &SeatStatements<'_>, plan: &str) -> Option<Block> {
+        let blocks = statements.active_blocks();
+        let (showing, latest) = blocks.last()?;
+        // A block is lasting from its second showing on.
+        let since = blocks.get(1).map_or(latest.at, |(_, second)| second.at);
+        let scope = if blocks.len() > 1 { BlockScope::Lasting } else { self.single_scope(showing, since)? };
+
+        let mut missing = self.untouched(statements, plan);
+        missing.retain(|it| it.is_added_since(since) && it.showing.starts_at > self.now);
+        Some(Block {
+            scope,
+            reason: latest.reason.clone()?,
+            showing: (scope != BlockScope::Lasting).then(|| showing.showing.to_string()),
+            missing_in: missing.iter().map(|it| it.showing.showing.to_string()).collect(),
+            seats: Vec::new(),
+        })
+    }
+
+    /// Returns `None` once a later showing has started with the seat on sale.
+    fn single_scope(&self, blocked: &Showing, at: Timestamp) -> Option<BlockScope> {
+        let later = || self.on_sale().filter(|it| it.showing.starts_at > blocked.starts_at);
+        if later().any(|it| it.showing.starts_at > at && it.showing.starts_at <= self.now) {
+            return None;
+        }
+        Some(if later().all(|it| it.is_added_since(at)) {
+            BlockScope::LastShowing
+        } else {
+            BlockScope::OneShowing
+        })
+    }
+
+    fn layout_block(
+        &self,
+        statements: &SeatStatements<'_>,
+        plan: &str,
+        reason: &str,
+        by_staff: Option<Block>,
+    ) -> Block {
+        let releases = statements.releases();
+        let is_released = by_staff.is_none()
+            && releases.iter().map(|(_, at)| *at).min().is_some_and(|first| {
+                let is_over = |it: &&RoomShowing<'_>| {
+                    it.is_added_since(first) || is_ended(it.showing, Timestamp(0), &releases)
+                };
+                self.untouched(statements, plan).iter().all(is_over)
+            });
+
+        Block {
+            scope: if is_released { BlockScope::Released } else { BlockScope::Layout },
+            reason: by_staff.map_or_else(|| reason.to_owned(), |block| block.reason),
+            showing: match releases[..] {
+                [(only, _)] if is_released => Some(only.showing.to_string()),
+                _ => None,
+            },
+            missing_in: Vec::new(),
+            seats: Vec::new(),
+        }
+    }
+}

@@ -1,0 +1,27 @@
+//! A hall's standard prices and blocked seats, as staff stated them. This crate does no I/O.
+//!
+//! The log knows only plans and showings. Start with `stated.rs`, which groups them into halls.
+
+#![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
+
+mod amounts;
+mod blocks;
+mod history;
+mod names;
+mod record;
+mod standard;
+mod stated;
+#[cfg(test)]
+mod tests;
+
+/// Items for the workspace's other crates. Any release may change them.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::amounts::{named_amounts, price_differences, price_list, short_list};
+    pub use crate::blocks::{Block, BlockScope, BlockedSeat, SeatLabels};
+    pub use crate::history::{HallHistory, HallStep, SeatStatement};
+    pub use crate::names::{Room, hall_key, name_key, place_name, tidy, venue_key};
+    pub use crate::record::{HallPlace, HallRecord};
+    pub use crate::standard::{Standard, StandardSource, is_same_list};
+    pub use crate::stated::{StatedHall, stated_halls};
+}

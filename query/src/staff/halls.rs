@@ -1,0 +1,79 @@
+//! The staff route for an opening's halls, with their standard prices and blocked seats.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use axum::extract::State;
+use axum::http::HeaderMap;
+use axum::response::Response;
+use serde::Serialize;
+use usher_events::ids::OpeningId;
+use usher_events::time::Timestamp;
+use usher_halls::internal::{StatedHall, stated_halls};
+use usher_http::as_of::AsOf;
+use usher_http::body::{Path, Query};
+use usher_http::problem::Problem;
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
+
+use crate::response::private_json;
+use crate::state::{QueryState, view_unavailable};
+use crate::views::after::{AfterParam, RequiredViews};
+
+pub(crate) fn routes() -> OpenApiRouter<QueryState> {
+    OpenApiRouter::new().routes(routes!(list_halls))
+}
+
+/// An opening's halls.
+#[derive(Serialize, utoipa::ToSchema)]
+struct HallsDocument {
+    /// One entry for each combination of plan and venue, including halls without showings.
+    halls: Vec<StatedHall>,
+    #[schema(value_type = String, example = "3.1042")]
+    as_of: AsOf,
+}
+
+/// List the halls with their standard prices and blocked seats, for staff.
+#[utoipa::path(
+    get, path = "/v1/openings/{opening}/halls", operation_id = "halls", tag = "console",
+    security(("operator" = [])),
+    params(
+        ("opening" = String, Path),
+        ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
+    ),
+    responses(
+        (status = 200, description = "By venue and name", body = HallsDocument),
+        (status = 403, description = "Problem `forbidden`"),
+        (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
+    )
+)]
+async fn list_halls(
+    State(state): State<QueryState>,
+    Path(opening): Path<OpeningId>,
+    Query(after): Query<AfterParam>,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
+    state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
+    let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
+    let guard = Arc::clone(&state.hall_list_lock).lock_owned().await;
+
+    // The showings come first, so that the history has all their plans and steps.
+    let showings = state.bookings.showings(&opening, partition).await.map_err(view_unavailable)?;
+    let history = state.bookings.hall_history(&opening, partition).await.map_err(view_unavailable)?.value;
+    if history.plans.is_empty() {
+        state.reject_unknown_opening(&opening, at_least).await?;
+    }
+
+    let mut plans = BTreeMap::new();
+    for name in &history.plans {
+        let plan = state.bookings.plan(&opening, partition, name).await.map_err(view_unavailable)?;
+        plans.extend(plan.value.map(|plan| (name.to_string(), plan)));
+    }
+
+    let listing = tokio::task::spawn_blocking(move || {
+        let _guard = guard;
+        let halls = stated_halls(&plans, &showings.value, &history, Timestamp::now());
+        private_json(&HallsDocument { halls, as_of: AsOf::one(partition, showings.position) })
+    });
+    listing.await.map_err(Problem::internal)?
+}

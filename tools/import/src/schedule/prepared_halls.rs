@@ -1,0 +1,297 @@
+//! Collects the halls for `usher schedule import`: the opening's own, those from files, and an earlier opening's.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+
+use usher_events::ids::{PlanName, SeatId, ShowingId};
+use usher_events::plan::{Plan, Showing};
+use usher_events::prices::Prices;
+use usher_events::time::Timestamp;
+use usher_halls::internal::{
+    HallHistory, HallRecord, Standard, StatedHall, is_same_list, price_differences, stated_halls,
+};
+
+use super::halls::venue_key;
+use super::inputs::{ImportFiles, SharedPrices, read_hall, set_prices};
+use super::names::{hall_key, hall_slug, name_key, shortened, unique_id};
+use super::next_opening::{EarlierHall, EarlierOpening, add_blocks};
+use super::preview::PRICES_REMEDY;
+use super::standards::Standards;
+use super::{
+    Hall, OpeningContent, Programme, ScheduleAnswers, ScheduleCheck, ScheduleError, ScheduledShowing,
+};
+use crate::text::sanitize;
+
+#[derive(Default)]
+pub(super) struct PreparedHalls {
+    /// Without the records.
+    pub(super) plans: BTreeMap<String, Plan>,
+    pub(super) programme: Programme,
+    /// Lines for the preview.
+    pub(super) notes: String,
+    pub(super) warnings: Vec<String>,
+    /// The draft's plans that got more blocked seats.
+    updated_plans: BTreeSet<String>,
+    /// The earlier opening's standard for each hall that the draft has already, by index.
+    earlier_standards: Vec<(usize, Standard)>,
+    /// Why the price table does not fit a plan without showings. That matters only if the schedule uses the plan.
+    table_errors: BTreeMap<String, ScheduleError>,
+}
+
+fn seat_ids(plan: &Plan) -> impl Iterator<Item = &SeatId> {
+    plan.seating.seats().map(|seat| &seat.seat_guid)
+}
+
+/// Returns `None` if an id is invalid, which publishing reports.
+fn as_published(draft: &ScheduledShowing) -> Option<Showing> {
+    Some(Showing {
+        showing: ShowingId::new(&draft.showing).ok()?,
+        title: draft.title.clone(),
+        titles: draft.titles.clone(),
+        starts_at: draft.starts_at,
+        time_zone: draft.time_zone.clone(),
+        plan: PlanName::new(&draft.plan).ok()?,
+        cancelled: draft.cancelled,
+        released: BTreeSet::new(),
+        ends_at: draft.ends_at,
+        venue: draft.venue.clone(),
+        region: draft.region.clone(),
+        prices: draft.prices.clone(),
+        external_id: None,
+    })
+}
+
+impl PreparedHalls {
+    pub(super) fn published(content: OpeningContent, stated: Vec<StatedHall>) -> Self {
+        let OpeningContent { mut plans, showings, sold } = content;
+        plans.retain(|name, plan| HallRecord::decode(name, plan).is_none());
+
+        let mut venues = HashMap::<_, BTreeMap<_, _>>::new();
+        for ScheduledShowing { plan, venue, .. } in &showings {
+            venues.entry(plan.clone()).or_default().insert(venue_key(venue.as_ref()), (venue.clone(), None));
+        }
+        for hall in stated {
+            let of_plan = venues.entry(hall.plan.clone()).or_default();
+            of_plan.insert(venue_key(hall.venue.as_ref()), (hall.venue.clone(), Some(hall)));
+        }
+
+        let mut halls = Vec::new();
+        for (name, plan) in &plans {
+            let hall = Hall::from_plan(name, plan);
+            let places = venues.remove(name).map_or(vec![(None, None)], |it| it.into_values().collect());
+            halls.extend(places.into_iter().map(|(venue, stated)| Hall { venue, stated, ..hall.clone() }));
+        }
+        Self {
+            plans,
+            programme: Programme { halls, showings, sold, ..Programme::default() },
+            ..Self::default()
+        }
+    }
+
+    pub(super) fn draft(content: OpeningContent, now: Timestamp) -> Self {
+        let showings = Vec::from_iter(content.showings.iter().filter_map(as_published));
+        let mut stated = stated_halls(&content.plans, &showings, &HallHistory::default(), now);
+        // A draft's plans are all waiting for their showings.
+        stated.iter_mut().for_each(|hall| hall.is_spare = false);
+
+        let mut prepared = Self::published(content, stated);
+        prepared.programme.is_file = true;
+        prepared
+    }
+
+    /// Returns the index of the hall called `name`, at any venue if none is given.
+    fn find(&self, venue: Option<&str>, name: &str) -> Option<usize> {
+        self.programme.halls.iter().position(|hall| {
+            hall_key(hall.name_or_plan()) == hall_key(name)
+                && venue.is_none_or(|venue| venue_key(hall.venue.as_ref()) == name_key(venue))
+        })
+    }
+
+    fn add(&mut self, preferred_id: &str, plan: Plan, venue: Option<String>) -> &mut Hall {
+        let id = unique_id(preferred_id, &mut HashSet::from_iter(self.plans.keys().cloned()));
+        let hall = Hall { venue, is_new: true, ..Hall::from_plan(&id, &plan) };
+        self.plans.insert(id, plan);
+        self.programme.halls.push_mut(hall)
+    }
+
+    /// Adds the halls of `--hall` that the opening lacks.
+    pub(super) fn add_files(&mut self, files: &ImportFiles) -> Result<(), ScheduleError> {
+        for argument in &files.halls {
+            let (venue, plan) = read_hall(argument, &files.mapping)?;
+            let name = sanitize(&plan.seating.name);
+            // An interrupted import leaves a spare plan, which does not know its venue.
+            self.programme
+                .halls
+                .retain(|it| !it.is_spare() || hall_key(&it.name) != hall_key(&plan.seating.name));
+            match self.find(venue, &plan.seating.name).map(|at| &self.programme.halls[at]) {
+                Some(other) if seat_ids(&self.plans[&other.plan]).eq(seat_ids(&plan)) => {}
+                Some(_) => self.notes += &format!("hall `{name}`: exists with other seats, which it keeps\n"),
+                None => {
+                    self.notes +=
+                        &format!("hall `{name}`: new, with {} seats\n", plan.seating.seats().count());
+                    self.add(&hall_slug(venue, &plan.seating.name), plan, venue.map(str::to_owned));
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Adds the earlier opening's halls, and updates those that the draft has already.
+    pub(super) fn add_earlier(
+        &mut self,
+        opening: EarlierOpening,
+        files: &ImportFiles,
+        answers: &ScheduleAnswers,
+        now: Timestamp,
+    ) -> Result<(), ScheduleError> {
+        let id = opening.id.clone();
+        let halls = opening.halls(answers.single_blocks, &mut self.warnings, now)?;
+        let existing = Vec::from_iter(halls.iter().map(|it| self.counterpart(&it.stated, &halls)));
+
+        for (earlier, existing) in halls.into_iter().zip(existing) {
+            if let Some(at) = existing {
+                self.update(at, earlier);
+            } else if let Some(doubt) = self.copy(earlier, &id)
+                && (files.prices.is_none() || answers.one_off_prices)
+            {
+                self.warn_of_prices(&doubt);
+            }
+        }
+        Ok(())
+    }
+
+    /// Finds the draft's own version of an earlier hall. One without a venue fits if the name is unambiguous.
+    fn counterpart(&self, earlier: &StatedHall, all: &[EarlierHall]) -> Option<usize> {
+        let is_unique =
+            || all.iter().filter(|it| hall_key(&it.stated.name) == hall_key(&earlier.name)).count() == 1;
+        let without_venue = || self.find(Some(""), &earlier.name).filter(|_| is_unique());
+        self.find(earlier.venue.as_deref(), &earlier.name).or_else(without_venue)
+    }
+
+    /// Returns a warning about the hall's prices, if there is one.
+    fn copy(
+        &mut self,
+        EarlierHall { plan, stated, doubt, .. }: EarlierHall,
+        opening: &str,
+    ) -> Option<String> {
+        let standard = Standard::of_plan(plan.details.prices());
+        let hall = self.add(shortened(&stated.plan), plan, stated.venue.clone());
+        hall.origin = Some(opening.to_owned());
+        hall.stated = Some(StatedHall { standard, revision: 0, blocks: Vec::new(), ..stated });
+        Some(format!("{} in `{opening}`: {}", hall.place_name(), doubt?))
+    }
+
+    /// Gives the draft's hall `at` the blocks and the time zone that it lacks.
+    fn update(&mut self, at: usize, EarlierHall { stated, kept_blocks, .. }: EarlierHall) {
+        let hall = &mut self.programme.halls[at];
+        hall.time_zone = hall.time_zone().cloned().or(stated.time_zone);
+        self.earlier_standards.push((at, stated.standard));
+
+        let Some(plan) = self.plans.get_mut(&hall.plan) else { return };
+        let blocked_before = plan.details.blocked.len();
+        add_blocks(plan, &kept_blocks);
+        if plan.details.blocked.len() > blocked_before {
+            self.updated_plans.insert(hall.plan.clone());
+        }
+    }
+
+    fn warn_of_prices(&mut self, cause: &str) {
+        self.warnings.push(format!("{}\n  {PRICES_REMEDY}", sanitize(cause)));
+    }
+
+    /// Warns of the halls that keep prices which the earlier opening has changed.
+    pub(super) fn warn_of_outdated_prices(&mut self, check: &ScheduleCheck) {
+        for (at, standard) in std::mem::take(&mut self.earlier_standards) {
+            let hall = &self.programme.halls[at];
+            let own = hall.stated.as_ref().map_or(&hall.prices, |stated| &stated.standard.prices);
+            let is_changed =
+                check.standard_changes.iter().any(|it| it.plan == hall.plan && it.venue == hall.venue);
+            if !is_changed && standard.is_ordinary(own) && !is_same_list(own, &standard.prices) {
+                let change = price_differences(own, &standard.prices);
+                self.warn_of_prices(&format!(
+                    "{}: the draft lacks a price change of the earlier opening: {change}",
+                    hall.place_name()
+                ));
+            }
+        }
+    }
+
+    /// Gives each hall the bands of `--prices`. A hall from a file also gets the standard prices in its plan.
+    pub(super) fn read_table(
+        &mut self,
+        files: &ImportFiles,
+        answers: &ScheduleAnswers,
+        now: Timestamp,
+    ) -> Result<(), ScheduleError> {
+        let table = SharedPrices::read(files, self.plans.values())?;
+        let standards = Standards::new(&self.programme, now);
+        let current = Vec::from_iter(self.programme.halls.iter().map(|hall| {
+            let standard = standards.at(&hall.plan, hall.venue.as_ref());
+            standard.map_or((Prices::default(), false), |it| (it.overrides(), it.showings.is_empty()))
+        }));
+
+        for (hall, (current, is_unused)) in self.programme.halls.iter_mut().zip(current) {
+            let Some(plan) = self.plans.get_mut(&hall.plan) else { continue };
+            match table.bands_in(plan, &current) {
+                Ok(bands) => hall.bands = bands,
+                Err(error) if is_unused => drop(self.table_errors.insert(hall.plan.clone(), error)),
+                Err(error) => return Err(error),
+            }
+
+            let is_from_file = hall.is_new && hall.origin.is_none();
+            if let Some(standard) = hall.bands.get("").filter(|_| is_from_file && !answers.one_off_prices) {
+                set_prices(plan, standard.clone());
+                Hall { prices: hall.prices, unpriced: hall.unpriced, .. } = Hall::from_plan(&hall.plan, plan);
+            }
+        }
+        Ok(())
+    }
+
+    /// Fails if the price table fits no hall, or does not fit one that the schedule uses.
+    pub(super) fn check_table(&mut self, check: &ScheduleCheck) -> Result<(), ScheduleError> {
+        let fits_none = self.programme.halls.iter().all(|hall| hall.bands.is_empty());
+        self.table_errors
+            .retain(|plan, _| fits_none || check.showings.iter().any(|it| it.showing.plan == *plan));
+        self.table_errors.pop_first().map_or(Ok(()), |(_, error)| Err(error))
+    }
+
+    /// Returns the plans to write. In a draft, a new hall gets its new standard prices in its plan, so its showings in
+    /// `check` are priced relative to those. An existing hall gets a record, because other showings rely on its plan.
+    pub(super) fn into_plans(
+        mut self,
+        check: &mut ScheduleCheck,
+    ) -> Result<BTreeMap<String, Plan>, ScheduleError> {
+        let mut written = BTreeMap::new();
+        let mut records = Vec::new();
+        for hall in &self.programme.halls {
+            let mut changes = check.standard_changes.iter().filter(|_| self.programme.is_file);
+            let change = changes.find(|it| it.plan == hall.plan && it.venue == hall.venue);
+            if !hall.is_new {
+                records.extend(change.map(|change| hall.record(change.after.clone())));
+                written
+                    .extend(self.updated_plans.take(&hall.plan).and_then(|it| self.plans.remove_entry(&it)));
+                continue;
+            }
+
+            let Some(mut plan) = self.plans.remove(&hall.plan) else { continue };
+            let lines =
+                check.showings.iter_mut().filter(|it| it.is_imported() && it.showing.plan == hall.plan);
+            let mut showings = Vec::from_iter(lines.map(|line| &mut line.showing));
+            if let Some(change) = change {
+                set_prices(&mut plan, change.after.clone());
+                let changed = Hall::from_plan(&hall.plan, &plan);
+                showings
+                    .iter_mut()
+                    .for_each(|it| it.prices = changed.overrides(&it.prices.merged_over(&hall.prices)));
+            }
+            if !showings.is_empty() || hall.origin.is_some() {
+                records.extend(hall.place_record().filter(|_| showings.is_empty()));
+                written.insert(hall.plan.clone(), plan);
+            }
+        }
+
+        for record in records {
+            written.insert(record.plan_name(), serde_json::from_value(record.encode())?);
+        }
+        Ok(written)
+    }
+}

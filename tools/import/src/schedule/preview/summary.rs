@@ -1,0 +1,186 @@
+//! The first lines of a preview: the distinct price lists, changes of the standard prices, and the blocked seats.
+
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+
+use usher_events::plan::Plan;
+use usher_events::prices::Prices;
+use usher_events::time::Timestamp;
+use usher_halls::internal::{
+    BlockScope, SeatLabels, StandardSource, named_amounts, price_differences, price_list, short_list,
+};
+
+use crate::count_with_noun;
+use crate::schedule::blocks::{self, is_passed_on};
+use crate::schedule::other_openings::Occupancy;
+use crate::schedule::prepared_halls::PreparedHalls;
+use crate::schedule::standards::{HallStandard, Standards};
+use crate::schedule::{Hall, Programme, ScheduleAnswers, ScheduleCheck, ScheduledShowing};
+use crate::text::sanitize;
+
+type ShowingsByHall<'a> = [(&'a HallStandard<'a>, Vec<&'a ScheduledShowing>)];
+
+pub(in crate::schedule) fn summary(
+    check: &ScheduleCheck,
+    halls: &PreparedHalls,
+    answers: &ScheduleAnswers,
+    now: Timestamp,
+) -> String {
+    let standards = Standards::new(&halls.programme, now);
+    let imported = check.showings.iter().filter(|line| line.is_imported());
+    let used = standards.group(imported.map(|line| &line.showing));
+    let blocked =
+        used.iter().flat_map(|(it, _)| blocked_seats(it.hall, &halls.plans[&it.hall.plan], answers));
+
+    let sections = [
+        ("Prices", price_lists(&used, answers)),
+        ("Standard prices from now on", standard_changes(check, &standards, &halls.programme, now)),
+        ("Blocked seats", blocked.collect()),
+    ];
+    String::from_iter(sections.into_iter().filter(|(_, lines)| !lines.is_empty()).map(|(heading, lines)| {
+        format!(
+            "{heading}:\n{}",
+            String::from_iter(lines.iter().map(|line| format!("  {}\n", sanitize(line))))
+        )
+    }))
+}
+
+fn source(showing: &ScheduledShowing, standard: &HallStandard<'_>, answers: &ScheduleAnswers) -> String {
+    let hall = standard.hall;
+    if let Some(band) = showing.band.as_ref().filter(|band| !band.is_empty()) {
+        return format!("band `{band}`, from the price table");
+    }
+    if hall.bands.contains_key("") && hall.has_band(&showing.prices, "") {
+        return format!(
+            "{}, from the price table",
+            if answers.one_off_prices { "one-off" } else { "standard" }
+        );
+    }
+    if let Some(opening) = &hall.origin {
+        return format!("standard, from the opening `{opening}`");
+    }
+
+    let text = match standard.standard.source {
+        _ if !standard.is_ordinary(&showing.prices) => "the showing's own, kept",
+        _ if !standard.is_standard(&showing.prices) => "an earlier standard, kept",
+        StandardSource::Plan => "standard, from the hall's plan",
+        StandardSource::Change => "standard, as last changed",
+        StandardSource::Repricing => "standard, from repricing all showings",
+    };
+    text.to_owned()
+}
+
+/// Lists every amount. Single seats are counted by price, because a hall can have a price for each.
+fn all_amounts(mut prices: Prices) -> String {
+    let mut seats = BTreeMap::<_, usize>::new();
+    for price in std::mem::take(&mut prices.seat_prices).into_values() {
+        *seats.entry((price.amount, price.to_string())).or_default() += 1;
+    }
+
+    let mut parts = Vec::from_iter(named_amounts(&prices));
+    parts.extend(
+        seats
+            .iter()
+            .map(|((_, price), count)| format!("{} {price}", count_with_noun(*count, "seat", "seats"))),
+    );
+    if parts.is_empty() { "no prices".to_owned() } else { parts.join(", ") }
+}
+
+fn price_lists(used: &ShowingsByHall<'_>, answers: &ScheduleAnswers) -> Vec<String> {
+    let mut lists = BTreeMap::<_, (usize, BTreeSet<String>)>::new();
+    for (standard, showings) in used {
+        for showing in showings {
+            let key = (source(showing, standard, answers), all_amounts(standard.complete(&showing.prices)));
+            let (count, halls) = lists.entry(key).or_default();
+            *count += 1;
+            halls.insert(standard.hall.place_name());
+        }
+    }
+
+    let mut lists = Vec::from_iter(lists);
+    lists.sort_by_key(|(_, (count, _))| std::cmp::Reverse(*count));
+    Vec::from_iter(lists.into_iter().flat_map(|((source, amounts), (count, halls))| {
+        let count = count_with_noun(count, "showing", "showings");
+        [amounts, format!("  {source}: {count} in {}", short_list(halls.into_iter()))]
+    }))
+}
+
+fn standard_changes(
+    check: &ScheduleCheck,
+    standards: &Standards<'_>,
+    programme: &Programme,
+    now: Timestamp,
+) -> Vec<String> {
+    if check.standard_changes.is_empty() {
+        return Vec::new();
+    }
+
+    let occupancy = Occupancy::new(&programme.other_openings);
+    let listed = check.showings.iter().map(|line| &line.showing).chain(&check.removed);
+    let listed = HashSet::<_>::from_iter(listed.map(|it| &it.showing));
+    let mut changes = BTreeMap::<_, Vec<_>>::new();
+    let mut openings = BTreeSet::new();
+    let mut unlisted = 0;
+    for change in &check.standard_changes {
+        let Some(standard) = standards.at(&change.plan, change.venue.as_ref()) else { continue };
+        let differences = Some(price_differences(&change.before, &change.after)).filter(|it| !it.is_empty());
+        let amounts = differences.unwrap_or_else(|| format!("{} (confirmed)", price_list(&change.after)));
+        changes.entry(amounts).or_default().push(standard.hall.place_name());
+        openings.extend(occupancy.openings_in(&standard.hall.room(), now));
+        unlisted += standard.upcoming(now).filter(|it| !listed.contains(&it.showing)).count();
+    }
+
+    let changed = HashSet::<_>::from_iter(changes.values().flatten());
+    let differing =
+        standards.all().filter(|it| it.hall.bands.get("").is_some_and(|table| !it.is_standard(table)));
+    let other_halls =
+        short_list(differing.map(|it| it.hall.place_name()).filter(|name| !changed.contains(name)));
+    let openings = short_list(openings.iter().map(|id| format!("`{id}`")));
+
+    let mut lines = Vec::from_iter(
+        changes.into_iter().map(|(amounts, halls)| format!("{amounts} in {}", short_list(halls.into_iter()))),
+    );
+    lines.push("to apply the table only to the file's showings: --one-off-prices".to_owned());
+    if unlisted > 0 {
+        lines.push(format!(
+            "not changed: {} that the file does not list",
+            count_with_noun(unlisted, "showing", "showings")
+        ));
+    }
+    if !other_halls.is_empty() {
+        lines.push(format!("not changed: {other_halls}, which the file does not use"));
+    }
+    if !openings.is_empty() {
+        lines.push(format!(
+            "not changed: {openings}; to change an opening, import its schedule with this table"
+        ));
+    }
+    lines
+}
+
+fn blocked_seats(hall: &Hall, plan: &Plan, answers: &ScheduleAnswers) -> Vec<String> {
+    let mut layout = BTreeMap::from_iter(&plan.details.blocked);
+    let mut lines = Vec::new();
+    for block in hall.blocks() {
+        let showing = block.showing.as_deref().unwrap_or_default();
+        let effect = match (block.scope, is_passed_on(block, answers.single_blocks)) {
+            (BlockScope::Layout, _) | (BlockScope::Released, false) => continue,
+            (BlockScope::Released, true) => "released by staff, so on sale in new showings".to_owned(),
+            (_, true) => "also in new showings".to_owned(),
+            (_, false) => format!("only in `{showing}`; for new showings too: --single-blocks keep"),
+        };
+        for seat in &block.seats {
+            layout.remove(&seat.seat);
+        }
+        lines.push(format!("{}, {} ({effect})", hall.place_name(), blocks::describe(block)));
+    }
+
+    let labels = SeatLabels::new(plan);
+    let mut by_reason = BTreeMap::<_, Vec<_>>::new();
+    for (seat, reason) in layout {
+        by_reason.entry(reason).or_default().extend(labels.labelled(seat).map(|it| it.label));
+    }
+    lines.extend(by_reason.into_iter().map(|(reason, seats)| {
+        format!("{}, {}: {reason} (in the plan)", hall.place_name(), short_list(seats.into_iter()))
+    }));
+    lines
+}

@@ -1,0 +1,256 @@
+//! Looks up each hall's standard prices, and finds reasons to warn about them.
+
+use std::collections::BTreeMap;
+
+use jiff::civil::Date;
+use serde::Serialize;
+use usher_events::prices::Prices;
+use usher_events::time::Timestamp;
+use usher_halls::internal::{Standard, StandardSource, is_same_list, price_list};
+
+use super::halls::{Room, venue_key};
+use super::{Hall, Programme, ScheduledShowing};
+
+const WEEK_DAYS: i32 = 7;
+
+/// Why standard prices may not be the ones that staff expect.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, utoipa::ToSchema)]
+#[schema(as = SchedulePriceDoubt)]
+pub(super) struct PriceDoubt {
+    /// True if they come from repricing all upcoming showings, and false if no showing of the last week has them.
+    is_from_repricing: bool,
+    /// The amounts that apply.
+    #[schema(example = "Prime 16.00 EUR")]
+    standard: String,
+    /// The amounts before the repricing, or the most common ones of that week.
+    #[schema(example = "Prime 15.00 EUR")]
+    other: String,
+}
+
+impl std::fmt::Display for PriceDoubt {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let Self { is_from_repricing, standard, other } = self;
+        if *is_from_repricing {
+            write!(
+                f,
+                "all upcoming showings were repriced, so the standard prices are now {standard} instead of {other}"
+            )
+        } else {
+            write!(
+                f,
+                "no showing of the hall's last week has its standard prices ({standard}); most have {other}"
+            )
+        }
+    }
+}
+
+/// One plan at one venue.
+pub(super) struct HallStandard<'a> {
+    pub(super) hall: &'a Hall,
+    pub(super) standard: Standard,
+    /// By start, without the cancelled ones.
+    pub(super) showings: Vec<&'a ScheduledShowing>,
+    /// False if the hall used another plan more in its last week.
+    pub(super) is_current: bool,
+    pub(super) doubt: Option<PriceDoubt>,
+}
+
+impl<'a> HallStandard<'a> {
+    fn new(hall: &'a Hall, mut showings: Vec<&'a ScheduledShowing>) -> Self {
+        showings.sort_by_key(|it| it.starts_at);
+        let stated = hall.stated.as_ref().map(|stated| stated.standard.clone());
+        let standard = stated.unwrap_or_else(|| Standard::of_plan(hall.prices.clone()));
+        Self { hall, standard, showings, is_current: false, doubt: None }
+    }
+
+    /// A caller without `stated` sends no history, so upcoming showings that share unknown prices count as repriced.
+    fn follow_older_caller(&mut self, now: Timestamp) {
+        if let Some(prices) = self.hall.remembered_standard.as_ref().filter(|it| self.is_in_last_week(it)) {
+            self.standard.set(self.complete(prices), StandardSource::Change);
+        }
+
+        let Some(first) = self.upcoming(now).next() else { return };
+        let is_band =
+            self.hall.bands.keys().any(|band| !band.is_empty() && self.hall.has_band(&first.prices, band));
+        let is_one_off = self.upcoming(now).count() == 1 && self.showings.len() > 1;
+        if !is_band
+            && !is_one_off
+            && !self.is_ordinary(&first.prices)
+            && self.upcoming(now).all(|it| it.prices == first.prices)
+        {
+            self.standard.set(self.complete(&first.prices), StandardSource::Repricing);
+        }
+    }
+
+    pub(super) fn upcoming(&self, now: Timestamp) -> impl Iterator<Item = &'a ScheduledShowing> {
+        self.showings.iter().copied().filter(move |it| it.starts_at > now)
+    }
+
+    fn last_day(&self) -> Option<Date> {
+        self.showings.last().map(|it| it.day())
+    }
+
+    /// Returns the showings of the week that ends on `last_day`, the latest first.
+    fn week_until(&self, last_day: Option<Date>) -> impl Iterator<Item = &'a ScheduledShowing> {
+        let is_recent = move |it: &&ScheduledShowing| {
+            last_day.is_some_and(|last| (last - it.day()).get_days() < WEEK_DAYS)
+        };
+        self.showings.iter().copied().rev().take_while(is_recent)
+    }
+
+    fn is_in_last_week(&self, overrides: &Prices) -> bool {
+        let prices = self.complete(overrides);
+        self.week_until(self.last_day()).any(|it| is_same_list(&self.complete(&it.prices), &prices))
+    }
+
+    fn most_common_prices(&self) -> Option<&'a Prices> {
+        let mut counts = BTreeMap::new();
+        for ScheduledShowing { prices, .. } in self.week_until(self.last_day()) {
+            counts.entry(price_list(prices)).or_insert((prices, 0)).1 += 1;
+        }
+        counts.into_values().max_by_key(|(_, count)| *count).map(|(prices, _)| prices)
+    }
+
+    pub(super) fn complete(&self, overrides: &Prices) -> Prices {
+        self.hall.overrides(overrides).merged_over(&self.hall.prices)
+    }
+
+    /// Returns the standard prices as a showing's overrides.
+    pub(super) fn overrides(&self) -> Prices {
+        self.hall.overrides(&self.standard.prices)
+    }
+
+    pub(super) fn is_standard(&self, overrides: &Prices) -> bool {
+        is_same_list(&self.complete(overrides), &self.complete(&self.standard.prices))
+    }
+
+    /// Returns whether a showing has the standard prices or earlier ones, and so no band or one-off price.
+    pub(super) fn is_ordinary(&self, overrides: &Prices) -> bool {
+        self.is_standard(overrides) || self.standard.is_ordinary(&self.complete(overrides))
+    }
+
+    /// Returns the upcoming showings without a band or a one-off price. Once the programme has moved on to the current
+    /// standard, a showing at an earlier one has been given it on purpose.
+    pub(super) fn upcoming_at_standard(&self, now: Timestamp) -> impl Iterator<Item = &'a ScheduledShowing> {
+        let first = self.showings.iter().find(|it| self.is_standard(&it.prices));
+        self.upcoming(now).filter(move |it| {
+            self.is_standard(&it.prices)
+                || (self.is_ordinary(&it.prices) && first.is_none_or(|first| it.starts_at < first.starts_at))
+        })
+    }
+
+    /// Returns whether the prices are below a standard that has changed, and have fallen out of use.
+    pub(super) fn is_left_behind(&self, overrides: &Prices) -> bool {
+        let standard = &self.standard.prices.category_prices;
+        let own = self.complete(overrides).category_prices;
+        self.standard.source != StandardSource::Plan
+            && own.iter().any(|(name, price)| standard.get(name).is_some_and(|it| price.amount < it.amount))
+            && !self.is_in_last_week(overrides)
+    }
+
+    /// Returns whether the standard prices have changed since the client saved `band`.
+    pub(super) fn is_outdated(&self, band: &str) -> bool {
+        self.hall.remembered_bands.contains(band)
+            && !self.is_standard(self.hall.remembered_standard.as_ref().unwrap_or(&Prices::default()))
+    }
+
+    /// `current` is the plan that the hall used most in its last week.
+    fn find_doubt(&self, current: &Self) -> Option<PriceDoubt> {
+        let Standard { prices, source, former } = &self.standard;
+        let is_from_repricing = *source == StandardSource::Repricing;
+        let other = if is_from_repricing {
+            former.last()?.clone()
+        } else {
+            let standard = self.complete(prices);
+            let uses_standard = |hall: &Self| {
+                hall.week_until(current.last_day())
+                    .any(|it| is_same_list(&hall.complete(&it.prices), &standard))
+            };
+            if uses_standard(self) || uses_standard(current) {
+                return None;
+            }
+            current.complete(current.most_common_prices()?)
+        };
+        let text = |prices: &Prices| if prices.is_empty() { "-".to_owned() } else { price_list(prices) };
+        Some(PriceDoubt { is_from_repricing, standard: text(prices), other: text(&other) })
+    }
+}
+
+/// A programme's halls, by plan and normalised venue.
+pub(super) struct Standards<'a>(BTreeMap<&'a str, BTreeMap<String, HallStandard<'a>>>);
+
+impl<'a> Standards<'a> {
+    pub(super) fn new(programme: &'a Programme, now: Timestamp) -> Self {
+        let mut showings = BTreeMap::<_, Vec<_>>::new();
+        for showing in programme.showings.iter().filter(|showing| !showing.cancelled) {
+            showings.entry((&showing.plan, venue_key(showing.venue.as_ref()))).or_default().push(showing);
+        }
+
+        let mut rooms = BTreeMap::<Room, Vec<_>>::new();
+        for hall in &programme.halls {
+            let own = showings.remove(&(&hall.plan, venue_key(hall.venue.as_ref()))).unwrap_or_default();
+            let mut standard = HallStandard::new(hall, own);
+            if hall.stated.is_none() && programme.is_published() {
+                standard.follow_older_caller(now);
+            }
+            rooms.entry(hall.room()).or_default().push(standard);
+        }
+
+        let mut all = Self(BTreeMap::new());
+        for standard in rooms.into_values().flat_map(compare_plans) {
+            let Hall { plan, venue, .. } = standard.hall;
+            all.0.entry(plan).or_default().entry(venue_key(venue.as_ref())).or_insert(standard);
+        }
+        all
+    }
+
+    pub(super) fn all(&self) -> impl Iterator<Item = &HallStandard<'a>> {
+        self.0.values().flat_map(BTreeMap::values)
+    }
+
+    /// Falls back to another venue with the plan, because a file may name a venue that the hall did not have.
+    pub(super) fn at(&self, plan: &str, venue: Option<&String>) -> Option<&HallStandard<'a>> {
+        let venues = self.0.get(plan)?;
+        venues.get(&venue_key(venue)).or_else(|| venues.values().next())
+    }
+
+    pub(super) fn of(&self, showing: &ScheduledShowing) -> Option<&HallStandard<'a>> {
+        self.at(&showing.plan, showing.venue.as_ref())
+    }
+
+    /// Groups `showings` by their hall.
+    pub(super) fn group<'s>(
+        &self,
+        showings: impl IntoIterator<Item = &'s ScheduledShowing>,
+    ) -> Vec<(&HallStandard<'a>, Vec<&'s ScheduledShowing>)> {
+        let mut groups = BTreeMap::new();
+        for showing in showings {
+            let Some(standard) = self.of(showing) else { continue };
+            let key = (&standard.hall.venue, &standard.hall.plan);
+            groups.entry(key).or_insert((standard, Vec::new())).1.push(showing);
+        }
+        groups.into_values().collect()
+    }
+
+    /// Returns the overrides that have replaced a plan's prices, unless they differ between its venues.
+    pub(super) fn changed_standard(&self, plan: &str) -> Option<Prices> {
+        let mut venues = self.0.get(plan)?.values().map(HallStandard::overrides);
+        let prices = venues.next()?;
+        (!prices.is_empty() && venues.all(|other| other == prices)).then_some(prices)
+    }
+}
+
+/// Sets what depends on all plans of a physical hall.
+fn compare_plans(mut plans: Vec<HallStandard<'_>>) -> Vec<HallStandard<'_>> {
+    let last_day = plans.iter().filter_map(HallStandard::last_day).max();
+    let usage = |it: &HallStandard<'_>| {
+        (it.week_until(last_day).count(), it.showings.last().map(|last| last.starts_at))
+    };
+    let current = (0..plans.len()).max_by_key(|at| usage(&plans[*at])).unwrap_or(0);
+
+    for at in 0..plans.len() {
+        plans[at].is_current = at == current;
+        plans[at].doubt = plans[at].find_doubt(&plans[current]);
+    }
+    plans
+}
