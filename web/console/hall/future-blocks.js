@@ -74,20 +74,21 @@ async function changeEach(shell, targets, change) {
 }
 
 /** Blocks those of `seats` that are not held or sold, and returns the others.
- * @param {Target} target @param {Seat[]} seats @param {string} reason @returns {Promise<Seat[]>} */
-async function blockUnlessTaken(target, seats, reason) {
+ * @param {Target["client"]} client @param {string} path That of the showing's seats
+ * @param {string[]} seats @param {string} reason @returns {Promise<string[]>} */
+export async function blockUnlessTaken(client, path, seats, reason) {
   if (seats.length === 0) return [];
   try {
-    await target.client.command("PATCH", `/showings/${target.showing.showing}/seats`, { block: idsOf(seats), reason });
+    await client.command("PATCH", path, { block: seats, reason });
     return [];
   } catch (error) {
     if (!(error instanceof ApiError) || problemKind(error.document) !== "seats-taken") throw error;
     /** @type {{seat: string}[]} */
     const conflicts = error.document.seats;
-    const taken = seats.filter(({ id }) => conflicts.some(({ seat }) => seat === id));
+    const taken = seats.filter((id) => conflicts.some(({ seat }) => seat === id));
     if (taken.length === 0) throw error;
     const others = seats.filter((seat) => !taken.includes(seat));
-    return [...taken, ...(await blockUnlessTaken(target, others, reason))];
+    return [...taken, ...(await blockUnlessTaken(client, path, others, reason))];
   }
 }
 
@@ -110,12 +111,12 @@ export async function blockInFutureShowings(selection, knownReason) {
   if (targets.length === 0) return;
   /** @type {Node[]} */
   const exceptions = [];
-  const isComplete = await changeEach(shell, targets, async (target, planSeats) => {
+  const isComplete = await changeEach(shell, targets, async ({ client, showing }, planSeats) => {
     const missing = seats.filter((seat) => !sameSeat(planSeats, seat));
     const found = seats.flatMap((seat) => sameSeat(planSeats, seat) ?? []);
-    const taken = await blockUnlessTaken(target, found, reason.value);
+    const takenIds = await blockUnlessTaken(client, `/showings/${showing.showing}/seats`, idsOf(found), reason.value);
+    const taken = found.filter(({ id }) => takenIds.includes(id));
     if (taken.length + missing.length === 0) return;
-    const { client, showing } = target;
     const href = shell.link("hall", { opening: client.opening, showing: showing.showing, seat: taken[0]?.id });
     exceptions.push(
       html(

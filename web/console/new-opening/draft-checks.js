@@ -1,9 +1,10 @@
 // @ts-check
 // Checks that concern a draft's programme as a whole: overlapping showings, and probable mistakes.
 
-import { placeOf, showingLabel } from "./draft-names.js";
+import { placeOf, showingLabel, showingZones } from "./draft-names.js";
 import { groupBy } from "../widgets/group-by.js";
 import { unpricedHalls } from "./hall-prices.js";
+import { doubtText } from "../schedule/schedule-warnings.js";
 import { shortList } from "../widgets/long-lists.js";
 import { toTimestamp } from "../localization/venue-time.js";
 import { messages } from "./messages/new-opening.messages.js";
@@ -18,9 +19,11 @@ const SHORTEST_USUAL_SHOWING_MS = 3_600_000;
  * @param {Draft} draft
  * @param {number} defaultLengthMs How long a showing without an end occupies its hall
  */
-function firstOverlap({ showings, zone }, defaultLengthMs) {
-  const slots = showings
+function firstOverlap(draft, defaultLengthMs) {
+  const zoneOf = showingZones(draft);
+  const slots = draft.showings
     .map((showing) => {
+      const zone = zoneOf(showing);
       const start = toTimestamp(showing.starts, zone);
       return { showing, start, end: toTimestamp(showing.ends, zone) || start + defaultLengthMs };
     })
@@ -44,8 +47,11 @@ export const isForMembers = ({ policy, phases }) => [policy, ...phases].some(({ 
 
 /** @param {Draft["halls"]} halls */
 export function uncertainPricesText(halls) {
-  const uncertain = halls.filter((hall) => hall.hasUncertainPrices);
-  return uncertain.length > 0 && messages.warnUncertainPrices(shortList(uncertain.map(placeOf)));
+  const texts = [...groupBy(halls, ({ priceDoubt }) => priceDoubt && doubtText(priceDoubt))].flatMap(
+    ([doubt, uncertain]) =>
+      doubt ? `${messages.warnUncertainPrices(shortList(uncertain.map(placeOf)))} ${doubt}` : [],
+  );
+  return texts.length > 0 && texts.join(" ");
 }
 
 /** Returns warnings about probable mistakes. They do not prevent publishing, but the draft is not labelled "Ready".

@@ -3,7 +3,7 @@
 
 import { seatsOf } from "./draft.js";
 import { hallName, placeOf } from "./draft-names.js";
-import { selectInput, fileInput, boundInput } from "../widgets/draft-fields.js";
+import { selectInput, fileInput, boundInput, zoneSelect } from "../widgets/draft-fields.js";
 import { layoutForm } from "./draft-layout.js";
 import { draftCopy, draftImport } from "./draft-schedule.js";
 import { blankShowing, showingFields } from "./draft-showings.js";
@@ -147,6 +147,7 @@ function hallSection(context, hall, showings) {
       { class: "fields" },
       field(messages.venue, boundInput(context, hall, "venue", { maxlength: 200 })),
       field(messages.region, boundInput(context, hall, "region", { maxlength: 200 })),
+      hall.zone && field(messages.timeZone, zoneSelect(hall, rerender)),
     ),
     showingFields(context, hall, showings),
     html(

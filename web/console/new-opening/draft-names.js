@@ -1,5 +1,5 @@
 // @ts-check
-// Names a draft's halls and showings.
+// Names a draft's halls and showings, and their time zones.
 
 import { formatDateTime, localize, showingName } from "../localization/localization.js";
 import { showingPlace } from "../../shared/showing-name.js";
@@ -19,9 +19,15 @@ export const hallName = ({ plan, name, source }) => String(plan?.seating.name ||
 /** @param {DraftHall} hall */
 export const placeOf = (hall) => showingPlace({ venue: hall.venue, hall: hallName(hall) });
 
+/** Returns a function that gives the time zone of a showing's local times. @param {Draft} draft */
+export function showingZones({ halls, zone }) {
+  const zones = new Map(halls.map((hall) => [hall.id, hall.zone]));
+  return (/** @type {{hall: string}} */ { hall }) => zones.get(hall) ?? zone;
+}
+
 /** Names a showing with its hall and its start. @param {Draft} draft @param {DraftShowing} showing */
 export function showingLabel({ halls, zone }, { hall: id, titles, starts }) {
   const [hall] = halls.filter((other) => other.id === id);
   const name = showingName({ title: displayTitle(titles) || hallName(hall), venue: hall.venue, hall: hallName(hall) });
-  return `${name} (${formatDateTime(toTimestamp(starts, zone), zone)})`;
+  return `${name} (${formatDateTime(toTimestamp(starts, hall.zone ?? zone), hall.zone ?? zone)})`;
 }

@@ -15,7 +15,7 @@ import { groupBy } from "../widgets/group-by.js";
 import { lazyDetails, shortList } from "../widgets/long-lists.js";
 import { button, field, html, table } from "../widgets/markup.js";
 import { money, number, formatTotals } from "../localization/localization.js";
-import { copySheet, setBand, sharePrices, sheetOf } from "../prices/price-sheets.js";
+import { copySheet, respellBands, setBand, sharePrices, sheetOf } from "../prices/price-sheets.js";
 import { readPriceTable } from "../prices/price-table.js";
 import { ticketTypesError, typesEditor } from "../prices/ticket-types.js";
 import { messages } from "./messages/new-opening.messages.js";
@@ -54,13 +54,18 @@ async function importPriceTable({ draft, shell, again: rerender }, halls, upload
   if (types.length > 0)
     sheet.types = types.map((type) => Object.assign(sheet.types.find(({ name }) => name === type.name) ?? type, type));
   for (const hall of halls) {
-    hall.hasUncertainPrices = false;
+    hall.priceDoubt = undefined;
     for (const { id } of seatsOf(hall)) {
       const amount = seatAmounts.get(id);
       if (amount) hall.seatAmounts.set(id, amount);
     }
   }
   for (const [name, prices] of Object.entries(bands)) setBand(sheet, name, prices, standard);
+  respellBands(
+    sheet,
+    Object.keys(bands),
+    draft.showings.filter((showing) => halls.some(({ id }) => id === showing.hall)),
+  );
   rerender();
 }
 
@@ -174,7 +179,7 @@ function sharingControls({ draft, again: rerender }, halls) {
 function uncertainPricesNote({ again: rerender }, halls) {
   const text = uncertainPricesText(halls);
   const confirm = () => {
-    for (const hall of halls) hall.hasUncertainPrices = false;
+    for (const hall of halls) hall.priceDoubt = undefined;
     rerender();
   };
   return (

@@ -5,8 +5,12 @@ import { draftId, editableTitles } from "./draft.js";
 import { hallName } from "./draft-names.js";
 import { programmeHalls } from "./hall-prices.js";
 import { lazyDetails } from "../widgets/long-lists.js";
-import { sheetOf } from "../prices/price-sheets.js";
+import { findBand, sheetOf } from "../prices/price-sheets.js";
 import { extensionButton } from "../schedule/sale-end.js";
+import { hasSameAmounts } from "../prices/price-texts.js";
+import { checkProgramme } from "../schedule/programme-checks.js";
+import { saleSummary } from "../schedule/sale-summary.js";
+import { hallFinder, layoutBlocks } from "../schedule/stated-halls.js";
 import { scheduleCopy } from "../schedule/schedule-copy.js";
 import { scheduleImport } from "../schedule/schedule-import.js";
 import { toTimestamp, toLocalTime } from "../localization/venue-time.js";
@@ -21,10 +25,13 @@ import { units } from "../localization/messages/units.messages.js";
 
 /** The showings that have a valid start, in the API's form. Each one's id is its index in the draft.
  * @param {Draft} draft @returns {ScheduledShowing[]} */
-export function scheduledShowings({ halls, showings, zone }) {
+export function scheduledShowings({ halls, showings, zone: draftZone }) {
   const hallsById = new Map(halls.map((hall) => [hall.id, hall]));
   return showings.flatMap(({ hall: plan, titles, starts, ends, band = "" }, index) => {
-    const [hall, start, end] = [hallsById.get(plan), toTimestamp(starts, zone), toTimestamp(ends, zone)];
+    const hall = hallsById.get(plan);
+    const zone = hall?.zone ?? draftZone;
+    const start = toTimestamp(starts, zone);
+    const end = toTimestamp(ends, zone);
     if (!hall || Number.isNaN(start)) return [];
     const [en, ko] = [titles.en.trim(), titles.ko.trim()];
     return {
@@ -37,9 +44,53 @@ export function scheduledShowings({ halls, showings, zone }) {
       plan,
       hall: hallName(hall),
       venue: hall.venue?.trim() || undefined,
-      band,
+      band: band && (findBand(sheetOf(hall), band)?.name ?? band),
     };
   });
+}
+
+/** @param {Draft} draft @param {import("../schedule/schedule-preview.js").ProgrammeHall[]} described */
+function pricedHalls({ halls }, described) {
+  const byId = new Map(halls.map((hall) => [hall.id, hall]));
+  return described.map((hall) => {
+    const { plan, origin } = byId.get(hall.plan) ?? {};
+    const isInherited = origin && hasSameAmounts(origin.hall.standard.prices, hall.prices ?? {});
+    return { ...hall, isDraft: true, blocks: layoutBlocks(plan), origin: isInherited ? origin.opening : undefined };
+  });
+}
+
+/** Shows a draft's prices, how they differ from the earlier opening's, and its blocked seats. @param {Draft} draft */
+export function draftSummary(draft) {
+  const halls = pricedHalls(draft, programmeHalls(draft.halls));
+  const changes = halls.flatMap((hall, index) => {
+    const before = draft.halls[index].origin?.hall.standard.prices;
+    return before && !hall.origin ? { ...hall, before, after: hall.prices ?? {} } : [];
+  });
+
+  const hallOf = hallFinder(halls);
+  return saleSummary(
+    scheduledShowings(draft).map((showing) => ({ showing, hall: hallOf(showing) })),
+    { changes },
+  );
+}
+
+/** Returns the plans that keep the venue and time zone of the halls without showings, by name.
+ * @param {import("../shell/shell.js").Shell} shell @param {Draft} draft
+ * @returns {Promise<Record<string, import("../plans/plan-files.js").Plan>>} */
+export async function darkHallRecords(shell, draft) {
+  const used = new Set(draft.showings.map(({ hall }) => hall));
+  const halls = draft.halls
+    .filter(({ id }) => !used.has(id))
+    .map((hall) => ({
+      plan: hall.id,
+      name: hallName(hall),
+      venue: hall.venue?.trim() || undefined,
+      region: hall.region?.trim() || undefined,
+      time_zone: hall.zone ?? draft.zone,
+    }));
+  return halls.length > 0
+    ? (await checkProgramme(shell, { programme: { draft: true, halls, showings: [] } })).records
+    : {};
 }
 
 /** @param {ScheduledShowing} showing @param {string} zone @returns {DraftShowing} */
@@ -83,6 +134,7 @@ function draftTarget({ draft, shell, changed, again: rerender }) {
     zone: draft.zone,
     isDraft: true,
     hallOf: ({ plan }) => plan,
+    priced: (halls) => pricedHalls(draft, halls),
     async describe() {
       const halls = programmeHalls(draft.halls);
       const end = toTimestamp(draft.closes, draft.zone);
@@ -116,7 +168,7 @@ function draftTarget({ draft, shell, changed, again: rerender }) {
         venueByHall.has(hall) && !starts.local && !titles.en && !titles.ko;
       draft.showings = draft.showings.filter((showing) => !removed.has(showing) && !isPlaceholder(showing));
       for (const { change, showing, original } of saved) {
-        const values = draftShowing(showing, draft.zone);
+        const values = draftShowing(showing, showing.time_zone ?? draft.zone);
         if (original) values.titles = { ...existing(original).titles };
         if (change === "new") draft.showings.push(values);
         else Object.assign(existing(showing), values);

@@ -36,12 +36,13 @@ function showingItem(context, hall, showing, bands) {
     changed();
   };
   const band = showing.band ? (findBand(sheetOf(hall), showing.band)?.name ?? showing.band) : "";
+  const inHall = { ...context, draft: { zone: hall.zone ?? draft.zone } };
   const bandChoices = [["", messages.standardPrices], ...bands.map((name) => [name])];
   return html(
     "li",
     { class: "fields" },
-    timeField(context, messages.starts, "starts", showing.starts),
-    timeField(context, messages.ends, "ends", showing.ends),
+    timeField(inHall, messages.starts, "starts", showing.starts),
+    timeField(inHall, messages.ends, "ends", showing.ends),
     titleFields(context, showing.titles, hallName(hall)),
     bands.length > 0 && field(messages.band, selectInput("band", bandChoices, band, setBand)),
     field(

@@ -4,7 +4,7 @@
 import { amountTexts, parsePrice } from "../prices/amounts.js";
 import { beaconAfter } from "../rules/beacon.js";
 import { isForMembers, overlapText } from "./draft-checks.js";
-import { displayTitle, hallName, placeOf, showingLabel } from "./draft-names.js";
+import { displayTitle, hallName, placeOf, showingLabel, showingZones } from "./draft-names.js";
 import { needsAnswer } from "../plans/file-errors.js";
 import { groupBy } from "../widgets/group-by.js";
 import { buildPlan } from "../plans/hall-layout.js";
@@ -46,7 +46,11 @@ export { detailsOf, displayTitle, hallName, seatsOf };
  *   Overrides the hall's own prices. Halls that share prices all refer to the same object, so an edit applies to all
  *   of them. IndexedDB preserves that identity.
  * @property {Map<string, string>} seatAmounts
- * @property {boolean} [hasUncertainPrices] Set while prices from an earlier opening need to be confirmed
+ * @property {import("../schedule/schedule-warnings.js").PriceDoubt} [priceDoubt]
+ *   Set while prices from an earlier opening need to be confirmed
+ * @property {{opening: string, hall: import("../schedule/stated-halls.js").StatedHall}} [origin]
+ *   The hall that this one is a copy of, as staff last saw it
+ * @property {string} [zone] Overrides the draft's time zone
  * @property {string} [venue]
  * @property {string} [region]
  * @property {boolean} [isOpen] Whether the hall is expanded in a long list of halls
@@ -82,6 +86,7 @@ export { detailsOf, displayTitle, hallName, seatsOf };
  *   Creates an element that is rendered again after each change
  * @property {boolean} [hasIssuer] Whether the server can admit members; undefined if that is not known
  * @property {import("../schedule/schedule-warnings.js").Warning[]} overlaps With other openings; only in the last step
+ * @property {import("./origin-changes.js").OriginChange[]} originChanges Only in the last step
  * @property {AbortSignal} left Aborts when the user leaves the step
  */
 
@@ -224,7 +229,8 @@ export function validateDraft(draft, now, takenIds, hasIssuer) {
     draftId(draft),
     [draft.opens, draft.drains, draft.closes].map((time) => toTimestamp(time, zone)),
   ];
-  const starts = showings.map((showing) => toTimestamp(showing.starts, zone));
+  const zoneOf = showingZones(draft);
+  const starts = showings.map((showing) => toTimestamp(showing.starts, zoneOf(showing)));
   /** Appends the first affected showing's name to an error text, because a draft may have thousands of showings.
    * @param {string} text @param {(showing: DraftShowing, start: number) => boolean} hasError */
   const showingError = (text, hasError) => {
@@ -261,7 +267,7 @@ export function validateDraft(draft, now, takenIds, hasIssuer) {
           untimedHall !== undefined && `${messages.showingTimeMissing}: ${placeOf(untimedHall)}`,
           showingError(
             messages.showingEndsEarly,
-            ({ ends }, start) => ends.local !== "" && !(toTimestamp(ends, zone) > start),
+            ({ ends, hall }, start) => ends.local !== "" && !(toTimestamp(ends, zoneOf({ hall })) > start),
           ),
           showingError(
             messages.showingBeforeSale,
@@ -311,7 +317,7 @@ export function warnings({ halls, showings, policy, phases, isRoomOnly }, hasSho
 /** The body of the request that schedules a valid draft. @param {Draft} draft */
 export function requestBody(draft) {
   const { titles, poster, zone, opens, drains, closes, halls, showings } = draft;
-  const isoTime = (/** @type {LocalTime} */ time) => new Date(toTimestamp(time, zone)).toISOString();
+  const isoTime = (/** @type {LocalTime} */ time, inZone = zone) => new Date(toTimestamp(time, inZone)).toISOString();
   const titleProperties = (/** @type {Titles} */ { en, ko }, fallback = "") => ({
     title: en.trim() || ko.trim() || fallback,
     ...(en.trim() && ko.trim() && { titles: { ko: ko.trim() } }),
@@ -342,9 +348,9 @@ export function requestBody(draft) {
         showing: ids[i],
         plan: showing.hall,
         ...titleProperties(showing.titles, hallName(hall)),
-        starts_at: isoTime(showing.starts),
-        time_zone: zone,
-        ends_at: showing.ends.local ? isoTime(showing.ends) : undefined,
+        starts_at: isoTime(showing.starts, hall.zone),
+        time_zone: hall.zone ?? zone,
+        ends_at: showing.ends.local ? isoTime(showing.ends, hall.zone) : undefined,
         venue: hall.venue?.trim() || undefined,
         region: hall.region?.trim() || undefined,
         prices: band && bands[hall.id][band.name],

@@ -11,11 +11,11 @@ import { earlierHalls } from "./earlier-halls.js";
 import { needsAnswer } from "../plans/file-errors.js";
 import { hallOf, drawDetailed } from "../hall/hall-drawing.js";
 import { blankLayout } from "../plans/hall-layout.js";
-import { groupBy } from "../widgets/group-by.js";
 import { button, field, html } from "../widgets/markup.js";
 import { localizedTitle } from "../localization/localization.js";
 import { sharePrices, sheetOf } from "../prices/price-sheets.js";
-import { showingPlace } from "../../shared/showing-name.js";
+import { placeName, statedHalls } from "../schedule/stated-halls.js";
+import { isSameName } from "../hall/same-hall.js";
 import { messages } from "./messages/programme.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
@@ -23,7 +23,7 @@ import { units } from "../localization/messages/units.messages.js";
  * @typedef {import("./draft.js").StepContext} StepContext
  * @typedef {import("./draft.js").Draft} Draft
  * @typedef {import("./draft.js").DraftHall} DraftHall
- * @typedef {Pick<DraftHall, "source" | "plan" | "faults" | "layout" | "upload" | "ignored" | "hasUncertainPrices">} Seats
+ * @typedef {Pick<DraftHall, "source" | "plan" | "faults" | "layout" | "upload" | "ignored" | "priceDoubt" | "origin">} Seats
  */
 
 /** @param {DraftHall} hall */
@@ -61,10 +61,15 @@ function setSeats(halls, { plan, layout, ...rest }) {
   const pricesOf = (/** @type {DraftHall} */ hall) => editablePrices(plan?.details ?? {}, sheetOf(hall).currency);
   for (const hall of halls) {
     const { name } = hall;
-    Object.assign(hall, { upload: undefined, ignored: undefined, seatAmounts: new Map() }, rest, {
-      plan: plan && { seating: { ...plan.seating, ...(name && { name }) }, details: structuredClone(plan.details) },
-      layout: layout && { ...structuredClone(layout), ...(name && { name }) },
-    });
+    Object.assign(
+      hall,
+      { upload: undefined, ignored: undefined, priceDoubt: undefined, origin: undefined, seatAmounts: new Map() },
+      rest,
+      {
+        plan: plan && { seating: { ...plan.seating, ...(name && { name }) }, details: structuredClone(plan.details) },
+        layout: layout && { ...structuredClone(layout), ...(name && { name }) },
+      },
+    );
     if (hasPrices(pricesOf(hall))) Object.assign(hall, pricesOf(hall), { shared: undefined, bands: undefined });
     if (hall.layout) rebuildPlan(hall, hall.layout);
   }
@@ -153,31 +158,44 @@ export function clearLayout(hall) {
   setSeats([hall], { source: "", plan: null, faults: [] });
 }
 
+/** @param {Draft} draft @param {string} opening @param {import("./earlier-halls.js").EarlierHall} earlier */
+function addEarlierHall(draft, opening, { stated, plan, priceDoubt }) {
+  const { plan: id, venue, region, time_zone: zone } = stated;
+  const seats = { source: `${opening}/${id}`, faults: [], plan, priceDoubt, origin: { opening, hall: stated } };
+  // One plan may serve several venues, each with its own prices and blocked seats.
+  const atVenue = draft.halls.filter((hall) => !venue || !hall.venue || isSameName(hall.venue, venue));
+  const found = hallsFor({ ...draft, halls: atVenue }, id, seats);
+  const halls = found.length > 0 ? found : [addEmptyHall(draft, id)];
+
+  setSeats(halls, seats);
+  for (const hall of halls) {
+    hall.venue ||= venue;
+    hall.region ||= region;
+    if (zone !== draft.zone) hall.zone = zone;
+  }
+}
+
 /** @param {StepContext} context */
 export function earlierHallPicker(context) {
-  const { desk: api, openings } = context.shell;
+  const { shell } = context;
+  const { openings } = shell;
   if (openings.length === 0) return null;
   const planButtons = html("p", { class: "acts earlier" });
-  const copyPlans = async (/** @type {string} */ opening, /** @type {string[]} */ plans) => {
-    const halls = await earlierHalls(context.shell, context.shell.list.client(opening));
-    for (const [id, venues] of groupBy(halls, (hall) => hall.id)) {
-      if (!plans.includes(id)) continue;
-      const [{ plan }] = venues;
-      const hasUncertainPrices = venues.some(
-        (hall) => hall.hasUncertainPrices || JSON.stringify(hall.plan.details) !== JSON.stringify(plan.details),
-      );
-      addHall(context, id, { source: `${opening}/${id}`, faults: [], plan, hasUncertainPrices });
+  /** @param {string} opening @param {import("../schedule/stated-halls.js").StatedHall} [only] */
+  const copy = async (opening, only) => {
+    for (const hall of await earlierHalls(shell, shell.list.client(opening))) {
+      if (!only || (only.plan === hall.stated.plan && only.venue === hall.stated.venue))
+        addEarlierHall(context.draft, opening, hall);
     }
+    context.again();
   };
   const listPlans = async (/** @type {string} */ opening) => {
-    const showings = /** @type {any[]} */ (
-      opening ? (await api.read(`/v1/openings/${opening}/showings`)).showings : []
-    );
-    const plans = new Map(showings.map((showing) => [showing.plan, showingPlace(showing) || localizedTitle(showing)]));
-    const copyAll = () => copyPlans(opening, [...plans.keys()]);
+    const halls = opening ? await statedHalls(shell.list.client(opening)) : [];
     planButtons.replaceChildren(
-      plans.size > 1 ? button(`+ ${messages.allHalls(units.halls(plans.size))}`, copyAll, { name: "all-halls" }) : "",
-      ...[...plans].map(([plan, name]) => button(`+ ${name}`, () => copyPlans(opening, [plan]), { value: plan })),
+      halls.length > 1
+        ? button(`+ ${messages.allHalls(units.halls(halls.length))}`, () => copy(opening), { name: "all-halls" })
+        : "",
+      ...halls.map((hall) => button(`+ ${placeName(hall)}`, () => copy(opening, hall), { value: hall.plan })),
     );
   };
   const choices = [[""], ...openings.map((opening) => [opening.opening, localizedTitle(opening)])];

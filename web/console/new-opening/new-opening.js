@@ -3,47 +3,28 @@
 // reserves no id.
 
 import { ApiError, errorMessage } from "../shell/api-client.js";
-import { parsePrice } from "../prices/amounts.js";
 import { ignoreApiError } from "../shell/api-client.js";
-import {
-  DRAFT_KEY_PREFIX,
-  blankDraft,
-  requestBody,
-  withDefaults,
-  draftId,
-  validateDraft,
-  hallName,
-  seatsOf,
-  displayTitle,
-  warnings,
-} from "./draft.js";
-import { selectInput, boundInput, timeField, titleFields } from "../widgets/draft-fields.js";
-import { doubts } from "./draft-checks.js";
+import { DRAFT_KEY_PREFIX, blankDraft, withDefaults, draftId, validateDraft, hallName, displayTitle } from "./draft.js";
+import { boundInput, timeField, titleFields, zoneSelect } from "../widgets/draft-fields.js";
 import { hallsStep } from "./draft-halls.js";
 import { pricesStep } from "./draft-prices.js";
 import { rehearsalStep, verdictText } from "./draft-rehearsal.js";
+import { inventorySummary, publishStep, scheduleOpening } from "./draft-publish.js";
 import { rulesStep } from "./draft-rules.js";
+import { findOriginChanges } from "./origin-changes.js";
 import { scheduledShowings } from "./draft-schedule.js";
 import { nextOpeningAction } from "./next-opening.js";
 import { checkOverlaps } from "../schedule/programme-checks.js";
-import { acceptsWarnings, warningElements } from "../schedule/schedule-warnings.js";
-import { acceptsDuplicates, duplicateWarnings } from "../showings/external-ids.js";
+import { acceptsWarnings } from "../schedule/schedule-warnings.js";
 import { SharedRecord, deleteStored, listStored } from "../shell/storage.js";
-import { groupBy } from "../widgets/group-by.js";
-import { bandPrices } from "./hall-prices.js";
 import { shortList } from "../widgets/long-lists.js";
-import { findBand, sheetOf } from "../prices/price-sheets.js";
-import { rememberBands } from "../prices/remembered-bands.js";
-import { hasShop, openingPageUrl, showFansLink } from "../shell/links.js";
-import { button, field, form, html, redraw, timelineList } from "../widgets/markup.js";
-import { phaseText } from "../rules/phases.js";
-import { PartialPublishError, publishOpening } from "./publishing.js";
+import { hasShop, openingPageUrl } from "../shell/links.js";
+import { button, field, form, html, redraw } from "../widgets/markup.js";
 import { confirmDialog } from "../widgets/dialogs.js";
-import { formatDateTime, showingName, formatTotals } from "../localization/localization.js";
+import { formatDateTime } from "../localization/localization.js";
 import { toTimestamp } from "../localization/venue-time.js";
 import { uuid } from "../../shared/digest.js";
 import { messages } from "./messages/new-opening.messages.js";
-import { units } from "../localization/messages/units.messages.js";
 
 /** @typedef {import("../shell/shell.js").Shell} Shell */
 /** @typedef {import("./draft.js").Draft} Draft */
@@ -52,21 +33,7 @@ import { units } from "../localization/messages/units.messages.js";
 
 /** A change in any of these steps invalidates the last rehearsal. */
 const REHEARSED_STEPS = ["hall", "prices", "rules"];
-const MAX_TIMELINE_SHOWINGS = 10;
 const MAX_LISTED_ERRORS = 20;
-
-/** @param {Shell} shell @param {string} opening @param {import("./publishing.js").OpeningBody} body @param {Draft} [draft] */
-async function scheduleOpening(shell, opening, body, draft) {
-  const response = await publishOpening(shell, opening, body).catch((error) => {
-    if (!(error instanceof PartialPublishError)) throw error;
-    shell.tell(error.message, true);
-  });
-  if (!response) return;
-  if (draft) await Promise.all([deleteStored(DRAFT_KEY_PREFIX + draft.key), rememberBands(opening, bandPrices(draft))]);
-  shell.saw(opening, response.as_of);
-  await shell.go("tonight", { opening });
-  void showFansLink(opening);
-}
 
 /** A form that publishes an opening from raw JSON, for fields that the wizard lacks, such as titles in more languages.
  * @param {Shell} shell */
@@ -154,20 +121,12 @@ function beaconSwitch({ draft, live, changed }) {
 /** @param {StepContext} context */
 function saleTimesStep(context) {
   const { draft, shell, live, changed } = context;
-  const zones = [...new Set([draft.zone, "UTC", ...Intl.supportedValuesOf("timeZone")])].sort().map((zone) => [zone]);
   return [
     html("h2", {}, messages.salePeriodTitle),
     html(
       "div",
       { class: "fields" },
-      field(
-        messages.timeZone,
-        selectInput("zone", zones, draft.zone, (zone) => {
-          draft.zone = zone;
-          changed();
-        }),
-        "wide",
-      ),
+      field(messages.timeZone, zoneSelect(draft, changed), "wide"),
       timeField(context, messages.saleOpens, "opens", draft.opens),
       timeField(context, messages.saleEnds, "closes", draft.closes),
       timeField(context, messages.queueCloses, "drains", draft.drains),
@@ -176,108 +135,6 @@ function saleTimesStep(context) {
       toTimestamp(draft.opens, draft.zone) <= shell.now() ? messages.opensImmediatelyNote : messages.drawNote,
     ),
     beaconSwitch(context),
-  ];
-}
-
-/** Summarises the number of seats in all showings, and their total price. @param {Draft} draft */
-function inventorySummary({ halls, showings, isRoomOnly }) {
-  if (isRoomOnly) return messages.waitingRoomSummary;
-  const showingsByHall = groupBy(showings, ({ hall }) => hall);
-  let seatCount = 0;
-  // Sums prices per hall and band, not per showing, because a cinema chain's showings have millions of seats in total.
-  const totals = halls.flatMap((hall) =>
-    [...groupBy(showingsByHall.get(hall.id) ?? [], ({ band }) => band ?? "")].flatMap(([band, { length: count }]) => {
-      const priced = seatsOf(hall, band ? findBand(sheetOf(hall), band) : undefined);
-      const seats = priced.filter(({ id }) => !hall.plan?.details?.blocked?.[id]);
-      seatCount += seats.length * count;
-      return [...groupBy(seats, ({ amount }) => amount)].map(([amount, { length }]) => {
-        const price = parsePrice(amount, sheetOf(hall).currency);
-        return price && { ...price, amount: price.amount * length * count };
-      });
-    }),
-  );
-  const sum = formatTotals(totals);
-  return `${units.seats(seatCount)}, ${sum ? messages.potentialSummary(sum) : messages.withoutPrices}`;
-}
-
-/** The timeline's `[time, text]` entries for the showings. If there are many, one entry summarises the later ones.
- * @param {ReturnType<typeof requestBody>} body */
-function showingEvents({ showings, plans }) {
-  const byStart = [...showings].sort((a, b) => a.starts_at.localeCompare(b.starts_at));
-  const later = byStart.length > MAX_TIMELINE_SHOWINGS ? byStart.splice(MAX_TIMELINE_SHOWINGS / 2) : [];
-  return [
-    ...byStart.map((showing) => [showing.starts_at, showingName({ ...showing, hall: plans[showing.plan]?.name })]),
-    ...later.slice(-1).map(({ starts_at: at }) => [at, messages.timelineMoreShowings(units.showings(later.length))]),
-  ];
-}
-
-/** @param {StepContext} context */
-function publishStep({ draft, shell, hasIssuer, overlaps }) {
-  const body = requestBody(draft);
-  const showings = scheduledShowings(draft);
-  const opensAtOnce = Date.parse(body.opens_at) <= shell.now();
-  const upcomingEvents = [
-    ...(body.beacon ? [[body.opens_at, messages.timelineLobbyCloses]] : []),
-    ...(opensAtOnce ? [] : [[body.beacon?.round_at ?? body.opens_at, messages.timelineDraw]]),
-    [body.closes_at, messages.timelineSaleEnds],
-    ...body.policy.phases.map((phase) => [phase.starts_at, phaseText(phase)]),
-    ...showingEvents(body),
-  ].sort(([a], [b]) => a.localeCompare(b));
-  const draftDoubts = doubts(draft, hasIssuer);
-  const isReady = draftDoubts.length + overlaps.length === 0;
-  const draftWarnings = [...draftDoubts, ...warnings(draft, hasShop())];
-  const warningsArea = html("div", { class: "warnings", "aria-live": "polite" });
-  const showWarnings = (/** @type {string[]} */ texts) => {
-    warningsArea.hidden = texts.length + overlaps.length === 0;
-    redraw(
-      warningsArea,
-      html("h3", { class: "alarm" }, messages.warningsTitle),
-      html(
-        "ul",
-        {},
-        [...warningElements(overlaps, showings), ...texts].map((text) => html("li", {}, text)),
-      ),
-    );
-  };
-  showWarnings(draftWarnings);
-  void duplicateWarnings(shell.desk, draftId(draft), body.showings).then((duplicates) =>
-    showWarnings([...draftWarnings, ...duplicates]),
-  );
-  async function publish() {
-    const isConfirmed =
-      draft.isRoomOnly ||
-      draft.policy.payment !== "merchant" ||
-      hasShop() ||
-      (await confirmDialog({
-        title: messages.unpayableTitle,
-        lines: draftWarnings,
-        danger: true,
-        no: messages.cancel,
-        yes: messages.publishAnyway,
-      }));
-    if (
-      isConfirmed &&
-      (await acceptsDuplicates(shell.desk, draftId(draft), body.showings)) &&
-      (await acceptsWarnings(await checkOverlaps(shell, draftId(draft), showings), showings, overlaps))
-    )
-      await scheduleOpening(shell, draftId(draft), body, draft);
-  }
-  return [
-    html("h2", {}, isReady ? messages.readyPrefix : messages.doubtfulPrefix, inventorySummary(draft)),
-    warningsArea,
-    timelineList([
-      [messages.timelineNow, opensAtOnce ? messages.timelineOpensAtOnce : messages.timelineListed],
-      ...upcomingEvents.map(([at, text]) => [formatDateTime(at, draft.zone), text]),
-    ]),
-    html("p", {}, messages.editableLater(draftId(draft)), draft.hasBeacon && messages.beaconFixesTime),
-    html(
-      "p",
-      { class: "acts" },
-      button(overlaps.length > 0 ? messages.publishAnyway : messages.publishOpening, publish, {
-        class: "main",
-        name: "publish",
-      }),
-    ),
   ];
 }
 
@@ -356,9 +213,10 @@ export async function mount(section, shell) {
   const vitals = await shell.desk.request("POST", "/v1/vitals").catch(ignoreApiError);
   /** @type {boolean | undefined} */
   const hasIssuer = vitals?.has_claim_issuer;
-  // Wait for this check, so that the last step never says "Ready" before it.
+  // Wait for these checks, so that the last step never says "Ready" before them.
   const overlaps =
     currentStep.step === "publish" ? await checkOverlaps(shell, draftId(draft), scheduledShowings(draft)) : [];
+  const originChanges = currentStep.step === "publish" ? await findOriginChanges(shell, draft) : [];
   const next = steps[steps.indexOf(currentStep) + 1];
   const link = (/** @type {string} */ step) => shell.link("new-opening", { draft: key, step });
   const currentErrors = () =>
@@ -415,6 +273,7 @@ export async function mount(section, shell) {
     shell,
     hasIssuer,
     overlaps,
+    originChanges,
     left: leaveController.signal,
     changed() {
       store();

@@ -7,11 +7,9 @@ import { setBand, sharePrices } from "../prices/price-sheets.js";
 import { hasShop } from "../shell/links.js";
 import { putStored } from "../shell/storage.js";
 import { confirmDialog } from "../widgets/dialogs.js";
-import { groupBy } from "../widgets/group-by.js";
-import { shortList } from "../widgets/long-lists.js";
 import { button, html } from "../widgets/markup.js";
 import { localizedTitle } from "../localization/localization.js";
-import { showingPlace } from "../../shared/showing-name.js";
+import { blockText, isKeptByDefault, placeName } from "../schedule/stated-halls.js";
 import { uuid } from "../../shared/digest.js";
 import { messages } from "./messages/new-opening.messages.js";
 
@@ -21,18 +19,15 @@ import { messages } from "./messages/new-opening.messages.js";
  */
 
 /** Asks which blocked seats stay blocked, and writes those into the halls' plans. Returns false if the user cancels.
- * @param {Shell["selected"]} opening @param {EarlierHall[]} halls */
-async function chooseBlockedSeats(opening, halls) {
-  const choices = [];
-  for (const hall of halls) {
-    const groups = groupBy(await blockedSeats(opening, hall), (it) => `${it.isStillBlocked} ${it.reason}`);
-    for (const seats of groups.values()) {
-      const checkbox = html("input", { type: "checkbox", name: "keep-blocked", checked: seats[0].isStillBlocked });
-      const names = shortList(seats.map(({ label }) => label));
-      const text = `${showingPlace(hall.showings[0]) || hall.id}: ${names} (${seats[0].reason})`;
-      choices.push({ hall, seats, checkbox, label: html("label", { class: "tick" }, checkbox, text) });
-    }
-  }
+ * @param {EarlierHall[]} halls */
+async function chooseBlockedSeats(halls) {
+  const choices = halls.flatMap((hall) =>
+    hall.stated.blocks.map((block) => {
+      const checkbox = html("input", { type: "checkbox", name: "keep-blocked", checked: isKeptByDefault(block) });
+      const text = `${placeName(hall.stated)}: ${blockText(block)}, ${messages.blockScopes[block.scope]}`;
+      return { hall, block, checkbox, label: html("label", { class: "tick" }, checkbox, text) };
+    }),
+  );
   const isConfirmed =
     choices.length === 0 ||
     (await confirmDialog({
@@ -43,31 +38,34 @@ async function chooseBlockedSeats(opening, halls) {
       yes: messages.nextOpening,
     }));
   for (const hall of halls) {
-    const kept = choices.flatMap((choice) => (choice.hall === hall && choice.checkbox.checked ? choice.seats : []));
-    hall.plan.details.blocked = Object.fromEntries(kept.map(({ seat, reason }) => [seat, reason]));
+    const kept = choices.flatMap((choice) => (choice.hall === hall && choice.checkbox.checked ? choice.block : []));
+    hall.plan.details.blocked = blockedSeats(kept);
   }
   return isConfirmed;
 }
 
 /** Halls with the same prices share them, so that the next change is typed once.
- * @param {string} opening @param {EarlierHall[]} earlier */
-function draftHalls(opening, earlier) {
+ * @param {string} opening @param {EarlierHall[]} earlier @param {string} zone The draft's */
+function draftHalls(opening, earlier, zone) {
+  const hasOwnZones = earlier.some(({ stated }) => (stated.time_zone ?? zone) !== zone);
   /** @type {import("./draft.js").DraftHall[]} */
   const halls = [];
   const byPrices = new Map();
-  for (const { id, plan, bands, hasUncertainPrices, showings } of earlier) {
+  for (const { stated, plan, bands, priceDoubt } of earlier) {
     /** @type {import("./draft.js").DraftHall} */
     const hall = {
       id: uniqueId(
-        slug(id),
+        slug(stated.plan),
         halls.map((other) => other.id),
       ),
-      source: `${opening}/${id}`,
+      source: `${opening}/${stated.plan}`,
       plan,
       faults: [],
-      venue: showings[0].venue ?? undefined,
-      region: showings[0].region ?? undefined,
-      hasUncertainPrices,
+      venue: stated.venue,
+      region: stated.region,
+      zone: hasOwnZones ? stated.time_zone : undefined,
+      priceDoubt,
+      origin: { opening, hall: stated },
       ...editablePrices(plan.details, ""),
     };
     for (const [name, prices] of bands) setBand(hall, name, prices, plan.details);
@@ -88,19 +86,20 @@ const nextId = (id) =>
 /** @param {Shell} shell */
 async function startNextOpening(shell) {
   const last = shell.selected;
-  const halls = (await earlierHalls(shell, last)).filter(({ isCurrent, showings }) => isCurrent && showings.length > 0);
-  if (!(await chooseBlockedSeats(last, halls))) return;
+  const halls = (await earlierHalls(shell, last)).filter(({ isCurrent }) => isCurrent);
+  if (!(await chooseBlockedSeats(halls))) return;
   const { policy } = await last.fresh("/policy");
   const { beacon } = await last.fresh("/draw");
+  const zone = last.zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone;
   // The sale's times and later phases stay empty, because they have dates.
   const draft = {
-    ...blankDraft(uuid(), last.zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone, hasShop()),
+    ...blankDraft(uuid(), zone, hasShop()),
     id: nextId(last.opening),
     titles: editableTitles(last.status),
     poster: last.status.poster ?? "",
     hasBeacon: Boolean(beacon),
-    isRoomOnly: last.showings.length === 0,
-    halls: draftHalls(last.opening, halls),
+    isRoomOnly: halls.length === 0,
+    halls: draftHalls(last.opening, halls, zone),
     policy,
   };
   await putStored(DRAFT_KEY_PREFIX + draft.key, draft).then(

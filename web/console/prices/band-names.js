@@ -16,3 +16,10 @@ export function bandKey(name) {
   // A dash alone stands for an empty cell.
   return /^~*$/.test(key) ? "" : key;
 }
+
+/** Like `bandKey`, but without symbols, unless the name has nothing else. @param {string} name */
+export const looseBandKey = (name) =>
+  name
+    .normalize()
+    .toLowerCase()
+    .replace(/[^\p{Alphabetic}\p{N}+]/gu, "") || bandKey(name);

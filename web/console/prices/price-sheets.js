@@ -2,7 +2,7 @@
 // A price sheet holds the prices of one or several halls as staff type them: the standard prices, and named bands such
 // as "morning". The API has no bands; a showing gets its band's prices as overrides.
 
-import { bandKey } from "./band-names.js";
+import { bandKey, looseBandKey } from "./band-names.js";
 import { amountTexts, parsePrice, parsePrices } from "./amounts.js";
 import { ticketTypesOf, editableTypes } from "./ticket-types.js";
 import { messages } from "./messages/prices.messages.js";
@@ -51,6 +51,19 @@ export function bandNamed(sheet, name) {
   const band = findBand(sheet, name) ?? { name, amounts: new Map(), typeAmounts: new Map() };
   if (!sheet.bands?.includes(band)) sheet.bands = [...(sheet.bands ?? []), band];
   return band;
+}
+
+/** Gives showings whose band has no prices the table's spelling of it, if exactly one of its `names` fits.
+ * @param {PriceSheet} sheet @param {string[]} names @param {{band?: string}[]} showings */
+export function respellBands(sheet, names, showings) {
+  for (const written of new Set(showings.flatMap(({ band }) => band || []))) {
+    const own = findBand(sheet, written);
+    const fitting = names.filter((name) => looseBandKey(name) === looseBandKey(written));
+    if (fitting.length !== 1 || own?.amounts.size || own === findBand(sheet, fitting[0])) continue;
+
+    sheet.bands = sheet.bands?.filter((band) => band !== own);
+    for (const showing of showings) if (showing.band === written) [showing.band] = fitting;
+  }
 }
 
 /** The band's ticket types. Editing their `amounts` changes the band.

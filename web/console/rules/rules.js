@@ -14,6 +14,8 @@ import {
   venueFields,
 } from "../widgets/edits.js";
 import { acceptsDuplicates } from "../showings/external-ids.js";
+import { sendRequests } from "../schedule/planned-requests.js";
+import { statedHalls } from "../schedule/stated-halls.js";
 import { checkShowings } from "../schedule/programme-checks.js";
 import { PublishedHalls } from "../schedule/published-halls.js";
 import { acceptsWarnings } from "../schedule/schedule-warnings.js";
@@ -120,17 +122,22 @@ function showingForm(shell, plan) {
     const details = Object.fromEntries(
       ["starts_at", "ends_at", "venue", "region", "external_id"].map((name) => [name, readInput(submittedForm[name])]),
     );
-    const body = { title: title.value, ...details, time_zone: shell.zone, plan: plan.value };
+    const { opening, selected, zone } = shell;
+    const halls = (await statedHalls(selected)).filter((hall) => hall.plan === plan.value);
+    // Without its venue, the showing would be in another hall, with other standard prices and blocked seats.
+    if (halls.length === 1) details.venue ??= halls[0].venue;
+    const body = { title: title.value, ...details, time_zone: zone, plan: plan.value };
     const showing = { ...body, showing: id.value, starts_at: details.starts_at };
-    if (!(await acceptsDuplicates(shell.desk, shell.opening, [showing]))) return;
-    const { showings } = await shell.fresh("/showings");
-    const programme = { halls: await new PublishedHalls(shell).describe(showings), showings };
-    // The empty band asks for the hall's current prices.
-    const { warnings, requests } = await checkShowings(shell, shell.opening, programme, [{ ...showing, band: "" }]);
+    if (!(await acceptsDuplicates(shell.desk, opening, [showing]))) return;
+
+    const { showings } = await selected.fresh("/showings");
+    const programme = { halls: await new PublishedHalls(shell, selected).describe(showings, halls), showings };
+    // The empty band asks for the hall's standard prices.
+    const { warnings, requests } = await checkShowings(shell, opening, programme, [{ ...showing, band: "" }]);
     if (!(await acceptsWarnings(warnings, [showing]))) return;
-    const { prices } = requests[0].body;
-    if (await shell.send(messages.showingAdded, "PUT", `/showings/${id.value}`, { ...body, prices }))
-      submittedForm.reset();
+
+    requests[0].body = { ...body, prices: requests[0].body.prices };
+    if (await sendRequests(shell, opening, requests, messages.showingAdded)) submittedForm.reset();
   };
   return form(
     { id: "showing", class: "fields" },

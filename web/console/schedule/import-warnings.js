@@ -1,6 +1,7 @@
 // @ts-check
 // Warns about what a schedule file may import but probably does not mean.
 
+import { isImported } from "./schedule-preview.js";
 import { groupBy } from "../widgets/group-by.js";
 import { shortList } from "../widgets/long-lists.js";
 import { html } from "../widgets/markup.js";
@@ -17,7 +18,7 @@ const startOf = ({ showing }) => Date.parse(showing.starts_at);
 
 /** Returns the showings that start while the one before them is probably still running. @param {ScheduleLine[]} lines */
 function closeStarts(lines) {
-  const imported = lines.filter(({ change }) => ["new", "changed", "unchanged"].includes(change));
+  const imported = lines.filter(isImported);
   const byStart = imported.sort((a, b) => startOf(a) - startOf(b));
   const halls = groupBy(byStart, ({ showing }) => JSON.stringify([showing.venue, showing.plan]));
   return [...halls.values()].flatMap((ofHall) =>

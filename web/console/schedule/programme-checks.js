@@ -9,7 +9,7 @@ import { messages as problemMessages } from "../localization/messages/problems.m
  * @typedef {import("./schedule-preview.js").Programme} Programme
  * @typedef {import("./schedule-preview.js").ScheduledShowing} ScheduledShowing
  * @typedef {import("./schedule-warnings.js").Warning} Warning
- * @typedef {{stage: number, method: string, path: string, body?: any, plan?: string}} PlannedRequest
+ * @typedef {{stage: number, method: string, path: string, body?: any, plan?: string, purpose?: "seats" | "record"}} PlannedRequest
  */
 
 /** @type {Warning} */
@@ -52,8 +52,17 @@ export async function sendCheck(shell, opening, url, body) {
 
 /** @param {Shell} shell @param {string} opening @param {Programme} programme @param {ScheduledShowing[]} showings
  * @returns {Promise<{warnings: Warning[], requests: PlannedRequest[]}>} */
-export const checkShowings = (shell, opening, programme, showings) =>
-  sendCheck(shell, opening, "/v1/programme-checks", { programme, showings });
+export const checkShowings = (shell, opening, programme, showings, keepsSingleBlocks = false) =>
+  sendCheck(shell, opening, "/v1/programme-checks", {
+    programme,
+    showings,
+    single_blocks: keepsSingleBlocks ? "keep" : undefined,
+  });
+
+/** Sends a check that does not concern the other openings.
+ * @param {Shell} shell @param {{programme: Programme & {draft?: boolean}, price_changes?: object[]}} body */
+export const checkProgramme = (shell, body) =>
+  shell.desk.command("POST", "/v1/programme-checks", body).catch(explainOlderInstance);
 
 /** Checks only whether other openings use the showings' halls.
  * @param {Shell} shell @param {string} opening @param {ScheduledShowing[]} showings Each with its hall's name */

@@ -15,7 +15,8 @@ import { bandError, bandNamed, priceListFor, setBand } from "../prices/price-she
 import { readPriceTable } from "../prices/price-table.js";
 import { recallBands } from "../prices/remembered-bands.js";
 import { editableTypes } from "../prices/ticket-types.js";
-import { Fares } from "../../seats/fares.js";
+import { hasSameAmounts } from "../prices/price-texts.js";
+import { hallFinder, statedHalls } from "./stated-halls.js";
 import { showingPlace } from "../../shared/showing-name.js";
 import { priceTemplateButton } from "./templates.js";
 import { uuid } from "../../shared/digest.js";
@@ -28,7 +29,7 @@ import { messages } from "./messages/schedule.messages.js";
  * @typedef {import("./schedule-preview.js").NewHall} NewHall
  * @typedef {import("./schedule-preview.js").ScheduledShowing} ScheduledShowing
  * @typedef {{name: string, prices: import("../prices/fares.js").PriceList, categories: string[], sheet: PriceSheet}} LoadedPlan
- * @typedef {{plan: string, venue?: string, is_current: boolean, prices: Prices, is_certain: boolean, outdated_bands: string[]}} HallPrices
+ * @typedef {import("./stated-halls.js").StatedHall} StatedHall
  */
 
 const MAX_SHOWN_NEW_HALLS = 10;
@@ -47,6 +48,8 @@ export class PublishedHalls {
   #standard = new Map();
   /** @type {import("./schedule-preview.js").ProgrammeHall[]} */
   #described = [];
+  /** @type {ReturnType<typeof hallFinder<StatedHall>>} */
+  #findStated = hallFinder([]);
   /** @type {ScheduledShowing[]} */
   #showings = [];
   /** The remembered bands that staff have not confirmed since. @type {Set<import("../prices/price-sheets.js").Band>} */
@@ -103,55 +106,70 @@ export class PublishedHalls {
     );
   }
 
-  /** Like `bands`, but keeps the standard prices of an earlier table. */
-  bandsToRemember() {
+  /** Returns each plan's bands, and under the empty name the standard prices that they belong to. A band that was
+   * saved under other standard prices is forgotten, unless staff have confirmed it.
+   * @param {import("./sale-summary.js").StandardChange[]} changes */
+  bandsToRemember(changes) {
     return Object.fromEntries(
-      Object.entries(this.bands()).map(([id, bands]) => [id, { ...this.#remembered[id], ...bands }]),
+      Object.entries(this.bands()).map(([id, bands]) => {
+        const { sheet, prices } = /** @type {LoadedPlan} */ (this.#plans.get(id));
+        const standard = changes.find(({ plan }) => plan === id)?.after ?? this.#standardOf(id);
+        const isOutdated = !hasSameAmounts(standard, this.#remembered[id]?.[""] ?? prices);
+        for (const band of sheet.bands ?? []) if (isOutdated && this.#unconfirmed.has(band)) delete bands[band.name];
+        return [id, { ...bands, "": standard }];
+      }),
     );
   }
 
-  /** The current prices of the halls that `describe` has returned. @returns {Promise<HallPrices[]>} */
-  async currentPrices() {
-    const programme = { halls: this.#described, showings: this.#showings };
-    return (await this.#shell.desk.command("POST", "/v1/programme-checks", { programme })).halls;
+  /** Call this after an import, because its price table must not apply to the next file. */
+  forgetTable() {
+    for (const collection of [this.#standard, this.#plans, this.#sheets, this.#unconfirmed, this.added])
+      collection.clear();
   }
 
-  /** A plan's prices with its hall's current overrides. @param {string} id @param {HallPrices[]} current */
-  #currentList(id, current) {
+  /** @param {string} id @returns {Required<Prices>} */
+  #standardOf(id) {
     const { prices } = /** @type {LoadedPlan} */ (this.#plans.get(id));
-    return new Fares(prices, current.find(({ plan }) => plan === id)?.prices ?? {}).merged;
+    const { category_prices, seat_prices, ticket_types } = withOverrides(
+      prices,
+      this.#findStated({ plan: id })?.standard.prices,
+    );
+    return { category_prices, seat_prices, ticket_types };
   }
 
-  /** Builds the `halls` field of a `POST /v1/schedule-checks` request. @param {ScheduledShowing[]} showings */
-  async describe(showings) {
+  /** Builds the `halls` field of a `POST /v1/schedule-checks` request.
+   * @param {ScheduledShowing[]} showings @param {StatedHall[]} [only] The halls to describe, instead of all */
+  async describe(showings, only) {
+    const listed = only ?? (await statedHalls(this.#opening));
+    this.#findStated = hallFinder(listed);
     this.#remembered = await recallBands(this.#opening.opening);
     this.#showings = showings;
-    const unloaded = [...new Set(showings.map(({ plan }) => plan))].filter((id) => !this.#plans.has(id));
+
+    const unloaded = [...new Set(listed.map(({ plan }) => plan))].filter((id) => !this.#plans.has(id));
     const loaded = await Promise.all(unloaded.map((id) => this.#opening.plan(id)));
     loaded.forEach(({ hall, prices }, index) => this.#register(unloaded[index], hall.name, prices));
-    const places = [...showings, ...[...this.added].map(([plan, { venue }]) => ({ plan, venue }))];
+
+    const added = [...this.added].map(([plan, { venue }]) => ({ plan, venue }));
+    const places = [...listed.filter(({ plan }) => !this.added.has(plan)), ...added];
     const bands = this.bands();
-    this.#described = [...groupBy(places, ({ plan, venue }) => `${plan} ${venue ?? ""}`).values()].map(
-      ([{ plan, venue }]) => {
-        const { name, categories, prices: list, sheet } = /** @type {LoadedPlan} */ (this.#plans.get(plan));
-        const { categories: seats, ...prices } = list;
-        const unpriced = [...seats]
-          .filter(
-            ([seat, of]) => !Object.hasOwn(prices.seat_prices, seat) && !Object.hasOwn(prices.category_prices, of),
-          )
-          .map(([, category]) => category);
-        const details = {
-          categories,
-          unpriced: [...new Set(unpriced)],
-          prices,
-          bands: bands[plan],
-          remembered_bands: sheet.bands?.filter((band) => this.#unconfirmed.has(band)).map((band) => band.name),
-          remembered_standard: this.#remembered[plan]?.[""],
-          is_new: this.added.has(plan),
-        };
-        return { plan, name, venue: venue ?? undefined, ...details };
-      },
-    );
+    this.#described = places.map(({ plan, venue }) => {
+      const { name, categories, prices: list, sheet } = /** @type {LoadedPlan} */ (this.#plans.get(plan));
+      const { categories: seats, ...prices } = list;
+      const unpriced = [...seats]
+        .filter(([seat, of]) => !Object.hasOwn(prices.seat_prices, seat) && !Object.hasOwn(prices.category_prices, of))
+        .map(([, category]) => category);
+      const details = {
+        categories,
+        unpriced: [...new Set(unpriced)],
+        prices,
+        bands: bands[plan],
+        remembered_bands: sheet.bands?.filter((band) => this.#unconfirmed.has(band)).map((band) => band.name),
+        remembered_standard: this.#remembered[plan]?.[""],
+        is_new: this.added.has(plan),
+        stated: this.#findStated({ plan, venue }),
+      };
+      return { plan, name, venue, ...details };
+    });
     return this.#described;
   }
 
@@ -163,8 +181,7 @@ export class PublishedHalls {
     );
     return newHalls.slice(0, MAX_SHOWN_NEW_HALLS).map(({ plan: preferred, name, venue }) => {
       const add = (/** @type {Plan} */ { seating, details }, model = "") => {
-        // Add a random suffix: an unused plan may already have the preferred id, and the API cannot list plans to
-        // check.
+        // Add a random suffix: an unused plan may already have the preferred id.
         const [id, plan] = [`${preferred}-${uuid().slice(0, 4)}`, { seating: { ...seating, name }, details }];
         this.added.set(id, { plan, venue });
         this.#register(id, name, priceListOf(plan), model);
@@ -173,7 +190,7 @@ export class PublishedHalls {
       const copy = async (/** @type {string} */ id) => {
         if (!id) return;
         const { seating, details } = await this.#opening.read(`/plans/${id}`);
-        await add({ seating, details: { ...details, ...this.#currentList(id, await this.currentPrices()) } }, id);
+        await add({ seating, details: { ...details, ...this.#standardOf(id) } }, id);
       };
       const files = planFileFields(this.#shell);
       return html(
@@ -200,16 +217,15 @@ export class PublishedHalls {
   async #importBands(upload, ids) {
     const all = [...this.#plans.values()].flatMap(({ categories }) => categories);
     const updates = [];
-    const current = await this.currentPrices();
     const bySheet = groupBy(ids, (plan) => this.#plans.get(plan)?.sheet);
     const groups = [...bySheet.values()].flatMap((plans) => [
-      ...groupBy(plans, (plan) => JSON.stringify(this.#currentList(plan, current))).values(),
+      ...groupBy(plans, (plan) => JSON.stringify(this.#standardOf(plan))).values(),
     ]);
     for (const plans of groups) {
       const [id] = plans;
       const { sheet } = /** @type {LoadedPlan} */ (this.#plans.get(id));
-      // What the table omits keeps its current price, and does not fall back to the plan's.
-      const list = this.#currentList(id, current);
+      // What the table omits keeps its standard price, and does not fall back to the plan's.
+      const list = this.#standardOf(id);
       const base = {
         currency: sheet.currency || currencyOf(list),
         amounts: amountTexts(list.category_prices),

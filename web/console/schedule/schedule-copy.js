@@ -9,14 +9,17 @@ import { businessDay } from "../../shared/venue-calendar.js";
 import { number } from "../localization/localization.js";
 import { checkShowings } from "./programme-checks.js";
 import { acceptsWarnings, warningElements } from "./schedule-warnings.js";
-import { schedulePreview } from "./schedule-preview.js";
+import { saleSummary } from "./sale-summary.js";
+import { hallFinder } from "./stated-halls.js";
+import { isChange, schedulePreview } from "./schedule-preview.js";
 import { messages } from "./messages/schedule.messages.js";
 
 const WEEK_DAYS = 7;
 const MAX_COPIES = 60;
 
-/** What must not change between the preview and the copy. @param {{added: unknown, warnings: unknown}} planned */
-const fingerprint = ({ added, warnings }) => JSON.stringify([added, warnings]);
+/** What must not change between the preview and the copy.
+ * @param {{added: unknown, warnings: unknown, requests: unknown}} planned */
+const fingerprint = ({ added, warnings, requests }) => JSON.stringify([added, warnings, requests]);
 
 /** @param {import("../shell/shell.js").Shell} shell @param {import("./schedule-preview.js").ScheduleTarget} target
  * @param {import("./schedule-preview.js").ScheduledShowing[]} known The showings from which the dates are proposed */
@@ -46,7 +49,7 @@ export function scheduleCopy(shell, target, known) {
 
   /** Returns the checked copies, or an error message if there is nothing to copy or there would be too many
    * showings. */
-  async function plan() {
+  async function plan(keepsSingleBlocks = false) {
     const request = { from: from.value, days: Number(span.value), to: to.value, copies: copies.valueAsNumber };
     const { programme } = await target.describe();
     const { showings } = programme;
@@ -58,15 +61,15 @@ export function scheduleCopy(shell, target, known) {
     const newLines = lines.filter(({ change }) => change === "new");
     if (showings.length + newLines.length > MAX_SHOWINGS) return tooMany;
     const added = newLines.map(({ showing }) => showing);
-    const { warnings, requests } = await checkShowings(shell, target.opening, programme, added);
+    const { warnings, requests } = await checkShowings(shell, target.opening, programme, added, keepsSingleBlocks);
     // Preview the prices that the server has planned, which follow a change of the hall's prices.
     const bodies = new Map(requests.map(({ path, body }) => [path, body]));
-    const halls = new Map(programme.halls.map((hall) => [hall.plan, { ...hall, isDraft: target.isDraft }]));
+    const hallOf = hallFinder(target.priced(programme.halls));
     for (const line of newLines) {
       line.showing.prices = bodies.get(`/showings/${line.showing.showing}`)?.prices;
-      line.hall = halls.get(line.showing.plan);
+      line.hall = hallOf(line.showing);
     }
-    return { lines, added, warnings, requests };
+    return { lines, added, warnings, requests, keepsSingleBlocks };
   }
 
   /** @param {Awaited<ReturnType<typeof plan>>} planned */
@@ -74,7 +77,7 @@ export function scheduleCopy(shell, target, known) {
     if (typeof planned === "string")
       return result.replaceChildren(html("p", { class: "fault", role: "alert" }, planned));
     const apply = async () => {
-      const current = await plan();
+      const current = await plan(planned.keepsSingleBlocks);
       if (typeof current === "string" || fingerprint(current) !== fingerprint(planned)) {
         shell.tell(messages.previewOutdated, true);
         return show(current);
@@ -86,10 +89,20 @@ export function scheduleCopy(shell, target, known) {
     const warnings = warningElements(
       planned.warnings,
       planned.added,
-      ({ kind }, later) => kind === "after-sale-end" && target.extension(later, async () => show(await plan())),
+      ({ kind }, later) =>
+        kind === "after-sale-end" && target.extension(later, async () => show(await plan(planned.keepsSingleBlocks))),
     );
+    const summary = saleSummary(planned.lines.filter(isChange), {
+      singleBlocks: {
+        isOn: planned.keepsSingleBlocks,
+        async set(isOn) {
+          show(await plan(isOn));
+          document.getElementById("single-blocks")?.focus();
+        },
+      },
+    });
     result.replaceChildren(
-      schedulePreview(target, planned.lines, { warnings, confirm: messages.addShowings, apply, discard }),
+      schedulePreview(target, planned.lines, { summary, warnings, confirm: messages.addShowings, apply, discard }),
     );
   }
 

@@ -12,7 +12,9 @@ import { localizedTitle } from "../localization/localization.js";
 import { sendCheck } from "./programme-checks.js";
 import { acceptsWarnings, warningElements } from "./schedule-warnings.js";
 import { scheduleErrorList } from "./schedule-errors.js";
-import { isChange, schedulePreview } from "./schedule-preview.js";
+import { choiceCheckbox, saleSummary } from "./sale-summary.js";
+import { hallFinder } from "./stated-halls.js";
+import { isChange, isImported, schedulePreview } from "./schedule-preview.js";
 import { showingPlace } from "../../shared/showing-name.js";
 import { scheduleTemplateButton } from "./templates.js";
 import { messages as fileMessages } from "../plans/messages/plans.messages.js";
@@ -30,6 +32,7 @@ import { messages } from "./messages/schedule.messages.js";
  * @property {import("../plans/file-errors.js").FileError[]} faults
  * @property {import("./schedule-warnings.js").Warning[]} warnings
  * @property {import("./programme-checks.js").PlannedRequest[]} requests
+ * @property {import("./sale-summary.js").StandardChange[]} standardChanges
  * @property {ScheduleLine["showing"][]} showings The opening's showings, followed by the file's
  */
 
@@ -57,12 +60,12 @@ async function checkSchedule(shell, target, { bytes, answers }) {
   const linesOf = (change, showings) => showings.map((showing) => ({ change, showing }));
   const lines = [...check.showings, ...linesOf("removed", check.removed), ...linesOf("kept", check.not_in_file)];
   const current = new Map(programme.showings.map((showing) => [showing.showing, showing]));
-  const halls = new Map(programme.halls.map((hall) => [hall.plan, { ...hall, isDraft: target.isDraft }]));
+  const hallOf = hallFinder(target.priced(programme.halls));
   const [sold, bookings] = [programme.sold, programme.bookings].map((counts) => new Map(Object.entries(counts ?? {})));
   for (const line of lines) {
     const { showing: id, plan } = line.showing;
     line.showing.hall = hallNames.get(plan);
-    Object.assign(line, { before: current.get(id), hall: halls.get(plan) });
+    Object.assign(line, { before: current.get(id), hall: hallOf(line.showing) });
     if (sold.has(id)) line.sales = { bookings: bookings.get(id) ?? 0, seats: sold.get(id) };
   }
   for (const { cause, values } of check.faults) {
@@ -81,6 +84,10 @@ async function checkSchedule(shell, target, { bytes, answers }) {
     faults: check.faults,
     warnings: check.warnings,
     requests: check.requests,
+    standardChanges: (check.standard_changes ?? []).map((/** @type {{plan: string}} */ change) => ({
+      ...change,
+      name: hallNames.get(change.plan),
+    })),
     showings: [...programme.showings, ...lines.map(({ showing }) => showing)],
   };
 }
@@ -88,26 +95,20 @@ async function checkSchedule(shell, target, { bytes, answers }) {
 /** What must not change between the preview and the import. It omits the counts of bookings, because sales go on. A
  * showing's first booking still shows, as it changes what happens to that showing.
  * @param {ScheduleCheck} check */
-const fingerprint = ({ lines, newHalls, faults, warnings }) =>
+const fingerprint = ({ lines, newHalls, faults, warnings, standardChanges, requests }) =>
   JSON.stringify([
     newHalls,
     faults,
     warnings,
+    standardChanges,
+    requests.filter(({ purpose }) => purpose === "seats"),
     lines.map(({ change, showing, before, proposed }) => [change, showing, before, proposed]),
   ]);
 
-/** @param {ScheduleTarget} target @param {ScheduleLine[]} lines @param {boolean} isChecked
- * @param {(isChecked: boolean) => unknown} onChange */
-function removalCheckbox({ isDraft }, lines, isChecked, onChange) {
-  if (!isChecked && !lines.some(({ change, sales }) => change === "kept" && !sales)) return null;
-  const checkbox = html("input", {
-    type: "checkbox",
-    id: "remove-omitted",
-    name: "remove-omitted",
-    checked: isChecked,
-    onchange: ({ target }) => onChange(target.checked),
-  });
-  return html("label", { class: "tick" }, checkbox, " ", isDraft ? messages.removeOmitted : messages.cancelOmitted);
+/** @param {ScheduleTarget} target @param {ScheduleLine[]} lines @param {import("./sale-summary.js").Choice} choice */
+function removalCheckbox({ isDraft }, lines, choice) {
+  if (!choice.isOn && !lines.some(({ change, sales }) => change === "kept" && !sales)) return null;
+  return choiceCheckbox("remove-omitted", isDraft ? messages.removeOmitted : messages.cancelOmitted, choice);
 }
 
 /** @param {import("../shell/shell.js").Shell} shell @param {ScheduleTarget} target */
@@ -143,8 +144,11 @@ export function scheduleImport(shell, target) {
       preview({ ...upload, answers: all });
     /** @type {import("./booked-showings.js").Decide} */
     const decide = (id, decision) => answer(withDecision(latestUpload.answers ?? {}, id, decision));
-    const setRemoval = (/** @type {boolean} */ isOn) =>
-      answer({ ...latestUpload.answers, remove_omitted: isOn ? "true" : undefined });
+    /** @type {(option: string, value: string) => import("./sale-summary.js").Choice} */
+    const choice = (option, value) => ({
+      isOn: Boolean(answers[option]),
+      set: (isOn) => answer({ ...latestUpload.answers, [option]: isOn ? value : undefined }),
+    });
     /** @type {import("./schedule-warnings.js").Remedy} */
     const remedy = ({ kind, showings: ids }, showings) => {
       if (kind === "after-sale-end") return target.extension(showings, () => preview(latestUpload));
@@ -161,11 +165,17 @@ export function scheduleImport(shell, target) {
       bookedShowings(lines, answers, target.zone, decide),
       errors.length > 0 && html("div", { role: "alert" }, scheduleErrorList(upload, errors, answer)),
       isRefused && html("p", {}, messages.tryTemplate),
-      removalCheckbox(target, lines, Boolean(answers.remove_omitted), setRemoval),
+      removalCheckbox(target, lines, choice("remove_omitted", "true")),
       target.remedies?.(check, () => preview(latestUpload)),
       errors.length === 0 && [
         ...importWarnings(lines, target.zone),
         schedulePreview(target, lines, {
+          summary: saleSummary(lines.filter(isImported), {
+            changes: check.standardChanges,
+            oneOff: choice("one_off_prices", "true"),
+            singleBlocks: choice("single_blocks", "keep"),
+          }),
+          hasRequests: check.requests.length > 0,
           facts: [
             [messages.newHalls, shortList(newHalls.map(({ name, venue }) => showingPlace({ venue, hall: name })))],
             [messages.ignored, ignoredText(ignored)],

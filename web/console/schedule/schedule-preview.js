@@ -18,8 +18,9 @@ import { units } from "../localization/messages/units.messages.js";
  * @typedef {{plan: string, name: string, venue?: string}} NewHall
  *
  * @typedef {import("../prices/fares.js").Prices} Prices
- * @typedef {NewHall & {categories?: string[], prices?: Prices, bands?: Record<string, Prices>}} ProgrammeHall
- * @typedef {ProgrammeHall & {isDraft: boolean}} PricedHall
+ * @typedef {NewHall & {categories?: string[], prices?: Prices, bands?: Record<string, Prices>, remembered_bands?: string[], stated?: import("./stated-halls.js").StatedHall}} ProgrammeHall
+ * @typedef {ProgrammeHall & {isDraft: boolean, blocks: import("./stated-halls.js").Block[], origin?: string}} PricedHall
+ *   `origin` is the opening whose standard prices a draft's hall has.
  *
  * @typedef {object} Programme The `programme` of `POST /v1/schedule-checks`
  * @property {ProgrammeHall[]} halls
@@ -45,9 +46,10 @@ import { units } from "../localization/messages/units.messages.js";
  * @property {string} zone The time zone of showings that have none
  * @property {boolean} isDraft
  * @property {(showing: ScheduledShowing) => string} hallOf Identifies the room that a showing occupies
+ * @property {(halls: ProgrammeHall[]) => PricedHall[]} priced Adds what the preview shows of the described halls
  * @property {() => Promise<{programme: Programme, zone?: string}>} describe
  *   The `programme` for `POST /v1/schedule-checks`, and the time zone of the file's times unless each hall has its own
- * @property {(plan: {lines: ScheduleLine[], newHalls?: NewHall[], requests: import("./programme-checks.js").PlannedRequest[]}) => unknown} apply
+ * @property {(plan: {lines: ScheduleLine[], newHalls?: NewHall[], standardChanges?: import("./sale-summary.js").StandardChange[], requests: import("./programme-checks.js").PlannedRequest[]}) => unknown} apply
  * @property {(later: ScheduledShowing[], checkAgain: () => unknown) => import("../widgets/markup.js").Child} extension
  *   The button that extends the sale to include the `later` showings
  * @property {(check: import("./schedule-import.js").ScheduleCheck, checkAgain: () => unknown) => Content} [remedies]
@@ -75,6 +77,9 @@ const CHANGES = [
 
 /** @param {ScheduleLine} line */
 export const isChange = ({ change }) => ["new", "changed", "removed"].includes(change);
+
+/** @param {ScheduleLine} line */
+export const isImported = ({ change }) => ["new", "changed", "unchanged"].includes(change);
 
 /** @param {ScheduleLine["change"]} change @param {ScheduleTarget} target */
 const changeName = (change, { isDraft }) =>
@@ -165,6 +170,8 @@ function overview(showings, zone) {
  * @param {ScheduleTarget} target
  * @param {ScheduleLine[]} lines
  * @param {object} options
+ * @param {HTMLElement} options.summary
+ * @param {boolean} [options.hasRequests] True if there is something to save, even if no showing changes
  * @param {Content[][]} [options.facts]
  * @param {HTMLElement[]} options.warnings
  * @param {(showings: string) => string} options.confirm
@@ -176,7 +183,7 @@ function overview(showings, zone) {
 export function schedulePreview(
   target,
   lines,
-  { facts = [], warnings, confirm, apply, discard, reinstate, undecided = 0 },
+  { summary, hasRequests = false, facts = [], warnings, confirm, apply, discard, reinstate, undecided = 0 },
 ) {
   const byChange = groupBy(lines, ({ change }) => change);
   const present = CHANGES.filter((change) => byChange.has(change));
@@ -186,15 +193,17 @@ export function schedulePreview(
     .filter((line) => line.change !== "unchanged" || line.keeps_own_prices)
     .sort((a, b) => Number(!a.sales) - Number(!b.sales));
   const repriced = changes.filter(({ fields = [] }) => fields.includes("prices") || fields.includes("band"));
-  const action = confirm(units.showings(changes.length));
+  const canApply = changes.length > 0 || hasRequests;
+  const action = changes.length > 0 ? confirm(units.showings(changes.length)) : messages.saveHalls;
   const incoming = changes.filter(({ change }) => change !== "removed").map(({ showing }) => showing);
   return html(
     "div",
     { class: "step schedule-preview" },
+    summary,
     html(
       "p",
       { role: "status" },
-      html("b", {}, changes.length === 0 && `${messages.nothingToChange} `),
+      html("b", {}, !canApply && `${messages.nothingToChange} `),
       present
         .map((change) => `${changeName(change, target)}: ${number(byChange.get(change)?.length ?? 0)}`)
         .join(" · "),
@@ -207,13 +216,13 @@ export function schedulePreview(
     html(
       "p",
       { class: "acts" },
-      changes.length > 0 &&
+      canApply &&
         button(warnings.length > 0 ? messages.anyway(action) : action, apply, {
           class: warnings.length === 0 && "main",
           name: "apply-schedule",
           disabled: undecided > 0,
         }),
-      button(changes.length > 0 ? messages.cancel : messages.close, discard, { name: "discard-schedule" }),
+      button(canApply ? messages.cancel : messages.close, discard, { name: "discard-schedule" }),
     ),
   );
 }

@@ -8,15 +8,20 @@ import { messages } from "./messages/schedule.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
 /**
- * @typedef {{kind: string, message: string, showings: string[], opening?: string, band?: string, otherHasVenue?: boolean}} Warning
+ * @typedef {{is_from_repricing: boolean, standard: string, other: string}} PriceDoubt
+ * @typedef {{kind: string, message: string, showings: string[], opening?: string, band?: string, doubt?: PriceDoubt, seats?: string, otherHasVenue?: boolean}} Warning
  * @typedef {import("./schedule-preview.js").ScheduledShowing} ScheduledShowing
  * @typedef {(warning: Warning, showings: ScheduledShowing[]) => import("../widgets/markup.js").Child} Remedy
  */
 
 const MAX_NAMED_SHOWINGS = 3;
 
+/** @param {PriceDoubt} doubt */
+export const doubtText = ({ is_from_repricing: isFromRepricing, standard, other }) =>
+  isFromRepricing ? messages.repricedStandard(standard, other) : messages.unusedStandard(standard, other);
+
 /** @param {Warning} warning */
-function warningText({ kind, message, showings, opening = "", band = "" }) {
+function warningText({ kind, message, showings, opening = "", band = "", doubt, seats = "" }) {
   const count = units.showings(showings.length);
   switch (kind) {
     case "other-opening":
@@ -26,7 +31,11 @@ function warningText({ kind, message, showings, opening = "", band = "" }) {
     case "after-sale-end":
       return messages.afterSaleEnd(count);
     case "uncertain-prices":
-      return messages.uncertainPrices(count);
+      return doubt ? `${messages.uncertainPrices(count)} ${doubtText(doubt)}` : message;
+    case "new-standard":
+      return messages.mayBeOneOff(count);
+    case "single-block":
+      return messages.singleBlock(seats, count);
     case "outdated-band":
       return messages.outdatedBand(band, count);
     case "lower-prices":

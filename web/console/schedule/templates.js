@@ -31,7 +31,7 @@ export function scheduleTemplateButton(shell, target) {
 }
 
 /** @param {Shell} shell @param {() => ProgrammeHall[]} halls
- * @param {import("./schedule-preview.js").ScheduledShowing[]} [showings] They determine the halls' current prices */
+ * @param {import("./schedule-preview.js").ScheduledShowing[]} [showings] Their own prices become numbered bands */
 export function priceTemplateButton(shell, halls, showings = []) {
   const download = async () => {
     const { prices } = await templates(shell, { halls: halls(), showings });

@@ -23,8 +23,8 @@ import { units } from "../localization/messages/units.messages.js";
  * @property {Node[]} fields
  * @property {string} deed The submit button's label
  * @property {(impact: ChangeImpact) => (string | false)[]} follows Lists the consequences
- * @property {(impact: ChangeImpact) => Promise<object | null>} patch Builds the PATCH body; null if the user cancels
- * @property {() => [showing: string, patch: object][]} [others] Patches for other showings that the change also affects
+ * @property {(impact: ChangeImpact) => Promise<object | null>} [patch] Builds the PATCH body; null if the user cancels
+ * @property {(reason: string) => Promise<void>} [save] Replaces `patch` for a change that needs several requests
  */
 
 /** Uploads a plan under a new, generated name, since plans are immutable. Returns the name.
@@ -158,10 +158,11 @@ function planReplacement(shell) {
 /** @param {Shell} shell @param {ChangeImpact["showing"]} showing
  * @param {import("../prices/fares.js").PriceList} prices The prices of the showing's plan
  * @param {import("../prices/ticket-types.js").EditableTicketType[]} types The showing's ticket types, to edit
+ * @param {import("../prices/fares.js").Prices} standard The hall's standard prices
  * @returns {Record<string, ChangeKind>} */
-export const changeKinds = (shell, showing, prices, types) => ({
+export const changeKinds = (shell, showing, prices, types, standard) => ({
   correct: correctionChange(shell, showing),
-  prices: priceChange(shell, showing, prices, types),
+  prices: priceChange(shell, showing, prices, types, standard),
   postpone: postponementChange(shell, showing),
   ...(showing.cancelled ? { reopen: reopeningChange(shell) } : { cancel: cancellationChange(shell) }),
   plan: planReplacement(shell),

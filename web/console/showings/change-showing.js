@@ -2,7 +2,8 @@
 // The screen that changes a showing. It previews the consequences and the affected bookings first.
 
 import { changeKinds } from "./change-kinds.js";
-import { ApiError, errorMessage } from "../shell/api-client.js";
+import { ignoreApiError } from "../shell/api-client.js";
+import { hallFinder, statedHalls } from "../schedule/stated-halls.js";
 import { syncForm, titleValues } from "../widgets/edits.js";
 import { unsentInput } from "../widgets/unsent-input.js";
 import { withOverrides } from "../prices/fares.js";
@@ -22,7 +23,9 @@ export async function mount(section, shell) {
   const { showing: id, plan, cancelled, prices: initialPrices } = initial;
   const { hall, prices } = await shell.plan(plan);
   const types = unsent.state ?? editableTypes(withOverrides(prices, initialPrices).ticket_types);
-  const kinds = changeKinds(shell, initial, prices, types);
+  // Only a price change needs the halls, and it reads them again. Their failure must not prevent a cancellation.
+  const halls = (await statedHalls(shell.selected).catch(ignoreApiError)) ?? [];
+  const kinds = changeKinds(shell, initial, prices, types, hallFinder(halls)(initial)?.standard.prices ?? {});
   let [kind, hasSent] = [kinds.correct, false];
   const [title, fields, consequenceList, reason] = [
     html("h2"),
@@ -96,24 +99,19 @@ export async function mount(section, shell) {
   }
 
   async function send() {
-    const patch = await kind.patch(impactFrom(await shell.fresh("/sales", listedShowingsParam(shell))));
+    if (kind.save) {
+      hasSent = true;
+      return kind.save(reason.input.value);
+    }
+
+    const patch = await kind.patch?.(impactFrom(await shell.fresh("/sales", listedShowingsParam(shell))));
     if (!patch) return;
     if (Object.keys(patch).length === 0) return shell.tell(messages.nothingChanged, true);
-    const patches = [...(kind.others?.() ?? []), /** @type {const} */ ([id, patch])];
-    let count = 0;
+
     hasSent = true;
-    try {
-      for (const [showing, body] of patches) {
-        await shell.command("PATCH", `/showings/${showing}`, body, reason.input.value);
-        count += 1;
-      }
-      reason.input.value = "";
-      shell.tell(count > 1 ? messages.showingsUpdated(count) : messages.showingUpdated);
-    } catch (error) {
-      if (count === 0 || !(error instanceof ApiError)) throw error;
-      const partialMessage = messages.partlyUpdated(count, patches.length);
-      shell.tell(`${partialMessage} ${errorMessage(error)}`, true);
-    }
+    await shell.command("PATCH", `/showings/${id}`, patch, reason.input.value);
+    reason.input.value = "";
+    shell.tell(messages.showingUpdated);
     void shell.refresh();
   }
 

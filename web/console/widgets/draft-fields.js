@@ -36,6 +36,16 @@ export const selectInput = (name, choices, selected, onChange) =>
     choices.map(([value, text = value]) => html("option", { value, selected: value === selected }, text)),
   );
 
+/** A menu that is bound to `owner.zone`. @param {{zone?: string}} owner @param {() => unknown} onChange */
+export function zoneSelect(owner, onChange) {
+  const { zone: current = "UTC" } = owner;
+  const zones = [...new Set([current, "UTC", ...Intl.supportedValuesOf("timeZone")])].sort().map((zone) => [zone]);
+  return selectInput("zone", zones, current, (zone) => {
+    owner.zone = zone;
+    onChange();
+  });
+}
+
 /** The options of a currency menu. @param {string} current */
 export const currencies = (current) =>
   [...new Set(["", current, ...Intl.supportedValuesOf("currency")])].sort().map((code) => [code]);

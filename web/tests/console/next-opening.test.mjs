@@ -28,7 +28,7 @@ import {
 const { service, browser } = await startBrowserAndService();
 const PHONE_WIDTH = { width: 390 };
 
-/** Publishes an evening showing on each of the `days` of next June. Its price has risen from 14,000 to 15,000.
+/** Publishes an evening showing on each of the `days` of next June. It costs 14,000.
  * @param {string} venue @param {number[]} days @param {object} [more] */
 async function publishWeek(venue, days, more) {
   const showings = days.map((day) => ({
@@ -39,7 +39,6 @@ async function publishWeek(venue, days, more) {
     time_zone: "Asia/Seoul",
     plan: "hall",
     venue,
-    prices: { category_prices: { All: krw(15_000) } },
   }));
   const details = { hall: { category_prices: { All: krw(14_000) } } };
   const halls = { showings, details, closes_at: `${NEXT_YEAR}-07-01T00:00:00Z`, ...more };
@@ -56,6 +55,10 @@ function chooseSchedule(page, days, start = "19:00") {
 
 test("the next opening has the last one's halls, rules, prices and blocked seats, and asks before repeating a showing", async () => {
   const last = await publishWeek("Star", [10, 11]);
+  for (const day of [10, 11])
+    await service.operate("PATCH", `${last}/showings/day-${day}`, {
+      prices: { category_prices: { All: krw(15_000) } },
+    });
   await service.operate("PATCH", `${last}/showings/day-10/seats`, { block: ["G6"], reason: "a camera" });
   await service.operate("PATCH", `${last}/showings/day-11/seats`, { block: ["G8"], reason: "broken" });
   await service.operate("POST", `${last}/close`);
@@ -79,6 +82,7 @@ test("the next opening has the last one's halls, rules, prices and blocked seats
   await applySchedule(page);
   await goToStep(page, "publish");
   await waitForText(page, "[data-step=publish] h2", "Read the warnings first");
+  await waitForText(page, ".warnings", "the standard is now All 15000 KRW instead of All 14000 KRW");
   await page.click("[name=publish]");
   await waitForText(page, "dialog", "Sell this hall in two openings?");
   await confirmDialog(page);
@@ -113,8 +117,8 @@ test("a sale that ends soon can be extended, and copies and imports warn of anot
   await page.waitForSelector("[data-warning]", { state: "detached" });
   await applySchedule(page);
   const added = await pollOpening(service, opening, "/showings/hall-0613-1900");
-  assert.deepEqual(added.effective_prices.category_prices.All, krw(15_000));
-  assert.ok((await pollOpening(service, opening)).closes_at > added.starts_at);
+  assert.deepEqual(added.effective_prices.category_prices.All, krw(14_000));
+  assert.ok(Date.parse((await pollOpening(service, opening)).closes_at) > Date.parse(added.starts_at));
   await closeContexts(context);
 });
 
@@ -146,7 +150,7 @@ test("switching language keeps what was entered into a showing's forms", async (
   await page.fill("[name=type-amount]", "9000");
   await page.click("[data-language=ko]");
   await page.click("[name=change]");
-  const { prices } = await pollOpening(service, opening, "/showings/day-10", (showing) => showing.prices.ticket_types);
+  const { prices } = await pollOpening(service, opening, "/showings/day-10", (showing) => showing.prices?.ticket_types);
   assert.deepEqual([prices.category_prices.All, prices.ticket_types[1].category_prices.All], [krw(16_000), krw(9_000)]);
 
   await goToScreen(page, "rules");
@@ -155,5 +159,140 @@ test("switching language keeps what was entered into a showing's forms", async (
   await page.click("[data-language=en]");
   await page.waitForSelector("#showing");
   assert.equal(await page.inputValue("#showing [name=title]"), "Encore");
+  await closeContexts(context);
+});
+
+/** @param {Page} page @param {string} id */
+async function startNext(page, id) {
+  await goToScreen(page, "programme");
+  await page.click("[name=next-opening]");
+  await page.fill("#new-opening [name=id]", id);
+  await goToStep(page, "when");
+  await page.fill("[name=opens]", `${NEXT_YEAR}-06-01T10:00`);
+  await page.fill("[name=closes]", `${NEXT_YEAR}-06-30T10:00`);
+  await goToStep(page, "hall");
+}
+
+/** @param {Page} page */
+async function publish(page) {
+  await page.click("[name=publish]");
+  await page.click("dialog:has([name=link]) [value=no]");
+}
+
+/** @param {string} opening @param {number[]} days */
+async function blockG8(opening, days) {
+  for (const day of days)
+    await service.operate("PATCH", `${opening}/showings/day-${day}/seats`, { block: ["G8"], reason: "broken" });
+  await pollOpening(service, opening, "/halls", ({ halls }) => halls[0].blocks[0]?.scope === "lasting");
+}
+
+/** @param {string} opening */
+const standardOf = async (opening) =>
+  (await pollOpening(service, opening, "/halls")).halls[0].standard.prices.category_prices.All.amount;
+
+test("a rise from now on reaches only the ticked openings, and a draft from before it and a block is not published unseen", async () => {
+  const opening = await publishWeek("Nova", [10, 11]);
+  const ticked = await publishWeek("Nova", [12]);
+  const unticked = await publishWeek("Nova", [13]);
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { opening });
+  await startNext(page, "nova-2");
+  await chooseSchedule(page, [17, 18]);
+  await applySchedule(page);
+  await goToStep(page, "publish");
+  await waitForText(page, "[data-summary=prices]", new RegExp(`₩14,000.*from ${opening} · 2 showings`));
+
+  const colleague = await openConsole(await newContext(browser, DESKTOP), service, {
+    screen: "change",
+    opening,
+    showing: "day-10",
+  });
+  await colleague.check("[name=kind][value=prices]");
+  await colleague.fill("[name=amount]", "15000");
+  await colleague.check("[name=from-now-on]");
+  await colleague.click("[name=change]");
+  await waitForText(colleague, "dialog", /₩14,000 → ₩15,000.*2 showings/);
+  await colleague.click("dialog [value=yes]");
+  await colleague.check(`[name=other-opening][value="${ticked}"]`);
+  await assertAccessibleFullPage(colleague, "other-openings-offer", PHONE_WIDTH);
+  await confirmDialog(colleague);
+  await pollOpening(service, ticked, "/halls", ({ halls }) => halls[0].standard.source === "change");
+  assert.deepEqual(await Promise.all([opening, ticked, unticked].map(standardOf)), [15_000, 15_000, 14_000]);
+  await goToScreen(colleague, "rules");
+  await waitForText(colleague, "#acts", "set the standard prices: Nova");
+  await blockG8(opening, [10, 11]);
+
+  await page.click("[name=publish]");
+  await waitForText(page, ".warnings", /₩14,000 → ₩15,000.*\(broken\)/);
+  await assertAccessibleFullPage(page, "draft-outdated");
+  for (const text of ["15,000", "broken"])
+    await page.click(`[data-warning=origin]:has-text("${text}") [name=adopt-change]`);
+  await publish(page);
+  const { details } = await pollOpening(service, "nova-2", "/plans/hall");
+  assert.deepEqual([details.category_prices.All, details.blocked], [krw(15_000), { G8: "broken" }]);
+  await closeContexts(context, colleague.context());
+});
+
+test("an imported showing gets a lasting block, and a table that is limited to it leaves the standard alone", async () => {
+  const opening = await publishWeek("Vega", [10, 11]);
+  await blockG8(opening, [10, 11]);
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { screen: "programme", opening });
+  await chooseSchedule(page, [12]);
+  await page.click(".band-prices summary");
+  await page.setInputFiles(
+    "[name=band-prices]",
+    csvFile("opera.csv", [
+      ["Category", "Price"],
+      ["All", "40000"],
+    ]),
+  );
+  await waitForText(page, ".sale-summary", /₩40,000.*From the price table.*₩14,000 → ₩40,000.*\(broken\)/);
+  await assertAccessibleFullPage(page, "import-summary", PHONE_WIDTH);
+  await page.check("[name=one-off-prices]");
+  await page.waitForSelector("[data-summary=standard]", { state: "detached" });
+  await applySchedule(page);
+
+  const seat = await pollOpening(
+    service,
+    opening,
+    "/showings/hall-0612-1900/seats/G8",
+    ({ reason }) => reason === "broken",
+  );
+  assert.deepEqual(seat.place.price, krw(40_000));
+  await chooseSchedule(page, [13]);
+  await waitForText(page, "[data-summary=prices]", /₩14,000.*from the hall’s plan/);
+  await closeContexts(context);
+});
+
+test("a hall keeps its venue and time zone through a week without showings", async () => {
+  const showings = [
+    ["east", "America/New_York"],
+    ["west", "America/Vancouver"],
+  ].map(([venue, time_zone], index) => ({
+    showing: venue,
+    title: "Paper Moons",
+    starts_at: `${NEXT_YEAR}-06-1${index}T23:00:00Z`,
+    plan: "hall",
+    venue,
+    time_zone,
+  }));
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { opening: await publishWeek("", [], { showings }) });
+  for (const venue of ["east", "west"]) {
+    await startNext(page, `only-${venue}`);
+    const rows = [
+      ["Film", "Venue", "Hall", "Date", "Start"],
+      ["Dune", venue, "Hall", `${NEXT_YEAR}-06-20`, "19:00"],
+    ];
+    await page.setInputFiles("[name=schedule]", csvFile("week.csv", rows));
+    await applySchedule(page);
+    await goToStep(page, "publish");
+    await publish(page);
+  }
+
+  const [showing] = (await pollOpening(service, "only-west", "/showings")).showings;
+  assert.equal(showing.time_zone, "America/Vancouver");
+  assert.equal(Date.parse(showing.starts_at), Date.parse(`${NEXT_YEAR}-06-20T19:00:00-07:00`));
   await closeContexts(context);
 });

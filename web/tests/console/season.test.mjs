@@ -117,7 +117,9 @@ async function raisePrice(page, hall) {
   await page.check("[value=prices]");
   await page.fill("[name=amount]", "15000");
   const form = await page.$("#changed");
+  await page.check("[name=from-now-on]");
   await page.click("[name=change]");
+  await confirmDialog(page);
   await form.waitForElementState("hidden");
 }
 

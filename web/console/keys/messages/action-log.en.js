@@ -57,4 +57,5 @@ export const en = {
     RefundPaid: "marked a refund as paid",
     BookingPaid: "recorded a payment at the venue",
   },
+  standardPricesSet: "set the standard prices",
 };

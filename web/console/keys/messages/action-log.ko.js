@@ -53,4 +53,5 @@ export const ko = {
     RefundPaid: "환불 완료 표시",
     BookingPaid: "현장 결제 기록",
   },
+  standardPricesSet: "일반 가격 지정",
 };

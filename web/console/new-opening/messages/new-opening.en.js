@@ -154,12 +154,11 @@ export const en = {
   timelineDraw: "The order is drawn, and the sale begins.",
   timelineSaleEnds: "The sale ends.",
   /** @param {string} halls */
-  warnUncertainPrices: (halls) =>
-    `Check the prices of ${halls}. The earlier opening does not show for certain which are the standard ones.`,
+  warnUncertainPrices: (halls) => `Check the prices of ${halls}.`,
   confirmPrices: "These prices are correct",
   nextOpening: "Start the next opening",
   /** @param {string} title @param {string} id */
-  nextOpeningHint: (title, id) => `Makes a draft with the halls, rules and current prices of “${title}” (${id}).`,
+  nextOpeningHint: (title, id) => `Makes a draft with the halls, rules and standard prices of “${title}” (${id}).`,
   blockedSeatsTitle: "Which seats stay blocked?",
   blockedSeatsHint: "Ticked seats are blocked in every showing of the next opening. The others go on sale.",
   warningsTitle: "Check before you publish",
@@ -206,4 +205,24 @@ export const en = {
   /** @param {string} path @param {string} cause */
   partlyPublished: (path, cause) =>
     `The opening is only partly published. It stopped at ${path}: ${cause} Publish it again to add the rest.`,
+
+  blockScopes: {
+    lasting: "in several showings",
+    layout: "in the seating plan",
+    "last-showing": "only in the last showing",
+    "one-showing": "only in one showing",
+    released: "released since",
+  },
+  /** @param {string} hall @param {string} opening @param {string} prices */
+  originRepriced: (hall, opening, prices) => `${hall} has new standard prices in ${opening}: ${prices}.`,
+  /** @param {string} hall @param {string} opening @param {string} seats */
+  originBlocked: (hall, opening, seats) => `${hall} has newly blocked seats in ${opening}: ${seats}.`,
+  /** @param {string} hall @param {string} opening @param {string} seats */
+  originReleased: (hall, opening, seats) => `${hall} has seats on sale again in ${opening}: ${seats}.`,
+  /** @param {string} halls @param {string} opening */
+  originUnchecked: (halls, opening) =>
+    `The prices and blocked seats of ${halls} could not be compared with ${opening}.`,
+  adoptChange: "Apply to this draft",
+  ignoreChange: "Leave the draft as it is",
+  decideChanges: "Not published yet. First go through the warnings about the earlier opening.",
 };

@@ -130,11 +130,10 @@ export const ko = {
   timelineLobbyCloses: "대기실을 마감합니다.",
   timelineDraw: "순서를 추첨하고 판매를 시작합니다.",
   timelineSaleEnds: "판매가 끝납니다.",
-  warnUncertainPrices: (halls) =>
-    `${halls}의 가격을 확인하세요. 이전 티켓 오픈만으로는 어느 것이 일반 가격인지 확실하지 않습니다.`,
+  warnUncertainPrices: (halls) => `${halls}의 가격을 확인하세요.`,
   confirmPrices: "이 가격이 맞습니다",
   nextOpening: "다음 티켓 오픈 만들기",
-  nextOpeningHint: (title, id) => `“${title}”(${id})의 상영관, 규칙, 현재 가격으로 초안을 만듭니다.`,
+  nextOpeningHint: (title, id) => `“${title}”(${id})의 상영관, 규칙, 일반 가격으로 초안을 만듭니다.`,
   blockedSeatsTitle: "어느 좌석을 계속 판매하지 않을까요?",
   blockedSeatsHint: "선택한 좌석은 다음 티켓 오픈의 모든 회차에서 판매하지 않습니다. 나머지는 판매합니다.",
   warningsTitle: "공개 전에 확인하세요",
@@ -174,4 +173,20 @@ export const ko = {
   publishingProgress: (sent, total) => `상영관과 회차 추가 중: ${total}개 중 ${sent}개. 페이지를 닫지 마세요.`,
   partlyPublished: (path, cause) =>
     `일부만 공개되었습니다. ${path}에서 중단됨: ${cause} 다시 공개하면 나머지를 추가합니다.`,
+
+  blockScopes: {
+    lasting: "여러 회차",
+    layout: "좌석 배치도",
+    "last-showing": "마지막 회차만",
+    "one-showing": "한 회차만",
+    released: "판매 재개됨",
+  },
+  originRepriced: (hall, opening, prices) => `${opening}에서 ${hall}의 일반 가격이 바뀌었습니다: ${prices}.`,
+  originBlocked: (hall, opening, seats) => `${opening}에서 ${hall}의 좌석 판매를 새로 중지했습니다: ${seats}.`,
+  originReleased: (hall, opening, seats) => `${opening}에서 ${hall}의 좌석 판매를 재개했습니다: ${seats}.`,
+  originUnchecked: (halls, opening) =>
+    `${halls}의 가격과 판매 중지 좌석을 이전 티켓 오픈(${opening})과 비교하지 못했습니다.`,
+  adoptChange: "이 초안에 반영",
+  ignoreChange: "초안 그대로 두기",
+  decideChanges: "아직 공개하지 않았습니다. 이전 티켓 오픈에 관한 경고를 먼저 확인하세요.",
 };

@@ -23,4 +23,13 @@ export const en = {
   /** @param {string} band */
   bandPriceMissing: (band) => `A price for the band ${band} is missing or unclear`,
   adult: "Adult",
+
+  otherOpeningsTitle: "Change other openings too?",
+  otherOpeningsHint:
+    "Ticked halls get the new standard prices, also in their upcoming showings without prices of their own.",
+  leaveOtherOpenings: "Leave them as they are",
+  changeOtherOpenings: "Change the ticked halls",
+  /** @param {string} opening */
+  otherOpeningChanged: (opening) => `The prices in ${opening} were changed too.`,
+  otherOpeningsUnread: "The other openings could not be read, and keep their prices",
 };

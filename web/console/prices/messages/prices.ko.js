@@ -20,4 +20,11 @@ export const ko = {
   price: "가격",
   bandPriceMissing: (band) => `${band} 요금대에 빠졌거나 불분명한 가격이 있습니다`,
   adult: "성인",
+
+  otherOpeningsTitle: "다른 티켓 오픈도 바꿀까요?",
+  otherOpeningsHint: "선택한 상영관의 일반 가격을 바꾸고, 별도 가격이 없는 남은 회차에도 적용합니다.",
+  leaveOtherOpenings: "그대로 두기",
+  changeOtherOpenings: "선택한 상영관 변경",
+  otherOpeningChanged: (opening) => `${opening}의 가격도 바꿨습니다.`,
+  otherOpeningsUnread: "다른 티켓 오픈을 읽지 못해 가격을 그대로 두었습니다",
 };

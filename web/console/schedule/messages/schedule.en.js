@@ -107,14 +107,11 @@ export const en = {
   skipOverlapping: "Leave these showings out",
   /** @param {string} showings */
   afterSaleEnd: (showings) => `The sale ends before ${showings}. Once it has ended, it cannot be extended.`,
-  /** @param {string} showings */
-  uncertainPrices: (showings) =>
-    `Check the prices of ${showings}. The hall’s standard prices are not certain, so the likeliest apply.`,
   /** @param {string} band @param {string} showings */
   outdatedBand: (band, showings) =>
     `Prices have changed since this browser saved the band “${band}”. Check it under “Prices” for ${showings}.`,
   /** @param {string} showings */
-  lowerPrices: (showings) => `Prices would fall below the hall’s current ones in ${showings}.`,
+  lowerPrices: (showings) => `Prices would fall below the hall’s standard ones in ${showings}.`,
   /** @param {string} showings */
   omittedDay: (showings) =>
     `The file has no row for the hall and day of ${showings}, which will be kept. Cancel or remove any that do not take place.`,
@@ -146,4 +143,53 @@ export const en = {
     `Only ${sent} of ${total} changes were saved. Repeat the import or copy to save the rest. ${cause}`,
   /** @param {string} showings */
   saved: (showings) => `Saved ${showings}.`,
+
+  priceSources: {
+    plan: "Standard, from the hall’s plan",
+    change: "Standard, as last changed",
+    repricing: "Standard, from repricing all showings",
+    table: "From the price table",
+    draft: "Standard, set in this draft",
+    former: "An earlier standard, kept",
+    own: "The showing’s own prices, kept",
+  },
+  /** @param {string} band */
+  namedBand: (band) => `Band “${band}”`,
+  /** @param {string} band */
+  rememberedBand: (band) => `Band “${band}”, saved in this browser`,
+  /** @param {string} opening */
+  standardOf: (opening) => `Standard, from ${opening}`,
+  sellsAt: "What fans will pay",
+  /** @param {string} showings */
+  mayBeOneOff: (showings) =>
+    `The price table becomes the hall’s standard. If it is meant only for ${showings}, tick the box above.`,
+  noPrices: "No prices",
+  newStandard: "Standard prices from now on",
+  newStandardNote:
+    "Later showings and the next opening get them too. Halls and showings that the file does not list stay as they are.",
+  oneOffPrices: "Use the price table only for this file’s showings",
+  /** @param {string} showings */
+  uncertainPrices: (showings) => `Check the prices of ${showings}.`,
+  /** @param {string} standard @param {string} before */
+  repricedStandard: (standard, before) =>
+    `All upcoming showings were repriced, so the standard is now ${standard} instead of ${before}.`,
+  /** @param {string} standard @param {string} usual */
+  unusedStandard: (standard, usual) =>
+    `The standard is ${standard}, but no showing of the hall’s last week has it. Most have ${usual}.`,
+  /** @param {string} cause */
+  notRecorded: (cause) =>
+    `A hall’s standard prices were not saved, so state them again before you add showings. ${cause}`,
+  saveHalls: "Save prices and blocked seats",
+  hallsSaved: "Saved.",
+
+  blockedSeats: "Blocked seats",
+  blockedInNew: "Blocked in new showings",
+  blockedInOne: "Blocked in one showing, on sale in new ones",
+  blockReleased: "Released by staff, on sale in new showings",
+  keepSingleBlocks: "Block the seats of single showings in the new ones too",
+  /** @param {string} seats @param {string} showings */
+  singleBlock: (seats, showings) =>
+    `Seats that are blocked in the hall’s last showing (${seats}) will be on sale in ${showings}.`,
+  /** @param {string} seats @param {string} showing */
+  notBlocked: (seats, showing) => `Not blocked in ${showing}, because held or booked: ${seats}.`,
 };

@@ -94,11 +94,9 @@ export const ko = {
   otherOpeningsUnchecked: "다른 티켓 오픈을 확인하지 못했습니다. 같은 좌석을 판매하고 있을 수 있습니다.",
   skipOverlapping: "이 회차 제외",
   afterSaleEnd: (showings) => `${showings}보다 판매가 먼저 끝납니다. 끝난 판매는 연장할 수 없습니다.`,
-  uncertainPrices: (showings) =>
-    `${showings}의 가격을 확인하세요. 상영관의 일반 가격이 확실하지 않아 가장 유력한 가격을 적용합니다.`,
   outdatedBand: (band, showings) =>
     `이 브라우저에 ${band} 요금대를 저장한 뒤 가격이 바뀌었습니다. ${showings}에 적용하기 전에 “가격”에서 확인하세요.`,
-  lowerPrices: (showings) => `${showings}의 가격이 상영관의 현재 가격보다 낮습니다.`,
+  lowerPrices: (showings) => `${showings}의 가격이 상영관의 일반 가격보다 낮습니다.`,
   omittedDay: (showings) =>
     `파일에 해당 상영관과 날짜의 줄이 없어 ${showings}를 그대로 둡니다. 상영하지 않는 회차는 직접 취소하거나 삭제하세요.`,
   warningsTitle: "의도한 내용이 맞나요?",
@@ -122,4 +120,40 @@ export const ko = {
   partlySaved: (sent, total, cause) =>
     `${total}개 중 ${sent}개만 저장했습니다. 가져오기나 복사를 다시 하면 나머지를 저장합니다. ${cause}`,
   saved: (showings) => `${showings} 저장을 마쳤습니다.`,
+
+  priceSources: {
+    plan: "배치도의 일반 가격",
+    change: "마지막으로 바꾼 일반 가격",
+    repricing: "모든 회차의 가격 변경에 따른 일반 가격",
+    table: "가격표의 가격",
+    draft: "이 초안에서 정한 일반 가격",
+    former: "이전 일반 가격 유지",
+    own: "회차의 별도 가격 유지",
+  },
+  namedBand: (band) => `${band} 요금대`,
+  rememberedBand: (band) => `이 브라우저에 저장된 ${band} 요금대`,
+  standardOf: (opening) => `${opening}의 일반 가격`,
+  sellsAt: "판매 가격",
+  mayBeOneOff: (showings) => `가격표가 상영관의 일반 가격이 됩니다. ${showings}에만 적용하려면 위에서 선택하세요.`,
+  noPrices: "가격 없음",
+  newStandard: "앞으로의 일반 가격",
+  newStandardNote: "나중에 추가하는 회차와 다음 티켓 오픈에도 적용합니다. 파일에 없는 상영관과 회차는 그대로 둡니다.",
+  oneOffPrices: "가격표를 이 파일의 회차에만 적용",
+  uncertainPrices: (showings) => `${showings}의 가격을 확인하세요.`,
+  repricedStandard: (standard, before) =>
+    `남은 회차의 가격이 모두 바뀌어 일반 가격도 바뀌었습니다: ${before} → ${standard}.`,
+  unusedStandard: (standard, usual) =>
+    `상영관의 마지막 한 주에 일반 가격(${standard})인 회차가 없습니다. 대부분의 회차: ${usual}.`,
+  notRecorded: (cause) => `상영관의 일반 가격을 저장하지 못했습니다. 회차를 추가하기 전에 다시 정하세요. ${cause}`,
+  saveHalls: "가격과 판매 중지 좌석 저장",
+  hallsSaved: "저장했습니다.",
+
+  blockedSeats: "판매 중지 좌석",
+  blockedInNew: "새 회차에서 판매 중지",
+  blockedInOne: "한 회차에서만 판매 중지, 새 회차에서는 판매",
+  blockReleased: "직원이 판매 재개, 새 회차에서 판매",
+  keepSingleBlocks: "한 회차에서만 중지한 좌석도 새 회차에서 판매 중지",
+  singleBlock: (seats, showings) =>
+    `상영관의 마지막 회차에서 판매를 중지한 좌석(${seats})을 ${showings}에서는 판매합니다.`,
+  notBlocked: (seats, showing) => `${showing}에서 이미 선점 또는 예매되어 판매를 중지하지 못한 좌석: ${seats}.`,
 };

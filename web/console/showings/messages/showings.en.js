@@ -62,11 +62,11 @@ export const en = {
   chooseCurrency: "Choose the currency.",
   /** @param {string} showings */
   applyToHall: (showings) => `Apply to all ${showings} in this hall`,
-  restorePlanPrices: "Restore the seating plan's prices",
+  restoreStandard: "Restore the hall’s standard prices",
   savePrices: "Save prices",
   /** @param {string} showings */
   pricesEffect: (showings) => `New holds in ${showings} get these prices immediately.`,
-  standardPrices: "Standard prices",
+  newPrices: "New prices",
   none: "none",
   /** @param {number} count */
   otherPricesReplaced: (count) =>
@@ -85,8 +85,6 @@ export const en = {
   /** @param {number} count */
   showingsUpdated: (count) => `${count} showings updated.`,
   showingUpdated: "Showing updated.",
-  /** @param {number} count @param {number} total */
-  partlyUpdated: (count, total) => `Only ${count} of ${total} showings were updated.`,
   effectsTitle: "What will happen",
   backToHall: "Back to the hall",
 
@@ -105,4 +103,12 @@ export const en = {
   noMatches: "No matching showings",
   searchPlaceholder: "Film, venue, hall, day or time",
   searchLabel: "Find a showing",
+
+  fromNowOn: "From now on: make these the hall’s standard prices",
+  fromNowOnEffect: "These prices apply to this showing, and to the hall’s upcoming ones without prices of their own:",
+  standardChanges: "Showings that are added later, and the next opening, get these prices too.",
+  standardKept: "The hall’s standard prices, which new showings get, stay as they are.",
+  standardTitle: "Change the standard prices?",
+  /** @param {string} showings */
+  standardReprices: (showings) => `This changes the prices of ${showings}.`,
 };

@@ -53,10 +53,10 @@ export const ko = {
   currency: "통화",
   chooseCurrency: "통화를 고르세요.",
   applyToHall: (showings) => `이 상영관의 ${showings} 모두에 적용`,
-  restorePlanPrices: "좌석 배치도의 가격으로 되돌리기",
+  restoreStandard: "상영관의 일반 가격으로 되돌리기",
   savePrices: "가격 저장",
   pricesEffect: (showings) => `${showings}의 새 선점부터 바로 적용됩니다.`,
-  standardPrices: "기본 가격",
+  newPrices: "새 가격",
   none: "없음",
   otherPricesReplaced: (count) => `가격이 다른 ${count}개 회차는 수정하지 않은 항목까지 이 가격으로 바뀝니다.`,
   seatPricesKept: (count) => `가격을 따로 정한 ${count}석은 그대로입니다.`,
@@ -71,7 +71,6 @@ export const ko = {
   nothingChanged: "변경된 내용이 없습니다.",
   showingsUpdated: (count) => `${count}개 회차를 변경했습니다.`,
   showingUpdated: "회차를 변경했습니다.",
-  partlyUpdated: (count, total) => `${total}개 회차 중 ${count}개만 변경되었습니다.`,
   effectsTitle: "변경 결과",
   backToHall: "상영관으로",
 
@@ -87,4 +86,11 @@ export const ko = {
   noMatches: "일치하는 회차가 없습니다",
   searchPlaceholder: "영화, 장소, 상영관, 날짜, 시간",
   searchLabel: "회차 찾기",
+
+  fromNowOn: "앞으로 계속: 이 상영관의 일반 가격으로 정하기",
+  fromNowOnEffect: "이 회차와, 별도 가격이 없는 이 상영관의 남은 회차에 적용합니다:",
+  standardChanges: "나중에 추가하는 회차와 다음 티켓 오픈에도 이 가격을 적용합니다.",
+  standardKept: "새 회차에 적용되는 상영관의 일반 가격은 바뀌지 않습니다.",
+  standardTitle: "일반 가격을 바꿀까요?",
+  standardReprices: (showings) => `${showings}의 가격이 바뀝니다.`,
 };

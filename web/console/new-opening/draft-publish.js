@@ -1,0 +1,174 @@
+// @ts-check
+// The new-opening wizard's last step: it shows what will be on sale, checks the draft again, and publishes it.
+
+import { parsePrice } from "../prices/amounts.js";
+import { DRAFT_KEY_PREFIX, requestBody, draftId, seatsOf, warnings } from "./draft.js";
+import { doubts } from "./draft-checks.js";
+import { findOriginChanges, originChangeElements } from "./origin-changes.js";
+import { darkHallRecords, draftSummary, scheduledShowings } from "./draft-schedule.js";
+import { checkOverlaps } from "../schedule/programme-checks.js";
+import { acceptsWarnings, warningElements } from "../schedule/schedule-warnings.js";
+import { acceptsDuplicates, duplicateWarnings } from "../showings/external-ids.js";
+import { deleteStored } from "../shell/storage.js";
+import { groupBy } from "../widgets/group-by.js";
+import { bandPrices } from "./hall-prices.js";
+import { findBand, sheetOf } from "../prices/price-sheets.js";
+import { rememberBands } from "../prices/remembered-bands.js";
+import { hasShop, showFansLink } from "../shell/links.js";
+import { button, html, redraw, timelineList } from "../widgets/markup.js";
+import { phaseText } from "../rules/phases.js";
+import { PartialPublishError, publishOpening } from "./publishing.js";
+import { confirmDialog } from "../widgets/dialogs.js";
+import { formatDateTime, showingName, formatTotals } from "../localization/localization.js";
+import { messages } from "./messages/new-opening.messages.js";
+import { units } from "../localization/messages/units.messages.js";
+
+/** @typedef {import("../shell/shell.js").Shell} Shell */
+/** @typedef {import("./draft.js").Draft} Draft */
+/** @typedef {import("./draft.js").StepContext} StepContext */
+
+const MAX_TIMELINE_SHOWINGS = 10;
+
+/** @param {Shell} shell @param {string} opening @param {import("./publishing.js").OpeningBody} body @param {Draft} [draft] */
+export async function scheduleOpening(shell, opening, body, draft) {
+  const response = await publishOpening(shell, opening, body).catch((error) => {
+    if (!(error instanceof PartialPublishError)) throw error;
+    shell.tell(error.message, true);
+  });
+  if (!response) return;
+  if (draft) await Promise.all([deleteStored(DRAFT_KEY_PREFIX + draft.key), rememberBands(opening, bandPrices(draft))]);
+  shell.saw(opening, response.as_of);
+  await shell.go("tonight", { opening });
+  void showFansLink(opening);
+}
+
+/** Summarises the number of seats in all showings, and their total price. @param {Draft} draft */
+export function inventorySummary({ halls, showings, isRoomOnly }) {
+  if (isRoomOnly) return messages.waitingRoomSummary;
+  const showingsByHall = groupBy(showings, ({ hall }) => hall);
+  let seatCount = 0;
+  // Sums prices per hall and band, not per showing, because a cinema chain's showings have millions of seats in total.
+  const totals = halls.flatMap((hall) =>
+    [...groupBy(showingsByHall.get(hall.id) ?? [], ({ band }) => band ?? "")].flatMap(([band, { length: count }]) => {
+      const priced = seatsOf(hall, band ? findBand(sheetOf(hall), band) : undefined);
+      const seats = priced.filter(({ id }) => !hall.plan?.details?.blocked?.[id]);
+      seatCount += seats.length * count;
+      return [...groupBy(seats, ({ amount }) => amount)].map(([amount, { length }]) => {
+        const price = parsePrice(amount, sheetOf(hall).currency);
+        return price && { ...price, amount: price.amount * length * count };
+      });
+    }),
+  );
+  const sum = formatTotals(totals);
+  return `${units.seats(seatCount)}, ${sum ? messages.potentialSummary(sum) : messages.withoutPrices}`;
+}
+
+/** The timeline's `[time, text, zone]` entries for the showings. If there are many, one summarises the later ones.
+ * @param {ReturnType<typeof requestBody>} body */
+function showingEvents({ showings, plans }) {
+  const byStart = [...showings].sort((a, b) => a.starts_at.localeCompare(b.starts_at));
+  const later = byStart.length > MAX_TIMELINE_SHOWINGS ? byStart.splice(MAX_TIMELINE_SHOWINGS / 2) : [];
+  return [
+    ...byStart.map((showing) => [
+      showing.starts_at,
+      showingName({ ...showing, hall: plans[showing.plan]?.name }),
+      showing.time_zone,
+    ]),
+    ...later
+      .slice(-1)
+      .map(({ starts_at: at, time_zone: zone }) => [
+        at,
+        messages.timelineMoreShowings(units.showings(later.length)),
+        zone,
+      ]),
+  ];
+}
+
+/** Checks the earlier openings again, and shows what staff have yet to see or decide. @param {StepContext} context */
+async function isUpToDate(context) {
+  const changes = await findOriginChanges(context.shell, context.draft);
+  if (changes.every(({ adopt, text }) => !adopt && context.originChanges.some((seen) => seen.text === text)))
+    return true;
+
+  context.originChanges = changes;
+  context.again();
+  context.shell.tell(messages.decideChanges, true);
+  return false;
+}
+
+/** @param {StepContext} context */
+export function publishStep(context) {
+  const { draft, shell, hasIssuer, overlaps, originChanges } = context;
+  const body = requestBody(draft);
+  const showings = scheduledShowings(draft);
+  const opensAtOnce = Date.parse(body.opens_at) <= shell.now();
+  const upcomingEvents = [
+    ...(body.beacon ? [[body.opens_at, messages.timelineLobbyCloses]] : []),
+    ...(opensAtOnce ? [] : [[body.beacon?.round_at ?? body.opens_at, messages.timelineDraw]]),
+    [body.closes_at, messages.timelineSaleEnds],
+    ...body.policy.phases.map((phase) => [phase.starts_at, phaseText(phase)]),
+    ...showingEvents(body),
+  ].sort(([a], [b]) => a.localeCompare(b));
+  const draftDoubts = doubts(draft, hasIssuer);
+  const isReady = draftDoubts.length + overlaps.length + originChanges.length === 0;
+  const draftWarnings = [...draftDoubts, ...warnings(draft, hasShop())];
+  const warningsArea = html("div", { class: "warnings", "aria-live": "polite" });
+  const showWarnings = (/** @type {string[]} */ texts) => {
+    warningsArea.hidden = texts.length + overlaps.length + originChanges.length === 0;
+    redraw(
+      warningsArea,
+      html("h3", { class: "alarm" }, messages.warningsTitle),
+      html(
+        "ul",
+        {},
+        [...originChangeElements(context), ...warningElements(overlaps, showings), ...texts].map((text) =>
+          html("li", {}, text),
+        ),
+      ),
+    );
+  };
+  showWarnings(draftWarnings);
+  void duplicateWarnings(shell.desk, draftId(draft), body.showings).then((duplicates) =>
+    showWarnings([...draftWarnings, ...duplicates]),
+  );
+  async function publish() {
+    const isConfirmed =
+      draft.isRoomOnly ||
+      draft.policy.payment !== "merchant" ||
+      hasShop() ||
+      (await confirmDialog({
+        title: messages.unpayableTitle,
+        lines: draftWarnings,
+        danger: true,
+        no: messages.cancel,
+        yes: messages.publishAnyway,
+      }));
+    if (
+      isConfirmed &&
+      (await acceptsDuplicates(shell.desk, draftId(draft), body.showings)) &&
+      (await acceptsWarnings(await checkOverlaps(shell, draftId(draft), showings), showings, overlaps)) &&
+      (await isUpToDate(context))
+    ) {
+      for (const [name, { seating }] of Object.entries(await darkHallRecords(shell, draft))) body.plans[name] = seating;
+      await scheduleOpening(shell, draftId(draft), body, draft);
+    }
+  }
+  return [
+    html("h2", {}, isReady ? messages.readyPrefix : messages.doubtfulPrefix, inventorySummary(draft)),
+    draftSummary(draft),
+    warningsArea,
+    timelineList([
+      [messages.timelineNow, opensAtOnce ? messages.timelineOpensAtOnce : messages.timelineListed],
+      ...upcomingEvents.map(([at, text, zone = draft.zone]) => [formatDateTime(at, zone), text]),
+    ]),
+    html("p", {}, messages.editableLater(draftId(draft)), draft.hasBeacon && messages.beaconFixesTime),
+    html(
+      "p",
+      { class: "acts" },
+      button(overlaps.length > 0 ? messages.publishAnyway : messages.publishOpening, publish, {
+        class: "main",
+        name: "publish",
+      }),
+    ),
+  ];
+}

@@ -1,0 +1,160 @@
+// @ts-check
+// Finds the prices and blocked seats that staff have changed in an earlier opening since a draft copied its halls.
+
+import { ignoreApiError } from "../shell/api-client.js";
+import { detailsOf, editablePrices } from "./draft.js";
+import { hallName, placeOf } from "./draft-names.js";
+import { blockedSeats } from "./earlier-halls.js";
+import { isSameName } from "../hall/same-hall.js";
+import { bandPrices } from "./hall-prices.js";
+import { setBand, sheetOf } from "../prices/price-sheets.js";
+import { changedAmounts, hasSameAmounts } from "../prices/price-texts.js";
+import { blockText, hallFinder, isInOneShowing, layoutBlocks, statedHalls } from "../schedule/stated-halls.js";
+import { groupBy } from "../widgets/group-by.js";
+import { shortList } from "../widgets/long-lists.js";
+import { button, html } from "../widgets/markup.js";
+import { Fares } from "../../seats/fares.js";
+import { messages } from "./messages/new-opening.messages.js";
+
+/**
+ * @import { DraftHall } from "./draft.js"
+ * @import { Block, StatedHall } from "../schedule/stated-halls.js"
+ */
+/**
+ * @typedef {NonNullable<DraftHall["origin"]>} Origin
+ * @typedef {object} OriginChange
+ * @property {string} text
+ * @property {() => void} [adopt] Applies the change to the draft. Missing if the opening could not be read
+ * @property {() => void} [markSeen]
+ */
+
+/** A draft from before 0.7.0 has only the hall's `source`, and the plan as it was copied.
+ * @param {DraftHall} hall @returns {Origin | undefined} */
+function originFromSource(hall) {
+  const [opening, plan] = hall.source.split("/");
+  // A hall that only shares another's layout has the same source, but an `origin` that is undefined.
+  if (!plan || !hall.plan || "origin" in hall) return undefined;
+
+  /** @type {StatedHall["standard"]} */
+  const standard = { prices: hall.plan.details, source: "plan", former: [] };
+  return {
+    opening,
+    hall: { plan, name: hallName(hall), venue: hall.venue, standard, blocks: layoutBlocks(hall.plan) },
+  };
+}
+
+/** Gives the hall prices of its own. Its bands keep their amounts.
+ * @param {DraftHall} hall @param {import("../prices/fares.js").Prices} prices */
+function setStandard(hall, prices) {
+  const before = detailsOf(hall);
+  const bands = Object.entries(bandPrices({ halls: [hall] })[hall.id]);
+  Object.assign(hall, editablePrices(prices, sheetOf(hall).currency), {
+    shared: undefined,
+    bands: undefined,
+    priceDoubt: undefined,
+  });
+  for (const [name, overrides] of bands) setBand(hall, name, new Fares(before, overrides).merged, prices);
+}
+
+/** @param {DraftHall} hall @param {Origin} origin @param {StatedHall} current @returns {OriginChange[]} */
+function priceChanges(hall, origin, { standard }) {
+  const differences = changedAmounts(detailsOf(hall), standard.prices);
+  if (differences.length === 0 || hasSameAmounts(origin.hall.standard.prices, standard.prices)) return [];
+  return [
+    {
+      text: messages.originRepriced(placeOf(hall), origin.opening, shortList(differences)),
+      adopt: () => setStandard(hall, standard.prices),
+      markSeen: () => Object.assign(origin.hall, { standard }),
+    },
+  ];
+}
+
+/** @param {Block[]} blocks @param {(seat: string, block: Block) => boolean} isWanted */
+const filterSeats = (blocks, isWanted) =>
+  blocks
+    .map((block) => ({ ...block, seats: block.seats.filter(({ seat }) => isWanted(seat, block)) }))
+    .filter(({ seats }) => seats.length > 0);
+
+/** @param {Block[]} blocks */
+const active = (blocks) => blocks.filter(({ scope }) => scope !== "released");
+/** @param {Block[]} blocks */
+const lasting = (blocks) => active(blocks).filter((block) => !isInOneShowing(block));
+
+/** @param {DraftHall} hall @param {Origin} origin @param {StatedHall} current @returns {OriginChange[]} */
+function blockChanges(hall, { opening, hall: seen }, current) {
+  const { blocked = {} } = hall.plan?.details ?? {};
+  const seenSeats = blockedSeats(active(seen.blocks));
+  const seenLasting = blockedSeats(lasting(seen.blocks));
+  const currentSeats = blockedSeats(active(current.blocks));
+
+  // Staff who declined a seat that was blocked in one showing are asked again once it is blocked in several.
+  const added = filterSeats(
+    active(current.blocks),
+    (seat, block) =>
+      !Object.hasOwn(blocked, seat) && !Object.hasOwn(isInOneShowing(block) ? seenSeats : seenLasting, seat),
+  );
+  const released = filterSeats(
+    lasting(seen.blocks),
+    (seat) => Object.hasOwn(blocked, seat) && !Object.hasOwn(currentSeats, seat),
+  );
+
+  return [
+    ...added.map((block) => ({
+      text: messages.originBlocked(placeOf(hall), opening, `${blockText(block)}, ${messages.blockScopes[block.scope]}`),
+      adopt: () => Object.assign(blocked, blockedSeats([block])),
+      markSeen: () => seen.blocks.push(block),
+    })),
+    ...released.map((block) => ({
+      text: messages.originReleased(placeOf(hall), opening, blockText(block)),
+      adopt: () => block.seats.forEach(({ seat }) => delete blocked[seat]),
+      markSeen() {
+        seen.blocks = filterSeats(seen.blocks, (id) => block.seats.every(({ seat }) => seat !== id));
+      },
+    })),
+  ];
+}
+
+/** @param {import("../shell/shell.js").Shell} shell @param {import("./draft.js").Draft} draft */
+export async function findOriginChanges(shell, { halls }) {
+  for (const hall of halls) hall.origin ??= originFromSource(hall);
+  const copies = halls.flatMap((hall) => (hall.origin ? { hall, origin: hall.origin } : []));
+
+  /** @type {OriginChange[]} */
+  const changes = [];
+  for (const [opening, ofOpening] of groupBy(copies, ({ origin }) => origin.opening)) {
+    const listed = await statedHalls(shell.list.client(opening)).catch(ignoreApiError);
+    const findHall = hallFinder(listed ?? []);
+    const unchecked = [];
+    for (const { hall, origin } of ofOpening) {
+      const current = findHall(origin.hall);
+      if (!current) unchecked.push(placeOf(hall));
+      else if (isSameName(current.name, origin.hall.name))
+        changes.push(...priceChanges(hall, origin, current), ...blockChanges(hall, origin, current));
+    }
+    if (unchecked.length > 0) changes.push({ text: messages.originUnchecked(shortList(unchecked), opening) });
+  }
+  return changes;
+}
+
+/** Lists the changes, each with the buttons that decide it. @param {import("./draft.js").StepContext} context */
+export const originChangeElements = (context) =>
+  context.originChanges.map((change) => {
+    const decide = (/** @type {boolean} */ isAdopted) => {
+      if (isAdopted) change.adopt?.();
+      change.markSeen?.();
+      context.originChanges = context.originChanges.filter((other) => other !== change);
+      context.again();
+    };
+    return html(
+      "div",
+      { "data-warning": "origin" },
+      html("p", {}, html("b", {}, change.text)),
+      change.adopt &&
+        html(
+          "p",
+          { class: "acts offer" },
+          button(messages.adoptChange, () => decide(true), { name: "adopt-change" }),
+          button(messages.ignoreChange, () => decide(false), { name: "ignore-change" }),
+        ),
+    );
+  });

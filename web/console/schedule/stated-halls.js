@@ -1,0 +1,75 @@
+// @ts-check
+// Reads an opening's halls with their standard prices and blocked seats.
+
+import { ApiError } from "../shell/api-client.js";
+import { hallOf } from "../hall/hall-drawing.js";
+import { isSameName } from "../hall/same-hall.js";
+import { groupBy } from "../widgets/group-by.js";
+import { shortList } from "../widgets/long-lists.js";
+import { showingPlace } from "../../shared/showing-name.js";
+import { messages as problemMessages } from "../localization/messages/problems.messages.js";
+
+/**
+ * @typedef {import("../prices/fares.js").Prices} Prices
+ * @typedef {{plan: string, venue?: string | null}} Place
+ *
+ * @typedef {object} Block
+ * @property {"lasting" | "layout" | "last-showing" | "one-showing" | "released"} scope
+ * @property {string} reason
+ * @property {string} [showing]
+ * @property {{seat: string, label: string}[]} seats
+ *
+ * @typedef {object} StatedHall An entry of `GET .../halls`
+ * @property {string} plan
+ * @property {string} name
+ * @property {string} [venue]
+ * @property {string} [region]
+ * @property {string} [time_zone]
+ * @property {{prices: Prices, source: "plan" | "change" | "repricing", former: Prices[]}} standard
+ * @property {Block[]} blocks
+ */
+
+/** @param {import("../shell/opening-client.js").OpeningClient} opening @returns {Promise<StatedHall[]>} */
+export async function statedHalls(opening) {
+  try {
+    return (await opening.fresh("/halls")).halls;
+  } catch (error) {
+    // Releases before 0.7.0 lack the route. A response about an unknown opening has an `as_of`.
+    const isOlder = error instanceof ApiError && error.status === 404 && !error.document.as_of;
+    throw isOlder ? new ApiError(error.status, { detail: problemMessages.types["older-instances"] }) : error;
+  }
+}
+
+/** Returns a function that finds a showing's hall. As on the server, another venue with the plan is the fallback.
+ * @template {Place} Hall @param {Hall[]} halls @returns {(place: Place) => Hall | undefined} */
+export function hallFinder(halls) {
+  const byPlan = groupBy(halls, ({ plan }) => plan);
+  return ({ plan, venue }) => byPlan.get(plan)?.find((hall) => isSameName(hall.venue, venue)) ?? byPlan.get(plan)?.[0];
+}
+
+/** @param {Place & {name: string}} hall */
+export const placeName = ({ venue, name, plan }) => showingPlace({ venue, hall: name }) || plan;
+
+/** @param {Block} block */
+export const isInOneShowing = ({ scope }) => scope === "last-showing" || scope === "one-showing";
+
+/** Whether the next opening gets the block unless staff decide otherwise. @param {Block} block */
+export const isKeptByDefault = ({ scope }) => scope !== "one-showing" && scope !== "released";
+
+/** @param {Block} block */
+export const blockText = ({ seats, reason }) => `${shortList(seats.map(({ label }) => label))} (${reason})`;
+
+/** The blocks of a plan that is not published yet.
+ * @param {{seating: any, details?: any} | null} [plan] @returns {Block[]} */
+export function layoutBlocks(plan) {
+  /** @type {[string, string][]} */
+  const blocked = Object.entries(plan?.details?.blocked ?? {});
+  if (!plan || blocked.length === 0) return [];
+
+  const { byId } = hallOf(plan);
+  return [...groupBy(blocked, ([, reason]) => reason)].map(([reason, seats]) => ({
+    scope: "layout",
+    reason,
+    seats: seats.map(([seat]) => ({ seat, label: byId.get(seat)?.label ?? seat })),
+  }));
+}
