@@ -34,7 +34,7 @@ pub(crate) fn loose_band_key(name: &str) -> String {
 mod tests {
     use serde_json::Value;
 
-    use super::band_key;
+    use super::{band_key, loose_band_key};
 
     #[test]
     fn bands_differ_by_their_words_symbols_and_open_ends() {
@@ -42,6 +42,13 @@ mod tests {
         for row in cases["band_names"].as_array().unwrap() {
             let key = |field: &str| band_key(row[field].as_str().unwrap());
             assert_eq!(key("one") == key("other"), row["same"], "{row}");
+
+            let loose = |field: &str| loose_band_key(row[field].as_str().unwrap());
+            assert_eq!(
+                loose("one") == loose("other"),
+                *row.get("loosely_same").unwrap_or(&row["same"]),
+                "{row}"
+            );
         }
     }
 }

@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { STAFF_TICKET, takingsPart } from "../../console/bookings/takings.js";
 import { wallClock } from "../../console/localization/venue-time.js";
-import { bandKey } from "../../console/prices/band-names.js";
+import { bandKey, looseBandKey } from "../../console/prices/band-names.js";
 import { tillDays } from "../../console/report/till-days.js";
 import { businessDay, showingEnd } from "../../shared/venue-calendar.js";
 
@@ -37,6 +37,7 @@ test("a booking's price is in one part of the takings", () => {
 test("price bands differ by their words, symbols and open ends", () => {
   for (const row of cases.band_names) {
     assert.equal(bandKey(row.one) === bandKey(row.other), row.same, JSON.stringify(row));
+    assert.equal(looseBandKey(row.one) === looseBandKey(row.other), row.loosely_same ?? row.same, JSON.stringify(row));
   }
 });
 

@@ -46,6 +46,8 @@ enum Pricing {
 struct Season<'a> {
     cinema: &'a Cinema,
     rng: StdRng,
+    /// False for a season whose commands 0.6.0 has too.
+    limits_tables: bool,
     opening: String,
     halls: [Hall; 2],
     /// Makes every film, day and price unique.
@@ -75,7 +77,8 @@ impl Season<'_> {
 
     fn any_pricing(&mut self) -> Pricing {
         use Pricing::*;
-        *[Standard, Standard, Standard, Band, Band, NewStandard, OneOffTable].choose(&mut self.rng).unwrap()
+        let last = if self.limits_tables { OneOffTable } else { Band };
+        *[Standard, Standard, Standard, Band, Band, NewStandard, last].choose(&mut self.rng).unwrap()
     }
 
     fn new_days(&mut self) -> Vec<i64> {
@@ -273,6 +276,7 @@ async fn every_seat_costs_what_the_operator_last_stated_and_is_on_sale_unless_th
         let mut season = Season {
             cinema: &cinema,
             rng: StdRng::seed_from_u64(seed),
+            limits_tables: seed > 0,
             opening: format!("seed-{seed}-"),
             halls: Default::default(),
             counter: 0,
