@@ -7,6 +7,7 @@ use usher_events::prices::Prices;
 
 /// A hall can have a price for each of its seats.
 const MAX_LISTED_ITEMS: usize = 24;
+const MAX_ITEM_CHARS: usize = 300;
 
 /// Returns each price by what it is for, such as `Prime` or `Prime Youth`.
 fn amounts(prices: Prices) -> BTreeMap<String, Money> {
@@ -21,7 +22,8 @@ fn amounts(prices: Prices) -> BTreeMap<String, Money> {
 
 /// Joins the first items with commas.
 pub fn short_list(items: impl Iterator<Item = String>) -> String {
-    let mut items = Vec::from_iter(items.take(MAX_LISTED_ITEMS + 1));
+    let mut items =
+        Vec::from_iter(items.take(MAX_LISTED_ITEMS + 1).map(|item| format!("{item:.MAX_ITEM_CHARS$}")));
     if let Some(last) = items.get_mut(MAX_LISTED_ITEMS) {
         "…".clone_into(last);
     }

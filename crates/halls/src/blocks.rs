@@ -50,7 +50,7 @@ pub struct Block {
     pub seats: Vec<BlockedSeat>,
 }
 
-/// Finds a seat in another plan of its hall by its label, because plan editors generate new ids.
+/// Finds a seat in another plan of its hall by its label, because plan editors generate new ids, and else by its id.
 #[derive(Default)]
 pub struct SeatLabels<'a> {
     by_seat: HashMap<&'a SeatId, String>,
@@ -74,9 +74,9 @@ impl<'a> SeatLabels<'a> {
     }
 
     pub fn find(&self, other: &BlockedSeat) -> Option<&'a SeatId> {
-        match self.by_label.get(&other.label)?[..] {
-            [only] => Some(only),
-            ref several => several.iter().copied().find(|seat| **seat == other.seat),
+        match self.by_label.get(&other.label).map(Vec::as_slice) {
+            Some([only]) => Some(only),
+            _ => self.by_seat.get_key_value(&other.seat).map(|(seat, _)| *seat),
         }
     }
 }

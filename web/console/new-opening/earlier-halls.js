@@ -3,11 +3,9 @@
 
 import { checkProgramme } from "../schedule/programme-checks.js";
 import { PublishedHalls } from "../schedule/published-halls.js";
-import { hallFinder, isKeptByDefault, statedHalls } from "../schedule/stated-halls.js";
+import { blockedSeats, hallFinder, isKeptByDefault, statedHalls } from "../schedule/stated-halls.js";
 
 /**
- * @typedef {import("../schedule/stated-halls.js").Block} Block
- *
  * @typedef {object} EarlierHall
  * @property {import("../schedule/stated-halls.js").StatedHall} stated
  * @property {import("../plans/plan-files.js").Plan} plan With the standard prices and the blocks that are kept
@@ -15,10 +13,6 @@ import { hallFinder, isKeptByDefault, statedHalls } from "../schedule/stated-hal
  * @property {import("../schedule/schedule-warnings.js").PriceDoubt} [priceDoubt]
  * @property {[string, import("../prices/fares.js").Prices][]} bands Those that this browser knows, unless outdated
  */
-
-/** A plan's `blocked`. @param {Block[]} blocks */
-export const blockedSeats = (blocks) =>
-  Object.fromEntries(blocks.flatMap(({ seats, reason }) => seats.map(({ seat }) => [seat, reason])));
 
 /** Returns one hall for each plan and venue.
  * @param {import("../shell/shell.js").Shell} shell @param {import("../shell/opening-client.js").OpeningClient} opening

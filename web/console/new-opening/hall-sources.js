@@ -61,15 +61,12 @@ function setSeats(halls, { plan, layout, ...rest }) {
   const pricesOf = (/** @type {DraftHall} */ hall) => editablePrices(plan?.details ?? {}, sheetOf(hall).currency);
   for (const hall of halls) {
     const { name } = hall;
-    Object.assign(
-      hall,
-      { upload: undefined, ignored: undefined, priceDoubt: undefined, origin: undefined, seatAmounts: new Map() },
-      rest,
-      {
-        plan: plan && { seating: { ...plan.seating, ...(name && { name }) }, details: structuredClone(plan.details) },
-        layout: layout && { ...structuredClone(layout), ...(name && { name }) },
-      },
-    );
+    // Another layout lacks the earlier opening's blocks, so publishing asks about them again.
+    const origin = hall.origin && { ...hall.origin, hall: { ...hall.origin.hall, blocks: [] } };
+    Object.assign(hall, { upload: undefined, ignored: undefined, origin, seatAmounts: new Map() }, rest, {
+      plan: plan && { seating: { ...plan.seating, ...(name && { name }) }, details: structuredClone(plan.details) },
+      layout: layout && { ...structuredClone(layout), ...(name && { name }) },
+    });
     if (hasPrices(pricesOf(hall))) Object.assign(hall, pricesOf(hall), { shared: undefined, bands: undefined });
     if (hall.layout) rebuildPlan(hall, hall.layout);
   }

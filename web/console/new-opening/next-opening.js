@@ -2,14 +2,14 @@
 // Starts the draft of a season's next opening from the selected one.
 
 import { DRAFT_KEY_PREFIX, blankDraft, editablePrices, editableTitles, slug, uniqueId } from "./draft.js";
-import { blockedSeats, earlierHalls } from "./earlier-halls.js";
+import { earlierHalls } from "./earlier-halls.js";
 import { setBand, sharePrices } from "../prices/price-sheets.js";
 import { hasShop } from "../shell/links.js";
 import { putStored } from "../shell/storage.js";
 import { confirmDialog } from "../widgets/dialogs.js";
 import { button, html } from "../widgets/markup.js";
 import { localizedTitle } from "../localization/localization.js";
-import { blockText, isKeptByDefault, placeName } from "../schedule/stated-halls.js";
+import { blockText, blockedSeats, isKeptByDefault, placeName } from "../schedule/stated-halls.js";
 import { uuid } from "../../shared/digest.js";
 import { messages } from "./messages/new-opening.messages.js";
 

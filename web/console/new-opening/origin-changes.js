@@ -4,12 +4,19 @@
 import { ignoreApiError } from "../shell/api-client.js";
 import { detailsOf, editablePrices } from "./draft.js";
 import { hallName, placeOf } from "./draft-names.js";
-import { blockedSeats } from "./earlier-halls.js";
 import { isSameName } from "../hall/same-hall.js";
 import { bandPrices } from "./hall-prices.js";
 import { setBand, sheetOf } from "../prices/price-sheets.js";
 import { changedAmounts, hasSameAmounts } from "../prices/price-texts.js";
-import { blockText, hallFinder, isInOneShowing, layoutBlocks, statedHalls } from "../schedule/stated-halls.js";
+import {
+  blockText,
+  blockedSeats,
+  blocksIn,
+  hallFinder,
+  isInOneShowing,
+  layoutBlocks,
+  statedHalls,
+} from "../schedule/stated-halls.js";
 import { groupBy } from "../widgets/group-by.js";
 import { shortList } from "../widgets/long-lists.js";
 import { button, html } from "../widgets/markup.js";
@@ -82,14 +89,17 @@ const lasting = (blocks) => active(blocks).filter((block) => !isInOneShowing(blo
 
 /** @param {DraftHall} hall @param {Origin} origin @param {StatedHall} current @returns {OriginChange[]} */
 function blockChanges(hall, { opening, hall: seen }, current) {
-  const { blocked = {} } = hall.plan?.details ?? {};
+  if (!hall.plan || hall.faults.length > 0) return [];
+  hall.plan.details = { blocked: {}, ...hall.plan.details };
+  const { blocked } = hall.plan.details;
+  const currentBlocks = blocksIn(hall.plan, active(current.blocks));
   const seenSeats = blockedSeats(active(seen.blocks));
   const seenLasting = blockedSeats(lasting(seen.blocks));
-  const currentSeats = blockedSeats(active(current.blocks));
+  const currentSeats = blockedSeats(currentBlocks);
 
   // Staff who declined a seat that was blocked in one showing are asked again once it is blocked in several.
   const added = filterSeats(
-    active(current.blocks),
+    currentBlocks,
     (seat, block) =>
       !Object.hasOwn(blocked, seat) && !Object.hasOwn(isInOneShowing(block) ? seenSeats : seenLasting, seat),
   );

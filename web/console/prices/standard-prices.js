@@ -44,8 +44,7 @@ export async function planPriceChanges(shell, opening, changes) {
 async function findElsewhere(shell, own, changes) {
   const found = [];
   for (const opening of await shell.list.current({ reload: true })) {
-    const isAtVenue = opening.showings.some(({ venue }) => changes.some((change) => isSameName(change.venue, venue)));
-    if (opening.opening === own.opening || opening.status.state === "closed" || !isAtVenue) continue;
+    if (opening.opening === own.opening || opening.status.state === "closed") continue;
 
     for (const hall of await statedHalls(opening)) {
       const change = changes.find((candidate) => isSameRoom(candidate, hall));

@@ -15,7 +15,7 @@ import {
 } from "../widgets/edits.js";
 import { acceptsDuplicates } from "../showings/external-ids.js";
 import { sendRequests } from "../schedule/planned-requests.js";
-import { statedHalls } from "../schedule/stated-halls.js";
+import { hallFinder, statedHalls } from "../schedule/stated-halls.js";
 import { checkShowings } from "../schedule/programme-checks.js";
 import { PublishedHalls } from "../schedule/published-halls.js";
 import { acceptsWarnings } from "../schedule/schedule-warnings.js";
@@ -118,14 +118,35 @@ function showingForm(shell, plan) {
     html("input", { name: "showing", ...ID_INPUT_ATTRIBUTES }),
     html("input", { name: "title", required: true, maxlength: 200 }),
   ];
+  let { zone } = shell;
+  const timeFields = () => [
+    timeField(messages.starts, "starts_at", zone),
+    timeField(messages.ends, "ends_at", zone, false),
+  ];
+
+  /** @param {HTMLFormElement} shownForm @param {string} hallZone */
+  function switchZone(shownForm, hallZone) {
+    zone = hallZone;
+    for (const label of timeFields()) {
+      const input = /** @type {HTMLInputElement} */ (label.querySelector("input"));
+      input.value = shownForm[input.name].value;
+      shownForm[input.name].closest("label").replaceWith(label);
+      input.dispatchEvent(new Event("input"));
+    }
+    shell.tell(messages.hallInOtherZone(zone), true);
+  }
+
   const add = async (/** @type {HTMLFormElement} */ submittedForm) => {
     const details = Object.fromEntries(
       ["starts_at", "ends_at", "venue", "region", "external_id"].map((name) => [name, readInput(submittedForm[name])]),
     );
-    const { opening, selected, zone } = shell;
+    const { opening, selected } = shell;
     const halls = (await statedHalls(selected)).filter((hall) => hall.plan === plan.value);
     // Without its venue, the showing would be in another hall, with other standard prices and blocked seats.
     if (halls.length === 1) details.venue ??= halls[0].venue;
+    const hallZone = hallFinder(halls)({ plan: plan.value, venue: details.venue })?.time_zone;
+    if (hallZone && hallZone !== zone) return switchZone(submittedForm, hallZone);
+
     const body = { title: title.value, ...details, time_zone: zone, plan: plan.value };
     const showing = { ...body, showing: id.value, starts_at: details.starts_at };
     if (!(await acceptsDuplicates(shell.desk, opening, [showing]))) return;
@@ -144,8 +165,7 @@ function showingForm(shell, plan) {
     add,
     field(messages.title, title, "wide"),
     field(messages.showingShortName, id),
-    timeField(messages.starts, "starts_at", shell.zone),
-    timeField(messages.ends, "ends_at", shell.zone, false),
+    timeFields(),
     venueFields(),
     field(messages.planName, plan),
     html(

@@ -61,8 +61,8 @@ export function publishedTarget(shell) {
     extension: (later, checkAgain) =>
       selected.status.state !== "closed" &&
       extensionButton(later, selected.status.rules, (end) => extendSale(shell, selected, end).then(checkAgain)),
-    async apply({ lines, requests, standardChanges = [] }) {
-      await rememberBands(opening, halls.bandsToRemember(standardChanges));
+    async apply({ lines, requests, isOneOff, standardChanges = [] }) {
+      if (!isOneOff) await rememberBands(opening, halls.bandsToRemember(standardChanges));
       const complete = requests.map((request) =>
         request.plan ? { ...request, body: halls.added.get(request.plan)?.plan } : request,
       );

@@ -33,6 +33,7 @@ import { messages } from "./messages/schedule.messages.js";
  * @property {import("./schedule-warnings.js").Warning[]} warnings
  * @property {import("./programme-checks.js").PlannedRequest[]} requests
  * @property {import("./sale-summary.js").StandardChange[]} standardChanges
+ * @property {boolean} isOneOff Whether the price table applies only to this file
  * @property {ScheduleLine["showing"][]} showings The opening's showings, followed by the file's
  */
 
@@ -84,6 +85,7 @@ async function checkSchedule(shell, target, { bytes, answers }) {
     faults: check.faults,
     warnings: check.warnings,
     requests: check.requests,
+    isOneOff: Boolean(answers?.one_off_prices),
     standardChanges: (check.standard_changes ?? []).map((/** @type {{plan: string}} */ change) => ({
       ...change,
       name: hallNames.get(change.plan),

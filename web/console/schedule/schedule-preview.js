@@ -49,7 +49,7 @@ import { units } from "../localization/messages/units.messages.js";
  * @property {(halls: ProgrammeHall[]) => PricedHall[]} priced Adds what the preview shows of the described halls
  * @property {() => Promise<{programme: Programme, zone?: string}>} describe
  *   The `programme` for `POST /v1/schedule-checks`, and the time zone of the file's times unless each hall has its own
- * @property {(plan: {lines: ScheduleLine[], newHalls?: NewHall[], standardChanges?: import("./sale-summary.js").StandardChange[], requests: import("./programme-checks.js").PlannedRequest[]}) => unknown} apply
+ * @property {(plan: {lines: ScheduleLine[], newHalls?: NewHall[], isOneOff?: boolean, standardChanges?: import("./sale-summary.js").StandardChange[], requests: import("./programme-checks.js").PlannedRequest[]}) => unknown} apply
  * @property {(later: ScheduledShowing[], checkAgain: () => unknown) => import("../widgets/markup.js").Child} extension
  *   The button that extends the sale to include the `later` showings
  * @property {(check: import("./schedule-import.js").ScheduleCheck, checkAgain: () => unknown) => Content} [remedies]

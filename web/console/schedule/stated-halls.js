@@ -3,7 +3,7 @@
 
 import { ApiError } from "../shell/api-client.js";
 import { hallOf } from "../hall/hall-drawing.js";
-import { isSameName } from "../hall/same-hall.js";
+import { isSameName, sameSeat } from "../hall/same-hall.js";
 import { groupBy } from "../widgets/group-by.js";
 import { shortList } from "../widgets/long-lists.js";
 import { showingPlace } from "../../shared/showing-name.js";
@@ -71,5 +71,30 @@ export function layoutBlocks(plan) {
     scope: "layout",
     reason,
     seats: seats.map(([seat]) => ({ seat, label: byId.get(seat)?.label ?? seat })),
+  }));
+}
+
+/** A plan's `blocked`. @param {Block[]} blocks */
+export const blockedSeats = (blocks) =>
+  Object.fromEntries(blocks.flatMap(({ seats, reason }) => seats.map(({ seat }) => [seat, reason])));
+
+/** Returns the blocks with the seat ids of another layout of their hall, and without the seats that it lacks.
+ * @param {{seating: any}} plan @param {Block[]} blocks @returns {Block[]} */
+export function blocksIn(plan, blocks) {
+  if (blocks.length === 0) return [];
+
+  const { seats, byId } = hallOf(plan);
+  // The server's labels always begin with the zone, and the console's only where that tells seats apart.
+  const labelled = seats.flatMap(({ id, label, row }) => [
+    { id, label },
+    { id, label: `${row.zone} ${label}` },
+  ]);
+  const byLabel = groupBy(labelled, ({ label }) => label);
+  return blocks.map((block) => ({
+    ...block,
+    seats: block.seats.flatMap(({ seat, label }) => {
+      const found = sameSeat(byLabel.get(label) ?? [], { id: seat, label }) ?? byId.get(seat);
+      return found ? { seat: found.id, label } : [];
+    }),
   }));
 }

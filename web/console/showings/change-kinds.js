@@ -10,7 +10,7 @@ import { planFileFields } from "../plans/plan-files.js";
 import { confirmDialog } from "../widgets/dialogs.js";
 import { formatDateTime } from "../localization/localization.js";
 import { showingLabel } from "./showing-label.js";
-import { uuid } from "../../shared/digest.js";
+import { addPlan, keepStandard } from "./replacement-plans.js";
 import { messages } from "./messages/showings.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
@@ -24,16 +24,9 @@ import { units } from "../localization/messages/units.messages.js";
  * @property {string} deed The submit button's label
  * @property {(impact: ChangeImpact) => (string | false)[]} follows Lists the consequences
  * @property {(impact: ChangeImpact) => Promise<object | null>} [patch] Builds the PATCH body; null if the user cancels
+ * @property {(patch: {plan?: string}) => unknown} [after] Runs once the patch is saved
  * @property {(reason: string) => Promise<void>} [save] Replaces `patch` for a change that needs several requests
  */
-
-/** Uploads a plan under a new, generated name, since plans are immutable. Returns the name.
- * @param {Shell} shell @param {ChangeImpact} impact @param {import("../plans/plan-files.js").Plan} plan */
-async function addPlan(shell, { showing }, { seating, details }) {
-  const name = `${showing.showing.slice(0, 50)}-${uuid().slice(0, 8)}`;
-  await shell.command("PUT", `/plans/${name}`, { seating, details });
-  return name;
-}
 
 /** @param {Shell} shell @param {string} text */
 const shopNotificationText = (shell, text) => (shell.watch.receivers?.length === 0 ? messages.shopNotNotified : text);
@@ -52,8 +45,9 @@ const confirmChange = (kind, impact, yes) =>
     type: { count: impact.bookings, label: messages.confirmBookings(impact.bookings) },
   });
 
-/** @param {Shell} shell @param {ChangeImpact["showing"]} showing @returns {ChangeKind} */
-const correctionChange = (shell, showing) => ({
+/** @param {Shell} shell @param {ChangeImpact["showing"]} showing
+ * @param {import("../prices/fares.js").Prices} standard @returns {ChangeKind} */
+const correctionChange = (shell, showing, standard) => ({
   name: [messages.detailsKind, messages.detailsKindHint],
   fields: [
     ...titleFields(showing),
@@ -61,6 +55,7 @@ const correctionChange = (shell, showing) => ({
     ...venueFields(),
   ],
   deed: messages.saveDetails,
+  after: ({ plan }) => plan && keepStandard(shell, plan, standard),
   follows: (impact) => [messages.detailsEffect, bookingsKeptText(impact)],
   async patch(impact) {
     const { hall: name, ...patch } = patchOf(impact.form, impact.showing);
@@ -68,7 +63,7 @@ const correctionChange = (shell, showing) => ({
       return null;
     if (!name) return patch;
     const { seating, details } = await shell.read(`/plans/${impact.showing.plan}`);
-    return { ...patch, plan: await addPlan(shell, impact, { seating: { ...seating, name }, details }) };
+    return { ...patch, plan: await addPlan(shell, impact.showing, { seating: { ...seating, name }, details }) };
   },
 });
 
@@ -150,7 +145,7 @@ function planReplacement(shell) {
         no: messages.goBack,
         yes: messages.replacePlan,
       });
-      return isConfirmed ? { plan: await addPlan(shell, impact, plan) } : null;
+      return isConfirmed ? { plan: await addPlan(shell, impact.showing, plan) } : null;
     },
   };
 }
@@ -161,7 +156,7 @@ function planReplacement(shell) {
  * @param {import("../prices/fares.js").Prices} standard The hall's standard prices
  * @returns {Record<string, ChangeKind>} */
 export const changeKinds = (shell, showing, prices, types, standard) => ({
-  correct: correctionChange(shell, showing),
+  correct: correctionChange(shell, showing, standard),
   prices: priceChange(shell, showing, prices, types, standard),
   postpone: postponementChange(shell, showing),
   ...(showing.cancelled ? { reopen: reopeningChange(shell) } : { cancel: cancellationChange(shell) }),

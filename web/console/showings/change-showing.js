@@ -112,6 +112,7 @@ export async function mount(section, shell) {
     await shell.command("PATCH", `/showings/${id}`, patch, reason.input.value);
     reason.input.value = "";
     shell.tell(messages.showingUpdated);
+    await kind.after?.(patch);
     void shell.refresh();
   }
 

@@ -56,7 +56,7 @@ const isEdited = (/** @type {HTMLInputElement} */ input) =>
  * @param {Element} form @param {Record<string, unknown>} values */
 export function syncForm(form, values) {
   for (const input of form.querySelectorAll("input")) {
-    if (!(input.name in values)) continue;
+    if (!(input.name in values) || input.type === "file") continue;
     const [touched, scratchInput] = [isEdited(input), /** @type {HTMLInputElement} */ (input.cloneNode())];
     writeInput(scratchInput, values[input.name]);
     serverValueByInput.set(input, JSON.stringify(readInput(scratchInput)));

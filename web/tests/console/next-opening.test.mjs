@@ -243,8 +243,9 @@ test("an imported showing gets a lasting block, and a table that is limited to i
   await page.setInputFiles(
     "[name=band-prices]",
     csvFile("opera.csv", [
-      ["Category", "Price"],
-      ["All", "40000"],
+      ["Band", "Category", "Price"],
+      ["", "All", "40000"],
+      ["3D", "All", "50000"],
     ]),
   );
   await waitForText(page, ".sale-summary", /₩40,000.*From the price table.*₩14,000 → ₩40,000.*\(broken\)/);
@@ -262,6 +263,14 @@ test("an imported showing gets a lasting block, and a table that is limited to i
   assert.deepEqual(seat.place.price, krw(40_000));
   await chooseSchedule(page, [13]);
   await waitForText(page, "[data-summary=prices]", /₩14,000.*from the hall’s plan/);
+  await page.setInputFiles(
+    "[name=schedule]",
+    csvFile("3d.csv", [
+      ["Film", "Date", "Start", "Band"],
+      ["Dune", `${NEXT_YEAR}-06-13`, "19:00", "3D"],
+    ]),
+  );
+  await waitForText(page, ".schedule-result [role=alert]", "3D");
   await closeContexts(context);
 });
 
@@ -294,5 +303,90 @@ test("a hall keeps its venue and time zone through a week without showings", asy
   const [showing] = (await pollOpening(service, "only-west", "/showings")).showings;
   assert.equal(showing.time_zone, "America/Vancouver");
   assert.equal(Date.parse(showing.starts_at), Date.parse(`${NEXT_YEAR}-06-20T19:00:00-07:00`));
+
+  await goToScreen(page, "rules");
+  await page.click("details:has(#showing) summary");
+  for (const [name, value] of Object.entries({
+    title: "Late",
+    showing: "late",
+    plan: "hall",
+    starts_at: `${NEXT_YEAR}-06-21T19:00`,
+  }))
+    await page.fill(`#showing [name=${name}]`, value);
+  await page.click("#showing button");
+  await waitForText(page, "#answer", "this hall is in America/New_York");
+  await page.click("#showing button");
+  const late = await pollOpening(service, "only-west", "/showings/late");
+  assert.deepEqual([late.venue, Date.parse(late.starts_at)], ["east", Date.parse(`${NEXT_YEAR}-06-21T19:00:00-04:00`)]);
+  await closeContexts(context);
+});
+
+test("a renamed hall keeps its blocked seat and its price rise", async () => {
+  const opening = await publishWeek("Lyra", [10, 11]);
+  for (const day of [10, 11])
+    await service.operate("PATCH", `${opening}/showings/day-${day}`, {
+      prices: { category_prices: { All: krw(15_000) } },
+    });
+  await blockG8(opening, [10, 11]);
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { screen: "change", opening, showing: "day-10" });
+  await page.check("[value=plan]");
+  await waitForText(page, "[name=change]", /plan/);
+  await page.check("[value=correct]");
+  await page.fill("#changed [name=hall]", "Dolby");
+  await page.click("[name=change]");
+
+  await pollOpening(
+    service,
+    opening,
+    "/halls",
+    ({ halls: [hall] }) => hall.name === "Dolby" && hall.standard.source === "change",
+  );
+  assert.equal(await standardOf(opening), 15_000);
+  assert.equal((await pollOpening(service, opening, "/showings/day-10/seats/G8")).reason, "broken");
+  await closeContexts(context);
+});
+
+test("a draft's hall that gets another layout is asked about its blocked seat again, and a table respells its band", async () => {
+  const opening = await publishWeek("Orion", [10, 11]);
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { opening });
+  await startNext(page, "orion-2");
+  await page.setInputFiles(
+    "[name=schedule]",
+    csvFile("3d.csv", [
+      ["Film", "Date", "Start", "Band"],
+      ["Dune", `${NEXT_YEAR}-06-17`, "19:00", "3-D"],
+    ]),
+  );
+  await applySchedule(page);
+  await blockG8(opening, [10, 11]);
+  await goToStep(page, "prices");
+  await page.setInputFiles(
+    "[name=prices]",
+    csvFile("prices.csv", [
+      ["Band", "Category", "Price"],
+      ["", "All", "14000"],
+      ["3D", "All", "17000"],
+    ]),
+  );
+  await waitForText(page, ".steps", "₩51,000");
+  await goToStep(page, "publish");
+  await page.click("[name=adopt-change]");
+
+  await goToStep(page, "hall");
+  await page.click("[name=change-layout]");
+  await page.setInputFiles(
+    "[name=layout]",
+    csvFile("new.csv", [
+      ["Row", "Seat", "Category"],
+      ["G", "8", "All"],
+      ["G", "9", "All"],
+    ]),
+  );
+  await page.waitForSelector("[name=layout]", { state: "detached" });
+  await goToStep(page, "publish");
+  await page.click("[name=adopt-change]");
+  await waitForText(page, ".sale-summary", /₩17,000.*G8 \(broken\)/);
   await closeContexts(context);
 });

@@ -115,7 +115,8 @@ export const en = {
   freeFuture: "Put on sale in all future showings…",
   /** @param {string} seats */
   blockFutureTitle: (seats) => `Take ${seats} off sale in all future showings?`,
-  blockFutureNote: "Bookings and holds stay as they are, and are listed afterwards.",
+  blockFutureNote:
+    "Bookings and holds stay as they are, and are listed afterwards. A published opening that is not listed here does not get the block, even if you add showings to it.",
   /** @param {string} seats */
   freeFutureTitle: (seats) => `Put ${seats} on sale in all future showings?`,
   /** @param {string} reason */

@@ -104,7 +104,8 @@ export const ko = {
   blockFuture: "남은 모든 회차에서 판매 중지…",
   freeFuture: "남은 모든 회차에서 판매 재개…",
   blockFutureTitle: (seats) => `남은 모든 회차에서 ${seats} 판매를 중지할까요?`,
-  blockFutureNote: "기존 예매와 선점은 그대로 두고, 끝난 뒤 목록으로 보여 드립니다.",
+  blockFutureNote:
+    "기존 예매와 선점은 그대로 두고, 끝난 뒤 목록으로 보여 드립니다. 이미 공개했지만 여기에 없는 티켓 오픈에는 회차를 추가해도 적용되지 않습니다.",
   freeFutureTitle: (seats) => `남은 모든 회차에서 ${seats} 판매를 재개할까요?`,
   freeFutureNote: (reason) => `사유가 “${reason}”인 좌석만 판매를 재개합니다.`,
   noFutureShowings: "이 상영관에는 남은 회차가 없습니다.",

@@ -59,6 +59,8 @@ export const en = {
   ends: "Ends (optional)",
   planName: "Seating plan",
   add: "Add",
+  /** @param {string} zone */
+  hallInOtherZone: (zone) => `Not added yet: this hall is in ${zone}. Check the times, and add it again.`,
   planAdded: "Seating plan added.",
   planShortName: "Short name, e.g. hall-1",
   beaconSubmitted: "Beacon value submitted.",

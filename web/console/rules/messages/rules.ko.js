@@ -53,6 +53,8 @@ export const ko = {
   ends: "종료 (선택)",
   planName: "좌석 배치도 이름",
   add: "추가",
+  hallInOtherZone: (zone) =>
+    `아직 추가하지 않았습니다. 이 상영관의 시간대는 ${zone}입니다. 시각을 확인하고 다시 추가하세요.`,
   planAdded: "배치도를 추가했습니다.",
   planShortName: "짧은 이름 (예: hall-1)",
   beaconSubmitted: "난수를 전달했습니다.",

@@ -29,7 +29,7 @@ export const en = {
   copyTo: "To",
   copies: "Copies in a row",
   copyHint:
-    "Copies keep their halls, prices and times on the clock, also if the clocks change. Showings before 05:00 belong to the day before.",
+    "Copies keep their halls, prices and times on the clock, also if the clocks change. Earlier standard prices become the current ones. Showings before 05:00 belong to the day before.",
   nothingToCopy: "There are no showings to copy on those dates.",
   /** @param {string} max */
   tooManyShowings: (max) => `An opening has at most ${max} showings. Make fewer copies.`,
