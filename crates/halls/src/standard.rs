@@ -136,7 +136,8 @@ impl<'a> Replay<'a> {
             HallStep::Cancelled { .. } => showing.is_on_sale = false,
             HallStep::Recorded { .. } => {}
             HallStep::Repriced { at, before, after, .. } => {
-                showing.was_ordinary |= self.standard.is_ordinary(&before.merged_over(self.plan));
+                showing.was_ordinary |= self.standard.is_ordinary(&before.merged_over(self.plan))
+                    || is_same_list(&after.merged_over(self.plan), &self.standard.prices);
                 showing.is_repriced = true;
                 showing.prices.clone_from(after);
                 if let Some(prices) = self.new_standard(*at) {

@@ -156,6 +156,14 @@ fn a_price_for_the_last_showing_and_a_promotion_that_was_undone_leave_the_plans_
 }
 
 #[test]
+fn a_showing_that_went_from_a_band_to_the_standard_keeps_the_standard_in_use() {
+    let mut season = Season::published(&[40, 15]);
+    season.reprice(&[0], 15);
+    season.reprice(&[1], 9);
+    assert_eq!(season.standards(), [15]);
+}
+
+#[test]
 fn repricing_all_upcoming_showings_sets_the_standard_until_a_record_states_one() {
     let mut season = Season::published(&[15, 15, 15, 9]);
     season.wait_until_after(0);
