@@ -17,6 +17,8 @@ struct SseClient {
     response: reqwest::Response,
     buffer: String,
     last_event_id: String,
+    /// The events that arrived during a wait for another. Statuses and seats are read separately, so either may be first.
+    skipped: Vec<(String, Value)>,
 }
 
 impl SseClient {
@@ -33,7 +35,7 @@ impl SseClient {
         }
         let response = request.send().await.expect("cannot open the update stream");
         assert_eq!(response.status(), 200);
-        Self { response, buffer: String::new(), last_event_id: String::new() }
+        Self { response, buffer: String::new(), last_event_id: String::new(), skipped: Vec::new() }
     }
 
     /// Returns the name and data of the next event.
@@ -56,6 +58,10 @@ impl SseClient {
     /// Returns the data of the first event named `event_name` that meets `condition`. Fails on an earlier
     /// `reset`.
     async fn wait_for_event(&mut self, event_name: &str, condition: impl Fn(&Value) -> bool) -> Value {
+        if let Some(at) = self.skipped.iter().position(|(name, data)| name == event_name && condition(data)) {
+            return self.skipped.remove(at).1;
+        }
+
         let waiting = async {
             loop {
                 let (name, data) = self.next_event().await;
@@ -63,6 +69,7 @@ impl SseClient {
                     return data;
                 }
                 assert_ne!(name, "reset", "the stream was reset before the `{event_name}` event");
+                self.skipped.push((name, data));
             }
         };
         tokio::time::timeout(EVENT_TIMEOUT, waiting)
