@@ -5,6 +5,7 @@
 
 mod roles;
 
+use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 use axum::http::{HeaderMap, header};
@@ -115,10 +116,10 @@ pub struct Keys {
 #[derive(Debug, Default)]
 struct KeyRegistry {
     configured_keys: Vec<Arc<Key>>,
-    /// Keys that operators created at runtime.
-    runtime_keys: Vec<Arc<Key>>,
+    /// Keys that operators created at runtime, by hash.
+    runtime_keys: HashMap<Hash, Arc<Key>>,
     /// The hashes of revoked keys, whether configured or created at runtime.
-    revoked_hashes: Vec<Hash>,
+    revoked_hashes: HashSet<Hash>,
     /// True until the revocations have been loaded.
     is_suspended: bool,
 }
@@ -152,10 +153,16 @@ impl Keys {
     /// Sets the keys that were created at runtime and the hashes of all revoked keys. After
     /// [`Keys::suspend`], this makes API keys usable again.
     pub fn set_runtime_keys(&self, created: impl Iterator<Item = KeyConfig>, revoked: Vec<Hash>) {
-        let created =
-            created.map(|config| Arc::new(Key { name: config.name.as_str().into(), config })).collect();
+        let revoked = HashSet::from_iter(revoked);
+        let active = created.filter(|config| !revoked.contains(&config.sha256));
+        let active = active
+            .map(|config| (config.sha256, Arc::new(Key { name: config.name.as_str().into(), config })))
+            .collect();
+
         let mut known = self.registry.write();
-        (known.runtime_keys, known.revoked_hashes, known.is_suspended) = (created, revoked, false);
+        known.runtime_keys = active;
+        known.revoked_hashes = revoked;
+        known.is_suspended = false;
     }
 
     /// Responds to every API key with 503 until [`Keys::set_runtime_keys`] provides the revocations.
@@ -195,13 +202,14 @@ impl Keys {
 
     fn find(&self, credential: &str) -> Result<Option<Arc<Key>>, Problem> {
         let hash = hash_key(credential);
-        // Compare every key in constant time, so that timing reveals nothing.
-        let mut found = None;
         let all = self.read_registry();
-        // Search the keys created at runtime only if the credential has their `usher_` prefix. This keeps the
-        // many lookups of visitors' secrets cheap.
-        let created = if credential.starts_with("usher_") { &all.runtime_keys[..] } else { &[] };
-        for key in created.iter().chain(&all.configured_keys) {
+
+        // Keys created at runtime are random, so the timing of a lookup by hash helps nobody to guess one. Checking
+        // their prefix first keeps the many lookups of visitors' secrets cheap.
+        let mut found =
+            credential.starts_with("usher_").then(|| all.runtime_keys.get(&hash).cloned()).flatten();
+        // People may have chosen the configured keys, so all of those are compared in constant time.
+        for key in &all.configured_keys {
             if bool::from(key.config.sha256.0.ct_eq(&hash.0)) {
                 found = Some(Arc::clone(key));
             }

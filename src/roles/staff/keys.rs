@@ -21,9 +21,9 @@ use utoipa_axum::routes;
 use super::{NoParams, read_json_body};
 
 const MAX_PREFIXES_PER_KEY: usize = 20;
-const MAX_ACTIVE_KEYS: usize = 500;
+const MAX_ACTIVE_KEYS: usize = 5_000;
 /// The maximum number of keys ever created. Revoked keys are retained, so they count too.
-const MAX_CREATED_KEYS: usize = 10_000;
+const MAX_CREATED_KEYS: usize = 100_000;
 
 pub(super) fn routes(registrar: Arc<Registrar>) -> OpenApiRouter {
     OpenApiRouter::new()
@@ -51,6 +51,38 @@ struct KeyDocument {
 #[derive(Serialize, utoipa::ToSchema)]
 struct KeysDocument {
     keys: Vec<KeyDocument>,
+    /// Only with `limit`: how many keys match.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    total: Option<usize>,
+}
+
+#[derive(Deserialize, utoipa::IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+struct KeysParams {
+    /// Only the keys whose name, role or prefixes contain each of these words
+    q: Option<String>,
+    /// The most keys to list. If more match, the revoked ones are left out first
+    limit: Option<usize>,
+}
+
+impl KeysParams {
+    fn select(&self, mut keys: Vec<KeyDocument>) -> KeysDocument {
+        for word in self.q.as_deref().unwrap_or_default().to_lowercase().split_whitespace() {
+            keys.retain(|key| {
+                key.name.contains(word)
+                    || key.role.name().contains(word)
+                    || key.prefixes.iter().any(|it| it.contains(word))
+            });
+        }
+
+        let total = self.limit.map(|_| keys.len());
+        if let Some(limit) = self.limit.filter(|limit| keys.len() > *limit) {
+            keys.sort_by_key(|key| key.withdrawn.is_some());
+            keys.truncate(limit);
+        }
+        KeysDocument { keys, total }
+    }
 }
 
 fn authorize_key_manager(keys: &Keys, headers: &HeaderMap) -> Result<KeyConfig, Problem> {
@@ -86,7 +118,7 @@ fn keys_document(register: &KeyRegister, keys: &Keys) -> KeysDocument {
         role: key.kind,
         prefixes: key.prefixes,
     });
-    KeysDocument { keys: listed.collect() }
+    KeysDocument { keys: listed.collect(), total: None }
 }
 
 fn record_created_key(
@@ -144,6 +176,7 @@ fn record_revocation(
 #[utoipa::path(
     get, path = "/v1/keys", tag = "keys",
     security(("operator" = [])),
+    params(KeysParams),
     responses(
         (status = 200, description = "All keys, including revoked ones", body = KeysDocument),
         (status = 503, description = "Problem `keys-unavailable`")
@@ -151,11 +184,11 @@ fn record_revocation(
 )]
 async fn list_keys(
     State(state): State<Arc<Registrar>>,
-    _: Query<NoParams>,
+    Query(params): Query<KeysParams>,
     headers: HeaderMap,
 ) -> Result<Json<KeysDocument>, Problem> {
     authorize_key_manager(&state.keys, &headers)?;
-    Ok(Json(keys_document(&state.sync().await?, &state.keys)))
+    Ok(Json(params.select(keys_document(&state.sync().await?, &state.keys).keys)))
 }
 
 /// An API key to create.

@@ -41,6 +41,10 @@ impl KeyRegister {
         self.0.clone().into_iter().map(|(action, KeyAuditEntry { at, by })| KeyChange { at, by, action })
     }
 
+    pub(super) fn actions(&self) -> impl Iterator<Item = &KeyAction> {
+        self.0.keys()
+    }
+
     pub fn includes(&self, other: &Self) -> bool {
         other.0.keys().all(|action| self.0.contains_key(action))
     }

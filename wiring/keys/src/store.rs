@@ -99,6 +99,25 @@ impl KeyStore {
         Ok(json.as_deref().map(serde_json::from_str).transpose()?)
     }
 
+    /// Returns a text that changes with the stored register, and costs the same however many keys there are. `None` if
+    /// the store cannot tell; reading the register then reports why.
+    pub(super) async fn version(&self) -> Option<String> {
+        match self {
+            Self::Directory(dir) => {
+                let file = std::fs::metadata(dir.join(REGISTER_FILE)).ok()?;
+                Some(format!("{:?} {}", file.modified().ok()?, file.len()))
+            }
+            #[cfg(feature = "servers")]
+            Self::Database(database) => {
+                let query = sqlx::query_scalar(
+                    "SELECT xmin || ' ' || pg_column_size(register) FROM usher_staff.keys",
+                );
+                query.fetch_one(database).await.ok()
+            }
+            Self::Nowhere => Some(String::new()),
+        }
+    }
+
     /// Applies `change` to the stored key register, atomically and durably.
     pub(super) async fn update<E: From<KeyRegisterError>>(
         &self,

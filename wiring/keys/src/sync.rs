@@ -11,8 +11,8 @@ use tokio::time::timeout;
 use tracing::{info, warn};
 use usher_command::http::CommandState;
 use usher_command::writer::LoggedKeys;
-use usher_events::event::KeyPurpose;
-use usher_http::auth::Keys;
+use usher_events::event::{KeyAction, KeyPurpose};
+use usher_http::auth::{Key, Keys};
 use usher_http::key_ring::PublicKey;
 use usher_http::problem::Problem;
 use usher_http::server::Readiness;
@@ -44,6 +44,10 @@ impl LogWriterContext {
         self.state.writers.logged_keys().borrow().clone()
     }
 
+    fn log_version(&self) -> Option<LogVersion> {
+        self.state.writers.logged_keys().borrow().as_ref().map(|keys| (keys.changes.len(), keys.is_complete))
+    }
+
     fn active_keys(&self) -> KeyRegister {
         let mut active = KeyRegister::default();
         for key in self.state.receipts.iter().flat_map(|keys| keys.ring().active()) {
@@ -62,17 +66,37 @@ impl LogWriterContext {
     }
 }
 
+fn has_all(logged: &LoggedKeys, wanted: &KeyRegister) -> bool {
+    let actions = BTreeSet::from_iter(logged.changes.iter().map(|change| &change.action));
+    logged.is_complete && wanted.actions().all(|action| actions.contains(action))
+}
+
 pub struct Registrar {
     pub keys: Keys,
     pub store: KeyStore,
     log_writer: Option<LogWriterContext>,
     state: Mutex<RegisterState>,
+    /// The sources at the last synchronisation that left nothing to do.
+    settled_sources: Mutex<Option<SourceVersions>>,
     /// The names that were reported as belonging to two keys.
     reported_names: Mutex<BTreeSet<String>>,
 }
 
-#[derive(Default, Clone)]
+/// Tells cheaply whether anything that a synchronisation reads has changed.
+#[derive(PartialEq)]
+struct SourceVersions {
+    store: Option<String>,
+    log: Option<LogVersion>,
+    signing_keys: Vec<KeyAction>,
+    configured_keys: Vec<Arc<Key>>,
+}
+
+/// The number of logged changes, and whether they are complete.
+type LogVersion = (usize, bool);
+
+#[derive(Default)]
 struct RegisterState {
+    merged_log: Option<LogVersion>,
     register: KeyRegister,
     /// Whether the register has been merged with a source that has every revocation.
     has_all_revocations: bool,
@@ -82,16 +106,31 @@ impl Registrar {
     /// Creates a registrar, and suspends `keys` until the revocations are loaded.
     pub fn new(keys: Keys, store: KeyStore, log_writer: Option<LogWriterContext>) -> Arc<Self> {
         keys.suspend();
-        Arc::new(Self { keys, store, log_writer, state: Mutex::default(), reported_names: Mutex::default() })
+        Arc::new(Self {
+            keys,
+            store,
+            log_writer,
+            state: Mutex::default(),
+            settled_sources: Mutex::default(),
+            reported_names: Mutex::default(),
+        })
     }
 
-    fn state(&self) -> RegisterState {
-        self.state.lock().clone()
+    fn register(&self) -> KeyRegister {
+        self.state.lock().register.clone()
+    }
+
+    fn has_all_revocations(&self) -> bool {
+        self.state.lock().has_all_revocations
     }
 
     /// Merges `other` into the in-memory register and enforces the result.
     fn merge_and_enforce(&self, other: &KeyRegister, is_complete: bool) {
         let mut known = self.state.lock();
+        if known.has_all_revocations && known.register.includes(other) {
+            return;
+        }
+
         known.register.add(other.changes());
         known.has_all_revocations |= is_complete;
         let register = &known.register;
@@ -104,7 +143,6 @@ impl Registrar {
         if known.has_all_revocations {
             let created = register.created().into_iter().map(|(key, _)| key);
             self.keys.set_runtime_keys(created, register.revoked().into_keys().collect());
-            self.warn_of_shared_names(register);
         }
     }
 
@@ -126,34 +164,64 @@ impl Registrar {
         }
     }
 
-    /// Merges and returns the log's key changes, if this role reads the log and has caught up.
-    fn merge_from_log(&self) -> Option<LoggedKeys> {
-        let logged = self.log_writer.as_ref()?.logged_keys()?;
-        self.merge_and_enforce(&logged.changes.iter().cloned().collect(), logged.is_complete);
-        Some(logged)
+    /// Merges the log's key changes and returns their version, if this role reads the log and has caught up.
+    fn merge_from_log(&self) -> Option<LogVersion> {
+        let log_writer = self.log_writer.as_ref()?;
+        let version = log_writer.log_version()?;
+        if self.state.lock().merged_log != Some(version) {
+            let logged = log_writer.logged_keys()?;
+            self.merge_and_enforce(&logged.changes.into_iter().collect(), logged.is_complete);
+            self.state.lock().merged_log = Some(version);
+        }
+        Some(version)
     }
 
     /// Merges the key register's copies in the log, the store and memory once, and returns the result.
     pub async fn sync(&self) -> Result<KeyRegister, KeyRegisterError> {
-        let logged = self.merge_from_log();
+        self.sync_if_changed().await?;
+        Ok(self.register())
+    }
+
+    async fn sync_if_changed(&self) -> Result<(), KeyRegisterError> {
+        let log = self.merge_from_log();
+        let signing_keys = self.log_writer.as_ref().map(LogWriterContext::active_keys).unwrap_or_default();
+        let sources = SourceVersions {
+            store: timeout(STORE_TIMEOUT, self.store.version()).await?,
+            log,
+            signing_keys: signing_keys.actions().cloned().collect(),
+            configured_keys: self.keys.configured(),
+        };
+        if sources.store.is_some() && self.settled_sources.lock().as_ref() == Some(&sources) {
+            return Ok(());
+        }
+
+        let is_settled = self.merge_with_store(log.is_some()).await?;
+        self.warn_of_shared_names(&self.state.lock().register);
+        *self.settled_sources.lock() = is_settled.then_some(sources);
+        Ok(())
+    }
+
+    /// Returns false if the log still lacks changes, so that they must be sent to its writer again.
+    async fn merge_with_store(&self, has_read_log: bool) -> Result<bool, KeyRegisterError> {
         let stored = timeout(STORE_TIMEOUT, self.store.read()).await??;
         // The store is empty until a writer fills it from the log, so a stored register is complete.
-        let is_complete = if self.log_writer.is_some() { logged.is_some() } else { stored.is_some() };
-        self.merge_and_enforce(&stored.clone().unwrap_or_default(), is_complete);
-        if let (Some(log_writer), Some(_)) = (&self.log_writer, logged)
-            && !matches!(self.store, KeyStore::Nowhere)
-        {
-            self.merge_and_enforce(&log_writer.active_keys(), true);
-            let known = self.state().register;
-            log_writer
-                .state
-                .writers
-                .record_keys(log_writer.changes_to_log(known.clone()).changes().collect());
-            if !stored.is_some_and(|stored| stored.includes(&known)) {
-                timeout(STORE_TIMEOUT, self.store.merge(&known)).await??;
-            }
+        let is_complete = if self.log_writer.is_some() { has_read_log } else { stored.is_some() };
+        self.merge_and_enforce(stored.as_ref().unwrap_or(&KeyRegister::default()), is_complete);
+
+        let can_write = has_read_log && !matches!(self.store, KeyStore::Nowhere);
+        let Some(log_writer) = self.log_writer.as_ref().filter(|_| can_write) else { return Ok(true) };
+        self.merge_and_enforce(&log_writer.active_keys(), true);
+
+        let known = self.register();
+        let wanted = log_writer.changes_to_log(known.clone());
+        let is_logged = log_writer.logged_keys().is_some_and(|logged| has_all(&logged, &wanted));
+        if !is_logged {
+            log_writer.state.writers.record_keys(wanted.changes().collect());
         }
-        Ok(self.state().register)
+        if !stored.is_some_and(|stored| stored.includes(&known)) {
+            timeout(STORE_TIMEOUT, self.store.merge(&known)).await??;
+        }
+        Ok(is_logged)
     }
 
     /// Applies `change` to the stored key register, and then to this process's keys. The store serialises
@@ -163,7 +231,7 @@ impl Registrar {
         change: impl FnOnce(&mut KeyRegister) -> Result<(), Problem>,
     ) -> Result<KeyRegister, Problem> {
         let changing = self.store.update(|register| {
-            register.add(self.state().register.changes());
+            register.add(self.state.lock().register.changes());
             change(register)
         });
         let register = timeout(STORE_TIMEOUT, changing).await.map_err(KeyRegisterError::from)??;
@@ -178,11 +246,9 @@ impl Registrar {
             |log_writer: &&LogWriterContext| log_writer.format.load(Ordering::Relaxed) >= KEY_EVENT_FORMAT;
         let Some(log_writer) = self.log_writer.as_ref().filter(can_log) else { return Ok(()) };
         let wanted = log_writer.changes_to_log(self.sync().await?);
-        let has_all = |keys: &LoggedKeys| {
-            keys.is_complete && KeyRegister::from_iter(keys.changes.clone()).includes(&wanted)
-        };
+        let is_logged = |keys: &Option<LoggedKeys>| keys.as_ref().is_some_and(|keys| has_all(keys, &wanted));
         let mut logged = log_writer.state.writers.logged_keys();
-        match timeout(LOG_FLUSH_TIMEOUT, logged.wait_for(|keys| keys.as_ref().is_some_and(has_all))).await {
+        match timeout(LOG_FLUSH_TIMEOUT, logged.wait_for(is_logged)).await {
             Ok(Ok(_)) => Ok(()),
             _ => Err(KeyRegisterError::NotLogged),
         }
@@ -192,15 +258,15 @@ impl Registrar {
     /// unready, because a sale can continue without the database.
     pub async fn poll(&self, readiness: &Readiness) -> Result<(), KeyRegisterError> {
         let mut awaits_log =
-            self.log_writer.as_ref().is_some_and(|log_writer| log_writer.logged_keys().is_none());
-        let synced = self.sync().await.map(drop);
+            self.log_writer.as_ref().is_some_and(|log_writer| log_writer.log_version().is_none());
+        let synced = self.sync_if_changed().await;
         // The log may have been read while the store timed out.
         if awaits_log && synced.is_err() {
             awaits_log = self.merge_from_log().is_none();
         }
         let refusing = "API keys get 503 until the revocations are loaded";
         match &synced {
-            _ if self.state().has_all_revocations => readiness.set("keys", Ok(())),
+            _ if self.has_all_revocations() => readiness.set("keys", Ok(())),
             _ if awaits_log => readiness.set("keys", Err("reading the log".to_owned())),
             Ok(()) => readiness
                 .set_degraded("keys", format!("{refusing}: run `usher migrate` with kafka.brokers set")),
@@ -221,7 +287,7 @@ impl Registrar {
                 _ => {}
             }
             was_failing = error.is_some();
-            let interval = if self.state().has_all_revocations { POLL_INTERVAL } else { RETRY_INTERVAL };
+            let interval = if self.has_all_revocations() { POLL_INTERVAL } else { RETRY_INTERVAL };
             tokio::select! {
                 () = tokio::time::sleep(interval) => {}
                 Some(()) = async { logged.as_mut()?.changed().await.ok() } => {}
