@@ -129,7 +129,8 @@ export interface paths {
          * List openings, ordered by id.
          * @description By default, all openings except rehearsals are returned. Pages for visitors should pass `closed=false`.
          *     Pagination uses an id as the cursor, with at most 100 openings per page, so openings that are added or closed
-         *     meanwhile do not shift entries between pages.
+         *     meanwhile do not shift entries between pages. Without `limit`, a list of over 100 openings (1,000 if compact) is sent
+         *     slowly, and has no `ETag`.
          */
         get: operations["openings"];
         put?: never;
@@ -1338,6 +1339,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/overlaps": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the showings that sell the same seats at the same time, for staff.
+         * @description Their venues and halls have equal names, and the key may read at least one of their openings. Rehearsals and cancelled
+         *     showings are left out. Blocked seats do not count, nor do the free seats of a closed opening.
+         */
+        get: operations["overlaps"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/plan-checks": {
         parameters: {
             query?: never;
@@ -1423,6 +1445,47 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Find a booking or a visitor in all current openings, for staff.
+         * @description It covers those that the key may read, except rehearsals. A door key finds only bookings.
+         */
+        get: operations["search"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/showings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the showings of all current openings, for staff.
+         * @description It includes those within two hours of the period, but no rehearsal or cancelled showing. Showings are public, so the
+         *     key's prefixes do not limit it.
+         */
+        get: operations["timetable"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/till": {
         parameters: {
             query?: never;
@@ -1436,6 +1499,26 @@ export interface paths {
          *     changes. An opening's report has its own share.
          */
         get: operations["till"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/venues": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the venues of the current openings.
+         * @description Names that differ only in case, spaces or punctuation are one venue. Rehearsals are left out.
+         */
+        get: operations["venues"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3225,6 +3308,14 @@ export interface components {
             role: components["schemas"]["Role"];
             withdrawn: components["schemas"]["KeyAct"] | null;
         };
+        /** @description The part of a line of the till that one staff key moved. */
+        KeyLineDocument: components["schemas"]["TillLine"] & {
+            /**
+             * @description The key's name.
+             * @example jeju-box-office
+             */
+            key: string;
+        };
         /** @description A JSON Web Key Set (RFC 7517). */
         KeySetAnswer: {
             /**
@@ -3246,6 +3337,8 @@ export interface components {
         /** @description Keys from the settings, followed by keys created through the API. */
         KeysDocument: {
             keys: components["schemas"]["KeyDocument"][];
+            /** @description Only with `limit`: how many keys match. */
+            total?: number | null;
         };
         /**
          * @description Selects the showings to list.
@@ -3645,6 +3738,28 @@ export interface components {
                 [key: string]: string;
             };
         };
+        /** @description What a search found in one opening. */
+        OpeningMatches: {
+            booking: components["schemas"]["ListedBooking"] | null;
+            /** @description Whether this queue ticket has joined. */
+            has_visitor: boolean;
+            /** @example concert-2026 */
+            opening: string;
+            /** @description The first 20 bookings with this payment reference. */
+            paid_bookings: components["schemas"]["ListedBooking"][];
+            /** @description The first 20 refunds with this payment reference. */
+            refunds: components["schemas"]["ListedRefund"][];
+            /** @example Northern Lights: the concert film */
+            title: string;
+            /**
+             * @example {
+             *       "ko": "노던 라이츠"
+             *     }
+             */
+            titles: {
+                [key: string]: string;
+            };
+        };
         /** @description An opening's results so far. */
         OpeningReport: {
             /** @example 3.1042 */
@@ -3696,6 +3811,23 @@ export interface components {
             next?: string | null;
             /** @description The status of each opening, ordered by id. */
             openings: components["schemas"]["StatusDocument"][];
+        };
+        /** @description Two showings that sell at least one seat for the same time. */
+        OverlapDocument: {
+            earlier: components["schemas"]["TimetableShowing"];
+            later: components["schemas"]["TimetableShowing"];
+        };
+        /** @description Overlaps that are not over yet. */
+        OverlapsDocument: {
+            /** @example 3.1042_7.12 */
+            as_of: string;
+            /** @description The first 100, soonest first. */
+            overlaps: components["schemas"]["OverlapDocument"][];
+            /**
+             * @description How many there are. Each venue counts up to 100.
+             * @example 1
+             */
+            total: number;
         };
         /** @description A paid refund. */
         PaidBackAnswer: {
@@ -5650,7 +5782,7 @@ export interface components {
              */
             year?: string | null;
         };
-        /** @description Another opening, with its showings as `GET .../showings` lists them. */
+        /** @description Another opening, with its showings as `GET /v1/showings` lists them. */
         ScheduleOtherOpening: {
             /** @example week-9 */
             opening: string;
@@ -5806,9 +5938,9 @@ export interface components {
             /**
              * @description What a warning is about. For a value that you do not know, show its `message`.
              *
-             *     Known values: `other-opening`, `after-sale-end`, `uncertain-prices`, `outdated-band`, `lower-prices`, `omitted-day`, `single-block`, `new-standard`.
+             *     Known values: `other-opening`, `after-sale-end`, `uncertain-prices`, `outdated-band`, `lower-prices`, `omitted-day`, `single-block`, `new-standard`, `hall-in-use`.
              */
-            kind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "single-block" | "new-standard" | (string & {});
+            kind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "single-block" | "new-standard" | "hall-in-use" | (string & {});
             /** @description The cause and the first showings, in English. */
             message: string;
             /** @description For `other-opening`, the opening that uses the same hall. */
@@ -5819,7 +5951,7 @@ export interface components {
             showings: string[];
         };
         /** @description What a warning is about. For a value that you do not know, show its `message`. */
-        ScheduleWarningKind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "single-block" | "new-standard" | (string & {});
+        ScheduleWarningKind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "single-block" | "new-standard" | "hall-in-use" | (string & {});
         /** @description A showing, before or after an import. */
         ScheduledShowing: {
             /** @description The price band; empty for the standard prices. Remove this field before sending the showing to an opening. */
@@ -5848,6 +5980,13 @@ export interface components {
                 [key: string]: string;
             };
             venue?: string | null;
+        };
+        /** @description The openings in which a search found something. */
+        SearchDocument: {
+            /** @example 3.1042_7.12 */
+            as_of: string;
+            /** @description The first 20. */
+            openings: components["schemas"]["OpeningMatches"][];
         };
         /** @description Seats to put on sale or to block. */
         SeatChanges: {
@@ -7014,6 +7153,8 @@ export interface components {
         TillDocument: {
             /** @example 3.1042_7.12 */
             as_of: string;
+            /** @description The money that each staff key recorded, whichever venue the showing was at. Null while that is unavailable. */
+            by_key?: components["schemas"]["KeyLineDocument"][] | null;
             /** @description A line for each day, venue, place of payment and currency in which money moved, earliest day first. */
             till: components["schemas"]["TillLine"][];
         };
@@ -7041,6 +7182,45 @@ export interface components {
              */
             venue: string | null;
         };
+        /** @description Showings by opening. */
+        TimetableDocument: {
+            /** @example 3.1042_7.12 */
+            as_of: string;
+            /** @description The checks of schedules and programmes take this as `other_openings`. */
+            openings: components["schemas"]["TimetableOpening"][];
+        };
+        /** @description One opening's matching showings, by start. */
+        TimetableOpening: {
+            /** @example concert-2026 */
+            opening: string;
+            showings: components["schemas"]["TimetableShowing"][];
+        };
+        /** @description Where and when a showing takes place. */
+        TimetableShowing: {
+            /** Format: date-time */
+            ends_at?: string | null;
+            external_id?: string | null;
+            /**
+             * @description The hall's name, or else the plan's.
+             * @example Hall 1
+             */
+            hall: string;
+            /** @example concert-2026 */
+            opening: string;
+            /** @example gangnam-1 */
+            plan: string;
+            /** @example gangnam-1-1900 */
+            showing: string;
+            /**
+             * Format: date-time
+             * @example 2026-03-02T10:00:00Z
+             */
+            starts_at: string;
+            time_zone?: string | null;
+            /** @example Northern Lights */
+            title: string;
+            venue?: string | null;
+        };
         /** @description Request statistics for the last 30 seconds. */
         Traffic: {
             /**
@@ -7062,6 +7242,13 @@ export interface components {
             /** Format: double */
             requests_per_s: number;
         };
+        /** @description A cinema or theatre. */
+        VenueDocument: {
+            /** @example Seoul */
+            region: string | null;
+            /** @example Lumen Gangnam */
+            venue: string;
+        };
         /**
          * @description A payment that staff collected.
          * @example {
@@ -7074,6 +7261,12 @@ export interface components {
         VenuePaymentBody: {
             /** @description The amount collected. It must equal the booking's `due`. */
             amount: components["schemas"]["Price"];
+        };
+        /** @description The venues, ordered by name. */
+        VenuesDocument: {
+            /** @example 3.1042_7.12 */
+            as_of: string;
+            venues: components["schemas"]["VenueDocument"][];
         };
         /** @description A view's position and lag. */
         ViewDocument: {
@@ -7567,7 +7760,12 @@ export interface operations {
     };
     list_keys: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Only the keys whose name, role or prefixes contain each of these words */
+                q?: string;
+                /** @description The most keys to list. If more match, the revoked ones are left out first */
+                limit?: number;
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -7829,6 +8027,12 @@ export interface operations {
                 compact?: boolean;
                 /** @description `true`: include rehearsals */
                 rehearsals?: boolean;
+                /** @description `true`: omit closed openings whose sale and showings are over a week past */
+                current?: boolean;
+                /** @description Only openings with a showing at this venue, and those that name none */
+                venue?: string;
+                /** @description Only openings whose id starts with one of these comma-separated prefixes */
+                prefix?: string;
                 /** @description Page size, at most 100 */
                 limit?: number;
                 /** @description `next` from the previous page */
@@ -16070,6 +16274,76 @@ export interface operations {
             };
         };
     };
+    overlaps: {
+        parameters: {
+            query?: {
+                /** @description Only the overlaps at this venue, and those of showings that name none */
+                venue?: string;
+                /** @description An `as_of` token: wait until the view reaches it */
+                after?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The current state */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OverlapsDocument"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden` */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     check_plan: {
         parameters: {
             query?: never;
@@ -16559,6 +16833,167 @@ export interface operations {
             };
         };
     };
+    search: {
+        parameters: {
+            query?: {
+                /** @description A booking's reference or id, a payment reference, or a queue ticket */
+                q?: string;
+                /** @description An opening to search first, even if it is not current */
+                opening?: string;
+                /** @description A venue whose openings come next */
+                venue?: string;
+                /** @description An `as_of` token: wait until the view reaches it */
+                after?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The current state */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SearchDocument"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden` */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    timetable: {
+        parameters: {
+            query?: {
+                /** @description Only the showings at this venue, and those that name none */
+                venue?: string;
+                /** @description Only the showings in a hall of this name */
+                hall?: string;
+                /** @description Only the showings with one of these external ids, separated by line feeds */
+                external_id?: string;
+                /** @description The start of the period; by default, now */
+                from?: string;
+                /** @description The end of the period; by default, it has none */
+                to?: string;
+                /** @description An `as_of` token: wait until the view reaches it */
+                after?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The current state */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TimetableDocument"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden` */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid`: more than 50,000 showings match */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     till: {
         parameters: {
             query?: {
@@ -16566,6 +17001,8 @@ export interface operations {
                 from?: string;
                 /** @description The last business day. By default, the latest that has begun in any time zone */
                 to?: string;
+                /** @description Only this venue's lines. `by_key` then has all lines of the keys that moved money for it, and of the calling key */
+                venue?: string;
                 /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
@@ -16630,6 +17067,67 @@ export interface operations {
                 };
             };
             /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    venues: {
+        parameters: {
+            query?: {
+                /** @description `false`: only the venues of openings that have not closed */
+                closed?: boolean;
+                /** @description Only the venues of openings whose id starts with one of these comma-separated prefixes */
+                prefix?: string;
+                /** @description An `as_of` token: wait until the view reaches it */
+                after?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The current state */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VenuesDocument"];
+                };
+            };
+            /** @description Not modified */
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Problem `malformed` identifies the parameter */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;

@@ -223,21 +223,23 @@ async fn import_into_draft(
 ) -> Result<String, CommandError> {
     let (mut draft, content) = read_draft(file)?;
     let mut context = ImportContext { closes_at: timestamp(&draft["closes_at"]), ..ImportContext::default() };
-    let mut unchecked = Vec::new();
-    if let Some(url) = &args.opening.url {
-        let api = Api::new(url, key)?;
-        context.other_openings = api.other_openings(None, &mut unchecked).await;
-        if let Some(earlier) = &args.from {
-            let PublishedOpening { content, stated, .. } = api.opening(earlier).await?;
-            let stated = stated.ok_or_else(|| CommandError::NoHallList(earlier.clone()))?;
-            let id = earlier.to_string();
-            context.earlier = Some(EarlierOpening { id, content, stated, blocked_seats: args.blocked_seats });
-            draft["policy"] = inherited_policy(&api, earlier, &draft["policy"]).await?;
-        }
+    let api = args.opening.url.as_ref().map(|url| Api::new(url, key)).transpose()?;
+    if let Some((api, earlier)) = api.as_ref().zip(args.from.as_ref()) {
+        let PublishedOpening { content, stated, .. } = api.opening(earlier).await?;
+        let stated = stated.ok_or_else(|| CommandError::NoHallList(earlier.clone()))?;
+        let id = earlier.to_string();
+        context.earlier = Some(EarlierOpening { id, content, stated, blocked_seats: args.blocked_seats });
+        draft["policy"] = inherited_policy(api, earlier, &draft["policy"]).await?;
     }
 
-    let mut planned =
-        context.plan(content, ImportTarget::Draft, &args.files, &args.answers, Timestamp::now())?;
+    let read = context.read(content, ImportTarget::Draft, &args.files, &args.answers, Timestamp::now())?;
+    let mut unchecked = Vec::new();
+    let other_openings = match &api {
+        Some(api) => api.other_openings(None, read.venues(), &mut unchecked).await,
+        None => Vec::new(),
+    };
+
+    let mut planned = read.plan(other_openings)?;
     planned.warnings.splice(..0, unchecked);
     check_strict(&planned, args)?;
 
@@ -271,15 +273,16 @@ async fn import_into_published(key: SecretString, args: &ImportArgs) -> Result<S
     let (api, opening) = args.opening.published(key)?;
     let status = api.read(opening, "?compact=true").await?;
     let mut unchecked = Vec::new();
-    let other_openings = api.other_openings(Some(opening), &mut unchecked).await;
     let PublishedOpening { content, bookings, stated } = api.opening(opening).await?;
     unchecked.extend(stated.is_none().then(|| CommandError::NoHallList(opening.clone()).to_string()));
 
     let closes_at = timestamp(&status["closes_at"]);
-    let context =
-        ImportContext { closes_at, other_openings, stated: stated.unwrap_or_default(), earlier: None };
+    let context = ImportContext { closes_at, stated: stated.unwrap_or_default(), earlier: None };
     let target = ImportTarget::Published(bookings);
-    let mut planned = context.plan(content, target, &args.files, &args.answers, Timestamp::now())?;
+    let read = context.read(content, target, &args.files, &args.answers, Timestamp::now())?;
+    let other_openings = api.other_openings(Some(opening), read.venues(), &mut unchecked).await;
+
+    let mut planned = read.plan(other_openings)?;
     planned.warnings.splice(..0, unchecked);
     check_strict(&planned, args)?;
 

@@ -45,6 +45,6 @@ pub mod internal {
     pub use crate::film::{FilmNames, film_key, film_spelling};
     pub use crate::limits::{MAX_SHOWINGS, MAX_TEXT_CHARS};
     pub use crate::takings::{BookingPayment, PaymentPlace, TakingsPart};
-    pub use crate::till::{SaleFacts, ShowingPayment, Till, TillLine, Venue};
+    pub use crate::till::{KeyTill, KeyTillLine, SaleFacts, ShowingPayment, Till, TillLine, Venue};
     pub use crate::time::steady::SteadyClock;
 }

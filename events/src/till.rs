@@ -84,8 +84,48 @@ impl TillLine {
         })
     }
 
-    fn key(&self) -> (BusinessDay, Option<&str>, PaymentPlace, &str) {
-        (self.day, self.venue.as_deref(), self.payment_place, &self.taken.currency)
+    /// Attributes the money to the staff key that caused `entry`, if one did.
+    pub fn by_key(&self, entry: &Entry<'_>) -> Option<KeyTillLine> {
+        let staff = entry.actor.filter(|actor| actor.kind == "operator")?;
+        Some(KeyTillLine { key: staff.name.to_owned(), line: self.clone() })
+    }
+}
+
+/// The part of a line of the till that one staff key moved.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KeyTillLine {
+    /// The key's name.
+    pub key: String,
+    /// The money.
+    pub line: TillLine,
+}
+
+/// A line that a [`Till`] adds up.
+pub trait Summable {
+    /// Returns what the lines of one sum have in common, which also orders the sums.
+    fn group(&self) -> impl Ord;
+    /// Adds the amounts of `other`.
+    fn add(&mut self, other: &Self);
+}
+
+impl Summable for TillLine {
+    fn group(&self) -> impl Ord {
+        (self.day, &self.venue, self.payment_place, &self.taken.currency)
+    }
+
+    fn add(&mut self, other: &Self) {
+        self.taken.amount = self.taken.amount.saturating_add(other.taken.amount);
+        self.paid_out.amount = self.paid_out.amount.saturating_add(other.paid_out.amount);
+    }
+}
+
+impl Summable for KeyTillLine {
+    fn group(&self) -> impl Ord {
+        (self.line.group(), &self.key)
+    }
+
+    fn add(&mut self, other: &Self) {
+        self.line.add(&other.line);
     }
 }
 
@@ -121,37 +161,43 @@ fn moved_payment(entry: &Entry<'_>, by_visitor: bool, facts: &impl SaleFacts) ->
 }
 
 /// Movements of money, added up by day, venue, place and currency.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
-pub struct Till(Vec<TillLine>);
+pub struct Till<Line = TillLine>(Vec<Line>);
 
-impl Till {
+/// The money that staff moved, added up by key as well.
+pub type KeyTill = Till<KeyTillLine>;
+
+impl<Line> Till<Line> {
     /// Returns the totals, earliest day first.
-    pub fn lines(&self) -> &[TillLine] {
+    pub fn lines(&self) -> &[Line] {
         &self.0
     }
 }
 
-impl Extend<TillLine> for Till {
-    fn extend<T: IntoIterator<Item = TillLine>>(&mut self, lines: T) {
+impl<Line> Default for Till<Line> {
+    fn default() -> Self {
+        Self(Vec::new())
+    }
+}
+
+impl<Line: Summable> Extend<Line> for Till<Line> {
+    fn extend<T: IntoIterator<Item = Line>>(&mut self, lines: T) {
         for line in lines {
-            match self.0.binary_search_by(|sum| sum.key().cmp(&line.key())) {
-                Ok(index) => {
-                    let sum = &mut self.0[index];
-                    sum.taken.amount = sum.taken.amount.saturating_add(line.taken.amount);
-                    sum.paid_out.amount = sum.paid_out.amount.saturating_add(line.paid_out.amount);
-                }
+            match self.0.binary_search_by(|sum| sum.group().cmp(&line.group())) {
+                Ok(index) => self.0[index].add(&line),
                 Err(index) => self.0.insert(index, line),
             }
         }
     }
 }
 
-impl FromIterator<TillLine> for Till {
-    fn from_iter<T: IntoIterator<Item = TillLine>>(lines: T) -> Self {
+impl<Line: Summable> FromIterator<Line> for Till<Line> {
+    fn from_iter<T: IntoIterator<Item = Line>>(lines: T) -> Self {
         // Sorted lines are appended, instead of shifting the others.
         let mut lines: Vec<_> = lines.into_iter().collect();
-        lines.sort_by(|one, other| one.key().cmp(&other.key()));
+        lines.sort_by(|one, other| one.group().cmp(&other.group()));
+
         let mut till = Self::default();
         till.extend(lines);
         till

@@ -36,6 +36,7 @@ use usher_halls::internal::HallHistory;
 use usher_log::Partition;
 use usher_log::record::Offset;
 
+use crate::directory::DirectoryReader;
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Checkpoint, Deadline, Takeover, ViewError};
 
@@ -396,6 +397,12 @@ pub trait BookingReader: Send + Sync + 'static {
         _partition: Partition,
     ) -> Result<AsOf<HallHistory>, ViewError> {
         Err(ViewError { view: "booking view", reason: "it has no history of halls".to_owned() })
+    }
+
+    /// Returns the view that answers questions across openings. Any release may change this method.
+    #[doc(hidden)]
+    fn directory(&self) -> Option<&dyn DirectoryReader> {
+        None
     }
 
     /// Returns the view's checkpoint for `partition`.

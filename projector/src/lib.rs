@@ -17,6 +17,7 @@ pub mod checkpoints;
 pub mod dead_letter;
 pub mod deferral;
 mod deprecated;
+mod directory;
 mod halt_state;
 pub mod history;
 mod lag;
@@ -54,6 +55,12 @@ pub const ANALYST: &str = "usher_analyst";
 #[doc(hidden)]
 pub mod internal {
     pub use crate::booking::payments::{refund_payment_place, sale_payment};
+    #[cfg(feature = "servers")]
+    pub use crate::directory::postgres::PostgresDirectory;
+    pub use crate::directory::{
+        BookingSearch, DirectoryEntries, DirectoryEntry, DirectoryProgress, DirectoryReader, NamedVenue,
+        OpeningSelection, SlotFilter, TimetableSlot,
+    };
     #[cfg(feature = "servers")]
     pub use crate::till::PostgresTill;
 }

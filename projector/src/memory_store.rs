@@ -227,6 +227,30 @@ impl<P: OpeningView> MemoryStore<P> {
         Ok(openings)
     }
 
+    /// Returns the position of each partition.
+    pub(crate) fn positions(&self) -> impl Iterator<Item = (Partition, Offset)> {
+        (0..).zip(self.partitions.iter().map(|state| state.read().checkpoint.position))
+    }
+
+    /// Visits the summaries of all openings, or `only` of some, without reloading any.
+    pub(crate) fn for_each_summary(
+        &self,
+        only: Option<&[OpeningId]>,
+        mut visit: impl FnMut(&OpeningId, &P::Summary),
+    ) -> Result<(), ViewError> {
+        for state in self.partitions.iter() {
+            let state = state.read();
+            state.require_complete()?;
+
+            let visit = |(opening, stored): (_, &OpeningSlot<P>)| visit(opening, stored.summary());
+            match only {
+                Some(only) => only.iter().filter_map(|it| state.openings.get_key_value(it)).for_each(visit),
+                None => state.openings.iter().for_each(visit),
+            }
+        }
+        Ok(())
+    }
+
     /// Returns the number of openings that are fully in memory.
     pub(crate) fn resident_count(&self) -> usize {
         let partitions = self.partitions.iter().map(|state| state.read());

@@ -1,5 +1,6 @@
 //! The till in Postgres. `migrations/0037_till.sql` defines its SQL views and explains why it is a separate projection.
 
+pub(crate) mod by_key;
 mod facts;
 mod films;
 
@@ -12,19 +13,19 @@ use serde_json::{Value, json};
 use sqlx::postgres::PgRow;
 use sqlx::types::Json;
 use sqlx::{AssertSqlSafe, PgConnection, Row};
-use usher_events::event::{Event, HallChanged, ShowingAdded, ShowingChanged};
-use usher_events::ids::OpeningId;
+use usher_events::event::Event;
+use usher_events::ids::{OpeningId, PlanName};
 use usher_events::internal::{BusinessDay, Till, TillLine};
-use usher_events::plan::Showing;
-use usher_events::{queue_events, sale_events, setup_events, writer_events};
+use usher_events::ledger::Entry;
+use usher_events::plan::Plan;
 use usher_log::Partition;
 use usher_reach::database::Database;
 
-use self::facts::FactStore;
+use self::facts::{FactStore, FactTable};
 use crate::checkpoints::{Checkpoints, to_bigint};
 use crate::store::{AsOf, Batch, ViewError};
 use crate::tables::{FREQUENT_QUEUE_EVENTS, REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
-use crate::view_queries::{decode_id, decode_json, decode_rows, fetch_rows, with_checkpoint};
+use crate::view_queries::{decode_id, decode_json, decode_rows, fetch_rows, id_texts, with_checkpoint};
 
 pub(crate) const TILL_TABLES: &[&str] = &["analytics.till", "analytics.till_facts", "analytics.films"];
 
@@ -64,40 +65,80 @@ impl Tables for PostgresTill {
         connection: &mut PgConnection,
         batch: &Batch,
     ) -> Result<(), TableWriteError> {
-        let partition = batch.partition.cast_signed();
-        if batch.follows.position == 0 {
-            // The log is being replayed from the start, and no money may count twice.
-            for table in TILL_TABLES {
-                let delete = format!("DELETE FROM {table} WHERE partition = $1");
-                sqlx::query(AssertSqlSafe(delete)).bind(partition).execute(&mut *connection).await?;
-            }
+        clear_before_replay(connection, batch, TILL_TABLES).await?;
+
+        let mut tills = BTreeMap::<_, Till>::new();
+        for (opening, _, line) in movements(connection, batch, FactTable::Till).await? {
+            tills.entry(opening).or_default().extend([line]);
         }
-        // One fact leads to the next, as from a showing to its plan's prices. So fold the batch, load all the facts that
-        // were missing in one query, and start again. That takes at most three queries.
-        let mut facts = FactStore::default();
-        let mut lines = fold(batch, &facts);
-        while facts.load_missing(connection).await? {
-            lines = fold(batch, &facts);
-        }
-        facts.save(connection, partition).await?;
-        write_rows(connection, ADD_LINES_SQL, partition, &lines).await?;
+
+        let rows =
+            tills.iter().flat_map(|(opening, till)| till.lines().iter().map(|line| line_row(opening, line)));
+        let rows = Vec::from_iter(rows);
+        write_rows(connection, ADD_LINES_SQL, batch.partition.cast_signed(), &rows).await?;
         Ok(films::write(connection, batch).await?)
     }
 }
 
-/// Returns the rows that `batch` adds to the till.
-fn fold(batch: &Batch, store: &FactStore) -> Vec<Value> {
-    let mut tills = BTreeMap::<_, Till>::new();
+/// Deletes the partition's rows if the log is being replayed from the start, so that no money counts twice.
+pub(crate) async fn clear_before_replay(
+    connection: &mut PgConnection,
+    batch: &Batch,
+    tables: &[&str],
+) -> Result<(), sqlx::Error> {
+    if batch.follows.position == 0 {
+        for table in tables {
+            let delete = sqlx::query(AssertSqlSafe(format!("DELETE FROM {table} WHERE partition = $1")));
+            delete.bind(batch.partition.cast_signed()).execute(&mut *connection).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Money that moved, with its opening and its ledger entry.
+type Movement<'a> = (&'a OpeningId, Entry<'a>, TillLine);
+
+/// Returns the money that `batch` moves, and saves the facts that later batches need.
+async fn movements<'a>(
+    connection: &mut PgConnection,
+    batch: &'a Batch,
+    table: FactTable,
+) -> Result<Vec<Movement<'a>>, TableWriteError> {
+    // One fact leads to the next, as from a showing to its plan's prices. So fold the batch, load all the facts that
+    // were missing in one query, and start again. That takes at most three queries.
+    let mut facts = FactStore::new(table);
+    let mut movements = fold(batch, &facts);
+    while facts.load_missing(connection).await? {
+        movements = fold(batch, &facts);
+    }
+
+    facts.save(connection, batch.partition.cast_signed()).await?;
+    Ok(movements)
+}
+
+fn fold<'a>(batch: &'a Batch, store: &FactStore) -> Vec<Movement<'a>> {
+    let mut movements = Vec::new();
     for located in &batch.events {
         let facts = store.of(&located.opening);
         facts.record_setup(&located.event);
         for entry in located.ledger() {
             facts.record_entry(&entry, located.by_visitor);
             let line = TillLine::of(&entry, located.event.at(), located.by_visitor, &facts);
-            tills.entry(&located.opening).or_default().extend(line);
+            movements.extend(line.map(|line| (&located.opening, entry, line)));
         }
     }
-    tills.iter().flat_map(|(opening, till)| till.lines().iter().map(|line| line_row(opening, line))).collect()
+    movements
+}
+
+/// Returns the plans that `event` adds.
+pub(crate) fn plans_in(event: &Event) -> Vec<(&PlanName, &Plan)> {
+    if let Event::OpeningScheduled(event) = event {
+        event.plans.iter().collect()
+    } else if let Event::PlanAdded(event) = event {
+        vec![(&event.name, &event.plan)]
+    } else {
+        Vec::new()
+    }
 }
 
 fn line_row(
@@ -110,27 +151,20 @@ fn line_row(
     })
 }
 
-/// Returns the showings whose title, venue or plan `event` sets.
-pub(crate) fn showings_in(event: &Event) -> &[Showing] {
-    match event {
-        Event::OpeningScheduled(event) => &event.showings,
-        Event::ShowingAdded(ShowingAdded { showing, .. })
-        | Event::ShowingChanged(ShowingChanged { showing, .. })
-        | Event::HallChanged(HallChanged { showing, .. }) => std::slice::from_ref(showing),
-        setup_events!() | queue_events!() | sale_events!() | writer_events!() => &[],
-    }
-}
-
 /// Runs `statement` with `rows` as the JSON array `$1`, and the partition as `$2`.
-async fn write_rows(
+pub(crate) async fn write_rows(
     connection: &mut PgConnection,
-    statement: &'static str,
+    statement: &str,
     partition: i32,
     rows: &[impl serde::Serialize + Sync],
 ) -> Result<(), sqlx::Error> {
     const MAX_ROWS_PER_STATEMENT: usize = 10_000;
     for chunk in rows.chunks(MAX_ROWS_PER_STATEMENT) {
-        sqlx::query(statement).bind(Json(chunk)).bind(partition).execute(&mut *connection).await?;
+        sqlx::query(AssertSqlSafe(statement))
+            .bind(Json(chunk))
+            .bind(partition)
+            .execute(&mut *connection)
+            .await?;
     }
     Ok(())
 }
@@ -151,8 +185,7 @@ pub(crate) async fn read(
                   'paid_out', json_build_object('amount', paid_out, 'currency', currency))::text AS line
            FROM analytics.till WHERE opening = ANY($2) AND to_char(day, 'YYYY-MM-DD') COLLATE "C" BETWEEN $3 AND $4"#
     );
-    let openings: Vec<&str> = openings.iter().map(OpeningId::as_str).collect();
-    let query = query.bind(partition.cast_signed()).bind(openings);
+    let query = query.bind(partition.cast_signed()).bind(id_texts(openings));
     let query = query.bind(days.start().to_string()).bind(days.end().to_string());
     decode_rows(fetch_rows(pool, query).await?, |rows| rows.iter().map(line_from_row).collect())
 }

@@ -5,7 +5,7 @@
 
 use sqlx::Row;
 use sqlx::postgres::PgRow;
-use usher_events::ids::{InvalidId, Ticket};
+use usher_events::ids::{InvalidId, OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_reach::database::Database;
 
@@ -103,6 +103,10 @@ pub(crate) fn decode_page<T, Id: Ord>(
         rows.sort_unstable_by_key(id);
         Ok(Page { rows, total: paging.behind.is_none().then(|| total.map_or(0, from_bigint)) })
     })
+}
+
+pub(crate) fn id_texts(openings: &[OpeningId]) -> Vec<&str> {
+    openings.iter().map(OpeningId::as_str).collect()
 }
 
 pub(crate) fn decode_id<T>(parsed_id: Result<T, InvalidId>) -> Result<T, sqlx::Error> {

@@ -6,6 +6,7 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
+mod directory;
 mod openapi;
 mod openings;
 mod queue;
@@ -43,6 +44,7 @@ pub fn router(state: QueryState) -> (Router, utoipa::openapi::OpenApi) {
         // The routes below report an unknown opening themselves, so they do not need the layer above.
         .merge(openings::routes())
         .merge(openings::policy::routes())
+        .merge(directory::routes())
         .merge(updates::routes())
         .with_state(state)
         .split_for_parts();

@@ -95,13 +95,17 @@ impl ShowingsDocument<'_> {
 ///
 /// By default, all openings except rehearsals are returned. Pages for visitors should pass `closed=false`.
 /// Pagination uses an id as the cursor, with at most 100 openings per page, so openings that are added or closed
-/// meanwhile do not shift entries between pages.
+/// meanwhile do not shift entries between pages. Without `limit`, a list of over 100 openings (1,000 if compact) is sent
+/// slowly, and has no `ETag`.
 #[utoipa::path(
     get, path = "/v1/openings", operation_id = "openings", tag = "openings",
     params(
         ("closed" = Option<bool>, Query, description = "`false`: current and upcoming openings; `true`: closed ones"),
         ("compact" = Option<bool>, Query, description = "`true`: omit the list of showings from each status"),
         ("rehearsals" = Option<bool>, Query, description = "`true`: include rehearsals"),
+        ("current" = Option<bool>, Query, description = "`true`: omit closed openings whose sale and showings are over a week past"),
+        ("venue" = Option<String>, Query, description = "Only openings with a showing at this venue, and those that name none"),
+        ("prefix" = Option<String>, Query, description = "Only openings whose id starts with one of these comma-separated prefixes"),
         ("limit" = Option<usize>, Query, description = "Page size, at most 100"),
         ("cursor" = Option<String>, Query, description = "`next` from the previous page"),
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
@@ -117,9 +121,7 @@ async fn list_openings(
     Query(query): Query<ListQuery>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let listed = state.cached_list(query).await?;
-    let missing_list = || Problem::internal("there is no list of openings");
-    listed.value.response.to_response(&headers).ok_or_else(missing_list)
+    state.list_response(query, &headers).await
 }
 
 /// Get an opening's status.

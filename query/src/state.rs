@@ -21,6 +21,8 @@ use usher_projector::projection::Announcer;
 use usher_projector::queue::QueueReader;
 use usher_projector::store::{ViewChange, ViewError};
 
+use crate::directory::DirectoryCache;
+use crate::directory::overlaps::{self, OverlapCache};
 use crate::openings::listing::OpeningListCache;
 use crate::queue::draw::CohortCache;
 use crate::response::PreparedResponse;
@@ -103,6 +105,8 @@ pub struct QueryServices {
     pub(crate) sales: Cache<(), Sales>,
     pub(crate) seat_names: SeatNames,
     pub(crate) opening_lists: OpeningListCache,
+    pub(crate) directory_cache: DirectoryCache,
+    pub(crate) overlap_cache: OverlapCache,
     pub(crate) cohorts: CohortCache,
     pub(crate) update_streams: StreamHub,
 }
@@ -152,6 +156,8 @@ impl QueryState {
             sales: Cache::default(),
             seat_names: names,
             opening_lists: OpeningListCache::default(),
+            directory_cache: DirectoryCache::default(),
+            overlap_cache: OverlapCache::default(),
             cohorts: CohortCache::default(),
             update_streams: StreamHub::new(config.updates_connections, stop),
             announcer: announcer.clone(),
@@ -159,6 +165,7 @@ impl QueryState {
         tokio::spawn(breaker::run_probes(Arc::downgrade(&state.0)));
         tokio::spawn(invalidate_on_changes(Arc::downgrade(&state.0), announcer.listen()));
         tokio::spawn(rebuild_guard::poll_progress(Arc::downgrade(&state.0)));
+        tokio::spawn(overlaps::count_periodically(Arc::downgrade(&state.0)));
         state
     }
 

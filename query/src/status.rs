@@ -15,7 +15,6 @@ use std::sync::{Arc, OnceLock};
 
 use usher_events::event::TicketState;
 use usher_events::ids::OpeningId;
-use usher_events::rehearsal::is_rehearsal;
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 use usher_http::as_of::AsOf;
@@ -165,7 +164,7 @@ impl CachedStatus {
     }
 
     pub(crate) fn is_rehearsal(&self) -> bool {
-        is_rehearsal(self.opening.as_str(), &self.queue_status.title)
+        self.inventory.is_rehearsal(&self.opening, &self.queue_status.title)
     }
 
     /// Returns the seat counts and showings, unless they are stale.
@@ -197,7 +196,7 @@ impl QueryState {
         self.queue_statuses.get(opening, (), freshness, read).await
     }
 
-    async fn read_status(
+    pub(crate) async fn read_status(
         &self,
         opening: &OpeningId,
         partition: Partition,

@@ -21,7 +21,7 @@ use usher_projector::booking::SeatNames;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::dead_letter::{DeadLetter, DeadLetters};
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::internal::PostgresTill;
+use usher_projector::internal::{PostgresDirectory, PostgresTill};
 use usher_projector::lost_records::ProtectedTopic;
 use usher_projector::projection::{self, Announcer, Projections};
 use usher_projector::queue::redis;
@@ -66,8 +66,8 @@ impl DeadLetters for DeadLetterTopic {
 struct Stores {
     queues: Arc<dyn Store>,
     bookings: Arc<dyn Store>,
-    /// The history, analytics, seat event, outcome and till views in Postgres.
-    other_views: [Arc<dyn Store>; 5],
+    /// The history, analytics, seat event, outcome, till and directory views in Postgres.
+    other_views: [Arc<dyn Store>; 6],
     /// The Postgres database that holds every view except the queue view.
     database: Database,
 }
@@ -85,6 +85,7 @@ impl Stores {
                 Arc::new(PostgresSeatEvents::new(pool.clone())),
                 Arc::new(PostgresOutcomes::new(pool.clone())),
                 Arc::new(PostgresTill::new(pool.clone())),
+                Arc::new(PostgresDirectory::new(pool.clone())),
             ],
             database: pool,
         })

@@ -7,7 +7,7 @@ use usher_config::Config;
 use usher_http::server::{ApiGate, Readiness};
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::internal::PostgresTill;
+use usher_projector::internal::{PostgresDirectory, PostgresTill};
 use usher_projector::progress::StoredProgress;
 use usher_projector::projection::Announcer;
 use usher_projector::queue::redis::{self, RedisQueues};
@@ -42,6 +42,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let staff = StaffRoutes::with_database(Some(pool.clone()), "query", keys.clone(), &config)?;
     let histories = PostgresHistory::new(pool.clone());
     let till = PostgresTill::new(pool.clone());
+    let directory = PostgresDirectory::new(pool.clone());
     let readers = Readers {
         queues: Arc::new(queues.clone()),
         bookings: Arc::new(bookings.clone()),
@@ -53,6 +54,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     state.watch_rebuilds(bookings, readiness.clone());
     state.watch_rebuilds(histories, readiness.clone());
     state.watch_rebuilds(till, readiness.clone());
+    state.watch_rebuilds(directory, readiness.clone());
     let staff = StaffRoutes { views: Some(state.clone()), ..staff };
     let (routes, mut openapi) = usher_query::router(state);
     // Document the command routes too, because a proxy that routes by HTTP method sends requests for the API

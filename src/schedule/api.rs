@@ -1,6 +1,6 @@
 //! The requests that `usher schedule` sends to a server.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use axum::http::{Method, Request, StatusCode, header};
@@ -9,7 +9,6 @@ use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use usher_events::ids::OpeningId;
-use usher_events::time::{Timestamp, rfc3339};
 use usher_halls::internal::StatedHall;
 use usher_import::internal::{OtherOpening, PlannedRequest, RequestMethod, RequestPurpose};
 use usher_import::schedule::{OpeningContent, ScheduledShowing};
@@ -21,8 +20,6 @@ use super::CommandError;
 const MAX_RESPONSE_BYTES: usize = 128 * 1024 * 1024;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 const MAX_CONCURRENT_REQUESTS: usize = 8;
-/// A closed opening whose last showing started longer ago than this no longer occupies a hall.
-const MAX_SHOWING_MS: i64 = 7 * 86_400_000;
 
 #[derive(Deserialize)]
 struct Showings<T> {
@@ -38,21 +35,8 @@ struct ShowingSales {
 }
 
 #[derive(Deserialize)]
-struct CallingKey {
-    prefixes: Vec<String>,
-}
-
-#[derive(Deserialize)]
-struct OpeningsPage {
-    openings: Vec<ListedOpening>,
-    next: Option<OpeningId>,
-}
-
-#[derive(Deserialize)]
-struct ListedOpening {
-    opening: OpeningId,
-    #[serde(default, with = "rfc3339::option")]
-    last_showing_at: Option<Timestamp>,
+struct Timetable {
+    openings: Vec<OtherOpening>,
 }
 
 pub(super) struct PublishedOpening {
@@ -140,46 +124,35 @@ impl Api {
         Ok(PublishedOpening { content, bookings, stated })
     }
 
-    /// Returns the openings other than `own` that the key may read and that may have showings to come. A failure only
-    /// adds to `warnings`, because the import itself does not need them.
+    /// Returns the upcoming showings at `venues` in the openings other than `own`. A failure only adds to `warnings`,
+    /// because the import itself does not need them.
     pub(super) async fn other_openings(
         &self,
         own: Option<&OpeningId>,
+        mut venues: BTreeSet<Option<&str>>,
         warnings: &mut Vec<String>,
     ) -> Vec<OtherOpening> {
-        let mut warn = |error: CommandError| {
-            warnings.push(format!("could not check whether other openings sell the same seats: {error}"));
-        };
-        let ids = self.current_opening_ids().await.map_err(&mut warn).unwrap_or_default();
-        let mut openings = Vec::new();
-        for opening in ids.iter().filter(|opening| Some(*opening) != own) {
-            openings.extend(self.other_opening(opening).await.map_err(&mut warn).ok());
+        // A showing without a venue may be at any.
+        if venues.contains(&None) {
+            venues.retain(Option::is_none);
         }
+
+        let reads = Vec::from_iter(venues.into_iter().map(|venue| self.openings_at(venue)));
+        let found = stream::iter(reads).buffered(MAX_CONCURRENT_REQUESTS).try_concat().await;
+        let mut openings = found.unwrap_or_else(|error| {
+            warnings.push(format!("could not check whether other openings sell the same seats: {error}"));
+            Vec::new()
+        });
+        openings.retain(|other| Some(&other.opening) != own);
         openings
     }
 
-    async fn other_opening(&self, opening: &OpeningId) -> Result<OtherOpening, CommandError> {
-        let listing = self.read(opening, "/showings").await?;
-        Ok(serde_json::from_value(json!({"opening": opening, "showings": listing["showings"]}))?)
-    }
-
-    /// The server's list has no rehearsals. It includes closed openings, whose bookings stay valid.
-    async fn current_opening_ids(&self) -> Result<Vec<OpeningId>, CommandError> {
-        let CallingKey { prefixes } =
-            serde_json::from_value(self.send(Method::GET, "/console", None).await?)?;
-        let is_wanted = |listed: &ListedOpening| {
-            (prefixes.is_empty() || prefixes.iter().any(|prefix| listed.opening.as_str().starts_with(prefix)))
-                && listed.last_showing_at.is_none_or(|at| Timestamp::now().ms_since(at) < MAX_SHOWING_MS)
-        };
-        let mut ids = Vec::new();
-        let mut cursor = String::new();
-        loop {
-            let path = format!("/openings?compact=true&limit=100{cursor}");
-            let page: OpeningsPage = serde_json::from_value(self.send(Method::GET, &path, None).await?)?;
-            ids.extend(page.openings.into_iter().filter(is_wanted).map(|listed| listed.opening));
-            let Some(next) = page.next else { return Ok(ids) };
-            cursor = format!("&cursor={next}");
-        }
+    async fn openings_at(&self, venue: Option<&str>) -> Result<Vec<OtherOpening>, CommandError> {
+        let query = form_urlencoded::Serializer::new(String::new())
+            .extend_pairs(venue.map(|it| ("venue", it)))
+            .finish();
+        let timetable = self.send(Method::GET, &format!("/showings?{query}"), None).await?;
+        Ok(Timetable::deserialize(timetable)?.openings)
     }
 
     /// Sends the requests stage by stage, and stops at the first failure. Returns warnings.

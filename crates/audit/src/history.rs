@@ -21,7 +21,7 @@ use std::sync::Arc;
 
 use usher_events::event::{DrawHeld, Event, OpeningScheduled, PolicyChanged, RefusalsCounted, TicketState};
 use usher_events::ids::{ActorHeader, Hash, OpeningId, Ticket};
-use usher_events::internal::Till;
+use usher_events::internal::{KeyTill, Till};
 use usher_events::ledger::{self, Cause};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
@@ -166,6 +166,7 @@ pub struct History {
     pub(crate) visits_ended_by: HashMap<Offset, Box<str>>,
     pub(crate) concessions: concessions::Concessions,
     pub(crate) till: Till,
+    pub(crate) key_till: KeyTill,
     actions: actions::Actions,
     has_per_source_limit: bool,
     seat_changes: stock::SeatChanges,

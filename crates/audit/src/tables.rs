@@ -207,6 +207,7 @@ impl TableSource {
             |source| bookings::refunds_table(source).earlier_version("refunds_v1", &["payment_place"]),
             bookings::refunds_table,
             |source| till::till_table(&source.history),
+            |source| till::key_till_table(&source.history),
             bookings::check_ins_table,
             |source| showings::showings_table(source).earlier_version("showings_v1", showings::ADDED_IN_V2),
             showings::showings_table,

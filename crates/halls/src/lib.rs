@@ -8,6 +8,7 @@ mod amounts;
 mod blocks;
 mod history;
 mod names;
+mod occupancy;
 mod record;
 mod standard;
 mod stated;
@@ -20,7 +21,8 @@ pub mod internal {
     pub use crate::amounts::{named_amounts, price_differences, price_list, short_list};
     pub use crate::blocks::{Block, BlockScope, BlockedSeat, SeatLabels};
     pub use crate::history::{HallHistory, HallStep, SeatStatement};
-    pub use crate::names::{Room, hall_key, name_key, place_name, tidy, venue_key};
+    pub use crate::names::{Room, hall_key, hall_name, name_key, place_name, tidy, venue_key};
+    pub use crate::occupancy::{ASSUMED_LENGTH_MS, Period, is_overlap, occupied_periods};
     pub use crate::record::{HallPlace, HallRecord};
     pub use crate::standard::{Standard, StandardSource, is_same_list};
     pub use crate::stated::{StatedHall, stated_halls};

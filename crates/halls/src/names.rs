@@ -1,5 +1,7 @@
 //! Compares the names of halls and venues.
 
+use usher_events::ids::PlanName;
+use usher_events::plan::Plan;
 use usher_events::text;
 
 /// Generic words for a hall. They are ignored, so that `Hall 1`, `Screen 1`, `1관` and `1` name the same hall.
@@ -42,4 +44,9 @@ pub fn venue_key(venue: Option<&String>) -> String {
 /// Names a hall for people, as in `Star Cinema · Hall 1`.
 pub fn place_name(venue: Option<&String>, hall: &str) -> String {
     venue.map_or_else(|| hall.to_owned(), |venue| format!("{venue} · {hall}"))
+}
+
+/// Returns the name of a plan's hall, or else the plan's own.
+pub fn hall_name<'a>(name: &'a PlanName, plan: &'a Plan) -> &'a str {
+    Some(plan.seating.name.trim()).filter(|hall| !hall.is_empty()).unwrap_or(name.as_str())
 }

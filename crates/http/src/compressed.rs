@@ -3,6 +3,7 @@
 
 mod encoding;
 pub(crate) mod static_body;
+pub(crate) mod streamed;
 
 use std::io::Write;
 use std::sync::OnceLock;

@@ -33,6 +33,7 @@ pub mod server;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::compressed::static_body::StaticBody;
+    pub use crate::compressed::streamed::StreamEncoder;
     pub use crate::request_id::BatchRequestIds;
     pub use crate::request_log::{FailureThrottle, ForwardedTo, ProblemKind, RequestLog};
 }

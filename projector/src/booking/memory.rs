@@ -2,6 +2,7 @@
 //! are tested.
 
 mod bookings;
+mod directory;
 mod lists;
 mod seats;
 mod shared_plans;
@@ -13,6 +14,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use async_trait::async_trait;
+use usher_events::event::Event;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId,
 };
@@ -30,6 +32,7 @@ use super::{
     RefundFilter, RefundView, SeatChanges, SeatCounts, SeatHistoryEntry, SeatMap, SettlementView,
     StaffAction,
 };
+use crate::directory::DirectoryReader;
 use crate::memory_store::{MemoryStore, PartitionState, SnapshotStore, SnapshotTrigger};
 use crate::page::{Page, Paging};
 use crate::store::{
@@ -78,7 +81,11 @@ impl MemoryBookings {
 impl PartitionState<Bookings> {
     fn apply(&mut self, located: &PositionedEvent, houses: &PlanCache) -> Result<(), StoreError> {
         let changes = Change::from_event(located);
-        if !changes.is_empty() {
+        let changes_entry = matches!(
+            *located.event,
+            Event::OpeningScheduled(_) | Event::OpeningRescheduled(_) | Event::OpeningClosed(_)
+        );
+        if !changes.is_empty() || changes_entry {
             let opening = self.view_mut_or_default(&located.opening).ok_or(StoreError::Refused)?;
             opening
                 .validate_changes(&changes)
@@ -87,6 +94,7 @@ impl PartitionState<Bookings> {
             let mut bumped = Vec::new();
             changes.into_iter().for_each(|change| opening.apply(change, located.offset, houses, &mut bumped));
             opening.add_to_till(located);
+            opening.brief.directory.apply(located);
         }
         self.update_unclosed_openings(&located.opening, &located.event);
         Ok(())
@@ -256,11 +264,7 @@ impl BookingReader for MemoryBookings {
         partition: Partition,
         reference: &BookingReference,
     ) -> Result<AsOf<Option<BookingView>>, ViewError> {
-        let read = |bookings: &Bookings| {
-            let reference = reference.to_string();
-            let booking = bookings.bookings.get(bookings.references.get(&reference)?)?;
-            (booking.reference == Some(reference)).then(|| booking.clone())
-        };
+        let read = |bookings: &Bookings| bookings.booking_called(reference).cloned();
         self.store.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
@@ -401,6 +405,10 @@ impl BookingReader for MemoryBookings {
     ) -> Result<AsOf<HallHistory>, ViewError> {
         let read = |all: Option<&Bookings>| all.map(Bookings::hall_history).unwrap_or_default();
         self.store.read_opening(opening, partition, read).await
+    }
+
+    fn directory(&self) -> Option<&dyn DirectoryReader> {
+        Some(self)
     }
 
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {

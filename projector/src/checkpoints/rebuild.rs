@@ -10,6 +10,7 @@ use usher_log::partition::partition_of;
 use uuid::Uuid;
 
 use super::{Checkpoints, partition_column, store_error, to_bigint};
+use crate::directory::postgres::DIRECTORY_TABLES;
 use crate::pool::{CancellableConnection, Session};
 use crate::repair::{Generation, Rebuild};
 use crate::store::{Batch, Checkpoint, StoreError};
@@ -19,7 +20,8 @@ use crate::till::TILL_TABLES;
 const CLEAR_TIMEOUT: Duration = Duration::from_mins(15);
 
 /// Each projection's tables whose primary key starts with `opening`.
-const TABLES_BY_OPENING: [(&str, &[&str]); 6] = [
+const TABLES_BY_OPENING: [(&str, &[&str]); 7] = [
+    ("directory", DIRECTORY_TABLES),
     ("till", TILL_TABLES),
     (
         "booking",

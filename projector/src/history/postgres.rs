@@ -15,12 +15,12 @@ use super::{
     FunnelStage, HistoryDetails, HistoryEntry, HistoryReader, MAX_HISTORY_ENTRIES, OpeningFunnel,
     for_each_ticket_detail,
 };
-use crate::checkpoints::{Checkpoints, from_bigint, to_bigint};
+use crate::checkpoints::{Checkpoints, from_bigint, to_bigint, view_error};
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Batch, PositionedEvent, ViewError};
 use crate::tables::{REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
 use crate::view_queries::{
-    decode_json, decode_page, decode_rows, decode_ticket, fetch_rows, paged, with_checkpoint,
+    decode_json, decode_page, decode_rows, decode_ticket, fetch_rows, id_texts, paged, with_checkpoint,
 };
 
 /// Events that affect all waiting visitors are stored under the house's ticket, which never queues.
@@ -76,6 +76,24 @@ impl HistoryReader for PostgresHistory {
             entries.sort_by_key(|happened| happened.offset);
             Ok(entries)
         })
+    }
+
+    async fn openings_of(
+        &self,
+        openings: &[OpeningId],
+        _: u32,
+        ticket: &Ticket,
+    ) -> Result<Vec<OpeningId>, ViewError> {
+        let query = sqlx::query_scalar(
+            "SELECT DISTINCT opening FROM ticket_history WHERE opening = ANY($1) AND ticket = $2",
+        );
+        let query = query.bind(id_texts(openings)).bind(ticket.0.to_vec()).persistent(false);
+        let joined: Vec<String> = query.fetch_all(&self.checkpoints.pool).await.map_err(view_error)?;
+        Ok(openings
+            .iter()
+            .filter(|opening| joined.iter().any(|it| it == opening.as_str()))
+            .cloned()
+            .collect())
     }
 
     async fn visitors(

@@ -7,7 +7,7 @@ use std::marker::PhantomData;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use sqlx::PgConnection;
+use sqlx::{AssertSqlSafe, PgConnection};
 use usher_events::event::Event;
 use usher_events::ids::{BookingId, HoldId, OpeningId, PlanName, RefundId, SeatId, ShowingId};
 use usher_events::internal::{PaymentPlace, SaleFacts, ShowingPayment, Venue};
@@ -15,17 +15,45 @@ use usher_events::ledger::{self, Cause, Entry};
 use usher_events::plan::{Money, Names, Plan};
 use usher_events::prices::Fares;
 
-use super::{showings_in, write_rows};
+use super::{plans_in, write_rows};
+use crate::directory::showings_in;
 use crate::tables::TableWriteError;
 
-const LOAD_SQL: &str = "
-    SELECT (SELECT value::text FROM analytics.till_facts WHERE opening = asked.opening AND key = asked.key)
-    FROM UNNEST($1::text[], $2::text[]) WITH ORDINALITY AS asked (opening, key, nth) ORDER BY nth";
+/// The projection whose facts are meant. Each has its own, because it may be at any position in the log.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum FactTable {
+    /// Has every seat's price, as 0.6.0 expects.
+    #[default]
+    Till,
+    /// Omits the prices that equal their plan's usual one.
+    Directory,
+}
 
-const SAVE_SQL: &str = "
-    INSERT INTO analytics.till_facts (opening, partition, key, value)
-    SELECT fact ->> 0, $2, fact ->> 1, (fact ->> 2)::jsonb FROM jsonb_array_elements($1) fact
-    ON CONFLICT (opening, key) DO UPDATE SET value = excluded.value";
+impl FactTable {
+    fn name(self) -> &'static str {
+        match self {
+            Self::Till => "analytics.till_facts",
+            Self::Directory => "directory_facts",
+        }
+    }
+
+    fn load_sql(self) -> AssertSqlSafe<String> {
+        AssertSqlSafe(format!(
+            "SELECT (SELECT value::text FROM {} WHERE opening = asked.opening AND key = asked.key)
+             FROM UNNEST($1::text[], $2::text[]) WITH ORDINALITY AS asked (opening, key, nth) ORDER BY nth",
+            self.name()
+        ))
+    }
+
+    fn save_sql(self) -> String {
+        format!(
+            "INSERT INTO {} (opening, partition, key, value)
+             SELECT fact ->> 0, $2, fact ->> 1, (fact ->> 2)::jsonb FROM jsonb_array_elements($1) fact
+             ON CONFLICT (opening, key) DO UPDATE SET value = excluded.value",
+            self.name()
+        )
+    }
+}
 
 #[derive(Serialize, Deserialize)]
 struct ShowingFact {
@@ -44,7 +72,11 @@ struct HoldFact {
 /// The stored name of a fact of type `T`.
 struct Key<T>(String, PhantomData<T>);
 
-fn price_key(plan: &PlanName, seat: &SeatId) -> Key<Money> {
+fn usual_price_key(plan: &PlanName) -> Key<Money> {
+    Key(format!("usual-price/{plan}"), PhantomData)
+}
+
+fn price_key(plan: &PlanName, seat: &SeatId) -> Key<Option<Money>> {
     Key(format!("price/{plan}/{seat}"), PhantomData)
 }
 
@@ -69,6 +101,7 @@ fn refund_key(refund: RefundId) -> Key<ShowingPayment> {
 /// The facts that one batch reads and writes, as JSON text by opening and key.
 #[derive(Default)]
 pub(super) struct FactStore {
+    table: FactTable,
     loaded: HashMap<(OpeningId, String), Option<String>>,
     written: RefCell<HashMap<(OpeningId, String), String>>,
     missing: RefCell<HashSet<(OpeningId, String)>>,
@@ -76,6 +109,10 @@ pub(super) struct FactStore {
 }
 
 impl FactStore {
+    pub(super) fn new(table: FactTable) -> Self {
+        Self { table, ..Self::default() }
+    }
+
     pub(super) fn of<'a>(&'a self, opening: &'a OpeningId) -> OpeningFacts<'a> {
         OpeningFacts { store: self, opening }
     }
@@ -90,7 +127,7 @@ impl FactStore {
         let openings: Vec<&str> = missing.iter().map(|(opening, _)| opening.as_str()).collect();
         let keys: Vec<&str> = missing.iter().map(|(_, key)| key.as_str()).collect();
         // Plan the query each time, because a plan from when the table was empty would scan it for every key.
-        let query = sqlx::query_scalar(LOAD_SQL).bind(openings).bind(keys).persistent(false);
+        let query = sqlx::query_scalar(self.table.load_sql()).bind(openings).bind(keys).persistent(false);
         let values: Vec<Option<String>> = query.fetch_all(connection).await?;
         self.loaded.extend(missing.into_iter().zip(values));
         self.written.get_mut().clear();
@@ -106,7 +143,7 @@ impl FactStore {
         self.decode_error.into_inner().map_or(Ok(()), Err)?;
         let written = self.written.into_inner().into_iter();
         let rows: Vec<_> = written.map(|((opening, key), value)| (opening, key, value)).collect();
-        Ok(write_rows(connection, SAVE_SQL, partition, &rows).await?)
+        Ok(write_rows(connection, &self.table.save_sql(), partition, &rows).await?)
     }
 }
 
@@ -135,11 +172,7 @@ impl OpeningFacts<'_> {
     }
 
     pub(super) fn record_setup(&self, event: &Event) {
-        if let Event::OpeningScheduled(event) = event {
-            event.plans.iter().for_each(|(name, plan)| self.record_plan(name, plan));
-        } else if let Event::PlanAdded(event) = event {
-            self.record_plan(&event.name, &event.plan);
-        }
+        plans_in(event).into_iter().for_each(|(name, plan)| self.record_plan(name, plan));
         for showing in showings_in(event) {
             let fact = ShowingFact { plan: showing.plan.clone(), venue: showing.into() };
             self.set(showing_key(&showing.showing), &fact);
@@ -148,11 +181,24 @@ impl OpeningFacts<'_> {
 
     fn record_plan(&self, name: &PlanName, plan: &Plan) {
         let names = Names::from_plan(plan);
-        for (nth, seat) in plan.seating.seats().enumerate() {
-            if let Some(price) = names.label(nth, seat.seat_guid.clone()).and_then(|label| label.price) {
-                self.set(price_key(name, &seat.seat_guid), &price);
-            }
+        let seats = plan.seating.seats().map(|seat| &seat.seat_guid).enumerate();
+        let prices = Vec::from_iter(
+            seats.map(|(nth, seat)| (seat, names.label(nth, seat.clone()).and_then(|it| it.price))),
+        );
+
+        // The middle seat's price is usually the most common one.
+        let middle = prices.get(prices.len() / 2).filter(|_| self.store.table == FactTable::Directory);
+        let usual = middle.and_then(|(_, price)| price.as_ref());
+        if let Some(usual) = usual {
+            self.set(usual_price_key(name), usual);
         }
+        for (seat, price) in prices.iter().filter(|(_, price)| price.as_ref() != usual) {
+            self.set(price_key(name, seat), price);
+        }
+    }
+
+    fn price(&self, plan: &PlanName, seat: &SeatId) -> Option<Money> {
+        self.get(price_key(plan, seat)).unwrap_or_else(|| self.get(usual_price_key(plan)))
     }
 
     pub(super) fn record_entry(&self, entry: &Entry<'_>, by_visitor: bool) -> Option<()> {
@@ -175,7 +221,7 @@ impl OpeningFacts<'_> {
                 let hold = self.get(hold_key(entry.hold?))?;
                 let (seats, fares) = ledger::refunded(Some(reason), entry.seats, entry.fares, &hold.seats);
                 let place = PaymentPlace::of(entry.is_house(), false);
-                let amount = fares.total(&seats, |seat| self.get(price_key(&hold.plan, seat)));
+                let amount = fares.total(&seats, |seat| self.price(&hold.plan, seat));
                 self.set(refund_key(entry.refund?), &ShowingPayment { showing: hold.showing, place, amount });
             }
             _ => {}
@@ -191,7 +237,7 @@ impl SaleFacts for OpeningFacts<'_> {
 
     fn total(&self, showing: &ShowingId, seats: &[SeatId], fares: &Fares) -> Option<Money> {
         let plan = self.get(showing_key(showing))?.plan;
-        fares.total(seats, |seat| self.get(price_key(&plan, seat)))
+        fares.total(seats, |seat| self.price(&plan, seat))
     }
 
     fn refunded_payment(&self, refund: RefundId) -> Option<ShowingPayment> {

@@ -6,7 +6,8 @@ use serde_json::json;
 use sqlx::PgConnection;
 use usher_events::internal::{film_key, film_spelling};
 
-use super::{showings_in, write_rows};
+use super::write_rows;
+use crate::directory::showings_in;
 use crate::store::Batch;
 
 /// A showing keeps the position at which it was added, because a film is spelt as in its first showing.

@@ -1,5 +1,6 @@
 //! What the queue and booking views contain after each event, in every store.
 
+pub(crate) mod directory;
 pub(crate) mod every_event;
 pub(crate) mod hall_history;
 pub(crate) mod ignored;

@@ -1,8 +1,13 @@
-//! The list of openings, optionally filtered to unclosed ones and paginated.
+//! The list of openings, optionally filtered and paginated.
+
+mod streamed;
 
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
+use axum::http::HeaderMap;
+use axum::response::Response;
+use bytes::Bytes;
 use futures::future::try_join_all;
 use futures::{StreamExt, TryStreamExt, stream};
 use parking_lot::Mutex;
@@ -14,8 +19,10 @@ use usher_http::as_of::AsOf;
 use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
+use usher_projector::internal::{DirectoryEntries, OpeningSelection};
 use utoipa::ToSchema;
 
+use crate::directory::{Prefixes, VenueKey};
 use crate::response::PreparedResponse;
 use crate::state::{QueryState, view_unavailable};
 use crate::status::{CachedStatus, StatusDocument};
@@ -23,6 +30,8 @@ use crate::views::after::AfterParam;
 use crate::views::cache::{CACHE_TTL, CacheSlot, Cached, Freshness};
 
 const MAX_PAGE_SIZE: usize = 100;
+/// A compact status is small, so an unpaginated list of this many is still built in memory.
+const MAX_COMPACT_LIST_SIZE: usize = 1_000;
 /// The maximum number of cached lists of openings, limited because anonymous callers choose the queries.
 const MAX_CACHED_LISTS: usize = 16;
 /// Maximum number of openings' statuses that are read concurrently.
@@ -39,6 +48,11 @@ pub(crate) struct ListQuery {
     compact: bool,
     #[serde(default)]
     rehearsals: bool,
+    #[serde(default)]
+    current: bool,
+    venue: Option<VenueKey>,
+    #[serde(default)]
+    prefix: Prefixes,
     limit: Option<usize>,
     cursor: Option<OpeningId>,
     after: Option<AsOf>,
@@ -61,8 +75,15 @@ pub(crate) struct OpeningsDocument<'a> {
 /// A serialised list of openings, and the log positions that it reflects.
 #[derive(Debug)]
 pub(crate) struct PreparedList {
-    pub(crate) response: PreparedResponse,
+    body: ListBody,
     as_of: AsOf,
+}
+
+#[derive(Debug)]
+enum ListBody {
+    Prepared(PreparedResponse),
+    /// The ids of a list that is too long to build in memory.
+    Streamed(Arc<[OpeningId]>),
 }
 
 impl PreparedList {
@@ -85,6 +106,7 @@ pub(crate) struct OpeningListCache {
     recent_lists: Mutex<Vec<(ListQuery, Arc<CacheSlot<PreparedList>>)>>,
     all_ids: CacheSlot<OpeningIds>,
     unclosed_ids: CacheSlot<OpeningIds>,
+    stream_turns: streamed::Turns,
 }
 
 impl OpeningListCache {
@@ -101,6 +123,23 @@ impl OpeningListCache {
 }
 
 impl ListQuery {
+    /// Returns the serialised status if it belongs in the list. The ids may lag for an opening that was just scheduled
+    /// or closed, so the filters apply to its status as well.
+    fn listed_body<'a>(&self, status: &'a CachedStatus) -> Result<Option<&'a Bytes>, Problem> {
+        let is_wanted = self.closed.is_none_or(|closed| closed == status.is_closed())
+            && (self.rehearsals || !status.is_rehearsal());
+        Ok(if is_wanted { status.prepared_response(self.compact)?.body.as_ref() } else { None })
+    }
+
+    fn matching_ids(&self, entries: &DirectoryEntries) -> Vec<OpeningId> {
+        let matching = entries.iter().filter(|(_, entry)| {
+            self.closed.is_none_or(|closed| closed == entry.is_closed)
+                && (self.rehearsals || !entry.is_rehearsal)
+                && self.venue.as_ref().is_none_or(|venue| entry.may_be_at(&venue.0))
+        });
+        matching.map(|(opening, _)| opening.clone()).collect()
+    }
+
     /// Validates the query and separates `after` from the rest, which is the cache key.
     fn split_off_after(mut self) -> Result<(Self, AfterParam), Problem> {
         let after = AfterParam::new(self.after.take());
@@ -161,13 +200,35 @@ impl QueryState {
         Ok((closed.cloned().collect(), positions.clone()))
     }
 
+    /// Like [`Self::opening_ids`], with the filters that need the directory.
+    async fn filtered_ids(
+        &self,
+        query: &ListQuery,
+        after: &AfterParam,
+        freshness: Freshness,
+    ) -> Result<(Vec<OpeningId>, BTreeMap<Partition, Offset>), Problem> {
+        if query.venue.is_none() && !query.current {
+            return self.opening_ids(query.closed, freshness).await;
+        }
+
+        let recent = self.recent_openings(after).await?;
+        let ids = match query.venue.as_ref().filter(|_| !query.current && query.closed != Some(false)) {
+            Some(venue) => {
+                query.matching_ids(&self.directory_entries(OpeningSelection::AtVenue(&venue.0)).await?)
+            }
+            None => query.matching_ids(&recent.value.entries),
+        };
+        Ok((ids, recent.value.as_of.positions().iter().copied().collect()))
+    }
+
     async fn build_list(
         &self,
         query: &ListQuery,
         after: &AfterParam,
         freshness: Freshness,
     ) -> Result<PreparedList, Problem> {
-        let (mut ids, mut positions) = self.opening_ids(query.closed, freshness).await?;
+        let (mut ids, mut positions) = self.filtered_ids(query, after, freshness).await?;
+        ids.retain(|name| query.prefix.matches(name));
         // Drop rehearsals that are recognisable by id before paginating, so that they take no room on a page.
         ids.retain(|name| query.rehearsals || !is_rehearsal(name.as_str(), ""));
         if let Some(cursor) = &query.cursor {
@@ -176,6 +237,14 @@ impl QueryState {
         let limit = query.limit.unwrap_or(usize::MAX);
         let next = query.limit.map(|limit| ids.get(limit).and_then(|_| ids.get(limit - 1)).cloned());
         ids.truncate(limit);
+
+        if ids.len() > if query.compact { MAX_COMPACT_LIST_SIZE } else { MAX_PAGE_SIZE } {
+            return Ok(PreparedList {
+                body: ListBody::Streamed(ids.into()),
+                as_of: AsOf::several(positions.into_iter().collect()),
+            });
+        }
+
         let status = |opening: OpeningId| async move {
             let partition = self.partition_of(&opening);
             let freshness = Freshness::latest(after.position(partition));
@@ -183,39 +252,53 @@ impl QueryState {
         };
         let statuses: Vec<_> =
             stream::iter(ids).map(status).buffered(MAX_CONCURRENT_READS).try_collect().await?;
+
         let mut openings = Vec::new();
         let mut contents = Vec::new();
         for (partition, cached) in &statuses {
             let position = positions.entry(*partition).or_insert(cached.position);
             *position = cached.position.min(*position);
-            // The cached ids may lag for an opening that was just scheduled or closed, so also apply the
-            // `closed` filter to its status.
-            let is_wanted =
-                |status: &&CachedStatus| query.closed.is_none_or(|closed| closed == status.is_closed());
-            let Some(status) = cached.value.as_ref().filter(is_wanted) else { continue };
-            if status.is_rehearsal() && !query.rehearsals {
-                continue;
-            }
-            let Some(body) = &status.prepared_response(query.compact)?.body else { continue };
+            let Some(status) = &cached.value else { continue };
+            let Some(body) = query.listed_body(status)? else { continue };
             openings.push(serde_json::from_slice(body).map_err(Problem::internal)?);
             contents.push(status.content_hash);
         }
+
         let as_of = AsOf::several(positions.into_iter().collect());
         let document = OpeningsDocument { openings, next: next.as_ref().map(Option::as_ref), as_of };
         let ready = PreparedResponse::with_weak_etag(&document, &(&contents, &next, query.compact))?;
-        Ok(PreparedList { response: ready, as_of: document.as_of })
+        Ok(PreparedList { body: ListBody::Prepared(ready), as_of: document.as_of })
+    }
+
+    pub(crate) async fn list_response(
+        &self,
+        query: ListQuery,
+        headers: &HeaderMap,
+    ) -> Result<Response, Problem> {
+        let (query, after) = query.split_off_after()?;
+        let listed = self.cached_list(&query, &after).await?;
+
+        match &listed.value.body {
+            ListBody::Prepared(prepared) => {
+                prepared.to_response(headers).ok_or_else(|| Problem::internal("there is no list of openings"))
+            }
+            ListBody::Streamed(ids) => {
+                Ok(streamed::response(self, query, after, ids, &listed.value.as_of, headers))
+            }
+        }
     }
 
     /// Returns the list for a query, from a cache shared by all callers.
-    pub(crate) async fn cached_list(&self, query: ListQuery) -> Result<Arc<Cached<PreparedList>>, Problem> {
-        let (query, after) = query.split_off_after()?;
+    async fn cached_list(
+        &self,
+        query: &ListQuery,
+        after: &AfterParam,
+    ) -> Result<Arc<Cached<PreparedList>>, Problem> {
         for partition in 0..self.config.partitions {
             self.wait_for_status(partition, 0).await?;
         }
-        let slot = self.opening_lists.entry_for_query(&query);
+        let slot = self.opening_lists.entry_for_query(query);
         let read = |freshness| {
-            let query = &query;
-            let after = &after;
             move |_| async move { Ok::<_, Problem>((self.build_list(query, after, freshness).await?, 0)) }
         };
         let listed = slot.get(LIST_FRESHNESS, read(LIST_FRESHNESS)).await?;

@@ -4,7 +4,7 @@
 pub(crate) mod bookings;
 mod cursor;
 pub(crate) mod holds;
-mod refunds;
+pub(crate) mod refunds;
 mod routes;
 mod seat_details;
 mod visitors;

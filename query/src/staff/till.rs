@@ -1,6 +1,6 @@
 //! The route for the till of all openings. One drawer serves them all, and may refund a ticket of one that closed long ago.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
 use axum::extract::State;
@@ -9,19 +9,22 @@ use axum::response::Response;
 use jiff::ToSpan;
 use serde::{Deserialize, Serialize};
 use usher_events::ids::OpeningId;
-use usher_events::internal::{BusinessDay, Till, TillLine, business_day_at};
+use usher_events::internal::{BusinessDay, KeyTill, KeyTillLine, Till, TillLine, business_day_at};
 use usher_events::rehearsal::is_rehearsal;
 use usher_events::time::Timestamp;
+use usher_halls::internal::venue_key;
 use usher_http::as_of::AsOf;
 use usher_http::body::Query;
 use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
+use usher_projector::internal::OpeningSelection;
 use usher_projector::store;
 use utoipa::{IntoParams, ToSchema};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
+use crate::directory::VenueKey;
 use crate::response::private_json;
 use crate::state::{QueryState, view_unavailable};
 use crate::views::after::{AfterParam, RequiredViews};
@@ -46,6 +49,9 @@ struct TillParams {
     /// The last business day. By default, the latest that has begun in any time zone
     #[param(value_type = Option<String>, format = Date)]
     to: Option<BusinessDay>,
+    /// Only this venue's lines. `by_key` then has all lines of the keys that moved money for it, and of the calling key
+    #[param(value_type = Option<String>)]
+    venue: Option<VenueKey>,
     /// An `as_of` token: wait until the view reaches it
     #[param(value_type = Option<String>)]
     after: Option<AsOf>,
@@ -66,12 +72,24 @@ impl TillParams {
     }
 }
 
+/// The part of a line of the till that one staff key moved.
+#[derive(Serialize, ToSchema)]
+struct KeyLineDocument {
+    /// The key's name.
+    #[schema(example = "jeju-box-office")]
+    key: String,
+    #[serde(flatten)]
+    line: TillLine,
+}
+
 /// The money taken and paid out.
 #[derive(Serialize, ToSchema)]
 struct TillDocument {
     /// A line for each day, venue, place of payment and currency in which money moved, earliest day first.
     #[schema(value_type = Vec<TillLine>)]
     till: Till,
+    /// The money that each staff key recorded, whichever venue the showing was at. Null while that is unavailable.
+    by_key: Option<Vec<KeyLineDocument>>,
     #[schema(value_type = String, example = "3.1042_7.12")]
     as_of: AsOf,
 }
@@ -96,37 +114,82 @@ async fn get_till(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let caller = state.api_keys.caller(&headers)?;
-    caller.authorize_staff_read(None)?;
+    let own_key = caller.authorize_staff_read(None)?;
     let days = params.days()?;
     let after = AfterParam::new(params.after);
     for partition in 0..state.config.partitions {
         state.require_filled(partition, RequiredViews::Both).await?;
         state.wait_for_position(partition, after.position(partition), RequiredViews::Both).await?;
     }
+
     let mut by_partition = BTreeMap::<_, Vec<_>>::new();
     for opening in state.queues.openings().await.map_err(view_unavailable)? {
         if caller.authorize_staff_read(Some(&opening)).is_ok() {
             by_partition.entry(state.partition_of(&opening)).or_default().push(opening);
         }
     }
+
     let mut lines = Vec::new();
     let mut positions = Vec::new();
     for (partition, openings) in by_partition {
         let booked = state.bookings.reached(partition).await.map_err(view_unavailable)?;
         let found = state.till_lines(&openings, partition, &days, booked.position).await?;
         positions.push((partition, found.position));
-        for (opening, line) in found.value {
-            let queue = state.queue_status(&opening, partition, Freshness::at_least(0)).await?;
-            let title = queue.value.status.as_ref().map_or("", |status| status.title.as_str());
-            if !is_rehearsal(opening.as_str(), title) {
-                lines.push(line);
-            }
-        }
+        lines.extend(found.value);
     }
-    private_json(&TillDocument { till: lines.into_iter().collect(), as_of: AsOf::several(positions) })
+
+    let has_directory = state.wait_for_directory(&after).await.is_ok();
+    let with_money = BTreeSet::from_iter(lines.iter().map(|(opening, _)| opening.clone()));
+    let openings = state.without_rehearsals(Vec::from_iter(with_money)).await?;
+    lines.retain(|(opening, _)| openings.binary_search(opening).is_ok());
+
+    let mut by_key = if has_directory { Some(state.key_lines(&openings, &days).await?) } else { None };
+    if let Some(VenueKey(venue)) = &params.venue {
+        let is_at_venue = |line: &TillLine| venue_key(line.venue.as_ref()) == *venue;
+        let keys = BTreeSet::from_iter(
+            by_key.iter().flatten().filter(|it| is_at_venue(&it.line)).map(|it| it.key.clone()),
+        );
+        lines.retain(|(_, line)| is_at_venue(line));
+        by_key.iter_mut().for_each(|all| all.retain(|it| keys.contains(&it.key) || *it.key == **own_key));
+    }
+
+    let till = lines.into_iter().map(|(_, line)| line).collect();
+    private_json(&TillDocument { till, by_key, as_of: AsOf::several(positions) })
 }
 
 impl QueryState {
+    /// The current title stands in for an opening that the directory does not have yet.
+    async fn without_rehearsals(&self, openings: Vec<OpeningId>) -> Result<Vec<OpeningId>, Problem> {
+        let entries = self.directory_entries(OpeningSelection::Named(&openings)).await?;
+        let mut sales = Vec::new();
+        for opening in openings {
+            let is_rehearsal = if let Some(entry) = entries.get(&opening) {
+                entry.is_rehearsal
+            } else {
+                let queue =
+                    self.queue_status(&opening, self.partition_of(&opening), Freshness::at_least(0)).await?;
+                is_rehearsal(opening.as_str(), queue.value.status.as_ref().map_or("", |status| &status.title))
+            };
+            sales.extend((!is_rehearsal).then_some(opening));
+        }
+        Ok(sales)
+    }
+
+    async fn key_lines(
+        &self,
+        openings: &[OpeningId],
+        days: &RangeInclusive<BusinessDay>,
+    ) -> Result<Vec<KeyLineDocument>, Problem> {
+        let till =
+            KeyTill::from_iter(self.directory()?.key_till(openings, days).await.map_err(view_unavailable)?);
+        Ok(till
+            .lines()
+            .iter()
+            .cloned()
+            .map(|KeyTillLine { key, line }| KeyLineDocument { key, line })
+            .collect())
+    }
+
     /// Returns the whole till of one opening.
     pub(super) async fn opening_till(
         &self,

@@ -6,7 +6,6 @@ use usher_events::event::TicketState;
 use usher_events::ids::OpeningId;
 use usher_events::plan::Titles;
 use usher_events::policy::{Join, Payment, Policy};
-use usher_events::rehearsal::is_rehearsal;
 use usher_events::states::{OpeningState, SeatState};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
@@ -305,7 +304,7 @@ pub(super) fn status_document<'a>(
         title: &status.title,
         titles: &status.titles,
         poster: status.poster.as_deref(),
-        rehearsal: is_rehearsal(opening.as_str(), &status.title),
+        rehearsal: inventory.is_rehearsal(opening, &status.title),
         opens_at: status.opens_at,
         drains_at: status.drains_at,
         closes_at: status.closes_at,

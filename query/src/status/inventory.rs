@@ -3,9 +3,11 @@
 
 use usher_events::ids::OpeningId;
 use usher_events::policy::Policy;
+use usher_events::rehearsal::is_rehearsal;
 use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
+use usher_projector::internal::OpeningSelection;
 
 use crate::state::QueryState;
 use crate::status::halls::HallSummary;
@@ -18,6 +20,8 @@ pub(super) struct Inventory {
     /// `None` if this instance has never been able to read the seat counts and showings.
     pub(super) halls: Option<HallSummary>,
     pub(super) seats_left: SeatsLeft,
+    /// `None` until the directory has told.
+    is_rehearsal: Option<bool>,
     only_reserved_cache: OnlyReservedCache,
     /// The queue view's position at the last failed read. The booking view lags after an outage, so it counts
     /// as stale until it reaches this position.
@@ -25,6 +29,11 @@ pub(super) struct Inventory {
 }
 
 impl Inventory {
+    /// The queue view has only the current `title`, which stands in while the directory does not have the opening.
+    pub(super) fn is_rehearsal(&self, opening: &OpeningId, title: &str) -> bool {
+        self.is_rehearsal.unwrap_or_else(|| is_rehearsal(opening.as_str(), title))
+    }
+
     pub(super) fn is_sold_out(&self) -> bool {
         self.seats_left != SeatsLeft::ForAnybody
     }
@@ -48,8 +57,13 @@ impl QueryState {
         partition: Partition,
         queue: Offset,
         policy: &Policy,
-        previous: Inventory,
+        mut previous: Inventory,
     ) -> Inventory {
+        if previous.is_rehearsal.is_none() {
+            let found = self.directory_entries(OpeningSelection::Named(std::slice::from_ref(opening))).await;
+            previous.is_rehearsal = found.unwrap_or_default().get(opening).map(|entry| entry.is_rehearsal);
+        }
+
         let read = async {
             self.require_filled(partition, RequiredViews::Booking).await?;
             let halls = self.hall_summary(opening, partition, queue, previous.halls.as_ref()).await?;

@@ -85,7 +85,7 @@ impl<V> CacheSlot<V> {
     }
 
     /// Returns the cached value if it is fresh enough.
-    fn fresh_entry(&self, freshness: Freshness) -> Option<Arc<Cached<V>>> {
+    pub(crate) fn fresh_entry(&self, freshness: Freshness) -> Option<Arc<Cached<V>>> {
         let cached = self.entry()?;
         let age = cached.read_at.elapsed();
         let fresh = age < freshness.max_staleness

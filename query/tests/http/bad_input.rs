@@ -80,6 +80,10 @@ async fn malformed_parameter_returns_400_naming_the_parameter() {
         (format!("{PREMIERE_PATH}/flow?minutes=9"), "minutes"),
         (format!("{PREMIERE_PATH}/halls?venue=star"), "venue"),
         (format!("{PREMIERE_PATH}/policy?after=x"), "after"),
+        ("/v1/venues?region=Seoul".to_owned(), "region"),
+        ("/v1/showings?from=friday".to_owned(), "from"),
+        ("/v1/overlaps?after=x".to_owned(), "after"),
+        ("/v1/search?q=1&opening=Premiere".to_owned(), "opening"),
         ("/v1/console?all=1".to_owned(), "all"),
     ] {
         let problem = world.send(&get(&path).bearer(OPERATOR_KEY)).await.expect_problem(400, "malformed");

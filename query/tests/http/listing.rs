@@ -1,6 +1,9 @@
 //! Filtering and pagination of the list of openings.
 
+use futures::FutureExt;
+use http_body_util::BodyExt;
 use serde_json::{Value, json};
+use tower::ServiceExt;
 use usher_events::event::*;
 use usher_testing::events::parse_time;
 
@@ -8,11 +11,11 @@ use crate::fixtures::*;
 use crate::requests::get;
 use crate::test_app::TestApp;
 
-fn opening_closed() -> Event {
+pub(crate) fn opening_closed() -> Event {
     OpeningClosed { at: at(200) }.into()
 }
 
-fn opening_ids(listed: &Value) -> Vec<&str> {
+pub(crate) fn opening_ids(listed: &Value) -> Vec<&str> {
     listed["openings"]
         .as_array()
         .unwrap()
@@ -123,4 +126,20 @@ async fn rehearsals_are_flagged_and_listed_only_on_request() {
         [0, 1, 2].map(|at| all["openings"][at]["rehearsal"].as_bool()),
         [Some(true), None, Some(true)]
     );
+}
+
+#[tokio::test]
+async fn a_long_list_is_sent_whole_while_another_client_has_stopped_reading_it() {
+    let names = Vec::from_iter((100..201).map(|number| format!("week-{number}")));
+    let names = Vec::from_iter(names.iter().map(String::as_str));
+    let (world, _) = app_with_openings(&names).await;
+    let mut stalled = world.router.clone().oneshot(get("/v1/openings").to_http_request()).await.unwrap();
+    assert!(stalled.frame().now_or_never().is_none());
+
+    let response = world.send(&get("/v1/openings?closed=false")).await;
+    assert!(!response.headers.contains_key("etag"), "the list must not be built in memory");
+    let listed = response.expect_status(200);
+    assert_eq!(opening_ids(&listed), names);
+    assert_eq!(listed["openings"][100]["showings"].as_array().unwrap().len(), 2);
+    assert_eq!(listed.get("next"), None);
 }

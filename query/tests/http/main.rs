@@ -7,6 +7,7 @@
 mod after;
 mod bad_input;
 mod caching;
+mod chain;
 mod compact;
 mod console;
 mod counting;
@@ -18,6 +19,7 @@ mod listener;
 mod listing;
 mod openapi;
 mod openings;
+mod overlaps;
 mod report;
 mod requests;
 mod seats;

@@ -40,6 +40,10 @@ async fn openapi_lists_exactly_the_expected_get_routes() {
         "/v1/openings/{opening}/showings/{showing}/seats/{seat}",
         "/v1/console",
         "/v1/till",
+        "/v1/venues",
+        "/v1/showings",
+        "/v1/overlaps",
+        "/v1/search",
     ]);
     assert_eq!(routes, expected);
 }

@@ -38,6 +38,7 @@ use usher_events::internal::{MAX_SHOWINGS, business_day_at};
 use usher_events::plan::Titles;
 use usher_events::prices::Prices;
 use usher_events::time::{Timestamp, rfc3339};
+use usher_halls::internal::ASSUMED_LENGTH_MS;
 use usher_halls::internal::StatedHall;
 
 pub use self::answers::{OptionsAndAnswers, ScheduleAnswers};
@@ -59,8 +60,6 @@ use crate::sheet::{self, BYTES_PER_MB, DecodedFile, Sheet};
 /// The maximum size of a schedule file: about a kilobyte for each of `MAX_SHOWINGS`.
 const MAX_FILE_MB: usize = 5;
 const MAX_COLUMNS: usize = 100;
-/// How long a showing without an end is assumed to occupy its hall.
-const ASSUMED_LENGTH_MS: i64 = 60 * 60_000;
 
 /// The order of the numbers in a date such as 03/04/2027.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, clap::ValueEnum, utoipa::ToSchema)]

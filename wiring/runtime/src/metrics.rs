@@ -36,7 +36,7 @@ const COUNTER_DESCRIPTIONS: [(&str, &str); 16] = [
 ];
 
 /// The name and description of every gauge.
-const GAUGE_DESCRIPTIONS: [(&str, &str); 22] = [
+const GAUGE_DESCRIPTIONS: [(&str, &str); 23] = [
     ("usher_audit_lag", "Records that `usher audit watch` has not checked yet"),
     ("usher_beacons_overdue", "Openings whose draw is waiting for an overdue beacon round"),
     ("usher_connections", "Open connections"),
@@ -52,6 +52,10 @@ const GAUGE_DESCRIPTIONS: [(&str, &str); 22] = [
     (
         "usher_partition_stalled_seconds",
         "Time for which the partition has had no owner, a silent log, or only failing commands",
+    ),
+    (
+        "usher_overlapping_showings",
+        "Upcoming showings that sell the seats of another showing at the same time",
     ),
     ("usher_projection_deferred", "1 while the view deliberately waits for a stampede to pass"),
     ("usher_projection_lag", "Records in the log that the view has not applied yet"),

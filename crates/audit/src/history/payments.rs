@@ -36,6 +36,7 @@ impl History {
     pub(super) fn add_to_till(&mut self, at: Timestamp, entry: &Entry<'_>) {
         let by_visitor = entry.actor.is_some_and(|actor| actor.kind == "visitor");
         let line = TillLine::of(entry, at, by_visitor, &*self);
+        self.key_till.extend(line.as_ref().and_then(|line| line.by_key(entry)));
         self.till.extend(line);
     }
 }

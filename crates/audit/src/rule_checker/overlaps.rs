@@ -1,4 +1,4 @@
-//! Showings of different openings that are in the same hall at the same time, and so can sell a seat twice.
+//! Showings that are in the same hall at the same time, and so can sell a seat twice.
 //!
 //! This is only a warning: halls are compared by name, and a second sale may offer other seats.
 
@@ -9,14 +9,14 @@ use usher_events::event::Event;
 use usher_events::ids::{OpeningId, PlanName, SeatId, ShowingId};
 use usher_events::plan::{Plan, Showing};
 use usher_events::rehearsal::is_rehearsal;
-use usher_events::text;
 use usher_events::time::{Timestamp, rfc3339};
+use usher_halls::internal::{Period, hall_key, hall_name, occupied_periods, venue_key};
 
 use super::sale::SaleState;
 use super::{RuleChecker, ShowingRef};
 use crate::history::showings_in;
 
-/// Showings of several openings that use one hall at overlapping times.
+/// Showings that use one hall at overlapping times.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct OverlappingShowings {
     pub venue: Option<String>,
@@ -25,7 +25,7 @@ pub struct OverlappingShowings {
     #[serde(with = "rfc3339")]
     pub starts_at: Timestamp,
     pub showings: Vec<ShowingRef>,
-    /// The seats that are now booked in more than one of the openings.
+    /// The seats that are now booked in two showings that overlap.
     pub seats_booked_twice: BTreeSet<SeatId>,
 }
 
@@ -35,8 +35,7 @@ struct Slot {
     venue: Option<String>,
     hall: String,
     starts_at: Timestamp,
-    /// A showing without an end time occupies only its start. Its sale may last a day, which would overlap all others.
-    until: Timestamp,
+    ends_at: Option<Timestamp>,
     external_id: Option<String>,
 }
 
@@ -60,8 +59,7 @@ impl Timetable {
     }
 
     fn add_plan(&mut self, name: &PlanName, plan: &Plan) {
-        let hall = Some(plan.seating.name.trim()).filter(|hall| !hall.is_empty()).unwrap_or(name.as_str());
-        self.hall_names.insert(name.clone(), hall.to_owned());
+        self.hall_names.insert(name.clone(), hall_name(name, plan).to_owned());
     }
 
     fn set_showing(&mut self, showing: &Showing) {
@@ -72,7 +70,7 @@ impl Timetable {
             venue: showing.venue.clone(),
             hall: hall.clone(),
             starts_at: showing.starts_at,
-            until: showing.ends_at.unwrap_or(showing.starts_at.plus_s(1)),
+            ends_at: showing.ends_at,
             external_id: showing.external_id.clone(),
         };
         self.slots.insert(showing.showing.clone(), slot);
@@ -86,18 +84,12 @@ struct ListedShowing<'a> {
     sale: &'a SaleState,
 }
 
-fn without_case_and_spaces(name: &str) -> String {
-    let mut name: String = name.to_lowercase().split_whitespace().collect();
-    text::normalize(&mut name);
-    name
-}
-
 /// Returns the overlaps by venue, hall and time. Call this after the whole log has been read.
 pub fn overlapping_showings(checker: &RuleChecker) -> Vec<OverlappingShowings> {
     let mut by_hall = BTreeMap::<_, Vec<_>>::new();
     for (opening, tracked) in &checker.openings {
         for (showing, slot) in &tracked.timetable.slots {
-            let hall = [slot.venue.as_deref().unwrap_or_default(), &slot.hall].map(without_case_and_spaces);
+            let hall = (venue_key(slot.venue.as_ref()), hall_key(&slot.hall));
             by_hall.entry(hall).or_default().push(ListedShowing {
                 opening,
                 showing,
@@ -106,38 +98,45 @@ pub fn overlapping_showings(checker: &RuleChecker) -> Vec<OverlappingShowings> {
             });
         }
     }
+
     let mut overlaps = Vec::new();
     for mut showings in by_hall.into_values() {
         showings.sort_by_key(|listed| (listed.slot.starts_at, listed.opening, listed.showing));
+        let periods =
+            occupied_periods(showings.iter().map(|it| (it.opening, it.slot.starts_at, it.slot.ends_at)));
+        let showings = Vec::from_iter(showings.into_iter().zip(periods));
+
         let mut occupied_until = Timestamp(i64::MIN);
-        let groups = showings.chunk_by(|earlier, next| {
-            occupied_until = occupied_until.max(earlier.slot.until);
-            next.slot.starts_at < occupied_until
+        let groups = showings.chunk_by(|(_, earlier), (_, next)| {
+            occupied_until = occupied_until.max(earlier.end);
+            next.start < occupied_until
         });
         overlaps.extend(groups.filter_map(describe));
     }
     overlaps
 }
 
-/// Returns `None` if `group` is within one opening, or is already reported for sharing an external id.
-fn describe(group: &[ListedShowing<'_>]) -> Option<OverlappingShowings> {
-    let ListedShowing { opening, slot, .. } = group.first()?;
-    let shares_id =
-        slot.external_id.is_some() && group.iter().all(|it| it.slot.external_id == slot.external_id);
-    if shares_id || group.iter().all(|it| it.opening == *opening) {
+/// Returns `None` if `group` is a single showing, or is already reported for sharing an external id.
+fn describe(group: &[(ListedShowing<'_>, Period)]) -> Option<OverlappingShowings> {
+    let [(ListedShowing { slot, .. }, _), _, ..] = group else { return None };
+    if slot.external_id.is_some() && group.iter().all(|(it, _)| it.slot.external_id == slot.external_id) {
         return None;
     }
-    let mut sellers = BTreeMap::new();
+
+    let mut booked_until = BTreeMap::new();
     let mut seats_booked_twice = BTreeSet::new();
-    for listed in group {
+    for (listed, period) in group {
         for seat in listed.sale.booked_seats(listed.showing) {
-            if *sellers.entry(seat).or_insert(listed.opening) != listed.opening {
+            let until = booked_until.entry(seat).or_insert(period.start);
+            if period.start < *until {
                 seats_booked_twice.insert(seat.clone());
             }
+            *until = period.end.max(*until);
         }
     }
+
     let showings =
-        group.iter().map(|it| ShowingRef { opening: it.opening.clone(), showing: it.showing.clone() });
+        group.iter().map(|(it, _)| ShowingRef { opening: it.opening.clone(), showing: it.showing.clone() });
     Some(OverlappingShowings {
         venue: slot.venue.clone(),
         hall: slot.hall.clone(),

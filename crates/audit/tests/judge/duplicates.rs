@@ -128,3 +128,19 @@ fn another_venue_a_later_time_a_rehearsal_and_a_cancelled_showing_do_not_overlap
         assert_eq!(overlapping_showings(&check([("one", &first), other])), [], "{}", other.0);
     }
 }
+
+#[test]
+fn within_one_opening_showings_overlap_but_half_hourly_slots_do_not() {
+    let overlap_count = |start_minutes: [u32; 2]| {
+        let mut sale = sale_at("Lumen", 1, "A1");
+        for minutes in start_minutes {
+            let slot = serde_json::json!({"showing": format!("tour-{minutes}"), "title": "Tour", "plan": "hall-1",
+                                          "venue": "Lumen", "starts_at": OPENS_AT.plus_s(minutes * 60)});
+            sale.submit(staff(), Command::AddShowing { showing: serde_json::from_value(slot).unwrap() });
+        }
+        overlapping_showings(&check([("one", &sale)])).len()
+    };
+
+    assert_eq!(overlap_count([180, 210]), 0);
+    assert_eq!(overlap_count([150, 180]), 1);
+}

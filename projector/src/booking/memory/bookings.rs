@@ -6,9 +6,10 @@ use std::sync::{Arc, OnceLock};
 use serde::{Deserialize, Serialize};
 use usher_events::event::{Event, HallChanged};
 use usher_events::ids::{BookingId, Hash, HoldId, PaymentReference, PlanName, RefundId, SeatId, ShowingId};
-use usher_events::internal::Till;
+use usher_events::internal::{KeyTill, Till};
 use usher_events::plan::Showing;
-use usher_halls::internal::{HallHistory, HallStep};
+use usher_events::reference::BookingReference;
+use usher_halls::internal::{HallHistory, HallStep, hall_name};
 use usher_log::record::Offset;
 use usher_shelf::{Extent, SpillError, SpillFile, SpillHandle};
 
@@ -18,6 +19,7 @@ use super::super::{
     BookingEdit, BookingView, Change, HoldView, MAX_STAFF_ACTIONS, Refund, SeatHistoryEntry, SettlementView,
     StaffAction,
 };
+use super::directory::DirectoryPart;
 use super::seats::ShowingSeats;
 use super::shared_plans::{PlanCache, SharedPlan};
 use crate::memory_store::OpeningView;
@@ -28,6 +30,8 @@ use crate::memory_store::cow_map::CowMap;
 pub(crate) struct BookingSummary {
     pub(super) showings: Vec<ShowingSummary>,
     pub(super) till: Till,
+    pub(super) key_till: KeyTill,
+    pub(super) directory: DirectoryPart,
     /// The content hash of each of the opening's plans, by name.
     plans: BTreeMap<PlanName, Hash>,
     /// Each showing's index in `showings`. Built on first use.
@@ -70,6 +74,7 @@ pub(crate) struct Bookings {
     pub(super) bookings: CowMap<BookingId, BookingView>,
     pub(super) references: CowMap<String, BookingId>,
     pub(super) settlements: CowMap<(HoldId, PaymentReference), SettlementView>,
+    pub(super) payment_references: CowMap<PaymentReference, ()>,
     pub(super) refunds: CowMap<RefundId, Refund>,
     /// The most recent operator actions, newest first.
     pub(super) operated: VecDeque<StaffAction>,
@@ -202,6 +207,7 @@ impl Bookings {
     ) {
         match change {
             Change::Plan(name, plan) => {
+                self.brief.directory.hall_names.insert(name.clone(), hall_name(&name, &plan).to_owned());
                 let house = houses.intern(*plan);
                 self.brief.plans.insert(name.clone(), house.content_hash);
                 self.houses.insert(name, house);
@@ -247,6 +253,7 @@ impl Bookings {
                 }
             }
             Change::Settlement(hold, payment, settlement) => {
+                self.payment_references.insert(payment.clone(), ());
                 self.settlements.insert((hold, payment), settlement);
             }
             Change::Operated(action) => {
@@ -328,6 +335,13 @@ impl Bookings {
             steps: BTreeMap::from_iter(self.hall_steps.iter()).into_values().cloned().collect(),
             statements: statements.collect(),
         }
+    }
+
+    /// The booking whose current reference is `reference`.
+    pub(super) fn booking_called(&self, reference: &BookingReference) -> Option<&BookingView> {
+        let reference = reference.to_string();
+        let booking = self.bookings.get(self.references.get(&reference)?)?;
+        (booking.reference == Some(reference)).then_some(booking)
     }
 
     /// A showing's seats, and the hall that they are in.

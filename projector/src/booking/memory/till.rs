@@ -15,6 +15,7 @@ impl Bookings {
     pub(super) fn add_to_till(&mut self, located: &PositionedEvent) {
         for entry in located.ledger() {
             let line = TillLine::of(&entry, located.event.at(), located.by_visitor, &*self);
+            self.brief.key_till.extend(line.as_ref().and_then(|line| line.by_key(&entry)));
             self.brief.till.extend(line);
         }
     }

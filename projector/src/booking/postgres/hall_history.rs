@@ -15,9 +15,9 @@ use super::super::seat_history::RELEASE_EVENTS;
 use super::read::json_or_default;
 use super::write::{column_values, json_column};
 use crate::checkpoints::to_bigint;
+use crate::directory::showings_in;
 use crate::store::{AsOf, PositionedEvent, ViewError};
 use crate::tables::TableWriteError;
-use crate::till::showings_in;
 use crate::view_queries::{decode_rows, fetch_rows, with_checkpoint};
 
 /// Each showing's prices and whether it is cancelled, by opening and showing.

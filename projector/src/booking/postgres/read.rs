@@ -30,6 +30,7 @@ use super::PostgresBookings;
 use super::halls::hall_from_row;
 use super::lists::{ListQueries, booking_sale_from_row, guest_counts_from_row, refund_from_row};
 use crate::checkpoints::{from_bigint, to_bigint, view_error};
+use crate::directory::DirectoryReader;
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Checkpoint, Deadline, ViewError};
 use crate::view_queries::{
@@ -495,6 +496,10 @@ impl BookingReader for PostgresBookings {
         partition: Partition,
     ) -> Result<AsOf<HallHistory>, ViewError> {
         super::hall_history::read(&self.checkpoints.pool, opening, partition).await
+    }
+
+    fn directory(&self) -> Option<&dyn DirectoryReader> {
+        Some(&self.directory)
     }
 
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {

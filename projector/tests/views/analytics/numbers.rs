@@ -10,7 +10,7 @@ use usher_audit::validation::{LogValidator, RecordClass};
 use usher_events::time::Timestamp;
 use usher_log::record::StoredRecord;
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
-use usher_projector::internal::PostgresTill;
+use usher_projector::internal::{PostgresDirectory, PostgresTill};
 use usher_projector::progress::EndOffsets;
 use usher_projector::store::{Checkpoint, Store};
 use usher_projector::validation::validate_records;
@@ -36,10 +36,14 @@ pub(crate) async fn project_analytics(database: &PostgresDatabase, log: &[Stored
     let pool = || database.pool.clone();
     let stores: [&dyn Store; 3] =
         [&PostgresAnalytics::new(pool()), &PostgresSeatEvents::new(pool()), &PostgresOutcomes::new(pool())];
-    // Tests of migrations start from a schema without the till.
-    let has_till = view_names(database).await.iter().any(|view| view == "till_v1");
-    let till: &dyn Store = &PostgresTill::new(pool());
-    for store in stores.into_iter().chain(has_till.then_some(till)) {
+    // Tests of migrations start from a schema without these.
+    let views = view_names(database).await;
+    let later: [(_, &dyn Store); 2] =
+        [("till_v1", &PostgresTill::new(pool())), ("till_by_key_v1", &PostgresDirectory::new(pool()))];
+    let later =
+        later.into_iter().filter(|(view, _)| views.iter().any(|it| it == view)).map(|(_, store)| store);
+
+    for store in stores.into_iter().chain(later) {
         let mut checkpoint = Checkpoint::default();
         for records in log.chunks(size) {
             let batch = validate_records(0, checkpoint, records).batch;

@@ -34,7 +34,7 @@ use crate::support::servers::PostgresDatabase;
 const LAST_MIGRATION_OF_0_5_0: i64 = 36;
 const STEPS: usize = 150;
 
-async fn catch_up(store: &dyn Store, log: &[StoredRecord]) {
+pub(crate) async fn catch_up(store: &dyn Store, log: &[StoredRecord]) {
     let checkpoint = store.checkpoint(0).await.unwrap();
     let new = &log[usize::try_from(checkpoint.position).unwrap()..];
     if !new.is_empty() {
@@ -112,7 +112,8 @@ async fn on_random_histories_every_output_equals_the_drawer_and_a_day_that_is_ov
         replace_analytics(&database, log, 25).await;
         assert_eq!(till_in_sql(&database).await, drawer, "SQL after a replay, seed {seed}");
         let source = export_source(log);
-        let tables = source.tables().filter(|table| ["till_v1", "refunds_v2"].contains(&table.name));
+        let tables =
+            source.tables().filter(|table| ["till_v1", "till_by_key_v1", "refunds_v2"].contains(&table.name));
         assert_export_matches_views(&database, tables, &format!("seed {seed}")).await;
 
         catch_up(&postgres, log).await;

@@ -7,7 +7,7 @@ use usher_log::record::StoredRecord;
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::internal::PostgresTill;
+use usher_projector::internal::{PostgresDirectory, PostgresTill};
 use usher_projector::store::{Checkpoint, PositionedEvent, Store};
 use usher_projector::validation::{ValidatedBatch, validate_records, validate_records_ignoring};
 use usher_projector::webhooks::{Outbox, PostgresOutbox};
@@ -33,6 +33,7 @@ async fn postgres_stores(database: &PostgresDatabase) -> [Arc<dyn Store>; 7] {
         Arc::new(PostgresSeatEvents::new(pool.clone())),
         Arc::new(PostgresOutcomes::new(pool.clone())),
         Arc::new(PostgresTill::new(pool.clone())),
+        Arc::new(PostgresDirectory::new(pool.clone())),
         Arc::new(outbox),
     ]
 }

@@ -8,7 +8,9 @@ use usher_events::states::BookingState;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_log::record::Offset;
 use usher_projector::booking::{BookingFilter, BookingView, CheckIn, CheckInFilter, CommonFilter};
+use usher_projector::internal::BookingSearch;
 use usher_projector::page::{Page, Paging};
+use usher_projector::store::{AsOf, ViewError};
 use utoipa::{IntoParams, ToSchema};
 
 use super::seat_details::PricedSeats;
@@ -90,6 +92,42 @@ pub(crate) struct ListedBooking {
 }
 
 impl ListedBooking {
+    /// Returns the booking with the id or reference of `search`.
+    pub(crate) async fn find(
+        state: &QueryState,
+        opening: &OpeningId,
+        search: &BookingSearch,
+    ) -> Result<Option<Self>, ViewError> {
+        let partition = state.partition_of(opening);
+        let read_page = || async {
+            let found = match (search.booking, &search.reference) {
+                (Some(booking), _) => state.bookings.booking(opening, partition, booking).await?,
+                (None, Some(reference)) => {
+                    state.bookings.booking_called(opening, partition, reference).await?
+                }
+                (None, None) => AsOf { position: 0, takeover: None, value: None },
+            };
+            Ok(found.map(|view| Page { rows: Vec::from_iter(view), total: None }))
+        };
+        Ok(Self::with_seats(state, opening, read_page).await?.value.rows.pop())
+    }
+
+    async fn with_seats<Read: Future<Output = PageResult<BookingView>>>(
+        state: &QueryState,
+        opening: &OpeningId,
+        read_page: impl Fn() -> Read,
+    ) -> PageResult<Self> {
+        let row = |view, seated, _| Self::new(view, seated);
+        state
+            .with_priced_seats(
+                opening,
+                read_page,
+                |view| (&view.showing, &view.seats, &view.fares, None),
+                row,
+            )
+            .await
+    }
+
     fn new(view: BookingView, seated: PricedSeats) -> Self {
         let due = view.amount_due(&seated.places);
         let BookingView { booking, reference, state, payment_reference, ticket, late, booked_at, .. } = view;
@@ -157,6 +195,10 @@ impl TryFrom<String> for ReferenceParam {
 }
 
 impl BookingList {
+    pub(crate) fn for_payment(payment: &PaymentReference) -> Self {
+        Self { payment_reference: Some(payment.clone()), ..Self::default() }
+    }
+
     /// Returns a filter for the booking that has this seat.
     pub(crate) fn for_seat(showing: &ShowingId, seat: &SeatId) -> Self {
         Self { showing: Some(showing.clone()), seat: Some(seat.clone()), ..Self::default() }
@@ -180,14 +222,7 @@ impl BookingList {
             has_channel_prefix: false,
         };
         let read_page = || state.bookings.bookings(opening, state.partition_of(opening), &filter, paging);
-        state
-            .with_priced_seats(
-                opening,
-                read_page,
-                |view| (&view.showing, &view.seats, &view.fares, None),
-                |view, seated, _| ListedBooking::new(view, seated),
-            )
-            .await
+        ListedBooking::with_seats(state, opening, read_page).await
     }
 
     /// Reads a page of bookings that have an amount due. The view has no prices, so its unpaid bookings include free

@@ -126,6 +126,12 @@ impl ListedRefund {
     }
 }
 
+impl RefundList {
+    pub(crate) fn for_payment(payment: &PaymentReference) -> Self {
+        Self { payment_reference: Some(payment.clone()), ..Self::default() }
+    }
+}
+
 impl StaffList for RefundList {
     type Id = RefundId;
     type Row = ListedRefund;

@@ -61,7 +61,6 @@ pub struct ScheduleImport {
 #[derive(Debug, Default)]
 pub struct ImportContext {
     pub closes_at: Option<Timestamp>,
-    pub other_openings: Vec<OtherOpening>,
     /// The halls of a published opening, as the server lists them.
     pub stated: Vec<StatedHall>,
     pub earlier: Option<EarlierOpening>,
@@ -83,15 +82,15 @@ impl PlannedImport {
 }
 
 impl ImportContext {
-    /// Works out how to import `files` into `content`, without changing anything.
-    pub fn plan(
+    /// Reads `files` and checks them against `content`, without changing anything.
+    pub fn read<'a>(
         self,
         content: OpeningContent,
         target: ImportTarget,
-        files: &ImportFiles,
-        answers: &ScheduleAnswers,
+        files: &'a ImportFiles,
+        answers: &'a ScheduleAnswers,
         now: Timestamp,
-    ) -> Result<PlannedImport, ScheduleError> {
+    ) -> Result<ReadImport<'a>, ScheduleError> {
         let schedule = read_file(&files.file)?;
         let (mut halls, bookings) = match target {
             ImportTarget::Draft => (PreparedHalls::draft(content, now), BTreeMap::new()),
@@ -99,7 +98,6 @@ impl ImportContext {
         };
         halls.programme.bookings = bookings;
         halls.programme.closes_at = self.closes_at;
-        halls.programme.other_openings = self.other_openings;
 
         halls.add_files(files)?;
         if let Some(earlier) = self.earlier {
@@ -107,11 +105,54 @@ impl ImportContext {
         }
         halls.read_table(files, answers, now)?;
 
-        let mut check =
-            ScheduleCheck::with_answers(&schedule, &files.options, answers, &halls.programme, now);
+        let check = ScheduleCheck::with_answers(&schedule, &files.options, answers, &halls.programme, now);
         halls.check_table(&check)?;
         if !check.faults.is_empty() {
             return Err(ScheduleError::Invalid(preview::errors(&files.file, check.faults)));
+        }
+
+        Ok(ReadImport { schedule, files, answers, now, halls, check })
+    }
+
+    /// Like [`OpeningContent::templates`], for a published opening.
+    pub fn templates(
+        self,
+        content: OpeningContent,
+        language: TemplateLanguage,
+        zone: Option<&str>,
+        now: Timestamp,
+    ) -> Templates {
+        let mut programme = PreparedHalls::published(content, self.stated).programme;
+        programme.halls.retain(|hall| !hall.is_spare());
+        Templates::new(&programme, language, zone, now)
+    }
+}
+
+/// An import whose files are valid. Only now is it known which other openings it concerns.
+pub struct ReadImport<'a> {
+    schedule: Vec<u8>,
+    files: &'a ImportFiles,
+    answers: &'a ScheduleAnswers,
+    now: Timestamp,
+    halls: PreparedHalls,
+    check: ScheduleCheck,
+}
+
+impl ReadImport<'_> {
+    /// Returns the venues of the showings to check. A draft is checked as a whole.
+    pub fn venues(&self) -> BTreeSet<Option<&str>> {
+        let programme = &self.halls.programme;
+        let drafted = programme.showings.iter().filter(|_| !programme.is_published());
+        let showings = self.check.showings.iter().map(|line| &line.showing).chain(drafted);
+        showings.map(|showing| showing.venue.as_deref()).collect()
+    }
+
+    /// Works out the import, given the other openings' showings at its venues.
+    pub fn plan(self, other_openings: Vec<OtherOpening>) -> Result<PlannedImport, ScheduleError> {
+        let Self { schedule, files, answers, now, mut halls, mut check } = self;
+        if !other_openings.is_empty() {
+            halls.programme.other_openings = other_openings;
+            check = ScheduleCheck::with_answers(&schedule, &files.options, answers, &halls.programme, now);
         }
 
         halls.warn_of_outdated_prices(&check);
@@ -134,19 +175,6 @@ impl ImportContext {
             planned.import.preview.insert_str(0, &summary);
         }
         Ok(planned)
-    }
-
-    /// Like [`OpeningContent::templates`], for a published opening.
-    pub fn templates(
-        self,
-        content: OpeningContent,
-        language: TemplateLanguage,
-        zone: Option<&str>,
-        now: Timestamp,
-    ) -> Templates {
-        let mut programme = PreparedHalls::published(content, self.stated).programme;
-        programme.halls.retain(|hall| !hall.is_spare());
-        Templates::new(&programme, language, zone, now)
     }
 }
 
@@ -192,7 +220,10 @@ impl OpeningContent {
         answers: &ScheduleAnswers,
         now: Timestamp,
     ) -> Result<ScheduleImport, ScheduleError> {
-        Ok(ImportContext::default().plan(self, target, files, answers, now)?.import)
+        Ok(ImportContext::default()
+            .read(self, target, files, answers, now)
+            .and_then(|read| read.plan(Vec::new()))?
+            .import)
     }
 }
 

@@ -1,22 +1,21 @@
 //! Finds the other openings that use a hall at the same time. Each opening has its own seats, so both would sell them.
 
 use std::collections::{BTreeSet, HashMap};
-use std::ops::Range;
 
 use serde::Deserialize;
 use usher_events::ids::OpeningId;
 use usher_events::time::{Timestamp, rfc3339};
+use usher_halls::internal::{Period, is_overlap, occupied_periods};
 
 use super::halls::{Room, venue_key};
 use super::names::hall_key;
-use super::{ASSUMED_LENGTH_MS, ScheduledShowing};
 
-/// Another opening, with its showings as `GET .../showings` lists them.
+/// Another opening, with its showings as `GET /v1/showings` lists them.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[schema(as = ScheduleOtherOpening)]
 pub struct OtherOpening {
     #[schema(value_type = String, example = "week-9")]
-    opening: OpeningId,
+    pub opening: OpeningId,
     showings: Vec<OtherShowing>,
 }
 
@@ -39,14 +38,16 @@ struct OtherShowing {
     cancelled: bool,
 }
 
-fn occupied(starts_at: Timestamp, ends_at: Option<Timestamp>) -> Range<Timestamp> {
-    starts_at..ends_at.unwrap_or(Timestamp(starts_at.0 + ASSUMED_LENGTH_MS))
+impl OtherShowing {
+    fn room(&self) -> Room {
+        (venue_key(self.venue.as_ref()), hall_key(self.hall.as_ref().unwrap_or(&self.plan)))
+    }
 }
 
 struct Slot<'a> {
     opening: &'a OpeningId,
     venue: String,
-    period: Range<Timestamp>,
+    period: Period,
 }
 
 /// The other openings' showings, by the normalised name of their hall.
@@ -56,14 +57,10 @@ impl<'a> Occupancy<'a> {
     pub(super) fn new(openings: &'a [OtherOpening]) -> Self {
         let mut halls = HashMap::<_, Vec<_>>::new();
         for OtherOpening { opening, showings } in openings {
-            for showing in showings.iter().filter(|showing| !showing.cancelled) {
-                halls.entry(hall_key(showing.hall.as_ref().unwrap_or(&showing.plan))).or_default().push(
-                    Slot {
-                        opening,
-                        venue: venue_key(showing.venue.as_ref()),
-                        period: occupied(showing.starts_at, showing.ends_at),
-                    },
-                );
+            let scheduled = || showings.iter().filter(|showing| !showing.cancelled);
+            let periods = occupied_periods(scheduled().map(|it| (it.room(), it.starts_at, it.ends_at)));
+            for ((venue, hall), period) in scheduled().map(OtherShowing::room).zip(periods) {
+                halls.entry(hall).or_default().push(Slot { opening, venue, period });
             }
         }
         Self(halls)
@@ -78,17 +75,12 @@ impl<'a> Occupancy<'a> {
             .collect()
     }
 
-    /// Returns the openings that use the hall named `hall` during `showing`. A missing venue may be any venue.
-    pub(super) fn openings_during(&self, showing: &ScheduledShowing, hall: &str) -> Vec<&'a OpeningId> {
-        let venue = venue_key(showing.venue.as_ref());
-        let period = occupied(showing.starts_at, showing.ends_at);
-        let slots = self.0.get(&hall_key(hall)).into_iter().flatten().filter(|slot| {
-            slot.period.start < period.end
-                && period.start < slot.period.end
-                && (slot.venue == venue || slot.venue.is_empty() || venue.is_empty())
+    /// Returns the openings that use a hall during `period`. A missing venue may be any venue.
+    pub(super) fn openings_during(&self, (venue, hall): &Room, period: &Period) -> BTreeSet<&'a OpeningId> {
+        let slots = self.0.get(hall).into_iter().flatten().filter(|slot| {
+            is_overlap(&slot.period, period)
+                && (slot.venue == *venue || slot.venue.is_empty() || venue.is_empty())
         });
-        let mut openings = Vec::from_iter(slots.map(|slot| slot.opening));
-        openings.dedup();
-        openings
+        slots.map(|slot| slot.opening).collect()
     }
 }

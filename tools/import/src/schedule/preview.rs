@@ -206,7 +206,7 @@ pub(super) fn describe(check: &ScheduleCheck, programme: &Programme) -> String {
 
 pub(super) fn warning(warning: &Warning) -> String {
     let remedy = match warning.kind {
-        WarningKind::OtherOpening => {
+        WarningKind::OtherOpening | WarningKind::HallInUse => {
             "unless the openings sell different seats, delete the rows or skip them with --keep ID"
         }
         WarningKind::AfterSaleEnd => {

@@ -106,6 +106,7 @@ impl ProgrammeCheck {
         }
         warnings.check_sale_end(showings.iter());
         warnings.check_other_openings(showings.iter());
+        warnings.check_own_opening(&showings);
 
         let unused = standards.all().filter(|it| programme.draft && it.showings.is_empty());
         let records = unused.filter_map(|it| it.hall.place_record()).map(|it| (it.plan_name(), it.encode()));

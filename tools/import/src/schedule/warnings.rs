@@ -1,9 +1,10 @@
 //! Warnings about what an import, a copy or a new opening may do, but probably does not intend.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use serde::Serialize;
 use usher_events::time::Timestamp;
+use usher_halls::internal::{Period, Room, hall_key, is_overlap, occupied_periods, venue_key};
 
 use super::other_openings::Occupancy;
 use super::standards::PriceDoubt;
@@ -29,6 +30,7 @@ pub(super) enum WarningKind {
     OmittedDay,
     SingleBlock,
     NewStandard,
+    HallInUse,
 }
 
 /// Something that is allowed, but probably not intended.
@@ -58,6 +60,7 @@ pub(super) struct Warning {
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Concern {
     OtherOpening(String),
+    HallInUse,
     AfterSaleEnd(Timestamp),
     UncertainPrices(PriceDoubt),
     NewStandard,
@@ -86,6 +89,12 @@ impl Concern {
                 );
                 Warning { opening: Some(opening), ..new(WarningKind::OtherOpening, cause) }
             }
+            Self::HallInUse => new(
+                WarningKind::HallInUse,
+                format!(
+                    "seats could be sold twice, because another showing of this opening uses the hall during {count}"
+                ),
+            ),
             Self::AfterSaleEnd(at) => {
                 let end = wall_clock(at, zone).strftime("%F %R");
                 new(WarningKind::AfterSaleEnd, format!("the sale ends for good on {end}, before {count}"))
@@ -153,12 +162,44 @@ impl<'a> Warnings<'a> {
         }
     }
 
+    /// Returns the hall and period of each of `showings`, followed by those of the opening's other showings.
+    fn slots(&self, showings: &[&ScheduledShowing]) -> Vec<(Room, Period)> {
+        let replaced = HashSet::<_>::from_iter(showings.iter().map(|it| &it.showing));
+        let rest =
+            self.programme.showings.iter().filter(|it| !it.cancelled && !replaced.contains(&it.showing));
+        let all = Vec::from_iter(showings.iter().copied().chain(rest));
+
+        let rooms =
+            Vec::from_iter(all.iter().map(|it| (venue_key(it.venue.as_ref()), hall_key(self.hall_name(it)))));
+        let periods =
+            occupied_periods(rooms.iter().zip(all).map(|(room, it)| (room, it.starts_at, it.ends_at)));
+        rooms.into_iter().zip(periods).collect()
+    }
+
     pub(super) fn check_other_openings<'s>(&mut self, showings: impl Iterator<Item = &'s ScheduledShowing>) {
+        let showings = Vec::from_iter(showings);
         let occupancy = Occupancy::new(&self.programme.other_openings);
-        for showing in showings {
-            let openings = occupancy.openings_during(showing, self.hall_name(showing));
-            for opening in openings.into_iter().take(MAX_OPENINGS_PER_SHOWING) {
+
+        for (showing, (room, period)) in showings.iter().zip(self.slots(&showings)) {
+            for opening in
+                occupancy.openings_during(&room, &period).into_iter().take(MAX_OPENINGS_PER_SHOWING)
+            {
                 self.add(Concern::OtherOpening(opening.to_string()), showing);
+            }
+        }
+    }
+
+    /// For changes that come from no file. An import refuses such overlaps instead.
+    pub(super) fn check_own_opening(&mut self, showings: &[ScheduledShowing]) {
+        let mut slots = self.slots(&Vec::from_iter(showings));
+        let mut occupied = HashMap::<_, Vec<_>>::new();
+        for (room, period) in slots.split_off(showings.len()) {
+            occupied.entry(room).or_default().push(period);
+        }
+
+        for (showing, (room, period)) in showings.iter().zip(slots) {
+            if occupied.get(&room).into_iter().flatten().any(|other| is_overlap(other, &period)) {
+                self.add(Concern::HallInUse, showing);
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use usher_events::time::Timestamp;
+use usher_halls::internal::occupied_periods;
 
 use super::{Comparison, Placed};
 use crate::cause::Cause;
@@ -13,10 +13,6 @@ use crate::schedule::{Change, ScheduleLine, ScheduledShowing};
 
 /// A showing as it would be after the import, and its row if the file has one.
 type Slot<'a> = (&'a ScheduledShowing, Option<&'a ScheduleLine>);
-
-fn end(showing: &ScheduledShowing) -> Timestamp {
-    showing.ends_at.unwrap_or(Timestamp(showing.starts_at.0 + 1))
-}
 
 /// Returns the line of a showing that the import puts on sale at a new start.
 fn with_new_start((_, line): Slot<'_>) -> Option<&ScheduleLine> {
@@ -74,13 +70,16 @@ impl Comparison<'_> {
             );
             slots.sort_by_key(|(showing, line)| (showing.starts_at, line.map(|it| it.line)));
             let mut conflicts = Vec::new();
-            let Some((&(mut longest), rest)) = slots.split_first() else { continue };
-            for &next in rest {
+            let periods = occupied_periods(slots.iter().map(|(it, _)| (room, it.starts_at, it.ends_at)));
+            let mut ends = slots.iter().copied().zip(periods.iter().map(|period| period.end));
+            let Some((mut longest, mut occupied_until)) = ends.next() else { continue };
+            for (next, end) in ends {
                 let mut pairs = [(next.1, longest), (longest.1, next)].into_iter();
                 let culprit =
                     pairs.find_map(|(line, other)| Some((line.filter(|it| it.is_rescheduled())?, other)));
-                conflicts.extend(culprit.filter(|_| next.0.starts_at < end(longest.0)));
-                if end(next.0) > end(longest.0) {
+                conflicts.extend(culprit.filter(|_| next.0.starts_at < occupied_until));
+                if end > occupied_until {
+                    occupied_until = end;
                     longest = next;
                 }
             }

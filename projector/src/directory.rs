@@ -1,0 +1,215 @@
+//! The directory answers questions across openings: which of them a venue has, when its halls are in use, which one has
+//! a booking, and what each staff key took.
+//!
+//! In Postgres it is a projection of its own. In memory it is a part of the booking view.
+
+#[cfg(feature = "servers")]
+pub(crate) mod postgres;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use serde::{Deserialize, Serialize};
+use usher_events::event::{Event, HallChanged, ShowingAdded, ShowingChanged};
+use usher_events::ids::{BookingId, OpeningId, PaymentReference, PlanName, ShowingId};
+use usher_events::internal::{BusinessDay, KeyTillLine};
+use usher_events::ledger::Cause;
+use usher_events::plan::Showing;
+use usher_events::reference::BookingReference;
+use usher_events::rehearsal::is_rehearsal;
+use usher_events::time::Timestamp;
+use usher_events::{queue_events, sale_events, setup_events, writer_events};
+use usher_halls::internal::name_key;
+use usher_log::Partition;
+use usher_log::record::Offset;
+
+use crate::store::{PositionedEvent, ViewError};
+
+/// How long a closed opening stays current after its sale and its showings, for late questions and refunds.
+const STAYS_CURRENT_MS: i64 = 7 * 86_400_000;
+
+/// What the directory knows of an opening.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DirectoryEntry {
+    /// Decided when the opening is published, so that no later title changes it.
+    pub is_rehearsal: bool,
+    pub is_closed: bool,
+    closes_at: Timestamp,
+    last_showing_at: Timestamp,
+    /// The showings' venues by normalised name, which is empty for showings without one.
+    pub venues: BTreeMap<String, NamedVenue>,
+    /// The offset of the last event that added or changed a showing.
+    pub showings_changed: Offset,
+    /// The offset of the last event that may have changed which seats the opening sells.
+    pub seats_changed: Offset,
+}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NamedVenue {
+    pub name: String,
+    pub region: Option<String>,
+}
+
+/// A showing's venue, region and start.
+pub(crate) type ShowingPlace<'a> = (Option<&'a str>, Option<&'a str>, Timestamp);
+
+impl DirectoryEntry {
+    /// Applies everything except changes to the venues. Returns whether the entry changed.
+    pub(crate) fn apply(&mut self, located: &PositionedEvent) -> bool {
+        let changes_showings = !showings_in(&located.event).is_empty();
+        if changes_showings {
+            self.showings_changed = located.offset;
+        }
+
+        if let Event::OpeningScheduled(event) = &*located.event {
+            self.is_rehearsal = is_rehearsal(located.opening.as_str(), &event.title);
+            self.closes_at = event.closes_at;
+        } else if let Event::OpeningRescheduled(event) = &*located.event {
+            self.closes_at = event.closes_at;
+        } else if let Event::OpeningClosed(_) = &*located.event {
+            self.is_closed = true;
+        } else if !changes_showings && !self.changes_seats_on_sale(located) {
+            return false;
+        }
+
+        self.seats_changed = located.offset;
+        true
+    }
+
+    /// A closed opening keeps only the seats that it has sold, so there each seat's change counts.
+    fn changes_seats_on_sale(&self, located: &PositionedEvent) -> bool {
+        located.ledger().iter().any(|entry| {
+            matches!(entry.cause, Cause::Blocked(_) | Cause::Unblocked)
+                || self.is_closed && entry.state().is_some()
+        })
+    }
+
+    /// Sets the venues from all of the opening's showings. The result does not depend on their order.
+    pub(crate) fn set_places<'a>(&mut self, places: impl Iterator<Item = ShowingPlace<'a>> + Clone) {
+        self.last_showing_at = places.clone().map(|(.., starts_at)| starts_at).max().unwrap_or_default();
+
+        self.venues.clear();
+        for (name, region) in
+            BTreeSet::from_iter(places.map(|(name, region, _)| (name.unwrap_or_default(), region)))
+        {
+            let named = || NamedVenue { name: name.to_owned(), region: None };
+            let venue = self.venues.entry(name_key(name)).or_insert_with(named);
+            venue.region = venue.region.take().or(region.map(str::to_owned));
+        }
+    }
+
+    pub(crate) fn current_until(&self) -> Timestamp {
+        let over_at = if self.is_closed { self.closes_at.max(self.last_showing_at).0 } else { i64::MAX };
+        Timestamp(over_at.saturating_add(STAYS_CURRENT_MS))
+    }
+
+    /// The normalised names of the venues. An opening without showings names no venue either.
+    pub(crate) fn venue_keys(&self) -> impl Iterator<Item = &str> {
+        self.venues.keys().map(String::as_str).chain(self.venues.is_empty().then_some(""))
+    }
+
+    /// Whether the opening may take place at a venue, given its normalised name. A missing venue may be any venue.
+    pub fn may_be_at(&self, venue_key: &str) -> bool {
+        self.venue_keys().any(|own| own.is_empty() || own == venue_key)
+    }
+}
+
+/// Returns the showings whose title, venue or plan `event` sets.
+pub(crate) fn showings_in(event: &Event) -> &[Showing] {
+    match event {
+        Event::OpeningScheduled(event) => &event.showings,
+        Event::ShowingAdded(ShowingAdded { showing, .. })
+        | Event::ShowingChanged(ShowingChanged { showing, .. })
+        | Event::HallChanged(HallChanged { showing, .. }) => std::slice::from_ref(showing),
+        setup_events!() | queue_events!() | sale_events!() | writer_events!() => &[],
+    }
+}
+
+pub type DirectoryEntries = BTreeMap<OpeningId, Arc<DirectoryEntry>>;
+
+#[derive(Debug, Clone, Copy)]
+pub enum OpeningSelection<'a> {
+    /// The openings that have not closed, or whose sale or last showing is at most a week before this time.
+    CurrentAt(Timestamp),
+    /// See [`DirectoryEntry::may_be_at`].
+    AtVenue(&'a str),
+    Named(&'a [OpeningId]),
+}
+
+/// Where and when a showing takes place.
+#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+pub struct TimetableSlot {
+    pub opening: OpeningId,
+    pub showing: ShowingId,
+    pub title: String,
+    pub plan: PlanName,
+    pub hall: String,
+    pub venue: Option<String>,
+    pub time_zone: Option<String>,
+    pub starts_at: Timestamp,
+    pub ends_at: Option<Timestamp>,
+    pub external_id: Option<String>,
+}
+
+/// Selects showings that are not cancelled.
+#[derive(Debug, Clone)]
+pub struct SlotFilter {
+    pub openings: Vec<OpeningId>,
+    pub venue_keys: Option<Vec<String>>,
+    pub hall_key: Option<String>,
+    pub external_ids: Option<BTreeSet<String>>,
+    /// Matches the showings that touch this period. For one without an end, only its start counts.
+    pub period: RangeInclusive<Timestamp>,
+    pub limit: usize,
+}
+
+/// The ids that a search text can be.
+#[derive(Debug, Clone)]
+pub struct BookingSearch {
+    pub booking: Option<BookingId>,
+    pub reference: Option<BookingReference>,
+    pub payment: Option<PaymentReference>,
+}
+
+impl BookingSearch {
+    pub fn new(text: &str) -> Self {
+        Self {
+            booking: text.parse().map(BookingId).ok(),
+            reference: text.parse().ok(),
+            payment: PaymentReference::new(text).ok(),
+        }
+    }
+}
+
+/// How far the directory and the booking view have read one partition.
+#[derive(Debug, Clone, Copy)]
+pub struct DirectoryProgress {
+    pub directory: Offset,
+    pub booking: Offset,
+}
+
+#[async_trait]
+pub trait DirectoryReader: Send + Sync {
+    async fn progress(&self) -> Result<BTreeMap<Partition, DirectoryProgress>, ViewError>;
+
+    async fn entries(&self, selection: OpeningSelection<'_>) -> Result<DirectoryEntries, ViewError>;
+
+    /// Returns the matching showings in arbitrary order.
+    async fn slots(&self, filter: &SlotFilter) -> Result<Vec<TimetableSlot>, ViewError>;
+
+    /// Returns those of `openings` that have a matching booking or payment.
+    async fn openings_with(
+        &self,
+        openings: &[OpeningId],
+        search: &BookingSearch,
+    ) -> Result<BTreeSet<OpeningId>, ViewError>;
+
+    /// Returns what each staff key took and paid out in each of `openings`, in arbitrary order.
+    async fn key_till(
+        &self,
+        openings: &[OpeningId],
+        days: &RangeInclusive<BusinessDay>,
+    ) -> Result<Vec<KeyTillLine>, ViewError>;
+}

@@ -1,0 +1,171 @@
+//! Finds the overlaps at one venue.
+
+use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
+
+use usher_events::ids::SeatId;
+use usher_events::plan::Plan;
+use usher_events::states::SeatState;
+use usher_events::time::Timestamp;
+use usher_halls::internal::{SeatLabels, hall_key, occupied_periods};
+use usher_http::problem::Problem;
+use usher_projector::internal::{DirectoryEntries, SlotFilter, TimetableSlot};
+
+use crate::directory::timetable::{MARGIN_MS, MAX_SLOTS};
+use crate::state::{QueryState, view_unavailable};
+use crate::views::after::RequiredViews;
+
+const MAX_OVERLAPS_PER_VENUE: usize = 100;
+/// A showing is compared with at most this many that are still running in its hall, because each needs its seats read.
+const MAX_COMPARISONS: usize = 16;
+
+pub(super) struct Overlap {
+    pub(super) earlier: TimetableSlot,
+    pub(super) later: TimetableSlot,
+    ends_at: Timestamp,
+}
+
+/// A venue's overlaps, and what they were found from.
+pub(super) struct VenueScan {
+    pub(super) overlaps: Vec<Arc<Overlap>>,
+    openings: DirectoryEntries,
+    cache_epoch: u64,
+    has_compared_seats: bool,
+}
+
+/// The seats that a showing sells or has sold.
+struct OfferedSeats {
+    plan: Plan,
+    seats: HashSet<SeatId>,
+}
+
+impl OfferedSeats {
+    fn intersects(&self, other: &Self) -> bool {
+        let own_labels = SeatLabels::new(&self.plan);
+        let other_labels = SeatLabels::new(&other.plan);
+        let mut in_other =
+            self.seats.iter().filter_map(|seat| other_labels.find(&own_labels.labelled(seat)?));
+        in_other.any(|seat| other.seats.contains(seat))
+    }
+}
+
+/// Changes whenever a partition's views are rebuilt.
+fn cache_epoch(state: &QueryState) -> u64 {
+    (0..state.config.partitions).map(|partition| state.rebuild_tracker.cache_epoch(partition)).sum()
+}
+
+impl VenueScan {
+    /// Whether a new scan of `openings` would have the same result.
+    pub(super) fn is_current(&self, state: &QueryState, openings: &DirectoryEntries) -> bool {
+        let are_unchanged = self.openings.values().zip(openings.values()).all(|(scanned, entry)| {
+            scanned.showings_changed == entry.showings_changed
+                && (!self.has_compared_seats || scanned.seats_changed == entry.seats_changed)
+        });
+        are_unchanged
+            && self.openings.keys().eq(openings.keys())
+            && self.cache_epoch == cache_epoch(state)
+            && self.overlaps.iter().all(|overlap| overlap.ends_at > Timestamp::now())
+    }
+
+    pub(super) async fn run(
+        state: &QueryState,
+        venue_key: &str,
+        openings: DirectoryEntries,
+    ) -> Result<Self, Problem> {
+        let mut scan = Self {
+            overlaps: Vec::new(),
+            openings,
+            cache_epoch: cache_epoch(state),
+            has_compared_seats: false,
+        };
+        let now = Timestamp::now();
+        let slots = scan.upcoming_slots(state, venue_key, now).await?;
+        let periods = occupied_periods(
+            slots.iter().map(|it| ((&it.opening, hall_key(&it.hall)), it.starts_at, it.ends_at)),
+        );
+
+        let mut running_by_hall = HashMap::<_, Vec<(&TimetableSlot, Timestamp)>>::new();
+        for (later, period) in slots.iter().zip(periods) {
+            if period.end <= now || scan.overlaps.len() >= MAX_OVERLAPS_PER_VENUE {
+                continue;
+            }
+
+            let running = running_by_hall.entry(hall_key(&later.hall)).or_default();
+            running.retain(|(_, end)| *end > period.start);
+            for &(earlier, end) in running.iter().rev().take(MAX_COMPARISONS) {
+                if scan.share_seats(state, earlier, later).await? {
+                    let ends_at = end.min(period.end);
+                    scan.overlaps.push(Arc::new(Overlap {
+                        earlier: earlier.clone(),
+                        later: later.clone(),
+                        ends_at,
+                    }));
+                }
+            }
+            running.push((later, period.end));
+        }
+
+        scan.overlaps.truncate(MAX_OVERLAPS_PER_VENUE);
+        Ok(scan)
+    }
+
+    /// Returns the venue's showings by start.
+    async fn upcoming_slots(
+        &self,
+        state: &QueryState,
+        venue_key: &str,
+        now: Timestamp,
+    ) -> Result<Vec<TimetableSlot>, Problem> {
+        let filter = SlotFilter {
+            openings: self.openings.keys().cloned().collect(),
+            venue_keys: Some(vec![venue_key.to_owned()]),
+            hall_key: None,
+            external_ids: None,
+            period: Timestamp(now.0 - MARGIN_MS)..=Timestamp(i64::MAX),
+            limit: MAX_SLOTS,
+        };
+        // Reads from memory never wait, so the scans of a whole chain would delay other requests.
+        tokio::task::yield_now().await;
+
+        let mut slots = state.directory()?.slots(&filter).await.map_err(view_unavailable)?;
+        slots.sort_by_cached_key(|slot| (slot.starts_at, slot.opening.clone(), slot.showing.clone()));
+        Ok(slots)
+    }
+
+    async fn share_seats(
+        &mut self,
+        state: &QueryState,
+        one: &TimetableSlot,
+        other: &TimetableSlot,
+    ) -> Result<bool, Problem> {
+        self.has_compared_seats = true;
+        let both = self.offered_seats(state, one).await?.zip(self.offered_seats(state, other).await?);
+
+        let comparing =
+            tokio::task::spawn_blocking(|| both.is_some_and(|(one, other)| one.intersects(&other)));
+        comparing.await.map_err(Problem::internal)
+    }
+
+    /// Returns `None` for a showing that is newer than its opening's entry. The next scan then has it.
+    async fn offered_seats(
+        &self,
+        state: &QueryState,
+        slot: &TimetableSlot,
+    ) -> Result<Option<OfferedSeats>, Problem> {
+        let TimetableSlot { opening, showing, .. } = slot;
+        let entry = &self.openings[opening];
+        let partition = state.partition_of(opening);
+        state.wait_for_position(partition, entry.seats_changed + 1, RequiredViews::Booking).await?;
+
+        let map = state.bookings.seats(opening, partition, showing).await.map_err(view_unavailable)?;
+        let Some(map) = map.value else { return Ok(None) };
+        let plan = state.bookings.plan(opening, partition, &map.plan).await.map_err(view_unavailable)?;
+
+        let offered = map.seats.into_iter().filter(|seat| match seat.state {
+            SeatState::Held | SeatState::Booked => true,
+            SeatState::Free => !entry.is_closed,
+            SeatState::Blocked => false,
+        });
+        Ok(plan.value.map(|plan| OfferedSeats { plan, seats: offered.map(|seat| seat.seat).collect() }))
+    }
+}
