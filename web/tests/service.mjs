@@ -157,6 +157,11 @@ export class Service {
     return service;
   }
 
+  /** Each process's role, URL and id. The first one answers queries. */
+  get processes() {
+    return this.#parts.map(({ role, base, child }) => ({ role, base, pid: child.pid }));
+  }
+
   killRole(name) {
     return end(this.#parts.find(({ role }) => role === name), "SIGKILL");
   }

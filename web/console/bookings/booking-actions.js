@@ -9,7 +9,7 @@ import { confirmDialog, reasonField } from "../widgets/dialogs.js";
 import { formatDateTime, placeNames, formatTotals, formatShortTime } from "../localization/localization.js";
 import { STAFF_TICKET, takingsPart } from "./takings.js";
 import { queryString } from "../shell/opening-client.js";
-import { showingLabelOf } from "../showings/showing-label.js";
+import { showingSubject } from "../showings/showing-label.js";
 import { messages } from "./messages/bookings.messages.js";
 
 /**
@@ -142,7 +142,7 @@ export async function cancelSeat(shell, shown, seat) {
   seatSelect.addEventListener("change", show);
   const isConfirmed = await confirmDialog({
     title: messages.cancelSeatTitle(name),
-    subject: showingLabelOf(shell, booking.showing),
+    subject: showingSubject(shell, booking.showing),
     fields: [field(messages.seat, seatSelect), ...fields],
     danger: true,
     no: messages.keepSeat,
@@ -159,7 +159,7 @@ export async function releaseUnpaid(shell, { hold, showing, places }) {
   const [seats, reason] = [placeNames(places), reasonField()];
   const isConfirmed = await confirmDialog({
     title: messages.releaseTitle(seats),
-    subject: showingLabelOf(shell, showing),
+    subject: showingSubject(shell, showing),
     lines: [
       messages.releaseUnpaid,
       withholdsReturnedSeats(shell) && messages.releaseAfterDelay,
@@ -181,7 +181,7 @@ export async function cancelBooking(shell, shown) {
   const { send, fields } = cancellationForm(shell, booking, () => booking.places);
   const isConfirmed = await confirmDialog({
     title: messages.cancelBookingTitle(name),
-    subject: showingLabelOf(shell, booking.showing),
+    subject: showingSubject(shell, booking.showing),
     fields,
     danger: true,
     no: messages.keepBooking,
@@ -197,7 +197,7 @@ export async function cancelBooking(shell, shown) {
 export async function markRefunded(shell, refund, amount, owedFor) {
   const isConfirmed = await confirmDialog({
     title: messages.markRefundedTitle(amount),
-    subject: owedFor && [owedFor.reference, showingLabelOf(shell, owedFor.showing)].filter(Boolean).join(" · "),
+    subject: owedFor && [owedFor.reference && `${owedFor.reference} · `, ...showingSubject(shell, owedFor.showing)],
     lines: [
       owedFor?.payment_place === "venue" && messages.refundFromTill,
       owedFor?.payment_place === "online" && messages.refundOnline,

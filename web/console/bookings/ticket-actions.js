@@ -10,7 +10,7 @@ import { confirmDialog, showDialog, reasonField } from "../widgets/dialogs.js";
 import { formatDateTime, placeNames, formatTotals, showingName, localizedTitle } from "../localization/localization.js";
 import { namesFilms } from "../../shared/showing-name.js";
 import { draw as svgElement } from "../../seats/element.js";
-import { showingLabelOf } from "../showings/showing-label.js";
+import { showingSubject } from "../showings/showing-label.js";
 import { messages } from "./messages/bookings.messages.js";
 
 /**
@@ -74,7 +74,7 @@ export async function replaceCode(shell, booking) {
   const [name, reason] = [referenceOf(booking), reasonField()];
   const isConfirmed = await confirmDialog({
     title: messages.replaceCodeTitle(name),
-    subject: showingLabelOf(shell, booking.showing),
+    subject: showingSubject(shell, booking.showing),
     lines: [
       messages.replaceCodeEffect,
       messages.replaceCodeAtDoors,

@@ -3,7 +3,7 @@
 
 import { confirmDialog } from "../widgets/dialogs.js";
 import { money, placeNames, formatShortTime } from "../localization/localization.js";
-import { showingLabelOf } from "../showings/showing-label.js";
+import { showingSubject } from "../showings/showing-label.js";
 import { STAFF_TICKET, takingsPart } from "./takings.js";
 import { showingEnd } from "../../shared/venue-calendar.js";
 import { messages } from "./messages/bookings.messages.js";
@@ -57,7 +57,7 @@ export async function recordPayment(shell, { booking, reference, showing, places
   const [amount, name] = [money(due), reference ?? booking];
   const isConfirmed = await confirmDialog({
     title: messages.recordPaymentTitle(amount, name),
-    subject: showingLabelOf(shell, showing),
+    subject: showingSubject(shell, showing),
     lines: [placeNames(places), messages.recordPaymentNote, messages.irreversible],
     no: messages.notYet,
     yes: messages.recordPayment,

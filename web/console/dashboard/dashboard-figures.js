@@ -68,6 +68,7 @@ function viewLagList(shell) {
     analytics: messages.analyticsView,
     "seat-events": messages.seatAnalyticsView,
     outcomes: messages.outcomeAnalyticsView,
+    directory: messages.directoryView,
     till: messages.tillView,
     webhooks: messages.webhookView,
   };

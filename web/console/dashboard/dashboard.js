@@ -7,6 +7,7 @@ import { seatsLeft } from "../hall/seats-left.js";
 import { definitionList, html, redraw } from "../widgets/markup.js";
 import { number, formatTotals, formatShortTime } from "../localization/localization.js";
 import { revenueOf } from "../report/revenue.js";
+import { overlapNotice } from "../schedule/overlap-notice.js";
 import { saleEndNotices } from "../schedule/sale-end.js";
 import { searchField } from "../showings/showing-search.js";
 import { detailedFigures } from "./dashboard-figures.js";
@@ -158,11 +159,12 @@ export function mount(section, shell) {
     html("summary", {}, messages.allFigures),
     figuresArea,
   );
+  const overlaps = overlapNotice(shell);
   const saleEnds = saleEndNotices(shell);
   section.append(
     html("h2", { class: "unseen" }, messages.title),
     pipeline,
-    html("div", {}, saleEnds.area, searchField(shell), tiles.list),
+    html("div", {}, overlaps.area, saleEnds.area, searchField(shell), tiles.list),
     chartArea,
     figuresDetails,
   );
@@ -175,6 +177,7 @@ export function mount(section, shell) {
   return {
     refresh() {
       show();
+      overlaps.refresh();
       return Promise.all([tiles.refresh(), saleEnds.refresh()]);
     },
   };

@@ -5,7 +5,7 @@ import { checkedInSeats } from "./arrivals.js";
 import { seatsOf } from "./check-ins.js";
 import { expectedPlaces, paymentStaysNote } from "./door-payment.js";
 import { typeCounts } from "../prices/fares.js";
-import { isSameName } from "../hall/same-hall.js";
+import { isSameVenue } from "../hall/same-hall.js";
 import { button, html } from "../widgets/markup.js";
 import { confirmDialog } from "../widgets/dialogs.js";
 import {
@@ -54,7 +54,7 @@ function partyArrivalText(guest) {
  * another venue is named first.
  * @param {Showing} booked @param {string} venue The door's venue @param {string} headline */
 function directions(booked, venue, headline) {
-  const isOtherVenue = Boolean(booked.venue) && !isSameName(booked.venue, venue);
+  const isOtherVenue = Boolean(booked.venue) && !isSameVenue(booked.venue, venue);
   const place = isOtherVenue ? showingPlace(booked) : booked.hall;
   return [
     isOtherVenue ? messages.wrongVenue : headline,

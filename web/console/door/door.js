@@ -83,7 +83,8 @@ export async function mount(section, shell) {
   // Staff may have left the screen meanwhile, and the URL is then no longer the door's.
   if (!section.isConnected) return;
   if (shell.asked.has("entrance")) {
-    const entrance = new SharedEntrance(shell, registers, shell.asked.get("venue") ?? "");
+    const ownVenue = shell.showings.every(({ venue }) => venue) ? shell.venue.name : "";
+    const entrance = new SharedEntrance(shell, registers, shell.asked.get("venue") ?? ownVenue);
     await entrance.restore();
     const links = html("p", {}, html("a", { class: "button", href: shell.link("door") }, messages.oneShowing));
     return mountScanner(section, shell, registers, entrance, { ...entrancePanels(shell, entrance), links });

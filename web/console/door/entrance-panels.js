@@ -4,7 +4,8 @@
 import { admissionWindow } from "./entrance-window.js";
 import { arrivalCounts } from "./door-status.js";
 import { shortShowingLabel } from "./showing-chooser.js";
-import { isSameName } from "../hall/same-hall.js";
+import { isSameVenue, venueKey } from "../hall/same-hall.js";
+import { groupBy } from "../widgets/group-by.js";
 import { html, redraw, table } from "../widgets/markup.js";
 import { formatTime, number } from "../localization/localization.js";
 import { messages } from "./messages/door.messages.js";
@@ -14,21 +15,24 @@ export function entrancePanels(shell, entrance) {
   /** @type {HTMLSelectElement} */
   const chooser = html("select", {
     "aria-label": messages.venue,
-    onchange: () => shell.go("door", { entrance: 1, venue: chooser.value }),
+    onchange() {
+      shell.venue.choose(chooser.value);
+      return shell.go("door", { entrance: 1, venue: chooser.value });
+    },
   });
   const timeWindow = html("p", { class: "window" });
   const overview = html("div", { class: "admitting" });
 
   function show() {
     const showings = entrance.openings.flatMap((opening) => opening.showings);
-    const venues = [...new Set([entrance.venue, ...showings.map(({ venue }) => venue ?? "")])];
+    const venues = groupBy([entrance, ...(shell.venue.all ?? []), ...showings], ({ venue }) => venueKey(venue));
     redraw(
       chooser,
-      venues
-        .filter((venue, index) => venues.findIndex((other) => isSameName(other, venue)) === index)
+      [...venues.values()]
+        .map(([{ venue }]) => venue ?? "")
         .map((venue) => html("option", { value: venue }, [messages.allHalls, venue].filter(Boolean).join(" · "))),
     );
-    const zone = showings.find(({ venue }) => isSameName(venue, entrance.venue))?.time_zone;
+    const zone = showings.find(({ venue }) => isSameVenue(venue, entrance.venue))?.time_zone;
     const { from, until } = admissionWindow(shell.now());
     redraw(timeWindow, messages.admissionWindow(formatTime(from, zone), formatTime(until, zone)));
     const rows = entrance.admitting

@@ -2,7 +2,7 @@
 // Which showings a shared entrance admits, and which guest lists it keeps for offline use.
 
 import { LATE_ARRIVAL_MS } from "../shell/next-showing.js";
-import { isSameName } from "../hall/same-hall.js";
+import { isSameVenue } from "../hall/same-hall.js";
 
 /** @typedef {import("../shell/shell.js").Showing} Showing */
 
@@ -22,7 +22,7 @@ export function objectionTo(showing, venue, now) {
   const { from, until } = admissionWindow(now);
   const start = Date.parse(showing.starts_at);
   if (showing.cancelled) return "cancelled";
-  if (!isSameName(showing.venue, venue)) return "other-venue";
+  if (!isSameVenue(showing.venue, venue)) return "other-venue";
   if (start > until) return "early";
   return start < from ? "late" : null;
 }
@@ -38,6 +38,6 @@ export const showingsToStore = (openings, venue, now) =>
       showings.map((showing) => ({ opening, showing, inMs: Date.parse(showing.starts_at) - now })),
     )
     .filter(({ showing, inMs }) => inMs <= STORED_AHEAD_MS && !isListOutdated(showing, now))
-    .filter(({ showing }) => isSameName(showing.venue, venue))
+    .filter(({ showing }) => isSameVenue(showing.venue, venue))
     .sort((a, b) => Math.abs(a.inMs) - Math.abs(b.inMs))
     .slice(0, MAX_STORED_LISTS);

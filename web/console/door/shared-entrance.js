@@ -3,6 +3,7 @@
 // around now, and otherwise leaves the decision to staff.
 
 import { ignoreApiError } from "../shell/api-client.js";
+import { queryString } from "../shell/opening-client.js";
 import { SharedRecord } from "../shell/storage.js";
 import { isRejection } from "./door-connection.js";
 import { isListOutdated, objectionTo, showingsToStore } from "./entrance-window.js";
@@ -55,7 +56,7 @@ export class SharedEntrance {
   }
 
   async #loadOpenings() {
-    this.openings = (await this.#shell.list.current()).filter(({ showings }) => showings.length > 0);
+    this.openings = (await this.#shell.list.current(this.venue)).filter(({ showings }) => showings.length > 0);
     const versions = JSON.stringify(this.openings.map(({ status: it }) => [it.opening, it.showings_version, it.rules]));
     if (versions === this.#storedVersions) return;
     this.#storedVersions = versions;
@@ -113,12 +114,22 @@ export class SharedEntrance {
       await list.followOtherTabs();
       if (list.find(reference) || list.isReplaced(reference)) onDevice.push({ opening: client.opening, showing });
     }
-    return [...new Map([...onDevice, ...(onServer ?? [])].map((key) => [key.opening, key])).values()];
+
+    const here = [...new Map([...onDevice, ...(onServer ?? [])].map((key) => [key.opening, key])).values()];
+    if (here.length > 0) return here;
+    return (await this.#registers.connection.ifOnline(() => this.#lookUpElsewhere(reference))) ?? [];
+  }
+
+  /** Lets staff tell a guest which venue their ticket is for. @param {string} reference */
+  async #lookUpElsewhere(reference) {
+    /** @type {import("../shell/shell.js").Schemas["SearchDocument"] | null} */
+    const found = await this.#shell.desk.read(`/v1/search${queryString({ q: reference })}`).catch(ignoreApiError);
+    return found?.openings.flatMap(({ opening, booking }) => (booking ? [{ opening, showing: booking.showing }] : []));
   }
 
   /** @param {string} reference @returns {Promise<ShowingKey[]>} */
   async #lookUpOnServer(reference) {
-    await this.#loadOpenings();
+    await this.#loadOpenings().catch(ignoreApiError);
     const lookups = this.openings.map(async (client) => {
       try {
         const { showing } = await client.read(`/bookings/${encodeURIComponent(reference)}`);

@@ -17,7 +17,7 @@ import { messages } from "./messages/door.messages.js";
 export function selectedShowing(shell) {
   return (
     shell.showings.find(({ showing }) => showing === shell.asked.get("showing")) ??
-    nextShowing(shell.showings, shell.now())
+    nextShowing(shell.venue.preferred(shell.showings), shell.now())
   );
 }
 
@@ -36,7 +36,9 @@ export function showingChooser(shell, selected) {
   /** @param {string} label @param {Showing[]} showings */
   const group = (label, showings) => (showings.length > 0 ? [html("optgroup", { label }, showings.map(option))] : []);
   function groups() {
-    const offered = listedShowings(shell, selected.showing).filter((it) => !it.cancelled || isSelected(it));
+    const listed = listedShowings(shell, selected.showing);
+    const atVenue = shell.search ? listed : shell.venue.preferred(listed);
+    const offered = listed.filter((it) => isSelected(it) || (!it.cancelled && atVenue.includes(it)));
     const { next, earlier } = byRelevance(offered, shell.now());
     return [...group(messages.nextShowings, next), ...group(messages.earlierShowings, earlier)];
   }

@@ -1,12 +1,14 @@
 // @ts-check
 // Searches by booking reference, queue ticket, payment reference or seat. A query can match more than one of these, so
-// each is tried, in every current opening.
+// each is tried. The server searches all current openings, and seats are searched at this device's venue.
 
 import { STAFF_TICKET, referenceOf } from "../bookings/booking-actions.js";
 import { ApiError, ignoreApiError } from "../shell/api-client.js";
+import { queryString } from "../shell/opening-client.js";
 import { extractCode, readCode } from "../door/door-code.js";
 import { problemKind } from "../localization/problems.js";
 import { formatDateTime, placeNames, showingName, formatShortTime } from "../localization/localization.js";
+import { groupBy } from "../widgets/group-by.js";
 import { findSeatsByName } from "../hall/seat-search.js";
 import { hasManyShowings, matchingShowings } from "../showings/showing-search.js";
 import { messages } from "./messages/find.messages.js";
@@ -17,6 +19,7 @@ import { messages } from "./messages/find.messages.js";
  * @typedef {import("../bookings/booking-actions.js").Booking} Booking
  * @typedef {{name: string, how: string, ticket: string, channel?: string | null, booking?: string, payment?: string, reference?: string | null}} Match
  *   A search result. `name` is its title and `how` its subtitle.
+ * @typedef {{client: OpeningClient, named: {title: string, titles?: Record<string, string>}, byId: Match[], others: Match[]}} OpeningMatches
  */
 
 export const MAX_MATCHES = 20;
@@ -32,7 +35,8 @@ function nullIfNotFound(error) {
 const fetchListRows = async (client, list, filter) =>
   (await client.fresh(`/${list}`, { limit: MAX_MATCHES, ...filter }).catch(nullIfNotFound))?.[list] ?? [];
 
-/** Converts a booking or refund row to a search result. @param {Booking} row @returns {Match} */
+/** Converts a booking or refund row to a search result.
+ * @param {Booking | import("../shell/shell.js").Schemas["ListedRefund"]} row @returns {Match} */
 const toSearchResult = (
   { reference, ticket, channel, booking, places, payment_reference: payment },
   description = placeNames(places),
@@ -59,14 +63,20 @@ async function searchByPayment(client, text) {
   return rows.flat().map((row) => toSearchResult(row));
 }
 
+/** @param {string} text A queue ticket as staff typed it @returns {Match} */
+function visitorMatch(text) {
+  const ticket = text.replace(/\s/g, "").toLowerCase();
+  return { name: messages.visitor, how: ticket.slice(0, 12), ticket };
+}
+
 /** @param {OpeningClient} client @param {string} text @returns {Promise<Match[]>} */
 async function searchByTicket(client, text) {
-  const ticket = text.replace(/\s/g, "").toLowerCase();
+  const { ticket } = visitorMatch(text);
   const history =
     /^[0-9a-f]{64}$/.test(ticket) &&
     ticket !== STAFF_TICKET &&
     (await client.fresh(`/tickets/${ticket}/history`).catch(nullIfNotFound));
-  return history ? [{ name: messages.visitor, how: ticket.slice(0, 12), ticket }] : [];
+  return history ? [visitorMatch(text)] : [];
 }
 
 /** Search results for a seat's current booking and its former holders.
@@ -88,16 +98,21 @@ async function matchesForSeat(client, showing, seat) {
 
 /** Searches by seat. "G7" searches all showings, and "Hall 2 G7" only those that match "Hall 2". Each showing needs its
  * own requests, so in an opening with many showings, only the next few that match are searched.
- * @param {OpeningClient} client @param {string} text */
-async function searchBySeat(client, text) {
+ * @param {Shell} shell @param {OpeningClient} client @param {string} text */
+async function searchBySeat(shell, client, text) {
   const words = text.split(/[\s,]+/);
   // Try every way of splitting the words into a showing's name followed by a seat's name.
   const readings = words.map((_, index) => {
     const showingText = words.slice(0, index).join(" ");
-    return { seatText: words.slice(index).join(" "), showings: matchingShowings(client, showingText) };
+    return {
+      seatText: words.slice(index).join(" "),
+      showings: shell.venue.preferred(matchingShowings(client, showingText)),
+    };
   });
   const narrowest = readings.findLast(({ showings }) => showings.length > 0)?.showings ?? [];
-  const searched = hasManyShowings(client) ? narrowest.slice(0, MAX_SEARCHED_SHOWINGS) : readings[0].showings;
+  const searched = hasManyShowings(client)
+    ? narrowest.slice(0, MAX_SEARCHED_SHOWINGS)
+    : new Set(readings.flatMap(({ showings }) => showings));
   const found = [];
   for (const showing of searched) {
     if (found.length >= MAX_MATCHES) break;
@@ -130,42 +145,64 @@ export async function searchParams(shell, text) {
 }
 
 /** Joins the openings' matches. If there are too many, each opening keeps its first ones.
- * @param {OpeningClient[]} clients @param {Match[][]} matchesByOpening */
-function mergeMatches(clients, matchesByOpening) {
-  const idOf = (/** @type {Match} */ { booking, ticket }) => booking ?? ticket;
-  const all = matchesByOpening.flatMap((matches, at) =>
-    matches
-      .filter((match, index) => matches.findIndex((other) => idOf(other) === idOf(match)) === index)
-      .map((match, rank) => ({ ...match, rank, client: clients[at] })),
-  );
+ * @param {OpeningMatches[]} found */
+function mergeMatches(found) {
+  const all = [...groupBy(found, ({ client }) => client)].flatMap(([client, parts]) => {
+    const matches = parts.flatMap(({ byId, others }) => [...byId, ...others]);
+    const distinct = groupBy(matches, ({ booking, ticket }) => booking ?? ticket).values();
+    return [...distinct].map(([match], rank) => ({ ...match, rank, client, named: parts[0].named }));
+  });
+
   const kept = [...all].sort((a, b) => a.rank - b.rank).slice(0, MAX_MATCHES);
   return all.filter((match) => kept.includes(match));
+}
+
+/** @param {OpeningClient} client @param {string} text @returns {Promise<OpeningMatches>} */
+async function searchOneOpening(client, text) {
+  const [bookings, visitors, payments] = await Promise.all(
+    [searchByBooking, searchByTicket, searchByPayment].map((finder) => finder(client, text)),
+  );
+  return { client, named: client.status, byId: [...bookings, ...visitors], others: payments };
+}
+
+/** @param {Shell} shell @param {OpeningClient} origin @param {string} text @returns {Promise<OpeningMatches[]>} */
+async function searchAllOpenings({ desk, list, venue }, origin, text) {
+  const query = queryString({ q: text, opening: origin.opening, venue: venue.name, after: list.after });
+  /** @type {import("../shell/shell.js").Schemas["SearchDocument"]} */
+  const { openings } = await desk.read(`/v1/search${query}`);
+
+  return openings.map((it) => ({
+    client: list.client(it.opening),
+    named: it,
+    byId: it.booking ? [toSearchResult(it.booking)] : it.has_visitor ? [visitorMatch(text)] : [],
+    others: [...it.paid_bookings, ...it.refunds].map((row) => toSearchResult(row)),
+  }));
 }
 
 /** Searches `origin` and all current openings. `isComplete` is false if one of them could not be searched.
  * @param {Shell} shell @param {OpeningClient} origin Its matches come first @param {string} text */
 export async function search(shell, origin, text) {
   if (!origin.isLoaded) await origin.refresh();
+
+  let isComplete = true;
+  const skip = (/** @type {unknown} */ error) => {
+    isComplete = false;
+    return ignoreApiError(error);
+  };
+
   // A search in a rehearsal must not lead staff to a real booking.
-  const current = origin.status.rehearsal ? [] : await shell.list.current().catch(ignoreApiError);
-  const clients = [...new Set([origin, ...(current ?? [])])];
-  let isComplete = current !== null;
-  /** @param {(client: OpeningClient, text: string) => Promise<Match[]>} finder */
-  const inEveryOpening = (finder) =>
-    Promise.all(
-      clients.map((client) =>
-        finder(client, text).catch((error) => {
-          if (client === origin || !(error instanceof ApiError)) throw error;
-          isComplete = false;
-          return [];
-        }),
-      ),
-    );
-  const [bookings, visitors, payments] = await Promise.all(
-    [searchByBooking, searchByTicket, searchByPayment].map(inEveryOpening),
-  );
+  const inAll = origin.status.rehearsal ? null : await searchAllOpenings(shell, origin, text).catch(skip);
+  const found = inAll ?? [await searchOneOpening(origin, text)];
+
   // A seat search loads every plan, so skip it if the text matched a booking reference or a queue ticket.
-  const seats = [...bookings, ...visitors].flat().length > 0 ? [] : await inEveryOpening(searchBySeat);
-  const found = clients.map((_, at) => [bookings, visitors, payments, seats].flatMap((matches) => matches[at] ?? []));
-  return { matches: mergeMatches(clients, found), isComplete };
+  if (found.every(({ byId }) => byId.length === 0)) {
+    const nearby = inAll?.length === 0 ? await shell.list.nearby().catch(skip) : null;
+    const searches = [...new Set([origin, ...(nearby ?? [])])].map(async (client) => {
+      const seats = searchBySeat(shell, client, text);
+      const others = client === origin ? await seats : await seats.catch(skip);
+      return { client, named: client.status, byId: [], others: others ?? [] };
+    });
+    found.push(...(await Promise.all(searches)));
+  }
+  return { matches: mergeMatches(found), isComplete };
 }

@@ -32,7 +32,7 @@ import { paymentText, recordPayment, recordPaymentLabel } from "../bookings/venu
 import en from "../../languages/en.js";
 import ko from "../../languages/ko.js";
 import { describeHistory } from "../../waiting-room/story.js";
-import { showingLabel, showingLabelOf } from "../showings/showing-label.js";
+import { otherVenueWarning, showingLabel, showingLabelOf } from "../showings/showing-label.js";
 import { messages } from "./messages/find.messages.js";
 
 /**
@@ -193,6 +193,7 @@ function renderVisitorRecord(shell, match, record) {
   return {
     answer: [
       html("h2", {}, summary),
+      booking && otherVenueWarning(shell, booking.showing),
       html("p", { class: "soft" }, source),
       timelineList(steps.map((step) => [step.at, step.says])),
     ],
@@ -284,8 +285,8 @@ export async function mount(section, shell) {
         html("span", {}, candidate.how),
       ),
     );
-  const lists = byOpening.map(([{ opening, status }, found], index) => [
-    namesOpenings && html("p", { class: "soft" }, `${localizedTitle(status)} (${opening})`),
+  const lists = byOpening.map(([{ opening }, found], index) => [
+    namesOpenings && html("p", { class: "soft" }, `${localizedTitle(found[0].named)} (${opening})`),
     html("ol", { class: index === 0 && "matches" }, found.map(item)),
   ]);
   section.append(html("div", { class: "results" }, lists), summary, adviceArea);

@@ -29,7 +29,7 @@ async function futureShowings({ shell, showing: id }) {
   const { selected } = shell;
   const origin = selected.showings.find(({ showing }) => showing === id);
   // What staff try out in a rehearsal must not change a real sale.
-  const others = selected.status.rehearsal ? [] : await shell.list.current({ reload: true });
+  const others = selected.status.rehearsal ? [] : await shell.list.current(origin?.venue ?? "", { reload: true });
   return [...new Set([selected, ...others])]
     .flatMap((client) => client.showings.map((showing) => ({ client, showing })))
     .filter(

@@ -301,12 +301,12 @@ class HallScreen {
 
 /** @type {import("../screens.js").Mount} */
 export async function mount(section, shell) {
-  const listed = listedShowings(shell);
+  const listed = shell.venue.preferred(listedShowings(shell));
   const remaining = listed.filter((candidate) => !isOver(shell, candidate));
   const showing =
     shell.showings.find((candidate) => candidate.showing === shell.asked.get("showing")) ??
     nextShowing(remaining, shell.now()) ??
-    nextShowing(shell.search ? listed : shell.showings, shell.now()) ??
+    nextShowing(shell.search ? listed : shell.venue.preferred(shell.showings), shell.now()) ??
     shell.showings[0];
   if (!showing) return section.append(html("h2", {}, messages.noShowings));
   const liveSeats = new LiveSeats(shell, showing.showing);

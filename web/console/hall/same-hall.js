@@ -9,8 +9,14 @@ const normalize = (name) => (name ?? "").normalize("NFKC").toLowerCase().replace
 /** @param {string | null | undefined} a @param {string | null | undefined} b */
 export const isSameName = (a, b) => normalize(a) === normalize(b);
 
+/** Like the server, ignores case, spaces and punctuation. @param {string | null | undefined} name */
+export const venueKey = (name) => normalize(name).replace(/[^\p{Alphabetic}\p{N}+]/gu, "");
+
+/** @param {string | null | undefined} a @param {string | null | undefined} b */
+export const isSameVenue = (a, b) => venueKey(a) === venueKey(b);
+
 /** @param {Located} a @param {Located} b */
-export const isSameHall = (a, b) => isSameName(a.venue, b.venue) && isSameName(a.hall ?? a.plan, b.hall ?? b.plan);
+export const isSameHall = (a, b) => isSameVenue(a.venue, b.venue) && isSameName(a.hall ?? a.plan, b.hall ?? b.plan);
 
 /** Finds a seat in another plan of its hall by its label, because plan editors generate new ids.
  * @template {{id: string, label: string}} Seat @param {Seat[]} seats @param {Seat} wanted */

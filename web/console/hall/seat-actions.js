@@ -7,7 +7,7 @@ import { html } from "../widgets/markup.js";
 import { confirmDialog } from "../widgets/dialogs.js";
 import { formatTotals } from "../localization/localization.js";
 import { uuid } from "../../shared/digest.js";
-import { showingLabelOf } from "../showings/showing-label.js";
+import { showingSubject } from "../showings/showing-label.js";
 import { messages } from "./messages/hall.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
@@ -43,7 +43,7 @@ export async function blockSeats({ shell, showing, seats }) {
   const reason = html("input", { name: "reason", required: true, maxlength: 200, autocomplete: "off" });
   const isConfirmed = await confirmDialog({
     title: messages.blockTitle(seatNames(seats)),
-    subject: showingLabelOf(shell, showing),
+    subject: showingSubject(shell, showing),
     fields: [loggedField(messages.reason, reason, "wide")],
     no: messages.cancel,
     yes: messages.blockSeats,

@@ -5,7 +5,7 @@ import { referenceOf } from "../bookings/booking-actions.js";
 import { faresOf } from "../prices/fares.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { actionList, button, form, html, redraw } from "../widgets/markup.js";
-import { showingLabelOf } from "../showings/showing-label.js";
+import { showingSubject } from "../showings/showing-label.js";
 import { messages } from "./messages/hall.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 import { idsOf, seatNames, totalPrice } from "./seat-actions.js";
@@ -69,7 +69,7 @@ export function startMove(shell, { booking, from, look: stateOf, list: priceList
       { id: "move" },
       send,
       html("header", {}, html("h2", { class: "long" }, referenceOf(booking))),
-      html("p", { class: "subject" }, showingLabelOf(shell, booking.showing)),
+      html("p", { class: "subject" }, showingSubject(shell, booking.showing)),
       html("p", {}, messages.moveInstructions(count)),
       comparisonTable,
       loggedField(messages.moveBlockReason, blockReasonInput, "wide"),

@@ -12,7 +12,7 @@ import { problemKind } from "../localization/problems.js";
 import { ApiError } from "../shell/api-client.js";
 import { idsOf, seatNames } from "./seat-actions.js";
 import { uuid } from "../../shared/digest.js";
-import { showingLabelOf } from "../showings/showing-label.js";
+import { showingSubject } from "../showings/showing-label.js";
 import { messages } from "./messages/hall.messages.js";
 
 /**
@@ -134,7 +134,7 @@ export async function bookSeats({ shell, showing, seats, prices }, staffHold) {
   );
   const isConfirmed = await confirmDialog({
     title: messages.bookTitle(seatNames(seats)),
-    subject: showingLabelOf(shell, showing),
+    subject: showingSubject(shell, showing),
     lines: currency ? [messages.bookNote] : [],
     fields: [...(currency || hasTypes ? [fares] : []), loggedField(messages.receiptNote, payment, "wide")],
     no: messages.cancel,

@@ -4,7 +4,8 @@
 import { actionLabel, actionLog } from "./action-log.js";
 import { button, field, form, html, redraw, table } from "../widgets/markup.js";
 import { confirmDialog, showDialog } from "../widgets/dialogs.js";
-import { formatShortTime } from "../localization/localization.js";
+import { queryString } from "../shell/opening-client.js";
+import { formatShortTime, number } from "../localization/localization.js";
 import { messages } from "./messages/keys.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
@@ -12,6 +13,10 @@ import { units } from "../localization/messages/units.messages.js";
  * @typedef {import("../shell/shell.js").Shell} Shell
  * @typedef {Shell["me"] & {withdrawn?: {at: string, by: string} | null}} Key
  */
+
+const MAX_LISTED_KEYS = 50;
+/** With more keys than this, the screen has a search field. */
+const MAX_KEYS_WITHOUT_SEARCH = 10;
 
 /** @returns {Record<string, string>} */
 const roleLabels = () => ({
@@ -111,13 +116,15 @@ function createKeyForm(shell) {
     new Option(messages.allOpenings, ""),
     shell.opening && new Option(`${shell.opening}…`, shell.opening),
   );
+  const typedPrefixes = html("input", { name: "prefixes", placeholder: "jeju-, national-", autocapitalize: "none" });
+
   async function createKey() {
     shell.tell("");
     // No retries: the key is returned only once, and a second request would find the name taken.
     const created = await shell.desk.request("POST", "/v1/keys", {
       name: name.value,
       role: role.value,
-      prefixes: prefix.value ? [prefix.value] : [],
+      prefixes: [prefix.value, ...typedPrefixes.value.split(/[\s,]+/)].filter(Boolean),
     });
     name.value = "";
     const key = html("input", {
@@ -143,28 +150,54 @@ function createKeyForm(shell) {
       field(messages.keyName, name),
       field(messages.role, role),
       field(messages.scope, prefix),
+      shell.venue.hasSeveral && field(messages.typedPrefixes, typedPrefixes),
       html("button", { class: "main" }, messages.createKey),
     ),
     html("p", { class: "soft" }, messages.createNote),
   );
 }
 
+/** @param {Shell} shell @param {string} search @returns {Promise<{keys: Key[], total?: number}>} */
+async function readKeys(shell, search) {
+  if (!shell.may("keys")) return { keys: [shell.me] };
+
+  // An instance of 0.6.0 refuses the parameters.
+  return shell.desk
+    .read(`/v1/keys${queryString({ q: search, limit: MAX_LISTED_KEYS })}`)
+    .catch((error) => (error.status === 400 ? shell.desk.read("/v1/keys") : Promise.reject(error)));
+}
+
+/** @param {Shell} shell @param {Key[]} keys */
+function summaryOf(shell, keys) {
+  const valid = keys.filter(({ withdrawn }) => !withdrawn);
+  const managers = valid.filter(({ may }) => may.includes("manage"));
+  return shell.may("keys") ? messages.keySummary(units.keys(valid.length), managers.length) : messages.ownPermissions;
+}
+
 /** @type {import("../screens.js").Mount} */
 export function mount(section, shell) {
-  const [list, actionLogArea] = [html("div", { class: "listed" }), html("div", { id: "acts" })];
-  section.append(list, shell.may("keys") ? createKeyForm(shell) : "", actionLogArea);
-  return {
-    async refresh() {
-      /** @type {Key[]} */
-      const keys = shell.may("keys") ? (await shell.desk.read("/v1/keys")).keys : [shell.me];
-      const valid = keys.filter(({ withdrawn }) => !withdrawn);
-      const [keyCount, managerCount] = [
-        units.keys(valid.length),
-        valid.filter(({ may }) => may.includes("manage")).length,
-      ];
-      const title = shell.may("keys") ? messages.keySummary(keyCount, managerCount) : messages.ownPermissions;
-      redraw(list, html("h2", {}, title), keysTable(shell, keys));
-      if (shell.isLoaded) redraw(actionLogArea, actionLog(shell));
-    },
-  };
+  const title = html("h2");
+  const searchInput = html("input", { type: "search", name: "key-search", autocomplete: "off", oninput: refresh });
+  const searchField = html("p", { class: "filters", hidden: true }, field(messages.searchKeys, searchInput));
+  const list = html("div");
+  const actionLogArea = html("div", { id: "acts" });
+  section.append(
+    html("div", { class: "listed" }, title, searchField, list),
+    shell.may("keys") ? createKeyForm(shell) : "",
+    actionLogArea,
+  );
+
+  /** @returns {Promise<void>} */
+  async function refresh() {
+    const search = searchInput.value;
+    const { keys, total = keys.length } = await readKeys(shell, search);
+    if (search !== searchInput.value) return;
+
+    if (total > MAX_KEYS_WITHOUT_SEARCH) searchField.hidden = false;
+    const isPart = search !== "" || total > keys.length;
+    redraw(title, isPart ? messages.keysShown(number(keys.length), number(total)) : summaryOf(shell, keys));
+    redraw(list, keysTable(shell, keys));
+    if (shell.isLoaded) redraw(actionLogArea, actionLog(shell));
+  }
+  return { refresh };
 }

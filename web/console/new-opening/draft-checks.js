@@ -4,6 +4,7 @@
 import { placeOf, showingLabel, showingZones } from "./draft-names.js";
 import { groupBy } from "../widgets/group-by.js";
 import { unpricedHalls } from "./hall-prices.js";
+import { isCutShort } from "../schedule/occupancy.js";
 import { doubtText } from "../schedule/schedule-warnings.js";
 import { shortList } from "../widgets/long-lists.js";
 import { toTimestamp } from "../localization/venue-time.js";
@@ -11,34 +12,31 @@ import { messages } from "./messages/new-opening.messages.js";
 
 /** @typedef {import("./draft.js").Draft} Draft */
 
-/** The length assumed for a showing without an end time, when warning of probable overlaps in a hall. */
-const SHORTEST_USUAL_SHOWING_MS = 3_600_000;
-
 /**
  * Returns the first two showings that overlap in one hall, if any. A showing may start exactly when another ends.
  * @param {Draft} draft
- * @param {number} defaultLengthMs How long a showing without an end occupies its hall
+ * @param {typeof isCutShort} collide
  */
-function firstOverlap(draft, defaultLengthMs) {
+function firstOverlap(draft, collide) {
   const zoneOf = showingZones(draft);
   const slots = draft.showings
     .map((showing) => {
       const zone = zoneOf(showing);
       const start = toTimestamp(showing.starts, zone);
-      return { showing, start, end: toTimestamp(showing.ends, zone) || start + defaultLengthMs };
+      return { showing, start, end: toTimestamp(showing.ends, zone) || undefined };
     })
     .filter(({ start }) => !Number.isNaN(start))
     .sort((a, b) => a.start - b.start);
   for (const inHall of groupBy(slots, ({ showing }) => showing.hall).values()) {
-    const at = inHall.findIndex(({ start }, index) => index > 0 && start < inHall[index - 1].end);
+    const at = inHall.findIndex((slot, index) => index > 0 && collide(inHall[index - 1], slot));
     if (at > 0) return [inHall[at - 1], inHall[at]];
   }
   return null;
 }
 
-/** @param {Draft} draft @param {number} defaultLengthMs @param {(first: string, second: string) => string} message */
-export function overlapText(draft, defaultLengthMs, message) {
-  const pair = firstOverlap(draft, defaultLengthMs);
+/** @param {Draft} draft @param {typeof isCutShort} collide @param {(first: string, second: string) => string} message */
+export function overlapText(draft, collide, message) {
+  const pair = firstOverlap(draft, collide);
   return pair !== null && message(showingLabel(draft, pair[0].showing), showingLabel(draft, pair[1].showing));
 }
 
@@ -62,7 +60,7 @@ export function doubts(draft, hasIssuer) {
   return [
     unpriced !== "" && unpricedText(unpriced),
     uncertainPricesText(draft.halls),
-    overlapText(draft, SHORTEST_USUAL_SHOWING_MS, messages.warnMayOverlap),
+    overlapText(draft, isCutShort, messages.warnMayOverlap),
     hasIssuer === undefined && isForMembers(draft) && messages.warnIssuerUnknown,
   ].filter((text) => text !== false);
 }

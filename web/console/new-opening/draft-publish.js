@@ -128,7 +128,7 @@ export function publishStep(context) {
     );
   };
   showWarnings(draftWarnings);
-  void duplicateWarnings(shell.desk, draftId(draft), body.showings).then((duplicates) =>
+  void duplicateWarnings(shell, draftId(draft), body.showings).then((duplicates) =>
     showWarnings([...draftWarnings, ...duplicates]),
   );
   async function publish() {
@@ -145,7 +145,7 @@ export function publishStep(context) {
       }));
     if (
       isConfirmed &&
-      (await acceptsDuplicates(shell.desk, draftId(draft), body.showings)) &&
+      (await acceptsDuplicates(shell, draftId(draft), body.showings)) &&
       (await acceptsWarnings(await checkOverlaps(shell, draftId(draft), showings), showings, overlaps)) &&
       (await isUpToDate(context))
     ) {

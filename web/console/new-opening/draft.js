@@ -16,6 +16,7 @@ import { allRules } from "../rules/rule-meanings.js";
 import { number } from "../localization/localization.js";
 import { editableTypes } from "../prices/ticket-types.js";
 import { toTimestamp } from "../localization/venue-time.js";
+import { isOverlap } from "../schedule/occupancy.js";
 import { messages } from "./messages/new-opening.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
@@ -273,7 +274,7 @@ export function validateDraft(draft, now, takenIds, hasIssuer) {
             messages.showingBeforeSale,
             (_, start) => start + draft.policy.sold_until_s * 1_000 <= Math.max(opensAt, now),
           ),
-          overlapText(draft, 1, messages.showingsOverlap),
+          overlapText(draft, isOverlap, messages.showingsOverlap),
         ],
     prices: priceErrors(draft),
     rules: [

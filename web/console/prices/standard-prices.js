@@ -2,7 +2,7 @@
 // Changes the prices of a published opening's halls, and offers a new standard to the other openings.
 
 import { ApiError } from "../shell/api-client.js";
-import { isSameName } from "../hall/same-hall.js";
+import { isSameName, isSameVenue } from "../hall/same-hall.js";
 import { hasSameAmounts } from "./price-texts.js";
 import { sendRequests } from "../schedule/planned-requests.js";
 import { checkProgramme } from "../schedule/programme-checks.js";
@@ -25,7 +25,7 @@ import { messages } from "./messages/prices.messages.js";
 /** @typedef {{hall: StatedHall, prices: import("./fares.js").Prices, showings?: string[], from_now_on: boolean, resets_seat_prices?: boolean}} PriceChange */
 
 /** @param {{name: string, venue?: string}} one @param {{name: string, venue?: string}} other */
-export const isSameRoom = (one, other) => isSameName(one.venue, other.venue) && isSameName(one.name, other.name);
+export const isSameRoom = (one, other) => isSameVenue(one.venue, other.venue) && isSameName(one.name, other.name);
 
 /** @param {Shell} shell @param {OpeningClient} opening @param {PriceChange[]} changes
  * @returns {Promise<import("../schedule/programme-checks.js").PlannedRequest[]>} */
@@ -42,8 +42,12 @@ export async function planPriceChanges(shell, opening, changes) {
 /** Finds the halls of `changes` that have other standard prices in another opening.
  * @param {Shell} shell @param {OpeningClient} own @param {StandardChange[]} changes */
 async function findElsewhere(shell, own, changes) {
+  const openings = [];
+  for (const venue of new Set(changes.map((change) => change.venue ?? "")))
+    openings.push(...(await shell.list.current(venue, { reload: true })));
+
   const found = [];
-  for (const opening of await shell.list.current({ reload: true })) {
+  for (const opening of new Set(openings)) {
     if (opening.opening === own.opening || opening.status.state === "closed") continue;
 
     for (const hall of await statedHalls(opening)) {

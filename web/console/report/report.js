@@ -213,9 +213,11 @@ export async function mount(section, shell) {
     const showing = showings.get(id);
     return showing ? `${showingName(showing)}, ${formatDateTime(showing.starts_at, showing.time_zone)}` : id;
   };
-  const venues = groupByVenue(report.showings, shell.showings, document.documentElement.lang).map(
-    ({ venue, rows }, _, { length }) => ({ venue: venue || (length > 1 ? messages.otherVenues : ""), rows }),
-  );
+  const isElsewhere = (/** @type {{showing: string}} */ row) =>
+    Number(shell.venue.isElsewhere(showings.get(row.showing) ?? {}));
+  const venues = groupByVenue(report.showings, shell.showings, document.documentElement.lang)
+    .sort((a, b) => isElsewhere(a.rows[0]) - isElsewhere(b.rows[0]))
+    .map(({ venue, rows }, _, { length }) => ({ venue: venue || (length > 1 ? messages.otherVenues : ""), rows }));
   const [revenueArea, sellThroughArea] = [html("div"), html("div")];
   const show = () => {
     const ids = new Set(listedShowings(shell).map(({ showing }) => showing));
@@ -227,7 +229,9 @@ export async function mount(section, shell) {
     redraw(sellThroughArea, sellThroughCharts(report, filteredVenues, showingLabel, shell));
   };
   show();
-  const fullest = showings.get([...report.showings].sort((a, b) => b.booked - a.booked)[0]?.showing);
+  const fullest = showings.get(
+    [...report.showings].sort((a, b) => isElsewhere(a) - isElsewhere(b) || b.booked - a.booked)[0]?.showing,
+  );
   const [sold, all, bookings] = [
     number(total.booked),
     number(sellableSeatCount(total)),

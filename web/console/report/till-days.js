@@ -1,6 +1,7 @@
 // @ts-check
 // Adds up the lines of the till by day.
 
+import { isSameVenue } from "../hall/same-hall.js";
 import { groupBy } from "../widgets/group-by.js";
 
 /**
@@ -11,7 +12,7 @@ import { groupBy } from "../widgets/group-by.js";
 /** Each day's amounts in one place of payment, newest day first. A day's balance is negative if more was paid out.
  * @param {TillLine[]} lines @param {string} place @param {string} venue Empty for all venues */
 export function tillDays(lines, place, venue) {
-  const selected = lines.filter((line) => line.payment_place === place && (!venue || line.venue === venue));
+  const selected = lines.filter((line) => line.payment_place === place && (!venue || isSameVenue(line.venue, venue)));
   return [...groupBy(selected, ({ day }) => day)]
     .reverse()
     .map(([day, ofDay]) => ({

@@ -5,17 +5,18 @@ import { formatDay } from "../schedule/programme-days.js";
 import { ignoreApiError } from "../shell/api-client.js";
 import { queryString } from "../shell/opening-client.js";
 import { selectInput } from "../widgets/draft-fields.js";
+import { groupBy } from "../widgets/group-by.js";
 import { field, html, redraw, table } from "../widgets/markup.js";
 import { amountLines } from "./ticket-table.js";
 import { tillDays } from "./till-days.js";
 import { messages } from "./messages/report.messages.js";
 
-/** @param {ReturnType<typeof tillDays>} days */
-function tillTable(days) {
+/** @param {ReturnType<typeof tillDays>} days @param {string} title @param {string} dayAttribute */
+function tillTable(days, title, dayAttribute) {
   if (days.length === 0) return html("p", { class: "soft" }, messages.tillEmpty);
   const headings = [messages.taken, messages.paidOut, messages.balance];
   const drawn = table(
-    messages.till,
+    title,
     [messages.day, ...headings.map((text) => html("th", { scope: "col", class: "n" }, text))],
     days.map(({ day, taken, paidOut, balance }) => [
       html("th", { scope: "row" }, formatDay(day)),
@@ -23,14 +24,20 @@ function tillTable(days) {
     ]),
     "rows takings",
   );
-  days.forEach(({ day }, index) => drawn.querySelectorAll("tbody tr")[index].setAttribute("data-day", day));
+  days.forEach(({ day }, index) => drawn.querySelectorAll("tbody tr")[index].setAttribute(dayAttribute, day));
   return drawn;
 }
 
 export class TillPanel {
   /** Null if the till could not be read. @type {import("./till-days.js").TillLine[] | null} */
   #lines = null;
-  #venue = "";
+  /** @type {(import("./till-days.js").TillLine & {key: string})[]} */
+  #keyLines = [];
+  #key;
+  #drawer = html("div", { id: "drawer" });
+  #venue;
+  /** @type {Set<string>} */
+  #venues = new Set();
   #venueField = html("span");
   #table = html("div");
   #place = selectInput(
@@ -50,6 +57,8 @@ export class TillPanel {
   constructor(shell, after) {
     this.#shell = shell;
     this.#after = after;
+    this.#venue = shell.venue.name;
+    this.#key = shell.me.name;
     this.element = html(
       "section",
       { id: "till" },
@@ -63,32 +72,71 @@ export class TillPanel {
       ),
       this.#table,
       html("small", {}, messages.tillNote),
+      this.#drawer,
     );
   }
 
   async refresh() {
     const to = this.#lastDay.value;
-    const url = `/v1/till${queryString({ to, after: this.#after })}`;
-    const response = await this.#shell.desk.read(url).catch(ignoreApiError);
-    if (to !== this.#lastDay.value) return;
+    const venue = this.#venue;
+    /** @param {string} only */
+    const read = (only) => this.#shell.desk.read(`/v1/till${queryString({ to, venue: only, after: this.#after })}`);
+
+    // An instance of 0.6.0 refuses the filter.
+    const response = await read(venue)
+      .catch((error) => (error.status === 400 ? read("") : Promise.reject(error)))
+      .catch(ignoreApiError);
+    if (to !== this.#lastDay.value || venue !== this.#venue) return;
+
     this.#lines = response?.till ?? null;
+    this.#keyLines = response?.by_key ?? [];
+    for (const named of [...(this.#lines ?? []), ...(this.#shell.venue.all ?? [])]) this.#venues.add(named.venue ?? "");
     this.#draw();
   }
 
   #draw() {
+    redraw(this.#drawer, this.#drawerContent());
     if (!this.#lines) return redraw(this.#table, html("p", { class: "alarm" }, messages.tillUnavailable));
-    redraw(this.#venueField, this.#venueChoice(new Set(this.#lines.map(({ venue }) => venue ?? ""))));
-    redraw(this.#table, tillTable(tillDays(this.#lines, this.#place.value, this.#venue)));
+    redraw(this.#venueField, this.#venueChoice(this.#venues));
+    redraw(this.#table, tillTable(tillDays(this.#lines, this.#place.value, this.#venue), messages.till, "data-day"));
   }
 
-  /** Each venue of a chain has its own drawer. @param {Set<string>} venues */
+  /** One key's money, for whichever venue it was. With one key at one venue, that would repeat the till. */
+  #drawerContent() {
+    const place = this.#place.value;
+    const byKey = groupBy(
+      this.#keyLines.filter((line) => line.payment_place === place),
+      ({ key }) => key,
+    );
+    const keys = [...byKey.keys()].sort();
+    if (keys.length < (this.#venues.size > 1 ? 1 : 2)) return [];
+
+    const key = byKey.has(this.#key) ? this.#key : keys[0];
+    const select = selectInput(
+      "till-key",
+      keys.map((name) => [name, name]),
+      key,
+      (name) => {
+        this.#key = name;
+        this.#draw();
+      },
+    );
+    return [
+      html("h4", {}, messages.drawer),
+      html("p", { class: "filters" }, field(messages.drawerKey, select)),
+      tillTable(tillDays(byKey.get(key) ?? [], place, ""), `${messages.drawer}: ${key}`, "data-key-day"),
+      html("small", {}, messages.drawerNote),
+    ];
+  }
+
+  /** @param {Set<string>} venues */
   #venueChoice(venues) {
     if (venues.size < 2 && !this.#venue) return "";
     /** @type {[string, string][]} */
     const choices = [...new Set(["", this.#venue, ...venues])].sort().map((name) => [name, name || messages.allVenues]);
     const select = selectInput("till-venue", choices, this.#venue, (venue) => {
       this.#venue = venue;
-      this.#draw();
+      return this.refresh();
     });
     return field(messages.venue, select);
   }

@@ -149,7 +149,7 @@ function showingForm(shell, plan) {
 
     const body = { title: title.value, ...details, time_zone: zone, plan: plan.value };
     const showing = { ...body, showing: id.value, starts_at: details.starts_at };
-    if (!(await acceptsDuplicates(shell.desk, opening, [showing]))) return;
+    if (!(await acceptsDuplicates(shell, opening, [showing]))) return;
 
     const { showings } = await selected.fresh("/showings");
     const programme = { halls: await new PublishedHalls(shell, selected).describe(showings, halls), showings };

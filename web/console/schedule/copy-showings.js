@@ -1,6 +1,7 @@
 // @ts-check
 // Computes the showings that copying a day or a week would add. It has no side effects.
 
+import { isOverlap, timesOf } from "./occupancy.js";
 import { addDays, daysBetween } from "./programme-days.js";
 import { businessDay } from "../../shared/venue-calendar.js";
 import { groupBy } from "../widgets/group-by.js";
@@ -11,17 +12,13 @@ import { possibleTimestamps, wallClock } from "../localization/venue-time.js";
  * @typedef {import("./schedule-preview.js").ScheduleLine} ScheduleLine
  * @typedef {{from: string, days: number, to: string, copies: number}} CopyRequest
  *   Repeats the period of `days` days that starts on `from`, `copies` times in a row, starting on the date `to`.
- * @typedef {{showing: ScheduledShowing, start: number, end: number}} Slot
+ * @typedef {{showing: ScheduledShowing, start: number, end?: number}} Slot
  */
 
 export const MAX_SHOWINGS = 5_000;
 
-/** The period for which a showing occupies its hall. Without an end time, that is only the instant of its start.
- * @param {ScheduledShowing} showing @returns {Slot} */
-function slotOf(showing) {
-  const start = Date.parse(showing.starts_at);
-  return { showing, start, end: showing.ends_at ? Date.parse(showing.ends_at) : start + 1 };
-}
+/** @param {ScheduledShowing} showing @returns {Slot} */
+const slotOf = (showing) => ({ showing, ...timesOf(showing) });
 
 /** @param {ScheduledShowing} showing @param {string} defaultZone */
 export const localStart = ({ starts_at: at, time_zone: zone }, defaultZone) =>
@@ -41,7 +38,7 @@ function outcome({ showing: { title }, start, end }, inHall, now) {
   const same = inHall.filter((slot) => slot.start === start && slot.showing.title === title);
   if (same.length > 0) return same.every(({ showing }) => showing.cancelled) ? "cancelled" : "unchanged";
   if (start <= now) return "past";
-  return inHall.some((slot) => !slot.showing.cancelled && slot.start < end && start < slot.end) ? "overlap" : "new";
+  return inHall.some((slot) => !slot.showing.cancelled && isOverlap(slot, { start, end })) ? "overlap" : "new";
 }
 
 /**
@@ -73,7 +70,7 @@ export function copyShowings(showings, request, { zone, now, hallOf }) {
       ...original,
       showing: newId(original.plan, local),
       starts_at: new Date(start).toISOString(),
-      ends_at: original.ends_at ? new Date(start + originalEnd - originalStart).toISOString() : undefined,
+      ends_at: originalEnd ? new Date(start + originalEnd - originalStart).toISOString() : undefined,
     };
     return { change: outcome(slotOf(showing), slotsByHall.get(hallOf(showing)) ?? [], now), showing, original };
   }

@@ -1,6 +1,7 @@
 // @ts-check
 // Warns about what a schedule file may import but probably does not mean.
 
+import { isCutShort, timesOf } from "./occupancy.js";
 import { isImported } from "./schedule-preview.js";
 import { groupBy } from "../widgets/group-by.js";
 import { shortList } from "../widgets/long-lists.js";
@@ -9,9 +10,6 @@ import { formatDateTime, showingName } from "../localization/localization.js";
 import { messages } from "./messages/schedule.messages.js";
 
 /** @typedef {import("./schedule-preview.js").ScheduleLine} ScheduleLine */
-
-/** How long the server assumes a showing without an end to occupy its hall. */
-const ASSUMED_LENGTH_MS = 60 * 60_000;
 
 /** @param {ScheduleLine} line */
 const startOf = ({ showing }) => Date.parse(showing.starts_at);
@@ -24,7 +22,7 @@ function closeStarts(lines) {
   return [...halls.values()].flatMap((ofHall) =>
     ofHall.slice(1).flatMap((line, at) => {
       const earlier = ofHall[at];
-      const isClose = !earlier.showing.ends_at && startOf(line) - startOf(earlier) < ASSUMED_LENGTH_MS;
+      const isClose = isCutShort(timesOf(earlier.showing), timesOf(line.showing));
       return isClose && (line.change !== "unchanged" || earlier.change !== "unchanged") ? line.showing : [];
     }),
   );

@@ -2,6 +2,7 @@
 // Has the server check showings against their opening and the other openings, and plan the requests that save them.
 
 import { ApiError, ignoreApiError } from "../shell/api-client.js";
+import { showingsAround } from "./timetable.js";
 import { messages as problemMessages } from "../localization/messages/problems.messages.js";
 
 /**
@@ -10,6 +11,7 @@ import { messages as problemMessages } from "../localization/messages/problems.m
  * @typedef {import("./schedule-preview.js").ScheduledShowing} ScheduledShowing
  * @typedef {import("./schedule-warnings.js").Warning} Warning
  * @typedef {{stage: number, method: string, path: string, body?: any, plan?: string, purpose?: "seats" | "record"}} PlannedRequest
+ * @typedef {{programme: Programme & {draft?: boolean}, showings?: ScheduledShowing[]} & Record<string, unknown>} CheckBody
  */
 
 /** @type {Warning} */
@@ -22,26 +24,30 @@ export function explainOlderInstance(error) {
   throw isOlder ? new ApiError(error.status, { detail: problemMessages.types["older-instances"] }) : error;
 }
 
-/** @param {Shell} shell @param {string} own */
-async function otherOpenings(shell, own) {
-  const all = await shell.list.current({ reload: true });
-  return all
-    .filter(({ opening }) => opening !== own)
-    .map(({ opening, showings }) => ({
-      opening,
-      showings: showings
-        .filter(({ cancelled }) => !cancelled)
-        .map(({ plan, hall, venue, starts_at, ends_at }) => ({ plan, hall, venue, starts_at, ends_at })),
-    }));
+/** The showings that a check concerns, each with its hall's name. A draft is checked as a whole.
+ * @param {CheckBody} body
+ * @param {{showings?: {showing: ScheduledShowing}[], new_halls?: {plan: string, name: string}[]}} check */
+function checkedShowings({ programme, showings }, { showings: lines = [], new_halls: newHalls = [] }) {
+  const names = new Map([...programme.halls, ...newHalls].map(({ plan, name }) => [plan, name]));
+  const all = showings ?? [...lines.map((line) => line.showing), ...(programme.draft ? programme.showings : [])];
+  return all.map((showing) => ({ ...showing, hall: names.get(showing.plan)?.trim() || showing.plan }));
 }
 
-/** Sends a check with the other openings added to its `programme`. If they cannot be read, that is a warning.
- * @param {Shell} shell @param {string} opening @param {string} url
- * @param {{programme: Programme} & Record<string, unknown>} body */
+/** Sends a check, and repeats it with the other openings' showings if there are any at those venues and times. If they
+ * cannot be read, that is a warning.
+ * @param {Shell} shell @param {string} opening @param {string} url @param {CheckBody} body */
 export async function sendCheck(shell, opening, url, body) {
-  const others = await otherOpenings(shell, opening).catch(ignoreApiError);
-  const programme = { ...body.programme, other_openings: others ?? [] };
-  const check = await shell.desk.command("POST", url, { ...body, programme }).catch(explainOlderInstance);
+  /** @param {object[]} openings */
+  const send = (openings) =>
+    shell.desk
+      .command("POST", url, { ...body, programme: { ...body.programme, other_openings: openings } })
+      .catch(explainOlderInstance);
+
+  const alone = await send([]);
+  const around = await showingsAround(shell, checkedShowings(body, alone)).catch(ignoreApiError);
+  const others = around?.filter((other) => other.opening !== opening);
+  const check = others?.length ? await send(others) : alone;
+
   for (const warning of check.warnings) {
     const other = others?.find(({ opening: id }) => id === warning.opening);
     warning.otherHasVenue = other?.showings.some(({ venue }) => venue);
@@ -64,15 +70,18 @@ export const checkShowings = (shell, opening, programme, showings, keepsSingleBl
 export const checkProgramme = (shell, body) =>
   shell.desk.command("POST", "/v1/programme-checks", body).catch(explainOlderInstance);
 
-/** Checks only whether other openings use the showings' halls.
- * @param {Shell} shell @param {string} opening @param {ScheduledShowing[]} showings Each with its hall's name */
-export async function checkOverlaps(shell, opening, showings) {
+/** Checks only whether other showings use the showings' halls.
+ * @param {Shell} shell @param {string} opening @param {ScheduledShowing[]} showings Each with its hall's name
+ * @param {ScheduledShowing[]} [published] The opening's present showings */
+export async function checkOverlaps(shell, opening, showings, published = []) {
   if (showings.length === 0) return [];
-  const halls = new Map(showings.map(({ plan, hall }) => [plan, { plan, name: hall ?? "" }]));
-  const programme = { draft: true, halls: [...halls.values()], showings: [] };
-  const unpriced = showings.map((showing) => ({ ...showing, prices: undefined }));
+
+  const halls = new Map([...published, ...showings].map(({ plan, hall }) => [plan, { plan, name: hall ?? "" }]));
+  const unpriced = (/** @type {ScheduledShowing} */ showing) => ({ ...showing, prices: undefined });
+  const programme = { draft: true, halls: [...halls.values()], showings: published.map(unpriced) };
+
   try {
-    return (await checkShowings(shell, opening, programme, unpriced)).warnings;
+    return (await checkShowings(shell, opening, programme, showings.map(unpriced))).warnings;
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     // Invalid showings cannot be published either, and that request explains why.

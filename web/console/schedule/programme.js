@@ -5,6 +5,7 @@ import { loggedField } from "../widgets/logged-field.js";
 import { lazyDetails } from "../widgets/long-lists.js";
 import { html } from "../widgets/markup.js";
 import { nextOpeningAction } from "../new-opening/next-opening.js";
+import { overlapNotice } from "./overlap-notice.js";
 import { saleEndNotices } from "./sale-end.js";
 import { publishedTarget } from "./published-schedule.js";
 import { scheduleCopy } from "./schedule-copy.js";
@@ -22,7 +23,9 @@ export function mount(section, shell) {
     },
   });
   const saleEnds = saleEndNotices(shell);
+  const overlaps = overlapNotice(shell);
   section.append(
+    overlaps.area,
     saleEnds.area,
     nextOpeningAction(shell),
     html("h2", {}, messages.importTitle),
@@ -33,6 +36,7 @@ export function mount(section, shell) {
   return {
     refresh() {
       if (reason.value !== shell.reason) reason.value = shell.reason;
+      overlaps.refresh();
       return saleEnds.refresh();
     },
     leave() {

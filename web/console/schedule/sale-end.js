@@ -48,7 +48,7 @@ export async function extendSale(shell, opening, end) {
   shell.tell(messages.saleExtended);
 }
 
-/** The notices for all openings that the key may see. @param {Shell} shell */
+/** The notices for the listed openings. @param {Shell} shell */
 export function saleEndNotices(shell) {
   const area = html("div", { class: "step sale-ends", hidden: true });
 

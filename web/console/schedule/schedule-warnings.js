@@ -26,6 +26,8 @@ function warningText({ kind, message, showings, opening = "", band = "", doubt, 
   switch (kind) {
     case "other-opening":
       return messages.otherOpening(opening, count);
+    case "hall-in-use":
+      return messages.hallInUse(count);
     case "other-openings-unchecked":
       return messages.otherOpeningsUnchecked;
     case "after-sale-end":
@@ -89,7 +91,7 @@ export async function acceptsWarnings(warnings, known, seen = []) {
   return confirmDialog({
     title: hasOverlap ? messages.otherOpeningTitle : messages.warningsTitle,
     lines: [...warningElements(open, known), hasOverlap && messages.otherOpeningHint],
-    danger: hasOverlap,
+    danger: hasOverlap || open.some(({ kind }) => kind === "hall-in-use"),
     no: messages.cancel,
     yes: messages.continueAnyway,
   });

@@ -5,10 +5,13 @@ import { showFansLink } from "./links.js";
 import { button, byId, html, redraw } from "../widgets/markup.js";
 import { doorSession } from "./saved-settings.js";
 import { localize, localizedTitle, formatShortTime } from "../localization/localization.js";
+import { renderVenueChooser } from "./venue-chooser.js";
 import { SCREENS } from "../screens.js";
 import { messages } from "./messages/shell.messages.js";
 
 /** @typedef {import("./shell.js").Shell} Shell */
+
+const SCREENS_THAT_START_AT_VENUE = new Set(["hall", "door", "find", "report"]);
 
 /** @param {import("./shell.js").Status} status @param {string | undefined} zone */
 function stateLabel({ state, opens_at: opensAt, closes_at: closesAt, rehearsal }, zone) {
@@ -42,11 +45,13 @@ function renderMenu(shell) {
       html("small", {}, `${opening}: `, stateLabel(status, isChosen ? shell.zone : undefined)),
     );
   });
+  const extend = () => shell.list.extend().then(() => renderMenu(shell));
   const loadMore = () => shell.list.more().then(() => renderMenu(shell));
   redraw(
     byId("openings"),
     [
       ...openings,
+      shell.list.isPartial && button(messages.showMoreOpenings, extend, { id: "more-openings" }),
       shell.list.hasMore && button(messages.showClosed, loadMore, { id: "closed" }),
       shell.isLoaded &&
         shell.may("see") &&
@@ -66,6 +71,9 @@ export function renderHeader(shell) {
   redraw(byId("name"), title);
   redraw(byId("played"), messages.loadTest);
   renderMenu(shell);
+  renderVenueChooser(shell);
+
+  const home = { opening: (shell.isLoaded && shell.venue.name && shell.homeOpening) || shell.opening };
   const navigationScreens = [...SCREENS].filter(([, { right, unlisted }]) => shell.may(right) && !unlisted);
   byId("screens").setAttribute("aria-label", messages.screens);
   redraw(
@@ -75,7 +83,7 @@ export function renderHeader(shell) {
         html(
           "a",
           {
-            href: shell.link(screen),
+            href: shell.link(screen, SCREENS_THAT_START_AT_VENUE.has(screen) ? home : {}),
             accesskey: index < 10 && (index + 1) % 10,
             "data-screen": screen,
             "aria-current": screen === shell.screen && "page",

@@ -3,7 +3,7 @@
 
 import { ignoreApiError } from "./api-client.js";
 import { byRelevance, openingOfNextShowing } from "./next-showing.js";
-import { isSameName } from "../hall/same-hall.js";
+import { isSameVenue } from "../hall/same-hall.js";
 import { html } from "../widgets/markup.js";
 import { localizedTitle } from "../localization/localization.js";
 import { messages } from "./messages/shell.messages.js";
@@ -14,9 +14,11 @@ export function nextOpeningLink(shell, venue) {
   const { selected } = shell;
   const paragraph = html("p", { class: "next-opening", hidden: true });
   const upcoming = (/** @type {{showings: import("./shell.js").Showing[]}} */ { showings }) =>
-    byRelevance(showings, shell.now()).next.filter((showing) => !showing.cancelled && isSameName(showing.venue, venue));
+    byRelevance(showings, shell.now()).next.filter(
+      (showing) => !showing.cancelled && isSameVenue(showing.venue, venue),
+    );
   async function fill() {
-    const openings = [...new Set([selected, ...(await shell.list.current())])].map((client) => ({
+    const openings = [...new Set([selected, ...(await shell.list.current(venue ?? ""))])].map((client) => ({
       status: client.status,
       showings: upcoming(client),
     }));

@@ -54,6 +54,10 @@ export class OpeningClient {
   get zone() {
     return this.showings.find(({ time_zone: zone }) => zone)?.time_zone ?? undefined;
   }
+  /** The position of this console's last command, while reads should wait for it. */
+  get after() {
+    return Date.now() < this.#lastCommand.until ? this.#lastCommand.asOf : null;
+  }
   now() {
     return this.#shell.now();
   }
@@ -107,10 +111,9 @@ export class OpeningClient {
   /** Like `read`, but waits until the view includes this console's last command (read-your-writes).
    * @param {string} path @param {QueryParams} [params] */
   fresh(path, params = {}) {
-    const { asOf, until } = this.#lastCommand;
     const isDeferred =
       DEFERRABLE_VIEW_PATHS.test(path) && Object.values(this.#shell.watch.views).some((view) => view.deferred);
-    return this.read(path, { after: Date.now() < until && !isDeferred ? asOf : null, ...params });
+    return this.read(path, { after: isDeferred ? null : this.after, ...params });
   }
 
   /** Records the log position of an accepted command, so that reads through `fresh()` wait for it.

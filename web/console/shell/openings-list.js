@@ -1,42 +1,37 @@
 // @ts-check
-// The openings that a key may see. Those that have not closed are polled; closed ones are loaded on request.
+// The openings that a key may see at this device's venue. Those that have not closed are polled; closed ones are loaded on
+// request.
 
-import { current as fetchUnclosedOpenings, page as fetchOpeningsPage } from "../../shared/listing.js";
 import { ApiError, ignoreApiError } from "./api-client.js";
 import { openingOfNextShowing } from "./next-showing.js";
-import { OpeningClient } from "./opening-client.js";
+import { OpeningClient, queryString } from "./opening-client.js";
 
-/** @typedef {import("./shell.js").Status} Status */
+/**
+ * @import { QueryParams, Status } from "./shell.js"
+ * @typedef {{openings: Status[], next: string | null}} Page
+ */
 
 const POLL_INTERVAL_MS = 10_000;
-/** Closed openings rarely change. They are also read again whenever an opening closes. */
-const CLOSED_POLL_INTERVAL_MS = 300_000;
-/** How long a closed opening stays current after its sale and its showings, for late questions and refunds. */
-const STAYS_CURRENT_MS = 7 * 86_400_000;
-
-/** @param {Status} status @param {number} since */
-function isCurrent(status, since) {
-  if (status.rehearsal) return false;
-  if (status.state !== "closed") return true;
-  const hasClosedRecently = Date.parse(status.closes_at) >= since;
-  if (status.last_showing_at) return hasClosedRecently || Date.parse(status.last_showing_at) >= since;
-  if (status.seats_unknown) return true;
-  // The opening has no showings, or the status comes from an instance of 0.5.0, which omits `last_showing_at`.
-  return status.ended || status.cancelled ? hasClosedRecently : status.seats.free + status.seats.booked > 0;
-}
+const MAX_PAGE_SIZE = 100;
+/** How many openings a chain's list starts with while no venue is chosen. */
+const CHAIN_LIST_SIZE = 20;
 
 export class OpeningsList {
   hasMore = true;
+  /** Whether the list lacks some openings that have not closed. */
+  isPartial = false;
   #shell;
   /** @type {Map<string, Status>} */
   #statusById = new Map();
+  /** The filters that `#statusById` was read with. */
+  #listedFilters = "";
+  #chainListSize = CHAIN_LIST_SIZE;
   /** @type {string | null} */
   #closedOpeningsCursor = null;
   #nextReadAt = 0;
   #pendingRead = Promise.resolve();
-  #nextClosedReadAt = 0;
-  /** @type {Promise<Status[]>} */
-  #allClosed = Promise.resolve([]);
+  /** @type {{venue?: string, until: number, page: Promise<Page>} | null} */
+  #current = null;
   /** @type {Map<string, OpeningClient>} */
   #clients = new Map();
 
@@ -59,28 +54,53 @@ export class OpeningsList {
     return client;
   }
 
+  /** The `after` parameter with which a query across openings waits for this console's last commands. */
+  get after() {
+    return [...this.#clients.values()].flatMap((client) => client.after ?? []).join("_");
+  }
+
+  /** @param {string | undefined} venue The empty name selects the openings without a venue */
+  #filters(venue) {
+    const { prefixes } = this.#shell.me;
+    const byPrefix = prefixes.length > 0 ? `&prefix=${encodeURIComponent(prefixes.join())}` : "";
+    return venue === undefined ? byPrefix : `${byPrefix}&venue=${encodeURIComponent(venue)}`;
+  }
+
+  /** Reads pages until it has `count` openings. @param {QueryParams} params @param {string} filters */
+  async #fetch(params, filters, count = Infinity) {
+    /** @type {Page} */
+    const all = { openings: [], next: null };
+    do {
+      const limit = Math.min(MAX_PAGE_SIZE, count - all.openings.length);
+      const query = queryString({ ...params, compact: true, limit, cursor: all.next ?? params.cursor });
+      const page = await this.#shell.desk.read(`/v1/openings${query}${filters}`);
+      all.openings.push(...page.openings);
+      all.next = page.next;
+    } while (all.next && all.openings.length < count);
+    return all;
+  }
+
   /**
-   * All current openings that the key may see, ordered by id and without rehearsals. A sale can close long before its
-   * showings, so this includes closed openings.
+   * A venue's current openings that the key may see, ordered by id and without rehearsals. A sale can close long before
+   * its showings, so this includes closed openings.
+   * @param {string | undefined} venue Undefined for all venues
    * @param {{reload?: boolean}} [options] `reload` bypasses the cache
    * @returns {Promise<OpeningClient[]>}
    */
-  async current({ reload = false } = {}) {
-    const since = this.#shell.now() - STAYS_CURRENT_MS;
-    if (reload) {
-      this.#nextReadAt = 0;
-      this.#nextClosedReadAt = 0;
+  async current(venue, { reload = false } = {}) {
+    if (reload || !this.#current || this.#current.venue !== venue || Date.now() >= this.#current.until) {
+      const page = this.#fetch({ current: true, after: reload ? this.after : null }, this.#filters(venue));
+      this.#current = { venue, until: Date.now() + POLL_INTERVAL_MS, page };
+      page.catch(() => {
+        this.#current = null;
+      });
     }
-    await this.look();
-    const closed = await this.#closed();
-    const statusById = new Map([...this.all, ...closed].map((status) => [status.opening, status]));
-    const statuses = [...statusById.values()]
-      .filter((status) => this.#shell.covers(status.opening) && isCurrent(status, since))
-      .sort((a, b) => (a.opening < b.opening ? -1 : 1));
+
+    const { openings } = await this.#current.page;
     return Promise.all(
-      statuses.map(async (status) => {
+      openings.map(async (status) => {
         const client = this.client(status.opening);
-        // The server's list can be a second old, and so lack this console's last change to the showings.
+        // The server's list can be a second old, and so lack a colleague's last change to the showings.
         await (reload ? client.refresh() : client.update(status));
         // A status has no showings while the booking view is unavailable.
         if (!client.isLoaded) throw new ApiError(503, { type: "view-unavailable" });
@@ -89,65 +109,74 @@ export class OpeningsList {
     );
   }
 
-  #closed() {
-    if (Date.now() < this.#nextClosedReadAt) return this.#allClosed;
-    this.#nextClosedReadAt = Date.now() + CLOSED_POLL_INTERVAL_MS;
-    this.#allClosed = this.#fetchAllClosed();
-    this.#allClosed.catch(() => {
-      this.#nextClosedReadAt = 0;
-    });
-    return this.#allClosed;
-  }
-
-  async #fetchAllClosed() {
-    /** @type {Status[]} */
-    const statuses = [];
-    /** @type {string | null} */
-    let cursor = null;
-    do {
-      const page = await fetchOpeningsPage((url) => this.#shell.desk.read(url), { closed: true, cursor });
-      statuses.push(.../** @type {Status[]} */ (page.openings));
-      cursor = page.next;
-    } while (cursor);
-    if (statuses.some((status) => status.seats_unknown)) this.#nextClosedReadAt = Date.now() + POLL_INTERVAL_MS;
-    return statuses;
-  }
-
-  #fetchPage = (/** @type {string} */ url) => this.#shell.desk.read(`${url}&rehearsals=true`);
-
-  /** @param {import("../../shared/listing.js").Listed[]} statuses */
-  #storeStatuses(statuses) {
-    for (const status of statuses) this.#statusById.set(status.opening, /** @type {Status} */ (status));
+  /** The current openings at this device's venue. A large chain has none until a venue is chosen. */
+  async nearby() {
+    await this.look();
+    const { name } = this.#shell.venue;
+    return !name && this.isPartial ? [] : this.current(name || undefined);
   }
 
   /** Reloads the openings that have not closed, unless they were read recently. */
-  look() {
-    if (Date.now() < this.#nextReadAt) return this.#pendingRead;
+  look({ reload = false } = {}) {
+    if (!reload && Date.now() < this.#nextReadAt) return this.#pendingRead;
+
     this.#nextReadAt = Date.now() + POLL_INTERVAL_MS;
-    this.#pendingRead = fetchUnclosedOpenings(this.#fetchPage).then((statuses) => {
-      // An opening that is missing from the new list has closed.
-      const listed = new Set(statuses.map(({ opening }) => opening));
-      for (const [opening, status] of this.#statusById) {
-        if (listed.has(opening) || status.state === "closed") continue;
-        this.#statusById.set(opening, { ...status, state: "closed" });
-        this.#nextClosedReadAt = 0;
-      }
-      this.#storeStatuses(statuses);
-    });
+    this.#pendingRead = this.#readUnclosed();
     this.#pendingRead.catch(() => {
       this.#nextReadAt = 0;
     });
     return this.#pendingRead;
   }
 
+  async #readUnclosed() {
+    const { venue } = this.#shell;
+    await venue.look();
+
+    const { name } = venue;
+    const params = { closed: false, rehearsals: true };
+    const count = venue.hasSeveral && !name ? this.#chainListSize : Infinity;
+    let filters = this.#filters(name || undefined);
+    const page = await this.#fetch(params, filters, count).catch((error) => {
+      // The plain list needs neither Postgres nor this release, and staff must still reach a running sale.
+      if (!filters || ![400, 503].includes(error.status)) throw error;
+      filters = "";
+      return this.#fetch(params, filters);
+    });
+    if (name === venue.name) this.#storeUnclosed(page, filters);
+  }
+
+  /** @param {Page} page @param {string} filters */
+  #storeUnclosed({ openings, next }, filters) {
+    if (filters !== this.#listedFilters) {
+      this.#statusById.clear();
+      this.#closedOpeningsCursor = null;
+      this.hasMore = true;
+    }
+    this.#listedFilters = filters;
+    this.isPartial = Boolean(next);
+
+    // An opening that is missing from the new list has closed, unless it is beyond the list's end.
+    for (const [opening, status] of this.#statusById) {
+      if (next && opening > next && status.state !== "closed") this.#statusById.delete(opening);
+      else this.#statusById.set(opening, { ...status, state: "closed" });
+    }
+    for (const status of openings) this.#statusById.set(status.opening, status);
+  }
+
+  /** Loads more openings that have not closed. */
+  extend() {
+    this.#chainListSize += MAX_PAGE_SIZE;
+    return this.look({ reload: true });
+  }
+
   /** Loads the next page of closed openings. */
   async more() {
-    const { openings, next } = await fetchOpeningsPage(this.#fetchPage, {
-      closed: true,
-      cursor: this.#closedOpeningsCursor,
-    });
-    this.#storeStatuses(openings);
-    [this.#closedOpeningsCursor, this.hasMore] = [next, Boolean(next)];
+    const params = { closed: true, rehearsals: true, cursor: this.#closedOpeningsCursor };
+    const { openings, next } = await this.#fetch(params, this.#listedFilters, MAX_PAGE_SIZE);
+
+    for (const status of openings) this.#statusById.set(status.opening, status);
+    this.#closedOpeningsCursor = next;
+    this.hasMore = Boolean(next);
   }
 
   /** The id of the opening to select by default. At the door and the box office, it is the one with the next showing.
@@ -156,10 +185,15 @@ export class OpeningsList {
   async first() {
     const shell = this.#shell;
     await this.look();
-    if (["door", "hall"].includes(shell.screen) || shell.me.role === "box-office") {
-      const next = openingOfNextShowing((await this.current().catch(ignoreApiError)) ?? [], shell.now());
+    if (shell.isFrontOfHouse) {
+      if (this.isPartial && shell.venue.isUndecided) return "";
+
+      const nearby = (await this.nearby().catch(ignoreApiError)) ?? [];
+      const atVenue = nearby.map(({ opening, showings }) => ({ opening, showings: shell.venue.preferred(showings) }));
+      const next = openingOfNextShowing(atVenue, shell.now());
       if (next) return next.opening;
     }
+
     if (this.all.length === 0 && this.hasMore) await this.more();
     const distanceFromNowMs = (/** @type {Status} */ { opens_at: opensAt }) =>
       Math.abs(Date.parse(opensAt) - Date.now());

@@ -23,3 +23,6 @@ export const theme = storedSetting(() => localStorage, "usher:theme");
 /** A door's key and opening, stored until the tab closes, because staff cannot sign in again while offline. Keys of
  * other roles are never stored. */
 export const doorSession = storedSetting(() => sessionStorage, "usher:door-shift");
+
+/** The name of this device's venue, or the empty text for all venues. */
+export const savedVenue = storedSetting(() => localStorage, "usher:console-venue");

@@ -2,13 +2,14 @@
 // The application shell that all screens share: the signed-in key, the selected opening, routing and the refresh loop.
 
 import { ApiError, errorMessage } from "./api-client.js";
+import { DeviceVenue } from "./device-venue.js";
 import { renderFooter } from "./footer.js";
 import { renderBanner } from "./status-banner.js";
-import { byId, html } from "../widgets/markup.js";
+import { byId, html, redraw } from "../widgets/markup.js";
 import { showNotice } from "./notices.js";
 import { OpeningClient, queryString } from "./opening-client.js";
 import { OpeningsList } from "./openings-list.js";
-import { doorSession } from "./saved-settings.js";
+import { doorSession, savedVenue } from "./saved-settings.js";
 import { SCREENS } from "../screens.js";
 import { renderHeader } from "./header.js";
 import { SaleMonitor } from "../monitoring/sale-monitor.js";
@@ -38,6 +39,9 @@ export class Shell {
   /** Polls the selected opening's sales figures and health. */
   watch = new SaleMonitor(this);
   list = new OpeningsList(this);
+  venue = new DeviceVenue(this);
+  /** The last selected opening with a showing at this device's venue. A search may lead to another venue's. */
+  homeOpening = "";
   /** The mounted screen. Its refreshes are chained on `looking`, so that an old response never overwrites a newer one.
    * @type {{mounted: import("../screens.js").Mounted | null, looking: Promise<void>}} */
   #activeScreen = { mounted: null, looking: Promise.resolve() };
@@ -67,6 +71,10 @@ export class Shell {
   }
   get zone() {
     return this.selected.zone;
+  }
+  /** Whether this device serves guests, who come for the next showings. */
+  get isFrontOfHouse() {
+    return ["door", "hall"].includes(this.screen) || this.me.role === "box-office";
   }
   now() {
     return Date.now() + this.watch.serverAheadMs;
@@ -110,6 +118,17 @@ export class Shell {
     return this.mount();
   }
 
+  /** Sets this device's venue, and starts the screen again there. @param {string} venue Empty for all venues */
+  moveTo(venue) {
+    this.venue.choose(venue);
+    void this.list.look({ reload: true });
+    this.homeOpening = "";
+
+    if (SCREENS.get(this.screen)?.unlisted) return this.refresh();
+    if (venue) this.#selectOpening("");
+    return this.go(this.screen, venue && this.asked.has("entrance") ? { entrance: 1, venue } : {});
+  }
+
   /** Handles console links without a page load, which would discard the key. @param {MouseEvent} event */
   #handleClick(event) {
     const link = event.target instanceof Element ? event.target.closest("a") : null;
@@ -133,6 +152,9 @@ export class Shell {
     this.asked = new URLSearchParams(location.search);
     const allowed = [...SCREENS].filter(([, { right }]) => this.may(right)).map(([name]) => name);
     this.screen = allowed.find((name) => name === this.asked.get("screen")) ?? allowed[0];
+    // The link of an entrance says where the device is.
+    const linkedVenue = this.asked.get("venue");
+    if (linkedVenue && savedVenue.read() === null) this.venue.choose(linkedVenue);
     this.#selectOpening(this.asked.get("opening") ?? this.opening);
     byId("main").replaceChildren();
     this.#renderFrame();
@@ -187,8 +209,9 @@ export class Shell {
       await this.selected.refresh();
       if (monitor !== this.watch) return;
       this.isLoaded = true;
-      const { status } = this;
-      if (doorSession.read()) doorSession.keep({ ...doorSession.read(), status, showings: this.showings });
+      const { status, showings, venue } = this;
+      if (showings.length === 0 || showings.some((it) => !venue.isElsewhere(it))) this.homeOpening = this.opening;
+      if (doorSession.read()) doorSession.keep({ ...doorSession.read(), status, showings });
       if (this.may("see") && this.screen !== "door") await monitor.look(status);
       monitor.unheardSince = null;
     } catch (error) {
@@ -211,16 +234,10 @@ export class Shell {
   }
 
   #showNoOpening() {
-    if (byId("main").hasChildNodes()) return;
     const createLink = html("a", { class: "button main", href: this.link("new-opening") }, messages.newOpening);
-    byId("main").append(
-      html(
-        "section",
-        { id: "nothing" },
-        html("h2", {}, messages.noOpenings),
-        this.may("manage") && html("p", {}, createLink),
-      ),
-    );
+    const content = [html("h2", {}, messages.noOpenings), this.may("manage") && html("p", {}, createLink)];
+    const awaitsVenue = !this.opening && this.venue.isUndecided;
+    redraw(byId("main"), html("section", { id: "nothing" }, awaitsVenue ? html("p", {}, messages.venueNote) : content));
   }
 
   #renderFrame() {

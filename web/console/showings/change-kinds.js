@@ -59,7 +59,7 @@ const correctionChange = (shell, showing, standard) => ({
   follows: (impact) => [messages.detailsEffect, bookingsKeptText(impact)],
   async patch(impact) {
     const { hall: name, ...patch } = patchOf(impact.form, impact.showing);
-    if (patch.external_id && !(await acceptsDuplicates(shell.desk, shell.opening, [{ ...impact.showing, ...patch }])))
+    if (patch.external_id && !(await acceptsDuplicates(shell, shell.opening, [{ ...impact.showing, ...patch }])))
       return null;
     if (!name) return patch;
     const { seating, details } = await shell.read(`/plans/${impact.showing.plan}`);
@@ -116,7 +116,7 @@ const reopeningChange = (shell) => ({
   deed: messages.reopen,
   follows: () => [messages.reopenEffect],
   patch: async ({ showing }) =>
-    (await acceptsDuplicates(shell.desk, shell.opening, [showing])) ? { cancelled: false } : null,
+    (await acceptsDuplicates(shell, shell.opening, [showing])) ? { cancelled: false } : null,
 });
 
 /** @param {Shell} shell @returns {ChangeKind} */

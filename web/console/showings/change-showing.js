@@ -4,6 +4,8 @@
 import { changeKinds } from "./change-kinds.js";
 import { ignoreApiError } from "../shell/api-client.js";
 import { hallFinder, statedHalls } from "../schedule/stated-halls.js";
+import { checkOverlaps } from "../schedule/programme-checks.js";
+import { acceptsWarnings } from "../schedule/schedule-warnings.js";
 import { syncForm, titleValues } from "../widgets/edits.js";
 import { unsentInput } from "../widgets/unsent-input.js";
 import { withOverrides } from "../prices/fares.js";
@@ -14,6 +16,27 @@ import { formatTotals } from "../localization/localization.js";
 import { showingLabel } from "./showing-label.js";
 import { listedShowingsParam } from "./showing-search.js";
 import { messages } from "./messages/showings.messages.js";
+
+/** The fields that decide when a showing occupies which hall. */
+const OCCUPANCY_FIELDS = ["starts_at", "ends_at", "venue", "plan", "cancelled"];
+
+/** True if the changed showing has its hall to itself, or the operator accepts that it does not.
+ * @param {import("../shell/shell.js").Shell} shell @param {import("../shell/shell.js").Showing} showing
+ * @param {Partial<import("../shell/shell.js").Showing>} patch */
+async function acceptsOverlaps(shell, showing, patch) {
+  const { selected } = shell;
+  const changed = { ...showing, ...patch };
+  if (changed.cancelled || selected.status.rehearsal || !OCCUPANCY_FIELDS.some((name) => name in patch)) return true;
+
+  await selected.refresh();
+  if (patch.plan) changed.hall = (await selected.hall(patch.plan)).name;
+  if (showing.ends_at && !("ends_at" in patch)) {
+    const delayMs = Date.parse(changed.starts_at) - Date.parse(showing.starts_at);
+    changed.ends_at = new Date(Date.parse(showing.ends_at) + delayMs).toISOString();
+  }
+
+  return acceptsWarnings(await checkOverlaps(shell, selected.opening, [changed], selected.showings), [changed]);
+}
 
 /** @type {import("../screens.js").Mount} */
 export async function mount(section, shell) {
@@ -104,9 +127,11 @@ export async function mount(section, shell) {
       return kind.save(reason.input.value);
     }
 
-    const patch = await kind.patch?.(impactFrom(await shell.fresh("/sales", listedShowingsParam(shell))));
+    const impact = impactFrom(await shell.fresh("/sales", listedShowingsParam(shell)));
+    const patch = await kind.patch?.(impact);
     if (!patch) return;
     if (Object.keys(patch).length === 0) return shell.tell(messages.nothingChanged, true);
+    if (!(await acceptsOverlaps(shell, impact.showing, patch))) return;
 
     hasSent = true;
     await shell.command("PATCH", `/showings/${id}`, patch, reason.input.value);

@@ -2,6 +2,8 @@
 // Labels that tell staff which showing a table row, a dialog or a seat map belongs to.
 
 import { formatDateTime, showingName } from "../localization/localization.js";
+import { html } from "../widgets/markup.js";
+import { messages } from "./messages/showings.messages.js";
 
 /** A showing's film, venue, hall and start. @param {import("../shell/shell.js").Showing} showing */
 export const showingLabel = (showing) =>
@@ -13,3 +15,17 @@ export function showingLabelOf(shell, id) {
   const found = shell.showings.find(({ showing }) => showing === id);
   return found ? showingLabel(found) : id;
 }
+
+/** Says so if the showing is at another venue than this device.
+ * @param {import("../shell/shell.js").Shell} shell @param {string} id */
+export function otherVenueWarning(shell, id) {
+  const venue = shell.showings.find(({ showing }) => showing === id)?.venue ?? "";
+  return (
+    shell.venue.isElsewhere({ venue }) &&
+    html("b", { class: "alarm other-venue" }, messages.otherVenue(venue, shell.venue.name))
+  );
+}
+
+/** What staff read before they change a showing's bookings or seats.
+ * @param {import("../shell/shell.js").Shell} shell @param {string} id */
+export const showingSubject = (shell, id) => [showingLabelOf(shell, id), otherVenueWarning(shell, id)];

@@ -83,11 +83,11 @@ export function matchingShowings(shell, search) {
   return [...found.slice(next), ...found.slice(0, next)];
 }
 
-/** The showings that a screen should list. The selected showing is always included.
+/** The showings that a screen should list, those of the device's venue first. The selected showing is always included.
  * @param {Shell} shell @param {string | null} [selected] */
 export function listedShowings(shell, selected = shell.asked.get("showing")) {
-  if (!hasManyShowings(shell)) return shell.showings;
-  const found = matchingShowings(shell, shell.search).slice(0, MAX_LISTED_SHOWINGS);
+  if (!hasManyShowings(shell)) return shell.venue.ownFirst(shell.showings);
+  const found = shell.venue.ownFirst(matchingShowings(shell, shell.search)).slice(0, MAX_LISTED_SHOWINGS);
   return [
     ...shell.showings.filter((candidate) => candidate.showing === selected && !found.includes(candidate)),
     ...found,

@@ -9,7 +9,7 @@ import { messages } from "./messages/widgets.messages.js";
 /**
  * @typedef {object} DialogOptions
  * @property {string} title
- * @property {string} [subject] What the action applies to, such as the showing
+ * @property {import("./markup.js").Content} [subject] What the action applies to, such as the showing
  * @property {(Node | string | false)[]} [lines] The consequences of confirming
  * @property {string} no The cancel button's label
  * @property {string} [yes] The confirm button's label; omit it for a purely informative dialog

@@ -84,4 +84,5 @@ export const en = {
   queueChart: (since) => `People in the queue, since ${since}`,
   /** @param {string} since */
   salesChart: (since) => `Seats sold, since ${since}`,
+  directoryView: "Venues and search",
 };

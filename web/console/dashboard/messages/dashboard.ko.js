@@ -72,4 +72,5 @@ export const ko = {
   title: "현황",
   queueChart: (since) => `대기 인원, ${since}부터`,
   salesChart: (since) => `판매 좌석, ${since}부터`,
+  directoryView: "극장·검색",
 };

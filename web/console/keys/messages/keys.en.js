@@ -46,4 +46,8 @@ export const en = {
   key: "Key",
   lastAction: "Last action",
   status: "Status",
+  searchKeys: "Search keys",
+  /** @param {string} shown @param {string} total */
+  keysShown: (shown, total) => `Matching keys: ${shown} of ${total}`,
+  typedPrefixes: "Or only openings that start with",
 };

@@ -43,4 +43,7 @@ export const ko = {
   key: "키",
   lastAction: "마지막 작업",
   status: "상태",
+  searchKeys: "키 검색",
+  keysShown: (shown, total) => `키 ${total}개 중 ${shown}개`,
+  typedPrefixes: "또는 다음으로 시작하는 오픈만",
 };

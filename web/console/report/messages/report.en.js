@@ -109,4 +109,7 @@ export const en = {
   missedTurn: "missed their turn",
   choseNoSeat: "chose no seat",
   didNotBook: "did not book",
+  drawer: "Drawer",
+  drawerKey: "Key",
+  drawerNote: "What this key took and paid out, also for other venues' showings. Count the drawer against this.",
 };

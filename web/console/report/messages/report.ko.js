@@ -97,4 +97,7 @@ export const ko = {
   missedTurn: "차례를 놓침",
   choseNoSeat: "좌석을 고르지 않음",
   didNotBook: "예매하지 않음",
+  drawer: "시재",
+  drawerKey: "접속 키",
+  drawerNote: "이 키로 받거나 돌려준 금액이며, 다른 극장의 회차도 포함합니다. 시재는 이 금액과 맞춰 보세요.",
 };

@@ -192,4 +192,10 @@ export const en = {
     `Seats that are blocked in the hall’s last showing (${seats}) will be on sale in ${showings}.`,
   /** @param {string} seats @param {string} showing */
   notBlocked: (seats, showing) => `Not blocked in ${showing}, because held or booked: ${seats}.`,
+  /** @param {string} showings */
+  hallInUse: (showings) =>
+    `The same seats could be sold twice: another showing of this opening uses the hall during ${showings}.`,
+  /** @param {string} count */
+  overlapsTitle: (count) => `Showings overlap and sell the same seats (${count}).`,
+  overlapsRemedy: "Reschedule or cancel one of each pair.",
 };

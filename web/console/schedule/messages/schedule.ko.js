@@ -156,4 +156,8 @@ export const ko = {
   singleBlock: (seats, showings) =>
     `상영관의 마지막 회차에서 판매를 중지한 좌석(${seats})을 ${showings}에서는 판매합니다.`,
   notBlocked: (seats, showing) => `${showing}에서 이미 선점 또는 예매되어 판매를 중지하지 못한 좌석: ${seats}.`,
+  hallInUse: (showings) =>
+    `같은 좌석이 두 번 팔릴 수 있습니다. 이 티켓 오픈의 다른 회차가 ${showings}와 같은 시간에 같은 상영관을 씁니다.`,
+  overlapsTitle: (count) => `같은 시간에 같은 좌석을 판매하는 회차가 있습니다(${count}건).`,
+  overlapsRemedy: "둘 중 한 회차의 시간을 바꾸거나 취소하세요.",
 };

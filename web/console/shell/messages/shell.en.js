@@ -51,4 +51,9 @@ export const en = {
   /** @param {string} title */
   nextShowingIn: (title) => `The next showing is in another opening: ${title}`,
   noOpenings: "There are no openings yet.",
+  chooseVenue: "Choose a venue",
+  allVenues: "All venues",
+  venueQuestion: "Which venue is this device at?",
+  venueNote: "Choose a venue above. The device remembers it.",
+  showMoreOpenings: "Show more openings, or choose a venue",
 };

@@ -48,4 +48,9 @@ export const ko = {
 
   nextShowingIn: (title) => `다음 회차는 다른 티켓 오픈에 있습니다: ${title}`,
   noOpenings: "표시할 티켓 오픈이 없습니다.",
+  chooseVenue: "극장 선택",
+  allVenues: "전체 극장",
+  venueQuestion: "이 기기는 어느 극장에 있나요?",
+  venueNote: "위에서 극장을 선택하세요. 이 기기에 저장됩니다.",
+  showMoreOpenings: "더 보기(극장을 선택하면 줄어듭니다)",
 };

@@ -111,4 +111,6 @@ export const en = {
   standardTitle: "Change the standard prices?",
   /** @param {string} showings */
   standardReprices: (showings) => `This changes the prices of ${showings}.`,
+  /** @param {string} venue @param {string} own */
+  otherVenue: (venue, own) => `Another venue: this showing is at ${venue}, and you are at ${own}.`,
 };

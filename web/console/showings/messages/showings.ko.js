@@ -93,4 +93,5 @@ export const ko = {
   standardKept: "새 회차에 적용되는 상영관의 일반 가격은 바뀌지 않습니다.",
   standardTitle: "일반 가격을 바꿀까요?",
   standardReprices: (showings) => `${showings}의 가격이 바뀝니다.`,
+  otherVenue: (venue, own) => `다른 극장의 회차입니다. 상영 극장: ${venue}, 현재 극장: ${own}`,
 };

@@ -1,0 +1,85 @@
+// @ts-check
+// The venue at which this device is used. A single cinema has nothing to choose.
+
+import { ignoreApiError } from "./api-client.js";
+import { queryString } from "./opening-client.js";
+import { savedVenue } from "./saved-settings.js";
+import { isSameVenue } from "../hall/same-hall.js";
+
+/** @typedef {{venue?: string | null}} Located */
+
+const POLL_INTERVAL_MS = 60_000;
+
+export class DeviceVenue {
+  /** The venues that the key covers. Null until they have been read.
+   * @type {import("./shell.js").Schemas["VenueDocument"][] | null} */
+  all = null;
+  /** Null until staff have chosen. @type {string | null} */
+  #choice = savedVenue.read();
+  #nextReadAt = 0;
+  /** @type {Promise<unknown>} */
+  #pendingRead = Promise.resolve();
+  #shell;
+
+  /** @param {import("./shell.js").Shell} shell */
+  constructor(shell) {
+    this.#shell = shell;
+  }
+
+  get hasSeveral() {
+    return this.all !== null && this.all.length > 1;
+  }
+
+  /** Empty if the device is not limited to a venue. */
+  get name() {
+    return this.#choice ?? "";
+  }
+
+  get isUndecided() {
+    return this.hasSeveral && this.#choice === null;
+  }
+
+  /** @param {string} name */
+  choose(name) {
+    this.#choice = name;
+    savedVenue.keep(name);
+  }
+
+  /** Reloads the venues, unless they were read recently. */
+  look() {
+    if (Date.now() >= this.#nextReadAt) {
+      this.#nextReadAt = Date.now() + POLL_INTERVAL_MS;
+      this.#pendingRead = this.#read();
+    }
+    return this.#pendingRead;
+  }
+
+  async #read() {
+    const { desk, me } = this.#shell;
+    const response = await desk.read(`/v1/venues${queryString({ prefix: me.prefixes.join() })}`).catch(ignoreApiError);
+    if (!response) {
+      this.#nextReadAt = 0;
+      return;
+    }
+
+    this.all = response.venues;
+    // The venue may have been renamed, or this key may be for another one.
+    if (this.#choice) this.#choice = this.all?.find(({ venue }) => isSameVenue(venue, this.#choice))?.venue ?? null;
+  }
+
+  /** @param {Located} showing */
+  isElsewhere({ venue }) {
+    return Boolean(this.name && venue) && !isSameVenue(venue, this.name);
+  }
+
+  /** The showings at this venue, or all of them if it has none. @template {Located} T @param {T[]} showings */
+  preferred(showings) {
+    const own = showings.filter((showing) => !this.isElsewhere(showing));
+    return own.length > 0 ? own : showings;
+  }
+
+  /** @template {Located} T @param {T[]} showings */
+  ownFirst(showings) {
+    return [...new Set([...this.preferred(showings), ...showings])];
+  }
+}

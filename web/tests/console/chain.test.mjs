@@ -1,0 +1,234 @@
+// Tests a chain of three venues that was set up with the manual's commands.
+
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { cpSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { test } from "node:test";
+import { promisify } from "node:util";
+import {
+  BINARY,
+  DESKTOP,
+  OPERATOR_KEY,
+  PHONE,
+  assertAccessible,
+  assertAccessibleFullPage,
+  closeContexts,
+  confirmDialog,
+  createApiKey,
+  goToScreen,
+  inHours,
+  newContext,
+  openConsole,
+  pollOpening,
+  scanAtDoor,
+  startBrowserAndService,
+  submitField,
+  tempDir,
+  waitForText,
+  waitUntil,
+} from "../support/index.mjs";
+
+const VENUES = { seoul: "Seoul", busan: "Busan", jeju: "Jeju" };
+const DOCS = new URL("../../../docs/", import.meta.url);
+const [API, CREATE_KEYS, PUBLISH, FIRST_WEEK, LATER_WEEK, LIST_OVERLAPS] = [
+  ...readFileSync(new URL("run/chain.md", DOCS), "utf8").matchAll(/```sh\n(.*?)```/gs),
+].map(([, commands]) => commands);
+
+const { service, browser } = await startBrowserAndService();
+const dir = tempDir();
+cpSync(new URL("samples", DOCS), dir, { recursive: true });
+symlinkSync(resolve(BINARY), join(dir, "usher"));
+
+async function run(commands, key, variables) {
+  const env = { PATH: `${dir}:${process.env.PATH}`, URL: service.base, USHER_AUTH__OPERATOR_KEY: key, ...variables };
+  return (await promisify(execFile)("sh", ["-ec", API + PUBLISH + commands], { cwd: dir, env })).stdout;
+}
+
+const inSeoulTime = (hours) => inHours(hours + 9).slice(0, 16);
+
+/** Writes the night as cinemas do, such as 25:10, which the import need not ask about. */
+function dateAndTimes(hours) {
+  const [date, hour, minute] = inSeoulTime(hours - 6).split(/[T:]/);
+  return [date, `${Number(hour) + 6}:${minute}`, inSeoulTime(hours + 2).slice(11)];
+}
+
+/** Each showing lasts two hours, and is given as `[film, venue, hours from now]`. */
+async function publish(commands, key, opening, showings, lastWeek = "") {
+  const rows = showings.map(([film, venue, hours]) => [film, venue, "Korea", "Hall 1", ...dateAndTimes(hours)]);
+  writeFileSync(join(dir, `${opening}.csv`), ["Film,Venue,Region,Hall,Date,Start,End", ...rows].join("\n"));
+  await run(commands, key, {
+    OPENING: opening,
+    TITLE: opening,
+    OPENS_AT: inHours(0),
+    CLOSES_AT: inHours(400),
+    LAST_WEEK: lastWeek,
+  });
+  await pollOpening(service, opening, "/showings");
+}
+
+async function showingAt(opening, venue) {
+  return (await pollOpening(service, opening, "/showings")).showings.find((it) => it.venue === VENUES[venue]);
+}
+
+/** Sells a seat for 14,000 won at the venue's own box office. */
+async function sell(opening, venue, nth) {
+  const send = (method, path, body) => service.operate(method, `${opening}/${path}`, body, keys[`${venue}-box-office`]);
+  const { showing } = await showingAt(opening, venue);
+  const { seats } = await pollOpening(service, opening, `/showings/${showing}/seats`);
+  const { hold } = await send("PUT", `holds/${randomUUID()}`, { showing, seats: [seats[nth].seat] });
+  const { booking, reference } = await send("PUT", `bookings/${randomUUID()}`, { hold, payment_reference: "cash" });
+
+  await pollOpening(service, opening, `/bookings/${booking}`);
+  return { reference, code: (await send("POST", `bookings/${booking}/code`)).code };
+}
+
+async function chooseVenue(page, venue) {
+  await page.selectOption("#own-venue", VENUES[venue]);
+  await page.waitForSelector("#device-venue select");
+  await page.waitForURL(/opening=/);
+}
+
+// The concert is the next showing everywhere, and starts first in Seoul.
+const concert = Object.values(VENUES).map((name, at) => ["Northern Lights", name, 0.5 + at / 10]);
+await publish(FIRST_WEEK, OPERATOR_KEY, "national-lights", concert);
+
+const keys = {};
+const concertTickets = {};
+for (const [venue, name] of Object.entries(VENUES)) {
+  const created = (await run(CREATE_KEYS, OPERATOR_KEY, { VENUE: venue })).trim().split("\n");
+  for (const it of created.map((line) => JSON.parse(line))) keys[it.name] = it.key;
+
+  const manager = keys[`${venue}-operator`];
+  await publish(FIRST_WEEK, manager, `${venue}-w1`, [
+    ["Paper Moons", name, 5],
+    ["Winter Train", name, 9],
+  ]);
+  await publish(LATER_WEEK, manager, `${venue}-w2`, [["Paper Moons", name, 170]], `${venue}-w1`);
+  concertTickets[venue] = await sell("national-lights", venue, 0);
+}
+
+test("each door remembers its venue, admits only its own tickets, and asks for no other venue's weeks", async () => {
+  // This key covers the whole chain, so only the device's venue limits what it loads.
+  const anyDoor = await createApiKey(service, "any-door", "door");
+  for (const [venue, other] of [
+    ["seoul", "busan"],
+    ["busan", "jeju"],
+    ["jeju", "seoul"],
+  ]) {
+    const context = await newContext(browser, { ...PHONE, locale: "en-US" });
+    const first = await openConsole(context, service, {}, keys[`${venue}-door`]);
+    await waitForText(first, "#venue-question", "Which venue");
+    if (venue === "jeju") await assertAccessible(first, "chain-door-question");
+    await chooseVenue(first, venue);
+    await first.waitForURL(new RegExp(`showing=${(await showingAt("national-lights", venue)).showing}$`));
+    await first.waitForSelector("#reference");
+    assert.equal(await scanAtDoor(first, concertTickets[other].code), "elsewhere");
+    assert.equal(await scanAtDoor(first, concertTickets[venue].code), "admitted");
+    await first.close();
+
+    const urls = [];
+    context.on("request", (request) => urls.push(request.url()));
+    const entrance = await openConsole(context, service, { entrance: 1 }, anyDoor);
+    assert.equal(await scanAtDoor(entrance, concertTickets[other].reference), "other-venue");
+    assert.equal(await scanAtDoor(entrance, concertTickets[venue].reference), "already");
+    assert.deepEqual(
+      new Set(urls.flatMap((url) => /openings\/([\w-]+)/.exec(url)?.[1] ?? [])),
+      new Set(["national-lights", `${venue}-w1`, `${venue}-w2`]),
+    );
+    if (venue === "jeju") await assertAccessible(entrance, "chain-entrance");
+    await closeContexts(context);
+  }
+});
+
+test("each drawer equals its till after Jeju was warned and refunded a Seoul booking", async () => {
+  const { reference } = await sell("national-lights", "seoul", 2);
+  for (const nth of [0, 2, 3]) await sell("jeju-w2", "jeju", nth);
+
+  for (const [venue, drawer] of [
+    ["jeju", 42_000],
+    ["seoul", 28_000],
+    ["busan", 14_000],
+  ]) {
+    const context = await newContext(browser, DESKTOP);
+    const page = await openConsole(context, service, { screen: "hall" }, keys[`${venue}-box-office`]);
+    await chooseVenue(page, venue);
+    await waitForText(page, ".open-showing", VENUES[venue]);
+
+    if (venue === "jeju") {
+      await goToScreen(page, "find");
+      await submitField(page, "#wanted", reference);
+      for (const action of ["cancel", "refund"]) {
+        await page.click(`[name=${action}]`);
+        await waitForText(page, "dialog[open] .other-venue", "at Seoul, and you are at Jeju");
+        await assertAccessible(page, `chain-other-venue-${action}`);
+        await confirmDialog(page);
+      }
+      await waitForText(page, "#answer", "refunded");
+    }
+
+    await goToScreen(page, "report");
+    assert.equal(await page.inputValue("[name=till-venue]"), VENUES[venue]);
+    assert.equal(await page.inputValue("[name=till-key]"), `${venue}-box-office`);
+    // The test may run across the end of a business day.
+    const balances = await page.locator("#drawer tbody td:last-child").allTextContents();
+    assert.equal(
+      balances.reduce((sum, text) => sum + Number(text.replace(/[^\d-]/g, "")), 0),
+      drawer,
+      venue,
+    );
+    if (venue === "jeju") await assertAccessibleFullPage(page, "chain-report");
+    await closeContexts(context);
+  }
+});
+
+test("after a search has led to another venue's week, Hall returns to the device's", async () => {
+  const { reference } = await sell("seoul-w2", "seoul", 0);
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { screen: "find", venue: "Jeju" });
+  await submitField(page, "#wanted", reference);
+  await waitForText(page, ".answer .other-venue", "at Seoul");
+  await goToScreen(page, "hall");
+  await waitForText(page, ".open-showing", "Jeju");
+
+  await goToScreen(page, "keys");
+  await page.fill("[name=key-search]", "Busan door");
+  await waitForText(page, "#keys h2", "1 of 1");
+  await waitForText(page, "#keys tbody", "busan-door");
+  await assertAccessibleFullPage(page, "chain-keys");
+  await closeContexts(context);
+});
+
+test("a film that is imported or moved onto the concert is noticed, also with a key that does not cover the concert", async () => {
+  const manager = keys["jeju-operator"];
+  await assert.rejects(
+    publish(LATER_WEEK, manager, "jeju-extra", [["Extra", "Jeju", 1]], "jeju-w2"),
+    /`national-lights` uses the same hall/,
+  );
+
+  const { showing } = await showingAt("jeju-w1", "jeju");
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { screen: "change", opening: "jeju-w1", showing }, manager);
+  assert.equal(await page.locator("#own-venue").count(), 0, "a key for one cinema has nothing to choose");
+  await page.check("[value=postpone]");
+  for (const [hours, kind, answer] of [
+    [8, "hall-in-use", "no"],
+    [1, "other-opening", "yes"],
+  ]) {
+    await page.fill("[name=starts_at]", inSeoulTime(hours));
+    await page.click("[name=change]");
+    await confirmDialog(page);
+    await page.click(`dialog[open]:has([data-warning=${kind}]) [value=${answer}]`);
+  }
+  await waitForText(page, "#answer", "updated");
+
+  await goToScreen(page, "tonight");
+  await waitForText(page, ".overlaps", /Northern Lights.*national-lights.*Paper Moons.*jeju-w1/);
+  await assertAccessibleFullPage(page, "chain-overlap");
+  assert.equal(JSON.parse(await run(LIST_OVERLAPS, OPERATOR_KEY)).total, 1);
+  await waitUntil("the metric counts it", async () =>
+    /^usher_overlapping_showings 1$/m.test(await (await fetch(`${service.base}/metrics`)).text()),
+  );
+  await closeContexts(context);
+});
