@@ -3,11 +3,13 @@
 
 mod api;
 
+use std::collections::BTreeMap;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use axum::http::StatusCode;
+use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, Subcommand};
 use secrecy::SecretString;
 use serde::Deserialize;
@@ -15,6 +17,7 @@ use serde_json::{Map, Value};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
+use usher_halls::internal::name_key;
 use usher_import::internal::{
     BlockChoice, EarlierOpening, ImportContext, PlannedImport, TemplateError, check_time_zone,
 };
@@ -82,6 +85,9 @@ pub(crate) struct ImportArgs {
     /// What to do with the seats that are blocked in the opening of --from.
     #[arg(long, requires = "from")]
     blocked_seats: Option<BlockChoice>,
+    /// The region of a draft's showings that have none. With --url, it defaults to their venue's in other openings.
+    #[arg(long, value_name = "NAME", conflicts_with = "opening", value_parser = NonEmptyStringValueParser::new())]
+    region: Option<String>,
     #[command(flatten)]
     answers: ScheduleAnswers,
     #[command(flatten)]
@@ -244,11 +250,27 @@ async fn import_into_draft(
     check_strict(&planned, args)?;
 
     let output = output(&planned, args);
-    if args.apply && !planned.is_empty() {
+    if args.apply && (!planned.is_empty() || args.region.is_some()) {
         planned.import.apply_to_draft(&mut draft)?;
+        fill_regions(&mut draft, args.region.as_ref(), api.as_ref()).await;
         replace_file(file, &format!("{draft:#}\n")).map_err(|cause| file_error(file, cause))?;
     }
     Ok(output)
+}
+
+async fn fill_regions(draft: &mut Value, stated: Option<&String>, api: Option<&Api>) {
+    // A server that cannot list its venues could not list their showings either, which the import has reported.
+    let by_venue = match api {
+        Some(api) => api.regions().await.unwrap_or_default(),
+        None => BTreeMap::new(),
+    };
+
+    let showings = draft["showings"].as_array_mut().into_iter().flatten();
+    for showing in showings.filter(|showing| showing["region"].is_null()) {
+        if let Some(region) = stated.or_else(|| by_venue.get(&name_key(showing["venue"].as_str()?))) {
+            showing["region"] = region.as_str().into();
+        }
+    }
 }
 
 /// Returns the earlier opening's rules, overridden by the draft's `own`. Phases are left out, because they have dates.

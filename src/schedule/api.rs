@@ -9,7 +9,7 @@ use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use usher_events::ids::OpeningId;
-use usher_halls::internal::StatedHall;
+use usher_halls::internal::{StatedHall, name_key};
 use usher_import::internal::{OtherOpening, PlannedRequest, RequestMethod, RequestPurpose};
 use usher_import::schedule::{OpeningContent, ScheduledShowing};
 use usher_reach::fetch::Fetcher;
@@ -37,6 +37,12 @@ struct ShowingSales {
 #[derive(Deserialize)]
 struct Timetable {
     openings: Vec<OtherOpening>,
+}
+
+#[derive(Deserialize)]
+struct ListedVenue {
+    venue: String,
+    region: Option<String>,
 }
 
 pub(super) struct PublishedOpening {
@@ -153,6 +159,13 @@ impl Api {
             .finish();
         let timetable = self.send(Method::GET, &format!("/showings?{query}"), None).await?;
         Ok(Timetable::deserialize(timetable)?.openings)
+    }
+
+    /// Returns the regions of the current venues, by normalised name.
+    pub(super) async fn regions(&self) -> Result<BTreeMap<String, String>, CommandError> {
+        let venues =
+            Vec::<ListedVenue>::deserialize(&self.send(Method::GET, "/venues", None).await?["venues"])?;
+        Ok(venues.into_iter().filter_map(|it| Some((name_key(&it.venue), it.region?))).collect())
     }
 
     /// Sends the requests stage by stage, and stops at the first failure. Returns warnings.

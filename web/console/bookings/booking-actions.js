@@ -84,6 +84,7 @@ function reportChange(shell, message) {
 /** Reads a booking again, because another till may have changed it. If it is cancelled, says so and returns null.
  * @param {Shell} shell @param {Booking} shown @returns {Promise<Booking | null>} */
 async function currentBooking(shell, shown) {
+  await shell.watch.loadPolicy();
   const current = await shell.fresh(`/bookings/${shown.booking}`);
   if (current.state === "cancelled") return reportChange(shell, messages.alreadyCancelled(referenceOf(shown)));
   return { ...shown, ...current, due: current.due };
@@ -156,6 +157,7 @@ export async function cancelSeat(shell, shown, seat) {
 /** Asks for confirmation, then releases a hold that awaits a slow payment such as a bank transfer.
  * @param {Shell} shell @param {Hold} hold */
 export async function releaseUnpaid(shell, { hold, showing, places }) {
+  await shell.watch.loadPolicy();
   const [seats, reason] = [placeNames(places), reasonField()];
   const isConfirmed = await confirmDialog({
     title: messages.releaseTitle(seats),

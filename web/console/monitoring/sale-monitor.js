@@ -155,6 +155,11 @@ export class SaleMonitor {
     }
   }
 
+  /** Reads the policy, if no poll has yet. */
+  async loadPolicy() {
+    if (!this.policy) await this.#readActionsAndPolicy();
+  }
+
   async #readActionsAndPolicy() {
     if (Date.now() < this.#nextReadAt.seldom && this.policy) return;
     this.#nextReadAt.seldom = Date.now() + SLOW_POLL_MS;

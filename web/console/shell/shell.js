@@ -158,7 +158,8 @@ export class Shell {
     this.#selectOpening(this.asked.get("opening") ?? this.opening);
     byId("main").replaceChildren();
     this.#renderFrame();
-    return this.refresh();
+    // A guest is waiting for the search, so the sale's figures follow with the next poll.
+    return this.#refresh({ withFigures: !(this.screen === "find" && this.asked.has("q")) });
   }
 
   /** @param {string} opening */
@@ -177,10 +178,15 @@ export class Shell {
 
   /** Reloads all data and renders it. Also retries a screen that failed to mount. */
   refresh() {
+    return this.#refresh({ withFigures: true });
+  }
+
+  /** @param {{withFigures: boolean}} options */
+  #refresh({ withFigures }) {
     const activeScreen = this.#activeScreen;
     const reload = async () => {
       if (activeScreen !== this.#activeScreen) return;
-      const results = await Promise.allSettled([this.list.look(), this.#refreshOpening()]);
+      const results = await Promise.allSettled([this.list.look(), this.#refreshOpening(withFigures)]);
       if (activeScreen !== this.#activeScreen) return;
       this.#renderFrame();
       results.push(...(await Promise.allSettled([this.#showScreen()])));
@@ -198,7 +204,8 @@ export class Shell {
     return activeScreen.looking;
   }
 
-  async #refreshOpening() {
+  /** @param {boolean} withFigures */
+  async #refreshOpening(withFigures) {
     if (!this.opening) {
       const first = await this.list.first();
       if (!this.opening) this.#selectOpening(first);
@@ -212,7 +219,7 @@ export class Shell {
       const { status, showings, venue } = this;
       if (showings.length === 0 || showings.some((it) => !venue.isElsewhere(it))) this.homeOpening = this.opening;
       if (doorSession.read()) doorSession.keep({ ...doorSession.read(), status, showings });
-      if (this.may("see") && this.screen !== "door") await monitor.look(status);
+      if (withFigures && this.may("see") && this.screen !== "door") await monitor.look(status);
       monitor.unheardSince = null;
     } catch (error) {
       monitor.unheardSince ??= this.now();

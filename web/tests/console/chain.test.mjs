@@ -32,7 +32,7 @@ import {
 
 const VENUES = { seoul: "Seoul", busan: "Busan", jeju: "Jeju" };
 const DOCS = new URL("../../../docs/", import.meta.url);
-const [API, CREATE_KEYS, PUBLISH, FIRST_WEEK, LATER_WEEK, LIST_OVERLAPS] = [
+const [API, CREATE_KEYS, PUBLISH, FIRST_WEEK, LATER_WEEK, NATIONAL, LIST_OVERLAPS] = [
   ...readFileSync(new URL("run/chain.md", DOCS), "utf8").matchAll(/```sh\n(.*?)```/gs),
 ].map(([, commands]) => commands);
 
@@ -56,10 +56,11 @@ function dateAndTimes(hours) {
 
 /** Each showing lasts two hours, and is given as `[film, venue, hours from now]`. */
 async function publish(commands, key, opening, showings, lastWeek = "") {
-  const rows = showings.map(([film, venue, hours]) => [film, venue, "Korea", "Hall 1", ...dateAndTimes(hours)]);
-  writeFileSync(join(dir, `${opening}.csv`), ["Film,Venue,Region,Hall,Date,Start,End", ...rows].join("\n"));
+  const rows = showings.map(([film, venue, hours]) => [film, venue, "Hall 1", ...dateAndTimes(hours)]);
+  writeFileSync(join(dir, `${opening}.csv`), ["Film,Venue,Hall,Date,Start,End", ...rows].join("\n"));
   await run(commands, key, {
     OPENING: opening,
+    REGION: "Korea",
     TITLE: opening,
     OPENS_AT: inHours(0),
     CLOSES_AT: inHours(400),
@@ -90,12 +91,7 @@ async function chooseVenue(page, venue) {
   await page.waitForURL(/opening=/);
 }
 
-// The concert is the next showing everywhere, and starts first in Seoul.
-const concert = Object.values(VENUES).map((name, at) => ["Northern Lights", name, 0.5 + at / 10]);
-await publish(FIRST_WEEK, OPERATOR_KEY, "national-lights", concert);
-
 const keys = {};
-const concertTickets = {};
 for (const [venue, name] of Object.entries(VENUES)) {
   const created = (await run(CREATE_KEYS, OPERATOR_KEY, { VENUE: venue })).trim().split("\n");
   for (const it of created.map((line) => JSON.parse(line))) keys[it.name] = it.key;
@@ -106,8 +102,17 @@ for (const [venue, name] of Object.entries(VENUES)) {
     ["Winter Train", name, 9],
   ]);
   await publish(LATER_WEEK, manager, `${venue}-w2`, [["Paper Moons", name, 170]], `${venue}-w1`);
-  concertTickets[venue] = await sell("national-lights", venue, 0);
 }
+
+// The concert is the next showing everywhere, and starts first in Seoul.
+const concert = Object.values(VENUES).map((name, at) => ["Northern Lights", name, 0.5 + at / 10]);
+await publish(NATIONAL, OPERATOR_KEY, "national-lights", concert);
+const concertTickets = {};
+for (const venue of Object.keys(VENUES)) concertTickets[venue] = await sell("national-lights", venue, 0);
+
+test("a venue's region is stated once, for its later weeks and the concert too", async () => {
+  for (const opening of ["jeju-w1", "jeju-w2", "national-lights"]) assert.equal((await showingAt(opening, "jeju")).region, "Korea", opening);
+});
 
 test("each door remembers its venue, admits only its own tickets, and asks for no other venue's weeks", async () => {
   // This key covers the whole chain, so only the device's venue limits what it loads.
