@@ -45,7 +45,8 @@ async function start(venueCount) {
 /** @param {Installation} large @param {Installation} small */
 async function compareScreens(large, small) {
   const subjects = [];
-  for (const it of [large, small]) subjects.push({ browser, service: it.service, reference: await it.sell(`${venueName(12)}-w2`) });
+  for (const it of [large, small])
+    subjects.push({ browser, service: it.service, reference: await it.sell(`${venueName(12)}-w2`, "h1-1") });
 
   for (const [name, measure, atMost] of SCREENS) {
     /** @type {import("./chain/screens.mjs").Costs[][]} */
@@ -95,7 +96,12 @@ async function compareOnsales(large, empty) {
   }
 
   const comparison = { baseline: median(rounds.map((it) => it.alone)), at_least: 0.8 };
-  record(`Joins while ${LARGE} doors poll, against an empty installation`, median(rounds.map((it) => it.inChain)), "/s", comparison);
+  record(
+    `Joins while ${LARGE} doors poll, against an empty installation`,
+    median(rounds.map((it) => it.inChain)),
+    "/s",
+    comparison,
+  );
 }
 
 try {

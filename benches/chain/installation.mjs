@@ -4,7 +4,15 @@
 import { execFileSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { OPERATOR_KEY, Service, createApiKey, inHours, krw, pollOpening, waitUntil } from "../../web/tests/support/index.mjs";
+import {
+  OPERATOR_KEY,
+  Service,
+  createApiKey,
+  inHours,
+  krw,
+  pollOpening,
+  waitUntil,
+} from "../../web/tests/support/index.mjs";
 
 const WEEKS = 4;
 const CLOSED_WEEKS = 2;
@@ -42,13 +50,16 @@ const showing = (id, venue, hall, hours) => ({
 
 /** Every hall has a showing in half an hour, so each door is at its busiest. @param {number} venue @param {number} week */
 function weekOf(venue, week) {
-  const hoursAt = (/** @type {number} */ slot) => 0.5 + ((week - CLOSED_WEEKS) * 7 + Math.floor(slot / 5)) * 24 + (slot % 5) * 3;
+  const hoursAt = (/** @type {number} */ slot) =>
+    0.5 + ((week - CLOSED_WEEKS) * 7 + Math.floor(slot / 5)) * 24 + (slot % 5) * 3;
   return {
     title: `${venueName(venue)}, week ${week}`,
     opens_at: inHours(0),
     closes_at: inHours(14 * 24),
     ...halls(7),
-    showings: range(7).flatMap((hall) => range(35).map((slot) => showing(`h${hall + 1}-${slot}`, venue, hall + 1, hoursAt(slot)))),
+    showings: range(7).flatMap((hall) =>
+      range(35).map((slot) => showing(`h${hall + 1}-${slot}`, venue, hall + 1, hoursAt(slot))),
+    ),
   };
 }
 
@@ -95,7 +106,10 @@ export class Installation {
       if (week < CLOSED_WEEKS) await this.service.operate("POST", `${name}-w${week}/close`);
     }
 
-    const createKey = (/** @type {string} */ role) => createApiKey(this.service, `${name}-${role}`, role, [`${name}-`, "national"]);
+    await Promise.all(range(7).map((hall) => this.sell(`${name}-w${CLOSED_WEEKS}`, `h${hall + 1}-0`)));
+
+    const createKey = (/** @type {string} */ role) =>
+      createApiKey(this.service, `${name}-${role}`, role, [`${name}-`, "national"]);
     await createKey("operator");
     await createKey("box-office");
     this.doorKeys.push(await createKey("door"));
@@ -105,14 +119,27 @@ export class Installation {
   /** Publishes a concert at every venue, whose lobby is open. @param {number} venueCount */
   async publishNational(venueCount) {
     const showings = range(venueCount).map((venue) => showing(venueName(venue), venue, 1, 20 * 24));
-    await this.service.operate("PUT", "national", { title: "Concert", opens_at: inHours(2), closes_at: inHours(21 * 24), ...halls(1), showings });
+    await this.service.operate("PUT", "national", {
+      title: "Concert",
+      opens_at: inHours(2),
+      closes_at: inHours(21 * 24),
+      ...halls(1),
+      showings,
+    });
     await pollOpening(this.service, "national", "/showings");
   }
 
-  /** Sells a seat, and returns the booking's reference. @param {string} opening @returns {Promise<string>} */
-  async sell(opening) {
-    const { hold } = await this.service.operate("PUT", `${opening}/holds/${randomUUID()}`, { showing: "h1-0", seats: ["A1"] });
-    const { reference } = await this.service.operate("PUT", `${opening}/bookings/${randomUUID()}`, { hold, payment_reference: "cash" });
+  /** Sells a seat, and returns the booking's reference. @param {string} opening @param {string} id The showing's
+   * @returns {Promise<string>} */
+  async sell(opening, id) {
+    const { hold } = await this.service.operate("PUT", `${opening}/holds/${randomUUID()}`, {
+      showing: id,
+      seats: ["A1"],
+    });
+    const { reference } = await this.service.operate("PUT", `${opening}/bookings/${randomUUID()}`, {
+      hold,
+      payment_reference: "cash",
+    });
 
     await pollOpening(this.service, opening, `/bookings/${reference}`);
     return reference;
@@ -123,10 +150,17 @@ export class Installation {
     const { base } = this.service.processes.find(({ role }) => role === "projector") ?? this.service;
     const headers = { authorization: `Bearer ${OPERATOR_KEY}` };
 
-    await waitUntil("the views have caught up", async () => {
-      const metrics = await (await fetch(`${base}/metrics`)).text();
-      return !/^usher_projection_lag\S* [1-9]/m.test(metrics) && (await fetch(`${this.service.base}/v1/overlaps`, { headers })).ok;
-    }, 1_000);
+    await waitUntil(
+      "the views have caught up",
+      async () => {
+        const metrics = await (await fetch(`${base}/metrics`)).text();
+        return (
+          !/^usher_projection_lag\S* [1-9]/m.test(metrics) &&
+          (await fetch(`${this.service.base}/v1/overlaps`, { headers })).ok
+        );
+      },
+      1_000,
+    );
   }
 
   /** Each process's resident memory, and its CPU time so far. */

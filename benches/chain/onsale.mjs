@@ -68,7 +68,10 @@ const countJoins = ({ hostname, port }, until) =>
     const prefix = randomUUID().replaceAll("-", "");
     const headers = "host: usher\r\ncontent-type: application/json\r\ncontent-length: 2";
     let count = 0;
-    const join = () => socket.write(`PUT /v1/openings/national/tickets/${prefix}${String(count).padStart(32, "0")} HTTP/1.1\r\n${headers}\r\n\r\n{}`);
+    const join = () =>
+      socket.write(
+        `PUT /v1/openings/national/tickets/${prefix}${String(count).padStart(32, "0")} HTTP/1.1\r\n${headers}\r\n\r\n{}`,
+      );
 
     socket.on("data", (/** @type {string} */ text) => {
       if (text.startsWith("HTTP/") && !text.startsWith("HTTP/1.1 201")) return reject(new Error(text));
@@ -84,6 +87,8 @@ const countJoins = ({ hostname, port }, until) =>
 /** @param {Installation} installation */
 export async function joinsPerSecond({ service }) {
   const startedAt = performance.now();
-  const counts = await Promise.all(range(CONNECTIONS).map(() => countJoins(new URL(service.commands[0]), startedAt + ROUND_MS)));
+  const counts = await Promise.all(
+    range(CONNECTIONS).map(() => countJoins(new URL(service.commands[0]), startedAt + ROUND_MS)),
+  );
   return (counts.reduce((sum, count) => sum + count) * 1_000) / (performance.now() - startedAt);
 }

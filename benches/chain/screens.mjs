@@ -5,7 +5,18 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import {
-  DESKTOP, OPERATOR_KEY, closeContexts, forward, inHours, listen, newContext, openPage, runUsher, signIn, submitField, waitForText,
+  DESKTOP,
+  OPERATOR_KEY,
+  closeContexts,
+  forward,
+  inHours,
+  listen,
+  newContext,
+  openPage,
+  runUsher,
+  signIn,
+  submitField,
+  waitForText,
 } from "../../web/tests/support/index.mjs";
 import { venueName } from "./installation.mjs";
 
@@ -60,12 +71,17 @@ async function find({ browser, service, reference }) {
 
 /** Until all 42 seat maps are drawn, which gives each tile its width. @param {Subject} subject */
 async function dashboard({ browser, service }) {
-  const { ms, api } = await inBrowser(browser, `${service.base}/console`, signInUntil("#tonight .halls:has(li):not(:has(li[data-showing]:not([style])))"));
+  const { ms, api } = await inBrowser(
+    browser,
+    `${service.base}/console`,
+    signInUntil("#tonight .halls:has(li):not(:has(li[data-showing]:not([style])))"),
+  );
   const forMaps = api.filter(({ url }) => /\/(seats|plans)\b/.test(url));
   return { ms, requests: api.length, "requests without seat maps": api.length - forMaps.length };
 }
 
-export const doorUrl = (/** @type {{base: string}} */ { base }) => `${base}/console?screen=door&entrance=1&venue=${VENUE}`;
+export const doorUrl = (/** @type {{base: string}} */ { base }) =>
+  `${base}/console?screen=door&entrance=1&venue=${VENUE}`;
 
 /** @param {Subject} subject */
 async function door({ browser, service }) {
@@ -76,7 +92,10 @@ async function door({ browser, service }) {
 /** @param {Subject} subject */
 async function importPreview({ service }) {
   const file = join(service.dir, "one-row.csv");
-  writeFileSync(file, `Film,Venue,Hall,Date,Start,End\nExtra,${VENUE},Hall 1,${inHours(16 * 24).slice(0, 10)},19:00,20:50\n`);
+  writeFileSync(
+    file,
+    `Film,Venue,Hall,Date,Start,End\nExtra,${VENUE},Hall 1,${inHours(16 * 24).slice(0, 10)},19:00,20:50\n`,
+  );
   let requests = 0;
   const proxy = await listen((request, response) => {
     requests += 1;

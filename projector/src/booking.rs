@@ -194,6 +194,18 @@ pub trait BookingReader: Send + Sync + 'static {
         partition: Partition,
     ) -> Result<AsOf<Vec<Showing>>, ViewError>;
 
+    /// Returns one showing. Any release may change this method.
+    #[doc(hidden)]
+    async fn showing(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        id: &ShowingId,
+    ) -> Result<AsOf<Option<Showing>>, ViewError> {
+        let all = self.showings(opening, partition).await?;
+        Ok(all.map(|all| all.into_iter().find(|showing| showing.showing == *id)))
+    }
+
     /// Returns a seating plan by name.
     async fn plan(
         &self,

@@ -110,6 +110,11 @@ impl DirectoryEntry {
         self.venues.keys().map(String::as_str).chain(self.venues.is_empty().then_some(""))
     }
 
+    /// Whether a venue lists the opening: it has a showing there, or names no venue at all.
+    pub fn is_listed_at(&self, venue_key: &str) -> bool {
+        self.venues.contains_key(venue_key) || self.venue_keys().all(str::is_empty)
+    }
+
     /// Whether the opening may take place at a venue, given its normalised name. A missing venue may be any venue.
     pub fn may_be_at(&self, venue_key: &str) -> bool {
         self.venue_keys().any(|own| own.is_empty() || own == venue_key)

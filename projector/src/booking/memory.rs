@@ -171,6 +171,16 @@ impl BookingReader for MemoryBookings {
         })
     }
 
+    async fn showing(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        id: &ShowingId,
+    ) -> Result<AsOf<Option<Showing>>, ViewError> {
+        self.store
+            .read_summary(opening, partition, |summary| Some(summary?.showing_summary(id)?.showing.clone()))
+    }
+
     async fn plan(
         &self,
         opening: &OpeningId,

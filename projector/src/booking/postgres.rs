@@ -5,6 +5,7 @@ mod halls;
 mod lists;
 mod read;
 mod seats;
+mod showings;
 mod write;
 
 use async_trait::async_trait;

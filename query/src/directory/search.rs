@@ -107,7 +107,7 @@ async fn search(
             && first.as_ref() != Some(opening)
             && caller.authorize(Right::Guests, Some(opening)).is_ok()
     }));
-    others.sort_by_key(|(_, entry)| venue.as_ref().is_some_and(|venue| !entry.may_be_at(&venue.0)));
+    others.sort_by_key(|(_, entry)| venue.as_ref().is_some_and(|venue| !entry.is_listed_at(&venue.0)));
     let mut ids =
         Vec::from_iter(first.into_iter().chain(others.into_iter().map(|(opening, _)| opening.clone())));
 

@@ -135,7 +135,7 @@ impl ListQuery {
         let matching = entries.iter().filter(|(_, entry)| {
             self.closed.is_none_or(|closed| closed == entry.is_closed)
                 && (self.rehearsals || !entry.is_rehearsal)
-                && self.venue.as_ref().is_none_or(|venue| entry.may_be_at(&venue.0))
+                && self.venue.as_ref().is_none_or(|venue| entry.is_listed_at(&venue.0))
         });
         matching.map(|(opening, _)| opening.clone()).collect()
     }

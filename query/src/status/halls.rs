@@ -218,9 +218,13 @@ impl QueryState {
                 count_booking_view_read("showings");
                 let found = self.bookings.showings(opening, partition).await.map_err(view_unavailable)?;
                 let AsOf { position: at, takeover, value } = found;
-                let previous_list = previous_showings.map(|previous| &*previous.value);
-                let list = self.showing_list(opening, partition, value, previous_list).await?;
-                let found = AsOf { position: at, takeover, value: Arc::new(list) };
+                let list = match previous_showings.map(|previous| &previous.value) {
+                    Some(known) if known.is_up_to_date(&value) => Arc::clone(known),
+                    known => {
+                        Arc::new(self.showing_list(opening, partition, value, known.map(Arc::as_ref)).await?)
+                    }
+                };
+                let found = AsOf { position: at, takeover, value: list };
                 Versioned::newest_of(found, is_list_unchanged, position, previous_showings)
             }
         };

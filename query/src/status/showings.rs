@@ -137,6 +137,11 @@ impl ShowingList {
         Ok(Self { showings, json, version, hall_names, index_by_id })
     }
 
+    pub(super) fn is_up_to_date(&self, showings: &[Showing]) -> bool {
+        self.showings == showings
+            && showings.iter().all(|showing| self.hall_names.contains_key(&showing.plan))
+    }
+
     pub(crate) fn document(&self, showing: &Showing) -> ShowingDocument {
         ShowingDocument::new(showing, &self.hall_names)
     }

@@ -82,6 +82,7 @@ async fn each_venue_is_listed_once_however_it_is_spelt() {
 #[tokio::test]
 async fn a_venue_has_its_weeks_the_national_sale_and_the_openings_that_name_no_venue() {
     let app = chain().await;
+    app.apply_events("busan", [scheduled([showing_at("Busan", "a", 0), showing_at("", "b", 0)])]).await;
     app.apply_events("tour", [scheduled([showing_at("", "evening", DAY_MINUTES)])]).await;
 
     for (query, expected) in [

@@ -25,6 +25,7 @@ import { showingDoor } from "./showing-door.js";
 import { selectedShowing, showingChooser } from "./showing-chooser.js";
 import { typeCounts } from "../prices/fares.js";
 import { drawOverview } from "../hall/hall-drawing.js";
+import { isSameVenue } from "../hall/same-hall.js";
 import { nextOpeningLink } from "../shell/next-opening-link.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { button, form, html, redraw } from "../widgets/markup.js";
@@ -76,12 +77,20 @@ async function mountPrintView(section, shell, showing) {
   );
 }
 
+/** A door must not guess its venue, or it would admit another's tickets and refuse its own. @param {Shell} shell */
+const needsVenue = ({ asked, showings, venue }) =>
+  venue.isUndecided &&
+  !asked.has("showing") &&
+  !asked.has("venue") &&
+  showings.some((it) => !isSameVenue(it.venue, showings[0].venue));
+
 /** @param {HTMLElement} section @param {Shell} shell */
 export async function mount(section, shell) {
   const registers = new DoorRegisters(shell);
   await deleteOutdatedLists(shell.now());
   // Staff may have left the screen meanwhile, and the URL is then no longer the door's.
   if (!section.isConnected) return;
+  if (needsVenue(shell)) return void section.append(html("header", {}, html("h2", {}, messages.venueFirst)));
   if (shell.asked.has("entrance")) {
     const ownVenue = shell.showings.every(({ venue }) => venue) ? shell.venue.name : "";
     const entrance = new SharedEntrance(shell, registers, shell.asked.get("venue") ?? ownVenue);

@@ -263,6 +263,8 @@ export async function mount(section, shell) {
     shell.link("find", { opening: target.client.opening, from, q: query, match: matches.indexOf(target) });
   const byOpening = [...groupBy(matches, ({ client }) => client)];
   result.textContent = resultText(matches.length, byOpening[0]?.[1].length);
+  if (matches.length === 0 && (shell.list.isPartial || (shell.venue.hasSeveral && shell.venue.name)))
+    result.append(" ", messages.seatsOnlyAtVenue);
   if (!isComplete) result.append(" ", html("b", { class: "alarm" }, messages.incomplete));
   const match = matches[Number(shell.asked.get("match"))] ?? matches[0];
   if (!match || !section.isConnected) return;

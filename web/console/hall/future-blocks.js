@@ -11,7 +11,7 @@ import { loggedField } from "../widgets/logged-field.js";
 import { html } from "../widgets/markup.js";
 import { localizedTitle } from "../localization/localization.js";
 import { problemKind } from "../localization/problems.js";
-import { showingLabel } from "../showings/showing-label.js";
+import { otherVenueWarning, showingLabel } from "../showings/showing-label.js";
 import { showingPlace } from "../../shared/showing-name.js";
 import { messages } from "./messages/hall.messages.js";
 import { units } from "../localization/messages/units.messages.js";
@@ -49,7 +49,7 @@ async function confirmShowings(selection, { note, ...dialog }) {
   const counts = [...groupBy(targets, ({ client }) => client)].map(
     ([{ status, opening }, { length }]) => `${localizedTitle(status)} (${opening}): ${units.showings(length)}`,
   );
-  const subject = showingPlace(targets[0].showing);
+  const subject = [showingPlace(targets[0].showing), otherVenueWarning(selection.shell, selection.showing)];
   return (await confirmDialog({ ...dialog, subject, lines: [...counts, note], no: messages.cancel })) ? targets : [];
 }
 

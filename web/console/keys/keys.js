@@ -178,7 +178,7 @@ function summaryOf(shell, keys) {
 export function mount(section, shell) {
   const title = html("h2");
   const searchInput = html("input", { type: "search", name: "key-search", autocomplete: "off", oninput: refresh });
-  const searchField = html("p", { class: "filters", hidden: true }, field(messages.searchKeys, searchInput));
+  const searchField = html("p", { class: "fields", hidden: true }, field(messages.searchKeys, searchInput));
   const list = html("div");
   const actionLogArea = html("div", { id: "acts" });
   section.append(

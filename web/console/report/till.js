@@ -5,6 +5,7 @@ import { formatDay } from "../schedule/programme-days.js";
 import { ignoreApiError } from "../shell/api-client.js";
 import { queryString } from "../shell/opening-client.js";
 import { selectInput } from "../widgets/draft-fields.js";
+import { venueKey } from "../hall/same-hall.js";
 import { groupBy } from "../widgets/group-by.js";
 import { field, html, redraw, table } from "../widgets/markup.js";
 import { amountLines } from "./ticket-table.js";
@@ -36,8 +37,8 @@ export class TillPanel {
   #key;
   #drawer = html("div", { id: "drawer" });
   #venue;
-  /** @type {Set<string>} */
-  #venues = new Set();
+  /** @type {Map<string, string>} */
+  #venues = new Map();
   #venueField = html("span");
   #table = html("div");
   #place = selectInput(
@@ -70,9 +71,9 @@ export class TillPanel {
         field(messages.tillUpTo, this.#lastDay),
         this.#venueField,
       ),
+      this.#drawer,
       this.#table,
       html("small", {}, messages.tillNote),
-      this.#drawer,
     );
   }
 
@@ -90,14 +91,15 @@ export class TillPanel {
 
     this.#lines = response?.till ?? null;
     this.#keyLines = response?.by_key ?? [];
-    for (const named of [...(this.#lines ?? []), ...(this.#shell.venue.all ?? [])]) this.#venues.add(named.venue ?? "");
+    for (const named of [...(this.#lines ?? []), ...(this.#shell.venue.all ?? [])])
+      this.#venues.set(venueKey(named.venue), named.venue ?? "");
     this.#draw();
   }
 
   #draw() {
     redraw(this.#drawer, this.#drawerContent());
     if (!this.#lines) return redraw(this.#table, html("p", { class: "alarm" }, messages.tillUnavailable));
-    redraw(this.#venueField, this.#venueChoice(this.#venues));
+    redraw(this.#venueField, this.#venueChoice(new Set(this.#venues.values())));
     redraw(this.#table, tillTable(tillDays(this.#lines, this.#place.value, this.#venue), messages.till, "data-day"));
   }
 
@@ -111,6 +113,7 @@ export class TillPanel {
     const keys = [...byKey.keys()].sort();
     if (keys.length < (this.#venues.size > 1 ? 1 : 2)) return [];
 
+    const { me } = this.#shell;
     const key = byKey.has(this.#key) ? this.#key : keys[0];
     const select = selectInput(
       "till-key",
@@ -125,7 +128,10 @@ export class TillPanel {
       html("h4", {}, messages.drawer),
       html("p", { class: "filters" }, field(messages.drawerKey, select)),
       tillTable(tillDays(byKey.get(key) ?? [], place, ""), `${messages.drawer}: ${key}`, "data-key-day"),
-      html("small", {}, messages.drawerNote),
+      key === me.name || me.prefixes.length === 0
+        ? html("small", {}, messages.drawerNote)
+        : html("p", { class: "alarm" }, messages.drawerIncomplete),
+      html("h4", {}, messages.allKeys),
     ];
   }
 

@@ -186,7 +186,7 @@ export class OpeningsList {
     const shell = this.#shell;
     await this.look();
     if (shell.isFrontOfHouse) {
-      if (this.isPartial && shell.venue.isUndecided) return "";
+      if (shell.venue.isUndecided && (this.isPartial || shell.screen === "door")) return "";
 
       const nearby = (await this.nearby().catch(ignoreApiError)) ?? [];
       const atVenue = nearby.map(({ opening, showings }) => ({ opening, showings: shell.venue.preferred(showings) }));

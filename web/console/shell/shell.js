@@ -119,7 +119,10 @@ export class Shell {
   }
 
   /** Sets this device's venue, and starts the screen again there. @param {string} venue Empty for all venues */
-  moveTo(venue) {
+  async moveTo(venue) {
+    // Offline, a door could not load the other venue, and would lose its own.
+    await this.desk.read("/v1/console");
+
     this.venue.choose(venue);
     void this.list.look({ reload: true });
     this.homeOpening = "";

@@ -20,9 +20,15 @@ function venueChooser(shell) {
     return label ? [html("optgroup", { label }, options)] : options;
   });
 
+  /** @param {HTMLSelectElement} menu */
+  const move = (menu) =>
+    shell.moveTo(menu.value).catch((error) => {
+      for (const it of menu.options) it.selected = it.defaultSelected;
+      throw error;
+    });
   return html(
     "select",
-    { id: "own-venue", "aria-label": messages.venueQuestion, onchange: ({ target }) => shell.moveTo(target.value) },
+    { id: "own-venue", "aria-label": messages.venueQuestion, onchange: ({ target }) => move(target) },
     isUndecided && html("option", { selected: true, disabled: true }, messages.chooseVenue),
     option(""),
     regions,

@@ -111,7 +111,8 @@ const concertTickets = {};
 for (const venue of Object.keys(VENUES)) concertTickets[venue] = await sell("national-lights", venue, 0);
 
 test("a venue's region is stated once, for its later weeks and the concert too", async () => {
-  for (const opening of ["jeju-w1", "jeju-w2", "national-lights"]) assert.equal((await showingAt(opening, "jeju")).region, "Korea", opening);
+  for (const opening of ["jeju-w1", "jeju-w2", "national-lights"])
+    assert.equal((await showingAt(opening, "jeju")).region, "Korea", opening);
 });
 
 test("each door remembers its venue, admits only its own tickets, and asks for no other venue's weeks", async () => {
@@ -125,6 +126,7 @@ test("each door remembers its venue, admits only its own tickets, and asks for n
     const context = await newContext(browser, { ...PHONE, locale: "en-US" });
     const first = await openConsole(context, service, {}, keys[`${venue}-door`]);
     await waitForText(first, "#venue-question", "Which venue");
+    assert.equal(await first.locator("#reference").count(), 0);
     if (venue === "jeju") await assertAccessible(first, "chain-door-question");
     await chooseVenue(first, venue);
     await first.waitForURL(new RegExp(`showing=${(await showingAt("national-lights", venue)).showing}$`));

@@ -128,6 +128,7 @@ test("a shared entrance admits its venue's showings of all openings, also offlin
     {},
     await createApiKey(service, "lobby", "door", ["door-", "rehearsal-"]),
   );
+  await door.selectOption("#own-venue", "Gangnam");
   await door.waitForURL(/opening=door-1&showing=soon/);
   assert.equal(await scanAtDoor(door, inHall2.code), "elsewhere");
   await waitForText(door, ".result", /^Wrong showingHall 2/);
@@ -148,6 +149,9 @@ test("a shared entrance admits its venue's showings of all openings, also offlin
 
   await door.waitForSelector(".fragile", { state: "detached" });
   await door.route("**/v1/**", (route) => route.abort());
+  await door.selectOption("#own-venue", "Hongdae");
+  await door.waitForSelector("#answer.refused");
+  assert.equal(await door.inputValue("#own-venue"), "Gangnam", "an offline door keeps its venue");
   await door.reload();
   await door.waitForSelector(".net[data-alone=true]");
   for (const [{ code }, outcome] of refused) assert.equal(await scanAtDoor(door, code), outcome);

@@ -27,7 +27,7 @@ fn sale_with_external_id(id: &str, seats: &str, from: i64, until: Option<i64>) -
 }
 
 /// Checks each opening in its own partition, one after the other.
-fn check(openings: [(&str, &ScriptedSale); 2]) -> RuleChecker {
+fn check<const N: usize>(openings: [(&str, &ScriptedSale); N]) -> RuleChecker {
     let mut checker = RuleChecker::default();
     for (partition, (opening, sim)) in (0..).zip(openings) {
         let opening = OpeningId::new(opening).unwrap();

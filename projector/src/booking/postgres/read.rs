@@ -43,7 +43,7 @@ impl PostgresBookings {
     }
 }
 
-fn plan_from_row(row: &PgRow) -> Result<PlanName, sqlx::Error> {
+pub(super) fn plan_from_row(row: &PgRow) -> Result<PlanName, sqlx::Error> {
     decode_id(PlanName::new(row.try_get("plan")?))
 }
 
@@ -147,33 +147,17 @@ impl BookingReader for PostgresBookings {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<Vec<Showing>>, ViewError> {
-        let query = with_checkpoint!(
-            "SELECT true AS found, showing, title, titles::text AS titles, starts_at, time_zone, plan, cancelled, rank,
-                    released::text AS released, ends_at, venue, region, external_id, prices::text AS prices
-             FROM showings WHERE opening = $2"
-        );
-        let rows = self.fetch(query.bind(partition.cast_signed()).bind(opening.as_str())).await?;
-        decode_rows(rows, |mut rows| {
-            rows.sort_by_key(|row| row.try_get::<i64, _>("rank").unwrap_or(i64::MAX));
-            let showing = |row: &PgRow| -> Result<Showing, sqlx::Error> {
-                Ok(Showing {
-                    showing: decode_id(ShowingId::new(row.try_get("showing")?))?,
-                    title: row.try_get("title")?,
-                    starts_at: Timestamp(row.try_get("starts_at")?),
-                    titles: decode_json(row.try_get("titles")?)?,
-                    time_zone: row.try_get("time_zone")?,
-                    cancelled: row.try_get("cancelled")?,
-                    plan: plan_from_row(row)?,
-                    released: decode_json(row.try_get("released")?)?,
-                    ends_at: row.try_get::<Option<i64>, _>("ends_at")?.map(Timestamp),
-                    venue: row.try_get("venue")?,
-                    region: row.try_get("region")?,
-                    external_id: row.try_get("external_id")?,
-                    prices: json_or_default(row, "prices")?,
-                })
-            };
-            rows.iter().map(showing).collect()
-        })
+        super::showings::read(&self.checkpoints.pool, opening, partition, None).await
+    }
+
+    async fn showing(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        id: &ShowingId,
+    ) -> Result<AsOf<Option<Showing>>, ViewError> {
+        let found = super::showings::read(&self.checkpoints.pool, opening, partition, Some(id)).await?;
+        Ok(found.map(|mut showings| showings.pop()))
     }
 
     async fn plan(

@@ -20,7 +20,7 @@ use crate::support::servers::PostgresDatabase;
 use crate::webhooks::outbox::receivers;
 
 /// Returns the store of every Postgres projection.
-async fn postgres_stores(database: &PostgresDatabase) -> [Arc<dyn Store>; 7] {
+async fn postgres_stores(database: &PostgresDatabase) -> [Arc<dyn Store>; 8] {
     let pool = &database.pool;
     let insert_receiver = "INSERT INTO usher_webhooks.receivers (name, since) VALUES ('shop', 0)";
     sqlx::query(insert_receiver).execute(pool).await.unwrap();

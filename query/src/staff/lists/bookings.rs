@@ -109,18 +109,20 @@ impl ListedBooking {
             };
             Ok(found.map(|view| Page { rows: Vec::from_iter(view), total: None }))
         };
-        Ok(Self::with_seats(state, opening, read_page).await?.value.rows.pop())
+        Ok(Self::with_seats(state, opening, None, read_page).await?.value.rows.pop())
     }
 
     async fn with_seats<Read: Future<Output = PageResult<BookingView>>>(
         state: &QueryState,
         opening: &OpeningId,
+        only: Option<&ShowingId>,
         read_page: impl Fn() -> Read,
     ) -> PageResult<Self> {
         let row = |view, seated, _| Self::new(view, seated);
         state
             .with_priced_seats(
                 opening,
+                only,
                 read_page,
                 |view| (&view.showing, &view.seats, &view.fares, None),
                 row,
@@ -222,7 +224,7 @@ impl BookingList {
             has_channel_prefix: false,
         };
         let read_page = || state.bookings.bookings(opening, state.partition_of(opening), &filter, paging);
-        ListedBooking::with_seats(state, opening, read_page).await
+        ListedBooking::with_seats(state, opening, self.showing.as_ref(), read_page).await
     }
 
     /// Reads a page of bookings that have an amount due. The view has no prices, so its unpaid bookings include free

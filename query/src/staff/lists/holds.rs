@@ -123,6 +123,7 @@ impl StaffList for HoldList {
         state
             .with_priced_seats(
                 opening,
+                self.showing.as_ref(),
                 read_page,
                 |view| (&view.showing, &view.seats, &view.fares, view.former_plan.as_ref()),
                 row,

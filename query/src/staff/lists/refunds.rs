@@ -174,6 +174,7 @@ impl StaffList for RefundList {
         let found = state
             .with_priced_seats(
                 opening,
+                self.showing.as_ref(),
                 read_page,
                 |view| (&view.showing, &view.seats, &view.fares, view.former_plan.as_ref()),
                 |view, seated, _| (view, seated),

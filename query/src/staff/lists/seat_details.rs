@@ -66,9 +66,17 @@ impl QueryState {
     async fn page_with_showings<View, Read: Future<Output = PageResult<View>>>(
         &self,
         opening: &OpeningId,
+        only: Option<&ShowingId>,
         read_page: impl Fn() -> Read,
     ) -> Result<(AsOf<Page<View>>, Vec<Showing>), ViewError> {
-        let read_showings = || self.bookings.showings(opening, self.partition_of(opening));
+        let read_showings = || async {
+            let partition = self.partition_of(opening);
+            match only {
+                Some(id) => Ok(self.bookings.showing(opening, partition, id).await?.map(Vec::from_iter)),
+                None => self.bookings.showings(opening, partition).await,
+            }
+        };
+
         let mut before = read_showings().await?;
         for _ in 0..MAX_PAGE_READS {
             let page = read_page().await?;
@@ -85,15 +93,17 @@ impl QueryState {
         Err(ViewError { view: "booking view", reason: "showings keep changing their halls".to_owned() })
     }
 
-    /// Reads a page of view rows and converts them to list rows, adding seat labels and prices.
+    /// Reads a page of view rows and converts them to list rows, adding seat labels and prices. `only` is the showing
+    /// of all rows, if the list is filtered by one, as every door's is.
     pub(super) async fn with_priced_seats<View, Row, Read: Future<Output = PageResult<View>>>(
         &self,
         opening: &OpeningId,
+        only: Option<&ShowingId>,
         read_page: impl Fn() -> Read,
         seats_of: SeatExtractor<View>,
         row: impl Fn(View, PricedSeats, Option<Takeover>) -> Row,
     ) -> PageResult<Row> {
-        let (mut found, showings) = self.page_with_showings(opening, read_page).await?;
+        let (mut found, showings) = self.page_with_showings(opening, only, read_page).await?;
         let showings: HashMap<_, _> =
             showings.iter().map(|showing_info| (&showing_info.showing, showing_info)).collect();
         let mut rows = Vec::with_capacity(found.value.rows.len());

@@ -129,4 +129,5 @@ export const en = {
   referenceLabel: "No QR code? Type the reference",
   checkIn: "Check in",
   legend: "Dark: checked in. Green: just now. Light: not yet.",
+  venueFirst: "Choose a venue above to start checking in.",
 };

@@ -112,4 +112,5 @@ export const ko = {
   referenceLabel: "코드가 안 읽히면 예매 번호",
   checkIn: "확인",
   legend: "진한 색: 입장, 초록: 방금, 옅은 색: 미입장",
+  venueFirst: "위에서 극장을 선택하면 입장 확인을 시작합니다.",
 };

@@ -72,4 +72,5 @@ export const en = {
   tooManyResults: (count) => `Showing the first ${count}. To narrow a seat search, type the showing before the seat.`,
   /** @param {number} count */
   resultCount: (count) => `${count} found.`,
+  seatsOnlyAtVenue: "To search for a seat, first choose its venue at the top.",
 };

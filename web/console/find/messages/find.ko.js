@@ -57,4 +57,5 @@ export const ko = {
   incomplete: "일부 티켓 오픈은 검색하지 못했습니다. 다시 시도하세요.",
   tooManyResults: (count) => `처음 ${count}건입니다. 좌석 앞에 회차 이름을 붙여 보세요.`,
   resultCount: (count) => `${count}건을 찾았습니다.`,
+  seatsOnlyAtVenue: "좌석으로 찾으려면 먼저 위에서 해당 극장을 선택하세요.",
 };

@@ -110,6 +110,9 @@ export const en = {
   choseNoSeat: "chose no seat",
   didNotBook: "did not book",
   drawer: "Drawer",
+  allKeys: "All keys, by the showing's venue",
   drawerKey: "Key",
   drawerNote: "What this key took and paid out, also for other venues' showings. Count the drawer against this.",
+  drawerIncomplete:
+    "This leaves out the openings that your key does not cover. To count a drawer, sign in with its own key.",
 };

@@ -98,6 +98,8 @@ export const ko = {
   choseNoSeat: "좌석을 고르지 않음",
   didNotBook: "예매하지 않음",
   drawer: "시재",
+  allKeys: "전체 키(상영 극장 기준)",
   drawerKey: "접속 키",
   drawerNote: "이 키로 받거나 돌려준 금액이며, 다른 극장의 회차도 포함합니다. 시재는 이 금액과 맞춰 보세요.",
+  drawerIncomplete: "지금 접속한 키로 볼 수 없는 오픈은 빠져 있습니다. 시재를 맞추려면 해당 키로 로그인하세요.",
 };

@@ -1,0 +1,67 @@
+//! Reads an opening's showings from Postgres.
+
+use sqlx::Row;
+use sqlx::postgres::PgRow;
+use usher_events::ids::{OpeningId, ShowingId};
+use usher_events::plan::Showing;
+use usher_events::time::Timestamp;
+use usher_log::Partition;
+use usher_reach::database::Database;
+
+use super::read::{json_or_default, plan_from_row};
+use crate::store::{AsOf, ViewError};
+use crate::view_queries::{decode_id, decode_json, decode_rows, fetch_rows, with_checkpoint};
+
+macro_rules! showings_where {
+    ($condition:literal) => {
+        with_checkpoint!(
+            "booking",
+            concat!(
+                "SELECT true AS found, showing, title, titles::text AS titles, starts_at, time_zone, plan, cancelled, rank,
+                        released::text AS released, ends_at, venue, region, external_id, prices::text AS prices
+                 FROM showings WHERE ",
+                $condition
+            )
+        )
+    };
+}
+
+/// Returns all showings in the order in which they were added, or `only` one.
+pub(super) async fn read(
+    pool: &Database,
+    opening: &OpeningId,
+    partition: Partition,
+    only: Option<&ShowingId>,
+) -> Result<AsOf<Vec<Showing>>, ViewError> {
+    let partition = partition.cast_signed();
+    let query = match only {
+        Some(id) => showings_where!("opening = $2 AND showing = $3")
+            .bind(partition)
+            .bind(opening.as_str())
+            .bind(id.as_str()),
+        None => showings_where!("opening = $2").bind(partition).bind(opening.as_str()),
+    };
+
+    decode_rows(fetch_rows(pool, query).await?, |mut rows| {
+        rows.sort_by_cached_key(|row| row.try_get::<i64, _>("rank").unwrap_or(i64::MAX));
+        rows.iter().map(showing_from_row).collect()
+    })
+}
+
+fn showing_from_row(row: &PgRow) -> Result<Showing, sqlx::Error> {
+    Ok(Showing {
+        showing: decode_id(ShowingId::new(row.try_get("showing")?))?,
+        title: row.try_get("title")?,
+        starts_at: Timestamp(row.try_get("starts_at")?),
+        titles: decode_json(row.try_get("titles")?)?,
+        time_zone: row.try_get("time_zone")?,
+        cancelled: row.try_get("cancelled")?,
+        plan: plan_from_row(row)?,
+        released: decode_json(row.try_get("released")?)?,
+        ends_at: row.try_get::<Option<i64>, _>("ends_at")?.map(Timestamp),
+        venue: row.try_get("venue")?,
+        region: row.try_get("region")?,
+        external_id: row.try_get("external_id")?,
+        prices: json_or_default(row, "prices")?,
+    })
+}
