@@ -102,7 +102,7 @@ impl Cinema {
         till.as_array().unwrap().iter().filter(is_over).collect()
     }
 
-    pub(super) fn take_random_step(&mut self) {
+    pub(crate) fn take_random_step(&mut self) {
         let seller =
             [Seller::Shop, Seller::Kiosk, Seller::Staff, Seller::Visitor][self.rng.random_range(0..4)];
         let count = self.rng.random_range(1..=2);
