@@ -18,8 +18,10 @@ use axum::extract::Path;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodRouter, get};
+use base64::prelude::{BASE64_STANDARD, Engine};
 use bytes::Bytes;
 use maud::html;
+use sha2::{Digest, Sha256};
 use usher_config::Pages;
 use usher_http::etag;
 use usher_http::internal::StaticBody;
@@ -28,11 +30,17 @@ use usher_http::problem::Problem;
 use self::embedded::{EmbeddedFile, HTML_CONTENT_TYPE, JS_CONTENT_TYPE};
 
 /// The pages' Content Security Policy: scripts and styles only from this origin, posters over HTTPS, nothing
-/// inline, and no framing. The only script URLs that a page creates are its workers, for notifications and
-/// for offline doors and tickets.
-const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' https:; \
-     connect-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'; \
-     require-trusted-types-for 'script'; trusted-types worker ticket-worker";
+/// inline but [`FILE_RETRY_SCRIPT`], and no framing. The only script URLs that a page creates are its workers, for
+/// notifications and for offline doors and tickets.
+static CONTENT_SECURITY_POLICY: LazyLock<String> = LazyLock::new(|| {
+    let script = embedded::text(FILE_RETRY_SCRIPT).unwrap_or_default();
+    let hash = BASE64_STANDARD.encode(Sha256::digest(script));
+    format!(
+        "default-src 'none'; script-src 'self' 'sha256-{hash}'; style-src 'self'; img-src 'self' https:; \
+         connect-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'; \
+         require-trusted-types-for 'script'; trusted-types worker ticket-worker"
+    )
+});
 /// Browsers revalidate on every load, so a new version appears at once and unchanged files are not resent.
 const CACHE_REVALIDATE: &str = "public, max-age=0, must-revalidate";
 const CACHE_IMMUTABLE: &str = "public, max-age=31536000, immutable";
@@ -49,6 +57,8 @@ const CONSOLE_PAGE: &str = "console/console.html";
 const CONSOLE_SCRIPT: &str = "console/console.js";
 /// Served in place of every module of the console, which only a console from release 0.4.0 or older requests.
 const CONSOLE_RELOAD_SCRIPT: &str = "console/reload.js";
+/// Inlined into the visitors' pages, where it requests their other files again if those are lost.
+const FILE_RETRY_SCRIPT: &str = "shared/file-retry.js";
 const DOOR_WORKER_SCRIPT: &str = "console/door-worker.js";
 const TICKET_WORKER_SCRIPT: &str = "seats/ticket-worker.js";
 const PERMISSIONS_POLICY: HeaderName = HeaderName::from_static("permissions-policy");
@@ -90,7 +100,11 @@ impl StaticFile {
 /// site URLs from the settings.
 fn render_page(name: &str, settings: &Pages) -> String {
     let source = embedded::text(name).unwrap_or_default();
-    let mut text = source.replace("=\"/web/", &format!("=\"/web/{}/", *ASSET_VERSION));
+    let file_retry = embedded::text(FILE_RETRY_SCRIPT).unwrap_or_default();
+    let mut text = source
+        .replace("=\"/web/", &format!("=\"/web/{}/", *ASSET_VERSION))
+        .replace("<!-- file-retry.js -->", &format!("<script>{file_retry}</script>"));
+
     for (name, value) in [
         ("payment-url", settings.payment_url.as_str()),
         ("sign-in-url", &settings.sign_in_url),
@@ -183,7 +197,7 @@ fn with_page_headers(mut response: Response, content_type: &'static str) -> Resp
     for (name, value) in [
         (header::CONTENT_TYPE, content_type),
         (header::CACHE_CONTROL, CACHE_REVALIDATE),
-        (header::CONTENT_SECURITY_POLICY, CONTENT_SECURITY_POLICY),
+        (header::CONTENT_SECURITY_POLICY, CONTENT_SECURITY_POLICY.as_str()),
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
         (header::REFERRER_POLICY, "no-referrer"),
         (HeaderName::from_static("cross-origin-opener-policy"), "same-origin"),
@@ -222,7 +236,7 @@ mod tests {
             let response = get_path(path, None).await;
             assert_eq!(response.status(), StatusCode::OK, "{path}");
             let policy = response.headers()[header::CONTENT_SECURITY_POLICY].to_str().unwrap();
-            assert!(policy.contains("script-src 'self';") && !policy.contains("unsafe"), "{policy}");
+            assert!(policy.contains("script-src 'self' 'sha256-") && !policy.contains("unsafe"), "{policy}");
             let camera = if path.starts_with("/console") { "camera=(self)," } else { "camera=()," };
             assert!(response.headers()[PERMISSIONS_POLICY].to_str().unwrap().starts_with(camera), "{path}");
         }
@@ -346,7 +360,7 @@ mod tests {
     }
 
     #[test]
-    fn no_page_has_inline_scripts_or_styles() {
+    fn no_page_source_has_inline_scripts_or_styles() {
         for file in embedded::FILES.iter().filter(|file| file.content_type == HTML_CONTENT_TYPE) {
             for tag in file.text.split("<script").skip(1) {
                 assert!(tag.contains("></script>"), "{}", file.name);

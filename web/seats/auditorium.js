@@ -240,7 +240,7 @@ export class Auditorium {
     if (!plan) return Promise.resolve(null);
     if (!this.#hallRequests.has(plan)) {
       const url = `${this.session.base}/plans/${encodeURIComponent(plan)}`;
-      const request = this.session.request("GET", url).then((planDocument) => new Hall(planDocument));
+      const request = this.session.read(url).then((planDocument) => new Hall(planDocument));
       this.#hallRequests.set(plan, request);
       request.catch(() => this.#hallRequests.delete(plan));
     }

@@ -2,7 +2,7 @@
 // Formats a booking as an iCalendar event (RFC 5545).
 
 /** @param {string} text */
-const escapeText = (text) => text.replace(/[\\;,]/g, "\\$&").replace(/\r?\n/g, "\\n");
+const escapeText = (text) => text.replace(/[\\;,]/g, "\\$&").replace(/\r\n?|\n/g, "\\n");
 /** @param {number} ms */
 const formatUtcTimestamp = (ms) => new Date(ms).toISOString().replace(/[-:]|\.\d+/g, "");
 

@@ -232,10 +232,10 @@ export class Holds {
     }
   }
 
-  /** The ticket that a code belongs to. `send` retries, and `request` does not. */
-  async lookUp(code, how = "request") {
+  /** The ticket that a code belongs to. Unless `isRead`, it is retried for as long as a command. */
+  async lookUp(code, isRead = true) {
     try {
-      const { qr, qr_size: size, booking, reference, due, check_ins, showing, seats, places } = await this.session[how]("POST", `${this.session.base}/codes`, { mine: false, body: { code } });
+      const { qr, qr_size: size, booking, reference, due, check_ins, showing, seats, places } = await this.session.send("POST", `${this.session.base}/codes`, { mine: false, body: { code }, isRead });
       return { booking: { booking, reference, due, check_ins, state: "booked" }, showing, seats, places, code: { code, qr, size }, isFound: true };
     } catch (problem) {
       if (problem.kind !== "booking-cancelled") throw problem;
@@ -247,7 +247,7 @@ export class Holds {
   /** Finds a ticket by its code. */
   async find(code) {
     try {
-      this.found = [{ ...await this.lookUp(code, "send"), link: code }];
+      this.found = [{ ...await this.lookUp(code, false), link: code }];
     } catch (problem) {
       this.found = [];
       if (problem.kind === "code-replaced") this.#replacedLink = code;

@@ -29,7 +29,10 @@ async function storePage() {
     const policy = Reflect.get(globalThis, "trustedTypes")?.createPolicy("ticket-worker", {
       createScriptURL: () => WORKER_URL,
     });
-    await navigator.serviceWorker.register(policy?.createScriptURL("") ?? WORKER_URL, { scope: "/openings/" });
+    const register = () =>
+      navigator.serviceWorker.register(policy?.createScriptURL("") ?? WORKER_URL, { scope: "/openings/" });
+    // The worker's script can be lost like any other response.
+    await register().catch(register);
     (await navigator.serviceWorker.ready).active?.postMessage({ path: location.pathname, imports: LAZY_IMPORTS });
   } catch {
     // Service workers are unavailable over plain HTTP or with site data blocked. The ticket can still be saved as a

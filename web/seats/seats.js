@@ -19,6 +19,7 @@ import * as panels from "./seat-panels.js";
 import { SectionMap } from "./section-map.js";
 import { showTickets } from "./ticket-panel.js";
 import { Wallet } from "./wallet.js";
+import { importWithRetry } from "../shared/lazy-import.js";
 import { money } from "../shared/money.js";
 import { filmTitle } from "../shared/showing-name.js";
 import { clock, localMoment, time } from "../shared/words.js";
@@ -103,10 +104,11 @@ export class SeatWindow {
   #loadSaved() {
     if (this.#loadsSaved) return;
     this.#loadsSaved = true;
-    import("./saved-tickets.js").then(({ SavedTickets }) => {
+    const load = (attempt) => (attempt ? import(`../seats/saved-tickets.js?retry=${attempt}`) : import("./saved-tickets.js"));
+    importWithRetry(load).then(({ SavedTickets }) => {
       this.#saved = new SavedTickets(this.session);
       this.update();
-    }, () => {});
+    });
   }
 
   /** A saved ticket that stands in for one that the server has not confirmed yet. */

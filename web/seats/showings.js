@@ -89,7 +89,7 @@ export class Showings {
       // Whoever has a list hears of the next one together with all others.
       if (this.#version !== null) await pause(Math.random() * status.poll_after_ms);
       // Visitors arrive at different positions of the log. Without `after`, they share one cached response.
-      let found = this.#version === null || status.seats_stale ? await this.session.showings() : null;
+      let found = this.#version === null || status.seats_stale ? await this.session.showings(null, () => { this.#hasFailed = true; }) : null;
       if (found?.showings_version !== status.showings_version && !status.seats_stale) found = await this.session.showings(status.as_of);
       [this.list, this.#version, this.asOf] = [found.showings, found.showings_version, found.as_of];
       this.onShowings();

@@ -39,12 +39,22 @@ addEventListener("fetch", (/** @type {any} */ event) => {
     event.respondWith(fromCache(request.url).then((copy) => copy ?? fetch(request)));
 });
 
+/** Downloads a whole file, with a second attempt if the response is lost. @param {string} url */
+function download(url) {
+  const attempt = async () => {
+    const response = await fetch(url);
+    await response.clone().blob();
+    return response;
+  };
+  return attempt().catch(attempt);
+}
+
 /**
  * Caches the current release's files, and only then deletes those of the previous release.
  * @param {{path: string, imports: string[]}} message `imports` are the files that the page loads on demand.
  */
 async function cachePage({ path, imports }) {
-  const [cache, response] = await Promise.all([caches.open(TICKET_CACHE), fetch(path)]);
+  const [cache, response] = await Promise.all([caches.open(TICKET_CACHE), download(path)]);
   if (!response.ok) return;
   const linked = [...(await response.clone().text()).matchAll(/(?:src|href)="([^"]+)"/g)]
     .map(([, name]) => name)
@@ -55,7 +65,7 @@ async function cachePage({ path, imports }) {
     [...files]
       .filter((name) => !cachedPaths.includes(name))
       .map(async (name) => {
-        const file = await fetch(name);
+        const file = await download(name);
         // During a rolling release, another release may respond. Its file is not marked immutable and must not be cached.
         if (!file.ok || !file.headers.get("cache-control")?.includes("immutable"))
           throw new Error(`${name} is not available`);

@@ -1,6 +1,8 @@
 // @ts-check
 // Language selection. Each language's messages are in one file in `languages/`, and a visitor loads only one.
 
+import { importWithRetry } from "./lazy-import.js";
+
 /** The languages of the visitors' pages: each tag with the language's native name. @type {Record<string, string>} */
 export const LANGUAGES = { ko: "한국어", en: "English", ja: "日本語", zh: "中文", de: "Deutsch", es: "Español" };
 const STORAGE_KEY = "usher:language";
@@ -37,7 +39,9 @@ export async function languageMenu(onChange) {
   const menu = /** @type {HTMLSelectElement} */ (document.getElementById("language"));
   const applyLanguage = async () => {
     const tag = menu.value;
-    const { default: messages } = await import(`../languages/${tag}.js`);
+    const { default: messages } = await importWithRetry((attempt) =>
+      attempt ? import(`../languages/${tag}.js?retry=${attempt}`) : import(`../languages/${tag}.js`),
+    );
     if (tag !== menu.value) return;
     document.documentElement.lang = tag;
     onChange(tag, messages);

@@ -7,6 +7,10 @@
 import { digest, sha256, uuid } from "./digest.js";
 
 const TIMEOUT_MS = 15_000;
+/** A response that has not begun by then is probably lost, because a writer gives up after eight seconds. */
+const LOST_AFTER_MS = 9_000;
+/** After this long, a read's caller falls back on its own schedule. */
+const RETRY_READS_FOR_MS = 12_000;
 /** A status can be this much older than its `Date`, which nginx renews in cached responses: five seconds in the
  * proxy's cache, and one in usher's. */
 const MAX_STATUS_AGE_MS = 6_000;
@@ -99,6 +103,9 @@ export function within(ms) {
 /** A number of milliseconds, spread by a fifth so that not all come at once. */
 export const spread = (ms) => ms * (0.9 + Math.random() * 0.2);
 
+/** The wait after a failed attempt, which is counted from 0. */
+export const backoffMs = (attempt, atLeastMs = 0) => spread(Math.max(atLeastMs, Math.min(500 * 2 ** attempt, 15_000)));
+
 /** When to ask again, as the service said it: `poll_after_ms`, and up to the
  * status's `poll_jitter` of it more. */
 export const pollIn = (ms, jitter = 0.25) => ms * (1 + Math.random() * jitter);
@@ -115,6 +122,8 @@ export class Session {
   /** Whether a response has shown its `Date`. Another origin sees it only if CORS exposes it. */
   #hasSeenDate = false;
   #largestOffsetMs = -Infinity;
+  /** The URLs that have had no response in time. They get the full timeout, in case they are only slow. */
+  #slowUrls = new Set();
 
   /** `baseUrl` is usher's, for a page of another origin. A command is retried for at most `retryForMs`.
    * `key` is where this person's state is stored: see member.js. */
@@ -214,7 +223,9 @@ export class Session {
    * has is asked about again each time: then it may be old, but is still true. */
   async request(method, url, { mine = false, secret = this.secret, key, body, fresh = false, onDate = () => {} } = {}) {
     if (this.#stopped.signal.aborted) throw new Problem(0);
-    const options = { method, headers: {}, signal: within(TIMEOUT_MS), credentials: "omit" };
+    const timeout = new AbortController();
+    within(TIMEOUT_MS).onabort = () => timeout.abort();
+    const options = { method, headers: {}, signal: timeout.signal, credentials: "omit" };
     options.cache = fresh ? "no-store" : "no-cache";
     if (mine) options.headers.authorization = `Bearer ${secret}`;
     if (key) options.headers["idempotency-key"] = key;
@@ -222,11 +233,17 @@ export class Session {
       options.headers["content-type"] = "application/json";
       options.body = JSON.stringify(body);
     }
+    const lostTimer = setTimeout(() => {
+      if (!this.#slowUrls.has(url)) timeout.abort();
+      this.#slowUrls.add(url);
+    }, LOST_AFTER_MS);
     let answer;
     try {
       answer = await fetch(url, options);
     } catch {
       throw new Problem(0);
+    } finally {
+      clearTimeout(lostTimer);
     }
     const date = Date.parse(answer.headers.get("date") ?? "");
     if (!Number.isNaN(date)) {
@@ -261,23 +278,29 @@ export class Session {
   /** A command, sent again until its answer is definite: the same request
    * again never has a second effect. `onTrouble` hears of each failure.
    * @param {string} method @param {string} url
-   * @param {{mine?: boolean, secret?: string, body?: object, onTrouble?: (problem: Problem) => void}} [options] */
-  async send(method, url, { mine = true, secret, body, onTrouble = () => {} } = {}) {
+   * @param {{mine?: boolean, secret?: string, body?: object, onTrouble?: (problem: Problem) => void, isRead?: boolean}} [options] */
+  async send(method, url, { mine = true, secret, body, onTrouble = () => {}, isRead = false } = {}) {
     // Other methods name what they create, or are idempotent by themselves.
     const key = method === "PATCH" ? uuid() : undefined;
-    const [deadline, { signal }] = [Date.now() + this.retryForMs, this.#stopped];
+    const deadline = Date.now() + Math.min(this.retryForMs, isRead ? RETRY_READS_FOR_MS : Infinity);
+    const { signal } = this.#stopped;
     for (let turn = 0; ; turn++) {
       try {
         return await this.request(method, url, { mine, secret, key, body });
       } catch (problem) {
         if (!(problem instanceof Problem) || !problem.passing) throw problem;
         onTrouble(problem);
-        const wait = spread(Math.max((problem.retryAfterS ?? 0) * 1_000, Math.min(500 * 2 ** turn, 15_000)));
-        if (signal.aborted || Date.now() + wait > deadline) throw problem;
+        const wait = backoffMs(turn, (problem.retryAfterS ?? 0) * 1_000);
+        // A whole crowd reads the same views, so a server that reports a failure is asked only once more.
+        const isOutage = isRead && problem.status !== 0 && turn > 0;
+        if (signal.aborted || isOutage || Date.now() + wait > deadline) throw problem;
         await pause(wait, signal);
       }
     }
   }
+
+  /** A public read that nothing polls, retried like a command. */
+  read(url, onTrouble = () => {}) { return this.send("GET", url, { mine: false, isRead: true, onTrouble }); }
 
   /** A command of the own ticket. */
   command(method, path, options) { return this.send(method, `${this.place}${path}`, options); }
@@ -292,7 +315,7 @@ export class Session {
     return { status, madeAt: Math.max(Date.parse(status.server_time), seenAt) };
   }
   /** The showings, true of `after`: an address that all have who heard the same. */
-  showings(after) { return this.request("GET", `${this.base}/showings${after ? `?after=${encodeURIComponent(after)}` : ""}`); }
+  showings(after, onTrouble) { return this.read(`${this.base}/showings${after ? `?after=${encodeURIComponent(after)}` : ""}`, onTrouble); }
   /** The showings from the writer, for an admitted visitor while no view has them. */
   showingsFromWriter(preferred) { return this.request("POST", `${this.place}/showings`, { mine: true, body: { preferred } }); }
   ticketNow(after) {
@@ -324,7 +347,7 @@ export class Session {
   joinWaitlist(onTrouble) { return this.command("PUT", "/waitlist", { onTrouble }); }
   history(after) { return this.request("GET", `${this.place}/history${after ? `?after=${encodeURIComponent(after)}` : ""}`, { mine: true, fresh: true }); }
   receipt() { return this.command("POST", "/receipt", { body: {} }); }
-  receiptKeys() { return this.request("GET", `${this.baseUrl}/.well-known/usher-receipts.json`); }
+  receiptKeys() { return this.read(`${this.baseUrl}/.well-known/usher-receipts.json`); }
   draw(after) { return this.request("GET", `${this.base}/draw${after ? `?after=${encodeURIComponent(after)}` : ""}`); }
   proof(after) { return this.request("GET", `${this.place}/proof?after=${encodeURIComponent(after)}`, { fresh: true }); }
 }
