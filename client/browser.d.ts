@@ -36,6 +36,9 @@ export interface QueueOptions {
   opening: string;
   /** How long a command is retried while usher is unavailable. The default is two minutes. */
   retryForMs?: number;
+  /** Gets a fresh entry claim from your site. `join()` calls it if it has none, and a member is signed in or the opening
+   * needs one. If that gives no valid claim, `join()` continues without, and the booking is on this device only. */
+  getClaim?: () => Promise<string | null | undefined> | string | null | undefined;
 }
 
 /** `outside` means that the visitor has no queue ticket. The values after it are the queue ticket's states. */
@@ -46,6 +49,8 @@ export interface QueueState extends Activity {
   phase: Phase;
   /** The opening's title, state, times, rules and message. */
   status: Status | null;
+  /** The `memberId` of whoever is signed in, or null for a guest. The SDK always sets it. */
+  member?: string | null;
   /** The visitor's public queue ticket. */
   ticket: string | null;
   /** The rank in the queue; null before the draw. */
@@ -72,7 +77,7 @@ export interface QueueState extends Activity {
 }
 
 export interface Queue extends Store<QueueState> {
-  /** Switches both stores to the claim's member, without using one of their visits. With `claims.member_tickets`, also
+  /** Signs the claim's member in on this browser, without using one of their visits. With `claims.member_tickets`, also
    * loads their bookings from other devices. The next `join` sends the claim, unless it is given another. */
   signIn(options: { claim: string }): Promise<void>;
   /** The same as the module's `signOut`. */
@@ -99,6 +104,9 @@ export function createQueue(options: QueueOptions): Queue;
 
 /** Hides the member's places, holds and bookings in all openings and tabs of this origin, until they sign in again. */
 export function signOut(): void;
+
+/** A hash of the claim's issuer and subject, to compare with the queue's `member`. It does not verify the claim. */
+export function memberId(claim: string): string;
 
 export interface Seat {
   id: string;

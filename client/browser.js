@@ -5,3 +5,4 @@ export { createQueue } from "./browser/visitor.js";
 export { createSeats } from "./browser/seats.js";
 export { UsherError } from "./errors.js";
 export { signOut } from "../web/shared/member.js";
+export { memberId } from "../web/shared/sign-in.js";

@@ -1,8 +1,7 @@
 // @ts-check
 // The queue store: the state and commands of a `Visit`, kept consistent across a browser's tabs.
 
-import { currentKey } from "../../web/shared/member.js";
-import { Session } from "../../web/shared/session.js";
+import { currentKey, currentSession, memberOf } from "../../web/shared/member.js";
 import { aheadNow } from "../../web/waiting-room/place.js";
 import { Visit } from "../../web/waiting-room/visit.js";
 import { Store, closedError, reuse, toUsherError } from "./store.js";
@@ -14,6 +13,7 @@ import { Store, closedError, reuse, toUsherError } from "./store.js";
 const INITIAL_STATE = {
   phase: "loading",
   status: null,
+  member: null,
   ticket: null,
   number: null,
   estimatedNumber: null,
@@ -55,7 +55,7 @@ export class QueueController {
   /** @param {QueueOptions} options @param {() => void} onStart */
   constructor({ baseUrl, opening, retryForMs = 120_000 }, onStart) {
     if (typeof baseUrl !== "string" || !opening) throw new TypeError("`createQueue` needs `baseUrl` and `opening`.");
-    this.session = new Session(opening, { baseUrl: baseUrl.replace(/\/+$/, ""), retryForMs, key: currentKey(opening) });
+    this.session = currentSession(opening, { baseUrl: baseUrl.replace(/\/+$/, ""), retryForMs });
     this.#handovers = this.session.recall("handovers");
     /** @type {Store<Omit<QueueState, "isBusy" | "error">>} */
     this.store = new Store({
@@ -211,6 +211,7 @@ export class QueueController {
     return {
       phase,
       status,
+      member: memberOf(this.session.opening),
       ticket: ticket ? (this.session.ticket ?? null) : null,
       number: ticket?.number ?? null,
       estimatedNumber: ticket?.number ? null : place.estimatedNumber,

@@ -4,6 +4,7 @@
 
 import { followMember, memberOf, signOut } from "../../web/shared/member.js";
 import { fetchMemberCodes, memberId, signIn } from "../../web/shared/sign-in.js";
+import { UsherError } from "../errors.js";
 import { QueueController } from "./queue.js";
 import { closedError, ignoreProblem, signedOutError } from "./store.js";
 
@@ -19,6 +20,9 @@ export class Visitor {
   #controller;
   #closeController = new AbortController();
   #isFollowing = false;
+  /** The sign-in under way. A join without a claim waits for it, or it would be the previous person's.
+   * @type {Promise<unknown> | null} */
+  #signingIn = null;
 
   /** @param {QueueOptions} options */
   constructor(options) {
@@ -41,7 +45,10 @@ export class Visitor {
 
   #switchIfNeeded() {
     const previous = this.#controller;
-    if (previous.isCurrent || this.#closeController.signal.aborted) return;
+    if (this.#closeController.signal.aborted) return;
+    // A member can take over a guest's storage key, and then only `member` changes.
+    if (previous.isCurrent) return previous.store.publish();
+
     previous.close(signedOutError());
     this.#controller = new QueueController(this.#options, this.#follow);
     this.onSwitch();
@@ -65,14 +72,52 @@ export class Visitor {
 
   /** @param {string} claim */
   async signIn(claim) {
-    const controller = await this.#switchTo(claim);
-    controller.session.useClaim(claim);
+    const switched = this.#switchTo(claim).then((next) => {
+      next.session.useClaim(claim);
+      return next;
+    });
+    this.#signingIn = switched;
+    const controller = await switched.finally(() => {
+      if (this.#signingIn === switched) this.#signingIn = null;
+    });
+
     await controller.run(() => findTickets(controller, claim));
+  }
+
+  /** Asks the app for a claim, if the next join lacks one that it should have. */
+  async #requestClaim() {
+    const { controller } = this;
+    const { session, visit, store } = controller;
+    const request = async () => {
+      session.dropExpiredClaim();
+      const isWanted = memberOf(session.opening) || visit.status?.rules.claim_needed;
+      return isWanted && !session.hasClaim && !visit.place.isLive ? this.#options.getClaim?.() : null;
+    };
+
+    const claim = await store.run(
+      () => request().catch(() => null),
+      async () => {},
+    );
+    if (controller.closed.aborted) throw controller.closed.reason;
+    return claim;
   }
 
   /** @param {string} [claim] */
   async join(claim) {
-    if (!claim) return this.controller.join();
+    if (claim) return this.#joinWith(claim);
+    if (this.#signingIn) await this.#signingIn;
+
+    const fresh = this.#options.getClaim && (await this.#requestClaim());
+    try {
+      if (fresh) return await this.#joinWith(fresh);
+    } catch (error) {
+      if (!(error instanceof UsherError) || error.kind !== "claim-refused") throw error;
+    }
+    return this.controller.join();
+  }
+
+  /** @param {string} claim */
+  async #joinWith(claim) {
     const controller = await this.#switchTo(claim);
     await controller.join(claim).finally(() => {
       // Nobody in the lobby has a ticket.

@@ -114,6 +114,8 @@ const waitingRoomMessages = {
   signIn: "Anmelden",
   signInFailed: "Die Anmeldung hat nicht geklappt",
   signOut: "Von dieser Seite abmelden",
+  deviceOnlyTitle: "Ihre Anmeldung ließ sich nicht erneuern",
+  deviceOnly: "Sie können fortfahren, aber ein neues Ticket liegt dann nur auf diesem Gerät.",
   signInAgain: "Anmelden und wieder anstellen",
   signInForDraw: "Anmelden und an der Verlosung teilnehmen",
   tryAgain: "Erneut versuchen",

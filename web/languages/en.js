@@ -112,6 +112,8 @@ const waitingRoomMessages = {
   signIn: "Sign in",
   signInFailed: "Signing in did not work",
   signOut: "Sign out of this page",
+  deviceOnlyTitle: "Your sign-in could not be renewed",
+  deviceOnly: "You can continue, but a new ticket will be on this device only.",
   signInAgain: "Sign in to get in line again",
   signInForDraw: "Sign in to take part in the draw",
   tryAgain: "Try again",

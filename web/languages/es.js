@@ -111,6 +111,8 @@ const waitingRoomMessages = {
   signIn: "Iniciar sesión",
   signInFailed: "No se pudo iniciar sesión",
   signOut: "Cerrar sesión en esta página",
+  deviceOnlyTitle: "No se pudo renovar tu sesión",
+  deviceOnly: "Puedes continuar, pero la nueva entrada solo estará en este dispositivo.",
   signInAgain: "Iniciar sesión y volver a la cola",
   signInForDraw: "Iniciar sesión y entrar en el sorteo",
   tryAgain: "Volver a intentarlo",

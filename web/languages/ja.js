@@ -108,6 +108,8 @@ const waitingRoomMessages = {
   signIn: "ログイン",
   signInFailed: "ログインできませんでした",
   signOut: "このページからログアウト",
+  deviceOnlyTitle: "ログインを更新できませんでした",
+  deviceOnly: "このまま続けられますが、新しいチケットはこの端末にのみ保存されます。",
   signInAgain: "ログインしてもう一度並ぶ",
   signInForDraw: "ログインして抽選に参加する",
   tryAgain: "もう一度試す",

@@ -109,6 +109,8 @@ const waitingRoomMessages = {
   signIn: "로그인",
   signInFailed: "로그인하지 못했습니다",
   signOut: "이 페이지에서 로그아웃",
+  deviceOnlyTitle: "로그인을 갱신하지 못했습니다",
+  deviceOnly: "계속할 수 있지만, 새로 예매하는 티켓은 이 기기에만 저장됩니다.",
   signInAgain: "로그인하고 다시 대기하기",
   signInForDraw: "로그인하고 추첨에 참여하기",
   tryAgain: "다시 시도",

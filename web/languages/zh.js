@@ -105,6 +105,8 @@ const waitingRoomMessages = {
   signIn: "登录",
   signInFailed: "登录未成功",
   signOut: "退出本页登录",
+  deviceOnlyTitle: "无法更新登录状态",
+  deviceOnly: "您可以继续，但新订的票只会保存在本设备上。",
   signInAgain: "登录后重新排队",
   signInForDraw: "登录后参加抽签",
   tryAgain: "重试",

@@ -2,7 +2,7 @@
 // Reads the admission tickets that any opening's page has saved on this device, except other members'.
 
 import { hasEnded, inTicketOrder } from "../seats/ticket-order.js";
-import { currentKey } from "../shared/member.js";
+import { currentKey, guestKey } from "../shared/member.js";
 
 /** @typedef {import("../seats/saved-tickets.js").SavedTicket} SavedTicket */
 
@@ -23,7 +23,7 @@ function ticketStorageKeys() {
   try {
     return Object.keys(localStorage).filter((key) => {
       const [, owner, opening] = key.match(/^(usher[^:]*:([^:]+)):tickets(:|$)/) ?? [];
-      return opening && owner === currentKey(opening);
+      return opening && [currentKey(opening), guestKey(opening)].includes(owner);
     });
   } catch {
     // The browser blocks access to storage, so there are no saved tickets.

@@ -99,7 +99,7 @@ export class Changes {
    * @returns {Change[]}
    */
   #compare(id, current, { asOf, bookingId, areSeatsOwnChoice } = {}) {
-    const stored = this.#session.recall(`seen:${id}`) ?? {};
+    const stored = this.#session.recall(`seen:${id}`) ?? this.#session.guest?.recall(`seen:${id}`) ?? {};
     const storedJson = JSON.stringify(stored);
     /** @type {Seen} */
     const seen = stored.last ? stored : fromSnapshot(stored, this.#savedShowing(bookingId));

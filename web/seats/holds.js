@@ -5,7 +5,7 @@
 import { MemberTickets } from "./member-tickets.js";
 import { isOlder, newest } from "../shared/as-of.js";
 import { uuid } from "../shared/digest.js";
-import { Problem } from "../shared/session.js";
+import { Problem, payloadOf } from "../shared/session.js";
 import { StoredList } from "../shared/stored-list.js";
 
 /** A view that shows a hold as live for so long after its deadline has probably stalled. */
@@ -13,12 +13,6 @@ const OVERDUE_MS = 10_000;
 
 /** What a door code is made of: with other seats or another reference, there is another code. */
 const contentOf = ({ reference, seats }) => JSON.stringify([reference, seats]);
-
-/** What a door code says. Only for one whose signature the server has accepted. */
-function claimsOf(code) {
-  const bytes = Uint8Array.from(atob(code.split(".")[1].replaceAll("-", "+").replaceAll("_", "/")), (c) => c.charCodeAt(0));
-  return JSON.parse(new TextDecoder().decode(bytes));
-}
 
 export class Holds {
   /** `{hold, secret, body, state, showing, seats, places, expiresAt, payBy, asOf, booking}`;
@@ -239,7 +233,7 @@ export class Holds {
       return { booking: { booking, reference, due, check_ins, state: "booked" }, showing, seats, places, code: { code, qr, size }, isFound: true };
     } catch (problem) {
       if (problem.kind !== "booking-cancelled") throw problem;
-      const { showing, reference } = claimsOf(code);
+      const { showing, reference } = payloadOf(code);
       return { booking: { booking: reference, reference, state: "cancelled" }, showing, seats: [], places: [], isFound: true };
     }
   }

@@ -58,7 +58,7 @@ export class SeatWindow {
     this.allowance = new Allowance(session, this.#holds, auditorium);
     this.wallet = new Wallet(session, this.#holds, auditorium);
     this.#holds.followOtherTabs((asOf) => this.checkout.followOtherTab(asOf));
-    if (session.recall("tickets")?.length) this.#loadSaved();
+    if (session.recall("tickets")?.length || session.guest?.recall("tickets")?.length) this.#loadSaved();
     this.best = new Best(({ best, ...more }) => this.takeBest({ ...best, category: this.prices.nameIn(this.auditorium.hall) }, more));
     this.prices = new Prices(() => this.update());
     $("zoom-in").addEventListener("click", () => this.map?.zoom?.nearer());

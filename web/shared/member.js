@@ -1,5 +1,6 @@
 // @ts-check
 // Who is signed in on this browser, and under which storage key each person's state in an opening is kept.
+// docs/integrate/members.md has the table of transitions.
 //
 // An opening's first user gets the key that releases before 0.6.0 use, so that a personal device also works with their
 // pages during a rolling release. Everybody else gets a key of their own.
@@ -7,29 +8,50 @@
 import { clearFragment } from "./onward.js";
 import { Session, stored } from "./session.js";
 
-/** The member's hash, and the openings in which they have presented a claim.
- * @typedef {{id: string | null, openings: string[]}} Member */
+/**
+ * @typedef {{id: string, issuer?: string}} Identity `id` is the member's hash.
+ *
+ * @typedef {object} SignIns Release 0.6.0 reads and writes only `id` and `openings`.
+ * @property {string | null} id The browser's member.
+ * @property {string[]} openings Where that member has presented a claim.
+ * @property {string} [issuer]
+ * @property {(Identity & {opening: string})[]} [claims] Whose claim each opening has had last.
+ * @property {number} [attempt] The sign-in or sign-out that set `id`.
+ */
 
 const device = new Session("", { key: "usher-device" });
 /** `storage` events reach only the other tabs. @type {Set<() => void>} */
 const listeners = new Set();
 
-/** Null if nobody has ever signed in or out here. @returns {Member | null} */
-export const currentMember = () => device.recall("member");
+/** Null if nobody has ever signed in or out here. @returns {SignIns | null} */
+export const currentSignIns = () => device.recall("member");
 
-/** @param {Member} member */
-export function setMember(member) {
-  device.remember("member", member);
+/** @param {SignIns} signIns */
+export function setSignIns(signIns) {
+  device.remember("member", signIns);
   for (const listener of listeners) listener();
 }
 
-/** Hides the member's places and tickets in all openings, until they sign in again. */
-export const signOut = () => setMember({ id: null, openings: [] });
+/** Numbers sign-ins and sign-outs as they begin, so that a slow one cannot undo a later one. @returns {number} */
+export function nextAttempt() {
+  device.remember("attempts", device.recall("attempts") + 1);
+  return device.recall("attempts");
+}
+
+/** Hides the members' places and tickets in all openings, until they sign in again. */
+export const signOut = () => setSignIns({ id: null, openings: [], attempt: nextAttempt() });
+
+/** @param {string} opening */
+export const lastClaimIn = (opening) => currentSignIns()?.claims?.find((claim) => claim.opening === opening);
 
 /** The member who is signed in to the opening, if any. @param {string} opening */
 export function memberOf(opening) {
-  const member = currentMember();
-  return member?.openings.includes(opening) ? member.id : null;
+  const { id = null, issuer, openings = [] } = currentSignIns() ?? {};
+  // 0.6.0 stored a refused claim's member without openings. It also let a member queue elsewhere as a guest, and an
+  // upgrade must not hide that place.
+  const isCovered =
+    issuer || openings.includes(opening) || (openings.length > 0 && !stored(`${guestKey(opening)}:place`));
+  return lastClaimIn(opening)?.id ?? (isCovered ? id : null);
 }
 
 /** @param {string} opening */
@@ -42,12 +64,25 @@ export const takeFirstKey = (opening, id) => device.remember(`owner:${opening}`,
 /** @param {string} opening @param {string} id A member's hash, or `guest`. */
 export const keyOf = (opening, id) => (firstKeyOwner(opening) === id ? firstKey(opening) : `usher@${id}:${opening}`);
 
+/** @param {string} opening */
+export function guestKey(opening) {
+  // What a member stored under an earlier release is shown as before, until somebody signs in or out.
+  const isTaken = firstKeyOwner(opening) || (currentSignIns() && stored(`${firstKey(opening)}:signed-in`));
+  return isTaken ? keyOf(opening, "guest") : firstKey(opening);
+}
+
 /** The key of whoever uses the opening now. @param {string} opening */
 export function currentKey(opening) {
   const id = memberOf(opening);
-  // What a member stored under an earlier release is shown as before, until somebody signs in or out.
-  const isTaken = firstKeyOwner(opening) || (currentMember() && stored(`${firstKey(opening)}:signed-in`));
-  return id || isTaken ? keyOf(opening, id ?? "guest") : firstKey(opening);
+  return id ? keyOf(opening, id) : guestKey(opening);
+}
+
+/** The session of whoever uses the opening now.
+ * @param {string} opening @param {{baseUrl?: string, retryForMs?: number}} [options] */
+export function currentSession(opening, options) {
+  const session = new Session(opening, { ...options, key: currentKey(opening) });
+  if (memberOf(opening)) session.guest = new Session(opening, { key: guestKey(opening) });
+  return session;
 }
 
 /** Calls `listener` whenever somebody may have signed in or out, in any tab.
@@ -60,6 +95,8 @@ export function followMember(listener, signal) {
   // A page that the Back button restores has missed the events.
   globalThis.addEventListener?.("pageshow", listener, { signal });
 }
+
+export const claimInAddress = () => new URLSearchParams(location.hash.slice(1)).get("claim");
 
 /** Signs out if the page's address ends in `#sign-out`. */
 export function takeSignOut() {

@@ -37,6 +37,8 @@ const bytesOf = (secret) =>
   Uint8Array.from(atob(secret.replaceAll("-", "+").replaceAll("_", "/")), (c) => c.charCodeAt(0));
 const hex = (bytes) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 
+export const newSecret = () => base64url(crypto.getRandomValues(new Uint8Array(32)));
+
 /** SHA-256 of the secret's 32 bytes: public, and never a right. */
 export async function ticketOf(secret) {
   return hex(await digest(bytesOf(secret)));
@@ -45,15 +47,19 @@ export async function ticketOf(secret) {
 /** Stands for whoever signed in on this device under a release that did not record who. */
 const UNKNOWN_PERSON = "unknown";
 
+/** What a claim says, unverified. Null if it is malformed, which the server refuses. */
+export function payloadOf(claim) {
+  try {
+    return JSON.parse(new TextDecoder().decode(bytesOf(claim.split(".")[1])));
+  } catch {
+    return null;
+  }
+}
+
 /** A hash of the person whom a claim names, so that the device stores no customer id. */
 export function personOf(claim, opening) {
-  try {
-    const { iss, sub } = JSON.parse(new TextDecoder().decode(bytesOf(claim.split(".")[1])));
-    return hex(sha256(new TextEncoder().encode(JSON.stringify([opening, iss, sub]))));
-  } catch {
-    // The server refuses a malformed claim.
-    return UNKNOWN_PERSON;
-  }
+  const payload = payloadOf(claim);
+  return payload ? hex(sha256(new TextEncoder().encode(JSON.stringify([opening, payload.iss, payload.sub])))) : UNKNOWN_PERSON;
 }
 
 /** Where storage is forbidden or full, the place lasts as long as the page. */
@@ -65,6 +71,14 @@ export function stored(key) {
     return localStorage.getItem(key);
   } catch {
     return null;
+  }
+}
+
+export function storedKeys() {
+  try {
+    return [...unsaved.keys(), ...Object.keys(localStorage)];
+  } catch {
+    return [...unsaved.keys()];
   }
 }
 
@@ -117,6 +131,8 @@ export const longestPollIn = (status) => (status?.poll_within_ms ?? 50_000) * (0
 export class Session {
   /** The booking frontend's word on who this is; null when there is none. */
   #claim = null;
+  /** In a member's session, that of the browser's guests, whose tickets stay visible. @type {Session | undefined} */
+  guest;
 
   #stopped = new AbortController();
   /** Whether a response has shown its `Date`. Another origin sees it only if CORS exposes it. */
@@ -139,6 +155,8 @@ export class Session {
 
   /** Sets the entry claim for the next join. */
   useClaim(claim) { this.#claim = claim; }
+
+  dropExpiredClaim() { if (this.hasClaim && payloadOf(this.#claim)?.exp * 1_000 < this.now()) this.#claim = null; }
 
   /** Makes all further requests fail without being sent. */
   stop() { this.#stopped.abort(); }
@@ -169,10 +187,10 @@ export class Session {
     /** Whether this device has been here before, and may have a ticket. */
     this.known = secret !== null;
     if (!/^[A-Za-z0-9_-]{43}$/.test(secret ?? "")) {
-      store(this.key, base64url(crypto.getRandomValues(new Uint8Array(32))));
+      store(this.key, newSecret());
       this.remember("unused", true);
       await pause(50);
-      secret = stored(this.key) ?? base64url(crypto.getRandomValues(new Uint8Array(32)));
+      secret = stored(this.key) ?? newSecret();
     }
     this.secret = secret;
     this.ticket = await ticketOf(secret);
@@ -181,7 +199,7 @@ export class Session {
 
   /** A new visitor, after a place that is used up. */
   async beginAnew() {
-    store(this.key, base64url(crypto.getRandomValues(new Uint8Array(32))));
+    store(this.key, newSecret());
     this.forget("waitlisted");
     this.forget("slow-payment");
     this.forget("held");
@@ -199,13 +217,7 @@ export class Session {
   }
   /** The stored names that begin with `prefix`. */
   namesStartingWith(prefix) {
-    const keys = [...unsaved.keys()];
-    try {
-      keys.push(...Object.keys(localStorage));
-    } catch {
-      // Nothing was kept.
-    }
-    return keys.filter((key) => key.startsWith(`${this.key}:${prefix}`)).map((key) => key.slice(this.key.length + 1));
+    return storedKeys().filter((key) => key.startsWith(`${this.key}:${prefix}`)).map((key) => key.slice(this.key.length + 1));
   }
   forget(name) {
     unsaved.delete(`${this.key}:${name}`);

@@ -1,20 +1,26 @@
 // @ts-check
-// Signs a member in to an opening, for the page and the SDK. Anybody can write a claim, or find an old one in the
+// Signs a member in, for the page and the SDK. Anybody can write a claim, or find an old one in the
 // browser's history, so nothing that is stored goes to a member before the server has accepted theirs.
 
 import {
   currentKey,
-  currentMember,
+  currentSignIns,
   firstKey,
   firstKeyOwner,
   keyOf,
   memberOf,
-  setMember,
+  nextAttempt,
+  setSignIns,
   takeFirstKey,
 } from "./member.js";
-import { Problem, Session, personOf, store, stored, ticketOf } from "./session.js";
+import { Problem, Session, newSecret, payloadOf, personOf, store, stored, storedKeys, ticketOf } from "./session.js";
 import { StoredList } from "./stored-list.js";
 
+/** @import { Identity, SignIns } from "./member.js" */
+/** @typedef {{baseUrl?: string, retryForMs?: number}} Options */
+
+/** What a visitor has chosen for their visit. */
+const CHOICE_NAMES = ["showing", "picked", "picked-at", "wish", "wheelchair"];
 /** What is stored about the current queue ticket, besides its secret. */
 const PLACE_NAMES = ["place", "person", "waitlisted", "declined", "held", "slow-payment", "receipt", "draw", "lobby"];
 /** The server checks the claim before it gives one of these refusals. */
@@ -23,8 +29,15 @@ const AFTER_VALID_CLAIM = ["unknown-ticket", "subjects-destroyed", "archived"];
 /** The member whom a claim names, the same in every opening. @param {string} claim */
 export const memberId = (claim) => personOf(claim, "");
 
-/** @param {Session} session @param {string} name @returns {StoredList<any>} */
-const listOf = (session, name) => new StoredList(session, name, (item) => item.hold ?? item.link ?? item.id);
+/** A claim that lasts too long gives no tickets, but is valid for joining. @param {Problem} problem */
+export const isInvalidClaim = ({ kind, document }) => kind === "claim-refused" && document.reason !== "long-lived";
+
+/** One person's list, without the guests' items. @param {Session} session @param {string} name @returns {StoredList<any>} */
+export const listOf = ({ opening, key }, name) =>
+  new StoredList(new Session(opening, { key }), name, (item) => item.hold ?? item.link ?? item.id);
+
+/** A guest keeps what they have booked, even if a member continues their visit. @param {any} hold */
+const isGuestsBooking = ({ isBooked, person }) => isBooked && person === null;
 
 /** @param {Session} from @param {Session} to @param {string[]} names */
 function move(from, to, names) {
@@ -55,14 +68,19 @@ async function isSamePerson(session, secret, claim) {
  * @param {Session} from @param {string} secret @param {string} claim
  */
 async function isMembers(from, secret, claim) {
-  const isSame = await isSamePerson(from, secret, claim);
-  if (isSame !== null) return isSame;
   const isCurrent = secret === stored(from.key);
   // A guest who signs in during their visit keeps it. Earlier releases did not store `unused`.
   if (isCurrent && from.recall("unused") === false && from.recall("place") && !from.wasSignedIn) {
-    const { state } = await from.request("GET", `${from.base}/tickets/${await ticketOf(secret)}`, { fresh: true });
+    // If the view cannot tell, the visit is taken to be under way, so that a sign-in never costs a place.
+    const { state } = await from
+      .request("GET", `${from.base}/tickets/${await ticketOf(secret)}`, { fresh: true })
+      .catch(() => ({}));
     return !["done", "left", "spent"].includes(state);
   }
+
+  const isSame = await isSamePerson(from, secret, claim);
+  if (isSame !== null) return isSame;
+
   // The opening has no pseudonym to compare, but 0.5.0 recorded whose claim it had accepted.
   const records = [
     ...listOf(from, "holds").items.filter((hold) => hold.secret === secret),
@@ -77,7 +95,8 @@ async function isMembers(from, secret, claim) {
  */
 async function findOwn(from, claim) {
   const isUnused = from.recall("unused") && !from.recall("person");
-  const all = [!isUnused && stored(from.key), ...listOf(from, "holds").items.map(({ secret }) => secret)].filter(
+  const holds = listOf(from, "holds").items;
+  const all = [!isUnused && stored(from.key), ...holds.map((hold) => !isGuestsBooking(hold) && hold.secret)].filter(
     Boolean,
   );
   /** @type {string[]} */
@@ -86,18 +105,23 @@ async function findOwn(from, claim) {
     for (const secret of new Set(all)) if (await isMembers(from, secret, claim)) secrets.push(secret);
   } catch (problem) {
     // The rest stays where it is, and the next sign-in asks again.
-    if (!(problem instanceof Problem) || problem.kind === "claim-refused") throw problem;
+    if (!(problem instanceof Problem)) throw problem;
   }
   const hasLinks = from.recall("codes") || listOf(from, "tickets").items.some(({ link }) => link);
-  return { from, secrets, isAll: !hasLinks && all.every((secret) => secrets.includes(secret)) };
+  return {
+    from,
+    secrets,
+    isAll: !hasLinks && !holds.some(isGuestsBooking) && all.every((secret) => secrets.includes(secret)),
+  };
 }
 
 /** Moves the holds, bookings and place that belong to `secrets`.
  * @param {Session} from @param {Session} to @param {string[]} secrets */
 function handOver(from, to, secrets) {
   if (secrets.length > 0) to.remember("handovers", to.recall("handovers") + 1);
-  for (const { hold, secret, bookingId } of listOf(from, "holds").items) {
-    if (!secrets.includes(secret)) continue;
+  for (const record of listOf(from, "holds").items) {
+    const { hold, secret, bookingId } = record;
+    if (!secrets.includes(secret) || isGuestsBooking(record)) continue;
     for (const [name, id] of Object.entries({ holds: hold, tickets: bookingId, bookings: bookingId })) {
       const item = listOf(from, name).get(id);
       if (item) listOf(to, name).put(item);
@@ -109,37 +133,100 @@ function handOver(from, to, secrets) {
   const isNewer = !to.recall("person") || (from.recall("place") && !to.recall("place"));
   if (!secrets.includes(secret) || !isNewer) return;
   if (from.wasSignedIn) to.remember("signed-in", true);
-  move(from, to, PLACE_NAMES);
+  move(from, to, [...PLACE_NAMES, ...CHOICE_NAMES]);
   store(to.key, secret);
   store(from.key, "");
 }
 
 /**
- * Makes `currentKey(opening)` the key of the claim's member. Any other member is signed out at once, also if this then
- * fails with a `Problem`.
- * @param {string} opening @param {string} claim @param {{baseUrl?: string, retryForMs?: number}} options
+ * Asks what the claim's member gets of an opening's unowned state. Resolves to the function that hands it over.
+ * @param {string} opening @param {string} claim @param {Options} options
+ */
+async function prepareHandover(opening, claim, options) {
+  const id = memberId(claim);
+  const sessionAt = (/** @type {string} */ key) => new Session(opening, { ...options, key });
+  const first = firstKeyOwner(opening) ? null : await findOwn(sessionAt(firstKey(opening)), claim);
+  const guest = memberOf(opening) ? null : await findOwn(sessionAt(keyOf(opening, "guest")), claim);
+
+  return () => {
+    if (first?.isAll && !firstKeyOwner(opening) && !stored(keyOf(opening, id))) takeFirstKey(opening, id);
+    const own = sessionAt(keyOf(opening, id));
+    for (const found of [first, guest])
+      if (found && found.from.key !== own.key) handOver(found.from, own, found.secrets);
+  };
+}
+
+/** The openings that may have a guest's visit, or what a member stored before 0.6.0. */
+const openingsToHandOver = () =>
+  storedKeys().flatMap((key) => key.match(/^usher(?:@guest)?:([^:]+):(?:place|signed-in)$/)?.[1] ?? []);
+
+/**
+ * Whether the server has accepted the claim. False if it cannot be asked, and the claim reveals nothing in this
+ * opening: an overload must not keep a newcomer out of the queue. Otherwise rejects.
+ * @param {Session} session @param {string} claim
+ */
+async function verify(session, claim) {
+  try {
+    await isSamePerson(session, newSecret(), claim);
+    return true;
+  } catch (problem) {
+    if (!(problem instanceof Problem)) throw problem;
+
+    const id = memberId(claim);
+    const member = memberOf(session.opening);
+    // Releases before 0.6.0 lack the route.
+    const isUnanswered = problem.kind === "not-found" || (problem.passing && (member ?? id) === id);
+    if (isUnanswered && (member === id || !stored(keyOf(session.opening, id)))) return false;
+    throw problem;
+  }
+}
+
+/** Whether an accepted claim covers the browser, and not only its opening. @param {Identity} identity */
+const coversBrowser = ({ issuer }) => (currentSignIns()?.issuer ?? issuer) === issuer;
+
+/** @param {SignIns} signIns @param {string} opening @param {Identity} identity @returns {SignIns} */
+function withClaim(signIns, opening, identity) {
+  const others = (signIns.claims ?? [])
+    .filter((claim) => claim.opening !== opening)
+    .map((claim) => (identity.issuer && claim.issuer === identity.issuer ? { ...claim, ...identity } : claim));
+  const openings = signIns.openings.filter((other) => other !== opening);
+  if (signIns.id === identity.id) openings.push(opening);
+  return { ...signIns, openings, claims: [...others, { opening, ...identity }] };
+}
+
+/**
+ * Makes `currentKey(opening)` the key of the claim's member. Changes nothing if it fails with a `Problem`.
+ * @param {string} opening @param {string} claim @param {Options} options
  * @returns {Promise<boolean>} False if a sign-out or another member's sign-in came in between.
  */
 export async function signIn(opening, claim, options) {
   const id = memberId(claim);
-  const sessionAt = (/** @type {string} */ key) => new Session(opening, { ...options, key });
-  const previous = sessionAt(currentKey(opening));
-  if (currentMember()?.id !== id) setMember({ id, openings: [] });
-  const isNew = memberOf(opening) !== id;
-  const ownSecret = stored(keyOf(opening, id));
-  if (isNew && ownSecret) await isSamePerson(previous, ownSecret, claim);
-  const first = firstKeyOwner(opening) ? null : await findOwn(sessionAt(firstKey(opening)), claim);
-  const guest = isNew ? await findOwn(sessionAt(keyOf(opening, "guest")), claim) : null;
+  const attempt = nextAttempt();
+  const previous = new Session(opening, { ...options, key: currentKey(opening) });
+  const isAccepted = await verify(previous, claim);
+  const identity = { id, issuer: isAccepted ? payloadOf(claim).iss : undefined };
 
-  const member = currentMember();
-  if (member?.id !== id) return false;
-  if (first?.isAll && !ownSecret) takeFirstKey(opening, id);
-  const own = sessionAt(keyOf(opening, id));
-  for (const found of [first, guest]) if (found && found.from.key !== own.key) handOver(found.from, own, found.secrets);
-  if (previous.recall("picked-at")) move(previous, own, ["showing", "picked", "picked-at"]);
+  const covered = new Set([opening, ...(isAccepted && coversBrowser(identity) ? openingsToHandOver() : [])]);
+  const handovers = await Promise.all([...covered].map((each) => prepareHandover(each, claim, options)));
+
+  let signIns = currentSignIns() ?? { id: null, openings: [] };
+  const isOvertaken = (signIns.attempt ?? 0) > attempt && signIns.id !== id && coversBrowser(identity);
+  if (isOvertaken) return false;
+
+  for (const handover of handovers) handover();
+  const own = new Session(opening, { key: keyOf(opening, id) });
+  if (previous.recall("picked-at"))
+    move(
+      previous,
+      own,
+      CHOICE_NAMES.filter((name) => previous.recall(name)),
+    );
   // A join that a guest has scheduled must not use up one of the member's visits.
   own.forget("deferred");
-  setMember({ id, openings: [...new Set([...member.openings, opening])] });
+
+  if (isAccepted && coversBrowser(identity))
+    signIns = { ...(signIns.id === id ? signIns : { openings: [] }), ...identity, attempt };
+  setSignIns(withClaim(signIns, opening, identity));
   return true;
 }
 
@@ -147,15 +234,17 @@ export async function signIn(opening, claim, options) {
  * Stores the codes of the member's tickets from all devices, for `MemberTickets`. Does nothing if the installation or
  * the opening does not give them out.
  * @param {Session} session @param {string} claim
+ * @returns {Promise<any[] | undefined>} The tickets, if they are given out.
  */
 export async function fetchMemberCodes(session, claim) {
   try {
     const { tickets } = await session.send("POST", `${session.base}/member-tickets`, { mine: false, body: { claim } });
     for (const { booking: id, code } of tickets) listOf(session, "codes").put({ id, code });
-    if (tickets.length === 0) return;
+    if (tickets.length === 0) return tickets;
     session.remember("signed-in", true);
     if (!session.recall("person")) session.remember("person", { id: personOf(claim, session.opening) });
     session.noteClaimsIdentify();
+    return tickets;
   } catch (problem) {
     if (!(problem instanceof Problem) || ![404, 410].includes(problem.status)) throw problem;
   }

@@ -3,12 +3,16 @@
 // rewrite one value at the same instant lose one of the changes. Each item therefore has its own key.
 //
 // The whole list is also kept under the plain name. It gives the order, and releases before 0.5.0 use only that key.
+//
+// A member's list also has the items of the browser's guests. Those stay in the guests' storage when they change.
 
 /** @template {object} Item */
 export class StoredList {
   #session;
   #name;
   #idOf;
+  /** @type {StoredList<Item> | undefined} */
+  #guests;
 
   /**
    * @param {import("./session.js").Session} session
@@ -19,11 +23,13 @@ export class StoredList {
     this.#session = session;
     this.#name = name;
     this.#idOf = idOf;
+    this.#guests = session.guest && new StoredList(session.guest, name, idOf);
   }
 
   /** The items of all tabs, oldest first. @returns {Item[]} */
   get items() {
-    return this.#read().map(({ item }) => item);
+    const guests = this.#guests?.items.filter((item) => this.#isGuests(this.#idOf(item))) ?? [];
+    return [...guests, ...this.#read().map(({ item }) => item)];
   }
 
   /** @param {string} id @returns {Item | undefined} */
@@ -31,18 +37,27 @@ export class StoredList {
     return this.#session.recall(`${this.#name}:${id}`) ?? this.items.find((item) => this.#idOf(item) === id);
   }
 
-  /** Adds an item, or replaces the one with its id. @param {Item} item */
+  /** Adds an item, or replaces the one with its id. @param {Item} item @returns {void} */
   put(item) {
+    if (this.#isGuests(this.#idOf(item))) return this.#guests?.put(item);
+
     const key = `${this.#name}:${this.#idOf(item)}`;
     if (JSON.stringify(this.#session.recall(key)) === JSON.stringify(item)) return;
     this.#session.remember(key, item);
     this.#writeList();
   }
 
-  /** @param {string} id */
+  /** @param {string} id @returns {void} */
   delete(id) {
+    if (this.#isGuests(id)) return this.#guests?.delete(id);
+
     this.#session.forget(`${this.#name}:${id}`);
     this.#writeList(id);
+  }
+
+  /** @param {string} id */
+  #isGuests(id) {
+    return this.#guests?.get(id) && !this.#session.recall(`${this.#name}:${id}`);
   }
 
   #read() {

@@ -2,22 +2,35 @@
 // The page's side of signing in and out. A page serves one person, and reloads when somebody else takes over.
 
 import { button, element, fill as renderIfChanged } from "../seats/element.js";
-import { currentKey, followMember, memberOf, signOut, takeSignOut } from "../shared/member.js";
-import { clearFragment } from "../shared/onward.js";
-import { Problem, Session, pause } from "../shared/session.js";
-import { fetchMemberCodes, memberId, signIn } from "../shared/sign-in.js";
+import {
+  claimInAddress,
+  currentKey,
+  currentSession,
+  followMember,
+  memberOf,
+  signOut,
+  takeSignOut,
+} from "../shared/member.js";
+import { clearFragment, organiserUrl } from "../shared/onward.js";
+import { Problem, pause } from "../shared/session.js";
+import { fetchMemberCodes, isInvalidClaim, memberId, signIn } from "../shared/sign-in.js";
 
-/** How long the page holds back the queue for a server that is slow to check a claim or to find tickets. */
+/** How long the page holds back the queue for a server that is slow to find tickets. */
 const MAX_WAIT_MS = 3_000;
+/** Long enough to repeat a request whose response was lost. */
+const RETRY_SIGN_IN_FOR_MS = 10_000;
+/** A member who is back from the sign-in page within this time is not sent there again. */
+const RENEWAL_LASTS_MS = 600_000;
 
-const claimInAddress = () => new URLSearchParams(location.hash.slice(1)).get("claim");
-/** A claim that lasts too long gives no tickets, but is valid for joining. @param {Problem} problem */
-const isInvalidClaim = ({ kind, document }) => kind === "claim-refused" && document.reason !== "long-lived";
+/** @typedef {{holdsWish: boolean}} Join How the member was about to join when they left for a claim. */
 
 export class Membership {
   /** The claim whose tickets have not been requested yet. @type {string | null} */
   #claim = null;
   #links = element("span", { class: "links" });
+  #isLeaving = false;
+  /** The join to continue, now that its claim has arrived. @type {Join | undefined} */
+  pendingJoin;
   isLoading = false;
   /** Whether the server could not be asked about the claim. */
   hasFailed = false;
@@ -31,24 +44,28 @@ export class Membership {
     if (!claim) return new Membership(opening);
     clearFragment();
     let isRefused = false;
-    const isUsable = await signIn(opening, claim, { retryForMs: MAX_WAIT_MS }).catch((problem) => {
+    const isUsable = await signIn(opening, claim, { retryForMs: RETRY_SIGN_IN_FOR_MS }).catch((problem) => {
       if (!(problem instanceof Problem)) throw problem;
-      // A join with this claim is refused too, and the page then explains that.
       isRefused = isInvalidClaim(problem);
-      return isRefused;
+      return false;
     });
+
     const membership = new Membership(opening);
-    if (isUsable) membership.#use(claim);
-    else membership.hasFailed = true;
+    const isMember = Boolean(memberOf(opening));
+    // A guest's join with a refused claim is refused too, and the page then explains that.
+    if (isUsable || (isRefused && !isMember)) membership.#use(claim);
+    else membership.hasFailed = !isRefused;
     membership.isRefused = isRefused;
     return membership;
   }
 
   /** @param {string} opening */
   constructor(opening) {
-    this.session = new Session(opening, { key: currentKey(opening) });
+    this.session = currentSession(opening);
     document.getElementById("attention")?.after(this.#links);
     followMember(() => {
+      // The Back button can restore this page from the sign-in page.
+      this.#isLeaving = false;
       if (currentKey(opening) === this.session.key) return;
       this.session.stop();
       document.body.hidden = true;
@@ -63,6 +80,30 @@ export class Membership {
     this.isRefused = false;
     this.session.useClaim(claim);
     if (memberOf(this.session.opening)) this.#claim = claim;
+    this.pendingJoin = this.#renewal?.join;
+    this.session.forget("renewal");
+  }
+
+  /** The recent visit to the sign-in page that has brought no claim yet. @returns {{join?: Join} | null} */
+  get #renewal() {
+    const renewal = this.session.recall("renewal");
+    return Date.now() - renewal?.at < RENEWAL_LASTS_MS ? renewal : null;
+  }
+
+  /** What a member without a fresh claim can do about it; null for anybody else. */
+  withoutClaim() {
+    if (!memberOf(this.session.opening)) return null;
+
+    this.session.dropExpiredClaim();
+    if (this.session.hasClaim) return null;
+    return organiserUrl("sign-in") && (this.#isLeaving || !this.#renewal) ? "renew" : "continue";
+  }
+
+  /** Leaves for the organiser's sign-in page. @param {string} language @param {Join} [join] */
+  requestClaim(language, join) {
+    this.#isLeaving = true;
+    this.session.remember("renewal", { at: Date.now(), join });
+    location.assign(organiserUrl("sign-in", { opening: this.session.opening, language }) ?? "");
   }
 
   /** Follows a link to the page that is already open. Returns whether it brought the same member a new claim. */
@@ -105,7 +146,7 @@ export class Membership {
   /** @param {any} words @param {(() => void) | null} onSignIn Null if the page has no use for a sign-in link. */
   render(words, onSignIn) {
     const isSignedIn = Boolean(memberOf(this.session.opening));
-    const offersSignIn = Boolean(onSignIn) && (!isSignedIn || this.isRefused);
+    const offersSignIn = Boolean(onSignIn) && (!isSignedIn || this.isRefused || this.withoutClaim() === "continue");
     this.#links.hidden = !isSignedIn && !offersSignIn;
     renderIfChanged(this.#links, [words.signIn, isSignedIn, offersSignIn], () => [
       ...(offersSignIn ? [button("sign-in", words.signIn, onSignIn, { class: "link" })] : []),

@@ -98,9 +98,13 @@ function chance(words, known, { hasOtherShowings, isShowingGone }) {
 
 const signIn = ({ canSignIn }, words, text = words.signIn) => (canSignIn ? { does: "signIn", text } : null);
 
+/** Warns a member who is about to join without a claim. The language files of 0.6.0 lack the text. */
+const deviceOnly = ({ isDeviceOnly }, words) => (isDeviceOnly && words.deviceOnly ? [words.deviceOnlyTitle, words.deviceOnly] : null);
+
 /** Who may join, told before the visitor tries. One who could only be refused is offered to sign in instead. */
 function admission(model, words, language, join) {
   const { status: { rules }, hasClaim } = model;
+  if (model.isDeviceOnly) return { access: deviceOnly(model, words), action: join };
   const lacksClaim = rules.claim_needed && !hasClaim;
   const isMember = model.isReturning && model.wasSignedIn && !hasClaim;
   const next = rules.next_phase_at && words.presaleUntil(localMoment(language, Date.parse(rules.next_phase_at)));
@@ -120,6 +124,7 @@ function refusal(name, model, words, language, join) {
     phaseAt && words.nextPhase(localMoment(language, Date.parse(phaseAt))),
   ].filter(Boolean).join(" ");
   const waits = model.mayDefer ? { does: "defer", text: words.defer } : { ...join, text: model.busy ? words.joining : words.tryAgain };
+  if (model.isDeviceOnly && name === "claim-refused") return { headline, access: deviceOnly(model, words), action: join };
   const [action = null, second = null] = model.hasClaim ? [join] : [signs, name === "source-limit" && waits].filter(Boolean);
   return { headline, text, news: text, action, second };
 }
@@ -127,28 +132,29 @@ function refusal(name, model, words, language, join) {
 /** What follows a queue ticket that has ended. */
 function ending(name, model, words, language) {
   const { status, booked, cancelled, removedFor, wasSignedIn } = model;
-  const needsClaim = wasSignedIn && !model.hasClaim;
+  const needsClaim = wasSignedIn && !model.hasClaim && !model.isDeviceOnly;
   // The server never lets a removed person with a claim back in.
   const isOpen = takesJoins(status) && !model.isCalledOff && !(removedFor && wasSignedIn) && model.mayRejoin;
   const why = takesJoins(status) && !model.mayRejoin ? (status.rules.rejoin ? words.limitReached : words.servedText) : null;
   const again = isOpen ? (needsClaim && signIn(model, words, words.signInAgain)) || { does: "again", text: words.again } : null;
+  const access = again && deviceOnly(model, words);
   const reason = removedFor && words.removedReason(removedFor);
   if (name === "removed") return { headline: words.removedTitle, text: reason, action: again };
   const removal = removedFor ? { text: words.removedBooked(removedFor), news: reason } : {};
   if (name === "done" && cancelled) {
-    return { light: "still", headline: words.cancelledTitle, text: model.hasCancelledShowing ? null : words.cancelledText, action: again, ...removal };
+    return { light: "still", headline: words.cancelledTitle, text: model.hasCancelledShowing ? null : words.cancelledText, access, action: again, ...removal };
   }
   if (name === "done" && booked) {
     const ticket = { headline: model.film ?? called(language, status), ...removal };
     if (!again) return { text: model.hasOtherShowings ? why : null, ...ticket };
     if (needsClaim && !model.canSignIn) return { ...ticket, text: words.bookMoreAtSite };
-    return { ...ticket, second: { ...again, text: needsClaim ? words.signInForMore : words.bookMore } };
+    return { text: access?.join(". "), ...ticket, second: { ...again, text: needsClaim ? words.signInForMore : words.bookMore } };
   }
   const [headline, text] = OVER[name].map((key) => words[key]);
-  if (name === "done") return { headline, text: (model.hasOnlyPastTickets && why) || text, second: model.isAsking ? null : again, ...removal };
+  if (name === "done") return { headline, text: (model.hasOnlyPastTickets && why) || text, access, second: model.isAsking ? null : again, ...removal };
   // This visitor left to pay, and did not give up.
-  if (model.hadSlowPayment) return { headline: words.releasedTitle, text: again && words.leftText, action: again };
-  return { headline, text: why ?? text, action: again };
+  if (model.hadSlowPayment) return { headline: words.releasedTitle, text: again && words.leftText, access, action: again };
+  return { headline, text: why ?? text, access, action: again };
 }
 
 /** The headline and text for a visitor who waits because no seat suits them. */
@@ -205,7 +211,7 @@ export function scene(model, words, language, now) {
       return { ...shown, headline: words.entering };
     case "sold-out": {
       const [headline, text] = noSeats(model, words, said);
-      if (!ticket) return { ...shown, headline, text, action: { ...join, text: busy ? words.joining : words.joinSoldOut } };
+      if (!ticket) return { ...shown, headline, text, access: deviceOnly(model, words), action: { ...join, text: busy ? words.joining : words.joinSoldOut } };
       const ahead = aheadNow(ticket, model.served, status.serving_number);
       const facts = [[words.ahead, words.people(said(ahead))], yours()];
       if (!status.rules.waitlist || !model.hasWaitlistPage) return { ...shown, headline, text, facts, waits: true };

@@ -207,6 +207,7 @@ const join = () => visit.join(hindered, () => refusal.settle());
 /** The gate enters by its own rules. */
 const joinByTap = () => visit.join(hindered, () => {
   refusal.settle();
+  session.forget("renewal");
   if (!gate) directEntry.expect(Date.now());
 });
 
@@ -233,8 +234,12 @@ function currentWish() {
   return wish && { ...wish, count: Math.min(wish.count, mostWished()) };
 }
 
+/** A gate joins without a tap, and issues no tickets. */
+const needsRenewal = () => !gate && membership.withoutClaim() === "renew";
+
 const acts = {
   join: (hasSeenWish = !$("wishes").hidden) => {
+    if (needsRenewal()) return membership.requestClaim(tag, { holdsWish: hasSeenWish });
     holdsWishAtOnce = hasSeenWish;
     return doing(async () => {
       if (place.isOver) await beginAnew();
@@ -246,7 +251,7 @@ const acts = {
     refusal.follow(model.status);
     render();
   },
-  signIn: () => location.assign(onward("sign-in", { opening, language: tag })),
+  signIn: () => membership.requestClaim(tag),
   waitlist: () => doing(async () => {
     await place.joinWaitlist(hindered);
     location.assign(onward("waitlist", { opening, ticket: session.ticket, language: tag }));
@@ -260,11 +265,14 @@ const acts = {
     render();
   },
   turnOver: () => seatWindow.turnOver(),
-  again: () => doing(async () => {
-    await beginAnew();
-    holdsWishAtOnce = false;
-    await joinByTap();
-  }),
+  again: () => {
+    if (needsRenewal()) return membership.requestClaim(tag, { holdsWish: false });
+    return doing(async () => {
+      await beginAnew();
+      holdsWishAtOnce = false;
+      await joinByTap();
+    });
+  },
   enter: () => doing(enter),
   enterAndHold: async () => {
     const wish = currentWish();
@@ -318,10 +326,11 @@ function render() {
   const ticket = isReturning() ? null : place.ticket;
   if (status && needsHall !== (!place.isOver || !ticket)) followHall(status);
   if (directEntry.isDue({ ticket, status, isVisible: document.visibilityState === "visible", now: Date.now() })) model.isEntering = isEntryPending = true;
+  const isDeviceOnly = !model.onward && membership.withoutClaim() === "continue" && !status?.rules.claim_needed;
   // Who only looks at a ticket that was sent here has no place.
   const known = { ticket: ticket ?? (seatWindow.hasFound && !refusal.kind ? { state: "done" } : null), served, missed: visit.missedTurns.count, estimatedNumber, hasRisen: place.hasRisen, hasClaim: session.hasClaim, isLive: place.isLive, areViewsDown: place.views.isDown };
   const access = {
-    ...offers, refused: refusal.kind, mayDefer: refusal.mayDefer, isDeferred: refusal.isDeferred, wasSignedIn: session.wasSignedIn,
+    ...offers, isDeviceOnly, refused: refusal.kind, mayDefer: refusal.mayDefer, isDeferred: refusal.isDeferred, wasSignedIn: session.wasSignedIn,
     removedFor: removal.reason, isWaitlisted: place.isWaitlisted, isWaitlistRefused: place.isWaitlistRefused, hasDeclined: place.hasDeclined, mayRejoin: mayRejoin(), isReturning: ticket !== place.ticket,
   };
   const { allCancelled: cancelled, awaitsPayment, hadSlowPayment, hasHolds, hasHeldSeats, hasOnlyPastTickets, isAsking, savedTicket } = seatWindow;
@@ -391,9 +400,18 @@ function render() {
   else attention.calm();
   speak(shown);
   if (model.busy) return;
+  if (membership.pendingJoin && shown.name !== "loading") return continueJoin(shown);
   if (!isEntryPending) return void acts[gate?.next(shown.name, status?.state)]?.();
   isEntryPending = false;
   enterDirectly();
+}
+
+/** Joins without a second tap when the member is back with a claim, if that is still on offer. */
+function continueJoin({ action, second }) {
+  const { holdsWish } = membership.pendingJoin;
+  membership.pendingJoin = undefined;
+  const offer = [action, second].find((each) => ["join", "again"].includes(each?.does));
+  if (offer && session.hasClaim) acts[offer.does](holdsWish);
 }
 
 function renderWishes(name) {
@@ -471,6 +489,7 @@ async function start() {
     refusal.clear();
     render();
   });
+  addEventListener("pageshow", render);
   // The address may have changed while the page was starting.
   membership.followAddress();
   // Another tab may have begun a new place.
