@@ -9,7 +9,7 @@ export class Best {
   #count = 2;
   #most = 1;
 
-  /** `take` holds what is asked for: `{best: {count, relax?}, wheelchair?}`. */
+  /** `take` holds what is asked for: `{count, relax?}`. */
   constructor(take) {
     this.take = take;
     $("best-fewer").addEventListener("click", () => this.#set(this.#count - 1));
@@ -26,10 +26,7 @@ export class Best {
   }
 
   #take(relax) {
-    const best = { count: this.#count, ...(relax ? { relax } : {}) };
-    const box = $("best-wheelchair");
-    const wheelchair = box.checked && !box.parentElement.hidden;
-    this.take({ best, ...(wheelchair ? { wheelchair } : {}) });
+    this.take({ count: this.#count, ...(relax ? { relax } : {}) });
   }
 
   render({ words, hall, most, busy }) {

@@ -60,7 +60,7 @@ export class Checkout {
     const texts = {
       "sale-over": () => words.saleOver,
       "too-many-seats": () => words.enough(problem.document.max_seats),
-      "no-such-choice": () => words.bestNone,
+      "no-such-choice": () => (this.page.wheelchair.lacksSpace && words.noSpace) || words.bestNone,
       "refund-due": () => words.refund,
       "too-late-to-hold": () => words.tooLate,
       "too-many-choices": () => words.tooOften,
@@ -85,7 +85,8 @@ export class Checkout {
     this.#holdsWarnedOfExpiry.delete(holdRecord.hold);
     this.holds.forgetLost();
     this.page.onHeld(holdRecord);
-    this.page.say(this.page.words.heldNow(this.#seatNames(holdRecord)));
+    const { names, kindNotes } = new Purchase(this.page, holdRecord, this.page.auditorium);
+    this.page.say([this.page.words.heldNow(names), ...kindNotes].join(" "));
   }
 
   changeType(holdRecord, seat, type) {

@@ -4,7 +4,7 @@
 import { AISLE, distance, middle } from "./hall.js";
 
 /** Places that are kept for those who need them. */
-export const RESERVED = ["wheelchair", "companion"];
+export const isReserved = ({ kind }) => ["wheelchair", "companion"].includes(kind);
 
 /** The free seats that a choice would leave with nobody beside them, though
  * they had a free neighbour before. `isFree` says what is free now. */
@@ -17,13 +17,14 @@ export function orphans(chosen, isFree) {
 
 /** The seats side by side that are nearest to where `like` are, as many, all
  * free, none of them reserved for others; null when there are none. A choice
- * that leaves a single seat or costs something else comes later. */
+ * that leaves a single seat or costs something else comes later. Only the server
+ * knows what can replace a reserved place, so that has no alternative here. */
 export function alternative(hall, like, isFree) {
+  if (like.some(isReserved)) return null;
   const count = like.length;
   const wanted = middle(like);
   const categories = new Set(like.map((seat) => seat.category));
-  const reserved = like.some((seat) => RESERVED.includes(seat.kind));
-  const usable = (seat) => isFree(seat) && (reserved || !RESERVED.includes(seat.kind));
+  const usable = (seat) => isFree(seat) && !isReserved(seat);
   let best = null;
   for (const first of hall.seats) {
     // This runs after a click, so seats that are too far away to win are skipped.

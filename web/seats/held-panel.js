@@ -73,7 +73,7 @@ function holdSection(context, holdRecord, isBeingPaid) {
     "section",
     { class: "held", "aria-labelledby": `held-${hold}`, "data-hold": hold },
     element("h2", { id: `held-${hold}`, tabIndex: -1 }, `${words.heldTitle}: ${purchase.names}`),
-    ...warnings(changesOf(holdRecord)),
+    ...warnings([...changesOf(holdRecord), purchase.kindNotes.join(" ")].filter(Boolean)),
     definitionList([
       ...(hasMenus ? [] : prices),
       ...purchase.whereAndWhen,

@@ -100,6 +100,21 @@ export class Purchase {
     this.sum = cost(tag, this.seats);
   }
 
+  /** The wheelchair spaces, companion seats and restricted views: the seats, and what they are.
+   * @returns {[string, string][]} */
+  get kinds() {
+    return Object.entries(this.words.kinds).flatMap(([kind, name]) => {
+      const seats = this.seats.filter((seat) => seat.kind === kind);
+      return seats.length > 0 ? [[seatList(this.tag, seats), name]] : [];
+    });
+  }
+
+  /** The same for somebody who may not have asked for such seats, and has yet to book them. */
+  get kindNotes() {
+    const hasSpace = this.seats.some(({ kind }) => kind === "wheelchair");
+    return [...this.kinds.map((row) => `${row.join(": ")}.`), hasSpace && this.words.noChair].filter(Boolean);
+  }
+
   /** @returns {[string, string][]} */
   get whereAndWhen() {
     const { words, tag, showing } = this;

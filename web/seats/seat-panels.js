@@ -56,14 +56,14 @@ export function bestOnly(most) {
 
 /** Why seats could not be had: taken by others, or kept by a rule. And what
  * could be had instead. */
-export function clash({ words, tag, clash: { rule = null, seats = [], instead = null }, take }) {
+export function clash({ words, tag, clash: { rule = null, seats = [], instead = null, isAsking = false }, lacksSpace, take }) {
   const shown = seats.length > 0;
   const why = words.rules[rule] ?? words.taken;
   $("conflict").hidden = !shown;
-  fill($("conflict"), [tag, rule, seats.map(({ id }) => id), instead?.map(({ id }) => id)], () => (shown ? [
+  fill($("conflict"), [tag, rule, isAsking, lacksSpace, seats.map(({ id }) => id), instead?.map(({ id }) => id)], () => (shown ? [
     element("p", { textContent: why(seatList(tag, seats)) }),
     instead
       ? button("alternative", words.instead(seatList(tag, instead)), () => take(instead), { class: "main" })
-      : element("p", { textContent: words.noAlternative }),
+      : element("p", { textContent: isAsking ? "" : (lacksSpace && words.noSpace) || words.noAlternative }),
   ] : []));
 }

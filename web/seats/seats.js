@@ -2,9 +2,10 @@
 // the map, or what is held and booked already.
 
 import { Allowance } from "./allowance.js";
+import { findAlternative } from "./alternatives.js";
 import { Best } from "./best.js";
 import { Checkout } from "./checkout.js";
-import { RESERVED, alternative, orphans } from "./choice.js";
+import { alternative, isReserved, orphans } from "./choice.js";
 import { say } from "./element.js";
 import { nearest } from "./hall.js";
 import { showHeld } from "./held-panel.js";
@@ -19,6 +20,7 @@ import * as panels from "./seat-panels.js";
 import { SectionMap } from "./section-map.js";
 import { showTickets } from "./ticket-panel.js";
 import { Wallet } from "./wallet.js";
+import { WheelchairSetting, isSpace } from "./wheelchair.js";
 import { importWithRetry } from "../shared/lazy-import.js";
 import { money } from "../shared/money.js";
 import { filmTitle } from "../shared/showing-name.js";
@@ -32,8 +34,10 @@ export class SeatWindow {
   #chosen = [];
   /** The ticket types that were picked for chosen seats. */
   #types = new Map();
-  /** Why seats could not be had: `{seats, rule?, instead}`. */
+  /** Why seats could not be had: `{wanted, seats, rule?, instead}`. */
   #clash = {};
+  /** Whether the seats are being reloaded after a refusal, which has its own alternative. */
+  #isRefused = false;
   #begun = false;
   /** Whether the map is shown, and not what is held and booked. */
   #chooses = true;
@@ -59,7 +63,14 @@ export class SeatWindow {
     this.wallet = new Wallet(session, this.#holds, auditorium);
     this.#holds.followOtherTabs((asOf) => this.checkout.followOtherTab(asOf));
     if (session.recall("tickets")?.length || session.guest?.recall("tickets")?.length) this.#loadSaved();
-    this.best = new Best(({ best, ...more }) => this.takeBest({ ...best, category: this.prices.nameIn(this.auditorium.hall) }, more));
+    this.best = new Best((best) => this.takeBest({ ...best, category: this.prices.nameIn(this.auditorium.hall) }));
+    this.wheelchair = new WheelchairSetting(session, auditorium, {
+      onChange: () => {
+        this.update();
+        if (this.wheelchair.isOn && this.#chosen.length === 0) this.map?.reveal?.(this.wheelchair.spaces);
+      },
+      onFind: (space) => this.#open(auditorium.hall.isLarge ? auditorium.hall.sectionOf.get(space) : null, space),
+    });
     this.prices = new Prices(() => this.update());
     $("zoom-in").addEventListener("click", () => this.map?.zoom?.nearer());
     $("zoom-out").addEventListener("click", () => this.map?.zoom?.farther());
@@ -195,6 +206,7 @@ export class SeatWindow {
     this.#saved?.update(status, tickets, (ticket) => this.#holds.isGone(ticket));
     showHeld(context, holds, this.#payment.isBeingPaid);
     this.#news.render(holds);
+    this.wheelchair.render(words);
     const isMap = this.view.name === "map" && !auditorium.isOff;
     $("seat-window").hidden = !isMap;
     $("seat-window").classList.toggle("no-map", !hall);
@@ -207,21 +219,22 @@ export class SeatWindow {
     this.#draw(hall);
     this.#dropWithdrawnTypes();
     panels.legend({ words, tag, hall });
-    panels.clash({ words, tag, clash: this.#clash, take: (seats) => this.#takeInstead(seats) });
+    const lacksSpace = this.#clash.wanted?.some(isSpace) && this.wheelchair.spaces.length === 0;
+    panels.clash({ words, tag, clash: this.#clash, lacksSpace, take: (seats) => this.#takeInstead(seats) });
     const left = orphans(this.#chosen, auditorium.isFree);
     const fitting = left.length > 0 ? alternative(hall, this.#chosen, auditorium.isFree) : null;
     const better = fitting && orphans(fitting, auditorium.isFree).length === 0 ? fitting : null;
     this.map?.suggest?.(this.#clash.instead ?? better ?? []);
     panels.choice({
       words, tag, hall, busy: checkout.busy, chosen: this.#chosen, fareOf: (seat) => this.#fareOf(seat), orphans: left, instead: better, most: this.room,
-      asksWheelchair: this.#chosen.some(({ kind }) => RESERVED.includes(kind)),
+      asksWheelchair: this.#chosen.some(isReserved),
       remove: (seat) => this.#toggle(seat),
       setType: (seat, type) => {
         this.#types.set(seat, type);
         this.update();
       },
       take: (seats) => this.#takeInstead(seats),
-      hold: () => this.#hold({ seats: this.#chosen.map(({ id }) => id), ...this.#ticketTypes, ...this.#wheelchair }),
+      hold: () => this.#hold({ seats: this.#chosen.map(({ id }) => id), ...this.#ticketTypes }),
     });
     this.prices.render({ words, tag, hall });
   }
@@ -242,6 +255,7 @@ export class SeatWindow {
         ? new SectionMap(box, hall, (section) => this.#open(section))
         : new SeatMap(box, hall, { section: this.#section, onChoose: (seat) => this.#toggle(seat), onBeyond: (seat) => this.#open(hall.sectionOf.get(seat), seat) });
       if (!asSections) this.map.makeCurrent(nearest(this.map.seats, hall.focus));
+      if (!asSections && this.wheelchair.isOn) this.map.reveal(this.wheelchair.spaces);
     }
     this.#drawn = { hall, section: this.#section, tag, only, fares: hall.fares };
     for (const [id, text] of [["zoom-in", words.zoomIn], ["zoom-out", words.zoomOut]]) {
@@ -328,11 +342,6 @@ export class SeatWindow {
     return types.length > 0 ? { ticket_types: Object.fromEntries(types) } : {};
   }
 
-  get #wheelchair() {
-    const box = $("wheelchair");
-    return box.checked && !box.parentElement.hidden ? { wheelchair: true } : {};
-  }
-
   say(text) { $("seat-live").textContent = text; }
   notice(textIn) {
     this.#notice = textIn;
@@ -377,9 +386,9 @@ export class SeatWindow {
     const { isFree, hall, showing } = this.auditorium;
     const gone = this.#chosen.filter((seat) => !isFree(seat));
     // Somebody took seats that were only chosen.
-    if (gone.length > 0 && !this.checkout.busy) this.#clashes(this.#chosen, gone);
+    if (gone.length > 0 && !this.checkout.busy && !this.#isRefused) this.#clashes(this.#chosen, gone);
     const { instead } = this.#clash;
-    if (instead && !instead.every(isFree)) this.#clash.instead = alternative(hall, instead, isFree);
+    if (instead && !instead.every(isFree)) findAlternative(this.#clash, instead, this);
     if (this.map?.show) this.#show(changed);
     else this.map?.render({ words: this.words, tag: this.tag, only: this.prices.category, isFree, changed: new Set(changed.map((seat) => hall.sectionOf.get(seat))) });
     if (this.checkout.busy) return;
@@ -439,17 +448,22 @@ export class SeatWindow {
 
   /** Shows why `wanted` could not be had, at the seats that are the reason,
    * and what could be had instead. */
-  #clashes(wanted, seats, { rule, instead = alternative(this.auditorium.hall, wanted, this.auditorium.isFree) } = {}) {
+  async #clashes(wanted, seats, { rule, instead } = {}) {
     if (!rule) this.#chosen = this.#chosen.filter((seat) => !seats.includes(seat));
-    this.#clash = { rule, seats, instead };
+    this.#clash = { wanted, rule, seats, instead };
     this.#show([...wanted, ...seats]);
-    this.map?.reveal?.([...seats, ...(instead ?? [])]);
+    // Somebody who chose a space probably needs one, even if they have not said so yet.
+    const losesSpace = !rule && wanted.some(isSpace) && !instead?.some(isSpace);
+    if (!instead || losesSpace) await findAlternative(this.#clash, wanted, this);
     this.update();
+    this.map?.reveal?.([...(this.#clash.instead ?? []), ...seats]);
+    // The choice's controls are gone with its last seat.
+    if (document.activeElement === document.body || document.activeElement.closest("[hidden]")) $("conflict").querySelector("button")?.focus();
   }
 
   /** Has the service choose, and hold, the best seats together. */
-  takeBest({ category, ...best }, more = {}) {
-    return this.#hold({ best: { ...best, ...(category ? { category } : {}) }, ...more });
+  takeBest({ category, ...best }) {
+    return this.#hold({ best: { ...best, ...(category ? { category } : {}) } });
   }
 
   /** A hold is there: it is what matters now. */
@@ -468,20 +482,22 @@ export class SeatWindow {
   #hold(what) {
     const { auditorium } = this;
     const wanted = this.#chosen;
-    return this.checkout.doing(() => this.checkout.take({ showing: auditorium.showing, ...what }), async (problem) => {
+    return this.checkout.doing(() => this.checkout.take({ showing: auditorium.showing, ...what, ...this.wheelchair.request }), async (problem) => {
       if (problem.kind === "no-such-choice") return this.best.refused(problem, this.words);
       const { document } = problem;
       if (wanted.length === 0 || !["seats-taken", "place-rule"].includes(problem.kind)) return false;
+      this.#isRefused = true;
       await auditorium.refresh(document.as_of);
+      this.#isRefused = false;
       const { hall } = auditorium;
       // The service's own alternative, where it had time to look for one.
       const instead = document.alternative ? hall.seatsOf(document.alternative) : undefined;
       if (problem.kind === "place-rule") {
         const kept = document.seats.filter(({ rule }) => rule === document.rule);
-        this.#clashes(wanted, hall.seatsOf(kept.map(({ seat }) => seat)), { rule: document.rule, instead });
+        await this.#clashes(wanted, hall.seatsOf(kept.map(({ seat }) => seat)), { rule: document.rule, instead });
       } else {
         auditorium.correct(document.seats.filter(({ why }) => STATES.includes(why)));
-        this.#clashes(wanted, hall.seatsOf(document.seats.map(({ seat }) => seat)), { instead });
+        await this.#clashes(wanted, hall.seatsOf(document.seats.map(({ seat }) => seat)), { instead });
       }
       $("conflict").querySelector("button")?.focus();
       return true;

@@ -131,7 +131,7 @@ export function ticketList({ words, tag }, area, tickets, cardOf) {
 function renderTicket(context, holdRecord, isCancelled) {
   const { words, tag, status, auditorium, changesOf } = context;
   const { booking: id, reference } = holdRecord.booking;
-  const { showing, seats, names, whereAndWhen, prices, sum } = new Purchase(context, holdRecord, auditorium);
+  const { showing, seats, names, kinds, whereAndWhen, prices, sum } = new Purchase(context, holdRecord, auditorium);
   const ticket = {
     id,
     reference: reference ?? id.slice(0, 8).toUpperCase(),
@@ -149,7 +149,7 @@ function renderTicket(context, holdRecord, isCancelled) {
     return { ...ticket, facts: whereAndWhen, refund: isPaid ? refund : undefined };
   }
   /** @type {[string, string][]} */
-  const facts = [[words.seats, names], ...whereAndWhen, ...prices];
+  const facts = [[words.seats, names], ...kinds, ...whereAndWhen, ...prices];
   if (sum) facts.push([words.total, sum]);
   const usedIds = usedSeats(holdRecord);
   const inside = seats.filter(({ place }) => usedIds.includes(place.seat));

@@ -41,6 +41,14 @@ export class Zoom {
     this.scale = Math.min(Math.max(scale, Math.min(this.#fit(), this.comfortable)), this.most);
     [this.pane.style.width, this.pane.style.height] = [`${this.extent.width * this.scale}px`, `${this.extent.height * this.scale}px`];
     this.svg.style.transform = `scale(${this.pixels / BASE})`;
+    this.#markEdges();
+  }
+
+  /** Tells the style sheet on which sides more than the drawing's margin is out of sight. */
+  #markEdges() {
+    const { classList, scrollLeft, scrollWidth, clientWidth } = this.box;
+    classList.toggle("more-left", scrollLeft > this.pixels * 1.5);
+    classList.toggle("more-right", scrollWidth - clientWidth - scrollLeft > this.pixels * 1.5);
   }
 
   #at(place) {
@@ -83,6 +91,7 @@ export class Zoom {
       event.preventDefault();
       this.to(this.scale * Math.exp(-event.deltaY / 200), { x: event.clientX, y: event.clientY });
     }, { passive: false });
+    on("scroll", () => this.#markEdges());
     on("pointerdown", (event) => this.#down(event));
     on("pointermove", (event) => this.#move(event));
     for (const name of ["pointerup", "pointercancel", "pointerleave"]) on(name, (event) => this.#up(event));
@@ -99,6 +108,7 @@ export class Zoom {
   end() {
     this.stop.abort();
     this.sizes.disconnect();
+    this.box.classList.remove("more-left", "more-right");
   }
 
   #down(event) {
