@@ -303,6 +303,10 @@ const seatWindowMessages = {
   toPay: "Pay before the time is up, and they are yours.",
   mySeats: "My seats",
   chooseMore: "Choose more seats",
+  timeShort: "Less than a minute is left.",
+  toHold: "Hold seats to keep your turn.",
+  toKeep: "Then your seats become free for others.",
+  // Only the pages of 0.6.0 and older use this, during a rolling release.
   lastMinute: (left) => `${left} left to book your seats.`,
   confirm: "Book now",
   payAtVenue: "To pay at the venue",

@@ -5,10 +5,7 @@ import { Holds } from "./holds.js";
 import { Purchase } from "./purchase.js";
 import { Problem } from "../shared/session.js";
 import { clearFragment, redirectWithPass, ticketCode } from "../shared/onward.js";
-import { clock as formatDuration } from "../shared/words.js";
 
-/** The visitor is warned once, this long before a hold expires. */
-const EXPIRY_WARNING_MS = 60_000;
 /** The largest expected error in the page's estimate of the server's time. */
 const MAX_CLOCK_SKEW_MS = 60_000;
 
@@ -17,7 +14,6 @@ export class Checkout {
   #schedule;
   #hasFoundAll = false;
   #lackedNewCode = false;
-  #holdsWarnedOfExpiry = new Set();
 
   /** `page` is the seat window's controller, which renders the state and announces messages. */
   constructor(session, page) {
@@ -82,7 +78,6 @@ export class Checkout {
   /** Creates a hold. `request` is `{showing, seats}` or `{showing, best}`. */
   async take(request) {
     const holdRecord = await this.holds.take(request);
-    this.#holdsWarnedOfExpiry.delete(holdRecord.hold);
     this.holds.forgetLost();
     this.page.onHeld(holdRecord);
     const { names, kindNotes } = new Purchase(this.page, holdRecord, this.page.auditorium);
@@ -245,18 +240,9 @@ export class Checkout {
     ]);
   }
 
-  /** Runs periodically: warns in a hold's last minute, and polls for expiry and for payments at the merchant's site. */
+  /** Runs periodically: polls for expiry and for payments at the merchant's site. */
   tick(isInside) {
     if (this.#schedule.isReviewDue(this.page.status)) this.review(this.page.wallet.isPast);
-    const now = this.session.now();
-    const live = isInside ? this.holds.live : [];
-    for (const holdRecord of live) {
-      const remainingMs = Date.parse(holdRecord.expiresAt) - now;
-      if (remainingMs < EXPIRY_WARNING_MS && remainingMs > 0 && !this.#holdsWarnedOfExpiry.has(holdRecord.hold)) {
-        this.#holdsWarnedOfExpiry.add(holdRecord.hold);
-        this.page.say(this.page.words.lastMinute(formatDuration(remainingMs)));
-      }
-    }
     if (!this.busy) this.#schedule.startPoll(this.page.status, isInside).forEach((holdRecord) => this.look(holdRecord));
   }
 

@@ -74,13 +74,16 @@ function holdSection(context, holdRecord, isBeingPaid) {
     { class: "held", "aria-labelledby": `held-${hold}`, "data-hold": hold },
     element("h2", { id: `held-${hold}`, tabIndex: -1 }, `${words.heldTitle}: ${purchase.names}`),
     ...warnings([...changesOf(holdRecord), purchase.kindNotes.join(" ")].filter(Boolean)),
-    definitionList([
-      ...(hasMenus ? [] : prices),
-      ...purchase.whereAndWhen,
-      payBy
-        ? [words.payByLabel, formatLocalDateTime(tag, Date.parse(payBy))]
-        : [words.heldLeft, "", { class: "countdown", "data-until": expiresAt }],
-    ]),
+    hasMenus || prices.length === 0 ? null : definitionList(prices),
+    definitionList(
+      [
+        ...purchase.whereAndWhen,
+        payBy
+          ? [words.payByLabel, formatLocalDateTime(tag, Date.parse(payBy))]
+          : [words.heldLeft, "", { class: "countdown", "data-until": expiresAt }],
+      ],
+      "rows in-header",
+    ),
     element(
       "p",
       { class: "links" },

@@ -66,10 +66,10 @@ export const typeMenu = ({ words, tag }, { seat, fares, offers, type }, onType) 
   );
 
 /** @param {[string, string | Node, object?][]} facts */
-export const definitionList = (facts) =>
+export const definitionList = (facts, className = "rows") =>
   element(
     "dl",
-    { class: "rows" },
+    { class: className },
     ...facts.map(([term, value, attributes = {}]) =>
       element("div", {}, element("dt", { textContent: term }), element("dd", attributes, value)),
     ),

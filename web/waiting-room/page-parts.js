@@ -57,3 +57,18 @@ export function askToConfirm(texts) {
     dialog.addEventListener("close", () => resolve(dialog.returnValue === "leave"), { once: true });
   });
 }
+
+/** Scrolls a control that gets the keyboard's focus out from behind the sticky bars (WCAG 2.4.11). */
+export function keepFocusInSight() {
+  const reveal = () => {
+    const focused = document.querySelector(":focus-visible:not(h1, h2)");
+    const control = focused?.closest("label") ?? focused;
+    if (!control) return;
+
+    const { x, y, width, height } = control.getBoundingClientRect();
+    if (!control.contains(document.elementFromPoint(x + width / 2, y + height / 2)))
+      control.scrollIntoView({ block: "center" });
+  };
+  // The browser and the seat map do their own scrolling first.
+  document.addEventListener("focusin", () => requestAnimationFrame(reveal));
+}

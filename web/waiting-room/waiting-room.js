@@ -2,13 +2,14 @@
 // visitor does.
 
 import { Attention } from "./attention.js";
+import { DeadlineNotice } from "./deadline-notice.js";
 import { DirectEntry } from "./direct-entry.js";
 import { DrawCheck } from "./draw-check.js";
 import { Gate } from "./gate.js";
 import { HallView } from "./hall-view.js";
 import { LastVisit } from "./last-visit.js";
 import { Membership } from "./membership.js";
-import { askToConfirm, renderAccess, renderFacts, renderOnSaleLink, renderPoster } from "./page-parts.js";
+import { askToConfirm, keepFocusInSight, renderAccess, renderFacts, renderOnSaleLink, renderPoster } from "./page-parts.js";
 import { ReceiptKeeper } from "./receipt.js";
 import { Refusal } from "./refusal.js";
 import { Removal } from "./removal.js";
@@ -47,6 +48,7 @@ const { session } = membership;
 const lastVisit = new LastVisit(session);
 const wakeLock = new WakeLock();
 const directEntry = new DirectEntry();
+const deadlineNotice = new DeadlineNotice();
 const attention = new Attention();
 const visit = new Visit(session, { onStatus, onStoredStatus, onTicket, onHeartbeat: render, onViewHealth, onTrouble: trouble });
 const { place, heartbeat, feed } = visit;
@@ -399,6 +401,7 @@ function render() {
   if (shown.call) attention.call(words.turnTab, title);
   else attention.calm();
   speak(shown);
+  deadlineNotice.render({ shown, ticket, holds: seatWindow.checkout.holds.live, words: said.seats, now: session.now() });
   if (model.busy) return;
   if (membership.pendingJoin && shown.name !== "loading") return continueJoin(shown);
   if (!isEntryPending) return void acts[gate?.next(shown.name, status?.state)]?.();
@@ -456,6 +459,7 @@ function renderWords() {
 
 async function start() {
   dress();
+  keepFocusInSight();
   await languageMenu((chosen, all) => {
     [tag, said, words] = [chosen, all, gate ? { ...all.page, ...all.gate.page } : all.page];
     renderWords();

@@ -1,0 +1,65 @@
+// @ts-check
+// Warns in the last minute of a turn, a visit or a hold (WCAG 2.2.1), and repeats the page's button that helps.
+
+import { button, element, fill as renderIfChanged, say as setText } from "../seats/element.js";
+import { clock } from "../shared/words.js";
+
+const WARNING_MS = 60_000;
+
+/** @typedef {{at: string, advice?: string, control: HTMLElement | null}} Deadline */
+
+const find = (/** @type {string} */ selector) => /** @type {HTMLElement | null} */ (document.querySelector(selector));
+
+/**
+ * The deadlines at which the visitor would lose something, those of holds first.
+ * @param {any} shown The scene. @param {any} ticket @param {any[]} holds @param {any} words
+ * @returns {Deadline[]}
+ */
+function deadlinesOf({ name, figure, label, action }, ticket, holds, words) {
+  if (name === "turn" && figure) return [{ at: ticket.enter_by, advice: label, control: find("#main-action") }];
+  if (name !== "inside") return [];
+  if (action.does === "onward") return [{ at: ticket.leave_by, control: find("#main-action") }];
+
+  const ofHolds = holds.map(({ hold, expiresAt, paying }) => ({
+    at: expiresAt,
+    advice: paying ? words.payingNote : words.toKeep,
+    control: find(`[name="extend-${hold}"]`) ?? find(`[data-hold="${hold}"] .main`),
+  }));
+  if (document.body.dataset.view === "mine") return ofHolds;
+
+  const control = find("#choosing:not([hidden]) > :not([hidden]) > .main");
+  return [...ofHolds, { at: ticket.leave_by, advice: words.toHold, control }];
+}
+
+export class DeadlineNotice {
+  /** The clock is outside the alert, which would otherwise be announced every second. */
+  #clock = element("b");
+  #alert = element("p", { role: "alert" });
+  #button = button("in-time", "", null);
+  #area = element("aside", { id: "deadline", hidden: true }, this.#clock, this.#alert, this.#button);
+
+  constructor() {
+    document.body.prepend(this.#area);
+  }
+
+  /** Call it after the rest of the page is rendered.
+   * @param {{shown: any, ticket: any, holds: any[], words: any, now: number}} state */
+  render({ shown, ticket, holds, words, now }) {
+    const leftMs = (/** @type {Deadline} */ { at }) => Date.parse(at) - now;
+    const due = deadlinesOf(shown, ticket, holds, words).find((each) => leftMs(each) > 0 && leftMs(each) < WARNING_MS);
+    const label = due?.control?.textContent;
+    // Pressing Enter once too often must not book, after it has asked for more time.
+    if (document.activeElement === this.#button && label !== this.#button.textContent) find("#headline")?.focus();
+
+    this.#area.hidden = !due;
+    setText(this.#clock, due && clock(leftMs(due)));
+    setText(this.#button, label);
+    this.#button.onclick = (/** @type {MouseEvent} */ { detail }) => detail < 2 && due?.control?.click();
+
+    const text = due ? [words.timeShort, due.advice].join(" ") : "";
+    const isNew = renderIfChanged(this.#alert, [due?.at, text], () => [text]);
+    // Nothing behind a modal dialog is announced.
+    if (isNew && due) /** @type {HTMLDialogElement} */ (find("#story")).close();
+    document.body.style.setProperty("--notice", `${due ? this.#area.offsetHeight : 0}px`);
+  }
+}
