@@ -1,21 +1,26 @@
 // @ts-check
-// The start page: the tickets saved on this device, and the openings that are on sale or coming up.
+// The start page: the tickets saved on this device, and the openings that are on sale or coming up at the
+// visitor's cinema.
 
+import { MemberLookup } from "./member-lookup.js";
 import { storedTickets } from "./stored-tickets.js";
-import { element, say as setText } from "../seats/element.js";
+import { VenueChooser } from "./venue-chooser.js";
+import { button, element, say as setText } from "../seats/element.js";
 import { beginning as formatStart } from "../seats/showings.js";
 import { hasEnded } from "../seats/ticket-order.js";
-import { current as fetchCurrentOpenings } from "../shared/listing.js";
+import { current as fetchCurrentOpenings, page as fetchPage } from "../shared/listing.js";
 import { languageMenu } from "../shared/language.js";
-import { followMember, takeSignOut } from "../shared/member.js";
+import { claimInAddress, currentSignIns, followMember, signOut, takeSignOut } from "../shared/member.js";
+import { clearFragment } from "../shared/onward.js";
 import { applyBranding, organiser } from "../shared/organiser.js";
-import { within as timeoutSignal } from "../shared/session.js";
+import { Session } from "../shared/session.js";
 import { filmTitle, showingName, showingPlace } from "../shared/showing-name.js";
 import { called as titleInLanguage, localMoment as formatLocalDateTime } from "../shared/words.js";
 
 /** @typedef {import("../shared/listing.js").Listed} Listed */
 
-const TIMEOUT_MS = 15_000;
+/** Sales can close before the showings, so a member's tickets are also sought in this many closed openings. */
+const CLOSED_OPENINGS_SEARCHED = 5;
 const $ = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const openingPath = (/** @type {string} */ opening) => `/openings/${encodeURIComponent(opening)}`;
 
@@ -24,6 +29,15 @@ let languageTag = "en";
 let messages;
 /** @type {Listed[] | "loading" | "failed"} */
 let openings = "loading";
+/** Numbers the requests for the list, so that a slow response cannot replace that for another cinema. */
+let latestLoad = 0;
+/** Set once the page has been given a claim. @type {MemberLookup | undefined} */
+let lookup;
+
+const api = new Session("");
+const chooser = new VenueChooser(loadOpenings);
+const signInNotice = element("p", { id: "sign-in-notice", class: "message", role: "status", hidden: true });
+const signOutButton = button("sign-out", "", signOut, { class: "link", hidden: true });
 
 /** @param {Listed & {only_wheelchair_spaces?: boolean}} opening @returns {keyof typeof messages.list.states} */
 function displayedState({ state, cancelled, ended, sold_out: isSoldOut, only_wheelchair_spaces: hasWheelchairSpaces }) {
@@ -103,7 +117,7 @@ function ticketRow(ticket) {
 function renderStartPage() {
   const words = messages.list;
   document.title = [words.title, organiser].filter(Boolean).join(" · ");
-  const tickets = storedTickets(Date.now());
+  const tickets = lookup?.state === "checking" ? [] : storedTickets(Date.now());
   $("mine").hidden = tickets.length === 0;
   $("list-title").classList.toggle("unseen", tickets.length === 0);
   $("tickets").replaceChildren(...tickets.map(ticketRow));
@@ -115,6 +129,10 @@ function renderStartPage() {
     retry: openings === "failed" ? words.retry : null,
   };
   for (const [id, text] of Object.entries(texts)) setText($(id), text);
+  setText(signInNotice, lookup?.state === "failed" ? messages.page.signInFailed : null);
+  setText(signOutButton, currentSignIns()?.id ? messages.page.signOut : null);
+  chooser.render(languageTag, messages);
+
   const listed = Array.isArray(openings) ? openings : [];
   setText(
     $("none"),
@@ -122,40 +140,85 @@ function renderStartPage() {
       ? messages.page.loading
       : openings === "failed"
         ? words.failed
-        : listed.length === 0
+        : listed.length === 0 && !chooser.needsChoice
           ? words.none
           : null,
   );
   $("list").replaceChildren(...listed.map(openingRow));
 }
 
-async function loadOpenings() {
-  openings = "loading";
-  renderStartPage();
-  try {
-    const found = await fetchCurrentOpenings(async (url) => {
-      const response = await fetch(url, { credentials: "omit", signal: timeoutSignal(TIMEOUT_MS) });
-      if (!response.ok) throw new Error(`${url}: ${response.status}`);
-      return response.json();
-    });
-    openings = found.sort(
-      (a, b) => Number(isOver(a)) - Number(isOver(b)) || Date.parse(a.opens_at) - Date.parse(b.opens_at),
-    );
-  } catch {
-    openings = "failed";
-  }
-  renderStartPage();
+/** Reads a list of openings, at the chosen cinema if there is one. @param {string} url */
+const readAtVenue = (url) => api.read(chooser.venue ? `${url}&venue=${encodeURIComponent(chooser.venue)}` : url);
+
+async function fetchOpenings() {
+  if (chooser.needsChoice) return [];
+
+  const found = await fetchCurrentOpenings(readAtVenue).catch((problem) => {
+    if (!chooser.venue || problem.status === 0) throw problem;
+    // The whole list needs neither Postgres nor an instance of this release.
+    return fetchCurrentOpenings((url) => api.read(url));
+  });
+  return found.sort((a, b) => Number(isOver(a)) - Number(isOver(b)) || Date.parse(a.opens_at) - Date.parse(b.opens_at));
 }
 
-takeSignOut();
-addEventListener("hashchange", takeSignOut);
+async function findMemberTickets() {
+  if (!lookup || openings === "loading") return;
+
+  const listed = Array.isArray(openings) ? openings : [];
+  // Until a cinema is chosen, any opening can check the claim.
+  const query = chooser.needsChoice ? { closed: false, limit: 2 } : { closed: true, limit: CLOSED_OPENINGS_SEARCHED };
+  const more = await fetchPage(readAtVenue, query).catch(() => ({ openings: [] }));
+  await lookup?.search([...listed, ...more.openings], { tag: languageTag, words: messages.seats }, renderStartPage);
+}
+
+async function loadOpenings() {
+  const load = ++latestLoad;
+  openings = "loading";
+  renderStartPage();
+
+  const found = await fetchOpenings().catch(() => null);
+  if (load !== latestLoad) return;
+  openings = found ?? "failed";
+  renderStartPage();
+
+  await findMemberTickets();
+}
+
+async function loadVenuesAndOpenings() {
+  // Without the cinemas, the page lists all openings.
+  const { venues } = await api.read("/v1/venues?closed=false").catch(() => ({ venues: [] }));
+  chooser.offer(venues);
+  await loadOpenings();
+}
+
+/** Signs in or out as the page's address says. */
+function followAddress() {
+  takeSignOut();
+  const claim = claimInAddress();
+  if (!claim) return;
+
+  clearFragment();
+  lookup = new MemberLookup(claim);
+  if (messages) renderStartPage();
+  void findMemberTickets();
+}
+
+followAddress();
+addEventListener("hashchange", followAddress);
+followMember(() => {
+  if (messages) renderStartPage();
+});
+
 applyBranding();
+$("title").after(signInNotice);
+$("title").parentElement?.append(signOutButton);
 await languageMenu((newTag, newMessages) => {
-  [languageTag, messages] = [newTag, newMessages];
+  languageTag = newTag;
+  messages = newMessages;
   renderStartPage();
 });
-followMember(renderStartPage);
-$("retry").addEventListener("click", loadOpenings);
+
+$("retry").addEventListener("click", loadVenuesAndOpenings);
 // Reload the list when the back button restores this page from the browser's cache, since it may predate a booking.
-addEventListener("pageshow", ({ persisted }) => persisted && loadOpenings());
-await loadOpenings();
+addEventListener("pageshow", ({ persisted }) => persisted && loadVenuesAndOpenings());
+await loadVenuesAndOpenings();

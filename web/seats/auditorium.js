@@ -4,7 +4,9 @@
 import { Hall } from "./hall.js";
 import { SeatFeed } from "./seat-feed.js";
 import { Showings, isOver } from "./showings.js";
+import { chosenVenue } from "../shared/chosen-venue.js";
 import { Problem } from "../shared/session.js";
+import { isSameName } from "../shared/showing-name.js";
 
 /** The most showings that the `only` query parameter accepts. */
 const MAX_SHOWINGS_PER_REQUEST = 100;
@@ -112,16 +114,18 @@ export class Auditorium {
   /** Keeps the selected showing, even if it is no longer on sale, because only the visitor may change the selection.
    * Defaults to the first showing on sale if none is selected, or if a default from an earlier page load is past. */
   #selectShowing() {
-    const { list } = this.#showings;
     const recalled = this.showingOf(this.session.recall("showing"));
     const isStaleDefault =
       recalled && !recalled.cancelled && this.isOver(recalled) && recalled.showing !== this.session.recall("picked");
     const previous = (this.showingOf(this.showing) ?? (isStaleDefault ? undefined : recalled))?.showing;
-    this.look(
-      this.#needsHall
-        ? (previous ?? (list.find((details) => !this.isOver(details)) ?? list[0])?.showing ?? null)
-        : null,
-    );
+    this.look(this.#needsHall ? (previous ?? this.#defaultShowing?.showing ?? null) : null);
+  }
+
+  /** The first showing on sale, at the visitor's cinema if it has one. */
+  get #defaultShowing() {
+    const home = chosenVenue();
+    const onSale = this.showings.filter((details) => !this.isOver(details));
+    return onSale.find(({ venue }) => venue && isSameName(venue, home)) ?? onSale[0] ?? this.showings[0];
   }
 
   /** The number of free seats by showing, for `showingIds`.

@@ -4,7 +4,9 @@
 import { element, fill as renderIfChanged, say as setText } from "./element.js";
 import { dayButton, filmCard } from "./programme-cards.js";
 import { films, programme, search } from "./programme.js";
+import { chosenVenue } from "../shared/chosen-venue.js";
 import { Problem, pause, pollIn } from "../shared/session.js";
+import { isSameName } from "../shared/showing-name.js";
 import { number } from "../shared/words.js";
 
 /**
@@ -210,7 +212,12 @@ export class ProgrammeView {
     const venues = [...new Set(offered.map(({ venue }) => venue))].filter(Boolean).sort(compare);
     const hasFilters = offered.length > FEW_SHOWINGS;
     menu.hidden = !hasFilters || venues.length < 2;
-    const chosen = !menu.hidden && venues.includes(menu.value) ? menu.value : "";
+    // The menu starts at the visitor's cinema, and from then on keeps what they select.
+    const home = chosenVenue();
+    const wanted = menu.firstChild
+      ? menu.value
+      : (offered.find(({ showing }) => showing.venue && isSameName(showing.venue, home))?.venue ?? "");
+    const chosen = !menu.hidden && venues.includes(wanted) ? wanted : "";
     renderIfChanged(menu, [tag, venues], () =>
       ["", ...venues].map((value) => element("option", { value, textContent: value || words.allVenues })),
     );

@@ -210,6 +210,9 @@ export function ticketCard({ words, tag, keepingControls }, ticket, footer = nul
     code && !isPast && !used ? element("p", { class: "soft", textContent: words.door }) : null,
     isCancelled || isPast || !keepingControls ? null : keepingControls({ words, tag }, ticket, picture()),
     definitionList(facts),
+    words.allTickets
+      ? element("p", { class: "links" }, element("a", { href: "/", textContent: words.allTickets }))
+      : null,
     footer,
   );
 }

@@ -11,6 +11,9 @@ const normalize = (/** @type {string} */ text) => text.normalize("NFKC").toLower
  * such as Korean, because their words are often written without spaces between them. */
 const areJoined = (before = "", after = "") => /^[\p{N}\p{Ll}]{2}$/u.test(before + after);
 
+/** Whether two names differ at most in case, width and spacing. @param {string} a @param {string} b */
+export const isSameName = (a, b) => normalize(a) === normalize(b);
+
 /**
  * Whether `text` contains `part` as whole words: "Hall 1, 19:00" contains "Hall 1", but "Hall 12" does not.
  * @param {string} text

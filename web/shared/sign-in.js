@@ -197,11 +197,11 @@ function withClaim(signIns, opening, identity) {
 /**
  * Makes `currentKey(opening)` the key of the claim's member. Changes nothing if it fails with a `Problem`.
  * @param {string} opening @param {string} claim @param {Options} options
+ * @param {number} attempt Taken when the claim arrived.
  * @returns {Promise<boolean>} False if a sign-out or another member's sign-in came in between.
  */
-export async function signIn(opening, claim, options) {
+export async function signIn(opening, claim, options, attempt = nextAttempt()) {
   const id = memberId(claim);
-  const attempt = nextAttempt();
   const previous = new Session(opening, { ...options, key: currentKey(opening) });
   const isAccepted = await verify(previous, claim);
   const identity = { id, issuer: isAccepted ? payloadOf(claim).iss : undefined };

@@ -32,15 +32,22 @@ export const renderFacts = (facts) =>
   );
 
 /**
- * Leads from a sale that is over to the list of openings.
+ * Leads to the cinema's other openings.
  * @param {string | null} text Null hides the link.
- * @param {boolean} isMain Whether the page offers nothing more important.
+ * @param {{venues: (string | undefined)[], isSaleOver: boolean, isMain: boolean}} page `venues` are those of the
+ *   showings that the page is about. Once the sale is over the link is in the bar, and `isMain` if that offers nothing
+ *   more important.
  */
-export function renderOnSaleLink(text, isMain) {
+export function renderOnSaleLink(text, { venues, isSaleOver, isMain }) {
   // During a rolling release, the HTML can be that of a release without this link.
-  if (!$("on-sale")) $("bar").append(element("a", { id: "on-sale", href: "/" }));
-  setText($("on-sale"), text);
-  $("on-sale").className = isMain ? "main" : "link";
+  const link = $("on-sale") ?? element("a", { id: "on-sale" });
+  const parent = isSaleOver ? $("bar") : $("why").parentElement;
+  if (link.parentElement !== parent) parent?.append(link);
+
+  const venue = new Set(venues).size === 1 && venues[0];
+  link.setAttribute("href", venue ? `/?venue=${encodeURIComponent(venue)}` : "/");
+  link.className = isSaleOver && isMain ? "main" : "link";
+  setText(link, text);
 }
 
 /**

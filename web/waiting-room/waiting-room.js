@@ -387,7 +387,11 @@ function render() {
   renderAction($("main-action"), shown.action ?? asks);
   renderAction($("second-action"), shown.second);
   const isSaleOver = !gate && status && !shown.waits && shown.name !== "inside" && (!takesJoins(status) || showings.isCalledOff);
-  renderOnSaleLink(isSaleOver ? words.onSale : null, !shown.action && !isAtTicket);
+  const ownShowing = auditorium.showingOf(seatWindow.own?.showing ?? session.recall("picked"));
+  const venues = (ownShowing ? [ownShowing] : auditorium.showings).map(({ venue }) => venue);
+  // A visitor who leaves the page while they have a place can miss their turn.
+  const mayBrowse = isSaleOver || (status && !model.onward && !place.isLive);
+  renderOnSaleLink(mayBrowse ? words.onSale : null, { venues, isSaleOver, isMain: !shown.action && !isAtTicket });
   $("bar").hidden = !shown.action && !asks && !shown.second && !isSaleOver;
   const offersSignIn = offers.canSignIn && !place.isLive && !kept.booked && ![shown.action?.does, shown.second?.does].includes("signIn");
   if (status && !gate) membership.render(words, offersSignIn ? acts.signIn : null);
