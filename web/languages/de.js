@@ -7,8 +7,7 @@ const waitingRoomMessages = {
     "Wer vor dem Start in die Lobby geht, bekommt eine Nummer per Los. Ob jetzt oder eine Minute vorher: Die Chance ist gleich.",
   lobbyTitle: "Sie sind in der Lobby",
   lobbyDraw: (at) => `${at}: Das Los gibt allen in der Lobby eine Nummer.`,
-  lobbyText:
-    "Seite geschlossen oder kein Netz? Ihr Platz bleibt. Öffnen Sie die Seite vor dem Start wieder auf diesem Gerät.",
+  lobbyText: "Seite zu oder kein Netz? Ihr Platz bleibt. Öffnen Sie die Seite vor dem Start wieder auf diesem Gerät.",
   lobbyCount: (count) => `${count} in der Lobby`,
   drawingTitle: "Die Nummern werden ausgelost",
   drawingText: "Einen Moment. Lassen Sie die Seite offen.",
@@ -98,8 +97,7 @@ const waitingRoomMessages = {
   claimNeededTitle: "Bitte kommen Sie über die Seite des Veranstalters",
   claimNeededText: "Jede Person hat hier einen Platz. Melden Sie sich beim Veranstalter an und folgen Sie dem Link.",
   claimRefusedTitle: "Dieser Link gilt nicht mehr",
-  claimRefusedText:
-    "Die Links des Veranstalters gelten nur kurz. Gehen Sie zurück auf seine Seite und folgen Sie dem Link noch einmal.",
+  claimRefusedText: "Die Links des Veranstalters gelten nur kurz. Folgen Sie dem Link auf seiner Seite erneut.",
   presaleTitle: "Das ist ein Vorverkauf",
   presaleText: "Zurzeit können sich nur angemeldete Kunden mit Zugang zum Vorverkauf anstellen.",
   presaleUntil: (at) => `Die nächste Phase beginnt am ${at}.`,
@@ -261,8 +259,7 @@ const seatWindowMessages = {
   category: (nth) => `Kategorie ${nth}`,
   saleOver: "Diese Vorstellung wird nicht mehr verkauft.",
   showingCancelled: "Diese Vorstellung ist abgesagt.",
-  showingReinstated:
-    "Der Veranstalter hat diese Vorstellung abgesagt und später wieder angesetzt. Ihre Buchung bleibt storniert.",
+  showingReinstated: "Diese Vorstellung wurde abgesagt und später wieder angesetzt. Ihre Buchung bleibt storniert.",
   chooseOther: "Bitte wählen Sie eine andere Vorstellung.",
   filmChanged: (before) => `Der Film hat sich geändert. Bisher: ${before}.`,
   timeChanged: (before) => `Der Termin hat sich geändert. Bisher: ${before}.`,
@@ -415,8 +412,7 @@ const historyMessages = {
       "Ein unterschriebener Beleg für Ihren Platz liegt auf diesem Gerät, und die Unterschrift stimmt. Damit kann jeder später zeigen, falls der Verlauf geändert wurde.",
     unchecked:
       "Ein unterschriebener Beleg für Ihren Platz liegt auf diesem Gerät. Dieser Browser kann die Unterschrift nicht prüfen.",
-    broken:
-      "Der Beleg für Ihren Platz hat eine falsche Unterschrift. Speichern Sie ihn und sagen Sie es dem Veranstalter.",
+    broken: "Ihr Beleg hat eine falsche Unterschrift. Speichern Sie ihn und sagen Sie es dem Veranstalter.",
   },
   noReceipt: "Bald nachdem Sie eine Nummer haben, liegt hier ein unterschriebener Beleg.",
   save: "Beleg speichern",
@@ -489,8 +485,7 @@ const gateMessages = {
     presaleTitle: "Der Zugang ist noch beschränkt",
     presaleText: "Zurzeit können sich nur angemeldete Besucher mit Vorabzugang anstellen.",
     nextPhase: (at) => `Die nächste Phase beginnt am ${at}. Dann können Sie es hier erneut versuchen.`,
-    sourceBlockedText:
-      "Der Veranstalter hat Ihre Internetadresse gesperrt. Das kann an anderen liegen, die sie mitbenutzen.",
+    sourceBlockedText: "Der Veranstalter hat Ihre Internetadresse gesperrt. Das kann an Mitbenutzern liegen.",
     canStillBook: "Die Anzeige ist verzögert. Sie können zur Website weitergehen.",
   },
   events: {

@@ -17,7 +17,7 @@ import { isSpace } from "./wheelchair.js";
 export async function findAlternative(clash, taken, { auditorium, checkout }) {
   const { hall, showing, isFree } = auditorium;
   clash.instead = alternative(hall, taken, isFree);
-  if (!taken.some(isReserved) || taken.every(isFree) || checkout.busy) return;
+  if (!taken.some(isReserved) || taken.every((seat) => isFree(seat)) || checkout.busy) return;
 
   clash.isAsking = true;
   await checkout.doing(

@@ -8,6 +8,9 @@ import { HOUR_S, eventually, inHours, oneSmallHall, waitForScene } from "../supp
 
 export const SMALL_PHONE = { viewport: { width: 390, height: 664 }, locale: "en-US" };
 
+/** A laptop's browser window at 200% zoom. */
+export const ZOOMED = { viewport: { width: 683, height: 325 }, locale: "en-US" };
+
 /** Schedules two films at the same time, with deadlines that outlast a test.
  * @param {import("../support/browser.mjs").RunningService} service @param {object} [policy] */
 export async function openCinema(service, policy = {}, opensInS = 0) {
@@ -50,4 +53,26 @@ export const assertOnScreen = (page, selector) =>
       box && box.y > -1 && box.y + box.height <= SMALL_PHONE.viewport.height,
       `${selector}: ${JSON.stringify(box)}`,
     );
+  });
+
+/** Presses Tab until `selector` has the focus, and then `key`. Nothing may cover a control on the way (WCAG 2.4.11).
+ * @param {Page} page @param {string} selector */
+export async function pressByKeyboard(page, selector, key = "Enter") {
+  const target = page.locator(selector);
+  await target.waitFor();
+  for (let presses = 0; !(await target.evaluate((control) => control.matches(":focus"))); presses++) {
+    assert.ok(presses < 40, `Tab must reach ${selector}`);
+    await page.keyboard.press("Tab");
+    await waitForFocusInSight(page);
+  }
+  await page.keyboard.press(key);
+}
+
+/** @param {Page} page */
+export const waitForFocusInSight = (page) =>
+  page.waitForFunction(() => {
+    const control = document.querySelector("label:focus-within, :focus");
+    if (!control) return true;
+    const { x, y, width, height } = control.getBoundingClientRect();
+    return control.contains(document.elementFromPoint(x + width / 2, y + height / 2));
   });
