@@ -14,6 +14,8 @@
 
 use std::fmt;
 
+use super::strip;
+
 /// Why a module cannot be bundled.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum BundleError {
@@ -36,12 +38,16 @@ impl fmt::Display for BundleError {
 
 impl std::error::Error for BundleError {}
 
-/// Bundles `entry` into a module with the same exports and no static imports. Modules are named
+/// Bundles `entry` into a compact module with the same exports and no static imports. Modules are named
 /// `folder/file.js`.
 pub(super) fn bundle<'a>(
     entry: &str,
     source: &dyn Fn(&str) -> Option<&'a str>,
 ) -> Result<String, BundleError> {
+    join_modules(entry, source).map(|text| strip::compact_script(&text))
+}
+
+fn join_modules<'a>(entry: &str, source: &dyn Fn(&str) -> Option<&'a str>) -> Result<String, BundleError> {
     let mut bundle = Bundle::new(source);
     let exports = bundle.add(entry)?;
     // Bind the entry's exports to `$`-prefixed aliases, so that other modules cannot see their names.
@@ -81,7 +87,7 @@ impl<'s, 'a> Bundle<'s, 'a> {
         let source =
             (self.load_source)(module).ok_or_else(|| BundleError::Missing { module: module.to_owned() })?;
         let folder = module.split('/').next().unwrap_or_default();
-        let mut block = vec![format!("{{ // {module}")];
+        let mut block = vec!["{".to_owned()];
         let mut exports = Vec::new();
         self.import_chain.push(module.to_owned());
         for line in logical_lines(source) {
@@ -171,7 +177,7 @@ mod tests {
     use super::*;
 
     fn bundle_with_entry(entry: &'static str) -> Result<String, BundleError> {
-        bundle("a/entry.js", &|name| match name {
+        join_modules("a/entry.js", &|name| match name {
             "a/entry.js" => Some(entry),
             "a/one.js" => Some("import * as two from \"../b/two.js\";\nconst x = two.later;\nexport { x };"),
             "b/two.js" => Some("export const later = () => import(\"./lazy.js\");"),
@@ -184,17 +190,17 @@ mod tests {
         let entry =
             "import { x as y } from \"./one.js\";\nimport { later } from \"../b/two.js\";\nexport class Z {}";
         let expected = r#"const $modules = {};
-{ // b/two.js
+{
 const later = () => import("../b/lazy.js");
 $modules["b/two.js"] = { later };
 }
-{ // a/one.js
+{
 const two = $modules["b/two.js"];
 const x = two.later;
 
 $modules["a/one.js"] = { x };
 }
-{ // a/entry.js
+{
 const { x: y } = $modules["a/one.js"];
 const { later } = $modules["b/two.js"];
 class Z {}
@@ -212,7 +218,7 @@ export { $Z as Z, };
             "a/entry.js" => Some("import texts from \"./en.js\";"),
             _ => Some("export default {\n};"),
         };
-        let text = bundle("a/entry.js", &source).unwrap();
+        let text = join_modules("a/entry.js", &source).unwrap();
         assert!(
             text.contains("const $default = {\n};\n$modules[\"a/en.js\"] = { default: $default };"),
             "{text}"

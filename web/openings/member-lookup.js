@@ -1,8 +1,7 @@
 // @ts-check
 // Signs a member in on the start page, and saves the tickets that they booked on other devices.
 
-import { seatOfPlace } from "../seats/hall.js";
-import { seatList } from "../seats/seat-names.js";
+import { seatList, seatOfPlace } from "../seats/seat-names.js";
 import { currentSession, lastClaimIn, memberOf, nextAttempt } from "../shared/member.js";
 import { Problem, payloadOf } from "../shared/session.js";
 import { fetchMemberCodes, listOf, memberId, signIn } from "../shared/sign-in.js";

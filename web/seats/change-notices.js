@@ -1,8 +1,7 @@
 // @ts-check
 // Puts the changes that changes.js detects into sentences.
 
-import { seatOfPlace } from "./hall.js";
-import { seatList } from "./seat-names.js";
+import { seatList, seatOfPlace } from "./seat-names.js";
 import { period as formatPeriod } from "./showings.js";
 import { called as titleInLanguage } from "../shared/words.js";
 

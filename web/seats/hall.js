@@ -5,6 +5,7 @@ import { corners } from "./areas.js";
 import { setApart } from "./blocks.js";
 import { Cells } from "./cells.js";
 import { Fares } from "./fares.js";
+import { UUID, labelOf } from "./seat-names.js";
 import { sectionsOf } from "./sections.js";
 
 /** Beyond this many times the usual gap of two seats there is an aisle. */
@@ -37,27 +38,8 @@ function gapsOf(seats, far) {
   return seats.map(gapOf).filter((gap) => gap > 0 && gap <= far);
 }
 
-/** G7, or 12-7, or Table 3 Chair 7: what stands on a ticket. */
-function labelOf(row, { seat_number: number, seat_guid: id }, called) {
-  if (row.label || called) {
-    const seat = called ?? number;
-    return called?.startsWith(row.name) && !row.label ? called : [row.label ?? row.name, seat].filter(Boolean).join(" ");
-  }
-  if (!number) return id;
-  return /\d$/.test(row.name) ? `${row.name}-${number}` : `${row.name}${number}`;
-}
-
 /** "Table 3", of the plan's "Table %s". */
 const filled = (label, number) => label?.replaceAll("%s", number) ?? null;
-
-/** A name that an editor made up says nothing to people. */
-const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
-
-/** A seat as the server names it in `places`, for as long as its hall is not known. */
-export function seatOfPlace({ seat: id, zone, row: name, number, row_label: label, seat_label: called }) {
-  const row = { name, label, zone };
-  return { id, row, number: number || id, called, label: labelOf(row, { seat_number: number, seat_guid: UUID.test(id) ? name : id }, called) };
-}
 
 export class Hall {
   /** `plan` is what `GET .../plans/{plan}` answers. */

@@ -5,8 +5,7 @@
 import { total } from "./choice.js";
 import { element } from "./element.js";
 import { Fares } from "./fares.js";
-import { seatOfPlace } from "./hall.js";
-import { categoryName, seatList } from "./seat-names.js";
+import { categoryName, seatList, seatOfPlace } from "./seat-names.js";
 import { period as formatPeriod } from "./showings.js";
 import { money } from "../shared/money.js";
 import { showingNameParts } from "../shared/showing-name.js";

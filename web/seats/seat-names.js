@@ -39,3 +39,30 @@ export const rowName = (words, zone, row) =>
 export function categoryName(words, { categories }, index) {
   return categories[index].title || (categories.length > 1 ? words.category(index + 1) : "");
 }
+
+/** G7, or 12-7, or Table 3 Chair 7: what stands on a ticket. */
+export function labelOf(row, { seat_number: number, seat_guid: id }, called) {
+  if (row.label || called) {
+    const seat = called ?? number;
+    return called?.startsWith(row.name) && !row.label
+      ? called
+      : [row.label ?? row.name, seat].filter(Boolean).join(" ");
+  }
+  if (!number) return id;
+  return /\d$/.test(row.name) ? `${row.name}-${number}` : `${row.name}${number}`;
+}
+
+/** A name that an editor made up says nothing to people. */
+export const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
+
+/** A seat as the server names it in `places`, for as long as its hall is not known. */
+export function seatOfPlace({ seat: id, zone, row: name, number, row_label: label, seat_label: called }) {
+  const row = { name, label, zone };
+  return {
+    id,
+    row,
+    number: number || id,
+    called,
+    label: labelOf(row, { seat_number: number, seat_guid: UUID.test(id) ? name : id }, called),
+  };
+}

@@ -17,7 +17,7 @@ const REFERENCE_PATTERN = /(?:from |import ?\(?)["`](\.\.?\/[^"`]+)["`]|"(\/web\
 function referencedPaths(url, text) {
   // Strips JSDoc comments, whose type imports browsers never load.
   const code = text.replace(/\/\*\*.*?\*\//gs, "");
-  const languageTags = [...(code.match(/const LANGUAGES = \{.*\}/)?.[0] ?? "").matchAll(/(\w+): /g)].map(
+  const languageTags = [...(code.match(/const LANGUAGES ?= ?\{.*?\}/)?.[0] ?? "").matchAll(/(\w+):/g)].map(
     ([, tag]) => tag,
   );
   return [...code.matchAll(REFERENCE_PATTERN)]
