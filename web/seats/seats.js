@@ -457,6 +457,7 @@ export class SeatWindow {
     if (!instead || losesSpace) await findAlternative(this.#clash, wanted, this);
     this.update();
     this.map?.reveal?.([...(this.#clash.instead ?? []), ...seats]);
+    $("conflict").scrollIntoView({ block: "nearest" });
     // The choice's controls are gone with its last seat.
     if (document.activeElement === document.body || document.activeElement.closest("[hidden]")) $("conflict").querySelector("button")?.focus();
   }

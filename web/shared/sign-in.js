@@ -19,8 +19,9 @@ import { StoredList } from "./stored-list.js";
 /** @import { Identity, SignIns } from "./member.js" */
 /** @typedef {{baseUrl?: string, retryForMs?: number}} Options */
 
-/** What a visitor has chosen for their visit. */
-const CHOICE_NAMES = ["showing", "picked", "picked-at", "wish", "wheelchair"];
+const SHOWING_NAMES = ["showing", "picked", "picked-at"];
+/** These follow a guest who signs in, but never go from one member to another. */
+const WISH_NAMES = ["wish", "wheelchair"];
 /** What is stored about the current queue ticket, besides its secret. */
 const PLACE_NAMES = ["place", "person", "waitlisted", "declined", "held", "slow-payment", "receipt", "draw", "lobby"];
 /** The server checks the claim before it gives one of these refusals. */
@@ -133,7 +134,7 @@ function handOver(from, to, secrets) {
   const isNewer = !to.recall("person") || (from.recall("place") && !to.recall("place"));
   if (!secrets.includes(secret) || !isNewer) return;
   if (from.wasSignedIn) to.remember("signed-in", true);
-  move(from, to, [...PLACE_NAMES, ...CHOICE_NAMES]);
+  move(from, to, [...PLACE_NAMES, ...SHOWING_NAMES, ...WISH_NAMES]);
   store(to.key, secret);
   store(from.key, "");
 }
@@ -203,6 +204,9 @@ function withClaim(signIns, opening, identity) {
 export async function signIn(opening, claim, options, attempt = nextAttempt()) {
   const id = memberId(claim);
   const previous = new Session(opening, { ...options, key: currentKey(opening) });
+  const previousId = memberOf(opening);
+  // A member who opens their own link again, perhaps offline at the door, need not wait for the server.
+  if (previousId === id) previous.retryForMs = 0;
   const isAccepted = await verify(previous, claim);
   const identity = { id, issuer: isAccepted ? payloadOf(claim).iss : undefined };
 
@@ -215,18 +219,15 @@ export async function signIn(opening, claim, options, attempt = nextAttempt()) {
 
   for (const handover of handovers) handover();
   const own = new Session(opening, { key: keyOf(opening, id) });
-  if (previous.recall("picked-at"))
-    move(
-      previous,
-      own,
-      CHOICE_NAMES.filter((name) => previous.recall(name)),
-    );
+  if (previous.recall("picked-at")) move(previous, own, SHOWING_NAMES);
+  const wishes = WISH_NAMES.filter((name) => previous.recall(name));
+  if (!previousId) move(previous, own, wishes);
   // A join that a guest has scheduled must not use up one of the member's visits.
   own.forget("deferred");
 
   if (isAccepted && coversBrowser(identity))
     signIns = { ...(signIns.id === id ? signIns : { openings: [] }), ...identity, attempt };
-  setSignIns(withClaim(signIns, opening, identity));
+  setSignIns(isAccepted || previousId !== id ? withClaim(signIns, opening, identity) : signIns);
   return true;
 }
 

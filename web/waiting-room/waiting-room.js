@@ -329,8 +329,10 @@ function render() {
   if (status && needsHall !== (!place.isOver || !ticket)) followHall(status);
   if (directEntry.isDue({ ticket, status, isVisible: document.visibilityState === "visible", now: Date.now() })) model.isEntering = isEntryPending = true;
   const isDeviceOnly = !model.onward && membership.withoutClaim() === "continue" && !status?.rules.claim_needed;
+  // A member who has not come to buy may be at the door with what they booked as a guest.
+  const showsGuestsTicket = session.guest && !session.hasClaim && !place.isLive && seatWindow.booked.length > 0;
   // Who only looks at a ticket that was sent here has no place.
-  const known = { ticket: ticket ?? (seatWindow.hasFound && !refusal.kind ? { state: "done" } : null), served, missed: visit.missedTurns.count, estimatedNumber, hasRisen: place.hasRisen, hasClaim: session.hasClaim, isLive: place.isLive, areViewsDown: place.views.isDown };
+  const known = { ticket: ticket ?? ((seatWindow.hasFound || showsGuestsTicket) && !refusal.kind ? { state: "done" } : null), served, missed: visit.missedTurns.count, estimatedNumber, hasRisen: place.hasRisen, hasClaim: session.hasClaim, isLive: place.isLive, areViewsDown: place.views.isDown };
   const access = {
     ...offers, isDeviceOnly, refused: refusal.kind, mayDefer: refusal.mayDefer, isDeferred: refusal.isDeferred, wasSignedIn: session.wasSignedIn,
     removedFor: removal.reason, isWaitlisted: place.isWaitlisted, isWaitlistRefused: place.isWaitlistRefused, hasDeclined: place.hasDeclined, mayRejoin: mayRejoin(), isReturning: ticket !== place.ticket,
