@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import { test } from "node:test";
+import { before, test } from "node:test";
 import {
   assertAccessible,
   closeContexts,
@@ -54,12 +54,16 @@ async function schedule(title, venues) {
 const expectTitles = (page, list, titles) =>
   eventually(async () => assert.deepEqual((await page.locator(`${list} b`).allTextContents()).sort(), titles));
 
-const weeks = [await schedule("Week 1", ["Gangnam"]), await schedule("Week 2", ["Gangnam"])];
-for (const opening of weeks) {
-  const client = await joinQueue(service, opening, { claim: service.frontend.claim("ann") });
-  const hold = await enterAndHold(service, opening, client, { showing: "gangnam-24", seats: ["A1"] });
-  await client.send("PUT", `bookings/${randomUUID()}`, { hold, payment_reference: "none" });
-}
+/** @type {string[]} */
+const weeks = [];
+before(async () => {
+  weeks.push(await schedule("Week 1", ["Gangnam"]), await schedule("Week 2", ["Gangnam"]));
+  for (const opening of weeks) {
+    const client = await joinQueue(service, opening, { claim: service.frontend.claim("ann") });
+    const hold = await enterAndHold(service, opening, client, { showing: "gangnam-24", seats: ["A1"] });
+    await client.send("PUT", `bookings/${randomUUID()}`, { hold, payment_reference: "none" });
+  }
+});
 
 test("one cinema has no chooser, and its start page finds a member's tickets from other devices", async () => {
   const context = await newContext(browser, SMALL_PHONE);
@@ -116,7 +120,7 @@ test("the start page lists all openings while it cannot get the cinemas, or one 
     [/&venue=/, 503],
   ])) {
     const page = await context.newPage();
-    await page.route(url, (route) => route.fulfill({ status }));
+    await page.route(url, (/** @type {import("playwright-core").Route} */ route) => route.fulfill({ status }));
     await page.goto(`${service.base}/?venue=Jeju`);
     await expectTitles(page, "#list", ["Concert", "Island week", "Week 1", "Week 2"]);
   }
