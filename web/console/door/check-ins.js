@@ -5,7 +5,7 @@
 import { uuid } from "../../shared/digest.js";
 import { checkInsFor, checkedInSeats } from "./arrivals.js";
 import { allBookings } from "./door-list.js";
-import { ApiError } from "../shell/api-client.js";
+import { ApiError, ignoreApiError } from "../shell/api-client.js";
 import { isRejection } from "./door-connection.js";
 import { GuestList, normalizeReference } from "./guest-list.js";
 import { offlineCheckIns, offlinePayments } from "./offline-records.js";
@@ -83,6 +83,7 @@ function withOfflineCheckIns(guest, records) {
 }
 
 export class CheckInRegister {
+  #planOfKinds = "";
   /** The log position of this door's last command. A downloaded list must include it. */
   #lastCommandPosition = "";
   /** Ids of bookings that a check-in response updated during a list download. Their rows in that list are stale.
@@ -380,5 +381,17 @@ export class CheckInRegister {
     if (verificationKeys) this.list.verificationKeys = verificationKeys;
     this.list.listedAt = this.client.now();
     await this.list.save();
+    // Nothing waits for the plan, which is large for a stadium.
+    void this.#loadSeatKinds().catch(ignoreApiError);
+  }
+
+  async #loadSeatKinds() {
+    const plan = this.details?.plan;
+    if (!plan || plan === this.#planOfKinds) return;
+
+    const { seats } = await this.client.hall(plan);
+    this.#planOfKinds = plan;
+    this.list.kinds = new Map(seats.flatMap(({ id, kind }) => (kind && kind !== "house" ? [[id, kind]] : [])));
+    if (this.list.kinds.size > 0) await this.list.save();
   }
 }

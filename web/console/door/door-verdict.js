@@ -18,6 +18,8 @@ import {
   formatShortTime,
 } from "../localization/localization.js";
 import { showingPlace } from "../../shared/showing-name.js";
+import { groupBy } from "../widgets/group-by.js";
+import { messages as planMessages } from "../plans/messages/plans.messages.js";
 import { messages } from "./messages/door.messages.js";
 
 /**
@@ -169,3 +171,11 @@ export const askToUndo = (shell, guest, entry) =>
     no: messages.keepCheckIn,
     yes: messages.undoCheckIn,
   });
+
+/** Names the wheelchair spaces and other special seats among `places`, so that staff can show the way.
+ * @param {import("./check-ins.js").Verdict} verdict @param {ReturnType<typeof checkInPlaces>} places */
+export function specialSeats({ register }, places) {
+  const names = planMessages.meanings;
+  const byKind = [...groupBy(places, ({ seat }) => register?.list.kinds.get(seat))];
+  return byKind.flatMap(([kind, ofKind]) => (kind ? `${names[kind]}: ${placeNames(ofKind)}` : [])).join(" · ");
+}

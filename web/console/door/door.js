@@ -16,6 +16,7 @@ import {
   decisionButtons,
   destination,
   showingLabel,
+  specialSeats,
   verdictTexts,
 } from "./door-verdict.js";
 import { entrancePanels } from "./entrance-panels.js";
@@ -244,10 +245,9 @@ function mountScanner(section, shell, registers, mode, panels) {
     const run = (/** @type {() => Promise<Verdict>} */ action) => enqueueFollowUp(verdict, action);
     const places = isAdmitted ? checkInPlaces(verdict) : [];
     const isWaiting = ["unpaid", "already-paid"].includes(verdict.outcome);
-    const types = typeCounts(
-      verdict.register?.list.types ?? [],
-      isWaiting && verdict.guest ? expectedPlaces(verdict.guest) : places,
-    );
+    const described = isWaiting && verdict.guest ? expectedPlaces(verdict.guest) : places;
+    const types = typeCounts(verdict.register?.list.types ?? [], described);
+    const special = specialSeats(verdict, described);
     const note = paymentNote(verdict, isOffline());
     result.dataset.result = verdict.outcome;
     redraw(
@@ -256,6 +256,7 @@ function mountScanner(section, shell, registers, mode, panels) {
       mode instanceof SharedEntrance && destination(verdict),
       largeText && html("p", { class: "big" }, largeText),
       types && html("p", { class: "types" }, types),
+      special && html("p", { class: "special-seats" }, html("strong", {}, special)),
       html("p", {}, explanation),
       note && html("p", { class: "payment" }, note),
       decisionButtons(verdict, run),

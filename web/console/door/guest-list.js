@@ -36,6 +36,8 @@ export class GuestList {
   listedAt = 0;
   /** The showing's ticket types, for their translated names. @type {import("../prices/fares.js").TicketType[]} */
   types = [];
+  /** The hall's wheelchair spaces and other special seats, by id. @type {Map<string, string>} */
+  kinds = new Map();
   /** @type {JsonWebKey[]} */
   verificationKeys = [];
   /** By normalised reference. @type {Map<string, DoorBooking>} */
@@ -86,14 +88,15 @@ export class GuestList {
   /** Saves the list. A failure is only logged, so that a phone with full storage can still check tickets. */
   async save() {
     await this.followOtherTabs();
-    const { types, listedAt, verificationKeys: keys } = this;
-    const list = { name: this.#record.name, version: FORMAT_VERSION, guests: this.#bookings, keys, types, listedAt };
+    const { types, kinds, listedAt, verificationKeys: keys } = this;
+    const list = { name: this.#record.name, version: FORMAT_VERSION, guests: this.#bookings, keys, types, kinds, listedAt };
     await this.#record.write(list).catch((error) => reportError(error));
   }
 
-  /** @param {{version: number, guests: Map<string, DoorBooking>, keys: JsonWebKey[], types: GuestList["types"], listedAt: number}} [stored] */
+  /** @param {{version: number, guests: Map<string, DoorBooking>, keys: JsonWebKey[], types: GuestList["types"], kinds?: GuestList["kinds"], listedAt: number}} [stored] */
   #merge(stored) {
     if (stored?.version !== FORMAT_VERSION) return;
+    if (this.kinds.size === 0 && stored.kinds) this.kinds = stored.kinds;
     if (stored.listedAt > this.listedAt)
       ({ keys: this.verificationKeys, types: this.types, listedAt: this.listedAt } = stored);
     const replaced = new Set(this.all.flatMap(({ former }) => former.map(normalizeReference)));

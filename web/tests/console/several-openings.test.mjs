@@ -37,7 +37,7 @@ async function publish(opening, showings) {
     closes_at: inHours(1),
     policy: { payment: "none" },
     plans: { h1: { ...plans.small, name: "Hall 1" }, h2: { ...plans.small, name: "Hall 2" } },
-    details: { h1: details.small, h2: details.small },
+    details: { h1: details.small, h2: { ...details.small, kinds: { A2: "wheelchair" } } },
     showings: showings.map(([showing, hours, hall = 1, venue = "Gangnam"]) => ({
       showing,
       title: "Winter Train",
@@ -157,6 +157,7 @@ test("a shared entrance admits its venue's showings of all openings, also offlin
   for (const [{ code }, outcome] of refused) assert.equal(await scanAtDoor(door, code), outcome);
   assert.equal(await scanAtDoor(door, inHall2.code), "already");
   assert.equal(await scanAtDoor(door, offline.reference), "admitted");
+  await waitForText(door, ".special-seats", "Wheelchair space: A2");
   assert.equal(await scanAtDoor(door, offline.code), "already");
   await door.clock.setSystemTime(Date.parse(inHours(5)));
   assert.equal(await scanAtDoor(door, laterOffline.code), "admitted");
