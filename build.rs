@@ -41,7 +41,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let mut bundles = Files::new();
     for entry in ENTRY_SCRIPTS {
         match bundle::bundle(entry, &|name| files.get(name).map(String::as_str)) {
-            Ok(text) => _ = bundles.insert(entry.to_owned(), text),
+            Ok(text) => _ = bundles.insert(entry.to_owned(), strip::compact_script(&text)),
             Err(error) => println!("cargo::error={error}"),
         }
     }

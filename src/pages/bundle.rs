@@ -14,8 +14,6 @@
 
 use std::fmt;
 
-use super::strip;
-
 /// Why a module cannot be bundled.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum BundleError {
@@ -38,16 +36,12 @@ impl fmt::Display for BundleError {
 
 impl std::error::Error for BundleError {}
 
-/// Bundles `entry` into a compact module with the same exports and no static imports. Modules are named
+/// Bundles `entry` into a module with the same exports and no static imports. Modules are named
 /// `folder/file.js`.
 pub(super) fn bundle<'a>(
     entry: &str,
     source: &dyn Fn(&str) -> Option<&'a str>,
 ) -> Result<String, BundleError> {
-    join_modules(entry, source).map(|text| strip::compact_script(&text))
-}
-
-fn join_modules<'a>(entry: &str, source: &dyn Fn(&str) -> Option<&'a str>) -> Result<String, BundleError> {
     let mut bundle = Bundle::new(source);
     let exports = bundle.add(entry)?;
     // Bind the entry's exports to `$`-prefixed aliases, so that other modules cannot see their names.
@@ -177,7 +171,7 @@ mod tests {
     use super::*;
 
     fn bundle_with_entry(entry: &'static str) -> Result<String, BundleError> {
-        join_modules("a/entry.js", &|name| match name {
+        bundle("a/entry.js", &|name| match name {
             "a/entry.js" => Some(entry),
             "a/one.js" => Some("import * as two from \"../b/two.js\";\nconst x = two.later;\nexport { x };"),
             "b/two.js" => Some("export const later = () => import(\"./lazy.js\");"),
@@ -218,7 +212,7 @@ export { $Z as Z, };
             "a/entry.js" => Some("import texts from \"./en.js\";"),
             _ => Some("export default {\n};"),
         };
-        let text = join_modules("a/entry.js", &source).unwrap();
+        let text = bundle("a/entry.js", &source).unwrap();
         assert!(
             text.contains("const $default = {\n};\n$modules[\"a/en.js\"] = { default: $default };"),
             "{text}"

@@ -2,6 +2,7 @@
 // The screen that changes a showing. It previews the consequences and the affected bookings first.
 
 import { changeKinds } from "./change-kinds.js";
+import { isSameHall } from "../hall/same-hall.js";
 import { ignoreApiError } from "../shell/api-client.js";
 import { hallFinder, statedHalls } from "../schedule/stated-halls.js";
 import { checkOverlaps } from "../schedule/programme-checks.js";
@@ -17,8 +18,8 @@ import { showingLabel } from "./showing-label.js";
 import { listedShowingsParam } from "./showing-search.js";
 import { messages } from "./messages/showings.messages.js";
 
-/** The fields that decide when a showing occupies which hall. */
-const OCCUPANCY_FIELDS = ["starts_at", "ends_at", "venue", "plan", "cancelled"];
+/** The fields that decide when a showing occupies its hall. */
+const OCCUPANCY_FIELDS = ["starts_at", "ends_at", "cancelled"];
 
 /** True if the changed showing has its hall to itself, or the operator accepts that it does not.
  * @param {import("../shell/shell.js").Shell} shell @param {import("../shell/shell.js").Showing} showing
@@ -26,10 +27,12 @@ const OCCUPANCY_FIELDS = ["starts_at", "ends_at", "venue", "plan", "cancelled"];
 async function acceptsOverlaps(shell, showing, patch) {
   const { selected } = shell;
   const changed = { ...showing, ...patch };
-  if (changed.cancelled || selected.status.rehearsal || !OCCUPANCY_FIELDS.some((name) => name in patch)) return true;
+  if (changed.cancelled || selected.status.rehearsal) return true;
 
   await selected.refresh();
   if (patch.plan) changed.hall = (await selected.hall(patch.plan)).name;
+  if (isSameHall(showing, changed) && !OCCUPANCY_FIELDS.some((name) => name in patch)) return true;
+
   if (showing.ends_at && !("ends_at" in patch)) {
     const delayMs = Date.parse(changed.starts_at) - Date.parse(showing.starts_at);
     changed.ends_at = new Date(Date.parse(showing.ends_at) + delayMs).toISOString();

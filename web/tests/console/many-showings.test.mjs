@@ -100,6 +100,7 @@ test("staff can search hundreds of showings, and the totals include all of them"
     ["door", "#door option"],
   ]) {
     await goToScreen(page, screen);
+    if (screen === "door") await page.selectOption("#own-venue", { label: "All venues" });
     await waitForText(page, selector, "Hall 2 · Lumen C24x");
     assert.ok((await page.locator(selector, { hasText: /Hall \d/ }).count()) <= DAY_COUNT + 1, screen);
     await assertAccessibleFullPage(page, `many-${screen}-phone`, PHONE.viewport);

@@ -93,7 +93,6 @@ test("an external id is a duplicate if the draft repeats it or another active sh
   const published = [
     {
       opening: "gala",
-      title: "Gala",
       showings: [showing("early", "x"), showing("off", "y", true), showing("plain", null)],
     },
   ];
@@ -103,7 +102,7 @@ test("an external id is a duplicate if the draft repeats it or another active sh
   ]);
   assert.match(
     duplicatesIn("new", [showing("early", "x")], published).join(),
-    /x is already used in “Gala” \(gala\): early/,
+    /x is already used in “gala”: early/,
   );
   assert.deepEqual(
     ["early", "late"].map((name) => duplicatesIn("gala", [showing(name, "x")], published).length),

@@ -300,7 +300,7 @@ test("staff can edit a showing, add seats, postpone it in venue time, cancel it 
 
   await page.check("[value=plan]");
   const uploadPlanWithSeat = async (id) => {
-    const plan = structuredClone(halls.plans.small);
+    const plan = { ...structuredClone(halls.plans.small), name: "The studio" };
     plan.zones[0].rows[0].seats.push({
       seat_guid: id,
       seat_number: "7",

@@ -157,7 +157,7 @@ test("a shared entrance admits its venue's showings of all openings, also offlin
   for (const [{ code }, outcome] of refused) assert.equal(await scanAtDoor(door, code), outcome);
   assert.equal(await scanAtDoor(door, inHall2.code), "already");
   assert.equal(await scanAtDoor(door, offline.reference), "admitted");
-  await waitForText(door, ".special-seats", "Wheelchair space: A2");
+  await waitForText(door, ".special-seats", "Wheelchair space: Floor A2");
   assert.equal(await scanAtDoor(door, offline.code), "already");
   await door.clock.setSystemTime(Date.parse(inHours(5)));
   assert.equal(await scanAtDoor(door, laterOffline.code), "admitted");
