@@ -10,7 +10,7 @@ use crate::support::machine;
 use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
-const POSTGRES_VIEW_COUNT: usize = 6;
+const POSTGRES_VIEW_COUNT: usize = 7;
 
 /// Starts roles whose database connections stall when the views commit a join. Also returns that join's
 /// partition and position.
@@ -93,7 +93,7 @@ async fn projector_with_empty_views_is_not_ready_until_they_catch_up() {
     let mut deployment = Deployment::new().await;
     let proxy = deployment.route_through_proxy("USHER_POSTGRES__URL");
     // Each view of each partition holds a stalled connection, and the health check needs another.
-    deployment.configure(&[("USHER_POSTGRES__MAX_CONNECTIONS", "28".to_owned())]);
+    deployment.configure(&[("USHER_POSTGRES__MAX_CONNECTIONS", "32".to_owned())]);
     succeeds(&["migrate"], &deployment.environment).await;
     let command = Process::start(&["command"], &deployment.environment);
     command.ready().await;
