@@ -56,8 +56,9 @@ export class DeadlineNotice {
     setText(this.#button, label);
     this.#button.onclick = (/** @type {MouseEvent} */ { detail }) => detail < 2 && due?.control?.click();
 
-    const text = due ? [words.timeShort, due.advice].join(" ") : "";
-    const isNew = renderIfChanged(this.#alert, [due?.at, text], () => [text]);
+    const isNew = renderIfChanged(this.#alert, [due?.at, due?.advice, words.timeShort], () =>
+      due ? [words.timeShort, " ", element("span", {}, due.advice ?? "")] : [],
+    );
     // Nothing behind a modal dialog is announced.
     if (isNew && due) /** @type {HTMLDialogElement} */ (find("#story")).close();
     document.body.style.setProperty("--notice", `${due ? this.#area.offsetHeight : 0}px`);

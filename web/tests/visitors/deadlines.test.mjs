@@ -14,7 +14,7 @@ import {
   waitForScene,
   waitForText,
 } from "../support/index.mjs";
-import { SMALL_PHONE, ZOOMED, assertOnScreen, pressByKeyboard } from "./phone-fixtures.mjs";
+import { SMALL_PHONE, ZOOMED, ZOOMED_PHONE, assertOnScreen, pressByKeyboard } from "./phone-fixtures.mjs";
 
 const { service, browser } = await startBrowserAndService();
 
@@ -52,6 +52,13 @@ test("a notice precedes the end of a turn, visit, hold and extended hold, and it
     await page.setViewportSize(viewport);
     await assertAccessible(page, `deadline-hold-${name}`);
   }
+
+  await page.setViewportSize(ZOOMED_PHONE.viewport);
+  const notice = await page.locator("#deadline").boundingBox();
+  assert.ok(notice && notice.height <= ZOOMED_PHONE.viewport.height / 4, `the notice is ${notice?.height} px high`);
+  await pressByKeyboard(page, "#held [name^=confirm]", "Shift");
+  await page.setViewportSize(SMALL_PHONE.viewport);
+
   // A short extension, so that its last minute begins soon.
   await service.operate("PATCH", `${opening}/policy`, { hold_for_s: 5 });
   await pressByKeyboard(page, "#deadline button");

@@ -11,6 +11,9 @@ export const SMALL_PHONE = { viewport: { width: 390, height: 664 }, locale: "en-
 /** A laptop's browser window at 200% zoom. */
 export const ZOOMED = { viewport: { width: 683, height: 325 }, locale: "en-US" };
 
+/** A phone at 200% zoom. */
+export const ZOOMED_PHONE = { viewport: { width: 188, height: 325 }, locale: "en-US" };
+
 /** Schedules two films at the same time, with deadlines that outlast a test.
  * @param {import("../support/browser.mjs").RunningService} service @param {object} [policy] */
 export async function openCinema(service, policy = {}, opensInS = 0) {
