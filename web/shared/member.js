@@ -16,6 +16,7 @@ import { Session, stored } from "./session.js";
  * @property {string[]} openings Where that member has presented a claim.
  * @property {string} [issuer]
  * @property {(Identity & {opening: string})[]} [claims] Whose claim each opening has had last.
+ * @property {Identity[]} [members] Each issuer's member, since `id` was set.
  * @property {number} [attempt] The sign-in or sign-out that set `id`.
  */
 

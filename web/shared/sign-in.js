@@ -8,6 +8,7 @@ import {
   firstKey,
   firstKeyOwner,
   keyOf,
+  lastClaimIn,
   memberOf,
   nextAttempt,
   setSignIns,
@@ -182,17 +183,38 @@ async function verify(session, claim) {
   }
 }
 
+/** Whom a claim names, unverified. @param {string} claim @returns {Identity} */
+export const identityOf = (claim) => ({ id: memberId(claim), issuer: payloadOf(claim)?.iss });
+
+/** Everybody who is signed in. 0.6.0 stores only the browser's member. */
+function signedInMembers() {
+  const signIns = currentSignIns();
+  return signIns ? [signIns, ...(signIns.members ?? [])] : [];
+}
+
+/** @param {Identity} identity */
+export const isSignedIn = ({ id }) => signedInMembers().some((member) => member.id === id);
+
+/** Two members of one issuer are two people, so the browser has changed hands. @param {Identity} identity */
+const replacesMember = ({ id, issuer }) =>
+  signedInMembers().some((member) => issuer && member.issuer === issuer && member.id !== id);
+
+/** A claim that arrived on another page must not displace the same person's sign-in with another issuer.
+ * @param {string} opening @param {Identity} identity */
+export const mayCarryTo = (opening, identity) =>
+  (lastClaimIn(opening)?.issuer ?? identity.issuer) === identity.issuer || replacesMember(identity);
+
 /** Whether an accepted claim covers the browser, and not only its opening. @param {Identity} identity */
-const coversBrowser = ({ issuer }) => (currentSignIns()?.issuer ?? issuer) === issuer;
+export const coversBrowser = (identity) =>
+  (currentSignIns()?.issuer ?? identity.issuer) === identity.issuer || replacesMember(identity);
 
 /** @param {SignIns} signIns @param {string} opening @param {Identity} identity @returns {SignIns} */
 function withClaim(signIns, opening, identity) {
-  const others = (signIns.claims ?? [])
-    .filter((claim) => claim.opening !== opening)
-    .map((claim) => (identity.issuer && claim.issuer === identity.issuer ? { ...claim, ...identity } : claim));
+  const others = (signIns.claims ?? []).filter((claim) => claim.opening !== opening);
+  const members = [...(signIns.members ?? []).filter(({ issuer }) => issuer !== identity.issuer), identity];
   const openings = signIns.openings.filter((other) => other !== opening);
   if (signIns.id === identity.id) openings.push(opening);
-  return { ...signIns, openings, claims: [...others, { opening, ...identity }] };
+  return { ...signIns, openings, members, claims: [...others, { opening, ...identity }] };
 }
 
 /**

@@ -71,6 +71,8 @@ class SignIns {
   #browser = null;
   /** @type {Map<string, string>} */
   #exceptions = new Map();
+  /** The member of the issuer that does not cover the browser. @type {string | null} */
+  #second = null;
 
   /** @param {string} opening */
   in(opening) {
@@ -79,13 +81,16 @@ class SignIns {
 
   /** @param {string} opening @param {string} identity */
   accept(opening, identity) {
+    const replacesSecond = this.#second && this.#second !== identity;
     if (identity === this.#browser) {
       this.#exceptions.delete(opening);
-    } else if (!this.#browser || issuerOf(identity) === issuerOf(this.#browser)) {
+    } else if (!this.#browser || issuerOf(identity) === issuerOf(this.#browser) || replacesSecond) {
       this.#browser = identity;
+      this.#second = null;
       this.#exceptions.clear();
     } else {
-      for (const each of [opening, ...this.#exceptions.keys()]) this.#exceptions.set(each, identity);
+      this.#second = identity;
+      this.#exceptions.set(opening, identity);
     }
   }
 }
