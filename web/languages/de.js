@@ -3,8 +3,7 @@
 const waitingRoomMessages = {
   joinEarly: "In die Lobby",
   opensIn: "Vorverkauf startet in",
-  beforeText:
-    "Wer vor dem Start in die Lobby geht, bekommt eine Nummer per Los. Ob jetzt oder eine Minute vorher: Die Chance ist gleich.",
+  beforeText: "Wer vor dem Start in die Lobby geht, erhält eine Nummer per Los. Früh oder spät: Die Chance ist gleich.",
   lobbyTitle: "Sie sind in der Lobby",
   lobbyDraw: (at) => `${at}: Das Los gibt allen in der Lobby eine Nummer.`,
   lobbyText: "Seite zu oder kein Netz? Ihr Platz bleibt. Öffnen Sie die Seite vor dem Start wieder auf diesem Gerät.",
@@ -112,6 +111,7 @@ const waitingRoomMessages = {
   signIn: "Anmelden",
   signInFailed: "Die Anmeldung hat nicht geklappt",
   signOut: "Von dieser Seite abmelden",
+  otherMember: "Ein anderes Mitglied ist noch angemeldet. Melden Sie es ab, sonst gehören ihm neue Tickets.",
   deviceOnlyTitle: "Ihre Anmeldung ließ sich nicht erneuern",
   deviceOnly: "Sie können fortfahren, aber ein neues Ticket liegt dann nur auf diesem Gerät.",
   signInAgain: "Anmelden und wieder anstellen",

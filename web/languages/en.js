@@ -112,6 +112,7 @@ const waitingRoomMessages = {
   signIn: "Sign in",
   signInFailed: "Signing in did not work",
   signOut: "Sign out of this page",
+  otherMember: "Another member is still signed in. Sign out first, or new tickets will be theirs.",
   deviceOnlyTitle: "Your sign-in could not be renewed",
   deviceOnly: "You can continue, but a new ticket will be on this device only.",
   signInAgain: "Sign in to get in line again",

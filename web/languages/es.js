@@ -111,6 +111,7 @@ const waitingRoomMessages = {
   signIn: "Iniciar sesión",
   signInFailed: "No se pudo iniciar sesión",
   signOut: "Cerrar sesión en esta página",
+  otherMember: "Sigue abierta la sesión de otra persona. Ciérrala primero, o las nuevas entradas serán suyas.",
   deviceOnlyTitle: "No se pudo renovar tu sesión",
   deviceOnly: "Puedes continuar, pero la nueva entrada solo estará en este dispositivo.",
   signInAgain: "Iniciar sesión y volver a la cola",

@@ -108,6 +108,7 @@ const waitingRoomMessages = {
   signIn: "ログイン",
   signInFailed: "ログインできませんでした",
   signOut: "このページからログアウト",
+  otherMember: "別の会員がログイン中です。先にログアウトしないと、新しいチケットはその会員のものになります。",
   deviceOnlyTitle: "ログインを更新できませんでした",
   deviceOnly: "このまま続けられますが、新しいチケットはこの端末にのみ保存されます。",
   signInAgain: "ログインしてもう一度並ぶ",

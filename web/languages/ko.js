@@ -109,6 +109,7 @@ const waitingRoomMessages = {
   signIn: "로그인",
   signInFailed: "로그인하지 못했습니다",
   signOut: "이 페이지에서 로그아웃",
+  otherMember: "다른 회원이 로그인되어 있습니다. 먼저 로그아웃하지 않으면 새 티켓이 그 회원의 것이 됩니다.",
   deviceOnlyTitle: "로그인을 갱신하지 못했습니다",
   deviceOnly: "계속할 수 있지만, 새로 예매하는 티켓은 이 기기에만 저장됩니다.",
   signInAgain: "로그인하고 다시 대기하기",

@@ -105,6 +105,7 @@ const waitingRoomMessages = {
   signIn: "登录",
   signInFailed: "登录未成功",
   signOut: "退出本页登录",
+  otherMember: "另一位会员仍处于登录状态。请先退出登录，否则新订的票将归该会员所有。",
   deviceOnlyTitle: "无法更新登录状态",
   deviceOnly: "您可以继续，但新订的票只会保存在本设备上。",
   signInAgain: "登录后重新排队",

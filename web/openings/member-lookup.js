@@ -2,9 +2,10 @@
 // Signs a member in on the start page, and saves the tickets that they booked on other devices.
 
 import { seatList, seatOfPlace } from "../seats/seat-names.js";
-import { currentSession, lastClaimIn, memberOf, nextAttempt } from "../shared/member.js";
-import { Problem, payloadOf } from "../shared/session.js";
-import { fetchMemberCodes, listOf, memberId, signIn } from "../shared/sign-in.js";
+import { currentSession, memberOf } from "../shared/member.js";
+import { Problem } from "../shared/session.js";
+import { fetchMemberCodes, identityOf, isInvalidClaim, listOf, mayCarryTo, signIn } from "../shared/sign-in.js";
+import { settleClaim } from "../shared/tab-claim.js";
 
 /** @typedef {import("../shared/listing.js").Listed} Listed */
 /** @typedef {{tag: string, words: {seats: string}}} Language */
@@ -51,47 +52,50 @@ async function saveTickets({ opening, title, titles }, claim, { tag, words }) {
 }
 
 export class MemberLookup {
-  #claim;
-  #attempt = nextAttempt();
+  #record;
   /** The opening that accepted the claim. @type {string | undefined} */
   #acceptedIn;
   /** While it is `checking`, the stored tickets may be the previous member's.
    * @type {"checking" | "accepted" | "failed"} */
   state = "checking";
 
-  /** @param {string} claim */
-  constructor(claim) {
-    this.#claim = claim;
+  /** @param {import("../shared/tab-claim.js").TabClaim} record */
+  constructor(record) {
+    this.#record = record;
   }
 
   /** @param {Listed[]} openings @param {Language} language @param {() => void} onChange */
   async search(openings, language, onChange) {
-    const id = memberId(this.#claim);
-    const issuer = payloadOf(this.#claim)?.iss;
+    const { claim, attempt } = this.#record;
+    const identity = identityOf(claim);
+    const { id } = identity;
+    let isRefused = false;
     let hasFailed = false;
 
     for (const listed of openings.slice(0, MAX_OPENINGS)) {
       const { opening, state } = listed;
       const hasSignedOut = this.#acceptedIn && memberOf(this.#acceptedIn) !== id;
       if (hasSignedOut) return;
-      // This claim was not made for the opening, so it must not displace another issuer's member there.
-      if ((lastClaimIn(opening)?.issuer ?? issuer) !== issuer) continue;
+      if (!mayCarryTo(opening, identity)) continue;
 
       try {
         const isSignedIn = this.#acceptedIn && memberOf(opening) === id;
-        if (!isSignedIn && !(await signIn(opening, this.#claim, OPTIONS, this.#attempt))) break;
+        if (!isSignedIn && !(await signIn(opening, claim, OPTIONS, attempt))) break;
+        settleClaim(this.#record);
         this.#acceptedIn = opening;
         this.state = "accepted";
         onChange();
-        if (state !== "scheduled") await saveTickets(listed, this.#claim, language);
+        if (state !== "scheduled") await saveTickets(listed, claim, language);
       } catch (problem) {
         if (!(problem instanceof Problem)) throw problem;
+        isRefused = isInvalidClaim(problem);
         // Another opening may still accept a claim whose audience is an opening's id.
         hasFailed = problem.passing || problem.document.reason === "expired";
         if (hasFailed) break;
       }
     }
 
+    if (isRefused) settleClaim(this.#record, true);
     if (hasFailed || !this.#acceptedIn) this.state = "failed";
     onChange();
   }

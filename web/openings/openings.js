@@ -10,12 +10,12 @@ import { beginning as formatStart } from "../seats/showings.js";
 import { hasEnded } from "../seats/ticket-order.js";
 import { current as fetchCurrentOpenings, page as fetchPage } from "../shared/listing.js";
 import { languageMenu } from "../shared/language.js";
-import { claimInAddress, currentSignIns, followMember, signOut, takeSignOut } from "../shared/member.js";
-import { clearFragment } from "../shared/onward.js";
+import { currentSignIns, followMember, signOut, takeSignOut } from "../shared/member.js";
 import { applyBranding, organiser } from "../shared/organiser.js";
 import { Session } from "../shared/session.js";
 import { filmTitle, showingName, showingPlace } from "../shared/showing-name.js";
-import { called as titleInLanguage, localMoment as formatLocalDateTime } from "../shared/words.js";
+import { isMemberHidden, isOtherMember, takeClaim } from "../shared/tab-claim.js";
+import { called as titleInLanguage, localMoment as formatLocalDateTime, sentences } from "../shared/words.js";
 
 /** @typedef {import("../shared/listing.js").Listed} Listed */
 
@@ -114,10 +114,17 @@ function ticketRow(ticket) {
   );
 }
 
+function signInText() {
+  const { loading, signInFailed, otherMember } = messages.page;
+  if (lookup?.state === "checking") return loading;
+
+  return sentences([lookup?.state === "failed" && signInFailed, isOtherMember() && otherMember]) || null;
+}
+
 function renderStartPage() {
   const words = messages.list;
   document.title = [words.title, organiser].filter(Boolean).join(" · ");
-  const tickets = lookup?.state === "checking" ? [] : storedTickets(Date.now());
+  const tickets = lookup?.state === "checking" || isMemberHidden() ? [] : storedTickets(Date.now());
   $("mine").hidden = tickets.length === 0;
   $("list-title").classList.toggle("unseen", tickets.length === 0);
   $("tickets").replaceChildren(...tickets.map(ticketRow));
@@ -129,7 +136,7 @@ function renderStartPage() {
     retry: openings === "failed" ? words.retry : null,
   };
   for (const [id, text] of Object.entries(texts)) setText($(id), text);
-  setText(signInNotice, lookup?.state === "failed" ? messages.page.signInFailed : null);
+  setText(signInNotice, signInText());
   setText(signOutButton, currentSignIns()?.id ? messages.page.signOut : null);
   chooser.render(languageTag, messages);
 
@@ -194,11 +201,10 @@ async function loadVenuesAndOpenings() {
 /** Signs in or out as the page's address says. */
 function followAddress() {
   takeSignOut();
-  const claim = claimInAddress();
-  if (!claim) return;
+  const record = takeClaim();
+  if (!record) return;
 
-  clearFragment();
-  lookup = new MemberLookup(claim);
+  lookup = new MemberLookup(record);
   if (messages) renderStartPage();
   void findMemberTickets();
 }
@@ -220,5 +226,10 @@ await languageMenu((newTag, newMessages) => {
 
 $("retry").addEventListener("click", loadVenuesAndOpenings);
 // Reload the list when the back button restores this page from the browser's cache, since it may predate a booking.
-addEventListener("pageshow", ({ persisted }) => persisted && loadVenuesAndOpenings());
+addEventListener("pageshow", ({ persisted }) => {
+  if (!persisted) return;
+
+  followAddress();
+  void loadVenuesAndOpenings();
+});
 await loadVenuesAndOpenings();

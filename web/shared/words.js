@@ -82,3 +82,7 @@ export function called(language, { title, titles = {} }) {
   const tag = Object.keys(titles).find((known) => known === language) ?? Object.keys(titles).find((known) => known.split("-")[0] === language);
   return tag ? titles[tag] : title;
 }
+
+/** Joins headings and sentences, with a full stop only where one is missing.
+ * @param {(string | false | null | undefined)[]} parts */
+export const sentences = (parts) => parts.filter(Boolean).join(". ").replace(/([.!?…。！？])\. /g, "$1 ");

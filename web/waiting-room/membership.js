@@ -7,13 +7,15 @@ import {
   currentKey,
   currentSession,
   followMember,
+  guestKey,
   memberOf,
   signOut,
   takeSignOut,
 } from "../shared/member.js";
 import { clearFragment, organiserUrl } from "../shared/onward.js";
-import { Problem, pause } from "../shared/session.js";
+import { Problem, Session, pause } from "../shared/session.js";
 import { fetchMemberCodes, isInvalidClaim, memberId, signIn } from "../shared/sign-in.js";
+import { isMemberHidden, isOtherMember, settleClaim, takeClaim } from "../shared/tab-claim.js";
 
 /** How long the page holds back the queue for a server that is slow to find tickets. */
 const MAX_WAIT_MS = 3_000;
@@ -40,19 +42,21 @@ export class Membership {
   /** Signs in or out as the page's address says. @param {string} opening */
   static async start(opening) {
     takeSignOut();
-    const claim = claimInAddress();
-    if (!claim) return new Membership(opening);
-    clearFragment();
+    const record = takeClaim(opening);
+    if (!record) return new Membership(opening);
+
+    const { claim, attempt } = record;
     let isRefused = false;
-    const isUsable = await signIn(opening, claim, { retryForMs: RETRY_SIGN_IN_FOR_MS }).catch((problem) => {
+    const isUsable = await signIn(opening, claim, { retryForMs: RETRY_SIGN_IN_FOR_MS }, attempt).catch((problem) => {
       if (!(problem instanceof Problem)) throw problem;
       isRefused = isInvalidClaim(problem);
       return false;
     });
+    if (isUsable || isRefused) settleClaim(record, isRefused);
 
     const membership = new Membership(opening);
     const isMember = Boolean(memberOf(opening));
-    // A guest's join with a refused claim is refused too, and the page then explains that.
+    // Where a claim is required, a join with this one is refused too, and the page then explains that.
     if (isUsable || (isRefused && !isMember)) membership.#use(claim);
     else membership.hasFailed = !isRefused;
     membership.isRefused = isRefused;
@@ -61,12 +65,14 @@ export class Membership {
 
   /** @param {string} opening */
   constructor(opening) {
-    this.session = currentSession(opening);
+    const isHidden = isMemberHidden(opening);
+    this.session = isHidden ? new Session(opening, { key: guestKey(opening) }) : currentSession(opening);
     document.getElementById("attention")?.after(this.#links);
     followMember(() => {
       // The Back button can restore this page from the sign-in page.
       this.#isLeaving = false;
-      if (currentKey(opening) === this.session.key) return;
+      if (isMemberHidden(opening) === isHidden && (isHidden || currentKey(opening) === this.session.key)) return;
+
       this.session.stop();
       document.body.hidden = true;
       // The address can have the previous member's ticket.
@@ -99,6 +105,30 @@ export class Membership {
     return organiserUrl("sign-in") && (this.#isLeaving || !this.#renewal) ? "renew" : "continue";
   }
 
+  /** Whether the next join will lack the visitor's claim. Drops a guest's refused claim if the opening needs none.
+   * @param {{claim_needed: boolean}} rules */
+  continuesWithoutClaim(rules) {
+    if (rules.claim_needed) return false;
+    if (memberOf(this.session.opening)) return this.withoutClaim() === "continue";
+
+    if (this.isRefused) this.session.useClaim(null);
+    return this.isRefused;
+  }
+
+  get isOtherMember() {
+    return isOtherMember(this.session.opening);
+  }
+
+  /** Makes signing out the main action, if a join would be in another member's name.
+   * @param {any} shown The scene. @param {any} words */
+  offerSignOut(shown, words) {
+    const join = [shown.action, shown.second].find((each) => ["join", "again"].includes(each?.does));
+    if (!join || !this.isOtherMember || this.withoutClaim() !== "continue") return;
+
+    shown.action = { does: "signOut", text: words.signOut };
+    shown.second = join;
+  }
+
   /** Leaves for the organiser's sign-in page. @param {string} language @param {Join} [join] */
   requestClaim(language, join) {
     this.#isLeaving = true;
@@ -111,7 +141,9 @@ export class Membership {
     takeSignOut();
     const claim = claimInAddress();
     if (!claim) return false;
-    if (memberId(claim) !== memberOf(this.session.opening)) {
+
+    const { opening } = this.session;
+    if (memberId(claim) !== memberOf(opening) || isMemberHidden(opening) || this.isOtherMember) {
       document.body.hidden = true;
       location.reload();
       return false;

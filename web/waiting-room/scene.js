@@ -125,7 +125,8 @@ function refusal(name, model, words, language, join) {
   ].filter(Boolean).join(" ");
   const waits = model.mayDefer ? { does: "defer", text: words.defer } : { ...join, text: model.busy ? words.joining : words.tryAgain };
   if (model.isDeviceOnly && name === "claim-refused") return { headline, access: deviceOnly(model, words), action: join };
-  const [action = null, second = null] = model.hasClaim ? [join] : [signs, name === "source-limit" && waits].filter(Boolean);
+  const mayContinue = name === "claim-refused" && !model.status.rules.claim_needed;
+  const [action = null, second = null] = model.hasClaim ? [join] : [signs, name === "source-limit" && waits, mayContinue && join].filter(Boolean);
   return { headline, text, news: text, action, second };
 }
 
@@ -148,6 +149,7 @@ function ending(name, model, words, language) {
     const ticket = { headline: model.film ?? called(language, status), ...removal };
     if (!again) return { text: model.hasOtherShowings ? why : null, ...ticket };
     if (needsClaim && !model.canSignIn) return { ...ticket, text: words.bookMoreAtSite };
+    if (model.renewsClaim) return { ...ticket, second: { does: "again", text: words.bookMore } };
     return { text: access?.join(". "), ...ticket, second: { ...again, text: needsClaim ? words.signInForMore : words.bookMore } };
   }
   const [headline, text] = OVER[name].map((key) => words[key]);

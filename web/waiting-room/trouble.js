@@ -13,6 +13,7 @@
  * @property {boolean} areSeatsStale
  * @property {boolean} isTicketDelayed Whether a booking is confirmed, but its admission ticket cannot be loaded.
  * @property {boolean} [isSignInRefused] Whether a refused claim has left the visitor without a place or a ticket.
+ * @property {boolean} [isOtherMember] Whether a refused claim has left somebody else signed in.
  * @property {string} scene
  */
 
@@ -36,6 +37,7 @@ export function troubleNotice(symptoms) {
     if (areViewsDown) return scene === "turn" ? "canStillEnter" : "updatesDelayed";
   }
   if (lastProblem?.passing) return "busy";
+  if (symptoms.isOtherMember) return "otherMember";
   if (symptoms.isSignInRefused) return "signInFailed";
   return areSeatsStale ? "seatsStale" : null;
 }

@@ -27,10 +27,11 @@ import { ProgrammeView } from "../seats/programme-view.js";
 import { SeatWindow } from "../seats/seats.js";
 import { Wishes } from "../seats/wishes.js";
 import { languageMenu } from "../shared/language.js";
+import { signOut } from "../shared/member.js";
 import { goOn, onward, ticketCode } from "../shared/onward.js";
 import { dress } from "../shared/organiser.js";
 import { Problem } from "../shared/session.js";
-import { called } from "../shared/words.js";
+import { called, sentences } from "../shared/words.js";
 
 /** The live region speaks of the position at most so often. */
 const SPEAK_EVERY_MS = 60_000;
@@ -165,6 +166,7 @@ function renderTrouble({ name, light }) {
   const notice = troubleNotice({
     hindrance, lastProblem, heartbeat: heartbeat.outcome, areViewsDown: place.views.isDown,
     areSeatsStale: Boolean(model.status?.seats_stale) && !model.onward, isTicketDelayed: seatWindow.isTicketDelayed, scene: name,
+    isOtherMember: !gate && membership.isOtherMember,
     isSignInRefused: membership.isRefused && !place.isLive && !refusal.kind && seatWindow.booked.length === 0,
   });
   document.body.dataset.screen = ["offline", "interrupted"].includes(notice) ? "still" : light;
@@ -254,6 +256,7 @@ const acts = {
     render();
   },
   signIn: () => membership.requestClaim(tag),
+  signOut,
   waitlist: () => doing(async () => {
     await place.joinWaitlist(hindered);
     location.assign(onward("waitlist", { opening, ticket: session.ticket, language: tag }));
@@ -328,13 +331,13 @@ function render() {
   const ticket = isReturning() ? null : place.ticket;
   if (status && needsHall !== (!place.isOver || !ticket)) followHall(status);
   if (directEntry.isDue({ ticket, status, isVisible: document.visibilityState === "visible", now: Date.now() })) model.isEntering = isEntryPending = true;
-  const isDeviceOnly = !model.onward && membership.withoutClaim() === "continue" && !status?.rules.claim_needed;
+  const isDeviceOnly = !model.onward && status && membership.continuesWithoutClaim(status.rules);
   // A member who has not come to buy may be at the door with what they booked as a guest.
   const showsGuestsTicket = session.guest && !session.hasClaim && !place.isLive && seatWindow.booked.length > 0;
   // Who only looks at a ticket that was sent here has no place.
   const known = { ticket: ticket ?? ((seatWindow.hasFound || showsGuestsTicket) && !refusal.kind ? { state: "done" } : null), served, missed: visit.missedTurns.count, estimatedNumber, hasRisen: place.hasRisen, hasClaim: session.hasClaim, isLive: place.isLive, areViewsDown: place.views.isDown };
   const access = {
-    ...offers, isDeviceOnly, refused: refusal.kind, mayDefer: refusal.mayDefer, isDeferred: refusal.isDeferred, wasSignedIn: session.wasSignedIn,
+    ...offers, isDeviceOnly, renewsClaim: needsRenewal(), refused: refusal.kind, mayDefer: refusal.mayDefer, isDeferred: refusal.isDeferred, wasSignedIn: session.wasSignedIn,
     removedFor: removal.reason, isWaitlisted: place.isWaitlisted, isWaitlistRefused: place.isWaitlistRefused, hasDeclined: place.hasDeclined, mayRejoin: mayRejoin(), isReturning: ticket !== place.ticket,
   };
   const { allCancelled: cancelled, awaitsPayment, hadSlowPayment, hasHolds, hasHeldSeats, hasOnlyPastTickets, isAsking, savedTicket } = seatWindow;
@@ -353,6 +356,7 @@ function render() {
     isShowingGone: !programme.needsChoice && (auditorium.isOff || (Boolean(auditorium.hall) && auditorium.free === 0)),
   };
   const shown = scene({ ...model, ...known, ...access, ...kept, ...found, ...showings }, words, tag, session.now());
+  if (!gate) membership.offerSignOut(shown, words);
   if (document.body.dataset.scene !== shown.name) {
     changedAt = Date.now();
     // The visitor may be far down in the programme or a ticket.
@@ -409,7 +413,7 @@ function render() {
   speak(shown);
   deadlineNotice.render({ shown, ticket, holds: seatWindow.checkout.holds.live, words: said.seats, now: session.now() });
   if (model.busy) return;
-  if (membership.pendingJoin && shown.name !== "loading") return continueJoin(shown);
+  if (membership.pendingJoin && shown.name !== "loading" && !(shown.name === "done" && isAsking)) return continueJoin(shown);
   if (!isEntryPending) return void acts[gate?.next(shown.name, status?.state)]?.();
   isEntryPending = false;
   enterDirectly();
@@ -448,7 +452,7 @@ function speak(shown) {
   const due = Date.now() - spoken.at > SPEAK_EVERY_MS;
   if (shown.name === "loading" || !(changed || (shown.spoken && due))) return;
   spoken = { name, at: Date.now() };
-  $("live").textContent = shown.spoken ?? [shown.headline, ...(shown.access ?? []), shown.text ?? shown.news].filter(Boolean).join(". ");
+  $("live").textContent = shown.spoken ?? sentences([shown.headline, ...(shown.access ?? []), shown.text ?? shown.news]);
 }
 
 function renderWords() {

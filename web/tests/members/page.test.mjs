@@ -17,7 +17,7 @@ import {
 import { SMALL_PHONE, confirmHold } from "../visitors/phone-fixtures.mjs";
 import { TWO_ISSUERS, checkAgainstModel, claimOf, openWeek, randomSteps } from "./sign-in-model.mjs";
 
-/** @import { Page } from "playwright-core" */
+/** @import { Page, Route } from "playwright-core" */
 
 const JOIN = ":is([data-does=join], [data-does=again]):visible";
 /** Who is signed in to the cinema's own site. @type {string | null} */
@@ -43,8 +43,6 @@ const bookingsIn = (page) =>
 /** @param {Page} page */
 async function book(page) {
   const before = await bookingsIn(page);
-  const offer = page.locator(`${JOIN}, [data-does=signIn]:visible`);
-  if ((await offer.getAttribute("data-does")) === "signIn") await offer.click();
   await page.click(JOIN);
   await page.click("#best-take");
   await confirmHold(page);
@@ -68,11 +66,7 @@ async function shareBrowser(steps) {
   };
   /** @type {import("./sign-in-model.mjs").Device} */
   const device = {
-    async signIn(opening, claim, isValid) {
-      await follow(opening, `#claim=${claim}`);
-      // Otherwise a guest's next join would send the refused claim.
-      if (!isValid) await follow(opening);
-    },
+    signIn: (opening, claim) => follow(opening, `#claim=${claim}`),
     signOut: (opening) => follow(opening, "#sign-out"),
     reload: follow,
     book(opening, identity) {
@@ -111,6 +105,15 @@ test("two members and a guest share a browser over two weeks, and no member gets
     ["signIn", 1, "cinema/ann"],
   ]));
 
+test("Ben does not see what was booked while Ann was signed in, even if a fan club's claim came first", () =>
+  shareBrowser([
+    ["signIn", 0, "club/ann"],
+    ["signIn", 0, "cinema/ann"],
+    ["book", 1],
+    ["signIn", 0, "club/ann"],
+    ["signIn", 0, "cinema/ben"],
+  ]));
+
 for (const seed of seeds(1, 8)) {
   test(`the page follows the table of transitions, with seed ${seed}`, () => shareBrowser(randomSteps(seed, 10)));
 }
@@ -125,6 +128,7 @@ test("a member is sent to sign in only once, and can then book for this device",
   await page.reload();
   await page.click(JOIN);
   await waitForText(page, "#access", "on this device only");
+  assert.match(String(await page.textContent("#live")), /device only\. \w/);
   await assertAccessible(page, "device-only-phone");
   await book(page);
   await page.reload();
@@ -134,5 +138,60 @@ test("a member is sent to sign in only once, and can then book for this device",
   await page.click("[name=sign-out]");
   await waitForScene(page, "open");
   assert.deepEqual(await bookingsIn(page), []);
+  await closeContexts(context);
+});
+
+test("an unchecked claim hides the previous member's tickets across links and reloads, until it is accepted", async () => {
+  const url = urlOf(await openWeek(service));
+  const context = await newContext(browser, SMALL_PHONE);
+  const page = await openPage(context, `${url}#claim=${claimOf("cinema/ann")}`);
+  await book(page);
+  await waitForText(page, "#second-action", "Get in line for more seats");
+
+  await context.route("**/details", (/** @type {Route} */ route) => route.fulfill({ status: 503 }));
+  await page.goto(`${service.base}/#claim=${claimOf("cinema/ben")}`);
+  await page.waitForURL(`${service.base}/`);
+  await page.reload();
+  await waitForText(page, "#sign-in-notice", "Signing in did not work");
+  assert.ok(await page.isHidden("#mine"));
+
+  await page.goto(url);
+  await waitForScene(page, "sign-in-failed");
+  assert.deepEqual(await bookingsIn(page), []);
+
+  await context.unroute("**/details");
+  await page.reload();
+  await waitForScene(page, "open");
+  assert.deepEqual(await bookingsIn(page), []);
+  assert.doesNotMatch(await page.evaluate(() => JSON.stringify(sessionStorage)), /eyJ/);
+  await closeContexts(context);
+});
+
+test("after somebody else's claim is refused, the page offers to sign the member out before a join", async () => {
+  const context = await newContext(browser, SMALL_PHONE);
+  const page = await openPage(context, `${urlOf(await openWeek(service))}#claim=${claimOf("cinema/ann")}`);
+  await waitForScene(page, "open");
+  customer = null;
+
+  await page.goto(`${urlOf(await openWeek(service))}#claim=${claimOf("cinema/ben", -300)}`);
+  await page.click(JOIN);
+  await waitForText(page, "#main-action", "Sign out");
+  await waitForText(page, "#trouble", "Another member is still signed in");
+  await assertAccessible(page, "other-member-phone");
+
+  await page.click("#main-action");
+  await page.waitForSelector("#main-action[data-does=join]");
+  assert.ok(await page.isHidden("#trouble"));
+  assert.ok(await page.isHidden("[name=sign-out]"));
+  await closeContexts(context);
+});
+
+test("a visitor whose claim has expired can continue as a guest", async () => {
+  const context = await newContext(browser, SMALL_PHONE);
+  const page = await openPage(context, `${urlOf(await openWeek(service))}#claim=${claimOf("cinema/ann", -300)}`);
+  await waitForText(page, "#access", "on this device only");
+  assert.ok(await page.isVisible("[name=sign-in]"));
+
+  assert.ok(await book(page));
   await closeContexts(context);
 });

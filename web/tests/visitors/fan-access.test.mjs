@@ -77,8 +77,8 @@ test("a presale refusal names the next phase, and a buyer can sign in again to b
   const signedInUrl = () =>
     `${service.base}/openings/${opening}#claim=${service.frontend.claim("kim", { expiresInS: HOUR_S })}`;
   const page = await openPage(context, signedInUrl());
-  const completeSignIn = async () => {
-    await clickAction(page, "signIn");
+  const completeSignIn = async (action = "signIn") => {
+    await clickAction(page, action);
     await page.waitForURL(`**/icon.svg?opening=${opening}&language=en`);
     await page.goto(signedInUrl());
   };
@@ -97,8 +97,7 @@ test("a presale refusal names the next phase, and a buyer can sign in again to b
   await page.waitForSelector("#bookings .code");
   await assertAccessible(page, "book-more-desktop");
 
-  await completeSignIn();
-  await clickAction(page, "again");
+  await completeSignIn("again");
   await waitForScene(page, "inside");
   assert.match(await page.innerText("#bookings"), /G6 and G7/);
   await page.click("[data-seat=G8][data-state=free]");
