@@ -8,7 +8,7 @@ import assert from "node:assert/strict";
 import { appendFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { launchBrowser } from "../web/tests/support/index.mjs";
-import { Installation, range, venueName } from "./chain/installation.mjs";
+import { Installation, databaseMegabytes, range, venueName } from "./chain/installation.mjs";
 import { joinsPerSecond, recordDoor, startDoors } from "./chain/onsale.mjs";
 import { SCREENS } from "./chain/screens.mjs";
 
@@ -110,6 +110,7 @@ try {
   await compareScreens(large, small);
   for (const [at, { role, megabytes }] of large.usage.entries())
     record(`Memory of \`${role}\`, against ${SMALL} venues`, megabytes, "MB", { baseline: small.usage[at].megabytes });
+  if (HAS_ROLES) record("Postgres, for four weeks' programmes", databaseMegabytes(LARGE), "MB");
   await small.service.stop();
 
   await measureWholeList(large);

@@ -79,6 +79,12 @@ function ownStores(name) {
   };
 }
 
+/** @param {number} venueCount */
+export function databaseMegabytes(venueCount) {
+  const query = `SELECT pg_database_size('chain${venueCount}') / 1e6`;
+  return Number(execFileSync("psql", [process.env.USHER_POSTGRES__URL ?? "", "-Atc", query], { encoding: "utf8" }));
+}
+
 export class Installation {
   /** @type {string[]} */
   doorKeys = [];

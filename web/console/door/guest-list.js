@@ -89,7 +89,15 @@ export class GuestList {
   async save() {
     await this.followOtherTabs();
     const { types, kinds, listedAt, verificationKeys: keys } = this;
-    const list = { name: this.#record.name, version: FORMAT_VERSION, guests: this.#bookings, keys, types, kinds, listedAt };
+    const list = {
+      name: this.#record.name,
+      version: FORMAT_VERSION,
+      guests: this.#bookings,
+      keys,
+      types,
+      kinds,
+      listedAt,
+    };
     await this.#record.write(list).catch((error) => reportError(error));
   }
 

@@ -91,19 +91,13 @@ test("an external id is a duplicate if the draft repeats it or another active sh
     cancelled,
   });
   const published = [
-    {
-      opening: "gala",
-      showings: [showing("early", "x"), showing("off", "y", true), showing("plain", null)],
-    },
+    { opening: "gala", showings: [showing("early", "x"), showing("off", "y", true), showing("plain", null)] },
   ];
   assert.deepEqual(duplicatesIn("new", [showing("a", "y"), showing("b", null), showing("c", null)], published), []);
   assert.deepEqual(duplicatesIn("new", [showing("a", "z"), showing("b", "z")], published), [
     "Several of these showings have the ID z.",
   ]);
-  assert.match(
-    duplicatesIn("new", [showing("early", "x")], published).join(),
-    /x is already used in “gala”: early/,
-  );
+  assert.match(duplicatesIn("new", [showing("early", "x")], published).join(), /x is already used in “gala”: early/);
   assert.deepEqual(
     ["early", "late"].map((name) => duplicatesIn("gala", [showing(name, "x")], published).length),
     [0, 1],
