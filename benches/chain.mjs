@@ -13,7 +13,7 @@ import { joinsPerSecond, recordDoor, startDoors } from "./chain/onsale.mjs";
 import { SCREENS } from "./chain/screens.mjs";
 
 const HAS_ROLES = process.argv[2] === "roles";
-const ROUNDS = Number(process.env.USHER_BENCH_ROUNDS ?? 5);
+const ROUNDS = Number(process.env.USHER_BENCH_ROUNDS ?? 3);
 const SMALL = 19;
 const LARGE = 190;
 /** Long enough for every door to have asked for each of its lists once. */

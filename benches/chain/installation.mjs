@@ -76,6 +76,8 @@ function ownStores(name) {
     USHER_KAFKA__DEAD_LETTER_TOPIC: `${name}-dead`,
     USHER_KAFKA__GROUP: name,
     USHER_REDIS__PREFIX: name,
+    // Doors fetch the keys that verify tickets, which only `serve` generates.
+    USHER_RECEIPT__KEYS: `[{id = "a", secret = "${"r".repeat(42)}A"}]`,
   };
 }
 
