@@ -51,7 +51,7 @@ const inSeoulTime = (hours) => inHours(hours + 9).slice(0, 16);
 /** Writes the night as cinemas do, such as 25:10, which the import need not ask about. */
 function dateAndTimes(hours) {
   const [date, hour, minute] = inSeoulTime(hours - 6).split(/[T:]/);
-  return [date, `${Number(hour) + 6}:${minute}`, inSeoulTime(hours + 2).slice(11)];
+  return [date, `${String(Number(hour) + 6).padStart(2, "0")}:${minute}`, inSeoulTime(hours + 2).slice(11)];
 }
 
 /** Each showing lasts two hours, and is given as `[film, venue, hours from now]`. */

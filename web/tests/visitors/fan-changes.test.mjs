@@ -230,7 +230,7 @@ test("with site data blocked, the page gets live updates and warns that a reload
   await waitForVisibleText(page, "#reload-note", "you would lose your place");
   await service.operate("PATCH", `${opening}/showings/evening`, { cancelled: true });
   await waitForVisibleText(page, "#headline", "This event is cancelled");
-  await page.goto(`${service.base}/`);
+  await page.goto(`${service.base}/?venue=Lumen Gangnam`);
   await waitForVisibleText(page, `#list [href$="${opening}"]`, "Cancelled");
   await closeContexts(context);
 });

@@ -146,8 +146,9 @@ test("after a refused join, the page offers only the actions that can succeed", 
   assert.equal(offeredActions({ refused: "source-limit" }), "join");
   assert.equal(offeredActions({ refused: "source-blocked" }), "");
   assert.doesNotMatch(sceneFor({ refused: "source-blocked" }).text, /sign in/);
-  for (const refused of ["source-blocked", "not-in-group", "claim-needed", "claim-refused"])
+  for (const refused of ["source-blocked", "not-in-group", "claim-needed"])
     assert.equal(offeredActions({ refused, canSignIn: true }), "signIn", refused);
+  assert.equal(offeredActions({ refused: "claim-refused", canSignIn: true }), "signIn join", "guests may buy here");
   assert.equal(offeredActions({ refused: "already-served", canSignIn: true }), "");
 });
 
