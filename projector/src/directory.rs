@@ -38,7 +38,7 @@ pub struct DirectoryEntry {
     pub is_closed: bool,
     closes_at: Timestamp,
     last_showing_at: Timestamp,
-    /// The showings' venues by normalised name, which is empty for showings without one.
+    /// The opening's venues, keyed by normalised name. Showings without a venue have the empty key.
     pub venues: BTreeMap<String, NamedVenue>,
     /// The offset of the last event that added or changed a showing.
     pub showings_changed: Offset,
