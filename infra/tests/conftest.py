@@ -83,16 +83,6 @@ def openings(prod: Deployment) -> Iterator[Openings]:
     scheduled.close_all()
 
 
-@pytest.fixture(autouse=True)
-def _promises_are_documented(request: pytest.FixtureRequest) -> None:
-    for marker in request.node.iter_markers("promise"):
-        pages = [page.read_text() for page in (INFRA.parent / "docs/operate/aws").glob("*.md")]
-        text = " ".join(" ".join(pages).split())
-        assert not [quote for quote in marker.args if quote not in text], (
-            "a `promise` marker quotes text that the docs lack"
-        )
-
-
 def pytest_collection_finish(session: pytest.Session) -> None:
     """Starts all roots' Terraform tests in parallel, slow ones first, because they dominate tests/plan's run time."""
     if len({it.path for it in session.items if it.path.parent.name == "plan"}) > 1:

@@ -88,7 +88,6 @@ def test_a_failed_release_of_the_same_format_is_rolled_back_by_ecs_and_the_pipel
 
 
 @pytest.mark.parametrize(("before", "after"), [(4, 5), (9, 10), (None, 4), (None, None)])
-@pytest.mark.promise("A release that raises the event format turns automatic rollback off")
 def test_rollback_is_off_only_during_a_release_that_may_raise_the_format(
     registry: Registry, before: int | None, after: int | None, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -117,7 +116,6 @@ def test_after_a_failed_format_change_the_pipelines_rollback_is_refused_and_a_fi
 
 
 @pytest.mark.parametrize("older", [4, None])
-@pytest.mark.promise("add `--allow-older-format`")
 def test_going_back_to_an_older_format_gives_the_reason_and_needs_confirmation(
     registry: Registry, older: int | None, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -189,7 +187,6 @@ def unreachable(action: str) -> Any:
 
 
 @pytest.mark.parametrize("failing", ["migrate", "snapshot", "projector", "query"])
-@pytest.mark.promise("A failed release leaves the standby on the new image")
 def test_a_failed_release_says_what_the_standby_runs_and_going_back_restores_it(
     registry: Registry, failing: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -214,7 +211,6 @@ def test_a_release_whose_follower_fails_does_not_claim_that_the_standby_was_upda
 
 
 @pytest.mark.parametrize("older", [4, None])
-@pytest.mark.promise("refuses a planned failover or a drill before it stops anything")
 def test_after_a_newer_format_skipped_the_standby_a_planned_failover_is_refused_until_it_has_that_format(
     registry: Registry, older: int | None, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -232,7 +228,6 @@ def test_after_a_newer_format_skipped_the_standby_a_planned_failover_is_refused_
     assert rollout.image_of(ecs, FOLLOWER, "follow") == replica(new)
 
 
-@pytest.mark.promise("If it cannot read prod's image, it warns and continues")
 def test_a_primary_whose_image_cannot_be_read_does_not_block_a_failover(
     registry: Registry, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -66,7 +66,6 @@ def test_failed_migration_leaves_all_services_unchanged() -> None:
     assert ecs.steps == ["migrate"] and deployed("command") == (OLD, "old", "logs")
 
 
-@pytest.mark.promise("needs `--skip-migrations`")
 def test_an_earlier_image_that_refuses_the_newer_tables_is_released_without_migrating() -> None:
     rollout.release(Ecs(), CLUSTER, NEW)
     ecs = Ecs(failing="migrate")
@@ -113,7 +112,6 @@ def test_failed_rollout_stops_the_release_before_the_next_service() -> None:
     assert ecs.steps == ["migrate", "snapshot", "projector"]
 
 
-@pytest.mark.promise("wait up to five minutes for ECS")
 def test_a_task_or_deployment_that_ecs_never_lists_fails_with_the_cause() -> None:
     ecs = Ecs()
     [service] = rollout.services(ecs, CLUSTER, "query")

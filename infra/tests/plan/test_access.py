@@ -208,7 +208,6 @@ def test_kafka_permissions_follow_the_names_in_the_settings(actions: str, resour
     assert allowed == {f"usher-dev-{role}" for role in roles.split()}
 
 
-@pytest.mark.promise("Before the approval, no step can change `prod`")
 def test_steps_before_the_approval_can_change_nothing_of_prod_or_of_its_release() -> None:
     tf_state, policies = state("account"), principals(state("account"))
     actions = [stage["action"][0] for stage in tf_state.one("aws_codepipeline")["stage"]]
@@ -238,7 +237,6 @@ def test_redis_users_are_confined_to_ushers_keys_and_only_the_projector_writes()
         assert {it for it in rights if it.startswith(("+@", "all", "nopass"))} == categories
 
 
-@pytest.mark.promise("All groups require MFA")
 def test_without_mfa_people_can_only_set_up_their_own_device() -> None:
     for group in state("account").by("name", "aws_iam_group"):
         for statement in principals(state("account"))[group]:
@@ -279,7 +277,6 @@ def test_without_mfa_people_can_only_set_up_their_own_device() -> None:
         ("rds-db:connect", "dbuser:db-1/postgres", ""),
     ],
 )
-@pytest.mark.promise("cannot read secrets", "Whoever starts a task **can read its role's secrets**")
 def test_each_action_is_allowed_only_to_the_listed_groups(action: str, resource: str, groups: str) -> None:
     service = action.partition(":")[0]
     arn = f"arn:aws:{service}:{'' if service == 'iam' else 'eu-central-1'}:{ACCOUNT}:{resource}"

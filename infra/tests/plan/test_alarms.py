@@ -94,20 +94,6 @@ def alarms() -> dict[str, dict[str, Any]]:
 
 
 @pytest.mark.parametrize("name", ALARMS)
-@pytest.mark.promise(
-    "a service has an unhealthy instance, or no healthy one",
-    "the load balancer answers with 5xx itself",
-    "a service is not running, or uses more than 80% of its CPU",
-    "or the public address does not answer",
-    "a projection has stopped, or a view with pending records has not advanced for a minute",
-    "a webhook has been undelivered for ten minutes, or became a dead letter",
-    "an instance uses more than 85% of its memory",
-    "Postgres uses more than 80% of its CPU or connections",
-    "a Kafka broker uses more than 60% of its CPU or 80% of its disk",
-    "Redis is more than 80% full",
-    "the log's backup stops",
-    "a Lambda function fails",
-)
 def test_a_documented_alarm_watches_the_right_metric(name: str) -> None:
     alarm, (condition, fires_without_data, subject) = alarms()[name], ALARMS[name]
     metric, operator = f"{alarm['namespace']}/{alarm['metric_name']}", OPERATORS[alarm["comparison_operator"]]
@@ -117,7 +103,6 @@ def test_a_documented_alarm_watches_the_right_metric(name: str) -> None:
 
 
 @pytest.mark.parametrize(("name", "run"), [("prod", None), ("dr", "standby_has_no_cloudfront")])
-@pytest.mark.promise("CloudWatch notifies `alarm_mail` within minutes", "`alarm_mail` is notified if the copy stops")
 def test_every_alarm_mails_within_five_minutes_and_again_when_it_ends(name: str, run: str | None) -> None:
     tf_state = root(name, run)
     topics = [it.values["arn"] for it in tf_state.all("aws_sns_topic")]
@@ -137,7 +122,6 @@ def test_every_alarm_mails_within_five_minutes_and_again_when_it_ends(name: str,
     assert errors["metric_transformation"][0]["name"] in {it.values["metric_name"] for it in tf_state.all(it.type)}
 
 
-@pytest.mark.promise("has an error rate above 1%", "Event streams do not count")
 def test_the_rollback_alarm_is_the_error_rate_of_commands_and_queries() -> None:
     alarm = alarms()["failed-requests"]
     queries = {it["id"]: it for it in alarm["metric_query"]}
@@ -152,7 +136,6 @@ def test_the_rollback_alarm_is_the_error_rate_of_commands_and_queries() -> None:
         assert found == [(metric, "Sum", "command"), (metric, "Sum", "query")]
 
 
-@pytest.mark.promise("a budget")
 def test_the_budget_warns_before_it_is_spent() -> None:
     budget = root("account").one("aws_budgets_budget")
     assert (budget["limit_amount"], budget["time_unit"]) == ("1500", "MONTHLY")
@@ -167,7 +150,6 @@ def monitors() -> dict[str, dict[str, Any]]:
     return {name.removeprefix("usher-prod: "): it for name, it in root("prod").by("name", "datadog_monitor").items()}
 
 
-@pytest.mark.promise("28 monitors notify Slack", "their monitors are 15 minutes behind")
 def test_datadog_monitors_notify_slack_and_have_the_listed_thresholds_and_paging(monitors: dict[str, Any]) -> None:
     assert len(monitors) == 28 and set(monitors) == set(MONITORS) and monitors["queue stalled"]["notify_no_data"]
     for name, monitor in monitors.items():
@@ -204,7 +186,6 @@ def test_monitors_use_metrics_that_are_collected(monitors: dict[str, Any]) -> No
 
 
 @pytest.mark.usefixtures("monitors")
-@pytest.mark.promise("`site` also selects the AWS account", "forwards the logs of Kafka, Valkey and Postgres")
 def test_only_datadogs_aws_account_may_read_metrics_and_data_store_logs_are_forwarded() -> None:
     [trust] = json.loads(root("prod").within("module.datadog").one("aws_iam_role")["assume_role_policy"])["Statement"]
     # prod's Terraform test selects Datadog's Japanese site, which has this AWS account.

@@ -19,7 +19,6 @@ def test_kafka_keeps_acknowledged_records_when_a_zone_is_lost(name: str) -> None
 
 
 @pytest.mark.parametrize("name", ENVIRONMENTS)
-@pytest.mark.promise("`dev` runs Kafka 3.9 with ZooKeeper** on small brokers, and `prod` 4.1 with KRaft")
 def test_kafka_has_its_documented_version_and_disks_that_grow(name: str) -> None:
     kafka = root(name).within("module.kafka")
     cluster = kafka.one("aws_msk_cluster")
@@ -39,7 +38,6 @@ def test_redis_never_evicts_keys(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", PRODUCTION)
-@pytest.mark.promise("`prod` survives the loss of an availability zone without intervention")
 def test_redis_and_postgres_fail_over_to_another_zone(name: str) -> None:
     redis = root(name).one("aws_elasticache_replication_group")
     assert redis["num_cache_clusters"] >= 2 and redis["automatic_failover_enabled"] and redis["multi_az_enabled"]
@@ -47,7 +45,6 @@ def test_redis_and_postgres_fail_over_to_another_zone(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", PRODUCTION)
-@pytest.mark.promise("RDS backups, for any point in the last 14 days", "A final database snapshot remains")
 def test_postgres_has_backups_automatic_patches_and_storage_autoscaling(name: str) -> None:
     database = root(name).database()
     assert database["backup_retention_period"] == 14 and database["auto_minor_version_upgrade"]
@@ -57,7 +54,6 @@ def test_postgres_has_backups_automatic_patches_and_storage_autoscaling(name: st
     assert database["enabled_cloudwatch_logs_exports"] == ["postgresql"]
 
 
-@pytest.mark.promise("where only the database and the load balancer are protected")
 def test_deletion_protection_is_on_in_production_and_off_in_dev() -> None:
     for name in ENVIRONMENTS:
         protected = name in PRODUCTION
@@ -67,7 +63,6 @@ def test_deletion_protection_is_on_in_production_and_off_in_dev() -> None:
         assert windows == {30 if protected else 0}
 
 
-@pytest.mark.promise("use `usher-prod-analysts` as the identifier", "a tenth of the initial storage")
 def test_analysts_sign_in_with_iam_to_the_database_or_its_optional_replica() -> None:
     databases = root("prod").by("identifier", "aws_db_instance")
     assert databases["usher-prod-analysts"]["replicate_source_db"] == "usher-prod"

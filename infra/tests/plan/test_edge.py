@@ -42,7 +42,6 @@ def test_cloudfront_passes_on_each_route_with_its_methods_and_headers(
     )
 
 
-@pytest.mark.promise("It caches what usher marks as cacheable")
 def test_cloudfront_caches_only_what_usher_allows_and_separately_per_credential() -> None:
     policy = root("prod").one("aws_cloudfront_cache_policy")
     assert (policy["min_ttl"], policy["default_ttl"]) == (0, 0) and policy["max_ttl"] >= 86400
@@ -57,7 +56,6 @@ def test_cloudfront_caches_only_what_usher_allows_and_separately_per_credential(
 
 
 @pytest.mark.parametrize("name", ENVIRONMENTS)
-@pytest.mark.promise("CloudFront uses edge locations worldwide", "CloudFront with a web application firewall")
 def test_the_domain_is_served_worldwide_behind_the_firewall(name: str) -> None:
     distribution = root(name).one("aws_cloudfront_distribution")
     assert distribution["enabled"] and distribution["aliases"] == ["tickets.example.com"]
@@ -76,7 +74,6 @@ def test_the_domain_is_served_worldwide_behind_the_firewall(name: str) -> None:
         assert targets == dict.fromkeys(("A", "AAAA"), distribution["domain_name"]) and distribution["is_ipv6_enabled"]
 
 
-@pytest.mark.promise("The firewall blocks floods from one address", "Their size limits only count requests")
 def test_the_firewall_blocks_floods_and_attacks_but_not_ushers_own_requests() -> None:
     firewall = root("prod").one("aws_wafv2_web_acl")
     rules = {it["name"].removeprefix("AWSManagedRules"): it for it in firewall["rule"]}
@@ -104,7 +101,6 @@ def test_the_firewall_logs_only_blocked_requests_and_no_credentials() -> None:
     assert logging["logging_filter"][0]["default_behavior"] == "DROP"
 
 
-@pytest.mark.promise("CloudFront discards any `X-Forwarded-For` that the viewer sends", "passes on unchanged")
 def test_usher_learns_the_viewers_address_and_trusts_only_its_own_network() -> None:
     assert [it["event_type"] for it in behaviour("/v1/openings")["function_association"]] == ["viewer-request"]
     assert not behaviour("/gate/shop/check")["function_association"], (
@@ -137,7 +133,6 @@ def test_timeouts_let_event_streams_and_slow_commands_through() -> None:
         *(("GET", path, None) for path in ("/metrics", "/health/ready", "/health/projector", "/health/watch")),
     ],
 )
-@pytest.mark.promise("The load balancer routes `GET` to `query` and all other methods to `command`")
 def test_the_load_balancer_routes_by_method_and_hides_operational_routes(
     method: str, path: str, target: str | None
 ) -> None:

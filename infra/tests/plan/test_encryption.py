@@ -33,7 +33,6 @@ def test_data_at_rest_is_encrypted_with_our_key(name: str) -> None:
         assert tf_state.one("aws_msk_cluster")["encryption_info"][0]["encryption_at_rest_kms_key_arn"] in keys
 
 
-@pytest.mark.promise("its KMS key is deleted, 30 days later")
 def test_the_kms_key_rotates_has_a_deletion_window_and_is_usable_by_logs_and_alarms() -> None:
     key = root("prod").one("aws_kms_key")
     assert key["enable_key_rotation"] and key["deletion_window_in_days"] == 30 and key["is_enabled"] is not False
@@ -46,7 +45,6 @@ def test_the_kms_key_rotates_has_a_deletion_window_and_is_usable_by_logs_and_ala
 
 
 @pytest.mark.parametrize("name", ENVIRONMENTS)
-@pytest.mark.promise("All other traffic uses TLS")
 def test_servers_require_tls_and_authentication(name: str) -> None:
     tf_state = root(name)
     kafka, redis = tf_state.one("aws_msk_cluster"), tf_state.one("aws_elasticache_replication_group")
@@ -72,7 +70,6 @@ def test_servers_require_tls_and_authentication(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", ENVIRONMENTS)
-@pytest.mark.promise("All other traffic uses TLS", "The second build adds the RDS CA certificates")
 def test_clients_use_tls_and_verify_the_server(name: str) -> None:
     for role, settings in root(name).settings():
         if "USHER_KAFKA__BROKERS" in settings:

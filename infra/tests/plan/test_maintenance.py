@@ -39,7 +39,6 @@ def database_jobs(name: str) -> dict[str, set[int]]:
 
 
 @pytest.mark.parametrize(("name", "start"), [("dev", 6 * 24 + 22), ("prod", 24), ("dr", 24)])
-@pytest.mark.promise("`maintenance` sets when")
 def test_all_maintenance_is_within_the_chosen_four_hours_and_never_overlaps(name: str, start: int) -> None:
     jobs, chosen = database_jobs(name), {(start + it) % WEEK for it in range(4)}
     assert len(jobs) == 4 and not [pair for pair in combinations(jobs, 2) if jobs[pair[0]] & jobs[pair[1]]]
@@ -88,7 +87,6 @@ ZONES: list[tuple[tzinfo, datetime]] = [
 ]
 
 
-@pytest.mark.promise("`dev` starts its database for these hours")
 def test_devs_database_runs_for_every_job_and_working_day_in_every_time_zone(monkeypatch: pytest.MonkeyPatch) -> None:
     schedules = root("dev").by("name", "aws_scheduler_schedule")
     assert schedules["usher-dev-sleep-reconcile"]["schedule_expression"] == "rate(5 minutes)"

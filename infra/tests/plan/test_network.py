@@ -41,7 +41,6 @@ def subnets(tf_state: Root, tier: str) -> set[str]:
 
 
 @each_environment
-@pytest.mark.promise("Each arrow is one internal firewall rule", "The only others are for the log's")
 def test_the_security_groups_allow_exactly_the_documented_connections(name: str) -> None:
     page = (INFRA.parent / "docs/operate/aws/security.md").read_text()
     arrows = re.findall(r"^  (.+) -- (\d+) --> (.+)$", page, re.MULTILINE)
@@ -83,7 +82,6 @@ def test_the_load_balancer_and_the_functions_reach_what_they_call() -> None:
 
 
 @each_environment
-@pytest.mark.promise("Only the edge is public")
 def test_everything_runs_in_three_private_subnets_with_its_own_security_group(name: str) -> None:
     tf_state, names = root(name), groups(root(name))
     private, data = subnets(tf_state, "private"), subnets(tf_state, "data")

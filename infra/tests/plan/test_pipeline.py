@@ -4,8 +4,6 @@ import json
 import re
 from typing import Any
 
-import pytest
-
 from applied import Root, root
 from iam import allows, principals
 from workspace import INFRA
@@ -24,11 +22,6 @@ def script(step: str) -> str:
     return " ".join(re.sub(r"(?m)^\s*#.*", "", buildspec).split())
 
 
-@pytest.mark.promise(
-    "Every change to `main` is then checked with `.ci/run`, built, scanned for vulnerabilities and released to `dev`, "
-    "and to `prod` after manual approval",
-    "add `--wake`, as the pipeline does",
-)
 def test_a_change_is_checked_built_and_released_to_dev_and_after_approval_to_prod() -> None:
     actions = [action for stage in stages().values() for action in stage["action"]]
     steps = [it["configuration"].get("ProjectName", it["provider"]) for it in actions]
@@ -54,7 +47,6 @@ def test_a_change_is_checked_built_and_released_to_dev_and_after_approval_to_pro
     assert all(stages()[name]["on_failure"][0]["result"] == "ROLLBACK" for name in ("dev", "prod"))
 
 
-@pytest.mark.promise("The `dev` stage can read `prod`'s task definitions")
 def test_before_the_approval_only_the_dev_stage_can_read_prods_task_definitions_and_do_nothing_else_with_them() -> None:
     definition = "arn:aws:ecs:eu-central-1:123456789012:task-definition/usher-prod-command:1"
     granted = {
@@ -67,7 +59,6 @@ def test_before_the_approval_only_the_dev_stage_can_read_prods_task_definitions_
     assert granted == {("dev-release", "ecs:DescribeTaskDefinition")}
 
 
-@pytest.mark.promise("If it fails or takes over two hours")
 def test_each_step_fails_when_its_command_fails_and_has_a_long_enough_timeout() -> None:
     assert script("check").endswith("CI_STRICT=1 .ci/run")
     assert re.search(r"trivy\S* fs .*--severity HIGH,CRITICAL .*--exit-code 1 .* docker push", script("image"))
@@ -82,7 +73,6 @@ def test_each_step_fails_when_its_command_fails_and_has_a_long_enough_timeout() 
         assert step.endswith("release") or "SMALL" not in project["environment"][0]["compute_type"]
 
 
-@pytest.mark.promise("The pipeline pulls its images from ECR Public and GitHub, not from Docker Hub")
 def test_no_image_comes_from_docker_hub() -> None:
     images = re.findall(r"^FROM (\S+)", (INFRA.parent / "Dockerfile").read_text(), re.MULTILINE)
     images += re.findall(r"^ +image: (\S+)", (INFRA.parent / ".gitlab-ci.yml").read_text(), re.MULTILINE)
@@ -96,7 +86,6 @@ def test_no_image_comes_from_docker_hub() -> None:
     assert allows(principals(account())["usher-pipeline-image"], "ecr-public:GetAuthorizationToken")
 
 
-@pytest.mark.promise("ECR never deletes an image", "a replicated ECR repository")
 def test_images_are_immutable_scanned_replicated_and_never_expire() -> None:
     repository = account().one("aws_ecr_repository")
     assert repository["image_tag_mutability"] == "IMMUTABLE" and not repository["force_delete"]
@@ -107,7 +96,6 @@ def test_images_are_immutable_scanned_replicated_and_never_expire() -> None:
     assert repository["name"].startswith(rule["repository_filter"][0]["filter"])
 
 
-@pytest.mark.promise("The pipeline then releases the previous image")
 def test_artifacts_are_private_and_kept_for_a_rollback() -> None:
     block = account().one("aws_s3_bucket_public_access_block")
     assert all(value for key, value in block.items() if "_public_" in key)
@@ -118,9 +106,6 @@ def test_artifacts_are_private_and_kept_for_a_rollback() -> None:
     assert not rule["expiration"] and not rule["transition"], "a rollback needs the last release's artifacts at any age"
 
 
-@pytest.mark.promise(
-    "It adds the routes on both sides, opens ports 22 and 443", "also opens port 443 in that direction"
-)
 def test_the_pipeline_reaches_a_peered_gitlab_and_its_webhooks_reach_the_pipeline() -> None:
     ours, theirs, tf_state = "10.39.0.0/24", "172.16.0.0/16", account()
     [host] = tf_state.one("aws_codeconnections_host")["vpc_configuration"]
@@ -143,7 +128,6 @@ def test_the_pipeline_reaches_a_peered_gitlab_and_its_webhooks_reach_the_pipelin
     assert record["alias"][0]["name"].endswith(".vpce.amazonaws.com")
 
 
-@pytest.mark.promise("gives people with a client certificate the same access")
 def test_the_client_vpn_leads_only_to_gitlab() -> None:
     endpoint = account().one("aws_ec2_client_vpn_endpoint")
     assert endpoint["split_tunnel"] and endpoint["dns_servers"] == ["10.39.0.2"]

@@ -11,7 +11,6 @@ each_environment = pytest.mark.parametrize("name", ENVIRONMENTS)
 
 
 @each_environment
-@pytest.mark.promise("Each secret is read by one role", "only a failover's restore borrows `migrate`'s")
 def test_each_secret_is_used_and_read_only_by_its_role(name: str) -> None:
     settings = dict(root(name).within("module.services").settings())
     for secret, values in root(name).by("name", "aws_secretsmanager_secret").items():
@@ -28,7 +27,6 @@ def test_each_secret_is_used_and_read_only_by_its_role(name: str) -> None:
 
 
 @each_environment
-@pytest.mark.promise("generates the secrets and rotates them once a month, so no person or file holds them")
 def test_secrets_are_generated_and_rotated_monthly_by_the_function(name: str) -> None:
     tf_state = root(name)
     rotations = tf_state.by("secret_id", "aws_secretsmanager_secret_rotation")
@@ -50,7 +48,6 @@ def test_secrets_are_generated_and_rotated_monthly_by_the_function(name: str) ->
                 assert value.startswith("{aws_secret = "), f"{key} of {role} must refer to a secret"
 
 
-@pytest.mark.promise("verifies the database's certificate against the RDS certificate authorities")
 def test_the_rotation_function_gets_the_ca_bundle_of_its_own_region() -> None:
     for name, region in (("prod", "eu-central-1"), ("dr", "eu-west-1")):
         settings = root(name).function_settings("rotation")

@@ -23,11 +23,6 @@ def limits(name: str) -> Any:
 
 
 @pytest.mark.parametrize("role", ROLES)
-@pytest.mark.promise(
-    "The load balancer checks every instance of `command`, `query`, `projector` and `watch`",
-    "loses its traffic after 30 seconds",
-    "A new instance has 15 minutes to become healthy",
-)
 def test_a_dead_instance_is_noticed_within_30_seconds_but_not_at_its_first_failure(role: str) -> None:
     service, routed = services()[role], json.dumps([it.values for it in root("prod").all("aws_lb_listener_rule")])
     assert len(service["load_balancer"]) == (2 if role == "query" else 1)
@@ -44,7 +39,6 @@ def test_a_dead_instance_is_noticed_within_30_seconds_but_not_at_its_first_failu
 
 
 @pytest.mark.parametrize("role", ROLES)
-@pytest.mark.promise("New instances are ready before old ones stop", "ECS rolls back a release that fails to start")
 def test_a_release_starts_new_instances_first_and_rolls_back(role: str) -> None:
     service = services()[role]
     assert (service["deployment_minimum_healthy_percent"], service["deployment_maximum_percent"]) == (100, 200)
@@ -77,7 +71,6 @@ def test_a_stopping_instance_finishes_its_requests(role: str) -> None:
         ("kafka/main.tf", {"volume_size", "kafka_version"}),
     ],
 )
-@pytest.mark.promise("`apply` never restarts usher", "Terraform sets Kafka's version only for new brokers")
 def test_terraform_ignores_attributes_that_change_at_run_time(file: str, attributes: set[str]) -> None:
     """A plan does not show lifecycle rules, so this reads the source."""
     source = re.sub(r"#.*|\[0\]", "", (INFRA / "modules" / file).read_text())
@@ -102,7 +95,6 @@ def test_containers_are_unprivileged_pinned_and_fit_fargate(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", ["prod", "dr"])
-@pytest.mark.promise("Each `command` task has 50 GiB of disk", "a quarter of a `command` instance's core")
 def test_production_tasks_are_large_enough_and_their_logs_are_kept_for_a_year(name: str) -> None:
     definitions = root(name).by("family", "aws_ecs_task_definition")
     for role, (cpu, memory) in {"command": (1024, 4096), "query": (512, 2048), "projector": (1024, 2048)}.items():
@@ -113,7 +105,6 @@ def test_production_tasks_are_large_enough_and_their_logs_are_kept_for_a_year(na
         assert (365 if "module.services" in it.address else 30) <= it.values["retention_in_days"] <= 365, it.address
 
 
-@pytest.mark.promise("`prod` survives the loss of an availability zone")
 def test_production_has_a_second_instance_of_each_role_that_a_sale_needs() -> None:
     counts = {role: it["desired_count"] for role, it in services().items()}
     assert counts == {"command": 2, "query": 2, "projector": 2, "watch": 1, "migrate": 0}
@@ -131,7 +122,6 @@ def test_kafka_timeouts_respect_the_brokers_minimum_and_outlast_a_leader_electio
 
 
 @pytest.mark.parametrize("name", ["prod", "dr"])
-@pytest.mark.promise("| `command` | 250,000 visitors |", "| `query` | 50,000 visitors |", "scaling follows CPU usage")
 def test_production_autoscales_on_cpu_and_has_room_for_two_million_visitors(name: str) -> None:
     targets, policies = (root(name).by("resource_id", f"aws_appautoscaling_{it}") for it in ("target", "policy"))
     for role, each in {"command": 250_000, "query": 50_000}.items():
@@ -147,7 +137,6 @@ def test_production_autoscales_on_cpu_and_has_room_for_two_million_visitors(name
         assert not policy["disable_scale_in"]
 
 
-@pytest.mark.promise("dev and prod need 14 to release, and 64 to release at full scale")
 def test_the_documented_fargate_quota_suffices() -> None:
     def vcpus(name: str, *, at_peak: bool) -> float:
         definitions = root(name).by("family", "aws_ecs_task_definition")
@@ -160,7 +149,6 @@ def test_the_documented_fargate_quota_suffices() -> None:
 
 
 @pytest.mark.parametrize("name", ENVIRONMENTS)
-@pytest.mark.promise("checks the openings every minute", "`max_reserved_lcus` caps the reservation at 2,000 by default")
 def test_the_scaling_and_monitoring_functions_run_every_minute_on_their_own_environment(name: str) -> None:
     for scheduled in ("ahead", "monitor"):
         schedule = root(name).by("name", "aws_scheduler_schedule")[f"usher-{name}-{scheduled}-each-minute"]
@@ -181,7 +169,6 @@ def test_the_scaling_and_monitoring_functions_run_every_minute_on_their_own_envi
         assert function["reserved_concurrent_executions"] is None
 
 
-@pytest.mark.promise("a small environment for development and QA, which shuts down at night")
 def test_only_dev_shuts_down_at_night_and_all_its_services_restart_in_the_morning() -> None:
     assert {name for name in ENVIRONMENTS if root(name).within("module.sleep").resources} == {"dev"}
     schedules = {

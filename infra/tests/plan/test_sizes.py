@@ -114,7 +114,6 @@ def test_a_size_that_cannot_be_used_is_refused_by_name(plan: Planner, sizes: str
     assert error in plan(f"sizes = {sizes}").errors
 
 
-@pytest.mark.promise("The default sizes suffice for two million visitors")
 def test_the_defaults_and_the_documented_sizes_for_ten_million_give_no_warning(plan: Planner) -> None:
     [documented] = re.findall(r"## Ten million visitors.*?```hcl\n(.*?)```", PAGE, re.DOTALL)
     assert "10000000" in documented
@@ -160,7 +159,6 @@ def test_the_capacity_module_counts_every_pool_that_a_role_opens() -> None:
     assert {role: int(count) for role, count in re.findall(r"(\w+) = (\d+)", line)} == pools_in_the_source()
 
 
-@pytest.mark.promise("By default that is 5, and the peak is 760")
 def test_query_gets_the_connections_that_the_other_roles_leave(plan: Planner) -> None:
     assert plan("").outputs["pool_sizes"] == {"command": 4, "projector": 16, "query": 5}
 

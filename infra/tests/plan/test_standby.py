@@ -19,9 +19,6 @@ def running(tf_state: Root) -> list[str]:
     return [it.address for it in tf_state.all("aws_ecs_service") if it.values["desired_count"]]
 
 
-@pytest.mark.promise(
-    "would delete or replace the brokers, the database, the KMS key, the key rings or the log's backup"
-)
 def test_the_log_its_backups_and_the_keys_are_guarded_against_deletion() -> None:
     for tf_state in (root("prod").within("module.usher"), root("dr").within("module.usher")):
         needed = [it.values for it in tf_state.all("aws_msk_cluster", "aws_kms_key", "aws_efs_file_system")]
@@ -37,7 +34,6 @@ def test_the_log_its_backups_and_the_keys_are_guarded_against_deletion() -> None
 @pytest.mark.parametrize(
     ("name", "run", "module"), [("prod", None, "backup"), ("dr", None, "backup"), ("dr", ON_STANDBY, "log_copy")]
 )
-@pytest.mark.promise("a file on EFS, updated every second, and daily copies of it in AWS Backup")
 def test_one_task_keeps_copying_the_log_to_a_backed_up_file_system(name: str, run: str | None, module: str) -> None:
     copy = root(name, run).within(f"module.{module}")
     follower = copy.by("name", "aws_ecs_service")["follow"]
@@ -53,14 +49,12 @@ def test_one_task_keeps_copying_the_log_to_a_backed_up_file_system(name: str, ru
     assert copy.one("aws_efs_access_point")["posix_user"][0]["uid"] == 65532 and files["throughput_mode"] == "elastic"
 
 
-@pytest.mark.promise("`infra/release usher-prod` updates the follower's image first")
 def test_prods_cluster_tags_name_both_log_copy_clusters_for_the_release_script() -> None:
     tags = root("prod").within("module.services").one("aws_ecs_cluster")["tags"]
     backup = root("prod").within("module.backup").one("aws_ecs_cluster")["name"]
     assert (tags["backup"], tags["standby"]) == (backup, root("dr").outputs["follows"]["follower"])
 
 
-@pytest.mark.promise("replicated secrets", "replicated RDS backups")
 def test_key_secrets_and_database_backups_are_replicated_to_the_standby() -> None:
     secrets, failover = root("prod").by("name", "aws_secretsmanager_secret"), runpy.run_path(str(INFRA / "failover"))
     restored = {f"usher-prod/{name}" for name in (*failover["KEY_RINGS"], failover["RECEIVERS"])}
@@ -91,7 +85,6 @@ def test_the_standby_only_reads_from_prod_and_uses_its_own_replicas_of_secrets()
 
 
 @pytest.mark.parametrize("run", [PREPARED, DRILL])
-@pytest.mark.promise("prod keeps selling, and is unaffected if this fails", "the standby keeps following it")
 def test_preparing_the_standby_starts_nothing_but_the_follower_and_leaves_the_domain_with_prod(run: str) -> None:
     tf_state = root("dr", run)
     assert running(tf_state) == ['module.log_copy.aws_ecs_service.task["follow"]']
@@ -104,7 +97,6 @@ def test_after_a_failover_the_standby_stops_following_and_leaves_dns_to_the_scri
     assert not running(root("dr").within("module.log_copy")) and not root("dr").within("aws_route53_record").resources
 
 
-@pytest.mark.promise("a temporary deployment of prod's size, `usher-drill`")
 def test_the_standby_and_the_drill_are_as_large_as_prod_and_a_drill_can_be_deleted() -> None:
     def sizes(tf_state: Root) -> list[object]:
         return [

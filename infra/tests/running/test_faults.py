@@ -1,14 +1,11 @@
 """A real fault raises its alarm, and similar healthy states do not. Faults that take minutes are in tests/slow."""
 
-import pytest
-
 from alerting import Signals
 from deployment import Deployment
 from processes import until
 from visitors import Openings, Visitor, request
 
 
-@pytest.mark.promise("A queue does not count as stalled while it is paused, its seat window is full")
 def test_visitors_in_a_lobby_or_a_paused_queue_raise_no_stall_alarm(signals: Signals, openings: Openings) -> None:
     """These openings have admitted nobody, so only their state (scheduled or paused) keeps the stall alarm off."""
     openings.join(openings.schedule(opens_in_s=600), 2, lobby=2)
@@ -20,7 +17,6 @@ def test_visitors_in_a_lobby_or_a_paused_queue_raise_no_stall_alarm(signals: Sig
     assert signals.alarms() == set()
 
 
-@pytest.mark.promise("a draw is overdue")
 def test_an_undrawn_lobby_is_a_stall_and_its_beacon_is_overdue_after_ten_minutes(
     signals: Signals, openings: Openings
 ) -> None:

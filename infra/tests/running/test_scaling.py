@@ -54,7 +54,6 @@ def _idle(signals: Signals) -> None:
     )
 
 
-@pytest.mark.promise("from 15 minutes before an opening or one of its", "starts until 10 minutes after")
 def test_services_scale_for_expected_visitors_from_15_minutes_before_an_opening_to_10_minutes_after(
     signals: Signals, openings: Openings
 ) -> None:
@@ -98,7 +97,6 @@ def test_an_outage_is_an_error_and_changes_nothing(signals: Signals) -> None:
     assert minimums() == MILLION
 
 
-@pytest.mark.promise("bypassing CloudFront's cache")
 def test_each_request_has_a_unique_url_so_cloudfronts_cache_cannot_hide_an_outage(signals: Signals) -> None:
     with mock.patch.object(urllib.request, "urlopen", wraps=urllib.request.urlopen) as fetch:
         for _ in range(3):
@@ -106,7 +104,6 @@ def test_each_request_has_a_unique_url_so_cloudfronts_cache_cannot_hide_an_outag
     assert len({call.args[0] for call in fetch.call_args_list}) == 3
 
 
-@pytest.mark.promise("It leaves `dev` alone at night")
 def test_a_sleeping_environment_is_not_woken_even_by_an_opening(signals: Signals, openings: Openings) -> None:
     openings.schedule(opens_in_s=60)
     set_minimums({"command": 0, "query": 0})
@@ -131,9 +128,6 @@ def reservation(units: int, state: str = "provisioned", decreases: int = 2) -> d
     }
 
 
-@pytest.mark.promise(
-    "reserves one capacity unit (LCU) per 1,000 visitors, three hours ahead", "releases them 10 minutes after"
-)
 def test_load_balancer_capacity_is_reserved_for_a_large_phase_and_released_afterwards(
     signals: Signals, openings: Openings, balancer: Stubber
 ) -> None:
@@ -158,7 +152,6 @@ def test_load_balancer_capacity_is_reserved_for_a_large_phase_and_released_after
         balancer.assert_no_pending_responses()
 
 
-@pytest.mark.promise("If AWS refuses a reservation, the function's alarm fires")
 def test_a_failed_reservation_is_an_error_but_the_services_are_still_scaled(
     signals: Signals, openings: Openings, balancer: Stubber
 ) -> None:

@@ -195,7 +195,6 @@ def add_autoscaling() -> None:
         )
 
 
-@pytest.mark.promise("A planned failover loses nothing", "prod keeps selling, and is unaffected if this fails")
 def test_a_planned_failover_stops_prod_last_and_loses_no_booking_key_or_webhook(
     cleanup: ExitStack, tmp_path: Path
 ) -> None:
@@ -299,7 +298,6 @@ def test_admission_tickets_sold_before_a_failover_are_accepted_after_it(
     )
 
 
-@pytest.mark.promise("Their bookings are listed in the projector's log")
 def test_a_failover_lists_the_bookings_that_only_the_databases_backup_has(cleanup: ExitStack, tmp_path: Path) -> None:
     regions = Regions(cleanup, tmp_path)
     plane, sale = regions.plane, regions.sale
@@ -321,7 +319,6 @@ def test_a_failover_lists_the_bookings_that_only_the_databases_backup_has(cleanu
     assert len(lost) > 10 and not [seat for seat in lost if f'"{seat}"' not in listed], listed
 
 
-@pytest.mark.promise("prod keeps running, the standby keeps following it, the domain stays where it is, and no webhook")
 def test_a_drill_starts_usher_on_the_copies_and_leaves_everything_as_it_was(cleanup: ExitStack, tmp_path: Path) -> None:
     regions = Regions(cleanup, tmp_path)
     plane, follower = regions.plane, regions.plane.processes[FOLLOWER]
@@ -343,7 +340,6 @@ def test_a_drill_starts_usher_on_the_copies_and_leaves_everything_as_it_was(clea
     regions.wait_for_webhooks(regions.wait_for_follower())
 
 
-@pytest.mark.promise("infra/run usher-prod-backup restore infra/run --new-settings usher-prod projector projector lost")
 @pytest.mark.parametrize("target", ["new brokers", "a new topic"])
 def test_without_a_standby_the_backup_restores_the_log(cleanup: ExitStack, tmp_path: Path, target: str) -> None:
     old = Stack(cleanup, tmp_path / "old")

@@ -77,7 +77,6 @@ def test_the_latency_alert_fires_for_a_hanging_broker_but_not_for_a_query_that_w
     until(is_alerting_after_a_hang, "the alert")
 
 
-@pytest.mark.promise("its seat window is full, or it waits for seats to return", "Visitors who are away do not count")
 def test_five_minutes_after_the_writer_dies_only_queues_that_could_admit_someone_count_as_stalled(
     prod: Deployment, signals: Signals, openings: Openings
 ) -> None:

@@ -194,7 +194,6 @@ def assert_rotates_only_postgres_passwords(terminal: Terminal, commands: str) ->
     assert rotated and rotated == {name for name in names if name.endswith("/postgres")}
 
 
-@pytest.mark.promise("it continues where it stopped")
 @pytest.mark.parametrize("terminal", ["zsh"], indirect=True)
 def test_an_interrupted_failover_continues_with_its_database_and_brokers(
     terminal: Terminal, rds: Rds, failover: str
@@ -226,7 +225,6 @@ def test_an_interrupted_failover_continues_with_its_database_and_brokers(
         assert_is_adopted(database)
 
 
-@pytest.mark.promise("terraform -chdir=infra/dr force-unlock")
 @pytest.mark.parametrize("terminal", ["bash"], indirect=True)
 def test_a_failover_finishes_after_a_timeout_a_failed_restore_and_the_loss_of_its_machine(
     terminal: Terminal, rds: Rds, failover: str
@@ -262,7 +260,6 @@ def test_a_failover_finishes_after_a_timeout_a_failed_restore_and_the_loss_of_it
     assert_is_adopted(database)
 
 
-@pytest.mark.promise("Run the drill again", "destroy it as in step 6 of [failback](#failback)")
 @pytest.mark.parametrize("terminal", ["bash"], indirect=True)
 def test_an_interrupted_drill_can_be_finished_and_an_interrupted_failover_called_off(
     terminal: Terminal, rds: Rds, failover: str
@@ -288,7 +285,6 @@ def test_an_interrupted_drill_can_be_finished_and_an_interrupted_failover_called
     assert [it.status for it in rds.restored] == ["deleting"] * 2 and not brokers(STANDBY)
 
 
-@pytest.mark.promise("After an interruption or a timeout, repeat the step")
 @pytest.mark.parametrize("terminal", ["zsh"], indirect=True)
 def test_prod_and_its_standby_adopt_a_restored_database_each_time(terminal: Terminal, rds: Rds) -> None:
     terminal.create_bucket(
