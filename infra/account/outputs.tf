@@ -1,10 +1,10 @@
 output "repository" {
-  description = "Where to push images."
+  description = "The URL of the ECR repository that usher's images are pushed to."
   value       = module.images.url
 }
 
 output "connection" {
-  description = "The connection with the source, which a person has to agree to once."
+  description = "The ARN of the pipeline's connection to GitHub or GitLab. A person must approve it once."
   value       = one(module.pipeline[*].connection_arn)
 }
 

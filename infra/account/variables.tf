@@ -1,22 +1,22 @@
 variable "region" {
-  description = "The region that dev and prod are in."
+  description = "The AWS region of dev and prod."
   type        = string
 }
 
 variable "second_region" {
-  description = "The region that takes over when the first one is lost. It has the images, too. Null: none."
+  description = "The standby AWS region, to which images are replicated. Null: none."
   type        = string
   default     = null
 }
 
 variable "source_repository" {
-  description = "Where the source is, as GROUP/PROJECT or OWNER/REPOSITORY. Null: no pipeline."
+  description = "The Git repository that the pipeline builds, as GROUP/PROJECT or OWNER/REPOSITORY. Null: no pipeline."
   type        = string
   default     = null
 }
 
 variable "gitlab" {
-  description = "A GitLab of your own, and the network that it is reached from (modules/pipeline). Null: GitHub."
+  description = "A self-managed GitLab's URL, and the network from which the pipeline reaches it (see modules/pipeline). Null: GitHub."
   type = object({
     url            = string
     network_id     = optional(string)
@@ -32,12 +32,12 @@ variable "gitlab" {
 }
 
 variable "budget_usd" {
-  description = "What all of the account may cost a month before somebody is told."
+  description = "The account's monthly budget in US dollars, for cost alerts."
   type        = string
 }
 
 variable "budget_mail" {
-  description = "Who is told."
+  description = "Email addresses that receive budget alerts."
   type        = list(string)
 }
 
@@ -62,7 +62,7 @@ variable "gitlab_network" {
 }
 
 variable "production" {
-  description = "The cluster that the pipeline releases to. It changes after a failback."
+  description = "The name of the production ECS cluster that the pipeline releases to. It changes after a failback."
   type        = string
   default     = "usher-prod"
 }

@@ -1,9 +1,9 @@
 output "address" {
-  description = "Where visitors go."
+  description = "The deployment's public URL."
   value       = module.usher.address
 }
 
 output "exit_addresses" {
-  description = "The addresses that usher calls shops from."
+  description = "The public IP addresses of usher's outbound requests, for a shop's allowlist."
   value       = module.usher.exit_addresses
 }

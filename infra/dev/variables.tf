@@ -1,5 +1,5 @@
 variable "region" {
-  description = "The region that it runs in."
+  description = "The AWS region of the deployment."
   type        = string
 }
 
@@ -9,22 +9,22 @@ variable "zones" {
 }
 
 variable "zone" {
-  description = "The Route 53 zone that the public name is in, e.g. example.com."
+  description = "The name of the Route 53 hosted zone that contains usher's hostname, e.g. example.com."
   type        = string
 }
 
 variable "domain" {
-  description = "The public name, e.g. dev.tickets.example.com."
+  description = "usher's public hostname, e.g. dev.tickets.example.com."
   type        = string
 }
 
 variable "image" {
-  description = "usher's image by its digest, for the first start. Later `infra/release` says what runs."
+  description = "usher's container image by digest, for the first start. `infra/release` deploys later images."
   type        = string
 }
 
 variable "api_keys" {
-  description = "The keys of operators and merchants by their hashes; `usher key operator` prints one."
+  description = "The hashed API keys of operators and merchants. `usher key operator` generates one."
   type = list(object({
     name     = string
     kind     = string
@@ -35,13 +35,13 @@ variable "api_keys" {
 }
 
 variable "settings" {
-  description = "More settings of usher, by their names in the environment. No secrets."
+  description = "Additional usher settings, by environment variable name. Do not include secrets."
   type        = map(string)
   default     = {}
 }
 
 variable "time_zone" {
-  description = "The time zone of those who work with it, e.g. Europe/Berlin."
+  description = "The time zone in which dev shuts down for the night, e.g. Europe/Berlin."
   type        = string
 }
 

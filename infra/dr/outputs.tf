@@ -1,15 +1,15 @@
 output "edge" {
-  description = "What CloudFront calls it, and its own name for it. Null while it is asleep."
+  description = "The CloudFront distribution's id and hostname. Null until a failover creates it."
   value       = one(module.usher[*].edge)
 }
 
 output "follows" {
-  description = "What prod has to agree to: its variable `followed_by`."
+  description = "The standby's peering connection, address range and log follower, for prod's variable `followed_by`."
   value       = { peering = module.log_copy.peering, cidr = var.cidr, follower = "${var.region}/${module.log_copy.cluster}" }
 }
 
 output "failover" {
-  description = "What `infra/failover` needs to know."
+  description = "The configuration and state of the standby, which `infra/failover` reads."
   value = {
     name               = local.name
     region             = var.region
@@ -25,16 +25,16 @@ output "failover" {
 }
 
 output "exit_addresses" {
-  description = "The outbound addresses, for the shop's allowlist."
+  description = "The public IP addresses of usher's outbound requests, for a shop's allowlist."
   value       = module.network.exit_addresses
 }
 
 output "log" {
-  description = "For failback: what the next standby follows."
+  description = "For failback: the connection details of this region's event log, for the next standby's variable `prod_log`."
   value       = one(module.usher[*].log)
 }
 
 output "database_arn" {
-  description = "For failback: the database whose backups the next standby keeps."
+  description = "For failback: the ARN of the database whose backups the next standby keeps."
   value       = one(module.usher[*].database.arn)
 }

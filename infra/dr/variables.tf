@@ -1,5 +1,5 @@
 variable "region" {
-  description = "The region that it runs in."
+  description = "The AWS region of the standby."
   type        = string
 }
 
@@ -9,22 +9,22 @@ variable "zones" {
 }
 
 variable "zone" {
-  description = "The Route 53 zone that the public name is in, e.g. example.com."
+  description = "The name of the Route 53 hosted zone that contains usher's hostname, e.g. example.com."
   type        = string
 }
 
 variable "domain" {
-  description = "The public name, e.g. tickets.example.com."
+  description = "usher's public hostname, e.g. tickets.example.com."
   type        = string
 }
 
 variable "image" {
-  description = "usher's image by its digest, for the first start. Later `infra/release` says what runs."
+  description = "usher's container image by digest, for the first start. `infra/release` deploys later images."
   type        = string
 }
 
 variable "api_keys" {
-  description = "The keys of operators and merchants by their hashes; `usher key operator` prints one."
+  description = "The hashed API keys of operators and merchants. `usher key operator` generates one."
   type = list(object({
     name     = string
     kind     = string
@@ -35,23 +35,23 @@ variable "api_keys" {
 }
 
 variable "settings" {
-  description = "More settings of usher, by their names in the environment. No secrets."
+  description = "Additional usher settings, by environment variable name. Do not include secrets."
   type        = map(string)
   default     = {}
 }
 
 variable "alarm_mail" {
-  description = "Addresses that alarms are sent to. Each gets a message to confirm first."
+  description = "Email addresses that receive alarms. Each must confirm its subscription first."
   type        = list(string)
 }
 
 variable "prod_database_arn" {
-  description = "The database whose backups are kept here: prod's output `database_arn`."
+  description = "The ARN of the database whose backups are replicated to the standby: prod's output `database_arn`."
   type        = string
 }
 
 variable "prod_log" {
-  description = "The log that is followed: prod's output `log`."
+  description = "The connection details of the event log that the standby copies: prod's output `log`."
   type = object({
     name       = optional(string, "usher-prod")
     region     = string
@@ -64,7 +64,7 @@ variable "prod_log" {
 }
 
 variable "awake" {
-  description = "Whether the full deployment exists. `infra/failover` sets it."
+  description = "Whether the standby region runs a full deployment. `infra/failover` sets it."
   type        = bool
   default     = false
 }
@@ -80,13 +80,13 @@ variable "drill" {
 }
 
 variable "answers_for_domain" {
-  description = "Whether the domain has been moved here. `infra/failover` sets it."
+  description = "Whether the public hostname has been moved to the standby. `infra/failover` sets it."
   type        = bool
   default     = false
 }
 
 variable "environment" {
-  description = "The name after `usher-`. A second standby, for failback, needs another."
+  description = "The environment's name, which follows `usher-` in resource names. A second standby, for failback, needs another."
   type        = string
   default     = "dr"
 }
@@ -98,13 +98,13 @@ variable "cidr" {
 }
 
 variable "expected_visitors" {
-  description = "As in prod."
+  description = "The expected number of visitors by opening id, with `default` for all others. Use prod's value."
   type        = map(number)
   default     = { default = 20000 }
 }
 
 variable "datadog" {
-  description = "As in prod. The secret needs a replica in this region. Null: no Datadog."
+  description = "Datadog's site and the secret with its API key, which needs a replica in the standby region. Null: no Datadog."
   type        = object({ site = string, key_secret_arn = string })
   default     = null
 }

@@ -1,24 +1,24 @@
 output "address" {
-  description = "Where visitors go."
+  description = "The deployment's public URL."
   value       = module.usher.address
 }
 
 output "exit_addresses" {
-  description = "The addresses that usher calls shops from."
+  description = "The public IP addresses of usher's outbound requests, for a shop's allowlist."
   value       = module.usher.exit_addresses
 }
 
 output "edge" {
-  description = "What CloudFront calls it, and its own name for it."
+  description = "The CloudFront distribution's id and hostname."
   value       = module.usher.edge
 }
 
 output "database_arn" {
-  description = "What `dr` keeps backups of."
+  description = "The database's ARN, for the standby's variable `prod_database_arn`."
   value       = module.usher.database.arn
 }
 
 output "log" {
-  description = "What `dr` follows."
+  description = "The connection details of the event log, for the standby's variable `prod_log`."
   value       = module.usher.log
 }

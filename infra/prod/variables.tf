@@ -1,5 +1,5 @@
 variable "region" {
-  description = "The region that it runs in."
+  description = "The AWS region of the deployment."
   type        = string
 }
 
@@ -9,22 +9,22 @@ variable "zones" {
 }
 
 variable "zone" {
-  description = "The Route 53 zone that the public name is in, e.g. example.com."
+  description = "The name of the Route 53 hosted zone that contains usher's hostname, e.g. example.com."
   type        = string
 }
 
 variable "domain" {
-  description = "The public name, e.g. tickets.example.com."
+  description = "usher's public hostname, e.g. tickets.example.com."
   type        = string
 }
 
 variable "image" {
-  description = "usher's image by its digest, for the first start. Later `infra/release` says what runs."
+  description = "usher's container image by digest, for the first start. `infra/release` deploys later images."
   type        = string
 }
 
 variable "api_keys" {
-  description = "The keys of operators and merchants by their hashes; `usher key operator` prints one."
+  description = "The hashed API keys of operators and merchants. `usher key operator` generates one."
   type = list(object({
     name     = string
     kind     = string
@@ -35,26 +35,26 @@ variable "api_keys" {
 }
 
 variable "settings" {
-  description = "More settings of usher, by their names in the environment. No secrets."
+  description = "Additional usher settings, by environment variable name. Do not include secrets."
   type        = map(string)
   default     = {}
 }
 
 variable "expected_visitors" {
-  description = "How many visitors are expected, by the opening's id, and `default` for all others."
+  description = "The expected number of visitors by opening id, with `default` for all others."
   type        = map(number)
   default     = { default = 20000 }
 }
 
 variable "alarm_mail" {
-  description = "Addresses that alarms are sent to. Each gets a message to confirm first."
+  description = "Email addresses that receive alarms. Each must confirm its subscription first."
   type        = list(string)
 }
 
 variable "datadog" {
   description = <<-TEXT
-    Datadog's site (e.g. datadoghq.eu), the secret with its API key, Slack's workspace and channel, and who is told when
-    it cannot wait. Set `percentiles` once usher has sent its first metrics. Null: no Datadog.
+    Datadog's site (e.g. datadoghq.eu), the secret with its API key, the Slack workspace and channel, and the
+    on-call handles for urgent alerts. Set `percentiles` once usher has sent its first metrics. Null: no Datadog.
   TEXT
   type = object({
     site           = string

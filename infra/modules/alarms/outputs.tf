@@ -1,9 +1,9 @@
 output "topic" {
-  description = "Where alarms go."
+  description = "The ARN of the SNS topic that alarms notify."
   value       = aws_sns_topic.this.arn
 }
 
 output "rollback" {
-  description = "The alarms that take a release back."
+  description = "The names of the CloudWatch alarms that roll back a release in progress."
   value       = [aws_cloudwatch_metric_alarm.failed_requests.alarm_name]
 }

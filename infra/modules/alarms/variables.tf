@@ -1,20 +1,20 @@
 variable "name" {
-  description = "What all parts are called, e.g. usher-prod."
+  description = "The prefix of resource names, e.g. usher-prod."
   type        = string
 }
 
 variable "mail" {
-  description = "Addresses that alarms are sent to. Each gets a message to confirm first."
+  description = "Email addresses that receive alarms. Each must confirm its subscription first."
   type        = list(string)
 }
 
 variable "load_balancer" {
-  description = "What metrics call the load balancer."
+  description = "The load balancer's ARN suffix, which identifies it in CloudWatch metrics."
   type        = string
 }
 
 variable "key_arn" {
-  description = "The key that messages are encrypted with."
+  description = "The ARN of the KMS key that encrypts alarm notifications."
   type        = string
 }
 

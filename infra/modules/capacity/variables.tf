@@ -23,7 +23,7 @@ variable "most_instances" {
 }
 
 variable "expected_visitors" {
-  description = "The expected visitors, by opening."
+  description = "The expected number of visitors by opening id, with `default` for all others."
   type        = map(number)
 }
 

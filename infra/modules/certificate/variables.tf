@@ -1,20 +1,20 @@
 variable "domain" {
-  description = "The name that is certified."
+  description = "The hostname that the certificate is issued for."
   type        = string
 }
 
 variable "zone_id" {
-  description = "The Route 53 zone that the name is in."
+  description = "The id of the Route 53 hosted zone that contains usher's hostname."
   type        = string
 }
 
 variable "region" {
-  description = "Where it is used. CloudFront takes it from us-east-1."
+  description = "The AWS region of the certificate. CloudFront requires us-east-1."
   type        = string
 }
 
 variable "owns_dns" {
-  description = "Whether it manages the domain's DNS records. A standby must not, or it would overwrite and delete prod's."
+  description = "Whether this module manages the hostname's DNS records. A standby must not, or it would overwrite and delete prod's."
   type        = bool
   default     = true
 }

@@ -1,5 +1,5 @@
 variable "name" {
-  description = "What all parts are called, e.g. usher-prod."
+  description = "The prefix of resource names, e.g. usher-prod."
   type        = string
 }
 
@@ -14,12 +14,12 @@ variable "percentiles" {
 }
 
 variable "slack" {
-  description = "Slack's workspace as Datadog's integration calls it, and the channel that is told."
+  description = "The Slack workspace, as named in Datadog's integration, and the channel that monitors notify."
   type        = object({ account = string, channel = string })
 }
 
 variable "on_call" {
-  description = "Who is told, too, when it cannot wait, as Datadog writes it: pagerduty-usher, or a person's address."
+  description = "The Datadog handles that urgent monitors also notify, such as pagerduty-usher or an email address."
   type        = list(string)
   default     = []
 }

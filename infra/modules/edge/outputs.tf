@@ -1,9 +1,9 @@
 output "host" {
-  description = "CloudFront's own name for it."
+  description = "The CloudFront distribution's own hostname."
   value       = aws_cloudfront_distribution.this.domain_name
 }
 
 output "distribution_id" {
-  description = "What CloudFront calls it."
+  description = "The CloudFront distribution's id."
   value       = aws_cloudfront_distribution.this.id
 }

@@ -1,25 +1,25 @@
 variable "name" {
-  description = "What all parts are called, e.g. usher-prod."
+  description = "The prefix of resource names, e.g. usher-prod."
   type        = string
 }
 
 variable "domain" {
-  description = "The public name, e.g. tickets.example."
+  description = "usher's public hostname, e.g. tickets.example.com."
   type        = string
 }
 
 variable "zone_id" {
-  description = "The Route 53 zone that the name is in."
+  description = "The id of the Route 53 hosted zone that contains usher's hostname."
   type        = string
 }
 
 variable "answers_for_domain" {
-  description = "Whether visitors who ask for the name come here. One distribution at a time has it."
+  description = "Whether this deployment's CloudFront distribution serves the public hostname. Only one can at a time."
   type        = bool
 }
 
 variable "price_class" {
-  description = "The edge locations to use. PriceClass_100 has only Europe and North America."
+  description = "CloudFront's edge locations. PriceClass_100 has only Europe and North America."
   type        = string
   default     = "PriceClass_All"
   validation {
@@ -30,8 +30,8 @@ variable "price_class" {
 
 variable "requests_per_address" {
   description = <<-TEXT
-    Requests that one address may send in five minutes. A school of 2,000 who all wait behind one address sends some
-    130,000 with server-sent events, and 700,000 where a proxy lets none through and all poll.
+    The firewall's limit of requests per IP address in five minutes. 2,000 visitors behind one address send about
+    130,000 with server-sent events, and 700,000 if their proxy blocks those and they all poll.
   TEXT
   type        = number
   default     = 1000000
@@ -42,17 +42,17 @@ variable "requests_per_address" {
 }
 
 variable "load_balancer_arn" {
-  description = "Where requests go."
+  description = "The ARN of the load balancer that CloudFront forwards requests to."
   type        = string
 }
 
 variable "load_balancer_host" {
-  description = "Its name inside the network."
+  description = "The load balancer's internal DNS name."
   type        = string
 }
 
 variable "owns_dns" {
-  description = "Whether it manages the domain's DNS records. A standby must not, or it would overwrite and delete prod's."
+  description = "Whether this module manages the hostname's DNS records. A standby must not, or it would overwrite and delete prod's."
   type        = bool
   default     = true
 }

@@ -1,9 +1,9 @@
 variable "name" {
-  description = "What all parts are called, e.g. usher-prod."
+  description = "The prefix of resource names, e.g. usher-prod."
   type        = string
 }
 
 variable "network_id" {
-  description = "The network that the parts are in."
+  description = "The id of the VPC that contains the security groups."
   type        = string
 }

@@ -29,7 +29,7 @@ resource "aws_route" "this" {
 
 resource "aws_vpc_security_group_ingress_rule" "this" {
   security_group_id = var.brokers.security_group
-  description       = "from the second region: the log is followed"
+  description       = "from the standby region: replication of the event log"
   ip_protocol       = "tcp"
   from_port         = 9098
   to_port           = 9098

@@ -1,14 +1,14 @@
 output "arn" {
-  description = "The function."
+  description = "The Lambda function's ARN."
   value       = aws_lambda_function.this.arn
 }
 
 output "name" {
-  description = "The function's name."
+  description = "The Lambda function's name."
   value       = aws_lambda_function.this.function_name
 }
 
 output "role" {
-  description = "What it is in AWS."
+  description = "The ARN of the Lambda function's IAM role."
   value       = aws_iam_role.this.arn
 }

@@ -1,55 +1,55 @@
 variable "name" {
-  description = "What the function is called, e.g. usher-prod-rotation."
+  description = "The Lambda function's name, e.g. usher-prod-rotation."
   type        = string
 }
 
 variable "description" {
-  description = "What it does."
+  description = "The Lambda function's purpose, as shown in the AWS console."
   type        = string
 }
 
 variable "file" {
-  description = "The file of infra/functions that it is in, without .py."
+  description = "The name of the function's source file in infra/functions, without .py."
   type        = string
 }
 
 variable "timeout_s" {
-  description = "How long it may take."
+  description = "The function's timeout in seconds."
   type        = number
   default     = 60
 }
 
 variable "environment" {
-  description = "Its settings. No secrets."
+  description = "The function's environment variables. Do not include secrets."
   type        = map(string)
   default     = {}
 }
 
 variable "rights" {
-  description = "What it may do beside writing its log: a JSON list of statements, each with Action, Resource and perhaps Condition."
+  description = "The function's IAM permissions besides logging: a JSON list of statements with Action, Resource and optionally Condition."
   type        = string
 }
 
 variable "network" {
-  description = "Where it runs if it talks to servers inside the network."
+  description = "The subnets and security group of a function that calls servers in the VPC. Null: it runs outside the VPC."
   type        = object({ subnets = list(string), security_group = string })
   default     = null
 }
 
 variable "schedules" {
-  description = "When it is called by itself, by a name, and with which input."
+  description = "The function's scheduled invocations by name, each with a schedule expression and an input."
   type        = map(object({ at = string, input = map(string) }))
   default     = {}
 }
 
 variable "time_zone" {
-  description = "The time zone that schedules mean."
+  description = "The time zone of the function's schedule expressions."
   type        = string
   default     = "UTC"
 }
 
 variable "key_arn" {
-  description = "The key that its settings and logs are encrypted with."
+  description = "The ARN of the KMS key that encrypts the Lambda function's settings and logs."
   type        = string
 }
 

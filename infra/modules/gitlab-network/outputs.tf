@@ -1,5 +1,5 @@
 output "access" {
-  description = "Where the pipeline's connection runs."
+  description = "The VPC, subnets and security group from which the pipeline reaches GitLab."
   value = {
     network_id     = aws_vpc.this.id
     subnets        = [for subnet in aws_subnet.this : subnet.id]

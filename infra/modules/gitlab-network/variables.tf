@@ -1,5 +1,5 @@
 variable "network" {
-  description = "See `gitlab_network` in infra/account."
+  description = "The settings of the network that is peered with GitLab's VPC: the variable `gitlab_network` of infra/account."
   type = object({
     cidr  = optional(string, "10.39.0.0/24")
     zones = list(string)
@@ -18,6 +18,6 @@ variable "network" {
 }
 
 variable "key_arn" {
-  description = "The key that encrypts the VPN's connection log."
+  description = "The ARN of the KMS key that encrypts the VPN's connection log."
   type        = string
 }

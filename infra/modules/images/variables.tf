@@ -1,11 +1,11 @@
 variable "name" {
-  description = "The repository's name."
+  description = "The ECR repository's name."
   type        = string
   default     = "usher"
 }
 
 variable "copied_to" {
-  description = "Another region that has each image, too."
+  description = "The AWS region to which every image is replicated. Null: none."
   type        = string
   default     = null
 }

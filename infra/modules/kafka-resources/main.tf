@@ -1,12 +1,12 @@
 # The ARNs of the topics and groups that usher uses with the given settings, for IAM policies.
 
 variable "cluster_arn" {
-  description = "The MSK cluster."
+  description = "The ARN of the MSK cluster that stores the event log."
   type        = string
 }
 
 variable "settings" {
-  description = "usher's settings, by their names in the environment."
+  description = "usher's settings, by environment variable name."
   type        = map(string)
 }
 
@@ -39,7 +39,7 @@ output "events" {
 }
 
 output "groups" {
-  description = "The groups of `command`, of the projectors, and the one that every reader looks up."
+  description = "The Kafka consumer groups of `command` and of the projectors, and the one that every reader looks up."
   value = {
     owners     = "${local.prefix.group}/${local.group}"
     projectors = "${local.prefix.group}/${local.group}-projectors-*"

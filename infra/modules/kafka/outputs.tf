@@ -1,10 +1,10 @@
 output "arn" {
-  description = "The cluster."
+  description = "The ARN of the MSK cluster that stores the event log."
   value       = aws_msk_cluster.this.arn
 }
 
 output "brokers" {
-  description = "Where the brokers are, for clients that sign in by IAM."
+  description = "Kafka's bootstrap brokers, for clients that authenticate with IAM."
   value       = aws_msk_cluster.this.bootstrap_brokers_sasl_iam
 }
 

@@ -1,10 +1,10 @@
 variable "name" {
-  description = "What all parts are called, e.g. usher-prod."
+  description = "The prefix of resource names, e.g. usher-prod."
   type        = string
 }
 
 variable "instance_type" {
-  description = "What each of the three brokers runs on."
+  description = "The instance type of each of the three Kafka brokers."
   type        = string
   validation {
     condition     = startswith(var.instance_type, "kafka.")
@@ -13,17 +13,17 @@ variable "instance_type" {
 }
 
 variable "storage_gb" {
-  description = "What each broker begins with."
+  description = "Each broker's initial storage in GiB."
   type        = number
 }
 
 variable "storage_max_gb" {
-  description = "What each broker may grow to."
+  description = "The size in GiB up to which each broker's storage grows automatically."
   type        = number
 }
 
 variable "subnets" {
-  description = "One subnet in each of three zones."
+  description = "The ids of the brokers' subnets, one in each of three availability zones."
   type        = list(string)
   validation {
     condition     = length(var.subnets) == 3
@@ -32,11 +32,11 @@ variable "subnets" {
 }
 
 variable "security_group" {
-  description = "Who may talk to the brokers."
+  description = "The id of the brokers' security group."
   type        = string
 }
 
 variable "key_arn" {
-  description = "The key that the log is encrypted with."
+  description = "The ARN of the KMS key that encrypts the brokers' storage."
   type        = string
 }

@@ -3,7 +3,7 @@
 data "aws_caller_identity" "this" {}
 
 resource "aws_kms_key" "this" {
-  description             = "All that ${var.name} stores"
+  description             = "Encrypts the stored data of ${var.name}"
   enable_key_rotation     = true
   deletion_window_in_days = 30
   policy = jsonencode({

@@ -1,4 +1,4 @@
 output "arn" {
-  description = "The key."
+  description = "The KMS key's ARN."
   value       = aws_kms_key.this.arn
 }

@@ -1,9 +1,9 @@
 variable "name" {
-  description = "What all parts are called, e.g. usher-prod."
+  description = "The prefix of resource names, e.g. usher-prod."
   type        = string
 }
 
 variable "region" {
-  description = "The region that the key is in."
+  description = "The AWS region of the KMS key."
   type        = string
 }

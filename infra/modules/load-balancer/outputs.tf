@@ -1,20 +1,20 @@
 output "arn" {
-  description = "The load balancer."
+  description = "The load balancer's ARN."
   value       = aws_lb.this.arn
 }
 
 output "arn_suffix" {
-  description = "What metrics call it."
+  description = "The load balancer's ARN suffix, which identifies it in CloudWatch metrics."
   value       = aws_lb.this.arn_suffix
 }
 
 output "host" {
-  description = "Its name inside the network."
+  description = "The load balancer's internal DNS name."
   value       = aws_lb.this.dns_name
 }
 
 output "target_groups" {
-  description = "Where instances of each role are registered. Known once there are listeners, which ECS needs."
+  description = "By role: the ARNs of its target groups. Available once the listeners exist, as ECS requires."
   value = {
     command   = [aws_lb_target_group.role["command"].arn]
     query     = [aws_lb_target_group.role["query"].arn, aws_lb_target_group.role["updates"].arn]

@@ -1,5 +1,5 @@
 variable "name" {
-  description = "What all parts are called, e.g. usher-prod."
+  description = "The prefix of resource names, e.g. usher-prod."
   type        = string
   validation {
     condition     = length(var.name) <= 22
@@ -8,26 +8,26 @@ variable "name" {
 }
 
 variable "network_id" {
-  description = "The network that it is in."
+  description = "The id of the load balancer's VPC."
   type        = string
 }
 
 variable "subnets" {
-  description = "One private subnet in each zone."
+  description = "The ids of the load balancer's private subnets, one in each availability zone."
   type        = list(string)
 }
 
 variable "security_group" {
-  description = "Who may talk to it."
+  description = "The id of the load balancer's security group."
   type        = string
 }
 
 variable "certificate_arn" {
-  description = "The certificate for the public name, in this region."
+  description = "The ARN of the public hostname's certificate, in the load balancer's region."
   type        = string
 }
 
 variable "protected" {
-  description = "Whether it refuses to be deleted."
+  description = "Whether the load balancer has deletion protection."
   type        = bool
 }

@@ -32,7 +32,7 @@ resource "aws_security_group" "part" {
 
 resource "aws_vpc_security_group_ingress_rule" "files" {
   security_group_id            = aws_security_group.part["files"].id
-  description                  = "from the task: the copy"
+  description                  = "from the log copy task: NFS"
   ip_protocol                  = "tcp"
   from_port                    = 2049
   to_port                      = 2049
@@ -41,7 +41,7 @@ resource "aws_vpc_security_group_ingress_rule" "files" {
 
 resource "aws_vpc_security_group_egress_rule" "files" {
   security_group_id            = aws_security_group.part["task"].id
-  description                  = "to the files: the copy"
+  description                  = "to the EFS file system with the copy of the log"
   ip_protocol                  = "tcp"
   from_port                    = 2049
   to_port                      = 2049
@@ -65,7 +65,7 @@ resource "aws_vpc_security_group_egress_rule" "elsewhere" {
 resource "aws_vpc_security_group_egress_rule" "to" {
   count                        = var.to == null ? 0 : 1
   security_group_id            = aws_security_group.part["task"].id
-  description                  = "to the brokers that have the log from now on"
+  description                  = "to the Kafka brokers that the log is restored to"
   ip_protocol                  = "tcp"
   from_port                    = 9098
   to_port                      = 9098

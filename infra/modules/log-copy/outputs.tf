@@ -1,14 +1,14 @@
 output "peering" {
-  description = "What the other region has to agree to."
+  description = "The id of the VPC peering connection that the source's region must accept."
   value       = one(aws_vpc_peering_connection.from[*].id)
 }
 
 output "cluster" {
-  description = "The ECS cluster of the tasks."
+  description = "The name of the ECS cluster whose tasks copy and restore the log."
   value       = aws_ecs_cluster.this.name
 }
 
 output "file_system" {
-  description = "The file system that has the copy."
+  description = "The ARN of the EFS file system that stores the log's copy."
   value       = aws_efs_file_system.this.arn
 }

@@ -1,15 +1,15 @@
 variable "name" {
-  description = "What all parts are called, e.g. usher-dr-log."
+  description = "The prefix of resource names, e.g. usher-dr-log."
   type        = string
 }
 
 variable "region" {
-  description = "The region that the copy is in."
+  description = "The AWS region of the log's copy."
   type        = string
 }
 
 variable "from" {
-  description = "The log that is followed, and the database that hands over its keys, with a secret in this region."
+  description = "The source of the copy: the event log, and the database that hands over its keys, with a secret in this region."
   type = object({
     region   = string
     arn      = string
@@ -19,7 +19,7 @@ variable "from" {
 }
 
 variable "peer" {
-  description = "The source's network. Null: the source is in this network, and is also the target."
+  description = "The source log's VPC, to peer with. Null: the source is in the tasks' VPC, and is also the target of a restore."
   type        = object({ network_id = string, cidr = string })
   default     = null
 }
@@ -37,42 +37,42 @@ variable "to" {
 }
 
 variable "follow" {
-  description = "Whether the follower runs."
+  description = "Whether the task that continuously copies the log runs."
   type        = bool
 }
 
 variable "network" {
-  description = "Where the tasks run, with the routes of its subnets."
+  description = "The VPC, subnets and route tables of the tasks that copy the log."
   type        = object({ id = string, subnets = list(string), route_tables = list(string) })
 }
 
 variable "image" {
-  description = "usher's image, by its digest."
+  description = "usher's container image, by digest."
   type        = string
 }
 
 variable "repository_arn" {
-  description = "The repository that the image is in."
+  description = "The ARN of the ECR repository with usher's images."
   type        = string
 }
 
 variable "architecture" {
-  description = "What the image was built for: X86_64 or ARM64."
+  description = "The CPU architecture of usher's image: X86_64 or ARM64."
   type        = string
   default     = "X86_64"
 }
 
 variable "settings" {
-  description = "More settings of usher, the same as in the region that is followed. No secrets."
+  description = "Additional usher settings, the same as in the source's region. Do not include secrets."
   type        = map(string)
 }
 
 variable "alarm_mail" {
-  description = "Addresses that alarms are sent to."
+  description = "Email addresses that receive alarms."
   type        = list(string)
 }
 
 variable "key_arn" {
-  description = "The key that the copy and its logs are encrypted with."
+  description = "The ARN of the KMS key that encrypts the log's copy and the tasks' logs."
   type        = string
 }

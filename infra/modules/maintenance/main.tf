@@ -2,7 +2,7 @@
 # in UTC, because RDS, ElastiCache and Secrets Manager know no time zones.
 
 variable "region" {
-  description = "The region, whose night is the default."
+  description = "The AWS region, whose local night is the default time for maintenance."
   type        = string
 }
 

@@ -9,7 +9,7 @@ variable "target_group" {
 }
 
 variable "network" {
-  description = "Where the function runs."
+  description = "The subnets and security group of the monitoring function."
   type        = object({ subnets = list(string), security_group = string })
 }
 
@@ -19,6 +19,6 @@ variable "alarm_topics" {
 }
 
 variable "key_arn" {
-  description = "The key that encrypts the function's settings and logs."
+  description = "The ARN of the KMS key that encrypts the Lambda function's settings and logs."
   type        = string
 }

@@ -1,29 +1,29 @@
 output "id" {
-  description = "The network's id."
+  description = "The VPC's id."
   value       = aws_vpc.this.id
 }
 
 output "private_subnets" {
-  description = "Where tasks run, one in each zone."
+  description = "The ids of the ECS tasks' private subnets, one in each availability zone."
   value       = [for zone in var.zones : aws_subnet.private[zone].id]
 }
 
 output "data_subnets" {
-  description = "Where servers with data run, one in each zone."
+  description = "The ids of the subnets of Kafka, Redis and Postgres, one in each availability zone."
   value       = [for zone in var.zones : aws_subnet.data[zone].id]
 }
 
 output "data_route_table" {
-  description = "The routes of the servers with data."
+  description = "The id of the route table for the subnets of Kafka, Redis and Postgres."
   value       = aws_route_table.data.id
 }
 
 output "private_route_tables" {
-  description = "The routes of tasks, one table for each zone."
+  description = "The ids of the private subnets' route tables, one for each availability zone."
   value       = [for zone in var.zones : aws_route_table.private[zone].id]
 }
 
 output "exit_addresses" {
-  description = "The addresses that usher calls others from, for their firewalls."
+  description = "The public IP addresses of usher's outbound requests, for a shop's allowlist."
   value       = [for exit in aws_eip.exit : exit.public_ip]
 }

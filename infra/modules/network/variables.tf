@@ -1,15 +1,15 @@
 variable "name" {
-  description = "What all parts are called, e.g. usher-prod."
+  description = "The prefix of resource names, e.g. usher-prod."
   type        = string
 }
 
 variable "region" {
-  description = "The region that the network is in."
+  description = "The AWS region of the VPC."
   type        = string
 }
 
 variable "cidr" {
-  description = "The network's addresses: a /16 that no network to be connected with it uses."
+  description = "The VPC's address range: a /16 that no peered network uses."
   type        = string
   validation {
     condition     = can(cidrnetmask(var.cidr)) && endswith(var.cidr, "/16")
@@ -27,11 +27,11 @@ variable "zones" {
 }
 
 variable "exit_in_each_zone" {
-  description = "Whether each zone has its own way out to the Internet. One for all costs a third."
+  description = "Whether each availability zone has its own NAT gateway. A shared one costs a third."
   type        = bool
 }
 
 variable "key_arn" {
-  description = "The key that the log of refused traffic is encrypted with."
+  description = "The ARN of the KMS key that encrypts the flow log of rejected traffic."
   type        = string
 }

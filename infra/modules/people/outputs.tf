@@ -1,4 +1,4 @@
 output "groups" {
-  description = "The groups to put people into."
+  description = "The names of the IAM groups for people."
   value       = [for group in aws_iam_group.this : group.name]
 }

@@ -1,4 +1,4 @@
 variable "region" {
-  description = "The region that dev and prod are in."
+  description = "The AWS region of dev and prod."
   type        = string
 }

@@ -1,4 +1,4 @@
 output "connection_arn" {
-  description = "The connection with the source, which a person has to agree to."
+  description = "The ARN of the pipeline's connection to GitHub or GitLab. A person must approve it once."
   value       = aws_codeconnections_connection.source.arn
 }

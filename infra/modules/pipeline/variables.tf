@@ -1,23 +1,23 @@
 variable "region" {
-  description = "The region that dev and prod are in."
+  description = "The AWS region of dev and prod."
   type        = string
 }
 
 variable "source_repository" {
-  description = "Where the source is, as GROUP/PROJECT or OWNER/REPOSITORY."
+  description = "The Git repository that the pipeline builds, as GROUP/PROJECT or OWNER/REPOSITORY."
   type        = string
 }
 
 variable "branch" {
-  description = "The branch that is released."
+  description = "The Git branch that the pipeline releases."
   type        = string
   default     = "main"
 }
 
 variable "gitlab" {
   description = <<-TEXT
-    A GitLab of your own: its address, and the network, subnets and security group that it is reached from. `certificate`
-    is that of its own authority, in PEM, if it has one. Null: GitHub.
+    A self-managed GitLab's URL, and the VPC, subnets and security group from which the pipeline reaches it.
+    `certificate` is its private CA's certificate in PEM, if it has one. Null: GitHub.
   TEXT
   type = object({
     url            = string
@@ -30,17 +30,17 @@ variable "gitlab" {
 }
 
 variable "repository" {
-  description = "Where images go."
+  description = "The URL and ARN of the ECR repository that the pipeline pushes images to."
   type        = object({ url = string, arn = string })
 }
 
 variable "key_arn" {
-  description = "The key that all is encrypted with."
+  description = "The ARN of the KMS key that encrypts the pipeline's artifacts and logs."
   type        = string
 }
 
 variable "production" {
-  description = "The cluster of the last stage."
+  description = "The name of the ECS cluster that the pipeline's last stage releases to."
   type        = string
 }
 

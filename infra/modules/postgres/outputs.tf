@@ -1,25 +1,25 @@
 output "arn" {
-  description = "The database."
+  description = "The RDS instance's ARN."
   value       = aws_db_instance.this.arn
 }
 
 output "host" {
-  description = "Where it is."
+  description = "The RDS instance's hostname."
   value       = aws_db_instance.this.address
 }
 
 output "identifier" {
-  description = "What RDS calls it."
+  description = "The RDS instance's identifier."
   value       = aws_db_instance.this.identifier
 }
 
 output "resource_id" {
-  description = "What policies for signing in by IAM call it."
+  description = "The RDS instance's resource id, for IAM authentication policies."
   value       = aws_db_instance.this.resource_id
 }
 
 output "admin_secret_arn" {
-  description = "Where RDS keeps the administrator's password, which it rotates itself."
+  description = "The ARN of the secret with the database's admin password, which RDS rotates."
   value       = one(aws_db_instance.this.master_user_secret[*].secret_arn)
 
   precondition {

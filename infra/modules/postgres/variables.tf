@@ -1,10 +1,10 @@
 variable "name" {
-  description = "What all parts are called, e.g. usher-prod."
+  description = "The prefix of resource names, e.g. usher-prod."
   type        = string
 }
 
 variable "instance_class" {
-  description = "What it runs on."
+  description = "The database's instance class, e.g. db.t4g.large."
   type        = string
   validation {
     condition     = startswith(var.instance_class, "db.")
@@ -13,17 +13,17 @@ variable "instance_class" {
 }
 
 variable "storage_gb" {
-  description = "What it begins with; it grows by itself to ten times that."
+  description = "The database's initial storage in GiB. It grows automatically to ten times that."
   type        = number
 }
 
 variable "standby" {
-  description = "Whether another zone has a standby that takes over by itself."
+  description = "Whether the database has a standby in another availability zone, with automatic failover."
   type        = bool
 }
 
 variable "backup_days" {
-  description = "For how many days it can be taken back to any second."
+  description = "The number of days for which the database can be restored to any point in time."
   type        = number
   validation {
     condition     = var.backup_days >= 1 && var.backup_days <= 35
@@ -32,7 +32,7 @@ variable "backup_days" {
 }
 
 variable "protected" {
-  description = "Whether a final snapshot and the automated backups outlive it."
+  description = "Whether a final snapshot and the automated backups remain after the database is deleted."
   type        = bool
 }
 
@@ -43,27 +43,27 @@ variable "restore_from" {
 }
 
 variable "subnets" {
-  description = "One subnet in each zone."
+  description = "The ids of the database's subnets, one in each availability zone."
   type        = list(string)
 }
 
 variable "security_group" {
-  description = "Who may talk to it."
+  description = "The id of the database's security group."
   type        = string
 }
 
 variable "key_arn" {
-  description = "The key that it is encrypted with."
+  description = "The ARN of the KMS key that encrypts the database."
   type        = string
 }
 
 variable "deletion_protection" {
-  description = "Whether RDS refuses to delete it."
+  description = "Whether RDS refuses to delete the database."
   type        = bool
 }
 
 variable "analyst_replica" {
-  description = "Whether it has a read replica for analysts."
+  description = "Whether the database has a read replica for analysts."
   type        = bool
 }
 

@@ -1,5 +1,5 @@
 variable "zones" {
-  description = "The chosen availability zones."
+  description = "The deployment's availability zones."
   type        = list(string)
 }
 

@@ -1,15 +1,15 @@
 output "kafka" {
-  description = "The brokers. Their disks grow by themselves, so the initial size is fixed."
+  description = "The Kafka brokers' instance type and storage. Their disks grow automatically, so the initial size is fixed."
   value       = { instance_type = local.size["kafka.instance_type"], storage_gb = 100, storage_max_gb = tonumber(local.size["kafka.storage_max_gb"]) }
 }
 
 output "redis" {
-  description = "Valkey."
+  description = "Redis's node type and number of nodes."
   value       = { node_type = local.size.redis_node_type, copies = 2 }
 }
 
 output "postgres" {
-  description = "The database."
+  description = "The database's instance class and storage, whether it has a standby, and its backup retention in days."
   value       = { instance_class = local.size["postgres.instance_class"], storage_gb = tonumber(local.size["postgres.storage_gb"]), standby = true, backup_days = 14 }
 }
 
@@ -32,6 +32,6 @@ output "tasks" {
 }
 
 output "most_instances" {
-  description = "The upper limit for autoscaling, and so for the cost."
+  description = "By role: the maximum instance count for autoscaling, which caps the cost."
   value       = { for role in ["command", "query"] : role => tonumber(local.size["most_instances.${role}"]) }
 }

@@ -18,7 +18,7 @@ resource "aws_elasticache_parameter_group" "this" {
 
 resource "aws_elasticache_replication_group" "this" {
   replication_group_id = var.name
-  description          = "The lines of ${var.name}"
+  description          = "The queue views of ${var.name}"
   engine               = "valkey"
   engine_version       = "8.0"
   node_type            = var.node_type

@@ -1,5 +1,5 @@
 variable "name" {
-  description = "What all parts are called, e.g. usher-prod."
+  description = "The prefix of resource names, e.g. usher-prod."
   type        = string
   validation {
     condition     = can(regex("^[a-z][a-z0-9-]{0,30}$", var.name))
@@ -8,12 +8,12 @@ variable "name" {
 }
 
 variable "node_type" {
-  description = "What each copy runs on. A visitor in line needs some 300 bytes."
+  description = "Redis's node type. A visitor in the queue needs about 300 bytes."
   type        = string
 }
 
 variable "copies" {
-  description = "How many copies there are, with the first one. With two or more another takes over when one is lost."
+  description = "The number of Redis nodes, including the primary. Two or more enable automatic failover."
   type        = number
   validation {
     condition     = var.copies >= 1 && var.copies <= 6
@@ -22,22 +22,22 @@ variable "copies" {
 }
 
 variable "users" {
-  description = "Who signs in, by role, with what each may do, as Redis writes it."
+  description = "By role: the permissions of its Redis user, as an ACL string."
   type        = map(string)
 }
 
 variable "subnets" {
-  description = "One subnet in each zone."
+  description = "The ids of the Redis nodes' subnets, one in each availability zone."
   type        = list(string)
 }
 
 variable "security_group" {
-  description = "Who may talk to it."
+  description = "The id of the Redis nodes' security group."
   type        = string
 }
 
 variable "key_arn" {
-  description = "The key that it is encrypted with."
+  description = "The ARN of the KMS key that encrypts Redis's data."
   type        = string
 }
 

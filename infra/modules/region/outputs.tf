@@ -1,25 +1,25 @@
 output "address" {
-  description = "Where visitors go."
+  description = "The deployment's public URL."
   value       = "https://${var.domain}/"
 }
 
 output "edge" {
-  description = "What CloudFront calls it, and its own name for it."
+  description = "The CloudFront distribution's id and hostname."
   value       = { distribution_id = module.edge.distribution_id, host = module.edge.host }
 }
 
 output "exit_addresses" {
-  description = "The addresses that usher calls shops from."
+  description = "The public IP addresses of usher's outbound requests, for a shop's allowlist."
   value       = local.network.exit_addresses
 }
 
 output "cluster" {
-  description = "The cluster that the services are in."
+  description = "The name and ARN of the ECS cluster that runs usher's services."
   value       = { name = module.services.cluster, arn = module.services.cluster_arn }
 }
 
 output "database" {
-  description = "The database."
+  description = "The RDS instance's ARN and identifier."
   value       = { arn = module.postgres.arn, identifier = module.postgres.identifier }
 }
 
@@ -31,12 +31,12 @@ output "restore_target" {
 }
 
 output "secrets" {
-  description = "Where the secrets are, by role. Not what is in them."
+  description = "By role and purpose: the ARNs of the secrets that the role reads."
   value       = module.secrets.by_role
 }
 
 output "key_arn" {
-  description = "The key that all is encrypted with."
+  description = "The ARN of the KMS key that encrypts the deployment's data."
   value       = module.key.arn
 }
 
@@ -51,12 +51,12 @@ output "scaling_rights" {
 }
 
 output "alarm_topic" {
-  description = "The SNS topic for alarms."
+  description = "The ARN of the SNS topic that alarms notify."
   value       = module.alarms.topic
 }
 
 output "log" {
-  description = "What a standby region follows."
+  description = "The connection details of the event log, for a standby region to copy it."
   value = {
     name       = local.name
     region     = var.region

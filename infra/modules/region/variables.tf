@@ -1,5 +1,5 @@
 variable "environment" {
-  description = "What this usher is for: dev, prod or dr."
+  description = "The environment's name: dev, prod or dr."
   type        = string
   validation {
     condition     = can(regex("^[a-z][a-z0-9]{1,11}$", var.environment))
@@ -8,7 +8,7 @@ variable "environment" {
 }
 
 variable "region" {
-  description = "The region that it runs in."
+  description = "The AWS region of the deployment."
   type        = string
 }
 
@@ -18,12 +18,12 @@ variable "zones" {
 }
 
 variable "cidr" {
-  description = "The network's addresses, a /16."
+  description = "The VPC's address range, a /16."
   type        = string
 }
 
 variable "network" {
-  description = "The network that it runs in, as modules/network has it. Null: one of its own."
+  description = "An existing VPC to deploy into, as the outputs of modules/network. Null: a new one is created."
   type = object({
     id                   = string
     private_subnets      = list(string)
@@ -36,59 +36,59 @@ variable "network" {
 }
 
 variable "domain" {
-  description = "The public name, e.g. tickets.example."
+  description = "usher's public hostname, e.g. tickets.example.com."
   type        = string
 }
 
 variable "zone_id" {
-  description = "The Route 53 zone that the name is in."
+  description = "The id of the Route 53 hosted zone that contains usher's hostname."
   type        = string
 }
 
 variable "answers_for_domain" {
-  description = "Whether visitors who ask for the name come here."
+  description = "Whether this deployment's CloudFront distribution serves the public hostname. Only one can at a time."
   type        = bool
   default     = true
 }
 
 variable "protected" {
-  description = "Whether it refuses to be deleted, and survives the loss of a zone without anybody's help."
+  description = "Whether the deployment is protected against deletion, and survives the loss of an availability zone automatically."
   type        = bool
 }
 
 variable "image" {
-  description = "usher's image by its digest, for the first start. Later `infra/release` says what runs."
+  description = "usher's container image by digest, for the first start. `infra/release` deploys later images."
   type        = string
 }
 
 variable "repository_arn" {
-  description = "The repository that images are in."
+  description = "The ARN of the ECR repository with usher's images."
   type        = string
 }
 
 variable "architecture" {
-  description = "What images are built for: X86_64 or ARM64."
+  description = "The CPU architecture of usher's image: X86_64 or ARM64."
   type        = string
   default     = "X86_64"
 }
 
 variable "kafka" {
-  description = "The brokers' size."
+  description = "The Kafka brokers' instance type, and their initial and maximum storage."
   type        = object({ instance_type = string, storage_gb = number, storage_max_gb = number })
 }
 
 variable "redis" {
-  description = "Redis's size, and how many copies there are."
+  description = "Redis's node type and number of nodes."
   type        = object({ node_type = string, copies = number })
 }
 
 variable "postgres" {
-  description = "The database's size, whether it has a standby, and for how many days it can be taken back."
+  description = "The database's instance class and storage, whether it has a standby, and its backup retention in days."
   type        = object({ instance_class = string, storage_gb = number, standby = bool, backup_days = number })
 }
 
 variable "sizes" {
-  description = "By role: processor (1,024 is a core), memory in MiB, and the fewest instances."
+  description = "By role: CPU units (1,024 per core), memory in MiB and the minimum instance count."
   type = object({
     command   = object({ cpu = number, memory = number, count = number })
     query     = object({ cpu = number, memory = number, count = number })
@@ -99,17 +99,17 @@ variable "sizes" {
 }
 
 variable "most_instances" {
-  description = "The most instances there may be of those that scale: what a crowd can cost at most."
+  description = "By role: the maximum instance count for autoscaling, which caps the cost."
   type        = object({ command = number, query = number })
 }
 
 variable "expected_visitors" {
-  description = "How many visitors are expected, by the opening's id, and `default` for all others."
+  description = "The expected number of visitors by opening id, with `default` for all others."
   type        = map(number)
 }
 
 variable "api_keys" {
-  description = "The keys of operators and merchants, by their hashes, as usher's setting auth.keys has them."
+  description = "The hashed API keys of operators and merchants, as in usher's setting auth.keys."
   type = list(object({
     name     = string
     kind     = string
@@ -120,18 +120,18 @@ variable "api_keys" {
 }
 
 variable "settings" {
-  description = "More settings of usher, by their names in the environment. No secrets."
+  description = "Additional usher settings, by environment variable name. Do not include secrets."
   type        = map(string)
   default     = {}
 }
 
 variable "alarm_mail" {
-  description = "Addresses that alarms are sent to."
+  description = "Email addresses that receive alarms."
   type        = list(string)
 }
 
 variable "datadog" {
-  description = "Datadog's site, and where its API key is kept. Null: no Datadog."
+  description = "Datadog's site, and the secret with its API key. Null: no Datadog."
   type        = object({ site = string, key_secret_arn = string })
   default     = null
 }

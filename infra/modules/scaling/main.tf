@@ -46,7 +46,7 @@ locals {
 module "ahead" {
   source       = "../function"
   name         = "${var.name}-ahead"
-  description  = "Has instances ready before an opening opens, and for as long as people wait"
+  description  = "Scales usher up before an opening starts, and for as long as visitors wait"
   file         = "ahead"
   key_arn      = var.key_arn
   alarm_topics = var.alarm_topics

@@ -1,20 +1,20 @@
 variable "name" {
-  description = "What all parts are called, e.g. usher-prod."
+  description = "The prefix of resource names, e.g. usher-prod."
   type        = string
 }
 
 variable "domain" {
-  description = "The public name, where the openings are listed."
+  description = "usher's public hostname, from which the scaling function reads the openings."
   type        = string
 }
 
 variable "cluster" {
-  description = "The cluster that the services are in."
+  description = "The name of the ECS cluster that runs usher's services."
   type        = string
 }
 
 variable "limits" {
-  description = "By role: the fewest and the most instances, and how many visitors one is enough for."
+  description = "By role: the minimum and maximum instance counts, and the number of visitors per instance."
   type        = map(object({ least = number, most = number, visitors_each = number }))
   validation {
     condition     = alltrue([for limit in values(var.limits) : limit.least >= 1 && limit.least <= limit.most && limit.visitors_each > 0])
@@ -23,7 +23,7 @@ variable "limits" {
 }
 
 variable "expected" {
-  description = "How many visitors are expected: by the opening's id, and `default` for all others."
+  description = "The expected number of visitors by opening id, with `default` for all others."
   type        = map(number)
   validation {
     condition     = contains(keys(var.expected), "default")
@@ -32,17 +32,17 @@ variable "expected" {
 }
 
 variable "alarm_topics" {
-  description = "Who is told."
+  description = "SNS topics that are notified when the scaling function fails."
   type        = list(string)
 }
 
 variable "key_arn" {
-  description = "The key that the function's settings are encrypted with."
+  description = "The ARN of the KMS key that encrypts the Lambda function's settings and logs."
   type        = string
 }
 
 variable "cluster_arn" {
-  description = "The cluster's ARN."
+  description = "The ARN of the ECS cluster that runs usher's services."
   type        = string
 }
 

@@ -33,7 +33,7 @@ resource "aws_secretsmanager_secret" "this" {
 module "rotation" {
   source       = "../function"
   name         = "${var.name}-rotation"
-  description  = "Makes new passwords and keys, and has the servers take them"
+  description  = "Rotates usher's passwords and keys, and updates them on the servers"
   file         = "rotation"
   timeout_s    = 900
   key_arn      = var.key_arn

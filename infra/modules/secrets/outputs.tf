@@ -1,5 +1,5 @@
 output "by_role" {
-  description = "The secrets that each role reads, by what is in them. They have values when this is known."
+  description = "By role and purpose: the ARNs of the secrets that the role reads. Available once they have values."
   value = {
     for role, kinds in local.kinds : role => { for kind in kinds : kind => aws_secretsmanager_secret.this["${role}/${kind}"].arn }
   }
@@ -7,6 +7,6 @@ output "by_role" {
 }
 
 output "rotation_role" {
-  description = "What the function is in AWS that writes the secrets."
+  description = "The ARN of the IAM role of the function that rotates the secrets."
   value       = module.rotation.role
 }

@@ -1,15 +1,15 @@
 variable "name" {
-  description = "What all parts are called, e.g. usher-prod."
+  description = "The prefix of resource names, e.g. usher-prod."
   type        = string
 }
 
 variable "region" {
-  description = "The region that the secrets are in."
+  description = "The AWS region of the secrets."
   type        = string
 }
 
 variable "schedule" {
-  description = "When secrets get new values, in UTC: a quiet hour, though nothing stops for it."
+  description = "The secrets' rotation schedule, in UTC. Choose a quiet hour, although rotation causes no downtime."
   type        = string
   default     = "cron(0 4 1 * ? *)"
 }
@@ -21,27 +21,27 @@ variable "admin_schedule" {
 }
 
 variable "postgres" {
-  description = "The database, and where its administrator's password is."
+  description = "The database whose passwords are rotated, and the secret with its admin password."
   type        = object({ host = string, admin_secret_arn = string })
 }
 
 variable "redis_user_arns" {
-  description = "The users of Redis that get passwords."
+  description = "The ARNs of the ElastiCache users whose passwords are rotated."
   type        = list(string)
 }
 
 variable "network" {
-  description = "Where the function runs that changes passwords."
+  description = "The subnets and security group of the rotation function."
   type        = object({ subnets = list(string), security_group = string })
 }
 
 variable "protected" {
-  description = "Whether a deleted secret can be had back for a month."
+  description = "Whether a deleted secret can be recovered for a month."
   type        = bool
 }
 
 variable "key_arn" {
-  description = "The key that secrets are encrypted with."
+  description = "The ARN of the KMS key that encrypts the secrets."
   type        = string
 }
 

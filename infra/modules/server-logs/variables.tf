@@ -19,6 +19,6 @@ variable "alarm_topics" {
 }
 
 variable "key_arn" {
-  description = "The key that encrypts the function's settings and logs."
+  description = "The ARN of the KMS key that encrypts the Lambda function's settings and logs."
   type        = string
 }

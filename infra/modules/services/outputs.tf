@@ -1,20 +1,20 @@
 output "cluster" {
-  description = "The cluster's name."
+  description = "The name of the ECS cluster that runs usher's services."
   value       = aws_ecs_cluster.this.name
 }
 
 output "cluster_arn" {
-  description = "The cluster."
+  description = "The ARN of the ECS cluster that runs usher's services."
   value       = aws_ecs_cluster.this.arn
 }
 
 output "services" {
-  description = "The services, by role."
+  description = "The names of the ECS services, by role."
   value       = { for role, service in aws_ecs_service.role : role => service.name }
 }
 
 output "task_roles" {
-  description = "What tasks are in AWS, by role; `start` is what starts them."
+  description = "The ARNs of the tasks' IAM roles, by usher role. `start` is the ECS execution role."
   value       = merge({ for role, it in aws_iam_role.task : role => it.arn }, { start = aws_iam_role.execution.arn })
 }
 

@@ -1,15 +1,15 @@
 variable "name" {
-  description = "What all parts are called, e.g. usher-prod."
+  description = "The prefix of resource names, e.g. usher-prod."
   type        = string
 }
 
 variable "region" {
-  description = "The region that they run in."
+  description = "The AWS region of the ECS services."
   type        = string
 }
 
 variable "image" {
-  description = "usher's image, by its digest: a tag may mean another one tomorrow."
+  description = "usher's container image, by digest, because a tag can be moved."
   type        = string
   validation {
     condition     = can(regex("@sha256:[0-9a-f]{64}$", var.image))
@@ -18,12 +18,12 @@ variable "image" {
 }
 
 variable "repository_arn" {
-  description = "The repository that the image is in."
+  description = "The ARN of the ECR repository with usher's images."
   type        = string
 }
 
 variable "architecture" {
-  description = "What the image was built for: X86_64, or ARM64, which costs a fifth less."
+  description = "The CPU architecture of usher's image: X86_64, or ARM64, which costs a fifth less."
   type        = string
   validation {
     condition     = contains(["X86_64", "ARM64"], var.architecture)
@@ -32,7 +32,7 @@ variable "architecture" {
 }
 
 variable "sizes" {
-  description = "By role: processor (1,024 is a core), memory in MiB, and how many instances there are at first."
+  description = "By role: CPU units (1,024 per core), memory in MiB and the initial instance count."
   type = object({
     command   = object({ cpu = number, memory = number, count = number })
     query     = object({ cpu = number, memory = number, count = number })
@@ -43,7 +43,7 @@ variable "sizes" {
 }
 
 variable "api_keys" {
-  description = "The keys of operators and merchants, by their hashes."
+  description = "The hashed API keys of operators and merchants, as in usher's setting auth.keys."
   type        = list(object({ name = string, kind = string, sha256 = string, prefixes = list(string), scopes = list(string) }))
   validation {
     condition     = alltrue([for key in var.api_keys : contains(["operator", "box-office", "door", "reader", "merchant", "channel"], key.kind) && can(regex("^[0-9a-f]{64}$", key.sha256))])
@@ -61,57 +61,57 @@ variable "settings" {
 }
 
 variable "secrets" {
-  description = "By role, the secrets that it reads, by what is in them."
+  description = "By role and purpose: the ARNs of the secrets that the role reads."
   type        = map(map(string))
 }
 
 variable "servers" {
-  description = "Where Kafka's brokers, Redis and Postgres are."
+  description = "The addresses of Kafka's brokers, Redis and Postgres."
   type        = object({ kafka = string, redis = string, postgres = string })
 }
 
 variable "domain" {
-  description = "The public name, which is in each pass."
+  description = "usher's public hostname, which every pass contains."
   type        = string
 }
 
 variable "kafka_arn" {
-  description = "The log's cluster."
+  description = "The ARN of the MSK cluster that stores the event log."
   type        = string
 }
 
 variable "subnets" {
-  description = "One private subnet in each zone."
+  description = "The ids of the ECS tasks' private subnets, one in each availability zone."
   type        = list(string)
 }
 
 variable "security_groups" {
-  description = "By role, who may talk to it."
+  description = "By role: the id of its security group."
   type        = map(string)
 }
 
 variable "target_groups" {
-  description = "By role, where the load balancer knows its instances."
+  description = "By role: the load balancer target groups that its tasks register with."
   type        = map(list(string))
 }
 
 variable "rollback_alarms" {
-  description = "Alarms that take a release back while it is under way."
+  description = "The names of the CloudWatch alarms that roll back a release in progress."
   type        = list(string)
 }
 
 variable "keep_logs_days" {
-  description = "How long logs are kept."
+  description = "The number of days for which CloudWatch keeps the services' logs."
   type        = number
 }
 
 variable "key_arn" {
-  description = "The key that secrets and logs are encrypted with."
+  description = "The ARN of the KMS key that encrypts the services' secrets and logs."
   type        = string
 }
 
 variable "datadog" {
-  description = "Datadog's site, where its API key is kept, and the images of its agent and of the router of logs. Null: no Datadog."
+  description = "Datadog's site, the secret with its API key, and the images of its agent and the log router. Null: no Datadog."
   type = object({
     site           = string
     key_secret_arn = string
@@ -139,7 +139,7 @@ variable "standby" {
 }
 
 variable "backup" {
-  description = "The cluster of the log's backup in this region. Null: none."
+  description = "The ECS cluster that backs up the log in this region. Null: none."
   type        = string
   default     = null
 }

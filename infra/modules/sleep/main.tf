@@ -4,7 +4,7 @@
 module "sleep" {
   source      = "../function"
   name        = "${var.name}-sleep"
-  description = "Puts services and database to sleep, and wakes them"
+  description = "Stops the services and the database at night, and starts them in the morning"
   file        = "sleep"
   key_arn     = var.key_arn
   time_zone   = var.time_zone

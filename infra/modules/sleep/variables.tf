@@ -1,10 +1,10 @@
 variable "name" {
-  description = "What all parts are called, e.g. usher-dev."
+  description = "The prefix of resource names, e.g. usher-dev."
   type        = string
 }
 
 variable "cluster" {
-  description = "The cluster's name."
+  description = "The name of the ECS cluster that runs usher's services."
   type        = string
 }
 
@@ -19,34 +19,34 @@ variable "alarm_topics" {
 }
 
 variable "counts" {
-  description = "By role, how many instances are awake."
+  description = "By role: the instance count while the environment is running."
   type        = map(number)
 }
 
 variable "database" {
-  description = "The database."
+  description = "The RDS instance's ARN and identifier."
   type        = object({ identifier = string, arn = string })
 }
 
 variable "sleeps_at" {
-  description = "When it goes to sleep."
+  description = "The schedule expression for stopping the environment."
   type        = string
   default     = "cron(0 20 ? * MON-FRI *)"
 }
 
 variable "wakes_at" {
-  description = "When it wakes. A database needs some minutes, so half an hour before people come."
+  description = "The schedule expression for starting the environment. The database takes minutes, so allow half an hour before work."
   type        = string
   default     = "cron(30 7 ? * MON-FRI *)"
 }
 
 variable "time_zone" {
-  description = "The time zone of both, e.g. Europe/Berlin."
+  description = "The time zone of the stop and start schedules, e.g. Europe/Berlin."
   type        = string
 }
 
 variable "key_arn" {
-  description = "The key that the function's settings are encrypted with."
+  description = "The ARN of the KMS key that encrypts the Lambda function's settings and logs."
   type        = string
 }
 
