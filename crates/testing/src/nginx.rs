@@ -2,7 +2,7 @@
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use rcgen::{CertificateParams, KeyPair, PKCS_ECDSA_P256_SHA256};
@@ -25,12 +25,22 @@ pub enum NginxLimits {
 /// A running nginx, stopped on drop.
 pub struct Nginx {
     master: Process,
+    http_port: u16,
     dir: TempDir,
 }
 
 impl Nginx {
     /// Starts nginx with `server_block` in front of `upstream`. Only addresses and paths are changed.
     pub fn start(limits: NginxLimits, server_block: &str, upstream: &str) -> Self {
+        Self::start_with_environment(limits, server_block, upstream, &[])
+    }
+
+    pub fn start_with_environment(
+        limits: NginxLimits,
+        server_block: &str,
+        upstream: &str,
+        environment: &[(&str, &Path)],
+    ) -> Self {
         let dir = tempfile::tempdir().unwrap();
         // Under root, the workers run as another user.
         fs::set_permissions(&dir, Permissions::from_mode(0o755)).unwrap();
@@ -44,27 +54,45 @@ impl Nginx {
         write("privkey.pem", key.serialize_pem());
 
         let port = free_port();
+        let http_port = free_port();
         let site = replace(server_block, "127.0.0.1:8080", upstream);
         let site = replace(&site, "listen 443", &format!("listen 127.0.0.1:{port}"));
         let site = replace(&site, "/etc/letsencrypt/live/tickets.example", &root);
+        // The benchmarks also run the block of an earlier release, which lacks some of these.
+        let site = site
+            .replace("listen 80", &format!("listen 127.0.0.1:{http_port}"))
+            .replace("/var/cache", &root)
+            .replace("/var/log/nginx", &root)
+            .replace("/var/www/html", &root);
         let temp_paths = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
             .map(|module| format!("{module}_temp_path {root}/{module};\n"));
-        write("usher.conf", temp_paths.concat() + &site.replace("/var/cache", &root));
+        write("usher.conf", temp_paths.concat() + &site);
         write("nginx.conf", main_config(limits, &root));
 
         let mut command = Command::new("nginx");
         command.env("PATH", format!("{}:/usr/sbin", std::env::var("PATH").unwrap()));
+        command.envs(environment.iter().copied());
         command.args(["-g", "daemon off;", "-c", &format!("{root}/nginx.conf")]);
         let mut master = Process::spawn(command, port);
         Wait::DEFAULT.every_ms(20).until_blocking("nginx to start", || {
             assert!(master.is_running(), "nginx refused its configuration");
             master.is_listening()
         });
-        Self { master, dir }
+        Self { master, http_port, dir }
     }
 
     pub fn address(&self) -> String {
         self.master.address()
+    }
+
+    /// The URL that stands for port 80.
+    pub fn http_url(&self) -> String {
+        format!("http://127.0.0.1:{}", self.http_port)
+    }
+
+    /// The directory that stands for `/var/log/nginx` and `/var/www/html`.
+    pub fn directory(&self) -> &Path {
+        self.dir.path()
     }
 
     /// The certificate to trust, for `SSL_CERT_FILE`.
@@ -103,6 +131,7 @@ fn main_config(limits: NginxLimits, root: &str) -> String {
     if let NginxLimits::Low { workers, connections } = limits {
         changes.extend([
             ("worker_processes auto", format!("worker_processes {workers}")),
+            ("worker_cpu_affinity auto;", String::new()),
             ("worker_rlimit_nofile 20000", "worker_rlimit_nofile 1024".to_owned()),
             ("worker_connections 16384", format!("worker_connections {connections}")),
         ]);

@@ -1,13 +1,62 @@
-//! Whole visitors behind the nginx configuration that the package ships and the manual shows.
+//! usher behind the nginx configuration that the package ships and the manual shows.
 
-use std::time::Duration;
+use std::fs::{self, Permissions};
+use std::os::unix::fs::PermissionsExt;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::time::{Duration, Instant};
 
-use serde_json::Value;
-use usher_testing::{NGINX_SERVER_BLOCK, Nginx, NginxLimits, OPERATOR_KEY, Process, Wait};
+use serde_json::{Value, json};
+use usher_testing::{
+    ApiClient, NGINX_SERVER_BLOCK, Nginx, NginxLimits, OPERATOR_KEY, Process, Visitor, Wait, free_port, until,
+};
 
 use crate::support::machine;
 
 const DEBIAN_WORKER_CONNECTIONS: u32 = 768;
+const ONE_WORKER: NginxLimits = NginxLimits::Low { workers: 1, connections: DEBIAN_WORKER_CONNECTIONS };
+
+async fn serve(data_dir: &Path) -> Process {
+    let key = ("USHER_AUTH__OPERATOR_KEY".to_owned(), OPERATOR_KEY.to_owned());
+    let usher =
+        Process::start(&["serve"], &[key, ("USHER_DATA__DIR".to_owned(), data_dir.display().to_string())]);
+    usher.ready().await;
+    usher
+}
+
+/// How often usher has responded with `status` on the routes that end in `route`.
+async fn response_count(usher: &Process, route: &str, status: u16) -> u64 {
+    let metrics = reqwest::get(usher.url() + "/metrics").await.unwrap().text().await.unwrap();
+    let labels = format!(r#"{route}",status="{status}"}} "#);
+    let counts = metrics.lines().filter(|line| line.starts_with("usher_http_request_seconds_count"));
+    counts.filter_map(|line| line.split_once(&labels)?.1.parse::<u64>().ok()).sum()
+}
+
+fn nginx_without_usher() -> Nginx {
+    Nginx::start(ONE_WORKER, NGINX_SERVER_BLOCK, &format!("127.0.0.1:{}", free_port()))
+}
+
+/// Returns the headers and bodies of the responses.
+fn curl(nginx: &Nginx, arguments: &[&str]) -> String {
+    let mut command = Command::new("curl");
+    command.args(["--include", "--noproxy", "*", "--max-time", "120", "--cacert"]).arg(nginx.certificate());
+
+    let output = command.args(arguments).output().unwrap();
+    assert!(output.status.success(), "{output:?}");
+    String::from_utf8(output.stdout).unwrap()
+}
+
+/// Builds a library that puts nginx's clock ahead while `ahead_file` exists.
+fn build_clock_library(ahead_file: &Path) -> PathBuf {
+    let source = ahead_file.with_extension("c");
+    let library = ahead_file.with_extension("so");
+    fs::write(&source, include_str!("nginx_clock.c")).unwrap();
+
+    let mut command = Command::new("cc");
+    command.args(["-shared", "-fPIC", &format!("-DAHEAD_FILE=\"{}\"", ahead_file.display()), "-o"]);
+    assert!(command.arg(&library).arg(source).status().unwrap().success());
+    library
+}
 
 /// A rehearsal with whole visitors who only wait, against `serve` behind nginx.
 struct ProxiedRehearsal {
@@ -22,8 +71,7 @@ impl ProxiedRehearsal {
         let dir = tempfile::tempdir().unwrap();
         let root = dir.path().display().to_string();
         let key = ("USHER_AUTH__OPERATOR_KEY".to_owned(), OPERATOR_KEY.to_owned());
-        let usher = Process::start(&["serve"], &[key.clone(), ("USHER_DATA__DIR".to_owned(), root.clone())]);
-        usher.ready().await;
+        let usher = serve(dir.path()).await;
         let limits = NginxLimits::Low { workers: 1, connections };
         let nginx = Nginx::start(limits, NGINX_SERVER_BLOCK, &usher.address());
         let arguments = format!(
@@ -36,18 +84,10 @@ impl ProxiedRehearsal {
         Self { rehearsal, nginx, usher, dir }
     }
 
-    /// How often usher has responded with `status` on the routes that end in `route`.
-    async fn response_count(&self, route: &str, status: u16) -> u64 {
-        let metrics = reqwest::get(self.usher.url() + "/metrics").await.unwrap().text().await.unwrap();
-        let labels = format!(r#"{route}",status="{status}"}} "#);
-        let counts = metrics.lines().filter(|line| line.starts_with("usher_http_request_seconds_count"));
-        counts.filter_map(|line| line.split_once(&labels)?.1.parse::<u64>().ok()).sum()
-    }
-
     async fn stop(&mut self) -> Value {
         self.rehearsal.signal("TERM");
         self.rehearsal.exited().await;
-        serde_json::from_slice(&std::fs::read(self.dir.path().join("report.json")).unwrap()).unwrap()
+        serde_json::from_slice(&fs::read(self.dir.path().join("report.json")).unwrap()).unwrap()
     }
 }
 
@@ -55,6 +95,72 @@ impl ProxiedRehearsal {
 fn the_manual_shows_the_server_block_that_the_package_ships() {
     let manual = include_str!("../../../docs/operate/install.md");
     assert!(manual.contains(&format!("```nginx\n{NGINX_SERVER_BLOCK}```")));
+}
+
+#[test]
+fn plain_http_redirects_to_https_except_for_certbots_challenges() {
+    let nginx = nginx_without_usher();
+    let challenges = nginx.directory().join(".well-known/acme-challenge");
+    fs::create_dir_all(&challenges).unwrap();
+    fs::write(challenges.join("token"), "proof").unwrap();
+    let get =
+        |path| curl(&nginx, &["--header", "Host: tickets.example", &format!("{}{path}", nginx.http_url())]);
+
+    assert!(get("/console?opening=gala").contains("Location: https://tickets.example/console?opening=gala"));
+    assert!(get("/.well-known/acme-challenge/token").ends_with("proof"));
+}
+
+#[test]
+fn while_usher_is_down_the_logs_show_the_failures_and_their_cause_but_no_visitors_id() {
+    let nginx = nginx_without_usher();
+    let id = Visitor::new().ticket.to_string();
+    let read = |name| fs::read_to_string(nginx.directory().join(name)).unwrap();
+
+    for origin in [nginx.http_url(), format!("https://{}", nginx.address())] {
+        let opening = format!("{origin}/v1/openings/gala");
+        curl(&nginx, &["--request", "PUT", &format!("{opening}/{{tickets,holds,bookings}}/{id}")]);
+        curl(&nginx, &[&opening]);
+    }
+
+    Wait::DEFAULT.until_blocking("the failures and their cause to be logged", || {
+        read("usher-failures.log").matches("PUT status=502").count() == 3
+            && nginx.error_log().contains("Connection refused")
+    });
+    for log in [nginx.error_log(), read("access.log"), read("usher-failures.log")] {
+        assert!(!log.contains(&id), "{log}");
+    }
+}
+
+#[tokio::test]
+async fn after_the_clock_is_set_back_the_cache_serves_changes_and_still_shields_usher() {
+    let _permit = machine::light_permit().await;
+    let data_dir = tempfile::tempdir().unwrap();
+    let usher = serve(data_dir.path()).await;
+    let api = ApiClient::new(vec![usher.url()], usher.url(), "gala");
+    api.caught_up(&api.schedule(4, 1).await.as_of()).await;
+
+    let clock_dir = tempfile::tempdir().unwrap();
+    // Under root, the workers run as another user.
+    fs::set_permissions(&clock_dir, Permissions::from_mode(0o755)).unwrap();
+    let ahead_file = clock_dir.path().join("ahead");
+    let library = build_clock_library(&ahead_file);
+    let environment = [("LD_PRELOAD", library.as_path())];
+    let nginx = Nginx::start_with_environment(ONE_WORKER, NGINX_SERVER_BLOCK, &usher.address(), &environment);
+    let status = format!("https://{}/v1/openings/gala", nginx.address());
+
+    fs::write(&ahead_file, "").unwrap();
+    assert!(curl(&nginx, &[&status]).contains("A journey"));
+    fs::remove_file(&ahead_file).unwrap();
+    assert_eq!(api.patch("", OPERATOR_KEY, json!({"title": "Renamed"})).await.status, 200);
+    until("the cache to show the new title", async || curl(&nginx, &[&status]).contains("Renamed")).await;
+
+    let started_at = Instant::now();
+    let before = response_count(&usher, "/v1/openings/{opening}", 200).await;
+    let responses = curl(&nginx, &[status.as_str(); 100]);
+    let forwarded = response_count(&usher, "/v1/openings/{opening}", 200).await - before;
+    assert!(before > 0 && !responses.contains("A journey"));
+    assert_eq!(responses.matches("HTTP/2 200").count(), 100);
+    assert!(forwarded <= 2 * (started_at.elapsed().as_secs() + 1), "{forwarded} requests reached usher");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -67,18 +173,18 @@ async fn with_debians_limits_event_streams_leave_connections_for_joins_and_heart
     let wait = Wait::up_to(Duration::from_secs(240)).every_ms(500);
     wait.until("all visitors to join and send heartbeats", async || {
         assert!(!run.nginx.error_log().contains("not enough"), "nginx must not run out of connections");
-        run.response_count("/tickets/{ticket}", 201).await == visitors
-            && run.response_count("/presence", 200).await >= 2 * visitors
+        response_count(&run.usher, "/tickets/{ticket}", 201).await == visitors
+            && response_count(&run.usher, "/presence", 200).await >= 2 * visitors
     })
     .await;
     let report = run.stop().await;
     assert_eq!(report["requests"]["unanswered"], 0, "{}", run.rehearsal.output());
-    assert_eq!(report["warnings"], serde_json::json!([]));
+    assert_eq!(report["warnings"], json!([]));
     assert_eq!(report["pages"]["loads"]["count"], visitors);
     assert!(report["requests"]["events"].as_u64() > Some(0), "some pages must get a stream");
     assert!(report["pages"]["streams_refused"].as_u64() > Some(0), "the others must poll");
     assert!(report["seconds"].as_array().unwrap().iter().all(|second| second["gauges"]["away"] == 0));
-    let file_requests = run.response_count("/web/{*file}", 200).await;
+    let file_requests = response_count(&run.usher, "/web/{*file}", 200).await;
     assert!((1..visitors).contains(&file_requests), "nginx must cache the files: {file_requests} requests");
 }
 
