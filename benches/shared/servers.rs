@@ -5,8 +5,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use serde_json::json;
-use usher_testing::{ChildGuard, OPERATOR_KEY, Wait, free_port, isolated_command};
+use usher_testing::{ChildGuard, OPERATOR_KEY, Wait, free_port, halls, isolated_command};
 
 use super::http_client::seat_id;
 
@@ -162,9 +161,7 @@ pub(crate) fn wait_until_status(
 
 /// Returns a seating plan with `seats` seats in rows of 25.
 pub(crate) fn seating_plan(seats: usize) -> serde_json::Value {
-    let seats: Vec<_> = (0..seats).map(|i| json!({"seat_guid": seat_id(i), "category": "All"})).collect();
-    let rows: Vec<_> = seats.chunks(25).map(|row| json!({"seats": row})).collect();
-    json!({"name": "Hall", "categories": [{"name": "All"}], "zones": [{"rows": rows}]})
+    halls::one_category("All", &Vec::from_iter((0..seats).map(seat_id)), 25)
 }
 
 /// Returns the total number of queue tickets in an opening's status document.

@@ -9,12 +9,13 @@ use usher_command::writer::{Output, Partition, Reply, SubmittedCommand, WriterCo
 use usher_events::draw::commitment;
 use usher_events::event::{Event, TicketState};
 use usher_events::ids::{Actor, CommandId, OpeningId, PlanName, SeatId, ShowingId, Ticket};
-use usher_events::plan::{Plan, SeatDetails, Showing};
+use usher_events::plan::{Plan, SeatDetails};
 use usher_events::policy::{Payment, Policy};
 use usher_events::time::Timestamp;
 use usher_log::AppendReport;
 use usher_log::record::StoredRecord;
 use usher_opening::{Command, CommandResult, Refusal, Request, Schedule, schedule_id};
+use usher_testing::halls;
 use uuid::Uuid;
 
 /// The opening time of every test opening.
@@ -96,21 +97,7 @@ impl TestWriter {
             policy,
             beacon: None,
             plans: [(hall.clone(), Plan { seating, details: SeatDetails::default() })].into(),
-            showings: vec![Showing {
-                cancelled: false,
-                released: Default::default(),
-                titles: Default::default(),
-                showing: showing_id(),
-                title: "Evening".to_owned(),
-                starts_at: at(90_000),
-                time_zone: None,
-                plan: hall,
-                ends_at: None,
-                prices: Default::default(),
-                region: None,
-                external_id: None,
-                venue: None,
-            }],
+            showings: vec![halls::showing(showing_id(), "Evening", at(90_000), hall)],
             seed_commitment: commitment(&seed),
             draw_key_id: "a".to_owned(),
             poster: None,

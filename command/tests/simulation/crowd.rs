@@ -14,13 +14,14 @@ use usher_events::ids::{
     Actor, AdmissionId, BookingId, CommandId, ExtensionId, HoldId, OpeningId, PaymentReference, PlanName,
     SeatId, ShowingId, Ticket,
 };
-use usher_events::plan::{Plan, SeatDetails, Showing};
+use usher_events::plan::Showing;
 use usher_events::policy::{Payment, Policy};
 use usher_events::states::HoldState;
 use usher_events::time::Timestamp;
 use usher_opening::{
     BestSeatsRequest, Command, CommandResult, Refusal, Relaxation, Request, Schedule, schedule_id,
 };
+use usher_testing::halls;
 use uuid::Uuid;
 
 /// The number of concurrent visitors.
@@ -50,21 +51,7 @@ pub(crate) fn secret_encodings() -> [String; 3] {
 
 fn showing(name: &str) -> Showing {
     let (showing, plan) = (ShowingId::new(name).unwrap(), PlanName::new("hall").unwrap());
-    Showing {
-        cancelled: false,
-        released: Default::default(),
-        titles: Default::default(),
-        showing,
-        title: "The concert".to_owned(),
-        starts_at: Timestamp(1_700_086_400_000),
-        time_zone: None,
-        plan,
-        ends_at: None,
-        prices: Default::default(),
-        region: None,
-        external_id: None,
-        venue: None,
-    }
+    halls::showing(showing, "The concert", Timestamp(1_700_086_400_000), plan)
 }
 
 fn seat(i: usize) -> SeatId {
@@ -112,11 +99,7 @@ pub(crate) struct Crowd {
 
 /// Builds the request that schedules the opening, with randomised settings.
 pub(crate) fn schedule(now: Timestamp, random: &mut StdRng) -> Request {
-    let seats: Vec<_> = (0..SEAT_COUNT).map(|i| serde_json::json!({"seat_guid": seat(i).as_str()})).collect();
-    let seating = serde_json::from_value(serde_json::json!({
-        "name": "Hall", "zones": [{"rows": [{"seats": seats}]}]
-    }));
-    let plan = Plan { seating: seating.unwrap(), details: SeatDetails::default() };
+    let plan = halls::one_row_plan(&Vec::from_iter((0..SEAT_COUNT).map(|i| seat(i).as_str().to_owned())));
     let id = schedule_id(&opening());
     let seed = draw_keys().seed("a", &opening(), id).unwrap();
     let schedule = Schedule {

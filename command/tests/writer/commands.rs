@@ -6,10 +6,10 @@ use usher_command::draw_keys::DrawKeys;
 use usher_events::ids::{
     Actor, BookingId, CommandId, HoldId, OpeningId, PaymentReference, PlanName, SeatId, ShowingId, Ticket,
 };
-use usher_events::plan::{Plan, SeatDetails, Showing};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 use usher_opening::{Command, Request, Schedule, schedule_id};
+use usher_testing::halls;
 use uuid::Uuid;
 
 /// The opening time of the test opening.
@@ -48,9 +48,7 @@ pub(crate) fn schedule(keys: &DrawKeys) -> Command {
 
 pub(crate) fn schedule_at(keys: &DrawKeys, opens_at: Timestamp) -> Command {
     let (draw_key_id, seed_commitment) = keys.commit(&opening(), schedule_id(&opening())).unwrap();
-    let seats: Vec<_> = (0..6).map(|i| serde_json::json!({"seat_guid": seat(i).as_str()})).collect();
-    let seating = serde_json::json!({"name": "Hall", "zones": [{"rows": [{"seats": seats}]}]});
-    let plan = Plan { seating: serde_json::from_value(seating).unwrap(), details: SeatDetails::default() };
+    let plan = halls::one_row_plan(&Vec::from_iter((0..6).map(|i| seat(i).as_str().to_owned())));
     let hall = PlanName::new("hall").unwrap();
     let title = "The concert".to_owned();
     Command::Schedule(Box::new(Schedule {
@@ -62,21 +60,7 @@ pub(crate) fn schedule_at(keys: &DrawKeys, opens_at: Timestamp) -> Command {
         policy: Policy { capacity: 2, hold_for_s: 300, ..Policy::default() },
         beacon: None,
         plans: [(hall.clone(), plan)].into(),
-        showings: vec![Showing {
-            cancelled: false,
-            released: Default::default(),
-            titles: Default::default(),
-            showing: showing(),
-            title,
-            starts_at: at(86_400),
-            time_zone: None,
-            plan: hall,
-            ends_at: None,
-            prices: Default::default(),
-            region: None,
-            external_id: None,
-            venue: None,
-        }],
+        showings: vec![halls::showing(showing(), &title, at(86_400), hall)],
         seed_commitment,
         draw_key_id,
         poster: None,

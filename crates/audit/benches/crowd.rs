@@ -10,6 +10,7 @@ use usher_events::reference::BookingReference;
 use usher_events::time::Timestamp;
 use usher_log::record::{Headers, Record, StoredRecord, chain, encode};
 use usher_log::tenure::{FencingToken, tenure_id};
+use usher_testing::halls;
 use uuid::Uuid;
 
 const START_TIME: Timestamp = Timestamp(1_800_000_000_000);
@@ -87,9 +88,7 @@ impl<R: FnMut(&[StoredRecord])> LogGenerator<R> {
     pub(crate) fn generate_opening(&mut self, nth: u32, buyers: u32) {
         (self.opening, self.last_seq, self.last_chain_hash) =
             (OpeningId::new(&format!("evening-{nth}")).unwrap(), 0, Hash::default());
-        let seats: Vec<_> =
-            (0..SEATS_PER_SHOWING).map(|seat| json!({"seat_guid": format!("s{seat}")})).collect();
-        let hall = json!({"seating": {"name": "Arena", "zones": [{"rows": [{"seats": seats}]}]}});
+        let hall = json!({"seating": halls::one_row(&halls::numbered("s", 0..SEATS_PER_SHOWING as usize))});
         let showings: Vec<_> = (0..(buyers * 2).div_ceil(SEATS_PER_SHOWING))
             .map(|nth| json!({"showing": format!("show-{nth}"), "title": "Show", "starts_at": START_TIME.plus_s(86_400), "plan": "arena"}))
             .collect();

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use usher_events::ids::Ticket;
 use uuid::Uuid;
 
-use crate::{OPERATOR_KEY, Wait, api_description, read_validated};
+use crate::{OPERATOR_KEY, Wait, api_description, halls, read_validated};
 
 /// How long a request is retried.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(120);
@@ -205,18 +205,13 @@ impl ApiClient {
     /// Schedules an opening that opens in `seconds`.
     pub async fn schedule_in(&self, seconds: i64, seats: usize, capacity: u32) -> ApiResponse {
         let now = jiff::Timestamp::now();
-        let rows: Vec<Value> = (0..seats)
-            .map(|i| json!({"seat_guid": format!("S{i}"), "category": "All"}))
-            .collect::<Vec<_>>()
-            .chunks(20)
-            .map(|row| json!({"seats": row}))
-            .collect();
+        let hall = halls::one_category("All", &halls::numbered("S", 0..seats), 20);
         let body = json!({
             "title": "A journey",
             "opens_at": (now + jiff::SignedDuration::from_secs(seconds)).to_string(),
             "closes_at": (now + jiff::SignedDuration::from_secs(3600)).to_string(),
             "policy": {"capacity": capacity, "payment": "none", "max_seats": 4, "stay_for_s": 600, "enter_within_s": 60},
-            "plans": {"hall": {"name": "Hall", "categories": [{"name": "All"}], "zones": [{"rows": rows}]}},
+            "plans": {"hall": hall},
             "showings": [{"showing": "evening", "title": "Evening", "starts_at": "2030-01-01T20:00:00Z", "plan": "hall"}],
         });
         let response = self.command(Method::PUT, "", OPERATOR_KEY, Some(body)).await;

@@ -3,8 +3,8 @@
 //! Start with `wait.rs`, which polls for a condition, and `process.rs`, which starts child processes. `usher.rs`
 //! runs the binary and `client.rs` calls its API, whose responses `description.rs` validates. `stack.rs`,
 //! `servers.rs`, `nginx.rs` and `postgres_replica.rs` provide real servers, and `tcp_proxy.rs` injects network faults.
-//! `router.rs` calls a router without a socket. `events.rs`, `simulated_sale.rs` and `small_sale.rs` are
-//! fixtures.
+//! `router.rs` calls a router without a socket. `events.rs`, `halls.rs`, `simulated_sale.rs` and
+//! `small_sale.rs` are fixtures.
 //!
 //! Helpers panic on failure, which fails the calling test.
 
@@ -15,6 +15,7 @@ mod client;
 #[cfg(feature = "client")]
 mod description;
 pub mod events;
+pub mod halls;
 #[cfg(feature = "servers")]
 mod nginx;
 #[cfg(feature = "servers")]

@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 use usher_events::draw::commitment;
 use usher_events::event::*;
 use usher_events::ids::{HoldId, PaymentReference, PlanName, ShowingId, Ticket};
-use usher_events::plan::{Plan, Showing};
+use usher_events::plan::Plan;
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 pub(crate) use usher_testing::events::*;
+use usher_testing::halls;
 
 /// Returns the test seating plan: two rows of four seats, with B4 blocked.
 pub(crate) fn hall() -> Plan {
@@ -29,20 +30,8 @@ pub(crate) fn hall() -> Plan {
 
 pub(crate) fn opening_scheduled() -> OpeningScheduled {
     let plan = PlanName::new("hall-1").unwrap();
-    let showing = |name: &str| Showing {
-        cancelled: false,
-        released: Default::default(),
-        titles: Default::default(),
-        showing: ShowingId::new(name).unwrap(),
-        title: format!("The {name}"),
-        starts_at: at(86_400),
-        time_zone: None,
-        plan: plan.clone(),
-        ends_at: None,
-        prices: Default::default(),
-        region: None,
-        external_id: None,
-        venue: None,
+    let showing = |name: &str| {
+        halls::showing(ShowingId::new(name).unwrap(), &format!("The {name}"), at(86_400), plan.clone())
     };
     OpeningScheduled {
         titles: Default::default(),

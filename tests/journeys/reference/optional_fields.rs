@@ -7,7 +7,7 @@ use jiff::{SignedDuration, Timestamp};
 use reqwest::Method;
 use serde_json::{Value, json};
 use usher_testing::{
-    ApiClient, LONG_LOBBY_S, OPERATOR_KEY, Process, Visitor, api_description, read_validated, until,
+    ApiClient, LONG_LOBBY_S, OPERATOR_KEY, Process, Visitor, api_description, halls, read_validated, until,
 };
 use uuid::Uuid;
 
@@ -102,7 +102,7 @@ fn plain_opening() -> Value {
     json!({
         "title": "Plain", "opens_at": from_now(LONG_LOBBY_S), "closes_at": from_now(3_600),
         "policy": {"payment": "none"},
-        "plans": {"hall": {"name": "Hall", "categories": [{"name": "All"}], "zones": [{"rows": [{"seats": seats()}]}]}},
+        "plans": {"hall": halls::one_category("All", &halls::numbered("S", 1..=4), 4)},
         "showings": [{"showing": "evening", "title": "Evening", "starts_at": from_now(86_400), "plan": "hall"}],
     })
 }

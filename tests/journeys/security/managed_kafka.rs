@@ -4,13 +4,13 @@ use std::path::Path;
 use std::process::Command;
 
 use reqwest::Method;
-use serde_json::{Value, json};
+use serde_json::json;
 use usher_events::event::{Event, SeatsUnblocked};
 use usher_events::ids::{SeatId, ShowingId};
 use usher_events::time::Timestamp;
 use usher_log::kafka::MIN_MESSAGE_BYTES;
 use usher_opening::MAX_MEMBERS;
-use usher_testing::{ApiClient, ApiResponse, OPERATOR_KEY, Process, Stack, Visitor, free_port, until};
+use usher_testing::{ApiClient, ApiResponse, OPERATOR_KEY, Process, Stack, Visitor, free_port, halls, until};
 
 use crate::failures::outages::{wait_for_component_error, wait_for_component_health};
 use crate::scaling::projectors::wait_for_partition_counts;
@@ -172,10 +172,8 @@ fn broker_limited_to_8_mib(dir: &Path) -> Stack {
 
 /// Uploads a seating plan with `rows` rows of a little over 16 KB each.
 async fn add_plan(doors: &ApiClient, name: &str, rows: usize) -> ApiResponse {
-    let seat = |n: usize| json!({"seat_guid": format!("{n:05}{}", "🎫".repeat(185)), "category": "All"});
-    let row = |row: usize| json!({"seats": (row * 21..(row + 1) * 21).map(seat).collect::<Vec<_>>()});
-    let rows: Vec<Value> = (0..rows).map(row).collect();
-    let plan = json!({"name": "Arena", "categories": [{"name": "All"}], "zones": [{"rows": rows}]});
+    let seats: Vec<_> = (0..rows * 21).map(|n| format!("{n:05}{}", "🎫".repeat(185))).collect();
+    let plan = halls::one_category("All", &seats, 21);
     doors.command(Method::PUT, &format!("/plans/{name}"), OPERATOR_KEY, Some(json!({"seating": plan}))).await
 }
 

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use usher_events::ids::OpeningId;
 use usher_log::embedded::EmbeddedLog;
 use usher_log::partition::partition_of;
-use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, seed_count};
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, halls, seed_count};
 use uuid::Uuid;
 
 use crate::support::crowd::VisitorLoad;
@@ -220,8 +220,7 @@ async fn a_full_disk_logs_one_error_and_exits_without_losing_acknowledged_data()
     usher.ready().await;
     let mut body = far_future_opening();
     body["title"] = "x".repeat(2_000).into();
-    let seats: Vec<Value> = (0..5_000).map(|i| json!({"seat_guid": format!("S{i}")})).collect();
-    body["plans"] = json!({"hall": {"name": "Hall", "zones": [{"rows": [{"seats": seats}]}]}});
+    body["plans"] = json!({"hall": halls::one_row(&halls::numbered("S", 0..5_000))});
     let mut acknowledged_openings = Vec::new();
     for n in 0..200 {
         let doors = ApiClient::new(vec![usher.url()], usher.url(), &format!("journey-{n}"));
@@ -271,6 +270,9 @@ async fn booking_a_swapped_hold_without_listing_its_seats_logs_a_warning() {
         let paid = json!({ "hold": hold, "payment_reference": format!("paid-{hold}") });
         let booked = doors.command(Method::PUT, &format!("/bookings/{booking}"), merchant, Some(paid)).await;
         assert_eq!(booked.status, 201, "{booked:?}");
+        if other.is_some() {
+            usher.logged("after a seat swap").await;
+        }
         let warned = usher.output().contains("after a seat swap");
         assert_eq!(warned, other.is_some(), "{}", usher.output());
     }

@@ -4,7 +4,7 @@
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
-use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait, read_validated};
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait, halls, read_validated};
 use uuid::Uuid;
 
 use crate::selling::embedded::environment;
@@ -57,9 +57,7 @@ async fn start_serve(dir: &tempfile::TempDir) -> Process {
 }
 
 fn hall_plan() -> Value {
-    let seats: Vec<Value> =
-        (1..=30).map(|at| json!({"seat_guid": format!("A{at}"), "category": "R석"})).collect();
-    json!({"name": "Hall", "categories": [{"name": "R석"}], "zones": [{"rows": [{"seats": seats}]}]})
+    halls::one_category("R석", &halls::numbered("A", 1..=30), 30)
 }
 
 fn draft_opening(title: &str) -> Value {
@@ -252,6 +250,7 @@ async fn a_configured_key_with_the_name_of_a_created_one_works_and_is_reported_o
     usher.ready().await;
     send_expecting(201, &usher, OPERATOR_KEY, "POST keys", &key("analyst")).await;
     send_expecting(403, &usher, shop, "GET keys", NO_BODY).await;
+    usher.logged("has the name of one").await;
     let output = usher.output();
     assert_eq!(output.matches("has the name of one created in the console").count(), 1, "{output}");
 }

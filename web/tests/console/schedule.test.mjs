@@ -20,6 +20,7 @@ import {
   newContext,
   openConsole,
   pollOpening,
+  publishDraft,
   startBrowserAndService,
   startDraft,
   tempDir,
@@ -45,13 +46,6 @@ const chooseSchedule = (page, rows, headings = HEADINGS) =>
 async function assertAccessibleEverywhere(page, name) {
   await assertAccessibleFullPage(page, `${name}-desktop`, DESKTOP.viewport);
   await assertAccessibleFullPage(page, `${name}-phone`, KOREAN_PHONE.viewport);
-}
-
-/** @param {Page} page */
-async function publish(page) {
-  await goToStep(page, "publish");
-  await page.click("[name=publish]");
-  await page.click("dialog:has([name=link]) [value=no]");
 }
 
 /** Waits until the opening has `count` showings, and returns them by start. @param {string} opening @param {number} count
@@ -86,7 +80,7 @@ async function publishFriday(page, opening) {
   await page.fill("[aria-label=Standard]", "12");
   await page.fill("[aria-label=Prime]", "15");
   await fillBand(page, "Morning", { Standard: "8", Prime: "9,50" });
-  await publish(page);
+  await publishDraft(page);
   return rows;
 }
 
@@ -160,7 +154,7 @@ test("a draft can import a day's schedule, share a layout between halls, copy th
   await assertAccessibleEverywhere(page, "schedule-bands");
   await page.click("[data-band=weekend] [name=assign-band]");
   await waitForText(page, "[data-band=weekend]", "Applies to 14 showings");
-  await publish(page);
+  await publishDraft(page);
 
   const showings = await publishedShowings("typed", 44);
   const euros = (/** @type {number} */ amount) => ({ amount: amount * 100, currency: "EUR" });
@@ -366,7 +360,7 @@ test("5,000 showings can be imported, edited and published, and a 5,001st is ref
   await page.selectOption("[name=currency]", "KRW");
   for (const category of ["Standard", "Prime"]) await page.fill(`[aria-label=${category}]`, "10000");
   await waitForText(page, ".steps", "360,000 seats, ₩3,600,000,000");
-  await publish(page);
+  await publishDraft(page);
   await publishedShowings("chain", 5_000);
 
   await goToScreen(page, "programme");

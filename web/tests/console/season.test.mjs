@@ -22,6 +22,7 @@ import {
   newContext,
   openConsole,
   pollOpening,
+  publishDraft,
   runUsher,
   scanAtDoor,
   startDraft,
@@ -64,12 +65,6 @@ async function startDay(t, browser, day) {
   return { service, signIn };
 }
 
-async function publish(page) {
-  await goToStep(page, "publish");
-  await page.click("[name=publish]");
-  await page.click("dialog:has([name=link]) [value=no]");
-}
-
 async function publishFirstWeek(page) {
   await startDraft(page, "week-1");
   await page.setInputFiles("[name=schedule]", csvFile("week-1.csv", WEEK_1));
@@ -89,7 +84,7 @@ async function publishFirstWeek(page) {
     ]),
   );
   await waitForText(page, ".steps", "36 seats, ₩");
-  await publish(page);
+  await publishDraft(page);
 }
 
 async function publishNextWeek(page) {
@@ -107,7 +102,7 @@ async function publishNextWeek(page) {
   await page.click("[name=skip-overlapping]");
   await page.waitForSelector("[data-warning=other-opening]", { state: "detached" });
   await applySchedule(page);
-  await publish(page);
+  await publishDraft(page);
 }
 
 async function raisePrice(page, hall) {

@@ -112,3 +112,10 @@ export async function scanAtDoor(page, text) {
   await submitField(page, "#reference", text);
   return page.getAttribute(".result:not([data-result=checking])", "data-result");
 }
+
+/** Publishes the draft, and closes the dialog with its link. @param {Page} page */
+export async function publishDraft(page) {
+  await goToStep(page, "publish");
+  await page.click("[name=publish]");
+  await page.click("dialog:has([name=link]) [value=no]");
+}

@@ -10,6 +10,7 @@ use usher_events::prices::MAX_AMOUNT;
 use usher_events::time::Timestamp;
 
 use super::fixtures::*;
+use super::showings::change_showing_command;
 use super::staff::move_booking_command;
 use super::{Command, CommandResult, Refusal, Scenario, given};
 use crate::{BestSeatsRequest, Relaxation, ShowingPatch};
@@ -55,10 +56,6 @@ fn confirm_with_amounts(booking: u8, amounts: impl IntoIterator<Item = (&'static
         *paid = map_by_seat_id(amounts);
     }
     command
-}
-
-fn change_showing_command(patch: ShowingPatch) -> Command {
-    Command::ChangeShowing { showing: showing_id(EVENING_SHOWING), patch }
 }
 
 fn reprice_command(prices: Value) -> Command {

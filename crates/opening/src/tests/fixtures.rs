@@ -3,12 +3,14 @@
 use usher_events::draw::{commitment, drawn_order, merkle_root};
 use usher_events::event::*;
 use usher_events::ids::{
-    AdmissionId, BookingId, ExtensionId, Hash, HoldId, PaymentReference, PlanName, SeatId, ShowingId, Ticket,
+    AdmissionId, BookingId, ExtensionId, Hash, HoldId, PaymentReference, PlanName, ShowingId, Ticket,
 };
 use usher_events::plan::{Plan, Showing};
 use usher_events::policy::Policy;
 use usher_events::reference::BookingReference;
 use usher_events::time::Timestamp;
+pub(super) use usher_testing::events::seats;
+use usher_testing::halls;
 use uuid::Uuid;
 
 use super::{Command, at, at_ms};
@@ -57,10 +59,6 @@ pub(super) fn plan_name(name: &str) -> PlanName {
     PlanName::new(name).unwrap()
 }
 
-pub(super) fn seats(names: &[&str]) -> Vec<SeatId> {
-    names.iter().map(|name| SeatId::new(name).unwrap()).collect()
-}
-
 pub(super) fn payment(reference: &str) -> PaymentReference {
     PaymentReference::new(reference).unwrap()
 }
@@ -69,34 +67,12 @@ pub(super) fn payment(reference: &str) -> PaymentReference {
 
 /// Rows A and B of four seats; B4 is blocked.
 pub(super) fn hall_plan() -> Plan {
-    let row = |row: &str| {
-        let seats: Vec<_> = (1..=4).map(|i| serde_json::json!({"seat_guid": format!("{row}{i}")})).collect();
-        serde_json::json!({"row_number": row, "seats": seats})
-    };
-    serde_json::from_value(serde_json::json!({
-        "seating": {"name": "Hall", "zones": [{"rows": [row("A"), row("B")]}]},
-        "details": {"blocked": {"B4": "pillar"}}
-    }))
-    .unwrap()
+    halls::plan_with_pillar(&["A", "B"])
 }
 
 pub(super) fn showing(name: &str) -> Showing {
     let (showing, plan) = (showing_id(name), plan_name("hall"));
-    Showing {
-        cancelled: false,
-        released: Default::default(),
-        titles: Default::default(),
-        showing,
-        title: "The premiere".to_owned(),
-        starts_at: at(86_400),
-        time_zone: None,
-        plan,
-        ends_at: None,
-        prices: Default::default(),
-        region: None,
-        external_id: None,
-        venue: None,
-    }
+    halls::showing(showing, "The premiere", at(86_400), plan)
 }
 
 /// A capacity of two, with two minutes to enter, ten-minute visits and five-minute holds.

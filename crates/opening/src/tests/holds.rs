@@ -4,6 +4,7 @@ use usher_events::event::*;
 use usher_events::ids::{Actor, PaymentId, Ticket};
 use usher_events::policy::Policy;
 use usher_events::states::{HoldState, OpeningState};
+use usher_testing::halls;
 use uuid::Uuid;
 
 use super::fixtures::*;
@@ -368,10 +369,8 @@ fn a_blocked_seat_cannot_be_held_until_it_is_unblocked() {
 #[test]
 fn an_event_of_expired_holds_lists_at_most_4096_seats_and_holds() {
     let wide = Policy { capacity: 2, max_seats: 100, ..policy() };
-    let plan: Vec<_> = (0..10_000).map(|i| serde_json::json!({"seat_guid": format!("S{i}")})).collect();
     let mut requested = crate::Schedule { policy: wide, ..schedule() };
-    let hall = serde_json::json!({"seating": {"name": "Arena", "zones": [{"rows": [{"seats": plan}]}]}});
-    requested.plans.insert(plan_name("hall"), serde_json::from_value(hall).unwrap());
+    requested.plans.insert(plan_name("hall"), halls::one_row_plan(&halls::numbered("S", 0..10_000)));
     let mut arena = given(open_events_with_schedule(requested));
     for i in 0..100u32 {
         let ticket = visitor_ticket(i + 1);

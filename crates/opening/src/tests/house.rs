@@ -6,6 +6,7 @@ use serde_json::json;
 use usher_events::event::*;
 use usher_events::ids::{Actor, Ticket};
 use usher_events::plan::{OpensAt, SeatKind};
+use usher_testing::halls;
 
 use super::fixtures::*;
 use super::seat_rules::rule_violations;
@@ -194,10 +195,8 @@ fn seats_whose_sale_time_has_passed_are_unblocked_immediately() {
 
 /// A hall of 10,000 seats, S0 to S9999.
 fn arena_scenario(opens_at: serde_json::Value) -> Scenario {
-    let row: Vec<_> = (0..10_000).map(|i| json!({"seat_guid": format!("S{i}")})).collect();
-    let arena = json!({
-        "seating": {"name": "Arena", "zones": [{"rows": [{"seats": row}]}]}, "details": {"opens_at": opens_at}
-    });
+    let seating = halls::one_row(&halls::numbered("S", 0..10_000));
+    let arena = json!({"seating": seating, "details": {"opens_at": opens_at}});
     let plans = [(plan_name("hall"), serde_json::from_value(arena).unwrap())].into();
     given(open_events_with_schedule(Schedule {
         plans,

@@ -2,10 +2,11 @@
 //! announcement.
 
 use usher_events::event::*;
-use usher_events::plan::{Plan, SeatDetails, Showing};
+use usher_events::plan::{Plan, Showing};
 use usher_events::policy::Policy;
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
+use usher_testing::halls;
 
 use super::fixtures::*;
 use super::{CommandResult, Refusal, Scenario, at, given};
@@ -251,9 +252,7 @@ fn an_invalid_plan_or_showing_is_refused() {
 
 /// A plan with `seats` seats in one row.
 fn plan_with_seat_count(seats: usize) -> Plan {
-    let seats: Vec<_> = (0..seats).map(|i| serde_json::json!({"seat_guid": i.to_string()})).collect();
-    let seating = serde_json::json!({"name": "Stadium", "zones": [{"rows": [{"seats": seats}]}]});
-    Plan { seating: serde_json::from_value(seating).unwrap(), details: SeatDetails::default() }
+    halls::one_row_plan(&halls::numbered("", 0..seats))
 }
 
 /// Schedules `halls` halls of `seats` seats with one showing each, plus `more` showings in the first hall.

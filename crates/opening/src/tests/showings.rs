@@ -8,7 +8,7 @@ use super::{Command, Refusal, Scenario, at, given};
 use crate::internal::decide_if_unsold;
 use crate::{Alternative, Decision, SeatConflict, SeatProblem, ShowingPatch};
 
-fn change_showing_command(patch: ShowingPatch) -> Command {
+pub(super) fn change_showing_command(patch: ShowingPatch) -> Command {
     Command::ChangeShowing { showing: showing_id(EVENING_SHOWING), patch }
 }
 

@@ -4,19 +4,18 @@
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use rand::{Rng, SeedableRng};
-use serde_json::json;
 use usher_events::draw::commitment;
 use usher_events::event::SourceRule;
 use usher_events::ids::{
     Actor, BookingId, ExtensionId, Hash, HoldId, PaymentId, PaymentReference, PlanName, SeatId, ShowingId,
     Source, Ticket,
 };
-use usher_events::plan::Showing;
 use usher_events::policy::{Join, Phase, Policy};
 use usher_events::states::HoldState;
 use usher_opening::{
     BestSeatsRequest, Command, CommandResult, Joiner, Opening, Pseudonyms, Relaxation, Schedule, ShowingPatch,
 };
+use usher_testing::halls;
 use uuid::Uuid;
 
 use crate::simulation::Simulation;
@@ -132,25 +131,10 @@ fn enable_anti_abuse_rules(policy: &mut Policy, random: &mut StdRng) {
 }
 
 pub(crate) fn random_schedule(sale: SaleKind, claims: bool, random: &mut StdRng) -> Schedule {
-    let seats: Vec<_> =
-        (0..sale.seats_per_showing()).map(|i| json!({"seat_guid": format!("A{i}")})).collect();
-    let plan = json!({"seating": {"name": "Hall", "zones": [{"rows": [{"seats": seats}]}]}, "details": {}});
+    let plan = halls::one_row_plan(&halls::numbered("A", 0..sale.seats_per_showing()));
     let hall = PlanName::new("hall").unwrap();
-    let showing = |name| Showing {
-        cancelled: false,
-        released: Default::default(),
-        titles: Default::default(),
-        showing: ShowingId::new(name).unwrap(),
-        title: "Tonight".to_owned(),
-        starts_at: time_at_s(90_000),
-        time_zone: None,
-        plan: hall.clone(),
-        ends_at: None,
-        prices: Default::default(),
-        region: None,
-        external_id: None,
-        venue: None,
-    };
+    let showing =
+        |name| halls::showing(ShowingId::new(name).unwrap(), "Tonight", time_at_s(90_000), hall.clone());
     Schedule {
         titles: Default::default(),
         title: "Tonight".to_owned(),
@@ -163,7 +147,7 @@ pub(crate) fn random_schedule(sale: SaleKind, claims: bool, random: &mut StdRng)
             ..Policy::default()
         },
         beacon: None,
-        plans: [(hall.clone(), serde_json::from_value(plan).unwrap())].into(),
+        plans: [(hall.clone(), plan)].into(),
         showings: SHOWING_IDS.map(showing).into(),
         seed_commitment: commitment(&DRAW_SEED),
         draw_key_id: "key-1".to_owned(),

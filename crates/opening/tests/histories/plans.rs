@@ -4,6 +4,7 @@ use proptest::prelude::*;
 use serde_json::{Value, json};
 use usher_events::ids::PlanName;
 use usher_events::plan::Plan;
+use usher_testing::halls;
 
 use crate::steps::time_at_s;
 
@@ -21,14 +22,13 @@ pub(crate) fn any_plan() -> impl Strategy<Value = Plan> {
 pub(crate) fn any_plan_with_seat_count(count: impl Strategy<Value = usize>) -> impl Strategy<Value = Plan> {
     (count, any::<bool>(), prop::option::weighted(0.3, special_seat_details())).prop_map(
         |(count, blocked, special)| {
-            let seats: Vec<Value> =
-                (0..count).map(|i| json!({"seat_guid": format!("A{}", i % 6 + 1)})).collect();
+            let seats = halls::numbered("A", (0..count).map(|i| i % 6 + 1));
             let mut details = special.filter(|_| count == 6).unwrap_or_else(|| json!({}));
             if blocked && count == 6 {
                 details["blocked"] = json!({"A6": "a pillar"});
             }
             serde_json::from_value(json!({
-                "seating": {"name": "Hall", "zones": [{"rows": [{"seats": seats}]}]},
+                "seating": halls::one_row(&seats),
                 "details": details,
             }))
             .unwrap()

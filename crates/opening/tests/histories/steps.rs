@@ -14,6 +14,7 @@ use usher_opening::quicknet;
 use usher_opening::{
     BestSeatsRequest, Command, DrawResult, Joiner, Pseudonyms, Relaxation, Request, Schedule, ShowingPatch,
 };
+use usher_testing::halls;
 use uuid::Uuid;
 
 use crate::plans::{any_plan, any_plan_name, any_plan_with_seat_count};
@@ -384,21 +385,8 @@ fn any_showing_id() -> impl Strategy<Value = ShowingId> {
 }
 
 fn any_showing() -> impl Strategy<Value = Showing> {
-    (any_showing_id(), any_plan_name()).prop_map(|(showing, plan)| Showing {
-        cancelled: false,
-        released: Default::default(),
-        titles: Default::default(),
-        showing,
-        title: "Tonight".to_owned(),
-        starts_at: time_at_s(9_000),
-        time_zone: None,
-        plan,
-        ends_at: None,
-        prices: Default::default(),
-        region: None,
-        external_id: None,
-        venue: None,
-    })
+    (any_showing_id(), any_plan_name())
+        .prop_map(|(showing, plan)| halls::showing(showing, "Tonight", time_at_s(9_000), plan))
 }
 
 /// Generates changes that reschedule, cancel or reinstate a showing.
@@ -419,20 +407,8 @@ fn any_schedule() -> impl Strategy<Value = Schedule> {
             let name = PlanName::new("hall").unwrap();
             let mut mirrored = plan.clone();
             mirrored.seating.zones[0].rows[0].seats.reverse();
-            let showing = |showing| Showing {
-                cancelled: false,
-                released: Default::default(),
-                titles: Default::default(),
-                showing: ShowingId::new(showing).unwrap(),
-                title: "Tonight".to_owned(),
-                starts_at: time_at_s(9_000),
-                time_zone: None,
-                plan: name.clone(),
-                ends_at: None,
-                prices: Default::default(),
-                region: None,
-                external_id: None,
-                venue: None,
+            let showing = |showing| {
+                halls::showing(ShowingId::new(showing).unwrap(), "Tonight", time_at_s(9_000), name.clone())
             };
             Schedule {
                 titles: Default::default(),

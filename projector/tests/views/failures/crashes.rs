@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use proptest::prelude::*;
-use proptest::test_runner::{Config, TestRunner};
 use usher_log::Log;
 use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::booking::postgres::PostgresBookings;
@@ -11,6 +10,7 @@ use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::Store;
 use usher_testing::seed_count;
 
+use crate::contents::store_equivalence::{runtime, test_runner};
 use crate::support::harness::{
     CallOutcome, FaultyStore, RecordedDeadLetters, TempLog, ThrottledLog, WAIT, start_projections,
     wait_until_caught_up,
@@ -55,7 +55,7 @@ impl ExpectedResults {
     }
 }
 
-async fn throttled_log(facts: &[LogEntry], records_per_read: usize) -> Arc<dyn Log> {
+pub(super) async fn throttled_log(facts: &[LogEntry], records_per_read: usize) -> Arc<dyn Log> {
     let disk = TempLog::new();
     disk.append(&records(facts)).await;
     Arc::new(ThrottledLog { log: Arc::new(disk), records_per_read })
@@ -104,14 +104,6 @@ fn call_outcomes_strategy() -> impl Strategy<Value = Vec<CallOutcome>> {
 
 /// A projector's simulated conditions: records per log read, and the outcomes of its store calls.
 type FaultProfile = (usize, Vec<CallOutcome>);
-
-fn test_runner(cases: u32) -> TestRunner {
-    TestRunner::new(Config { cases, failure_persistence: None, ..Config::default() })
-}
-
-fn runtime() -> tokio::runtime::Runtime {
-    tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap()
-}
 
 #[test]
 fn views_are_correct_after_a_projector_is_killed_and_restarted() {

@@ -6,7 +6,6 @@ use futures::future::join_all;
 use usher_events::event::{HoldReleased, OpeningRescheduled, ReleasedHold, SeatsBlocked, VisitorEntered};
 use usher_events::ids::{HoldId, OpeningId, SeatId, ShowingId, Ticket};
 use usher_events::time::Timestamp;
-use usher_log::Log;
 use usher_log::record::Offset;
 use usher_projector::analytics::PostgresAnalytics;
 use usher_projector::booking::memory::MemoryBookings;
@@ -17,11 +16,10 @@ use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::{Halt, Store, StoreError};
 use uuid::Uuid;
 
+use super::crashes::throttled_log;
 use crate::contents::every_event::every_event;
 use crate::support::fixtures::opening;
-use crate::support::harness::{
-    RecordedDeadLetters, TempLog, ThrottledLog, WAIT, start_projections, wait_until_caught_up,
-};
+use crate::support::harness::{RecordedDeadLetters, WAIT, start_projections, wait_until_caught_up};
 use crate::support::history::{LogEntry, PARTITION, records, split_into_batches};
 use crate::support::queries::{QuerySet, assert_same_results};
 use crate::support::servers::{PostgresDatabase, PostgresFixture, RedisFixture};
@@ -58,12 +56,6 @@ fn inconsistent_histories() -> [Vec<LogEntry>; 3] {
     let released = HoldReleased { at, ticket, released };
     let poison = |event| history_with_poison_record(LogEntry::Event(opening(), event));
     [poison(entered.into()), poison(released.into()), poison(blocked.into())]
-}
-
-async fn throttled_log(facts: &[LogEntry], records_per_read: usize) -> Arc<dyn Log> {
-    let disk = TempLog::new();
-    disk.append(&records(facts)).await;
-    Arc::new(ThrottledLog { log: Arc::new(disk), records_per_read })
 }
 
 async fn wait_for_halt(store: &dyn Store) {

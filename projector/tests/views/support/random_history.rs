@@ -14,6 +14,7 @@ use usher_events::plan::{OpensAt, Plan, Showing};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 use usher_opening::{Command, Decision, DueTimer, EventEnvelope, Opening, Request, Schedule, schedule_id};
+use usher_testing::halls;
 use uuid::Uuid;
 
 use crate::support::history::LogEntry;
@@ -52,15 +53,7 @@ pub(crate) fn visitor(number: u32) -> Ticket {
 }
 
 pub(crate) fn hall() -> Plan {
-    let row = |row: &str| {
-        let seats: Vec<_> = (1..=4).map(|i| serde_json::json!({"seat_guid": format!("{row}{i}")})).collect();
-        serde_json::json!({"row_number": row, "seats": seats})
-    };
-    serde_json::from_value(serde_json::json!({
-        "seating": {"name": "Hall", "zones": [{"rows": [row("A"), row("B"), row("C")]}]},
-        "details": {"blocked": {"B4": "pillar"}}
-    }))
-    .unwrap()
+    halls::plan_with_pillar(&["A", "B", "C"])
 }
 
 /// The standard test hall, with one seat that goes on sale later.
@@ -71,21 +64,12 @@ fn hall_with_later_release() -> Plan {
 }
 
 pub(crate) fn showing(name: &str, plan: &str) -> Showing {
-    Showing {
-        cancelled: false,
-        released: Default::default(),
-        titles: Default::default(),
-        showing: ShowingId::new(name).unwrap(),
-        title: format!("The {name}"),
-        starts_at: START_TIME.plus_s(86_400),
-        time_zone: None,
-        plan: PlanName::new(plan).unwrap(),
-        ends_at: None,
-        prices: Default::default(),
-        region: None,
-        external_id: None,
-        venue: None,
-    }
+    halls::showing(
+        ShowingId::new(name).unwrap(),
+        &format!("The {name}"),
+        START_TIME.plus_s(86_400),
+        PlanName::new(plan).unwrap(),
+    )
 }
 
 pub(crate) fn schedule() -> Schedule {

@@ -35,7 +35,7 @@ fn money_in_krw(amount: u32) -> Value {
 }
 
 /// A plan and its details, in which S0 is a house seat.
-fn hall(seats: u32) -> (Value, Value) {
+fn hall(seats: usize) -> (Value, Value) {
     let details = json!({
         "kinds": {"S0": "house"},
         "category_prices": {"All": money_in_krw(12_000)},

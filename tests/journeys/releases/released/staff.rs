@@ -6,7 +6,7 @@ use std::fs;
 use reqwest::Method;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use usher_testing::{ApiClient, OPERATOR_KEY, Visitor, succeeds};
+use usher_testing::{ApiClient, OPERATOR_KEY, Visitor, halls, succeeds};
 use uuid::Uuid;
 
 use super::is_json_subset;
@@ -62,10 +62,8 @@ pub(super) fn json_string(value: &Value) -> String {
     value.as_str().unwrap().to_owned()
 }
 
-pub(super) fn hall(seats: u32) -> Value {
-    let seats: Vec<_> =
-        (0..seats).map(|n| json!({"seat_guid": format!("S{n}"), "category": "All"})).collect();
-    json!({"name": "Hall", "categories": [{"name": "All"}], "zones": [{"rows": [{"seats": seats}]}]})
+pub(super) fn hall(seats: usize) -> Value {
+    halls::one_category("All", &halls::numbered("S", 0..seats), seats)
 }
 
 struct Sale {
