@@ -264,7 +264,8 @@ async fn secure_postgres(url: &str, authority: &CertificateAuthority) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_full_purchase_works_with_tls_to_kafka_redis_and_postgres() {
     let shared = BROKERS.handle();
-    let _permit = machine::light_permit().await;
+    // Unoptimised, a login with TLS and SCRAM needs so much CPU time that beside other tests it exceeds its timeout.
+    let _permit = machine::exclusive_permit().await;
     let brokers = shared.get_or_init(Brokers::start);
     let authority = &brokers.authority;
     for server in ["redis", "postgres"] {

@@ -74,8 +74,8 @@ pub(crate) async fn heavy_permit() -> TestPermit {
     acquire_permit(CpuDemand::Heavy).await
 }
 
-/// Acquires a permit to run with no other test. This stalls the test run, so only the long tests that are
-/// ignored by default may use it.
+/// Acquires a permit to run with no other test. This stalls the test run, so a test that is not ignored by
+/// default must be short.
 pub(crate) async fn exclusive_permit() -> TestPermit {
     acquire_permit(CpuDemand::Exclusive).await
 }
