@@ -3,9 +3,10 @@
 
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use parking_lot::RwLock;
+use tokio::time::Instant;
 use usher_events::ids::{OpeningId, ShowingId};
 use usher_events::policy::Policy;
 use usher_events::states::SeatState;
@@ -21,7 +22,7 @@ use crate::status::counts::OpeningSeatCounts;
 use crate::status::showings::{ShowingList, is_on_sale};
 use crate::views::cache::{Cached, Freshness};
 
-/// The booking view is read at least this often, because recorded changes may be missing while the queue
+/// The booking view is checked at least this often, because recorded changes may be missing while the queue
 /// projection is stalled.
 pub(crate) const FORCED_REFRESH_INTERVAL: Duration = Duration::from_secs(10);
 
@@ -205,6 +206,9 @@ impl QueryState {
         let change_log = &cached.value;
         let position = cached.position;
 
+        let renewed = self.renew_summary(previous, partition, position).await?;
+        let previous = renewed.as_ref();
+
         let counts =
             self.seat_counts(opening, partition, &cached, previous.map(|previous| &previous.counts)).await?;
 
@@ -229,6 +233,24 @@ impl QueryState {
             }
         };
         Ok(HallSummary { counts, showings })
+    }
+
+    /// Spares `summary` its forced refresh if the change log, at `position`, covers all that the booking view has. A
+    /// chain's doors would otherwise have every programme read again and again.
+    async fn renew_summary(
+        &self,
+        summary: Option<&HallSummary>,
+        partition: Partition,
+        position: Offset,
+    ) -> Result<Option<HallSummary>, Problem> {
+        let Some(mut summary) = summary.cloned() else { return Ok(None) };
+
+        let is_due = !(summary.counts.is_recent() && summary.showings.is_recent());
+        if is_due && self.bookings.reached(partition).await.map_err(view_unavailable)?.position <= position {
+            summary.counts.read_at = Instant::now();
+            summary.showings.read_at = Instant::now();
+        }
+        Ok(Some(summary))
     }
 
     /// Returns the seat counts. While the list of showings is unchanged, only showings whose seats changed

@@ -193,3 +193,25 @@ async fn the_seats_of_a_cancelled_showing_are_not_free_until_its_sale_resumes() 
         assert_eq!(free == before, !cancelled);
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn an_unchanged_programme_is_not_read_again_unless_the_queue_view_falls_behind() {
+    let recorder = PrometheusBuilder::new().build_recorder();
+    let _local = metrics::set_default_local_recorder(&recorder);
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let held_a_minute_later = async |events: &[Event]| {
+        tokio::time::advance(std::time::Duration::from_mins(1)).await;
+        world.apply_to_booking_view("premiere", events).await;
+        let after = world.apply_to_queue_view("premiere", &events[..1]).await;
+        world.send(&get(format!("{PREMIERE_PATH}?after={after}"))).await.expect_status(200)["seats"]["held"]
+            .clone()
+    };
+
+    world.send(&get(PREMIERE_PATH)).await.expect_status(200);
+    let before = booking_view_reads(&recorder.handle().render());
+    assert_eq!(held_a_minute_later(&[joined(BEN, Some(2))]).await, 2);
+    assert_eq!(booking_view_reads(&recorder.handle().render()), before);
+
+    let missed_by_queue_view = hold_released(ANN, hold_id(1), &["A1", "A2"]);
+    assert_eq!(held_a_minute_later(&[joined(CAT, Some(3)), missed_by_queue_view]).await, 0);
+}
