@@ -273,3 +273,27 @@ async fn revoke_key(
     state.flush().await?;
     Ok(Json(keys_document(&register, &state.keys)))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn five_thousand_keys_can_be_active_and_revoking_one_makes_room() {
+        let key = |name: &str| auth::generate_key(name, KeyKind::Operator).1;
+        let owner = key("owner");
+        let keys = Keys::new(vec![owner.clone()]).unwrap();
+        let mut register = KeyRegister::default();
+        for number in 1..5_000 {
+            let KeyConfig { name, kind, sha256, prefixes, .. } = key(&format!("door-{number}"));
+            register
+                .record(KeyAction::Created { name, role: kind.name().to_owned(), sha256, prefixes }, "owner");
+        }
+
+        record_created_key(&mut register, key("last"), &keys, &owner).unwrap();
+        record_created_key(&mut register, key("extra"), &keys, &owner).unwrap_err();
+
+        record_revocation(&mut register, "door-1", &keys, &owner).unwrap();
+        record_created_key(&mut register, key("extra"), &keys, &owner).unwrap();
+    }
+}
