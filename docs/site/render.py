@@ -124,13 +124,20 @@ def event_types(schema: Any) -> str:
 def sql_views(views: Any) -> str:
     def section(view: Any) -> str:
         rows = ((f"`{name}`", sql_type, comment) for name, sql_type, comment in view["columns"])
-        return f"## {view['name']}\n\n{view['comment']}\n\n{table(('Column', 'Type', 'Description'), rows)}"
+        return f"### {view['name']}\n\n{view['comment']}\n\n{table(('Column', 'Type', 'Description'), rows)}"
 
     introduction = (
         "These are the [analytics tables](../audit/analytics.md): the views in the Postgres schema `analytics`,\n"
         "and the files of `usher export`."
     )
-    return page("SQL views", "the comments in migrations/", introduction, map(section, views))
+    superseded = [view for view in views if view["comment"].startswith("Superseded")]
+    parts = (
+        "## Current views",
+        *(section(view) for view in views if view not in superseded),
+        "## Superseded views\n\nThese remain for existing queries.",
+        *map(section, superseded),
+    )
+    return page("SQL views", "the comments in migrations/", introduction, parts)
 
 
 def field_table(schema: Any, schemas: Any) -> str:

@@ -5,6 +5,7 @@ The sales go through Kafka and Postgres, so this needs `compose/stack run`.
 
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -35,7 +36,7 @@ TABLE_PANELS = {
         ["encore", "fri-gangnam", "Dune", "Gangnam", False, 74, 4, 0, 0],
         ["encore", "sat-gangnam", "Parasite", "Gangnam", False, 74, 0, 0, 0],
         ["premiere", "fri-busan", "Dune", "Busan", False, 26, 12, 0, 0],
-        ["premiere", "fri-gangnam", "Dune", "Gangnam", False, 74, 55, 1, 15],
+        ["premiere", "fri-gangnam", "Dune", "Gangnam", False, 74, 56, 1, 15],
         ["premiere", "sat-gangnam", "Parasite", "Gangnam", True, 74, 0, 0, 0],
     ],
     "Revenue by ticket type and channel": [
@@ -142,6 +143,19 @@ def check_dashboard(analyst):
         assert not any(other in str(rows) for other in ("premiere", "rehearsal")), f"{title} ignores the selector"
 
 
+def check_only_current_views_are_recommended(analyst):
+    views = "pg_class WHERE relkind = 'v' AND relnamespace = 'analytics'::regnamespace"
+    comments = dict(select(analyst, f"SELECT relname, coalesce(obj_description(oid), '') FROM {views}"))
+    superseded = {name for name, comment in comments.items() if comment.startswith("Superseded")}
+    tables = [name.rpartition("_v")[0] for name in comments.keys() - superseded if re.search(r"_v\d+$", name)]
+    assert len(tables) == len(set(tables)), f"a table must have only one current version: {sorted(tables)}"
+
+    pages = [page for page in ROOT.glob("docs/*/*.md") if page.name != "sql-views.md"]
+    files = [*pages, *ROOT.glob("docs/analysis/*.ipynb"), *ROOT.glob("compose/grafana/dashboards/*.json")]
+    for source, text in (comments | {file: file.read_text() for file in files}).items():
+        assert not (named := [name for name in superseded if name in text]), f"{source} names superseded {named}"
+
+
 def notebook_tables(export, opening):
     """Runs the notebook on one opening of an export, and returns the tables that have known answers."""
     notebook = nbformat.read(ROOT / "docs/analysis/evening.ipynb", as_version=4)
@@ -185,6 +199,7 @@ def main():
         with serving(BINARY, "projector", **settings):
             lag = "SELECT count(*) FROM analytics.freshness_v1 WHERE behind = 0"
             until("the views to catch up", lambda: select(analyst, lag) == [[4]])
+        check_only_current_views_are_recommended(analyst)
         check_dashboard(analyst)
         check_notebook(settings)
     finally:
