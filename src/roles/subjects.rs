@@ -2,8 +2,10 @@
 
 use std::path::Path;
 use std::sync::Arc;
+use std::time::Duration;
 
 use tokio_util::sync::CancellationToken;
+use usher_audit_cli::internal::has_closed;
 use usher_command::claims::{Claims, KeyFiles, SubjectKeyStore};
 use usher_command::writer::Writers;
 use usher_config::Config;
@@ -15,6 +17,9 @@ use usher_text::terminal;
 use super::key_location::KeyLocation;
 use super::signing_keys;
 use crate::cli::SubjectsAction;
+
+/// How long `usher subjects destroy` searches the log for the close of the opening.
+const LOG_SEARCH_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Returns the subject key store in a data directory.
 pub(crate) fn store_in_directory(dir: &Path) -> Arc<dyn SubjectKeyStore> {
@@ -69,8 +74,10 @@ pub(crate) async fn run_action(config: Config, act: SubjectsAction) -> Result<()
             Ok(())
         }
         SubjectsAction::Destroy { opening } => {
-            let destroyed = destroy(&config, &location, &*store, opening).await;
-            destroyed.and(location.restore_ownership())
+            let destroyed = destroy(&config, &location, &*store, opening.clone()).await;
+            destroyed.and(location.restore_ownership())?;
+            warn_unless_closed(&config, &opening).await;
+            Ok(())
         }
     }
 }
@@ -96,4 +103,18 @@ async fn destroy(
     signing_keys::record_destroyed(&location.key_store(config)?, opening).await?;
     terminal::print(&outcome);
     Ok(())
+}
+
+/// Says what a running sale loses with its key. Erasure must not depend on the log, so an unreadable one is no error.
+async fn warn_unless_closed(config: &Config, opening: &OpeningId) {
+    let state = match tokio::time::timeout(LOG_SEARCH_TIMEOUT, has_closed(config, opening)).await {
+        Ok(Ok(true)) => return,
+        Ok(Ok(false)) => "has not closed",
+        Ok(Err(_)) | Err(_) => "may still be open (its log could not be read to the end)",
+    };
+
+    terminal::note(&format!(
+        "warning: `{opening}` {state}. Without its key, members cannot join, and guests are not limited per address \
+         (max_per_source). Close the opening unless you intend that"
+    ));
 }
