@@ -30,4 +30,10 @@ pub use crate::deprecated::told;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::rule_checker::overlaps::{OverlappingShowings, overlapping_showings};
+    use crate::validation::LogValidator;
+
+    /// Records how far the checkpoints reach. Receipts can reach further, but no witness cosigns them.
+    pub fn set_checkpointed_records(validator: &mut LogValidator, records: u64) {
+        validator.checkpointed_records = Some(records);
+    }
 }

@@ -12,7 +12,6 @@ macro_rules! t {
 }
 
 mod action_totals;
-mod benefit_tables;
 mod benefits;
 mod checks;
 mod drawing;
@@ -24,6 +23,7 @@ mod money;
 mod order;
 mod plot;
 mod policy;
+mod print_size;
 mod proof;
 mod removals;
 mod seats;
@@ -97,8 +97,8 @@ pub struct ReportContent {
     pub takings: Takings,
     till: Till,
     actions: Vec<ActionTotals>,
-    #[serde(skip)]
-    findings: Findings,
+    /// How many of the opening's records, counted from its first, every verified witness cosigned.
+    witnessed_records: u64,
 }
 
 impl<'a> Report<'a> {
@@ -112,7 +112,7 @@ impl<'a> Report<'a> {
             takings,
             till: self.history.till.clone(),
             actions: ActionTotals::all(self.history),
-            findings,
+            witnessed_records: self.judge.witnessed_records(),
         }
     }
 
@@ -162,7 +162,7 @@ struct ReportPage<'a> {
     clock: &'a TimeFormatter,
     figures: &'a ReportFigures,
     takings: &'a Takings,
-    findings: &'a Findings,
+    witnessed_records: u64,
     actions: &'a [ActionTotals],
     key_names: KeyNames<'a>,
     policy_changes: Vec<policy::SettingChange<'a>>,
@@ -195,7 +195,7 @@ impl<'a> ReportPage<'a> {
             clock: report.clock,
             figures: &content.figures,
             takings: &content.takings,
-            findings: &content.findings,
+            witnessed_records: content.witnessed_records,
             actions: &content.actions,
             key_names: KeyNames::new(content.actions.iter().flat_map(|row| &row.keys).map(KeyTotals::name)),
             policy_changes: policy::setting_changes(report.history),
@@ -223,7 +223,7 @@ impl<'a> ReportPage<'a> {
                 body {
                     (self.verdict_header())
                     main {
-                        (self.violations_section()) (self.halls_figure()) (self.checks_section()) (self.benefits_section()) (self.timeline_section())
+                        (self.violations_section()) (self.halls_figure()) (self.checks_section()) (self.timeline_section())
                         (self.order_section()) (self.draw_section()) (self.removals_section()) (self.seats_section()) (self.takings_section())
                         (self.till_section()) (self.money_section()) (self.staff_actions_section()) (self.incidents_section()) (self.proof_section())
                     }

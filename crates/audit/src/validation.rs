@@ -215,6 +215,8 @@ pub struct LogValidator {
     published_heads: PublishedHeads,
     last_takeovers: HashMap<Partition, (Offset, Timestamp)>,
     evidence_positions: HashMap<OpeningId, Offset>,
+    /// How many of `evidence.records` the checkpoints cover, if that is known.
+    pub(crate) checkpointed_records: Option<u64>,
     /// Number of records read, including those that fencing rejects.
     pub records: u64,
     pub void: u64,
@@ -243,6 +245,16 @@ impl LogValidator {
     /// Returns the log position that covers an opening's published heads and excluded records.
     pub(crate) fn evidence_position(&self, opening: &OpeningId) -> Offset {
         self.evidence_positions.get(opening).copied().unwrap_or_default()
+    }
+
+    /// Returns how many records the witnesses cosigned. The organiser can sign checkpoints and receipts for a rewritten
+    /// log, so those count for nothing here.
+    pub(crate) fn witnessed_records(&self) -> u64 {
+        if self.evidence.witnesses.is_empty() {
+            0
+        } else {
+            self.checkpointed_records.unwrap_or(self.evidence.records)
+        }
     }
 
     /// Returns the position after the last record that was read.

@@ -287,8 +287,6 @@ fn evidence_text(found: &CheckFindings) -> String {
         if !published.unverified.is_empty() {
             let names = join_names(&published.unverified);
             text += &format!("  note    cosignatures of {names} were not verified: pass --witness-key\n");
-        } else if published.witnesses.is_empty() {
-            text += "  note    no witness cosigned: only copies that others saved show that nothing was signed anew\n";
         }
     }
     if let Some(checked) = &found.compared.receipts {
@@ -298,6 +296,10 @@ fn evidence_text(found: &CheckFindings) -> String {
             let skipped = count_with_noun(checked.skipped, "receipt is", "receipts are");
             text += &format!("  note    {skipped} of another opening or after --as-of\n");
         }
+    }
+    if found.evidence.records > 0 && found.evidence.witnesses.is_empty() {
+        text +=
+            "  note    no verified witness cosigned: a log that was rewritten and signed anew would pass\n";
     }
     text + &match found.evidence.records {
         0 => "  note    without --published or --receipts, a rewritten or truncated log cannot be detected\n"

@@ -7,8 +7,9 @@ use clap::Args;
 use serde::Serialize;
 use signed_note::Verifier;
 use usher_audit::evidence::Evidence;
+use usher_audit::internal::set_checkpointed_records;
 use usher_audit::published_heads::ChainHead;
-use usher_audit::validation::RecordClass;
+use usher_audit::validation::{LogValidator, RecordClass};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 
@@ -126,6 +127,21 @@ impl EvidenceResults {
     }
 }
 
+/// Returns how many records of each opening the heads cover.
+fn covered_by_opening(heads: &[ChainHead]) -> BTreeMap<OpeningId, u64> {
+    let mut covered = BTreeMap::<OpeningId, u64>::new();
+    for head in heads {
+        let records = covered.entry(head.opening.clone()).or_default();
+        *records = head.seq.max(*records);
+    }
+    covered
+}
+
+/// Counts the covered records that the log has. Evidence can reach beyond the end of a truncated log.
+fn count_covered(validator: &LogValidator, covered: &BTreeMap<OpeningId, u64>) -> u64 {
+    validator.heads().filter_map(|head| Some(head.seq.min(*covered.get(&head.opening)?))).sum()
+}
+
 /// Reads and checks the log, and compares it with the evidence. Fails if the evidence covers no record.
 pub(super) async fn read(
     config: &Config,
@@ -159,6 +175,8 @@ pub(super) async fn read(
         heads.extend(published.into_iter().filter(applies));
         compared.published = Some(checkpoints);
     }
+    let checkpointed = covered_by_opening(&signed);
+
     let mut receipts = ReceiptChecker::default();
     if let Some(file) = &options.receipts {
         receipts = ReceiptChecker::load(config, source, file, options.keys.as_deref(), applies).await?;
@@ -168,11 +186,8 @@ pub(super) async fn read(
         heads.extend(receipts.heads());
         signed.extend(receipts.heads());
     }
-    let mut covered: BTreeMap<OpeningId, u64> = BTreeMap::new();
-    for head in signed {
-        let records = covered.entry(head.opening).or_default();
-        *records = head.seq.max(*records);
-    }
+    let covered = covered_by_opening(&signed);
+
     // If the evidence covers a single opening, read only that opening's partition.
     let only = only.or_else(|| covered.keys().next().filter(|_| options.is_focused && covered.len() == 1));
     let mut opened = LogReader::new(config, source, only)?;
@@ -184,17 +199,15 @@ pub(super) async fn read(
     .await?;
     read.validator.finish();
     compared.receipts = options.receipts.as_ref().map(|_| receipts.finish(&read.validator.referee));
+
+    let checkpointed_records = count_covered(&read.validator, &checkpointed);
+    set_checkpointed_records(&mut read.validator, checkpointed_records);
     let published = compared.published.as_ref();
     read.validator.evidence = Evidence {
         checkpoints: published.map_or(0, |it| it.checkpoints),
         witnesses: published.iter().flat_map(|it| it.witnesses.iter().cloned()).collect(),
         receipts: compared.receipts.as_ref().map_or(0, |it| it.receipts),
-        // Evidence can reach beyond the end of a truncated log.
-        records: read
-            .validator
-            .heads()
-            .filter_map(|head| Some(head.seq.min(*covered.get(&head.opening)?)))
-            .sum(),
+        records: count_covered(&read.validator, &covered),
         ..read.validator.evidence
     };
     Ok((read, compared))

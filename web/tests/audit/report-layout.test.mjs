@@ -29,25 +29,25 @@ for (const nth of [1, 2, 3]) {
 /** Returns texts of the report that only a rare log produces, with a long value for each variable. */
 function messages(language, ids) {
   const file = readFileSync(new URL(`../../../crates/audit/messages/${language}/report.ftl`, import.meta.url), "utf8");
-  const texts = ids.map((id) => file.match(new RegExp(`^${id} = (.*)`, "m"))[1]);
+  const texts = ids.flatMap((id) => file.match(new RegExp(`(?<=^${id} = ).*`, "gm")));
   return texts.map((text) => text.replaceAll(/\{.*?\}/g, "1,000,000 1,000,000"));
 }
 
-/** Runs in the page. Gives every kind of action a row with many keys, adds the texts, and removes the later pages. */
-function fillFirstPage({ sentences, notices }) {
+/** Runs in the page. Gives every kind of action a row with many keys, and adds the texts. */
+function fillFirstPage({ kinds, sentences, notices }) {
   const table = document.querySelector(".summary tbody");
   const crowded = table.querySelector("tr:has([href='#kind-pace'])");
   // With every kind present, a row has one line of keys.
   for (const line of crowded.querySelectorAll(".keys div + div")) line.remove();
   for (const cell of crowded.querySelectorAll(".n")) cell.textContent = "1,000,000";
-  for (const kind of document.querySelectorAll(".absent span")) {
+  table.replaceChildren();
+  for (const kind of kinds) {
     table.append(crowded.cloneNode(true));
-    table.lastElementChild.querySelector("a").textContent = kind.textContent;
+    table.lastElementChild.querySelector("a").textContent = kind;
   }
   document.querySelector(".lead").append(sentences.join(" "));
   const notice = document.querySelector(".notice");
   notice.after(...notices.map((textContent) => Object.assign(notice.cloneNode(), { textContent })));
-  for (const element of document.querySelectorAll(".absent, main")) element.remove();
 }
 
 /** Runs in the page. Returns whether the last character of each long key name is visible. */
@@ -57,6 +57,11 @@ function areNameEndsVisible() {
     end.selectNode(name.lastChild);
     return end.getBoundingClientRect().right <= name.getBoundingClientRect().right + 1;
   });
+}
+
+async function countSheets(page) {
+  const pdf = await page.pdf({ preferCSSPageSize: true });
+  return pdf.toString("latin1").match(/\/Type \/Page\b/g).length;
 }
 
 for (const language of ["en", "ko"]) {
@@ -71,20 +76,26 @@ for (const language of ["en", "ko"]) {
 
     await page.emulateMedia({ media: "print" });
     await page.setViewportSize(A4_CONTENT);
+    await page.$eval("main", (laterPages) => laterPages.remove());
+    const sizePx = await page.$eval(".summary td", (cell) => parseFloat(getComputedStyle(cell).fontSize));
+    assert.equal(Math.round(sizePx * 0.75), 11, "a page with room must print at 11 points");
+    assert.equal(await countSheets(page), 1);
+
+    await page.$eval("header", (header) => header.setAttribute("class", "compact"));
     assert.deepEqual(await page.evaluate(areNameEndsVisible), [true, true, true]);
 
     await page.evaluate(fillFirstPage, {
+      kinds: messages(language, ["kind-[a-z-]+"]),
       sentences: messages(language, [
         "wrong-draw-delayed",
-        "lead-sold-with-channels",
+        "lead-sold",
         "lead-staff",
         "lead-sold-out",
         "lead-not-closed",
       ]),
-      notices: messages(language, ["notice-excluded", "notice-legacy", "notice-quiet"]),
+      notices: messages(language, ["notice-excluded", "notice-sources", "notice-legacy", "notice-quiet"]),
     });
-    const pdf = await page.pdf({ preferCSSPageSize: true });
-    assert.equal(pdf.toString("latin1").match(/\/Type \/Page\b/g).length, 1);
+    assert.equal(await countSheets(page), 1);
     await closeContexts(context);
   });
 }

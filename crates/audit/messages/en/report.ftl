@@ -32,10 +32,6 @@ n-bookings = { $n ->
     [one] 1 booking
    *[other] { $n } bookings
 }
-n-cases = { $n ->
-    [one] 1 case
-   *[other] { $n } cases
-}
 n-times = { $n ->
     [one] once
    *[other] { $n } times
@@ -68,7 +64,6 @@ actor-by-role = { $kind ->
 }
 actor-by-key = key { $name }
 staff = Staff
-channel = Sales channel { $name }
 source = source
 queue-number = No. { $list }
 and-more = { $list } and { $n } more
@@ -148,14 +143,13 @@ column-due = Refund due since
 column-event = Event
 column-finding = Finding
 column-from = From
-column-gap = Gap
+column-gap = Length
 column-number = No.
 column-payments = Payments
 column-position = Position
 column-promise = What was promised
 column-reason = Reason
 column-removed = Removed
-column-result = Result
 column-shown = What the log shows
 column-until = Until
 column-value = Value
@@ -175,11 +169,10 @@ verdict-broken = { $broken ->
 lead-opened = The queue opened at { $time } on { $date }.
 lead-scheduled = The opening was scheduled for { $date } at { $time }, and admissions had not started by the last record.
 lead-joined = In all, { $visitors } joined.
-lead-no-showings = This opening has no showings, so it sold no seats.
-lead-sold = Visitors have booked { $sold } of the { $seats } on public sale.
-lead-sold-with-channels = Of the { $seats } on public sale, visitors have booked { $sold } and sales channels have sold { $by_channels }.
-lead-staff = Staff took { $seats } outside the public sale.
-lead-sold-out = It first sold out at { $time }.
+lead-no-showings = This opening has no showings.
+lead-sold = Sold: { $sold } of { $seats } ({ $by_visitors } through the queue, { $by_staff } at the box office, { $by_channels } by sales channels).
+lead-staff = The box office was still holding { $seats }.
+lead-sold-out = The public sale first sold out at { $time }.
 lead-cancelled = { $n ->
     [one] The organiser cancelled 1 showing.
    *[other] The organiser cancelled { $n } showings.
@@ -188,12 +181,12 @@ lead-not-closed = The opening had not closed by the last record.
 notice-draw = The organiser could influence the draw.
 notice-no-beacon = This opening has no beacon (a public random value). Whoever holds the draw key can try queue tickets until one wins, and so choose a winner. The log would not show it.
 notice-late-lobby = The lobby closed only after the beacon (a public random value) was due. Whoever holds the draw key could have known the result in advance and chosen a winner.
+notice-sources = Guests’ joins without a recorded address, to which the limit per address was not applied: { $n }.
 notice-evidence = Evidence:
 evidence-none = only the organiser’s log. It was not compared with any checkpoint or receipt, so a log that was consistently rewritten or cut off would pass.
-evidence = the log was compared with { $checkpoints } and { $receipts }, which cover the first { $covered } of its { $records } records. { $witnesses ->
-    [0] No witness signature was verified.
-   *[other] Cosigned by: { $names }.
-}
+evidence = the log was compared with { $checkpoints } and { $receipts }, which cover the first { $covered } of its { $records } records.
+evidence-unwitnessed = Only the organiser’s signatures were verified, so a log that was rewritten or cut off, and signed afterwards, would pass.
+evidence-witnessed = The first { $witnessed } were cosigned by { $names }. A rewrite before that, or of later records, could pass.
 notice-excluded = The organiser excluded records from this audit, so they were not checked. Ask why. Positions: { $positions }.
 notice-legacy = According to the log, usher 0.2 or older wrote { $n } of these records. They were checked against that release’s rules, which are fewer.
 notice-quiet = According to the log, usher 0.3 or older left slots free while visitors waited. This was allowed before usher 0.4, so it does not count as a violation. Admissions that stopped early: { $n }.
@@ -202,7 +195,6 @@ notice-omitted = Reasons and messages typed by staff are omitted from this repor
 ## Totals of actions, by the kinds in src/history/actions.rs
 
 summary-note = Each record that a key caused is one action, and can be in several rows. The log shows no intent, and a count is no accusation. “Others present” is how often other visitors were waiting or choosing. Seats count once per action, visitors once per row.
-summary-absent = No key did any of these:
 summary-more-keys = { $n ->
     [one] +1 key
    *[other] +{ $n } keys
@@ -273,7 +265,7 @@ promise-numbers = Later arrivals queue behind the lobby, in order of arrival.
 promise-order = Nobody is admitted ahead of a waiting visitor with a lower number, unless that visitor has passed up the free seats.
 promise-capacity = At most { $visitors } admitted or inside at once.
 promise-entry = Visitors enter and choose seats only after admission.
-promise-seats = No seat has two holders.
+promise-seats = No seat of a showing has two holders.
 promise-shares = At most { $seats } for each visitor.
 promise-payments = Each payment is settled once.
 promise-deadlines = No admission, visit or hold expires before its deadline.
@@ -283,7 +275,7 @@ promise-returns = Returned seats are withheld if the policy requires it.
 promise-phases = Sale phases start on time and as announced.
 promise-events = Every event was possible at its time, and its details are consistent.
 promise-unchanged = The records form an unbroken chain that matches the evidence, if any.
-shown-nothing = No cases occurred.
+shown-nothing = The log has no such record.
 shown-no-draw = No draw had taken place.
 shown-no-lobby = The lobby was empty, so there was nothing to draw.
 shown-draw = Queue tickets drawn: { $n }. Repeating the draw gives the same order.
@@ -323,78 +315,13 @@ limit-payments-why = The log has only the word of the shop or staff. Reported pa
 limit-refunds = Did the refunds arrive?
 limit-refunds-why = The log has only the word of the shop or staff. Reported refunds: { $n }.
 limit-unreached = Who could not get through?
-limit-unreached-why = People who could not reach the server, or whose join it refused, have no queue ticket in the log.
+limit-unreached-why = People who could not reach the server, whose join it refused, or whom a gate let past the queue, have no queue ticket in the log.
 limit-clock = Are the times correct?
 limit-clock-why = They come from the organiser’s server.
 limit-takeovers = Were server changes recorded truthfully?
 limit-takeovers-why = The records of server changes (takeovers) are outside the hash chain, so no checkpoint or receipt covers them. They extend deadlines, and name the release whose rules apply.
 limit-tail = Is the log complete and original?
-limit-tail-why = Later records could have been cut off. Records that no checkpoint or receipt covers, and that could have been rewritten: { $n }.
-
-## Cases
-
-benefits-question = Where could a closer look start?
-benefits-answer = A search for common patterns found { $cases }.
-benefits-text = A case is no evidence of a favour. The search also finds visitors who were lucky or had a coupon, and it misses many favours. Visitors are identified by their queue number. This command shows what happened to a seat:
-benefit-underpayment = Payments below the price
-benefit-underpayment-note = Less was paid than the price of the seats and ticket types at that time. This includes ordinary discounts and complimentary seats. The largest reductions come first.
-benefit-after-check-in = Cancellations after check-in
-benefit-after-check-in-note = The guests had been checked in, and then got their money back or no longer owed it. Cancelled showings are left out.
-benefit-staff-booking = Seats booked by staff ahead of visitors
-benefit-staff-booking-note = Staff took these seats while visitors had to wait for them. The log does not say for whom. Bookings that were cancelled later are included.
-benefit-release = Seats kept back, then freed for the next buyer
-benefit-release-note = These seats were blocked, reserved for the house, or held by staff or a sales channel, and were taken soon after they became free. Refusals are counted about once a minute, so their number is approximate. The fastest come first.
-benefit-move = Bookings moved out of turn
-benefit-move-note = Staff or the shop moved these bookings to seats that other visitors could not take, or were waiting for.
-benefit-temporary-rule = Gains from a reverted rule or price
-benefit-temporary-rule-note = A setting or price was changed and later changed back. These bookings got something that was not allowed before or afterwards. The briefest changes come first.
-benefit-reassignment = Seats taken back, then freed for the next buyer
-benefit-reassignment-note = Staff or a shop ended a customer’s hold or booking, and somebody else took the seats within 30 seconds. The customer may have asked for it, or failed to pay. The fastest come first.
-benefit-removal = Removals from the queue
-benefit-removal-note = Removing a waiting visitor moves everybody behind them forward. A removal from the lobby changes the draw.
-benefit-admission = Manual admissions
-benefit-admission-note = Staff admitted these visitors without waiting for automatic admission. The order of the queue still applies.
-benefit-exemption = Exemptions from the address limit
-benefit-exemption-note = An exempt network address can take any number of queue tickets.
-benefit-queue-access = Exceptions in access to the queue
-benefit-queue-access-note = Staff opened early at short notice, bypassed the queue, or changed who could join it and then changed that back.
-benefit-seat-access = Exceptions in access to seats
-benefit-seat-access-note = Staff ended a visit while others waited, restarted a sale, or changed who could take seats and then changed that back.
-case-underpaid = { $who } got { $count } below the price: { $seats } ({ $showing }).
-case-admitted-unpaid = { $who } was checked in, and no payment was recorded: { $seats } ({ $showing }).
-case-after-check-in = { $who } had { $count } cancelled after check-in: { $seats } ({ $showing }).
-case-staff-booking = Staff booked { $count }: { $seats } ({ $showing }).
-case-taken-and-booked = { $who } took { $count } after { $time } and booked: { $seats } ({ $showing }).
-case-taken = { $who } held { $count } after { $time }, without a booking: { $seats } ({ $showing }).
-case-move = { $who } got { $seats } instead of { $former } ({ $showing }).
-case-temporary-rule = { $who } booked { $count } under a change that lasted { $time } ({ $setting }: { $value }): { $seats } ({ $showing }).
-case-temporary-move = { $who } got { $seats } instead of { $former } under a change that lasted { $time } ({ $setting }: { $value }), in { $showing }.
-case-late-cancellation = { $who } cancelled under a change that lasted { $time } ({ $setting }: { $value }). The booking was for { $seats } ({ $showing }).
-case-many-gained = Bookings of { $count } in all gained from a change that lasted { $time } ({ $setting }: { $value }).
-case-reverted = A change was reverted after { $time } ({ $setting }: { $value }). The log does not show whether anybody gained.
-case-opened-early = { $who } booked { $count } before the announced opening time: { $seats } ({ $showing }).
-case-many-early = Visitors booked { $count } before the announced opening time.
-case-restarted = { $who } was already inside when a stopped sale was restarted, and held { $count } after { $time }: { $seats } ({ $showing }).
-case-removal = Removed: { $who }.
-case-visit-ended = Visit ended early: { $who }.
-case-admission = Admitted: { $who }.
-case-exemption = Exempted source { $source }.
-case-bypass = The gate let everybody through without queueing.
-given-before-opening = The sale had not opened.
-given-presale = A presale was under way.
-given-queue = { $n ->
-    [one] 1 visitor was waiting.
-   *[other] { $n } visitors were waiting.
-}
-given-last-seats = Too few seats remained for the visitors who were choosing.
-given-house-seats = Visitors cannot take house seats.
-given-just-freed = The seats had just been freed.
-given-refused = { $n ->
-    [one] 1 request had been refused.
-   *[other] { $n } requests had been refused.
-}
-given-paid = Paid { $paid } of { $price }.
-given-undone = The check-in had been undone.
+limit-tail-why = Later records could have been cut off, and any record could have been rewritten before a witness cosigned it. Records without a verified cosignature: { $n }.
 
 ## Timeline
 
@@ -406,7 +333,7 @@ chart-visitors = Visitors
 chart-joined = { $came } joined, { $called } admitted
 chart-inside = Admitted or inside
 chart-most = peak { $n }
-chart-seats = Seats
+chart-seats = Seats, except box office
 chart-sold = { $sold } of { $seats } sold
 chart-sampled = The chart shows one in { $n }.
 film-title = How one showing filled: { $showing }
@@ -415,18 +342,18 @@ film-caption = Bookings that still stand, at their current seats.
 ## Order and draw
 
 order-question = Was the order kept?
-order-held = Nobody was admitted out of turn.
+order-held = Every recorded admission followed the rules for the order.
 order-broken = No. The rules for the order were broken.
 order-chart = Queue number by time of admission
-order-text = Each dot is one admission. { $in_turn } of { $all } came as soon as the queue reached that number. A visitor who overtook others would appear above the line of dots.
+order-text = Each dot is one admission. { $in_turn } of { $all } came as soon as the queue reached that number.
 order-late = The others came later: { $away } because the visitor was marked away, and { $missed } because the visitor had missed an earlier turn. Thin lines show the delay.
 order-requeued = Another { $requeued } went to visitors who had found no seats, or declined them, in an earlier turn.
-draw-question = Was the draw fair?
+draw-question = How was the order drawn?
 draw-held = The order follows from the seed, the lobby and a public random value.
-draw-without-beacon = The order was computed correctly, but the organiser could have influenced it.
-draw-broken = No. The draw was not held as announced.
+draw-open-to-influence = The order was computed correctly, but the organiser could have influenced it.
+draw-broken = The draw was not held as announced.
 draw-chart = Queue number by time of arrival
-draw-text = Each dot is one visitor, by time of arrival and queue number. Visitors who arrived after the lobby closed were numbered in order.
+draw-text = Each dot is one visitor, by time of arrival and queue number.
 draw-chance = The first { $part } in the lobby got number { $early } on average, and the last { $part } got { $late }. A random order usually gives { $mean } ± { $spread }.
 draw-commitment = The opening was scheduled, with the hash of a secret seed.
 draw-lobby = The lobby closed with { $tickets }. This is the hash of their list.
@@ -437,10 +364,10 @@ draw-verify = Anyone can repeat the draw from the values that the server publish
 ## Removals
 
 removals-question = Was anybody removed from the queue?
-removals-none = No queue ticket was removed.
+removals-none = The log has no removal by staff.
 removals-answer = Staff removed { $tickets }, { $early } of them before the lobby closed.
 removals-note = A removal before the lobby closes changes who is in the draw, and therefore the whole order. A later removal changes nobody’s number.
-removals-sources = This opening limited queue tickets per source (network address). Joins with neither a sign-in nor a recorded source: { $joins }. The limit does not apply to such joins, which occur when the address is private or in an exempt network, or the opening’s key is unavailable.
+removals-sources = This opening limited queue tickets per source (network address). Joins with neither a sign-in nor a recorded source: { $joins }. The limit does not apply to such joins, and the log does not show why a source is missing.
 removal-in-lobby = before the lobby closed
 removal-before-draw = after the lobby closed, before the draw
 removal-after-draw = after the draw
@@ -453,17 +380,17 @@ source-limited = Restored the normal limit for source { $source }.
 ## Seats
 
 halls-title = Seats and bookings
-halls-caption = Each solid bar covers adjacent seats of one booking, and faint seats are unsold. □ held or booked by staff, × blocked.
+halls-caption = Each solid bar covers adjacent seats of one booking, and faint seats are unsold. □ held by the box office, × blocked.
 halls-more = Showings not drawn, because they have no bookings or for lack of space: { $n }.
 hall-sold = { $seats } sold, { $bookings }
 hall-cancelled = Cancelled by the organiser
 hall-twice = A seat with two holders
-seats-question = Were seats allocated correctly?
-seats-held = No seat had two holders at once.
+seats-question = Did the rules for seats hold?
+seats-held = Within each showing, no seat had two holders at once.
 seats-broken = No. The rules for seats were broken.
 wanted-title = Demand for each seat
 wanted-caption = The larger the dot, the more often the seat was held, or requested without success.
-wanted-most = { $seat } was requested { $times }
+wanted-most = { $seat } was requested at least { $times }
 holders-title = The seat in these halls that changed hands most often: { $seat }
 holders-caption = It was taken { $n } times. Grey is held, dark is booked, and the labels are queue numbers.
 gaps-title = Time from one holder of a seat to the next
@@ -482,26 +409,26 @@ takings-due = Still due
 takings-free = Nothing to pay
 takings-revenue = Revenue
 takings-never = Never collected
-takings-note = Amounts are the prices of the seats that are still booked. Sales channels count as paid online, and the box office as collected at the venue. An unpaid booking is still due until its showing ends. If that was by { $time }, it was never collected, and is not revenue.
+takings-note = Amounts are the prices of the seats that are still booked. Sales channels count as paid online, and the box office as collected at the venue. A booking without a recorded payment is still due until its showing ends. If that was by { $time }, it counts as never collected, and is not revenue.
 
 ## Till
 
 till-question = What was taken and paid out?
 till-answer = { $n ->
-    [one] Money moved on 1 day.
-   *[other] Money moved on { $n } days.
+    [one] Payments or refunds were recorded on 1 day.
+   *[other] Payments or refunds were recorded on { $n } days.
 }
 till-note = A day runs from 05:00 to 05:00 in the time zone that the showing had at the time, or in UTC without one. A refund counts on the day when it was marked as paid, in the place where its payment was made.
 
 ## Payments
 
 money-question = What happened to the payments?
-payments-held = Each payment was settled once.
+payments-held = Each reported payment led to one booking or one refund due.
 payments-broken = Not every payment was settled as promised.
 money-all = Reported
-money-kept = Paid for customers’ current bookings
+money-kept = Current bookings of visitors and sales channels
 money-channel = Of these, sold by sales channel { $name }
-money-house = Booked by staff
+money-house = Sold at the box office
 money-due = Refunds due
 money-refunded = Reported as refunded
 money-note = Amounts are those that the shop stated, or else the prices when the seats were held. The log cannot prove that money was transferred.
@@ -524,8 +451,8 @@ refund-paid = Reported as refunded.
 
 hand-question = Who stepped in?
 hand-answer = { $n ->
-    [one] Staff, shops and sales channels acted once.
-   *[other] Staff, shops and sales channels acted { $n } times.
+    [one] In this log, staff, shops and sales channels acted once.
+   *[other] In this log, staff, shops and sales channels acted { $n } times.
 }
 hand-note = These are the records behind the first page, numbered in order of time. A shortened list keeps each key’s actions with a reason, and then its largest. The report’s JSON has the positions of further records.
 act-scheduled = Scheduled the opening with { $count }.
@@ -550,7 +477,7 @@ act-message = Posted a message to all visitors.
 act-message-removed = Removed the message.
 act-gate-bypassed = Set the gate to let everybody through without queueing.
 act-gate-queues = Set the gate to queue visitors.
-act-gate-rollover = Turned automatic admissions off, because the gate was replacing one opening with another.
+act-gate-rollover = Set the gate’s rollover flag, which turns automatic admissions off.
 act-gate-rollover-unexpected = Set the rollover flag, which turns automatic admissions off. The gate itself never sets it on an opening with showings.
 act-gate-rollover-ended = Cleared the rollover flag, which turns automatic admissions back on.
 act-paused = Paused admissions.
@@ -584,12 +511,14 @@ act-step = { $event ->
 
 ## Incidents
 
-wrong-question = What went wrong?
-wrong-nothing = The log shows no outage that could have affected visitors, and no entry while sold out.
-wrong-in-vain = { $visitors } entered while all seats were sold.
-wrong-outages = The sale was interrupted { $times }: the server was restarted, replaced or unreachable, or its clock jumped.
-wrong-draw-delayed = A server outage or restart may have delayed the draw by up to { $time }.
-wrong-text = The log does not show when a server stopped. Each gap runs from the last record, or from when the draw was due, to the next record. A stopped server was down no longer than that; an unreachable one may have been cut off earlier. The log does not record the cause, so a jump of the server’s clock looks like an outage of that length. Outages with no visitor’s record between them can share one gap. Running deadlines were extended to at least { $grace } seconds after each restart, and for up to ten minutes while visitors were cut off.
+wrong-question = What else does the log show?
+wrong-in-vain = Entries while the public sale was sold out: { $n }.
+wrong-outages = { $n ->
+    [one] In 1 period, the server extended any deadline that was about to pass.
+   *[other] In { $n } periods, the server extended any deadline that was about to pass.
+}
+wrong-draw-delayed = While the draw was due, nothing was recorded for { $time }.
+wrong-text = A server does this whenever it starts or resumes running a sale, and while it hears from no visitors. The log shows neither the cause nor whether anybody was kept out: visitors who close their pages look the same as visitors who cannot get through. Each extension left at least { $grace } seconds. A period runs from the record before it, or from when the draw was due, to the record after it. Only periods with a due draw, admissions or active buyers are listed.
 
 ## Reproducing the report
 

@@ -39,7 +39,7 @@ why-ahead =
        *[other] { $ahead } visitors were waiting ahead.
     }
 why-ticket-moved = Continued with a new ticket and kept the place.
-why-away = Was marked away because no heartbeat was recorded. Visitors who are away are skipped, but keep their place.
+why-away = Was marked away by the server. Visitors who are away are skipped, but keep their place.
 why-returned = Returned and kept the place.
 why-waitlisted = Joined the waitlist, which keeps the place without an open page.
 why-admitted = Was admitted, and could enter until { $until }.
@@ -62,7 +62,7 @@ why-turn-ended-wheelchair = Reserved wheelchair spaces among them: { $spaces }.
 why-turn-ended-kept = The visitor kept the place, to be admitted again when other seats are free.
 why-requeued = The seats ran out during this turn. The visitor kept the place, and no miss was counted.
 why-requeued-waitlisted = The place is on the waitlist, which keeps it without an open page.
-why-abandoned = The ticket ended after a long absence, because its address had reached the limit and somebody else there wanted to join.
+why-abandoned = The ticket ended after a long absence, under the limit per address.
 why-left = The visitor gave up the place.
 why-left-window = { $actor } ended the visit.
 why-visit-over = The time for choosing seats ran out.
@@ -174,7 +174,7 @@ why-seat-refused =
        *[other] { $requests } requests for the seat were refused since { $since }.
     }
 why-blocked = { $actor } took the seat off sale.
-why-withheld = The returned seat was withheld for a random time.
+why-withheld = The returned seat was withheld from sale for a while.
 why-released = { $actor } put the seat on sale.
 why-released-on-time = The seat went on sale automatically.
 why-plan-blocked = The seating plan blocked the seat.

@@ -38,7 +38,6 @@ n-seats = { $n }석
 n-visitors = { $n }명
 n-tickets = 대기표 { $n }장
 n-bookings = 예매 { $n }건
-n-cases = { $n }건
 n-times = { $n }번
 n-checkpoints = 서명된 체크포인트 { $n }개
 n-receipts = 영수증 { $n }개
@@ -62,7 +61,6 @@ actor-by-role = { $kind ->
 }
 actor-by-key = { $name } 키
 staff = 직원
-channel = { $name } 판매 창구 측
 source = 접속 출처
 queue-number = 대기 { $list }번
 and-more = { $list } 외 { $n }개
@@ -142,14 +140,13 @@ column-due = 환불 발생 시각
 column-event = 내용
 column-finding = 결과
 column-from = 시작
-column-gap = 간격
+column-gap = 길이
 column-number = 번호
 column-payments = 결제
 column-position = 위치
 column-promise = 약속한 내용
 column-reason = 사유
 column-removed = 제거된 대기표
-column-result = 결과
 column-shown = 로그에서 확인한 내용
 column-until = 끝
 column-value = 값
@@ -166,22 +163,21 @@ verdict-broken = 규칙 { $rules }개 중 { $broken }개가 지켜지지 않았�
 lead-opened = { $date } { $time }에 대기열이 열렸습니다.
 lead-scheduled = { $date } { $time }에 오픈 예정이었으며, 마지막 기록 시점까지 입장이 시작되지 않았습니다.
 lead-joined = { $visitors }이 대기열에 참여했습니다.
-lead-no-showings = 등록된 회차가 없어 좌석은 판매하지 않았습니다.
-lead-sold = 일반 판매 { $seats } 중 { $sold }석이 예매되어 있습니다.
-lead-sold-with-channels = 일반 판매 { $seats } 중 { $sold }석은 방문자가 예매했고, { $by_channels }석은 판매 창구에서 판매했습니다.
-lead-staff = 직원이 일반 판매와 별도로 { $seats }을 확보했습니다.
-lead-sold-out = 처음 매진된 시각은 { $time }입니다.
+lead-no-showings = 등록된 회차가 없습니다.
+lead-sold = { $seats } 중 { $sold }석이 판매되었습니다(대기열 { $by_visitors }석, 매표소 { $by_staff }석, 판매 창구 { $by_channels }석).
+lead-staff = 매표소가 { $seats }을 선점 중이었습니다.
+lead-sold-out = 일반 판매가 처음 매진된 시각은 { $time }입니다.
 lead-cancelled = 주최 측이 { $n }개 회차를 취소했습니다.
 lead-not-closed = 마지막 기록 시점에는 아직 종료되지 않았습니다.
 notice-draw = 주최 측이 추첨에 영향을 줄 수 있는 방식입니다.
 notice-no-beacon = 공개 난수(비콘)를 사용하지 않아, 추첨 키를 가진 사람은 앞 번호가 나올 때까지 대기표를 바꿔 보며 당첨자를 고를 수 있습니다. 그렇게 해도 로그에는 드러나지 않습니다.
 notice-late-lobby = 공개 난수(비콘)가 발표될 시각이 지난 뒤에 대기실이 마감되었습니다. 추첨 키를 가진 사람은 결과를 미리 알고 당첨자를 고를 수 있었습니다.
+notice-sources = 접속 출처가 기록되지 않아 출처별 한도가 적용되지 않은 비회원 참여는 { $n }건입니다.
 notice-evidence = 근거 자료:
 evidence-none = 주최 측의 로그뿐입니다. 체크포인트나 영수증과 대조하지 않았으므로, 로그를 앞뒤가 맞게 다시 쓰거나 뒷부분을 잘라 냈더라도 알 수 없습니다.
-evidence = 로그를 { $checkpoints }, { $receipts }와 대조했습니다. 대조 범위는 전체 기록 { $records }개 중 처음 { $covered }개입니다. { $witnesses ->
-    [0] 검증한 증인 서명은 없습니다.
-   *[other] 공동 서명한 증인: { $names }.
-}
+evidence = 로그를 { $checkpoints }, { $receipts }와 대조했습니다. 대조 범위는 전체 기록 { $records }개 중 처음 { $covered }개입니다.
+evidence-unwitnessed = 검증한 것은 주최 측의 서명뿐이므로, 로그를 다시 쓰거나 잘라 낸 뒤 새로 서명했더라도 알 수 없습니다.
+evidence-witnessed = 처음 { $witnessed }개에 공동 서명한 증인: { $names }. 서명 전에 다시 썼거나 이후의 기록을 다시 썼다면 드러나지 않을 수 있습니다.
 notice-excluded = 주최 측이 일부 기록을 감사에서 제외하여 검사하지 못했습니다. 이유를 문의하세요. 위치: { $positions }.
 notice-legacy = 로그에 따르면 기록 { $n }개는 usher 0.2 이하 버전이 작성했습니다. 이 기록은 해당 버전의 더 적은 규칙으로만 검사했습니다.
 notice-quiet = 로그에 따르면 usher 0.3 이하 버전이 대기자가 있는데도 입장 정원을 채우지 않았습니다. usher 0.4 이전에는 허용된 동작이므로 위반으로 세지 않았습니다. 도중에 멈춘 입장 허용은 { $n }건입니다.
@@ -190,7 +186,6 @@ notice-omitted = 직원이 입력한 사유와 안내문, 위반 사항의 세�
 ## Totals of actions, by the kinds in src/history/actions.rs
 
 summary-note = 키로 남긴 기록 하나가 조치 1건이며, 여러 행에 나올 수 있습니다. 로그로 의도는 알 수 없으며, 횟수가 곧 잘못을 뜻하지는 않습니다. ‘타인 대기 중’은 다른 방문자가 기다리거나 좌석을 고르던 때의 횟수입니다. 좌석은 조치마다, 방문자는 행마다 한 번 셉니다.
-summary-absent = 없었던 조치:
 summary-more-keys = 외 키 { $n }개
 column-times = 횟수
 column-before-draw = 추첨 전
@@ -255,7 +250,7 @@ promise-numbers = 이후 도착한 사람은 도착 순서대로 뒤에 섭니�
 promise-order = 앞 번호가 기다리는 동안 뒤 번호는 입장하지 않습니다. 남은 좌석을 이미 사양한 방문자는 예외입니다.
 promise-capacity = 동시 입장 인원은 최대 { $visitors }입니다.
 promise-entry = 방문자는 입장 허가를 받아야 들어가서 좌석을 고를 수 있습니다.
-promise-seats = 한 좌석을 두 사람에게 배정하지 않습니다.
+promise-seats = 한 회차의 좌석을 두 사람에게 배정하지 않습니다.
 promise-shares = 1인당 최대 { $seats }까지 예매할 수 있습니다.
 promise-payments = 결제 한 건은 한 번만 처리합니다.
 promise-deadlines = 입장, 이용, 좌석 선점 시간은 기한 전에 만료되지 않습니다.
@@ -265,7 +260,7 @@ promise-returns = 반환된 좌석은 정책에 따라 판매를 보류합니다
 promise-phases = 판매 단계는 공지한 시각에 공지한 대로 시작합니다.
 promise-events = 모든 기록은 그 시점에 가능한 일이며 내용에 모순이 없습니다.
 promise-unchanged = 기록은 끊김 없이 이어지며, 근거 자료가 있으면 그와 일치합니다.
-shown-nothing = 해당 사례가 없습니다.
+shown-nothing = 로그에 해당 기록이 없습니다.
 shown-no-draw = 추첨이 진행되지 않았습니다.
 shown-no-lobby = 대기실이 비어 있어 추첨 대상이 없었습니다.
 shown-draw = 대기표 { $n }장을 다시 추첨해도 순서가 같습니다.
@@ -305,72 +300,13 @@ limit-payments-why = 판매처나 직원이 알린 내용만 기록됩니다. �
 limit-refunds = 환불금이 실제로 지급되었나?
 limit-refunds-why = 판매처나 직원이 알린 내용만 기록됩니다. 완료로 보고된 환불은 { $n }건입니다.
 limit-unreached = 접속하지 못한 사람은 누구인가?
-limit-unreached-why = 서버에 접속하지 못했거나 참여가 거절된 사람은 로그에 대기표가 남지 않습니다.
+limit-unreached-why = 서버에 접속하지 못했거나, 참여가 거절되었거나, 게이트가 대기 없이 통과시킨 사람은 로그에 대기표가 남지 않습니다.
 limit-clock = 기록된 시각은 정확한가?
 limit-clock-why = 모든 시각은 주최 측 서버의 시계를 따릅니다.
 limit-takeovers = 서버 교체는 사실대로 기록되었나?
 limit-takeovers-why = 서버 교체 기록은 해시 체인에 포함되지 않아 체크포인트나 영수증으로 대조할 수 없습니다. 이 기록에 따라 기한이 연장되고, 어느 버전의 규칙을 적용할지가 정해집니다.
 limit-tail = 로그는 빠짐없는 원본인가?
-limit-tail-why = 이후의 기록이 잘렸을 수 있습니다. 체크포인트나 영수증으로 대조하지 못해 변조 여부를 알 수 없는 기록은 { $n }개입니다.
-
-## Cases
-
-benefits-question = 어디부터 살펴볼 수 있나?
-benefits-answer = 흔한 유형을 찾아본 결과는 { $cases }입니다.
-benefits-text = 사례는 특혜의 증거가 아닙니다. 운이 좋았거나 쿠폰을 쓴 방문자도 포함되며, 찾지 못하는 특혜도 많습니다. 방문자는 대기 번호로 표시했습니다. 좌석의 이력은 다음 명령으로 확인합니다.
-benefit-underpayment = 가격보다 적은 결제
-benefit-underpayment-note = 당시의 좌석·권종 가격보다 적게 결제된 경우입니다. 일반적인 할인과 무료 좌석도 포함합니다. 할인 폭이 큰 순서입니다.
-benefit-after-check-in = 검표 후 취소
-benefit-after-check-in-note = 검표를 마친 뒤에 환불받았거나 결제할 금액이 없어진 경우입니다. 회차 취소는 제외합니다.
-benefit-staff-booking = 직원이 방문자보다 먼저 예매한 좌석
-benefit-staff-booking-note = 방문자가 기다려야 하는 동안 직원이 잡은 좌석입니다. 누구를 위한 예매인지는 기록되지 않습니다. 나중에 취소된 예매도 포함합니다.
-benefit-release = 잡아 두었다가 다음 구매자에게 푼 좌석
-benefit-release-note = 판매 중지 좌석, 초대석, 직원이나 판매 창구가 잡아 둔 좌석이 풀리자 곧바로 누군가 가져간 경우입니다. 거절된 요청은 약 1분마다 집계하므로 건수는 근삿값입니다. 빨리 가져간 순서입니다.
-benefit-move = 순서와 관계없이 옮겨 준 예매
-benefit-move-note = 다른 방문자가 잡을 수 없거나 기다리던 좌석으로 직원이나 판매처가 옮겨 준 예매입니다.
-benefit-temporary-rule = 되돌린 규칙이나 가격으로 얻은 이득
-benefit-temporary-rule-note = 설정이나 가격을 바꿨다가 되돌렸고, 그 전후에는 허용되지 않는 조건이 적용된 예매입니다. 적용 시간이 짧은 순서입니다.
-benefit-reassignment = 회수 후 다음 구매자에게 푼 좌석
-benefit-reassignment-note = 직원이나 판매처가 고객의 선점이나 예매를 끝낸 뒤 30초 안에 다른 사람이 가져간 좌석입니다. 고객이 요청했거나 결제하지 않은 경우일 수도 있습니다. 빨리 가져간 순서입니다.
-benefit-removal = 대기열에서 제거
-benefit-removal-note = 대기 중인 방문자를 제거하면 뒷사람의 차례가 앞당겨집니다. 대기실에서 제거하면 추첨 결과가 달라집니다.
-benefit-admission = 수동 입장
-benefit-admission-note = 자동 입장을 기다리지 않고 직원이 입장시킨 경우입니다. 이때에도 대기 순서는 적용됩니다.
-benefit-exemption = 접속 출처 제한 면제
-benefit-exemption-note = 면제된 접속 출처는 대기표를 제한 없이 받을 수 있습니다.
-benefit-queue-access = 대기열 참여의 예외
-benefit-queue-access-note = 직원이 오픈을 갑자기 앞당겼거나, 대기열을 건너뛰게 했거나, 참여 대상을 바꿨다가 되돌린 경우입니다.
-benefit-seat-access = 좌석 예매의 예외
-benefit-seat-access-note = 직원이 대기자가 있을 때 이용을 종료했거나, 멈춘 판매를 재개했거나, 좌석을 잡을 수 있는 대상을 바꿨다가 되돌린 경우입니다.
-case-underpaid = { $who }이 { $count }을 가격보다 적은 금액으로 예매했습니다: { $seats } ({ $showing }).
-case-admitted-unpaid = { $who }이 검표를 마쳤으나 결제 기록이 없습니다: { $seats } ({ $showing }).
-case-after-check-in = { $who }의 { $count }이 검표 후에 취소되었습니다: { $seats } ({ $showing }).
-case-staff-booking = 직원이 { $count }을 예매했습니다: { $seats } ({ $showing }).
-case-taken-and-booked = { $who }이 { $time } 만에 { $count }을 가져가 예매했습니다: { $seats } ({ $showing }).
-case-taken = { $who }이 { $time } 만에 { $count }을 선점했으나 예매되지는 않았습니다: { $seats } ({ $showing }).
-case-move = { $who }의 좌석을 옮겼습니다: { $former } → { $seats } ({ $showing }).
-case-temporary-rule = { $who }이 { $count }을 예매했습니다({ $time } 동안 { $setting }: { $value }): { $seats } ({ $showing }).
-case-temporary-move = { $who }의 좌석을 옮겼습니다({ $time } 동안 { $setting }: { $value }): { $former } → { $seats } ({ $showing }).
-case-late-cancellation = { $who }이 취소했습니다({ $time } 동안 { $setting }: { $value }). 예매했던 좌석: { $seats } ({ $showing }).
-case-many-gained = 모두 { $count }의 예매가 변경으로 이득을 보았습니다({ $time } 동안 { $setting }: { $value }).
-case-reverted = 변경을 { $time } 만에 되돌렸습니다({ $setting }: { $value }). 이득을 본 사람이 있는지는 로그로 알 수 없습니다.
-case-opened-early = { $who }이 공지된 오픈 시각 전에 { $count }을 예매했습니다: { $seats } ({ $showing }).
-case-many-early = 방문자들이 공지된 오픈 시각 전에 { $count }을 예매했습니다.
-case-restarted = 멈춘 판매가 재개될 때 이미 입장해 있던 { $who }이 { $time } 만에 { $count }을 선점했습니다: { $seats } ({ $showing }).
-case-removal = 제거 대상: { $who }.
-case-visit-ended = 이용 조기 종료: { $who }.
-case-admission = 입장 대상: { $who }.
-case-exemption = 면제된 접속 출처: { $source }.
-case-bypass = 게이트가 모든 방문자를 대기 없이 통과시켰습니다.
-given-before-opening = 판매가 시작되기 전이었습니다.
-given-presale = 선예매 기간이었습니다.
-given-queue = 방문자 { $n }명이 대기 중이었습니다.
-given-last-seats = 좌석을 고르던 방문자보다 남은 좌석이 적어졌습니다.
-given-house-seats = 초대석은 방문자가 잡을 수 없습니다.
-given-just-freed = 방금 풀린 좌석이었습니다.
-given-refused = 그 전에 요청 { $n }건이 거절되었습니다.
-given-paid = 가격 { $price } 중 { $paid }이 결제되었습니다.
-given-undone = 검표는 그 전에 취소되었습니다.
+limit-tail-why = 이후의 기록이 잘렸을 수 있고, 증인이 공동 서명하기 전에는 어느 기록이든 다시 쓸 수 있습니다. 검증된 공동 서명이 없는 기록은 { $n }개입니다.
 
 ## Timeline
 
@@ -382,7 +318,7 @@ chart-visitors = 방문자
 chart-joined = 참여 { $came }명, 입장 허가 { $called }명
 chart-inside = 동시 입장 인원
 chart-most = 최대 { $n }명
-chart-seats = 좌석
+chart-seats = 좌석(매표소 제외)
 chart-sold = { $seats }석 중 { $sold }석 판매
 chart-sampled = 그래프에는 { $n }건 중 1건만 표시했습니다.
 film-title = 좌석이 채워진 과정: { $showing }
@@ -391,18 +327,18 @@ film-caption = 취소되지 않은 예매를 현재 좌석 기준으로 표시�
 ## Order and draw
 
 order-question = 순서가 지켜졌나?
-order-held = 순서를 앞질러 입장한 사람은 없습니다.
+order-held = 기록된 입장 허가는 모두 순서 규칙을 따랐습니다.
 order-broken = 아니요. 입장 순서 규칙이 지켜지지 않았습니다.
 order-chart = 입장 허가 시각과 대기 번호
-order-text = 점 하나가 입장 허가 한 건입니다. { $all }건 중 { $in_turn }건은 차례가 되자마자 이루어졌습니다. 순서를 앞지른 사람이 있다면 점들이 이루는 선보다 위에 나타납니다.
+order-text = 점 하나가 입장 허가 한 건입니다. { $all }건 중 { $in_turn }건은 차례가 되자마자 이루어졌습니다.
 order-late = 나머지 중 { $away }건은 자리 비움으로 기록되어, { $missed }건은 앞선 차례를 놓쳐서 늦어졌습니다. 가는 선은 늦어진 시간입니다.
 order-requeued = 그 밖의 { $requeued }건은 앞선 차례에 좌석이 없었거나 좌석을 사양한 방문자의 입장입니다.
-draw-question = 추첨은 공정했나?
+draw-question = 순서는 어떻게 추첨했나?
 draw-held = 순서는 시드, 대기실 명단, 공개 난수로 계산한 결과와 같습니다.
-draw-without-beacon = 순서는 올바르게 계산되었지만, 주최 측이 영향을 줄 수 있었습니다.
-draw-broken = 아니요. 공지한 대로 추첨하지 않았습니다.
+draw-open-to-influence = 순서는 올바르게 계산되었지만, 주최 측이 영향을 줄 수 있었습니다.
+draw-broken = 공지한 대로 추첨하지 않았습니다.
 draw-chart = 도착 시각과 대기 번호
-draw-text = 점 하나가 방문자 한 명이며, 가로축은 도착 시각, 세로축은 대기 번호입니다. 대기실 마감 후에 온 사람은 도착 순서대로 번호를 받았습니다.
+draw-text = 점 하나가 방문자 한 명이며, 가로축은 도착 시각, 세로축은 대기 번호입니다.
 draw-chance = 대기실에 먼저 온 { $part }명은 평균 { $early }번, 마지막에 온 { $part }명은 평균 { $late }번을 받았습니다. 무작위라면 대개 { $mean } ± { $spread }번입니다.
 draw-commitment = 오픈을 등록하면서 비밀 시드의 해시를 확정했습니다.
 draw-lobby = { $tickets }으로 대기실을 마감하고 명단의 해시를 확정했습니다.
@@ -413,10 +349,10 @@ draw-verify = 서버가 공개한 값으로 누구나 추첨을 재현할 수 �
 ## Removals
 
 removals-question = 대기열에서 제거된 사람이 있나?
-removals-none = 제거된 대기표는 없습니다.
+removals-none = 직원이 대기표를 제거한 기록은 없습니다.
 removals-answer = { $tickets }을 제거했으며, 그중 { $early }장은 대기실 마감 전이었습니다.
 removals-note = 대기실 마감 전에 제거하면 추첨 대상이 바뀌어 전체 순서가 달라집니다. 마감 후의 제거는 다른 사람의 번호를 바꾸지 않습니다.
-removals-sources = 접속 출처(네트워크 주소)별로 대기표 수를 제한했습니다. 본인 확인도 출처 기록도 없는 참여는 { $joins }건입니다. 사설 주소나 면제된 네트워크에서 접속했거나 이 오픈의 키를 사용할 수 없을 때 생기며, 제한이 적용되지 않습니다.
+removals-sources = 접속 출처(네트워크 주소)별로 대기표 수를 제한했습니다. 본인 확인도 출처 기록도 없는 참여는 { $joins }건입니다. 이런 참여에는 제한이 적용되지 않으며, 출처가 없는 이유는 로그로 알 수 없습니다.
 removal-in-lobby = 대기실 마감 전
 removal-before-draw = 대기실 마감 후, 추첨 전
 removal-after-draw = 추첨 후
@@ -429,17 +365,17 @@ source-limited = 접속 출처에 기본 제한을 다시 적용했습니다: { 
 ## Seats
 
 halls-title = 좌석과 예매 현황
-halls-caption = 선명한 막대 하나는 예매 한 건의 연속된 좌석이고, 흐린 칸은 팔리지 않은 좌석입니다. □ 직원 선점·예매, × 판매 중지.
+halls-caption = 선명한 막대 하나는 예매 한 건의 연속된 좌석이고, 흐린 칸은 팔리지 않은 좌석입니다. □ 매표소 선점, × 판매 중지.
 halls-more = 예매가 없거나 지면이 부족한 { $n }개 회차는 그림에서 생략했습니다.
 hall-sold = { $seats } 판매, { $bookings }
 hall-cancelled = 주최 측이 취소한 회차
 hall-twice = 중복 배정된 좌석
-seats-question = 좌석은 올바르게 배정되었나?
-seats-held = 두 사람에게 동시에 배정된 좌석은 없습니다.
+seats-question = 좌석 배정 규칙이 지켜졌나?
+seats-held = 한 회차 안에서 두 사람에게 동시에 배정된 좌석은 없습니다.
 seats-broken = 아니요. 좌석 배정 규칙이 지켜지지 않았습니다.
 wanted-title = 좌석별 수요
 wanted-caption = 점이 클수록 선점되거나 선점에 실패한 횟수가 많은 좌석입니다.
-wanted-most = { $seat } 좌석 요청 { $times }
+wanted-most = { $seat } 좌석 요청 { $times } 이상
 holders-title = 위 회차에서 주인이 가장 많이 바뀐 좌석: { $seat }
 holders-caption = { $n }번 배정되었습니다. 회색은 선점, 짙은 색은 예매 상태이며 숫자는 대기 번호입니다.
 gaps-title = 좌석이 풀린 뒤 다시 선점되기까지 걸린 시간
@@ -455,23 +391,23 @@ takings-due = 결제 예정
 takings-free = 결제할 금액 없음
 takings-revenue = 매출
 takings-never = 미수납
-takings-note = 금액은 취소되지 않은 좌석의 가격입니다. 판매 창구 판매분은 온라인 결제에, 매표소 판매분은 현장 수납에 포함합니다. 결제하지 않은 예매는 회차가 끝날 때까지 결제 예정입니다. { $time }까지 회차가 끝났다면 미수납이며 매출에서 제외합니다.
+takings-note = 금액은 취소되지 않은 좌석의 가격입니다. 판매 창구 판매분은 온라인 결제에, 매표소 판매분은 현장 수납에 포함합니다. 결제 기록이 없는 예매는 회차가 끝날 때까지 결제 예정입니다. { $time }까지 회차가 끝났다면 미수납으로 보고 매출에서 제외합니다.
 
 ## Till
 
 till-question = 입금과 출금은 얼마인가?
-till-answer = 입출금이 있었던 영업일은 { $n }일입니다.
+till-answer = 입출금이 기록된 영업일은 { $n }일입니다.
 till-note = 영업일은 당시 회차의 시간대(없으면 UTC)로 05:00부터 다음 날 05:00까지입니다. 환불은 환불 완료로 표시한 날에, 결제한 곳의 출금으로 집계합니다.
 
 ## Payments
 
 money-question = 결제는 어떻게 처리되었나?
-payments-held = 모든 결제가 한 번씩 처리되었습니다.
+payments-held = 보고된 결제는 각각 예매 또는 환불 대상으로 한 번씩 기록되었습니다.
 payments-broken = 약속대로 처리되지 않은 결제가 있습니다.
 money-all = 보고된 결제
-money-kept = 유지 중인 고객 예매의 결제
+money-kept = 유지 중인 방문자·판매 창구 예매
 money-channel = 그중 판매 창구 { $name } 판매분
-money-house = 직원 예매
+money-house = 매표소 판매
 money-due = 환불 예정
 money-refunded = 환불 완료로 보고됨
 money-note = 금액은 판매처가 알린 결제 금액이며, 없으면 좌석 선점 당시의 가격입니다. 실제 송금 여부는 로그로 증명할 수 없습니다.
@@ -493,7 +429,7 @@ refund-paid = 환불 완료로 보고되었습니다.
 ## Staff actions
 
 hand-question = 누가 개입했나?
-hand-answer = 직원, 판매처, 판매 창구의 조치는 { $n }건입니다.
+hand-answer = 로그에 기록된 직원, 판매처, 판매 창구의 조치는 { $n }건입니다.
 hand-note = 첫 페이지에 집계한 기록이며 번호는 시간순입니다. 목록을 줄일 때는 키마다 사유가 있는 조치와 좌석이 많은 조치를 남겼습니다. 생략한 기록의 위치는 보고서의 JSON에 있습니다.
 act-scheduled = { $count }으로 오픈을 등록했습니다.
 act-reserved = { $count }을 판매 중지, 추후 판매 또는 초대석으로 둔 배치도를 적용했습니다.
@@ -517,7 +453,7 @@ act-message = 모든 방문자에게 안내문을 게시했습니다.
 act-message-removed = 안내문을 내렸습니다.
 act-gate-bypassed = 모든 방문자가 대기 없이 통과하도록 게이트를 설정했습니다.
 act-gate-queues = 방문자가 대기열을 거치도록 게이트를 설정했습니다.
-act-gate-rollover = 게이트가 오픈을 교체하는 중이어서 자동 입장을 껐습니다.
+act-gate-rollover = 게이트의 오픈 교체 플래그를 설정해 자동 입장을 껐습니다.
 act-gate-rollover-unexpected = 오픈 교체 플래그를 설정해 자동 입장을 껐습니다. 게이트는 회차가 있는 오픈에 이 플래그를 설정하지 않습니다.
 act-gate-rollover-ended = 오픈 교체 플래그를 해제해 자동 입장을 다시 켰습니다.
 act-paused = 입장을 일시 중지했습니다.
@@ -551,12 +487,11 @@ act-step = { $event ->
 
 ## Incidents
 
-wrong-question = 어떤 문제가 있었나?
-wrong-nothing = 방문자에게 영향을 줄 수 있었던 서버 중단이나 매진 상태에서의 입장은 로그에 없습니다.
-wrong-in-vain = { $visitors }이 매진 상태에서 입장했습니다.
-wrong-outages = 서버 재시작, 교체, 접속 장애 또는 시계 변경으로 판매가 { $times } 중단되었습니다.
-wrong-draw-delayed = 서버 중단이나 재시작으로 추첨이 최대 { $time } 늦어졌을 수 있습니다.
-wrong-text = 서버가 멈춘 시각은 로그에 남지 않습니다. 아래 간격은 직전 기록 또는 추첨 예정 시각부터 다음 기록까지이며, 서버가 멈춘 시간은 이를 넘지 않습니다. 접속 장애는 그보다 먼저 시작되었을 수 있습니다. 원인은 기록되지 않으므로 서버 시계가 갑자기 바뀐 경우도 그만큼의 중단으로 보입니다. 사이에 방문자의 기록이 없는 여러 번의 중단은 한 간격으로 표시될 수 있습니다. 진행 중이던 기한은 재시작 후 최소 { $grace }초까지, 접속 장애 중에는 최대 10분 동안 연장되었습니다.
+wrong-question = 그 밖에 무엇이 기록되었나?
+wrong-in-vain = 일반 판매가 매진된 상태에서의 입장은 { $n }건입니다.
+wrong-outages = 서버가 임박한 기한을 일괄 연장한 구간은 { $n }개입니다.
+wrong-draw-delayed = 추첨 예정 시각이 지난 뒤 { $time } 동안 기록이 없습니다.
+wrong-text = 서버는 판매를 맡거나 다시 맡을 때, 그리고 방문자의 신호가 없는 동안 기한을 연장합니다. 그 원인이나 접속하지 못한 사람이 있었는지는 로그로 알 수 없습니다. 페이지를 닫은 방문자와 접속하지 못한 방문자는 구별되지 않습니다. 연장할 때마다 최소 { $grace }초가 주어졌습니다. 각 구간은 직전 기록 또는 추첨 예정 시각부터 다음 기록까지입니다. 추첨 시각이 지났거나 입장 또는 구매가 진행 중이던 구간만 표시했습니다.
 
 ## Reproducing the report
 

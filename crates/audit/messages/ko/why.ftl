@@ -38,7 +38,7 @@ why-ahead =
        *[other] 앞에서 { $ahead }명이 기다리고 있었습니다.
     }
 why-ticket-moved = 순서를 유지한 채 새 대기표로 이어서 참여했습니다.
-why-away = 접속 신호가 기록되지 않아 자리 비움으로 처리되었습니다. 자리를 비운 동안에는 입장 대상에서 빠지지만 순서는 유지됩니다.
+why-away = 서버가 자리 비움으로 처리했습니다. 자리를 비운 동안에는 입장 대상에서 빠지지만 순서는 유지됩니다.
 why-returned = 다시 접속해 원래 순서로 돌아왔습니다.
 why-waitlisted = 취소표 대기를 신청했습니다. 페이지를 닫아도 순서가 유지됩니다.
 why-admitted = 입장 차례가 되었습니다. 입장 기한은 { $until }입니다.
@@ -56,7 +56,7 @@ why-turn-ended-wheelchair = 그중 { $spaces }석은 휠체어 이용자 전용�
 why-turn-ended-kept = 순서는 유지되며, 다른 좌석이 나오면 다시 입장합니다.
 why-requeued = 차례 중에 좌석이 모두 나갔습니다. 순서는 유지되었고, 놓친 횟수에 포함되지 않습니다.
 why-requeued-waitlisted = 취소표 대기 상태이므로 페이지를 닫아도 순서가 유지됩니다.
-why-abandoned = 오래 자리를 비운 사이 같은 접속지가 한도에 이르렀고 다른 사람이 참여하려 해서 대기표가 종료되었습니다.
+why-abandoned = 오래 자리를 비운 사이 접속지별 한도에 따라 대기표가 종료되었습니다.
 why-left = 방문자가 순서를 포기하고 나갔습니다.
 why-left-window = { $actor }가 좌석 선택을 끝냈습니다.
 why-visit-over = 좌석 선택 시간이 끝났습니다.
@@ -154,7 +154,7 @@ why-seat-swapped = { $actor }가 선점 좌석을 바꾸면서 이 좌석을 내
 why-seat-had = { $who }가 좌석을 보유한 시간은 { $duration }입니다.
 why-seat-refused = { $since } 이후 이 좌석에 대한 요청 { $requests }건이 거절되었습니다.
 why-blocked = { $actor }가 좌석 판매를 막았습니다.
-why-withheld = 반환된 좌석의 판매가 무작위 시간 동안 보류되었습니다.
+why-withheld = 반환된 좌석의 판매가 한동안 보류되었습니다.
 why-released = { $actor }가 좌석을 판매용으로 풀었습니다.
 why-released-on-time = 좌석 판매가 자동으로 시작되었습니다.
 why-plan-blocked = 좌석 배치도에서 판매가 막힌 좌석입니다.

@@ -28,7 +28,6 @@ pub(crate) struct CancelledAfterCheckIn {
     /// Who cancelled the seats or, if the visitor did, who had made that possible by undoing the check-in.
     pub(crate) actor: Box<str>,
     pub(crate) seats: Vec<SeatId>,
-    pub(crate) was_undone: bool,
 }
 
 #[derive(Debug)]
@@ -75,7 +74,6 @@ impl Concessions {
             when,
             actor: undone_by.filter(|_| actor.starts_with("visitor:")).unwrap_or(actor).into(),
             seats: seats.cloned().collect(),
-            was_undone: used.iter().all(|it| it.undone_by.is_some()),
         });
         Some(())
     }
@@ -145,13 +143,7 @@ impl History {
         let found = since.map(|cancelled| {
             let seats = self.halls.seat_ids(showing, &cancelled.seats).into_iter();
             let seats = seats.filter(|seat| check_in.covers(seat)).cloned().collect();
-            CancelledAfterCheckIn {
-                booking: id,
-                when: cancelled.when,
-                actor: cancelled.actor.clone(),
-                seats,
-                was_undone: false,
-            }
+            CancelledAfterCheckIn { booking: id, when: cancelled.when, actor: cancelled.actor.clone(), seats }
         });
         found.filter(|it| !it.seats.is_empty()).collect()
     }

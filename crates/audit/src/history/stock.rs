@@ -222,11 +222,10 @@ impl History {
         sold.flat_map(|booking| booking.booked_seats()).map(|_| 1).sum()
     }
 
-    /// Counts the seats that staff hold or have booked.
-    pub(crate) fn seats_taken_by_staff(&self) -> i64 {
+    /// Counts the seats that staff still hold.
+    pub(crate) fn seats_held_by_staff(&self) -> i64 {
         let holds = self.sales.holds.iter().filter(|hold| hold.is_house() && hold.ended.is_none());
-        let held: i64 = holds.flat_map(super::Hold::seats).map(|_| 1).sum();
-        held + self.seats_booked_from(super::Hold::is_house)
+        holds.flat_map(super::Hold::seats).map(|_| 1).sum()
     }
 
     /// Returns when the opening first sold out.

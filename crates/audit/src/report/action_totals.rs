@@ -8,6 +8,7 @@ use serde::Serialize;
 use usher_events::ids::ActorHeader;
 use usher_log::record::Offset;
 
+use super::print_size::RowText;
 use super::{ReportPage, actor_without_reason};
 use crate::formatting::{api_name, format_count};
 use crate::history::{ActionKind, History};
@@ -91,14 +92,33 @@ pub(super) fn kind_id(kind: ActionKind) -> String {
 }
 
 impl ReportPage<'_> {
+    /// Returns how many lines of keys each row may have.
+    fn max_key_lines(&self) -> usize {
+        let total_lines =
+            |limit| self.actions.iter().map(|row| row.key_lines().len().min(limit)).sum::<usize>();
+        (1..=KEY_LINES).rfind(|limit| total_lines(*limit) <= KEY_LINES).unwrap_or(1)
+    }
+
+    /// Returns the texts that determine the height of each row.
+    pub(super) fn summary_texts(&self) -> Vec<RowText> {
+        let max_lines = self.max_key_lines();
+        let line_text = |keys: &[KeyTotals]| {
+            Vec::from_iter(keys.iter().map(|key| format!("{} ×{}", key.name(), key.count))).join("  ")
+        };
+
+        Vec::from_iter(self.actions.iter().map(|totals| {
+            let mut key_lines = Vec::from_iter(totals.key_lines().take(max_lines).map(line_text));
+            if totals.key_lines().len() > max_lines {
+                key_lines.push(t!(self, "summary-more-keys", n = totals.keys.len()));
+            }
+            RowText { label: t!(self, &kind_id(totals.kind)), key_lines }
+        }))
+    }
+
     /// Renders the totals. Key names are the only text from the log here, so that the table names no visitor.
     pub(super) fn action_summary(&self) -> Markup {
         let columns = COLUMNS.map(|column| t!(self, &format!("column-{column}")));
-        let has_occurred = |kind: &ActionKind| self.actions.iter().any(|totals| totals.kind == *kind);
-        let absent = Vec::from_iter(ActionKind::ALL.iter().filter(|kind| !has_occurred(kind)));
-        let total_lines =
-            |limit| self.actions.iter().map(|row| row.key_lines().len().min(limit)).sum::<usize>();
-        let max_lines = (1..=KEY_LINES).rfind(|limit| total_lines(*limit) <= KEY_LINES).unwrap_or(1);
+        let max_lines = self.max_key_lines();
         html! {
             div.summary {
                 h2 { (t!(self, "hand-answer", n = self.history.action_count())) }
@@ -110,14 +130,6 @@ impl ReportPage<'_> {
                         th scope="col" { (t!(self, "column-keys")) }
                     } }
                     tbody { @for totals in self.actions { "\n" (self.summary_row(totals, &columns, max_lines)) } }
-                }
-                @if !absent.is_empty() {
-                    p.note.absent {
-                        b { (t!(self, "summary-absent")) }
-                        @for (nth, kind) in absent.into_iter().enumerate() {
-                            @if nth > 0 { " /" } " " span { (t!(self, &kind_id(*kind))) }
-                        }
-                    }
                 }
             }
         }

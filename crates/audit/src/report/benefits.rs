@@ -1,7 +1,7 @@
 //! Finds cases: coincidences between an action and a visitor's gain, from which an auditor can start asking.
 //!
-//! These heuristics miss favours and name innocent visitors. They remain because their JSON is released. Do not add to
-//! them: the first page counts every action instead.
+//! These heuristics miss favours and name innocent visitors. They remain only in the JSON, which is released. Do not add
+//! to them: the first page counts every action instead.
 
 mod handovers;
 mod out_of_turn;
@@ -17,7 +17,6 @@ use serde::Serialize;
 use serde_json::Value;
 use usher_events::event::Event;
 use usher_events::ids::{ActorHeader, SeatId, ShowingId, Source};
-use usher_events::plan::Money;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_log::record::Offset;
 
@@ -168,10 +167,10 @@ impl BenefitCase {
     }
 }
 
-/// A heading under which the page lists cases. [`BenefitKind`] is a released type that cannot gain variants, so the
-/// JSON reports the two headings about money as [`BenefitKind::StaffBooking`].
+/// A group of cases that are ranked together. [`BenefitKind`] is a released type that cannot gain variants, so the
+/// JSON reports the two groups about money as [`BenefitKind::StaffBooking`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Topic {
+enum Topic {
     Underpayment,
     AfterCheckIn,
     Kind(BenefitKind),
@@ -183,34 +182,11 @@ impl From<BenefitKind> for Topic {
     }
 }
 
-/// The fact that makes an action a case, where its sentence does not state it.
+/// A case with what is needed to rank it.
 #[derive(Debug, Clone)]
-pub(super) enum Circumstance {
-    BeforeOpening,
-    Presale,
-    /// This many visitors were waiting.
-    Queue(i32),
-    /// Fewer seats were left than visitors were choosing.
-    LastSeats,
-    HouseSeats,
-    JustFreed,
-    /// This many requests for one of the seats had been refused.
-    Refused(u64),
-    Paid {
-        paid: Money,
-        price: Money,
-    },
-    CheckInUndone,
-}
-
-/// A case with what the page needs to describe it.
-#[derive(Debug, Clone)]
-pub(super) struct Case {
+struct Case {
     topic: Topic,
-    pub(super) facts: BenefitCase,
-    /// The id of the message that describes the case.
-    pub(super) sentence: &'static str,
-    pub(super) circumstance: Option<Circumstance>,
+    facts: BenefitCase,
     /// Cases with a lower rank are more striking, and come first.
     rank: i64,
     /// The offset of the record in which freed seats were taken.
@@ -218,14 +194,10 @@ pub(super) struct Case {
 }
 
 impl Case {
-    fn new(topic: impl Into<Topic>, sentence: &'static str, facts: BenefitCase) -> Self {
+    fn new(topic: impl Into<Topic>, facts: BenefitCase) -> Self {
         let rank =
             facts.taken_after_ms.or(facts.rule.as_ref().map(|rule| rule.lasted_ms)).unwrap_or(i64::MAX);
-        Self { topic: topic.into(), facts, sentence, circumstance: None, rank, taken_by: None }
-    }
-
-    fn given(self, circumstance: Circumstance) -> Self {
-        Self { circumstance: Some(circumstance), ..self }
+        Self { topic: topic.into(), facts, rank, taken_by: None }
     }
 }
 
@@ -241,13 +213,12 @@ fn name_if_few(cases: Vec<Case>) -> Vec<Case> {
         channel: None,
         ..first.facts.clone()
     };
-    let sentence = if facts.rule.is_some() { "case-many-gained" } else { "case-many-early" };
-    vec![Case::new(first.topic, sentence, facts)]
+    vec![Case::new(first.topic, facts)]
 }
 
 /// All cases by topic, the most striking first.
 #[derive(Debug, Clone)]
-pub(super) struct Findings(pub(super) BTreeMap<Topic, Vec<Case>>);
+pub(super) struct Findings(BTreeMap<Topic, Vec<Case>>);
 
 impl Findings {
     /// Searches a history for cases. Showings count as ended if they ended by `now`.

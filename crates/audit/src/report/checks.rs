@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use usher_events::event::Event;
 
 use super::policy::{self, SettingChange};
-use super::{ReportPage, figures::RuleFinding};
+use super::{ReportPage, Unprovable, UnprovableKind, figures::RuleFinding};
 use crate::formatting::{api_name, format_count};
 use crate::rule_checker::{Rule, Violation};
 
@@ -61,7 +61,8 @@ impl ReportPage<'_> {
             Rule::Draw if totals.drawn == 0 => return t!(self, "shown-no-lobby"),
             Rule::Draw => totals.drawn,
             Rule::Numbers => totals.numbered,
-            Rule::Order | Rule::Deadlines => totals.admitted,
+            Rule::Order => totals.admitted,
+            Rule::Deadlines => totals.admitted + totals.held,
             Rule::Capacity => totals.most_in_window.into(),
             Rule::Entry => totals.entered,
             Rule::Seats => totals.held,
@@ -119,6 +120,15 @@ impl ReportPage<'_> {
         }
     }
 
+    /// The JSON's released count for the tail trusts the organiser's own signatures, which the page must not.
+    fn unprovable_count(&self, limit: &Unprovable) -> u64 {
+        if limit.question == UnprovableKind::Tail {
+            self.history.records.saturating_sub(self.witnessed_records)
+        } else {
+            limit.count.unwrap_or_default()
+        }
+    }
+
     pub(super) fn checks_section(&self) -> Markup {
         let opening = policy::opening_time_offset(self.history);
         let mut changes = Vec::from_iter(&self.policy_changes);
@@ -145,7 +155,7 @@ impl ReportPage<'_> {
                             @let id = format!("limit-{}", api_name(&limit.question));
                             "\n" tr.unknown {
                                 th scope="row" { (t!(self, &id)) }
-                                td { (t!(self, &format!("{id}-why"), n = limit.count.unwrap_or_default())) }
+                                td { (t!(self, &format!("{id}-why"), n = self.unprovable_count(limit))) }
                                 td { (t!(self, "finding-unknown")) }
                             }
                         }

@@ -1,5 +1,6 @@
 //! Renders the report's section on writer takeovers during the sale, and on visitors who entered after it
-//! sold out.
+//! sold out. A takeover has no recorded cause, and an outage may leave none, so the section neither reports nor denies
+//! an outage.
 
 use maud::{Markup, html};
 use usher_events::event::TAKEOVER_GRACE_S;
@@ -8,7 +9,7 @@ use super::figures::Outage;
 use super::{MAX_TABLE_ROWS, ReportPage};
 
 impl ReportPage<'_> {
-    /// States for how long outages may have delayed the draw, if any did.
+    /// States for how long the draw was overdue around takeovers, if it was.
     pub(super) fn draw_delay_sentence(&self) -> Option<String> {
         let opened = self.first_event_of_kind("OpeningOpened").map(|act| act.when.at);
         let delays =
@@ -19,12 +20,11 @@ impl ReportPage<'_> {
 
     pub(super) fn incidents_section(&self) -> Markup {
         let outages = &self.figures.outages;
-        let in_vain =
-            t!(self, "wrong-in-vain", visitors = self.count_with_unit("visitors", self.figures.in_vain));
+        let in_vain = t!(self, "wrong-in-vain", n = self.figures.in_vain);
         let answer = match (outages.len(), self.figures.in_vain) {
-            (0, 0) => t!(self, "wrong-nothing"),
+            (0, 0) => return html! {},
             (0, _) => in_vain.clone(),
-            (times, _) => t!(self, "wrong-outages", times = self.count_with_unit("times", times)),
+            (periods, _) => t!(self, "wrong-outages", n = periods),
         };
         let row = |outage: &Outage| {
             html! {

@@ -164,7 +164,7 @@ impl ReportPage<'_> {
         };
         let answer = match self.rule_holds(Rule::Draw) {
             true if self.figures.totals.drawn == 0 => return html! {},
-            true if !self.figures.beacon => t!(self, "draw-without-beacon"),
+            true if self.draw_warning().is_some() => t!(self, "draw-open-to-influence"),
             _ => self.rule_heading(Rule::Draw),
         };
         let visitors: Vec<_> = self.history.visitors.iter().filter(|visitor| visitor.number > 0).collect();

@@ -69,18 +69,15 @@ impl ReportPage<'_> {
         let mut sold = String::new();
         let mut bookings = 0_usize;
         let mut seats = 0;
-        let mut house = Vec::new();
         for booking in sales.bookings.iter().filter(|it| sales.hold_by_index(it.hold).showing == at) {
             let booked_seats: Vec<u32> = booking.booked_seats().collect();
-            if sales.hold_by_index(booking.hold).is_house() {
-                house.extend(booked_seats);
-            } else if !booked_seats.is_empty() {
+            if !booked_seats.is_empty() {
                 (bookings, seats) = (bookings + 1, seats + booked_seats.len());
                 drawing.append_bars(&booked_seats, &mut sold);
             }
         }
         let held = sales.holds.iter().filter(|it| it.showing == at && it.is_house() && it.ended.is_none());
-        house.extend(held.flat_map(|hold| hold.seats().iter().copied()));
+        let mut house = Vec::from_iter(held.flat_map(|hold| hold.seats().iter().copied()));
         let states = self.history.seats_at(at, self.history.last.0.offset + 1);
         let in_state =
             |wanted| (0..).zip(&states).filter(move |(_, state)| **state == wanted).map(|(seat, _)| seat);

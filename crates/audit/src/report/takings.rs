@@ -28,7 +28,7 @@ pub struct Takings {
     pub paid_online: PaymentTotals,
     /// Box office sales, and visitors' bookings whose payment staff recorded at the venue.
     pub collected: PaymentTotals,
-    /// `collected`, by the day of the payment in the report's time zone or, if that is UTC, in the showing's.
+    /// `collected`, by the day of the payment in the report's time zone.
     pub collected_by_day: BTreeMap<String, PaymentTotals>,
     /// Unpaid bookings for showings that have not ended.
     pub due: PaymentTotals,
@@ -45,7 +45,6 @@ impl Takings {
         let mut takings = Self { at: history.last.0.at, ..Self::default() };
         let now = now.map_or(takings.at, |now| now.max(takings.at));
         let policy = history.policies().last().map(|(_, policy)| policy.clone()).unwrap_or_default();
-        let chosen_zone = Some(report.clock.zone_name()).filter(|zone| *zone != "UTC");
         for booking in &history.sales.bookings {
             let shown = history.halls.showing_at(history.sales.hold_by_index(booking.hold).showing);
             let Some((shown, total)) = shown.zip(total_still_booked(history, booking)) else { continue };
@@ -55,8 +54,7 @@ impl Takings {
             let totals = match part {
                 TakingsPart::PaidOnline => &mut takings.paid_online,
                 TakingsPart::Collected => {
-                    let zone = chosen_zone.or(shown.showing.time_zone.as_deref());
-                    let day = business_day_at(history.sales.paid_at(booking), zone);
+                    let day = business_day_at(history.sales.paid_at(booking), Some(report.clock.zone_name()));
                     takings.collected_by_day.entry(day.to_string()).or_default().add_payment(&total);
                     &mut takings.collected
                 }

@@ -5,7 +5,9 @@
 use maud::{Markup, html};
 
 use super::ReportPage;
+use super::print_size::print_size;
 use crate::formatting::truncate_chars;
+use crate::history::Hold;
 
 const MAX_TITLE_CHARS: usize = 60;
 /// The section on verifying the report has the lists in full.
@@ -15,13 +17,31 @@ fn short_list(items: &[String]) -> String {
     truncate_chars(items.join(", "), MAX_LIST_CHARS)
 }
 
+/// A caveat below the verdict. Either part may be empty.
+struct Notice {
+    bold: String,
+    plain: String,
+}
+
+impl Notice {
+    fn plain(plain: String) -> Self {
+        Self { bold: String::new(), plain }
+    }
+}
+
 impl ReportPage<'_> {
     pub(super) fn verdict_header(&self) -> Markup {
         let rules = self.figures.rules.len();
         let broken = self.figures.rules.iter().filter(|finding| finding.broken > 0).count();
         let last = self.history.last.0.at;
+
+        let lead = self.summary_sentences().join(" ");
+        let notices = self.notices();
+        let mut paragraphs = vec![lead.clone(), t!(self, "summary-note")];
+        paragraphs.extend(notices.iter().map(|Notice { bold, plain }| format!("{bold} {plain}")));
+
         html! {
-            header {
+            header class=(print_size(&paragraphs, &self.summary_texts())) {
                 p {
                     b { (t!(self, "report")) } " " span { (truncate_chars(self.history.title().to_owned(), MAX_TITLE_CHARS)) } " "
                     small { (t!(self, "as-of", time = self.date_time(last), zone = self.clock.zone_name())) }
@@ -34,21 +54,35 @@ impl ReportPage<'_> {
                         span { (t!(self, "verdict-unprovable", n = self.figures.unprovable.len())) }
                     }
                 }
-                p.lead { (self.summary_sentences().join(" ")) }
-                @if let Some(warning) = self.draw_warning() {
-                    p.notice { b { (t!(self, "notice-draw")) } " " (t!(self, warning)) }
-                }
-                p.notice { b { (t!(self, "notice-evidence")) } " " (self.evidence_summary()) }
-                @let excluded = &self.figures.evidence.excluded;
-                @if !excluded.is_empty() { p.notice { b { (t!(self, "notice-excluded", positions = short_list(excluded))) } } }
-                @let legacy = self.figures.evidence.legacy_records;
-                @if legacy > 0 { p.notice { (t!(self, "notice-legacy", n = legacy)) } }
-                @let short = self.report.judge.referee.short_admissions();
-                @if short > 0 { p.notice { (t!(self, "notice-quiet", n = short)) } }
-                @if self.figures.reasons_omitted { p.notice { (t!(self, "notice-omitted")) } }
+                p.lead { (lead) }
+                @for notice in &notices { p.notice { b { (notice.bold) } " " (notice.plain) } }
                 (self.action_summary())
             }
         }
+    }
+
+    fn notices(&self) -> Vec<Notice> {
+        let evidence = &self.figures.evidence;
+        let mut notices = Vec::new();
+        if let Some(warning) = self.draw_warning() {
+            notices.push(Notice { bold: t!(self, "notice-draw"), plain: t!(self, warning) });
+        }
+        notices.push(Notice { bold: t!(self, "notice-evidence"), plain: self.evidence_summary() });
+        if !evidence.excluded.is_empty() {
+            let bold = t!(self, "notice-excluded", positions = short_list(&evidence.excluded));
+            notices.push(Notice { bold, plain: String::new() });
+        }
+
+        let counts = [
+            ("notice-sources", self.figures.joins_without_source),
+            ("notice-legacy", evidence.legacy_records),
+            ("notice-quiet", self.report.judge.referee.short_admissions()),
+        ];
+        for (id, count) in counts {
+            notices.extend((count > 0).then(|| Notice::plain(t!(self, id, n = count))));
+        }
+        notices.extend(self.figures.reasons_omitted.then(|| Notice::plain(t!(self, "notice-omitted"))));
+        notices
     }
 
     fn summary_sentences(&self) -> Vec<String> {
@@ -64,10 +98,9 @@ impl ReportPage<'_> {
         lead.extend(self.draw_delay_sentence());
         if !self.has_seats() {
             lead.push(t!(self, "lead-no-showings"));
-        } else if is_open && figures.seats > 0 {
-            lead.push(self.sales_sentence());
         }
-        let by_staff = self.history.seats_taken_by_staff();
+        lead.extend(self.sales_sentence(is_open));
+        let by_staff = self.history.seats_held_by_staff();
         lead.extend(
             (by_staff > 0).then(|| t!(self, "lead-staff", seats = self.count_with_unit("seats", by_staff))),
         );
@@ -78,16 +111,29 @@ impl ReportPage<'_> {
         lead
     }
 
-    /// States how many of the seats on public sale were sold to visitors, and by sales channels.
-    fn sales_sentence(&self) -> String {
-        let seats = self.count_with_unit("seats", self.figures.seats);
+    /// States who sold how many seats. Before opening time, there is something to say only if the box office sold some.
+    fn sales_sentence(&self, is_open: bool) -> Option<String> {
         let by_channels = self.history.seats_booked_from(|hold| hold.channel.is_some());
-        let id = if by_channels == 0 { "lead-sold" } else { "lead-sold-with-channels" };
-        t!(self, id, seats = seats, sold = self.figures.sold - by_channels, by_channels = by_channels)
+        let by_staff = self.history.seats_booked_from(Hold::is_house);
+        // The released figures leave out the seats of the box office.
+        let sold = self.figures.sold + by_staff;
+        let seats = self.figures.seats + by_staff + self.history.seats_held_by_staff();
+
+        (sold > 0 || is_open && seats > 0).then(|| {
+            t!(
+                self,
+                "lead-sold",
+                sold = sold,
+                seats = self.count_with_unit("seats", seats),
+                by_visitors = self.figures.sold - by_channels,
+                by_staff = by_staff,
+                by_channels = by_channels
+            )
+        })
     }
 
     /// Returns the id of a warning message if the organiser could have influenced the draw.
-    fn draw_warning(&self) -> Option<&'static str> {
+    pub(super) fn draw_warning(&self) -> Option<&'static str> {
         match (self.history.initial_schedule()?.beacon.as_ref(), self.lobby_closed_event()) {
             (_, Some(lobby)) if lobby.count == 0 => None,
             (None, _) => Some("notice-no-beacon"),
@@ -102,15 +148,21 @@ impl ReportPage<'_> {
         if evidence.checkpoints + evidence.receipts == 0 {
             return t!(self, "evidence-none");
         }
-        t!(
+
+        let compared = t!(
             self,
             "evidence",
             checkpoints = self.count_with_unit("checkpoints", evidence.checkpoints),
             receipts = self.count_with_unit("receipts", evidence.receipts),
             covered = evidence.records,
             records = self.history.records,
-            witnesses = evidence.witnesses.len(),
-            names = short_list(&evidence.witnesses),
-        )
+        );
+        let caveat = match self.witnessed_records {
+            0 => t!(self, "evidence-unwitnessed"),
+            records => {
+                t!(self, "evidence-witnessed", witnessed = records, names = short_list(&evidence.witnesses))
+            }
+        };
+        format!("{compared} {caveat}")
     }
 }

@@ -53,13 +53,13 @@ impl Rule {
     /// Returns the rule as one English sentence.
     pub fn description(self) -> &'static str {
         match self {
-            Self::Draw => "the lobby's order is drawn at random from published data",
+            Self::Draw => "the lobby's order follows from the published seed and list",
             Self::Numbers => "later visitors queue behind the lobby, in order of arrival",
             Self::Order => "nobody is admitted before a present visitor with a smaller number",
             Self::Capacity => "the number of visitors admitted or inside never exceeds the capacity",
             Self::Entry => "only admitted visitors choose seats",
             Self::Seats => "no seat has two holders",
-            Self::Shares => "nobody books more seats than one person may have",
+            Self::Shares => "no queue ticket or signed-in person books more seats than the limit",
             Self::Payments => "each payment is settled once, and as the rules say",
             Self::Deadlines => "nobody's time ends before their deadline",
             Self::Joins => "joins follow the rules for claims, sources and rejoining",
@@ -67,7 +67,7 @@ impl Rule {
             Self::Returns => "returned seats are withheld as the policy requires",
             Self::Phases => "phases start on time and as announced",
             Self::Events => "every event was possible at its time, and each of its fields is correct",
-            Self::Unchanged => "nothing is changed afterwards",
+            Self::Unchanged => "the records form an unbroken chain that matches the evidence, if any",
         }
     }
 }

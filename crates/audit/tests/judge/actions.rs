@@ -296,7 +296,7 @@ fn a_source_rule_touches_everybody_who_joined_from_that_source() {
 fn a_confirmation_is_one_action_and_its_price_rows_have_only_the_seats_concerned() {
     let mut sale = ScriptedSale::open(json!({}));
     let hold = sale.hold(Ticket::HOUSE, "A1 A2 A3");
-    assert_contains_all(&english_report(&sale.log), &["Staff took 3 seats"]);
+    assert_contains_all(&english_report(&sale.log), &["Sold: 0 of 5 seats", "still holding 3 seats"]);
     let won = |amount: u64| json!({"amount": amount, "currency": "KRW"});
     let paid = serde_json::from_value(json!({"A1": won(0), "A2": won(11_000), "A3": won(12_000)})).unwrap();
     let booking = BookingId(sale.id());
@@ -309,10 +309,9 @@ fn a_confirmation_is_one_action_and_its_price_rows_have_only_the_seats_concerned
         &page,
         &[
             "acted 3 times",
-            "0 of the 2 seats on public sale. Staff took 3 seats outside the public sale.",
+            "Sold: 3 of 5 seats",
             "1 seat: A1 (Evening). Paid 0 won instead of 11,000 won.",
             "1 seat: A3 (Evening). Paid 12,000 won instead of 11,000 won.",
-            "got 1 seat below the price: A1 (Evening). Paid 0 won of 11,000 won.",
         ],
     );
     assert_eq!(page.matches("<b class=\"badge\">3</b></th>").count(), 3);

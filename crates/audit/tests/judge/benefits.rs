@@ -14,7 +14,7 @@ use usher_events::time::Timestamp;
 use usher_opening::{Arrival, Command, ShowingPatch};
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, seats, staff};
 
-use crate::report_statements::{english_report, with_report};
+use crate::report_statements::with_report;
 use crate::{valid_history, validate_log};
 
 const NOBODY: [(BenefitKind, Vec<u32>); 0] = [];
@@ -44,7 +44,8 @@ pub(crate) trait Steps {
     fn benefits(&self) -> Vec<Benefit>;
     /// Returns each case's kind and queue numbers.
     fn named(&self) -> Vec<(BenefitKind, Vec<u32>)>;
-    fn cases_section(&self) -> String;
+    /// Asserts that a case has these fields in the JSON.
+    fn assert_case(&self, fields: Value);
 }
 
 pub(crate) fn kiosk_ticket() -> Ticket {
@@ -148,12 +149,8 @@ impl Steps for ScriptedSale {
     }
 
     fn benefits(&self) -> Vec<Benefit> {
-        // Rendering both languages fails on a missing message.
-        let page = self.cases_section();
         let judge = validate_log(&self.log).unwrap();
-        let benefits = with_report(&self.log, &judge, Language::English, |it| it.figures().benefits);
-        assert_eq!(page.is_empty(), benefits.is_empty());
-        benefits
+        with_report(&self.log, &judge, Language::English, |it| it.figures().benefits)
     }
 
     fn named(&self) -> Vec<(BenefitKind, Vec<u32>)> {
@@ -162,9 +159,12 @@ impl Steps for ScriptedSale {
         self.benefits().into_iter().flat_map(cases).collect()
     }
 
-    fn cases_section(&self) -> String {
-        let page = english_report(&self.log);
-        let section = page.split("<section ").find(|section| section.starts_with(r#"id="benefits""#));
-        section.unwrap_or_default().to_owned()
+    #[track_caller]
+    fn assert_case(&self, fields: Value) {
+        let cases =
+            Vec::from_iter(self.benefits().into_iter().flat_map(|it| it.cases).map(|case| json!(case)));
+        let has_fields =
+            |case: &Value| fields.as_object().unwrap().iter().all(|(name, value)| case[name] == *value);
+        assert!(cases.iter().any(has_fields), "no case has {fields}: {}", json!(cases));
     }
 }

@@ -5,6 +5,7 @@ use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, Ticket};
 use usher_opening::Command;
 use usher_testing::simulated_sale::{ScriptedSale, evening_showing, seats, staff};
 
+use crate::benefits::Steps;
 use crate::explain_ticket;
 use crate::report_statements::{assert_contains_all, join_and_enter, reports};
 
@@ -43,14 +44,11 @@ fn the_report_counts_each_channels_sales_apart_from_the_visitors_bookings() {
     assert_contains_all(
         &english,
         &[
-            "Of the 5 seats on public sale, visitors have booked 1 and sales channels have sold 3.",
+            "Sold: 4 of 5 seats (1 through the queue, 0 at the box office, 3 by sales channels).",
             "Of these, sold by sales channel kiosk-1",
         ],
     );
-    assert_contains_all(
-        &korean,
-        &["1석은 방문자가 예매했고, 3석은 판매 창구에서 판매했습니다.", "그중 판매 창구 phone 판매분"],
-    );
+    assert_contains_all(&korean, &["(대기열 1석, 매표소 0석, 판매 창구 3석)", "그중 판매 창구 phone 판매분"]);
 }
 
 #[test]
@@ -59,15 +57,8 @@ fn the_report_names_the_channel_that_got_seats_from_a_staff_action() {
     let booking = sell_through_channel(&mut sale, "kiosk-1", "A5");
     sale.submit(staff(), Command::UnblockSeats { showing: evening_showing(), seats: seats("A6") });
     sale.submit(staff(), Command::Move { booking, seats: seats("A6"), block: None });
-    let [english, korean] = reports(&sale.log);
-    assert_contains_all(
-        &english,
-        &[
-            "Sales channel kiosk-1 took 1 seat after 0 ms and booked: A6",
-            "Sales channel kiosk-1 got A6 instead of A5",
-        ],
-    );
-    assert_contains_all(&korean, &["kiosk-1 판매 창구 측이 0밀리초 만에 1석을 가져가 예매했습니다: A6"]);
+    sale.assert_case(json!({"channel": "kiosk-1", "seats": ["A6"], "taken_after_ms": 0}));
+    sale.assert_case(json!({"channel": "kiosk-1", "seats": ["A6"], "former_seats": ["A5"]}));
 }
 
 #[test]

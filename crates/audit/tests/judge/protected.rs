@@ -24,7 +24,12 @@ fn ticket(visitor: u8) -> Ticket {
     Ticket([visitor; 32])
 }
 
-fn join(sim: &mut ScriptedSale, visitor: u8, subject: Option<Hash>, source: Option<Source>) -> Ticket {
+pub(crate) fn join(
+    sim: &mut ScriptedSale,
+    visitor: u8,
+    subject: Option<Hash>,
+    source: Option<Source>,
+) -> Ticket {
     let joiner =
         Joiner { groups: subject.map(|_| Vec::new()), pseudonyms: Some(Pseudonyms { subject, source }) };
     sim.submit(Actor::Visitor(ticket(visitor)), Command::JoinWith { ticket: ticket(visitor), joiner });

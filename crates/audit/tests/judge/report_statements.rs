@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::json;
+use serde_json::{Value, json};
 use usher_audit::evidence::Evidence;
 use usher_audit::formatting::{Language, TimeFormatter};
 use usher_audit::report::{BenefitKind, Report};
@@ -15,6 +15,7 @@ use usher_opening::{Command, ShowingPatch};
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, rechain, seats, shop, staff};
 use usher_testing::small_sale::small_sale;
 
+use crate::benefits::Steps;
 use crate::faults::tamper_event;
 use crate::{valid_history, validate_log};
 
@@ -113,14 +114,6 @@ fn the_report_lists_staff_favours_and_shows_the_rules_as_first_announced() {
     assert_contains_all(
         rest,
         &[
-            "Staff took 1 seat after 0 ms and booked: A6",
-            "No. 1 got A5 instead of A1",
-            "No. 2 booked 2 seats under a change that lasted 1 s (seat limit per person: 10): A2 A3",
-            "No. 4 took 1 seat after 10 s and booked: A4",
-            "Removed: 1 queue ticket.",
-            "Seats kept back, then freed",
-            "--seat evening/A5",
-            "No. 1 took 1 seat after 2 s and booked: A5",
             "Held 1 seat without queueing: A6",
             "At most 1 seat for each visitor.",
             "staff key kim: seat limit per person from 1 to 10",
@@ -164,8 +157,9 @@ fn the_report_truncates_long_lists_of_cases() {
     sim.submit(staff(), Command::Release { hold, ticket: Ticket::HOUSE });
     sim.hold(friend, "A1");
     let page = english_report(&sim.log);
-    assert_contains_all(&page, &["61 cases, 61 seats", "11 more not listed.", ">2–123</b>"]);
-    assert_contains_all(&page, &["No. 1 held 1 seat after 0 ms, without a booking: A2"]);
+    assert_contains_all(&page, &[">2–123</b>"]);
+    let releases = &sim.benefits()[0];
+    assert_eq!((releases.count, releases.cases.len()), (61, 50));
     assert_eq!(page.matches("<g class=\"hand\">").count(), 1);
 }
 
@@ -254,8 +248,8 @@ fn the_verdict_has_caveats_for_the_opening_state_the_draw_and_the_evidence() {
     assert_contains_all(&gate, &["has no showings", "The lobby was empty"]);
     assert!(
         !gate.contains(DRAW_FAIRNESS_WARNING)
-            && !gate.contains("Was the draw fair?")
-            && !gate.contains("public sale")
+            && !gate.contains("How was the order drawn?")
+            && !gate.contains("Sold:")
     );
 
     let log = small_sale().log;
@@ -274,7 +268,8 @@ fn the_verdict_has_caveats_for_the_opening_state_the_draw_and_the_evidence() {
             page.split_once("</header>").unwrap().0,
             &[
                 DRAW_FAIRNESS_WARNING,
-                "2 signed checkpoints and 1 receipt, which cover the first 30 of its 41 records. Cosigned by: witness.example.",
+                "2 signed checkpoints and 1 receipt, which cover the first 30 of its 41 records.",
+                "The first 30 were cosigned by witness.example.",
                 "so they were not checked. Ask why. Positions: 0.7.",
                 "usher 0.2 or older wrote 3 of these records",
             ],
@@ -282,7 +277,7 @@ fn the_verdict_has_caveats_for_the_opening_state_the_draw_and_the_evidence() {
         assert_contains_all(
             &page,
             &[
-                "could have been rewritten: 11.",
+                "without a verified cosignature: 11.",
                 "missed their turn: 2.",
                 "usher audit extract --opening lights",
             ],
@@ -315,31 +310,30 @@ fn the_report_lists_indirect_staff_favours() {
     };
     // Visitor 1 has booked A1. Staff then perform `favour`, and their friend books the seats `wanted`.
     // Finally, staff restore the seat limit and the price.
-    let check =
-        |favour: &dyn Fn(&mut ScriptedSale, BookingId), wanted: &str, summary: &str, further: &str| {
-            let mut sim = ScriptedSale::new(json!({"max_seats": 1}));
-            sim.advance_to(1);
-            let (first, friend) = (join_and_enter(&mut sim, 1), join_and_enter(&mut sim, 2));
-            let hold = sim.hold(first, "A1");
-            let booking = sim.pay(hold, "p-1");
-            favour(&mut sim, booking);
-            sim.advance_to(22);
-            let hold = sim.hold(friend, wanted);
-            sim.pay(hold, "p-2");
-            sim.submit(staff(), Command::ChangePolicy { patch: json!({"max_seats": 1, "misses": 2}) });
-            showing(&mut sim, ShowingPatch { title: Some("Late".to_owned()), ..priced(11_000) });
-            let page = english_report(&sim.log);
-            assert_contains_all(&page, &[summary]);
-            let (history, clock) = (valid_history(&sim.log), TimeFormatter::default());
-            let explanation =
-                Explainer { history: &history, clock: &clock }.booking("p-2").unwrap().text(&clock, 0);
-            assert_contains_all(&(page + &explanation), &[further]);
-        };
+    let check = |favour: &dyn Fn(&mut ScriptedSale, BookingId), wanted: &str, case: Value, further: &str| {
+        let mut sim = ScriptedSale::new(json!({"max_seats": 1}));
+        sim.advance_to(1);
+        let (first, friend) = (join_and_enter(&mut sim, 1), join_and_enter(&mut sim, 2));
+        let hold = sim.hold(first, "A1");
+        let booking = sim.pay(hold, "p-1");
+        favour(&mut sim, booking);
+        sim.advance_to(22);
+        let hold = sim.hold(friend, wanted);
+        sim.pay(hold, "p-2");
+        sim.submit(staff(), Command::ChangePolicy { patch: json!({"max_seats": 1, "misses": 2}) });
+        showing(&mut sim, ShowingPatch { title: Some("Late".to_owned()), ..priced(11_000) });
+        let page = english_report(&sim.log);
+        sim.assert_case(case);
+        let (history, clock) = (valid_history(&sim.log), TimeFormatter::default());
+        let explanation =
+            Explainer { history: &history, clock: &clock }.booking("p-2").unwrap().text(&clock, 0);
+        assert_contains_all(&(page + &explanation), &[further]);
+    };
     let policy = |sim: &mut ScriptedSale, patch| drop(sim.submit(staff(), Command::ChangePolicy { patch }));
     check(
         &|sim, _| policy(sim, json!({"max_seats": 3})),
         "A2 A3",
-        "lasted 2 s (seat limit per person: 3)",
+        json!({"rule": {"setting": "max_seats", "value": 3, "lasted_ms": 2_000}}),
         "`kim` set",
     );
     let phases =
@@ -347,13 +341,13 @@ fn the_report_lists_indirect_staff_favours() {
     check(
         &|sim, _| policy(sim, phases.clone()),
         "A2 A3",
-        "lasted 1 s (seat limit per person: 3)",
+        json!({"rule": {"setting": "max_seats", "value": 3, "lasted_ms": 1_000}}),
         "`kim` set",
     );
     check(
         &|sim, _| showing(sim, priced(1)),
         "A2",
-        "No. 2 booked 1 seat under a change that lasted 2 s (pricing: Floor 1 won)",
+        json!({"numbers": [2], "seats": ["A2"]}),
         "changed the showing's prices",
     );
     let reinstate = |sim: &mut ScriptedSale, _| {
@@ -362,7 +356,7 @@ fn the_report_lists_indirect_staff_favours() {
             sim.advance_to(21);
         }
     };
-    check(&reinstate, "A1", "No. 2 took 1 seat after 1 s and booked: A1", "Reinstated the showing");
+    check(&reinstate, "A1", json!({"numbers": [2], "taken_after_ms": 1_000}), "Reinstated the showing");
     let move_away = |sim: &mut ScriptedSale, booking| {
         sim.submit(staff(), Command::Move { booking, seats: seats("A5"), block: None });
         let earlier = ShowingPatch { starts_at: Some(OPENS_AT.plus_s(3_600)), ..ShowingPatch::default() };
@@ -371,7 +365,7 @@ fn the_report_lists_indirect_staff_favours() {
     check(
         &move_away,
         "A1",
-        "No. 2 took 1 seat after 2 s",
+        json!({"numbers": [2], "taken_after_ms": 2_000}),
         "start time from 2026-12-16 11:00:00 to 2026-12-15 12:00:00",
     );
 }
@@ -426,7 +420,7 @@ fn only_halls_with_bookings_are_drawn_in_date_order_and_equal_titles_get_their_h
 #[test]
 fn the_first_page_has_no_queue_number_seat_or_free_text() {
     for page in reports(&sale_with_favouritism().log) {
-        let (header, rest) = page.split_once("<header>").unwrap().1.split_once("</header>").unwrap();
+        let (header, rest) = page.split_once("<header").unwrap().1.split_once("</header>").unwrap();
         let number = if page.contains(r#"<html lang="en""#) { "No. " } else { "대기 2번" };
         for text in [number, "A5", STAFF_FREE_TEXT] {
             assert!(!header.contains(text) && rest.contains(text), "{text}");

@@ -55,7 +55,7 @@ fn an_outage_after_the_last_record_is_within_the_position_and_does_not_grow_with
         sale.take_over();
     }
     let page = later_report(&sale.log, LogValidator::default());
-    assert_contains_all(&page, &["interrupted once", "<td>14 s</td>"]);
+    assert_contains_all(&page, &["In 1 period", "<td>14 s</td>"]);
     assert_eq!(printed_position(&page), Some(end(&sale)));
     assert_eq!(page, english_report(&sale.log));
 }

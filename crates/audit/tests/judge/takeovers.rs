@@ -16,13 +16,13 @@ fn an_outage_that_delayed_the_draw_is_on_the_first_page_and_among_the_incidents(
     sale.advance_to(45);
     let [english, korean] = reports(&sale.log);
     let (header, rest) = english.split_once("</header>").unwrap();
-    assert_contains_all(header, &["A server outage or restart may have delayed the draw by up to 40 s."]);
-    assert_contains_all(rest, &["The sale was interrupted once", "<td>40 s</td>"]);
-    assert_contains_all(&korean, &["추첨이 최대 40초 늦어졌을 수 있습니다."]);
+    assert_contains_all(header, &["While the draw was due, nothing was recorded for 40 s."]);
+    assert_contains_all(rest, &["In 1 period, the server extended", "<td>40 s</td>"]);
+    assert_contains_all(&korean, &["40초 동안 기록이 없습니다."]);
 }
 
 #[test]
-fn repeated_takeovers_are_one_interruption_until_a_visitor_gets_through() {
+fn repeated_takeovers_are_one_period_until_a_visitor_gets_through() {
     let mut sale = ScriptedSale::new(json!({}));
     sale.join(1);
     for second in [5, 25, 45, 65] {
@@ -33,7 +33,7 @@ fn repeated_takeovers_are_one_interruption_until_a_visitor_gets_through() {
             sale.join(2);
         }
     }
-    assert_contains_all(&english_report(&sale.log), &["or unreachable", "<td>45 s</td>", "<td>20 s</td>"]);
+    assert_contains_all(&english_report(&sale.log), &["In 2 periods", "<td>45 s</td>", "<td>20 s</td>"]);
 }
 
 #[test]
@@ -44,8 +44,7 @@ fn a_restart_before_the_draw_is_due_is_not_an_outage() {
     sale.take_over();
     sale.advance_to(45);
     let page = english_report(&sale.log);
-    assert_contains_all(&page, &["no outage that could have affected visitors"]);
-    assert!(!page.contains("delayed the draw"));
+    assert!(!page.contains("the server extended") && !page.contains("the draw was due"));
 }
 
 /// Audits a log in which a writer that claims release `version` takes over, omits the expiry of a hold, and writes the

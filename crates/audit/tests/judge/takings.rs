@@ -127,7 +127,7 @@ fn a_free_booking_is_neither_due_nor_never_collected() {
 }
 
 #[test]
-fn days_are_those_of_the_venue_although_the_report_is_in_utc() {
+fn a_report_in_utc_collects_by_utc_days_while_the_till_keeps_the_venues() {
     let mut sale = ScriptedSale::new(json!({}));
     let patch = ShowingPatch { time_zone: Some(Some("Pacific/Honolulu".into())), ..ShowingPatch::default() };
     sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
@@ -142,5 +142,5 @@ fn days_are_those_of_the_venue_although_the_report_is_in_utc() {
     };
     let json = json!(report.content(ReportOptions::default()));
     assert_eq!(json["till"][0]["day"], "2026-12-14");
-    assert_eq!(json["takings"]["collected_by_day"], json!({"2026-12-14": won(1, 11_000)}));
+    assert_eq!(json["takings"]["collected_by_day"], json!({"2026-12-15": won(1, 11_000)}));
 }

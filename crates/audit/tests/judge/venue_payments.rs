@@ -39,8 +39,7 @@ fn the_explanation_says_who_recorded_a_payment_and_its_amount() {
 #[test]
 fn the_report_counts_only_the_money_that_was_collected() {
     let [english, _] = reports(&pay_at_venue_sale().0.log);
-    for (label, amount) in [("Reported", "22,000"), ("current bookings", "11,000"), ("Refunds due", "11,000")]
-    {
+    for (label, amount) in [("Reported", "22,000"), ("sales channels", "11,000"), ("Refunds due", "11,000")] {
         let row = format!(r#"{label}</th><td class="n">1</td><td class="n"><div>{amount} won</div>"#);
         assert_contains_all(&english, &[&row]);
     }

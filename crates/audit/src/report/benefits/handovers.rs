@@ -12,7 +12,7 @@ use usher_events::states::SeatState;
 use usher_log::record::Offset;
 
 use super::sale_index::SaleIndex;
-use super::{BenefitCase, BenefitKind, Case, Circumstance, PROMPT_MS, find_seats};
+use super::{BenefitCase, BenefitKind, Case, PROMPT_MS, find_seats};
 use crate::history::{EventTime, History, Hold, HoldEnd, ReleasedFrom, SeatRelease};
 use crate::report::{MAX_NAMED_ITEMS, actor_without_reason};
 
@@ -210,11 +210,9 @@ impl Handover<'_> {
         };
         let case = Case::new(
             if is_customers { BenefitKind::Reassignment } else { BenefitKind::Release },
-            if self.take.is_booked { "case-taken-and-booked" } else { "case-taken" },
             facts.with_holder(history, hold).with_seats(history, self.showing, &self.seats),
         );
-        let circumstance = (refused > 0).then_some(Circumstance::Refused(refused));
-        Some(Case { circumstance, taken_by: Some(self.take.when.offset), ..case })
+        Some(Case { taken_by: Some(self.take.when.offset), ..case })
     }
 
     fn is_former_holder(&self, history: &History, hold: &Hold) -> bool {

@@ -10,7 +10,7 @@ use usher_events::{queue_events, sale_events, setup_events, writer_events};
 use usher_log::record::Offset;
 
 use super::sale_index::SaleIndex;
-use super::{BenefitCase, BenefitKind, Case, Circumstance, find_seats, name_if_few};
+use super::{BenefitCase, BenefitKind, Case, find_seats, name_if_few};
 use crate::history::{Booking, EventTime, OpeningEvent, SeatCounts, TransitionCause};
 use crate::report::MAX_NAMED_ITEMS;
 
@@ -42,12 +42,12 @@ pub(super) fn cases(sale: &SaleIndex<'_>, handed_over: &HashSet<Offset>) -> Vec<
             // The removed visitors gained nothing, so they are counted but not named.
             Event::TicketsRemoved(event) => {
                 let facts = BenefitCase { tickets: event.visits.len(), ..facts };
-                cases.push(Case::new(BenefitKind::Removal, "case-removal", facts));
+                cases.push(Case::new(BenefitKind::Removal, facts));
             }
             Event::VisitsEnded(event) => {
-                cases.extend(search.queue(act.when).map(|queue| {
+                cases.extend(search.had_queue(act.when).then(|| {
                     let facts = BenefitCase { tickets: event.visits.len(), ..facts.with_event(act) };
-                    Case::new(BenefitKind::SeatAccess, "case-visit-ended", facts).given(queue)
+                    Case::new(BenefitKind::SeatAccess, facts)
                 }));
             }
             // During a rollover, the gate admits everybody manually.
@@ -55,15 +55,15 @@ pub(super) fn cases(sale: &SaleIndex<'_>, handed_over: &HashSet<Offset>) -> Vec<
             Event::VisitorsAdmitted(event) => {
                 let visitors = event.admitted.iter().filter_map(|one| history.find(&one.ticket));
                 let facts = facts.with_visitors(history, visitors);
-                cases.push(Case::new(BenefitKind::Admission, "case-admission", facts));
+                cases.push(Case::new(BenefitKind::Admission, facts));
             }
             Event::SourceRuled(event) if event.rule == SourceRule::Exempt => {
                 let facts = BenefitCase { source: Some(event.source), ..facts };
-                cases.push(Case::new(BenefitKind::Exemption, "case-exemption", facts));
+                cases.push(Case::new(BenefitKind::Exemption, facts));
             }
             Event::GateChanged(gate) => {
                 if gate.bypass && !is_bypassed {
-                    cases.push(Case::new(BenefitKind::QueueAccess, "case-bypass", facts.with_event(act)));
+                    cases.push(Case::new(BenefitKind::QueueAccess, facts.with_event(act)));
                 }
                 (is_bypassed, is_rolling_over) = (gate.bypass, gate.rollover);
             }
@@ -82,28 +82,29 @@ impl Search<'_, '_> {
             .spans
             .iter()
             .filter(|span| self.count_house_seats(hold.showing, &span.seats, span.from) < span.seats.len());
-        let circumstance = public.find_map(|span| self.visitors_ahead(span.from))?;
+        if !public.any(|span| self.were_visitors_ahead(span.from)) {
+            return None;
+        }
+
         // Attribute the booking to whoever created the hold, because the shop may confirm a hold that an
         // operator made.
         let actor = history.act_at(hold.created_at().offset).map_or(&booking.actor, |act| &act.actor);
         let mut facts = BenefitCase::new(booking.when, actor).with_booking(history, booking);
         facts.reason = facts.reason.or_else(|| ActorHeader::parse(&booking.actor).reason.map(Into::into));
-        Some(Case::new(BenefitKind::StaffBooking, "case-staff-booking", facts).given(circumstance))
+        Some(Case::new(BenefitKind::StaffBooking, facts))
     }
 
     fn moved(&self, act: &OpeningEvent, event: &BookingMoved, handed_over: &HashSet<Offset>) -> Option<Case> {
         let history = self.sale.history;
         let (showing, seats) = find_seats(history, &event.showing, &event.taken)?;
-        let circumstance = if handed_over.contains(&act.when.offset) {
-            Circumstance::JustFreed
-        } else if self.count_house_seats(showing, &seats, act.when) > 0 {
-            Circumstance::HouseSeats
-        } else if event.blocked.is_some() {
-            // The former seats were unusable, so the move only replaced them.
+        let is_exclusive =
+            handed_over.contains(&act.when.offset) || self.count_house_seats(showing, &seats, act.when) > 0;
+        // A move that blocks the former seats only replaces unusable ones.
+        let is_out_of_turn = is_exclusive || event.blocked.is_none() && self.were_visitors_ahead(act.when);
+        if !is_out_of_turn {
             return None;
-        } else {
-            self.visitors_ahead(act.when)?
-        };
+        }
+
         let facts = BenefitCase {
             former_seats: event.left.iter().take(MAX_NAMED_ITEMS).cloned().collect(),
             booked: true,
@@ -112,7 +113,7 @@ impl Search<'_, '_> {
         };
         let facts =
             facts.with_seats(history, showing, &seats).with_visitors(history, history.find(&event.ticket));
-        Some(Case::new(BenefitKind::Move, "case-move", facts).given(circumstance))
+        Some(Case::new(BenefitKind::Move, facts))
     }
 
     /// Finds the visitors who booked before the announced opening time, which staff brought forward at short notice.
@@ -128,7 +129,7 @@ impl Search<'_, '_> {
         });
         let case = |booking| {
             let facts = BenefitCase::new(act.when, &act.actor).with_event(act).with_booking(history, booking);
-            Case::new(BenefitKind::QueueAccess, "case-opened-early", facts)
+            Case::new(BenefitKind::QueueAccess, facts)
         };
         name_if_few(early.map(case).collect())
     }
@@ -140,29 +141,30 @@ impl Search<'_, '_> {
         })
     }
 
-    /// Returns why visitors came first when staff took seats at `when`, if they did. These are the reasons for which a
-    /// sales channel would have been refused, except that a pause without a queue keeps nobody out.
-    fn visitors_ahead(&self, when: EventTime) -> Option<Circumstance> {
+    /// Returns whether visitors came first when staff took seats at `when`. A sales channel would then have been
+    /// refused, except that a pause without a queue keeps nobody out.
+    fn were_visitors_ahead(&self, when: EventTime) -> bool {
         if when.offset < self.sale.opening {
-            return Some(Circumstance::BeforeOpening);
+            return true;
         }
         if when.at >= self.sale.history.closes_at() {
-            return None;
+            return false;
         }
-        let policy = self.sale.policy(when.offset)?;
+
+        let Some(policy) = self.sale.policy(when.offset) else { return false };
         let is_presale = policy.join == Join::Claim && !policy.phases.is_empty();
-        self.queue(when)
-            .or(is_presale.then_some(Circumstance::Presale))
-            .or_else(|| self.leaves_too_few_seats(when).then_some(Circumstance::LastSeats))
+        is_presale || self.had_queue(when) || self.leaves_too_few_seats(when)
     }
 
-    /// Returns the queue just before `when`, if there was one.
-    fn queue(&self, when: EventTime) -> Option<Circumstance> {
+    /// Returns whether there was a queue just before `when`.
+    fn had_queue(&self, when: EventTime) -> bool {
         let counts = self.sale.queue(when.offset.saturating_sub(1));
         if counts.waiting == 0 {
-            return None;
+            return false;
         }
-        let is_full = i64::from(counts.active) >= i64::from(self.sale.policy(when.offset)?.capacity);
+
+        let Some(policy) = self.sale.policy(when.offset) else { return false };
+        let is_full = i64::from(counts.active) >= i64::from(policy.capacity);
         let steps = self.sale.steps_after(when);
         let mut soon = steps.iter().take_while(|step| step.when.at.ms_since(when.at) < MOMENT_MS);
         let was_emptied = soon.any(|step| {
@@ -171,7 +173,7 @@ impl Search<'_, '_> {
                 && when.at.ms_since(joined.at) < MOMENT_MS
                 && self.sale.queue(step.when.offset).waiting == 0
         });
-        (is_full || !was_emptied).then_some(Circumstance::Queue(counts.waiting))
+        is_full || !was_emptied
     }
 
     /// Returns whether fewer seats were free after `when` than there were admitted visitors without a hold.

@@ -1,11 +1,10 @@
 //! Finds bookings that cost their buyer less than the price in force.
 
 use usher_events::internal::showing_end;
-use usher_events::plan::Money;
 use usher_events::time::Timestamp;
 
 use super::sale_index::SaleIndex;
-use super::{BenefitCase, Case, Circumstance, Topic, find_seats};
+use super::{BenefitCase, Case, Topic, find_seats};
 use crate::history::{Booking, BookingFollowUp, CancelledAfterCheckIn, EventTime, History, Underpayment};
 use crate::report::figures::total_still_booked;
 
@@ -32,9 +31,9 @@ fn facts(
 }
 
 /// Creates a case that ranks by the share of the price that was paid, so that gifts come before small discounts.
-fn below_price(sentence: &'static str, facts: BenefitCase, paid: Money, price: Money) -> Case {
-    let rank = u128::from(paid.amount) * 1_000 / u128::from(price.amount.max(1));
-    let case = Case::new(Topic::Underpayment, sentence, facts).given(Circumstance::Paid { paid, price });
+fn below_price(facts: BenefitCase, paid: u64, price: u64) -> Case {
+    let rank = u128::from(paid) * 1_000 / u128::from(price.max(1));
+    let case = Case::new(Topic::Underpayment, facts);
     Case { rank: rank.try_into().unwrap_or(i64::MAX), ..case }
 }
 
@@ -43,7 +42,7 @@ fn underpaid(history: &History, Underpayment { booking, seats, paid, price }: &U
     let facts = facts(history, booking, booking.when, &booking.actor, "BookingConfirmed");
     let (showing, seats) = find_seats(history, facts.showing.as_ref()?, seats)?;
     let facts = facts.with_seats(history, showing, &seats);
-    Some(below_price("case-underpaid", facts, paid.clone(), price.clone()))
+    Some(below_price(facts, paid.amount, price.amount))
 }
 
 /// Returns a case if the door let the guests in, and their booking was still unpaid when the showing had ended.
@@ -54,14 +53,12 @@ fn admitted_unpaid(sale: &SaleIndex<'_>, booking: &Booking, now: Timestamp) -> O
     }
     let showing = &history.halls.showing_at(history.sales.hold_by_index(booking.hold).showing)?.showing;
     let has_ended = showing_end(showing, sale.policy(history.last.0.offset)?) <= now;
-    let (currency, amount) =
-        total_still_booked(history, booking)?.into_iter().find(|(_, amount)| has_ended && *amount > 0)?;
+    let price =
+        total_still_booked(history, booking)?.into_values().find(|amount| has_ended && *amount > 0)?;
     let mut follow_ups = history.sales.later.get(&booking.id)?.iter();
     let (when, actor, _) =
         follow_ups.rfind(|(.., follow_up)| matches!(follow_up, BookingFollowUp::CameIn(..)))?;
-    let paid = Money { amount: 0, currency: currency.clone() };
-    let price = Money { amount, currency };
-    Some(below_price("case-admitted-unpaid", facts(history, booking, *when, actor, "CheckedIn"), paid, price))
+    Some(below_price(facts(history, booking, *when, actor, "CheckedIn"), 0, price))
 }
 
 fn cancelled(history: &History, cancelled: &CancelledAfterCheckIn) -> Option<Case> {
@@ -69,7 +66,5 @@ fn cancelled(history: &History, cancelled: &CancelledAfterCheckIn) -> Option<Cas
     let showing = &history.halls.showing_at(history.sales.hold_by_index(booking.hold).showing)?.showing;
     let (showing, seats) = find_seats(history, &showing.showing, &cancelled.seats)?;
     let facts = facts(history, booking, cancelled.when, &cancelled.actor, "BookingCancelled");
-    let case =
-        Case::new(Topic::AfterCheckIn, "case-after-check-in", facts.with_seats(history, showing, &seats));
-    Some(Case { circumstance: cancelled.was_undone.then_some(Circumstance::CheckInUndone), ..case })
+    Some(Case::new(Topic::AfterCheckIn, facts.with_seats(history, showing, &seats)))
 }

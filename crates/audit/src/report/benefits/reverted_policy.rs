@@ -98,20 +98,17 @@ impl Period<'_> {
         BenefitCase { rule, ..BenefitCase::new(self.from, &self.author.actor) }
     }
 
-    fn access_case(&self, sentence: &'static str, facts: BenefitCase) -> Case {
+    fn access_case(&self, facts: BenefitCase) -> Case {
         let is_queue = self.difference.setting.kind == ActionKind::JoinRules;
         let kind = if is_queue { BenefitKind::QueueAccess } else { BenefitKind::SeatAccess };
-        Case::new(kind, sentence, BenefitCase { event: Some("PolicyChanged"), ..facts })
+        Case::new(kind, BenefitCase { event: Some("PolicyChanged"), ..facts })
     }
 
     fn case(&self, sale: &SaleIndex<'_>, booking: &Booking) -> Case {
         let facts = self.facts().with_booking(sale.history, booking);
         match self.difference.setting.gain {
-            Some(Gain::Place) => self.access_case("case-temporary-rule", facts),
-            Some(Gain::Cancellation) => {
-                Case::new(BenefitKind::TemporaryRule, "case-late-cancellation", facts)
-            }
-            _ => Case::new(BenefitKind::TemporaryRule, "case-temporary-rule", facts),
+            Some(Gain::Place) => self.access_case(facts),
+            _ => Case::new(BenefitKind::TemporaryRule, facts),
         }
     }
 
@@ -133,8 +130,7 @@ impl Period<'_> {
         ];
         let had_visitors = next.iter().flatten().any(|next| next.at.ms_since(self.until.at) <= PROMPT_MS);
         let is_case = self.lasted_ms() <= BRIEF_MS && had_visitors && (restricts || is_unknown);
-        (is_case && setting.kind != ActionKind::PaymentRules)
-            .then(|| self.access_case("case-reverted", self.facts()))
+        (is_case && setting.kind != ActionKind::PaymentRules).then(|| self.access_case(self.facts()))
     }
 
     /// Returns whether a booking got something that neither the earlier nor the later policy would have allowed.

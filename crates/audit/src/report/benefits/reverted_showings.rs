@@ -107,7 +107,7 @@ fn lower_price(sale: &SaleIndex<'_>, booking: &Booking) -> Option<Case> {
     let paid = booking.fares.total(&seats, |seat| hall.plan_price(seat))?;
     (paid.amount < dip.usual_cost).then(|| {
         let facts = dip.facts("prices", json!(dip.start.1.prices)).with_booking(history, booking);
-        Case::new(BenefitKind::TemporaryRule, "case-temporary-rule", facts)
+        Case::new(BenefitKind::TemporaryRule, facts)
     })
 }
 
@@ -137,7 +137,7 @@ fn free_upgrade(sale: &SaleIndex<'_>, booking: &Booking) -> Option<Case> {
             ..dip.facts("prices", json!(dip.start.1.prices)).with_booking(history, booking)
         };
         let facts = facts.with_seats(history, hold.showing, &taken);
-        Some(Case::new(BenefitKind::TemporaryRule, "case-temporary-move", facts))
+        Some(Case::new(BenefitKind::TemporaryRule, facts))
     })
 }
 
@@ -153,7 +153,7 @@ fn late_cancellation(sale: &SaleIndex<'_>, booking: &Booking) -> Option<Case> {
             find_dip(sale, showing, when, is_late)
         })?;
     let facts = dip.facts("starts_at", json!(dip.start.1.starts_at)).with_booking(sale.history, booking);
-    Some(Case::new(BenefitKind::TemporaryRule, "case-late-cancellation", facts))
+    Some(Case::new(BenefitKind::TemporaryRule, facts))
 }
 
 /// Returns a case if the booking's showing was on sale only because its start had been postponed for a while.
@@ -164,7 +164,7 @@ fn later_start(sale: &SaleIndex<'_>, booking: &Booking) -> Option<Case> {
     let is_over = |version: &Showing| Some(u64::from(!allows_sale(policy, version.starts_at, when.at)));
     let dip = find_dip(sale, hold.showing, when, is_over)?;
     let facts = dip.facts("starts_at", json!(dip.start.1.starts_at)).with_event(dip.start.0);
-    Some(Case::new(BenefitKind::SeatAccess, "case-temporary-rule", facts.with_booking(sale.history, booking)))
+    Some(Case::new(BenefitKind::SeatAccess, facts.with_booking(sale.history, booking)))
 }
 
 /// Returns a case if `act` put a showing back on sale, and a visitor who was already inside was the first to hold seats.
@@ -196,5 +196,5 @@ fn first_after_restart(
         ..BenefitCase::new(act.when, &act.actor).with_event(act)
     };
     let facts = facts.with_holder(sale.history, hold).with_seats(sale.history, hold.showing, hold.seats());
-    Some(Case::new(BenefitKind::SeatAccess, "case-restarted", facts))
+    Some(Case::new(BenefitKind::SeatAccess, facts))
 }

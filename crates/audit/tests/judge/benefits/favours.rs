@@ -1,6 +1,6 @@
 //! Favours appear as cases, with whoever gained.
 
-use serde_json::json;
+use serde_json::{Value, json};
 use usher_audit::report::BenefitKind;
 use usher_events::ids::{Actor, AdmissionId, Ticket};
 use usher_events::time::Timestamp;
@@ -8,12 +8,11 @@ use usher_opening::{Command, ShowingPatch};
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, seats, shop, staff};
 
 use super::{NOBODY, Steps, kiosk};
-use crate::report_statements::assert_contains_all;
 
 #[track_caller]
-fn assert_shown(sale: &ScriptedSale, kind: BenefitKind, numbers: &[u32], sentence: &str) {
+fn assert_shown(sale: &ScriptedSale, kind: BenefitKind, numbers: &[u32], fields: Value) {
     assert_eq!(sale.named(), [(kind, numbers.to_vec())]);
-    assert_contains_all(&sale.cases_section(), &[sentence]);
+    sale.assert_case(fields);
 }
 
 /// Returns a sale in which visitor 1 is inside, and visitor 2 waits for the only slot.
@@ -30,38 +29,29 @@ fn a_manual_admission_is_shown() {
     sale.set_policy(json!({"capacity": 2}));
     let admission = AdmissionId(sale.id());
     sale.submit(staff(), Command::AdmitByHand { admission, count: 1 });
-    assert_shown(&sale, BenefitKind::Admission, &[2], "Admitted: No. 2.");
+    assert_shown(&sale, BenefitKind::Admission, &[2], json!({"tickets": 1}));
 }
 
 #[test]
-fn a_staff_booking_is_shown_with_the_reason_why_visitors_came_first() {
+fn a_staff_booking_is_shown_if_visitors_came_first() {
     let phases = json!([{"starts_at": OPENS_AT.plus_s(3_600).to_string(), "join": "anyone"}]);
     let mut choosing = ScriptedSale::open(json!({}));
     choosing.arrive(1);
-    for (mut sale, reason) in [
-        (sale_with_queue().0, "1 visitor was waiting."),
-        (ScriptedSale::new(json!({})), "The sale had not opened."),
-        (ScriptedSale::open(json!({"join": "claim", "phases": phases})), "A presale was under way."),
-        (choosing, "Too few seats remained"),
-    ] {
+    let presale = ScriptedSale::open(json!({"join": "claim", "phases": phases}));
+    for mut sale in [sale_with_queue().0, ScriptedSale::new(json!({})), presale, choosing] {
         sale.buy(Ticket::HOUSE, "A1 A2 A3 A4 A5");
-        assert_shown(&sale, BenefitKind::StaffBooking, &[], &format!("A1 A2 A3 A4 A5 (Evening). {reason}"));
+        assert_shown(&sale, BenefitKind::StaffBooking, &[], json!({"seat_count": 5}));
     }
 }
 
 #[test]
 fn a_move_is_shown_if_visitors_were_waiting_or_could_not_take_the_seats() {
-    for (seat, reason) in [("A2", "1 visitor was waiting."), ("A5", "Visitors cannot take house seats.")] {
+    for seat in ["A2", "A5"] {
         let (mut sale, [friend, _]) = sale_with_queue();
         sale.set_kind_of_a5("house");
         let booking = sale.buy(friend, "A1");
         sale.submit(staff(), Command::Move { booking, seats: seats(seat), block: None });
-        assert_shown(
-            &sale,
-            BenefitKind::Move,
-            &[1],
-            &format!("No. 1 got {seat} instead of A1 (Evening). {reason}"),
-        );
+        assert_shown(&sale, BenefitKind::Move, &[1], json!({"seats": [seat], "former_seats": ["A1"]}));
     }
 }
 
@@ -69,15 +59,10 @@ fn a_move_is_shown_if_visitors_were_waiting_or_could_not_take_the_seats() {
 fn removing_a_visitor_or_ending_their_visit_is_shown_without_naming_them() {
     let (mut sale, [first, _]) = sale_with_queue();
     sale.submit(staff(), Command::Remove { ticket: first, reason: "a bot".to_owned() });
-    assert_shown(&sale, BenefitKind::Removal, &[], "Removed: 1 queue ticket.");
+    assert_shown(&sale, BenefitKind::Removal, &[], json!({"tickets": 1}));
     let (mut sale, [first, _]) = sale_with_queue();
     sale.submit(shop(), Command::LeaveWindow { ticket: first });
-    assert_shown(
-        &sale,
-        BenefitKind::SeatAccess,
-        &[],
-        "Visit ended early: 1 queue ticket. 1 visitor was waiting.",
-    );
+    assert_shown(&sale, BenefitKind::SeatAccess, &[], json!({"event": "VisitsEnded", "tickets": 1}));
 }
 
 #[test]
@@ -99,7 +84,7 @@ fn an_opening_brought_forward_is_shown_only_if_the_notice_was_short() {
         sale.buy(friend, "A1");
         sale
     };
-    assert_shown(&open_early(60), BenefitKind::QueueAccess, &[1], "No. 1 booked 1 seat before the announced");
+    assert_shown(&open_early(60), BenefitKind::QueueAccess, &[1], json!({"event": "OpeningRescheduled"}));
     assert_eq!(open_early(3_600).named(), NOBODY);
 }
 
@@ -107,7 +92,7 @@ fn an_opening_brought_forward_is_shown_only_if_the_notice_was_short() {
 fn a_bypass_of_the_queue_is_shown() {
     let mut sale = ScriptedSale::open(json!({}));
     sale.submit(staff(), Command::ChangeGate { bypass: Some(true), rollover: None });
-    assert_shown(&sale, BenefitKind::QueueAccess, &[], "let everybody through");
+    assert_shown(&sale, BenefitKind::QueueAccess, &[], json!({"event": "GateChanged"}));
 }
 
 #[test]
@@ -119,19 +104,18 @@ fn a_payment_below_the_price_is_shown_whichever_key_confirmed_it() {
         sale.confirm(shop(), hold, seat, won);
     }
     assert_eq!(sale.named(), [2, 1].map(|number| (BenefitKind::StaffBooking, vec![number])));
-    let gift = "No. 2 got 1 seat below the price: A2 (Evening). Paid 0 won of 11,000 won.";
-    assert_contains_all(&sale.cases_section(), &[gift]);
+    sale.assert_case(json!({"numbers": [2], "seats": ["A2"], "event": "BookingConfirmed"}));
 
     let mut sale = ScriptedSale::open(json!({}));
     let hold = sale.hold_in_kiosk("A1");
     sale.confirm(kiosk(), hold, "A1", 1);
-    assert_shown(&sale, BenefitKind::StaffBooking, &[], "Sales channel kiosk got 1 seat below the price");
+    assert_shown(&sale, BenefitKind::StaffBooking, &[], json!({"channel": "kiosk"}));
 
     let mut sale = ScriptedSale::open(json!({}));
     sale.submit(staff(), Command::Close);
     let hold = sale.hold(Ticket::HOUSE, "A1");
     sale.confirm(staff(), hold, "A1", 0);
-    assert_shown(&sale, BenefitKind::StaffBooking, &[], "Staff got 1 seat below the price");
+    assert_shown(&sale, BenefitKind::StaffBooking, &[], json!({"event": "BookingConfirmed"}));
 }
 
 #[test]
@@ -145,7 +129,7 @@ fn guests_who_were_admitted_unpaid_are_shown_once_their_showing_has_ended() {
     sale.check_in(bookings[1], "");
     assert_eq!(sale.named(), NOBODY);
     sale.wait(7_200);
-    assert_shown(&sale, BenefitKind::StaffBooking, &[2], "No. 2 was checked in, and no payment was recorded");
+    assert_shown(&sale, BenefitKind::StaffBooking, &[2], json!({"event": "CheckedIn"}));
 }
 
 #[test]
@@ -156,7 +140,12 @@ fn a_cancellation_after_check_in_is_shown_even_if_the_booking_was_moved_in_betwe
     sale.check_in(booking, "A1");
     sale.submit(staff(), Command::Move { booking, seats: seats("A3 A4"), block: None });
     sale.cancel(shop(), booking);
-    assert_shown(&sale, BenefitKind::StaffBooking, &[1], "No. 1 had 1 seat cancelled after check-in: A3");
+    assert_shown(
+        &sale,
+        BenefitKind::StaffBooking,
+        &[1],
+        json!({"event": "BookingCancelled", "seats": ["A3"]}),
+    );
 }
 
 #[test]
@@ -168,8 +157,7 @@ fn a_cancellation_after_an_undone_check_in_is_attributed_to_staff() {
         let check_in = sale.check_in(booking, "");
         sale.submit(staff(), Command::UndoCheckIn { check_in });
         sale.cancel(if by_visitor { Actor::Visitor(friend) } else { staff() }, booking);
-        assert_shown(&sale, BenefitKind::StaffBooking, &[1], "The check-in had been undone.");
-        assert_eq!(sale.benefits()[0].cases[0].actor, "operator:kim");
+        assert_shown(&sale, BenefitKind::StaffBooking, &[1], json!({"actor": "operator:kim"}));
     }
 }
 
@@ -182,5 +170,5 @@ fn a_cancellation_between_an_offline_scan_and_its_upload_is_after_check_in() {
     sale.wait(60);
     sale.cancel(staff(), booking);
     sale.check_in_at(booking, "", Some(scanned_at));
-    assert_shown(&sale, BenefitKind::StaffBooking, &[1], "No. 1 had 1 seat cancelled after check-in");
+    assert_shown(&sale, BenefitKind::StaffBooking, &[1], json!({"event": "BookingCancelled"}));
 }

@@ -10,7 +10,6 @@ use usher_opening::{Command, ShowingPatch};
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, seats, shop, staff};
 
 use super::{NOBODY, Steps, kiosk, kiosk_ticket};
-use crate::report_statements::{assert_contains_all, reports};
 use crate::valid_history;
 
 fn start_payment(sale: &mut ScriptedSale, hold: HoldId, pay_by_s: Option<u32>) -> PaymentId {
@@ -33,17 +32,9 @@ fn seat_freed_by(lose: impl FnOnce(&mut ScriptedSale, Ticket, HoldId)) -> Vec<St
     let found = Vec::from_iter(sale.benefits().into_iter().flat_map(|benefit| benefit.cases));
     assert!(found.iter().all(|case| case.booked && case.seats == seats("A1")), "{found:?}");
     assert_eq!(sale.named(), vec![(BenefitKind::Reassignment, vec![2]); found.len()]);
-    let [english, korean] = reports(&sale.log);
     let (history, clock) = (valid_history(&sale.log), TimeFormatter::default());
     let why = Explainer { history: &history, clock: &clock }.seat("A1", None).unwrap().text(&clock, 0);
-    assert_eq!(
-        [
-            english.contains("No. 2 took 1 seat"),
-            korean.contains("1석을 가져가 예매"),
-            why.contains("freed the seat")
-        ],
-        [!found.is_empty(); 3]
-    );
+    assert_eq!(why.contains("freed the seat"), !found.is_empty());
     found.into_iter().map(|case| case.actor).collect()
 }
 
@@ -176,7 +167,7 @@ fn seats_that_any_key_frees_for_a_visitor_who_is_inside_name_that_visitor() {
         sale.submit(actor, free);
         sale.buy(friend, "A1");
         assert_eq!(sale.named(), [(BenefitKind::Release, vec![1])], "{way}");
-        assert_contains_all(&sale.cases_section(), &["No. 1 took 1 seat after 0 ms and booked: A1"]);
+        sale.assert_case(json!({"seats": ["A1"], "taken_after_ms": 0, "booked": true}));
     }
 }
 
@@ -192,7 +183,6 @@ fn seats_name_a_later_buyer_only_if_staff_kept_them_and_visitors_were_refused_th
         sale.buy(next, "A1");
         let is_case = refused_seat == "A1" && !way.starts_with("kiosk");
         assert_eq!(sale.named().len(), usize::from(is_case), "{way}");
-        assert_eq!(sale.cases_section().contains("3 requests had been refused."), is_case);
     }
 }
 

@@ -7,7 +7,6 @@ use usher_opening::{Command, ShowingPatch};
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, seats, staff};
 
 use super::{NOBODY, Steps};
-use crate::report_statements::assert_contains_all;
 
 /// Runs `meanwhile` while the setting `name` has the value `during`. Before and afterwards, it is `usual`.
 fn with_setting(
@@ -34,7 +33,7 @@ fn a_raised_seat_limit_names_only_who_exceeded_the_usual_one_and_only_once_it_is
     sale.set_policy(json!({"max_seats": 1}));
     sale.pay(hold, "friend");
     assert_eq!(sale.named(), [(BenefitKind::TemporaryRule, vec![2])]);
-    assert_contains_all(&sale.cases_section(), &["No. 2 booked 2 seats under a change that lasted 2 s"]);
+    sale.assert_case(json!({"rule": {"setting": "max_seats", "value": 8, "lasted_ms": 2_000}}));
 }
 
 #[test]
@@ -68,7 +67,7 @@ fn a_lowered_price_names_who_held_meanwhile_even_if_they_paid_afterwards() {
     sale.pay(hold, "friend");
     sale.buy(after, "A3");
     assert_eq!(sale.named(), [(BenefitKind::TemporaryRule, vec![2])]);
-    assert_contains_all(&sale.cases_section(), &["lasted 2 s (pricing: Floor 1 won): A2"]);
+    sale.assert_case(json!({"seats": ["A2"]}));
 }
 
 #[test]
@@ -121,7 +120,7 @@ fn prices_that_were_levelled_for_a_moment_name_who_was_moved_to_a_dearer_seat() 
     assert_eq!(sale.named(), NOBODY);
     set_price_of_a5(&mut sale, 20_000);
     assert_eq!(sale.named(), [(BenefitKind::TemporaryRule, vec![1])]);
-    assert_contains_all(&sale.cases_section(), &["No. 1 got A5 instead of A1 under a change"]);
+    sale.assert_case(json!({"seats": ["A5"], "former_seats": ["A1"]}));
 }
 
 #[test]
@@ -137,7 +136,7 @@ fn a_showing_that_was_postponed_for_a_moment_names_who_cancelled_after_the_deadl
     assert_eq!(sale.named(), NOBODY);
     sale.patch_showing(start(1_800));
     assert_eq!(sale.named(), [(BenefitKind::TemporaryRule, vec![1])]);
-    assert_contains_all(&sale.cases_section(), &["No. 1 cancelled under a change"]);
+    sale.assert_case(json!({"seats": ["A1"]}));
 }
 
 #[test]
@@ -158,7 +157,7 @@ fn a_promotion_that_many_used_is_counted_without_names() {
     }
     sale.set_price(11_000);
     assert_eq!(sale.named(), [(BenefitKind::TemporaryRule, vec![])]);
-    assert_contains_all(&sale.cases_section(), &["Bookings of 11 seats in all gained"]);
+    sale.assert_case(json!({"seat_count": 11, "seats": []}));
 }
 
 #[test]
@@ -235,7 +234,7 @@ fn a_later_deadline_for_cancelling_names_who_used_it() {
         sale.cancel(Actor::Visitor(friend), booking)
     });
     assert_eq!(sale.named(), [(BenefitKind::TemporaryRule, vec![1])]);
-    assert_contains_all(&sale.cases_section(), &["No. 1 cancelled under a change that lasted 1 s"]);
+    sale.assert_case(json!({"rule": {"setting": "cancel_until_s", "value": 0, "lasted_ms": 1_000}}));
 }
 
 #[test]
@@ -260,10 +259,7 @@ fn a_sale_that_was_stopped_and_restarted_names_the_visitor_who_was_ready() {
     sale.set_policy(json!({"sold_until_s": 0}));
     sale.buy(friend, "A1");
     assert_eq!(sale.named(), [(BenefitKind::SeatAccess, vec![1])]);
-    assert_contains_all(
-        &sale.cases_section(),
-        &["No. 1 was already inside when a stopped sale was restarted"],
-    );
+    sale.assert_case(json!({"event": "PolicyChanged", "taken_after_ms": 0}));
 }
 
 #[test]
