@@ -2,10 +2,11 @@
 // Tests `usher audit` with evidence that third parties hold: receipts and published checkpoints. No browser is used.
 
 import assert from "node:assert/strict";
-import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { BINARY, Service, Subprocess, freePort, joinQueue, runUsher } from "../support/index.mjs";
+import { BINARY, Service, Subprocess, freePort, joinFrom, joinQueue, runUsher } from "../support/index.mjs";
+import { matchesLog, verifyCheckpoint, verifyReceipt } from "./documented-formats.mjs";
 
 /** @type {any} */
 let service;
@@ -75,7 +76,7 @@ test("receipts from before and after a device change match the full log and expo
   );
   assert.match(
     await runAudit("check", "--receipts", "receipts.txt", "--log", ".", "--opening", opening),
-    /^0: .*covers 3 of 3 events/s,
+    /^0: .*signed anew would pass.*covers 3 of 3 events/s,
   );
   assert.match(await runAudit("check", "--receipts", "receipts.txt", "--log", olderLog), /^1: /);
   assert.match(
@@ -90,7 +91,7 @@ test("`audit check` exits with 2 when no published checkpoint covers the opening
   const checkOpening = (/** @type {string} */ id) =>
     runAudit("check", "--log", ".", "--published", "public", "--opening", id);
   await joinWithNewDevice(opening);
-  assert.match(await checkOpening(opening), /^0: .*no witness cosigned.*covers 1 of 2 events/s);
+  assert.match(await checkOpening(opening), /^0: .*no verified witness cosigned.*covers 1 of 2 events/s);
   assert.match(await checkOpening(await service.schedule()), /^2: .*proves nothing/);
   rmSync(join(service.dir, "public", "checkpoint"));
   assert.match(await checkOpening(opening), /^2: .*has no checkpoint/);
@@ -114,4 +115,48 @@ test("`audit watch` raises an alarm if the log ends before its checkpoint, at st
     1,
   );
   assert.equal(await runWatcher(olderLog, "kept", (waitForLog) => waitForLog(hasAlarm)), 1);
+});
+
+test("receipts and checkpoints can be verified as the reference describes them", async () => {
+  const opening = await service.schedule({ opensInS: 1_800 });
+  const visitor = await joinWithNewDevice(opening);
+  const receipt = await visitor.receipt();
+  await joinWithNewDevice(opening);
+  await Promise.all([1, 2].map(() => service.schedule({ opensInS: 1_800 })));
+  const logDir = await copyLog("documented");
+  await runWatcher(logDir, "signed", (waitForLog) => waitForLog(hasCheckpoint("signed")));
+  const log = readFileSync(join(service.dir, logDir, "log.usher"));
+
+  const keySet = await (await fetch(`${service.base}/.well-known/usher-receipts.json`)).json();
+  const { claims, head } = verifyReceipt(receipt, keySet);
+  assert.deepEqual([claims.opening, claims.state, claims.number], [opening, "lobby", null]);
+  assert.ok(matchesLog(log, head));
+  assert.ok(!matchesLog(log, { ...head, position: Infinity }));
+
+  const read = (/** @type {string} */ name) => readFileSync(join(service.dir, "signed", name), "utf8");
+  const heads = verifyCheckpoint(read("checkpoint"), read("keys"), read("heads.jsonl"));
+  assert.ok(heads.length >= 3 && heads.every((published) => matchesLog(log, published)));
+  assert.throws(() => verifyCheckpoint(read("checkpoint"), read("keys"), ` ${read("heads.jsonl")}`), /tree hash/);
+
+  const reference = readFileSync(new URL("../../../docs/reference/log.md", import.meta.url), "utf8");
+  const specification = reference.slice(reference.indexOf("## Chain heads"));
+  for (const field of Object.keys({ ...claims, ...heads[0] })) {
+    assert.ok(specification.includes(`\`${field}\``), `the reference must describe ${field}`);
+  }
+});
+
+test("`subjects destroy` succeeds, and warns of the limit per address only until the opening has closed", async () => {
+  const opening = await service.schedule({ opensInS: 1_800, policy: { max_per_source: 1 } });
+  await joinFrom(service, opening, "203.0.113.7");
+  const destroy = () =>
+    runUsher(["subjects", "destroy", "--opening", opening], { env: { USHER_DATA__DIR: service.dir } });
+
+  const live = await destroy();
+  assert.equal(live.code, 0, live.stderr);
+  assert.match(live.stderr, /warning: .* has not closed.*not limited per address/);
+
+  await service.operate("POST", `${opening}/close`);
+  const closed = await destroy();
+  assert.equal(closed.code, 0, closed.stderr);
+  assert.doesNotMatch(closed.stderr, /warning/);
 });
