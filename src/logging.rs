@@ -12,13 +12,14 @@ use tracing_subscriber::fmt::MakeWriter;
 use tracing_subscriber::util::SubscriberInitExt;
 use usher_config::{Trace, TraceFormat};
 use usher_runtime::RoleError;
+use usher_runtime::internal::log_writer;
 
 use self::context_format::WithContext;
 
 /// Starts logging to standard error, in the configured format and with the configured filter.
 pub(crate) fn start(trace: &Trace) -> Result<(), Box<dyn std::error::Error + Send + Sync>> {
     let filter = EnvFilter::try_new(&trace.filter)?;
-    Ok(subscriber(trace.format, filter, std::io::stderr, std::io::stderr().is_terminal()).try_init()?)
+    Ok(subscriber(trace.format, filter, log_writer, std::io::stderr().is_terminal()).try_init()?)
 }
 
 fn subscriber<W>(format: TraceFormat, filter: EnvFilter, writer: W, colours: bool) -> Dispatch

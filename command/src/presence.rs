@@ -15,6 +15,7 @@
 //! [`Command::GoAway`]: usher_opening::Command::GoAway
 //! [`Command::Return`]: usher_opening::Command::Return
 
+mod absence;
 mod change;
 mod contact;
 mod heartbeat_interval;
@@ -29,7 +30,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 
-use parking_lot::RwLock;
+use parking_lot::{Mutex, RwLock};
 use usher_events::event::TicketState;
 use usher_events::ids::{OpeningId, Ticket};
 use usher_events::states::OpeningState;
@@ -44,7 +45,7 @@ pub use crate::deprecated::Quiet;
 pub use crate::deprecated::presence::*;
 pub(crate) use change::push_changes;
 pub use change::{PresenceChange, PresenceChangeKind};
-use contact::Contact;
+use contact::{Arrival, Contact, Missing};
 pub use load::OpeningLoad;
 use table::PresenceTable;
 pub(crate) use visits::{OverdueCause, VisitTimeouts};
@@ -84,6 +85,7 @@ pub struct Presence {
     partitions: Vec<PartitionPresence>,
     current_tick: AtomicU32,
     heartbeat_count: AtomicU64,
+    contact: Contact,
 }
 
 /// The presence tables of one partition; `None` while this instance does not own it.
@@ -94,7 +96,8 @@ struct PartitionPresence {
     gate_flags: RwLock<HashMap<OpeningId, GateFlags>>,
     /// The log offset up to which the tables are up to date.
     position: AtomicU64,
-    contact: Contact,
+    /// The tick at which the tables were last dropped, and the heartbeats that they expected.
+    missing_when_dropped: Mutex<Option<(u32, Missing)>>,
 }
 
 /// The presence table of each opening; `None` for an evicted opening.
@@ -147,11 +150,20 @@ impl Presence {
     /// Creates an empty tracker for `partitions` partitions.
     pub(crate) fn new(partitions: u32) -> Self {
         let partitions = (0..partitions).map(|_| PartitionPresence::default()).collect();
-        Self { partitions, current_tick: AtomicU32::new(0), heartbeat_count: AtomicU64::new(0) }
+        Self {
+            partitions,
+            current_tick: AtomicU32::new(0),
+            heartbeat_count: AtomicU64::new(0),
+            contact: Contact::default(),
+        }
     }
 
     fn partition(&self, partition: PartitionId) -> Option<&PartitionPresence> {
         self.partitions.get(partition as usize)
+    }
+
+    fn tables(&self) -> impl Iterator<Item = (OpeningId, Arc<PresenceTable>)> {
+        self.partitions.iter().flat_map(PartitionPresence::tables)
     }
 
     /// The seconds for which this process has been running, without the time that it was suspended.
@@ -197,7 +209,7 @@ impl Presence {
     /// Stops tracking a partition that this instance has lost.
     pub(crate) fn stop_tracking(&self, partition: PartitionId) {
         if let Some(slot) = self.partition(partition) {
-            slot.remember_expected_heartbeats();
+            self.remember_expected_heartbeats(slot);
             slot.set_tables(None);
         }
     }
@@ -251,20 +263,25 @@ impl Presence {
         let slot = self.partition(partition)?;
         let position = slot.position.load(Ordering::Relaxed);
         self.heartbeat_count.fetch_add(1, Ordering::Relaxed);
-        slot.contact.record_request(self.now_tick());
-        let outcome = match slot.find(opening)? {
-            TableLookup::Table(table) => {
+
+        let tick = self.now_tick();
+        let (outcome, arrival) = match slot.find(opening) {
+            Some(TableLookup::Table(table)) => {
                 // Read this before the lookup, because the last load step may add the ticket just after the lookup.
                 let is_loading = table.is_loading();
-                match table.record_heartbeat(ticket, self.now_tick(), true) {
-                    Err(Refusal::UnknownTicket) if is_loading => return None,
-                    outcome => outcome.map(Some),
+                match table.record_heartbeat(ticket, tick, true) {
+                    Ok((visitor, arrival)) => (Some(Ok(Some(visitor))), arrival),
+                    Err(Refusal::UnknownTicket) if is_loading => (None, Arrival::OnTime),
+                    Err(refusal) => (Some(Err(refusal)), Arrival::OnTime),
                 }
             }
-            TableLookup::Evicted => Ok(None),
-            TableLookup::UnknownOpening => Err(Refusal::UnknownOpening),
+            Some(TableLookup::Evicted) => (Some(Ok(None)), Arrival::OnTime),
+            Some(TableLookup::UnknownOpening) => (Some(Err(Refusal::UnknownOpening)), Arrival::OnTime),
+            None => (None, Arrival::OnTime),
         };
-        Some((position, outcome))
+
+        self.contact.record(arrival, tick);
+        Some((position, outcome?))
     }
 
     /// Like [`Self::heartbeat`], but first loads the ticket from `state`, so that the result is known while the rest of
@@ -305,7 +322,7 @@ impl Presence {
         ticket: &Ticket,
         is_done: bool,
     ) -> Option<bool> {
-        self.record_request(partition);
+        self.record_request();
         Some(match self.partition(partition)?.find(opening)? {
             TableLookup::Table(table) => table.visits.record_activity(ticket, self.now_tick(), is_done),
             TableLookup::Evicted | TableLookup::UnknownOpening => false,
@@ -320,7 +337,7 @@ impl Presence {
         timeouts: VisitTimeouts,
         limit: usize,
     ) -> Vec<(Ticket, OverdueCause)> {
-        let slot = self.partition(partition).filter(|slot| !slot.contact.are_timeouts_paused());
+        let slot = self.partition(partition).filter(|_| !self.contact.are_timeouts_paused());
         match slot.and_then(|slot| slot.find(opening)) {
             Some(TableLookup::Table(table)) => table.visits.overdue_visits(self.now_tick(), timeouts, limit),
             _ => Vec::new(),
@@ -364,7 +381,7 @@ impl Presence {
     /// Takes the visitors who missed their heartbeat deadline, in at most `limit` notices. Call this once per
     /// tick.
     pub(crate) fn take_timed_out(&self, partition: PartitionId, limit: usize) -> Vec<PresenceNotice> {
-        if self.partition(partition).is_some_and(|slot| slot.contact.are_timeouts_paused()) {
+        if self.contact.are_timeouts_paused() {
             return Vec::new();
         }
         let tick = self.now_tick();

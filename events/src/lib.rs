@@ -15,6 +15,7 @@ mod film;
 mod groups;
 mod keys;
 mod limits;
+mod log_throttle;
 mod opening;
 mod takings;
 mod tenure_records;
@@ -44,6 +45,7 @@ pub mod internal {
     pub use crate::calendar::{BusinessDay, business_day, business_day_at, local_time, showing_end};
     pub use crate::film::{FilmNames, film_key, film_spelling};
     pub use crate::limits::{MAX_SHOWINGS, MAX_TEXT_CHARS};
+    pub use crate::log_throttle::LogThrottle;
     pub use crate::takings::{BookingPayment, PaymentPlace, TakingsPart};
     pub use crate::till::{KeyTill, KeyTillLine, SaleFacts, ShowingPayment, Till, TillLine, Venue};
     pub use crate::time::steady::SteadyClock;

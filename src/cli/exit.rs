@@ -60,7 +60,7 @@ impl ExitCodes {
     }
 
     /// The exit code of a subcommand that could not do its work.
-    fn failure(self) -> ExitCode {
+    pub(super) fn failure(self) -> ExitCode {
         match self {
             Self::General => ExitCode::FAILURE,
             Self::LogReader | Self::Audit | Self::DrawVerification => USAGE.into(),
@@ -73,22 +73,18 @@ impl ExitCodes {
         self.failure()
     }
 
-    /// Like `fail`, once logging has started. A JSON log gets the error as a record, because alarms match on its
-    /// level.
-    pub(super) fn fail_in_log(self, format: TraceFormat, error: impl Display) -> ExitCode {
-        match format {
-            TraceFormat::Text => self.fail(error),
-            TraceFormat::Json => {
-                tracing::error!(target: "usher::cli", %error, "stopped");
-                self.failure()
-            }
-        }
-    }
-
     /// Returns the exit code of a subcommand that ended with `code`. One whose output was lost has failed, whatever its
     /// result was.
     pub(super) fn finish(self, code: ExitCode) -> ExitCode {
         if terminal::is_output_lost() { self.failure() } else { code }
+    }
+}
+
+/// Logs the error that ends a subcommand. A JSON log gets it as a record, because alarms match on its level.
+pub(super) fn log_failure(format: TraceFormat, error: &str) {
+    match format {
+        TraceFormat::Text => terminal::note(error),
+        TraceFormat::Json => tracing::error!(target: "usher::cli", error, "stopped"),
     }
 }
 

@@ -1,6 +1,7 @@
 //! Starts a subcommand that needs the settings, logging and an async runtime.
 
 use std::io;
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Duration;
@@ -9,9 +10,10 @@ use tokio::runtime::Runtime;
 use usher_config::Config;
 use usher_config::internal::ExtraSettings;
 use usher_runtime::RoleError;
+use usher_runtime::internal::{finish_logging, start_log_queue};
 use usher_runtime::shutdown::Shutdown;
 
-use super::exit::ExitCodes;
+use super::exit::{ExitCodes, log_failure};
 use super::service_settings::ServicePaths;
 use crate::{logging, runtime};
 
@@ -54,21 +56,7 @@ impl<'a> Launcher<'a> {
 
     /// Runs a subcommand that reports its own errors.
     pub(super) fn run(&self, subcommand: impl AsyncFnOnce(Settings) -> ExitCode) -> ExitCode {
-        let settings = match self.load_settings() {
-            Ok(settings) => settings,
-            Err(error) => return self.codes.fail(error),
-        };
-        if let Err(error) = logging::start(&settings.config.trace) {
-            return self.codes.fail(format!("settings: trace.filter: {error}"));
-        }
-        let runtime = match (self.build_runtime)() {
-            Ok(runtime) => runtime,
-            Err(error) => return self.codes.fail(format!("cannot start the runtime: {error}")),
-        };
-        let code = runtime.block_on(subcommand(settings));
-        usher_trace::stop();
-        runtime.shutdown_timeout(RUNTIME_SHUTDOWN_TIMEOUT);
-        code
+        self.run_fallible(async |settings| Ok(subcommand(settings).await))
     }
 
     /// Runs a subcommand that shuts down gracefully on a signal, and logs its error.
@@ -76,15 +64,48 @@ impl<'a> Launcher<'a> {
         &self,
         role: impl AsyncFnOnce(Settings, Shutdown) -> Result<(), RoleError>,
     ) -> ExitCode {
-        self.run(async |settings| {
-            let format = settings.config.trace.format;
-            let delay = Duration::from_secs(settings.config.http.shutdown_delay_s);
-            let result = match Shutdown::on_signal(delay) {
-                Ok(shutdown) => role(settings, shutdown).await,
-                Err(error) => Err(error.into()),
-            };
-            result.map_or_else(|error| self.codes.fail_in_log(format, error), |()| ExitCode::SUCCESS)
+        self.run_fallible(async |settings| {
+            let shutdown = Shutdown::on_signal(Duration::from_secs(settings.config.http.shutdown_delay_s))?;
+            role(settings, shutdown).await.map(|()| ExitCode::SUCCESS)
         })
+    }
+
+    fn run_fallible(
+        &self,
+        subcommand: impl AsyncFnOnce(Settings) -> Result<ExitCode, RoleError>,
+    ) -> ExitCode {
+        let codes = self.codes;
+        let (settings, runtime) = match self.prepare() {
+            Ok(prepared) => prepared,
+            Err(error) => return codes.fail(error),
+        };
+        let format = settings.config.trace.format;
+
+        let outcome = catch_unwind(AssertUnwindSafe(|| runtime.block_on(subcommand(settings))));
+        usher_trace::stop();
+        runtime.shutdown_timeout(RUNTIME_SHUTDOWN_TIMEOUT);
+
+        let cause = if let Ok(Err(error)) = &outcome { Some(error.to_string()) } else { None };
+        finish_logging(move || {
+            if let Some(cause) = cause {
+                log_failure(format, &cause);
+            }
+        });
+        outcome.unwrap_or_else(|panic| resume_unwind(panic)).unwrap_or(codes.failure())
+    }
+
+    fn prepare(&self) -> Result<(Settings, Runtime), RoleError> {
+        let settings = self.load_settings()?;
+
+        logging::start(&settings.config.trace)
+            .map_err(|error| RoleError::Setting(format!("trace.filter: {error}")))?;
+        if matches!(self.purpose, Purpose::Server) {
+            start_log_queue()?;
+        }
+
+        let runtime = (self.build_runtime)()
+            .map_err(|error| RoleError::Other(format!("cannot start the runtime: {error}")))?;
+        Ok((settings, runtime))
     }
 
     fn load_settings(&self) -> Result<Settings, RoleError> {

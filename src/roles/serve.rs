@@ -297,7 +297,9 @@ impl Startup {
         self.readiness.set("log", Ok(()));
         info!("ready");
         if demo.is_none() && self.is_read_by_people {
-            terminal::print(&self.welcome.for_server());
+            // Standard output may be a pipe that nobody reads.
+            let welcome = self.welcome.for_server();
+            tokio::task::spawn_blocking(move || terminal::print(&welcome));
         }
         let background_task = async {
             loop {

@@ -33,6 +33,7 @@ pub(super) async fn report(
     loop {
         let partitions = partition_reports(&mut monitor, &writers);
         reporter.report_visitors(&partitions);
+        reporter.report_absences(&partitions);
         reporter.report_log_time(&partitions);
         if let Some(forwarder) = &forwarder {
             reporter.report_stalls(&partitions, "check Kafka and the owner");
@@ -93,17 +94,39 @@ impl Reporter {
         self.readiness.set("disk", problem.map_or(Ok(()), Err));
     }
 
-    /// Each partition logs the start and the end of this problem itself.
+    /// The detector logs the start and the end of this problem itself.
     fn report_visitors(&self, partitions: &[PartitionReport]) {
         let cut_off = || partitions.iter().filter(|it| it.are_visitors_cut_off).map(|it| it.id);
         metrics::gauge!("usher_visitors_cut_off").set(u32::try_from(cut_off().count()).unwrap_or(u32::MAX));
         match list(cut_off()) {
             Some(ids) => self.readiness.set_degraded(
                 "visitors",
-                format!("no visitor reaches partition {ids}: check the proxy, the CDN and the network"),
+                format!(
+                    "waiting visitors in partition {ids} have fallen silent, and hardly any request arrives: they \
+                     have left, or cannot reach usher"
+),
             ),
             None => self.readiness.set("visitors", Ok(())),
         }
+    }
+
+    fn report_absences(&mut self, partitions: &[PartitionReport]) {
+        let absences = || partitions.iter().flat_map(|it| &it.mass_absences);
+        let total: usize = absences().map(|(_, count)| count).sum();
+        metrics::gauge!("usher_visitors_missing").set(u32::try_from(total).unwrap_or(u32::MAX));
+
+        let problem =
+            list(absences().map(|(opening, count)| format!("{count} in {opening}"))).map(|counts| {
+                format!(
+                    "most waiting visitors have fallen silent ({counts}), and their deadlines keep running"
+                )
+            });
+        self.set(
+            "absence",
+            problem,
+            "most of a queue is missing",
+            "no queue has just fallen silent any more",
+        );
     }
 
     fn report_log_time(&mut self, partitions: &[PartitionReport]) {

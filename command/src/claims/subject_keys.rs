@@ -14,6 +14,7 @@ use secrecy::{ExposeSecret, SecretBox};
 use sha2::Sha256;
 use tracing::{error, warn};
 use usher_events::ids::{Hash, OpeningId, Source};
+use usher_events::internal::LogThrottle;
 
 use super::verify::Person;
 
@@ -139,8 +140,7 @@ pub enum SubjectKeyError {
 pub(super) struct SubjectKeys {
     store: Arc<dyn SubjectKeyStore>,
     cache: RwLock<HashMap<OpeningId, (StoredKey, Instant)>>,
-    /// When a missing key was last logged, to rate-limit that message.
-    missing_logged_at: Mutex<Option<Instant>>,
+    missing_key_throttle: LogThrottle<OpeningId>,
     /// Held while loading from the store, so that concurrent joins share one request.
     load_lock: tokio::sync::Mutex<()>,
     /// When each opening's key last failed to load for hashing a join's address.
@@ -152,7 +152,7 @@ impl SubjectKeys {
         Self {
             store,
             cache: RwLock::default(),
-            missing_logged_at: Mutex::default(),
+            missing_key_throttle: LogThrottle::default(),
             load_lock: Default::default(),
             load_failed_at: Mutex::default(),
         }
@@ -233,9 +233,7 @@ impl SubjectKeys {
         };
         match loading.await {
             Ok(None) => {
-                let mut reported = self.missing_logged_at.lock();
-                if reported.is_none_or(|at| at.elapsed() > CACHE_TTL) {
-                    *reported = Some(Instant::now());
+                if self.missing_key_throttle.admit(opening.clone(), CACHE_TTL).is_some() {
                     error!(
                         %opening,
                         "refusing claims: the subject key is missing; restore it with `usher log copy --state-only`"

@@ -1,15 +1,15 @@
-//! Detects that visitors cannot reach a partition, from the heartbeats that fail to arrive.
+//! Detects that visitors may be unable to reach this process, from the heartbeats that fail to arrive.
 //!
-//! A queue that empties leaves no heartbeat due, and a client that has sent none owes none. Any visitor's request
-//! ends the silence, so a script cannot cause an outage by stopping while others get through.
+//! All partitions are behind the same proxy, so they share one outage. A queue that empties leaves no heartbeat due,
+//! and a client that has sent none owes none. Any visitor's request ends a silence, so a script cannot cause an outage
+//! by stopping while others get through.
 
 use std::collections::VecDeque;
 use std::ops::Range;
-use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicI32, AtomicU32, Ordering};
 
 use parking_lot::Mutex;
 use tracing::{info, warn};
-use usher_events::event::TAKEOVER_GRACE_S;
 use usher_log::Partition as PartitionId;
 
 use super::{PartitionPresence, Presence};
@@ -22,15 +22,29 @@ const MIN_MISSING_VISITORS: usize = 10;
 const MIN_SILENCE_S: u32 = 15;
 /// A shorter silence is not worth counting the missing visitors.
 const SUSPICIOUS_SILENCE_S: u32 = 3;
+/// An outage ends after this many seconds in which requests arrived on time.
+const MIN_STEADY_S: u32 = 10;
 /// After this long, the visitors are assumed to have left.
 const MAX_OUTAGE_S: u32 = 600;
 const MAX_GRACE_PER_HOUR_S: usize = 1_200;
 const HOUR_S: u32 = 3_600;
 
-/// Whether visitors get through to one partition. All times are presence ticks.
+/// What a request says about the path that it took.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Arrival {
+    OnTime,
+    /// An overdue heartbeat, so earlier attempts have probably failed.
+    Late,
+}
+
+/// Whether visitors get through. All times are presence ticks.
 #[derive(Debug, Default)]
 pub(super) struct Contact {
-    last_request_tick: AtomicU32,
+    last_on_time_tick: AtomicU32,
+    last_late_tick: AtomicU32,
+    is_in_outage: AtomicBool,
+    /// During an outage, this tick's requests that were on time, minus the late ones.
+    arrival_balance: AtomicI32,
     /// Whether nobody may time out, because there is an outage or one is about to be detected.
     are_timeouts_paused: AtomicBool,
     detector: Mutex<Detector>,
@@ -39,36 +53,59 @@ pub(super) struct Contact {
 #[derive(Debug, Default)]
 struct Detector {
     outage: Option<Outage>,
-    /// From which tick heartbeats were missing in the last outage, and when it ended.
-    previous_outage: Option<Range<u32>>,
-    /// The start of a silence that is no longer of interest.
-    dismissed_silence: Option<u32>,
-    /// The start of a silence during which tables that expected enough heartbeats were dropped.
-    unfinished_silence: Option<u32>,
-    /// The last tick at which this instance did not own the partition.
+    /// The last tick at which visitors were expected in a partition that had no owner.
     unowned_tick: u32,
     /// The ticks of the last hour at which deadlines were being extended.
     grace_ticks: VecDeque<u32>,
 }
 
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Default)]
 struct Outage {
-    silent_since: u32,
+    /// Heartbeats that were due from this tick count as missing.
     missing_since: u32,
     detected_at: u32,
+    steady_s: u32,
     has_grace: bool,
+    /// The partitions to alert the operator about.
+    alerts: Vec<PartitionId>,
+}
+
+/// How many visitors owe a heartbeat. Counting stops at enough for an outage.
+#[derive(Debug, Clone, Copy, Default)]
+pub(super) struct Missing {
+    total: usize,
+    /// Without those in sold-out sales, who have a reason to leave.
+    unexplained: usize,
 }
 
 impl Contact {
-    pub(super) fn record_request(&self, tick: u32) {
-        // Every request comes here, so write the shared value only once per tick.
-        if self.last_request_tick() < tick {
-            self.last_request_tick.fetch_max(tick, Ordering::Relaxed);
+    pub(super) fn record(&self, arrival: Arrival, tick: u32) {
+        let (last_tick, weight) = match arrival {
+            Arrival::OnTime => (&self.last_on_time_tick, 1),
+            Arrival::Late => (&self.last_late_tick, -1),
+        };
+
+        // Every request comes here, so shared values are normally written only once per tick.
+        if last_tick.load(Ordering::Relaxed) < tick {
+            last_tick.fetch_max(tick, Ordering::Relaxed);
+        }
+        if self.is_in_outage() {
+            self.arrival_balance.fetch_add(weight, Ordering::Relaxed);
         }
     }
 
+    /// From which tick due heartbeats count as missing. A late one that slips through does not account for the others.
+    fn missing_since(&self) -> u32 {
+        let earliest = self.last_request_tick().saturating_sub(2 * MIN_SILENCE_S);
+        self.last_on_time_tick.load(Ordering::Relaxed).max(earliest)
+    }
+
     fn last_request_tick(&self) -> u32 {
-        self.last_request_tick.load(Ordering::Relaxed)
+        self.last_on_time_tick.load(Ordering::Relaxed).max(self.last_late_tick.load(Ordering::Relaxed))
+    }
+
+    pub(super) fn is_in_outage(&self) -> bool {
+        self.is_in_outage.load(Ordering::Relaxed)
     }
 
     pub(super) fn are_timeouts_paused(&self) -> bool {
@@ -77,48 +114,69 @@ impl Contact {
 }
 
 impl PartitionPresence {
-    /// Whether enough visitors for an outage have their next heartbeat due in `ticks`.
-    fn expects_crowd(&self, ticks: &Range<u32>) -> bool {
-        let counts = self.tables().into_iter().map(|(_, table)| table.count_due(ticks, MIN_MISSING_VISITORS));
-        counts.sum::<usize>() >= MIN_MISSING_VISITORS
+    /// Counts the visitors whose next heartbeat is due in `ticks`, or was expected by tables that were dropped since.
+    fn missing(&self, ticks: &Range<u32>) -> Missing {
+        let dropped = self.missing_when_dropped.lock().filter(|(dropped_at, _)| *dropped_at >= ticks.start);
+        let (_, mut missing) = dropped.unwrap_or_default();
+
+        for (_, table) in self.tables() {
+            let count = table.count_due(ticks, MIN_MISSING_VISITORS);
+            missing.total += count;
+            missing.unexplained += if table.is_sold_out() { 0 } else { count };
+        }
+        missing
+    }
+}
+
+impl Outage {
+    /// Whether requests get through steadily, or nearly everybody is back. A nearly dead proxy lets single requests
+    /// through, and most of its heartbeats are late.
+    fn check_recovery(&mut self, contact: &Contact, missing: &[Missing], tick: u32) -> bool {
+        let balance = contact.arrival_balance.swap(0, Ordering::Relaxed);
+        if tick - contact.last_request_tick() > MIN_SILENCE_S {
+            self.steady_s = 0;
+            return false;
+        }
+
+        self.steady_s = self.steady_s.saturating_add_signed(balance.signum());
+        self.steady_s >= MIN_STEADY_S
+            || missing.iter().map(|it| it.total).sum::<usize>() < MIN_MISSING_VISITORS / 2
     }
 
-    /// Call this before dropping the tables: a network that fails also takes the log, and so ends the tenure.
-    pub(super) fn remember_expected_heartbeats(&self) {
-        let silent_since = self.contact.last_request_tick();
-        if self.expects_crowd(&(silent_since..u32::MAX)) {
-            self.contact.detector.lock().unfinished_silence = Some(silent_since);
+    fn update_alerts(&mut self, missing: &[Missing], seconds: u32) {
+        if self.alerts.is_empty() {
+            if missing.iter().map(|it| it.unexplained).sum::<usize>() < MIN_MISSING_VISITORS {
+                return;
+            }
+            warn!(seconds, "waiting visitors have fallen silent: they have left, or cannot reach usher");
         }
+
+        self.alerts = (0..).zip(missing).filter(|(_, it)| it.unexplained > 0).map(|(id, _)| id).collect();
     }
 }
 
 impl Detector {
-    /// The tick from which missing heartbeats count. If visitors have only begun to return from an outage, the others
-    /// are still missing. A heartbeat that arrives on time is no such return.
-    fn missing_since(&self, slot: &PartitionPresence, silent_since: u32) -> u32 {
-        let is_relapse = |previous: &&Range<u32>| {
-            silent_since < previous.end + MIN_SILENCE_S
-                && slot.tables().iter().any(|(_, table)| table.last_late_heartbeat_tick() + 1 >= previous.end)
-        };
-        self.previous_outage.as_ref().filter(is_relapse).map_or(silent_since, |previous| previous.start)
-    }
-
     /// Starts an outage if the silence is one. Returns whether enough visitors are missing.
-    fn examine_silence(&mut self, slot: &PartitionPresence, silent_since: u32, tick: u32) -> bool {
-        if slot.tables.read().is_none() {
-            self.unowned_tick = tick;
+    fn examine_silence(&mut self, presence: &Presence, tick: u32) -> bool {
+        let silent_since = presence.contact.last_request_tick();
+        let missing_since = presence.contact.missing_since();
+        if !(SUSPICIOUS_SILENCE_S..MAX_OUTAGE_S).contains(&(tick - silent_since)) {
             return false;
         }
-        if !(SUSPICIOUS_SILENCE_S..MAX_OUTAGE_S).contains(&(tick - silent_since))
-            || self.dismissed_silence == Some(silent_since)
-        {
-            return false;
+
+        let mut total = 0;
+        for slot in &presence.partitions {
+            let count = slot.missing(&(missing_since..tick)).total;
+            total += count;
+            if count > 0 && slot.tables.read().is_none() {
+                self.unowned_tick = tick;
+            }
         }
-        let missing_since = self.missing_since(slot, silent_since);
-        let is_crowd_missing =
-            self.unfinished_silence == Some(silent_since) || slot.expects_crowd(&(missing_since..tick));
+
+        let is_crowd_missing = total >= MIN_MISSING_VISITORS;
         if is_crowd_missing && tick - silent_since.max(self.unowned_tick) > MIN_SILENCE_S {
-            self.outage = Some(Outage { silent_since, missing_since, detected_at: tick, has_grace: true });
+            self.outage =
+                Some(Outage { missing_since, detected_at: tick, has_grace: true, ..Outage::default() });
         }
         is_crowd_missing
     }
@@ -132,76 +190,79 @@ impl Detector {
     }
 
     /// Continues or ends the current outage.
-    fn follow_outage(
-        &mut self,
-        partition: PartitionId,
-        slot: &PartitionPresence,
-        tick: u32,
-    ) -> Option<Signal> {
-        let outage = self.outage.take()?;
-        let seconds = tick - outage.silent_since;
-        if self.dismissed_silence == Some(outage.silent_since) {
-            return Some(Signal::GraceExhausted);
-        }
-        if slot.contact.last_request_tick() != outage.silent_since {
-            info!(partition, seconds, "visitors reach the partition again");
-            self.previous_outage = Some(outage.missing_since..tick);
+    fn follow_outage(&mut self, presence: &Presence, tick: u32) -> Option<Signal> {
+        let mut outage = self.outage.take()?;
+        let seconds = tick - outage.missing_since;
+        let overdue = outage.missing_since..tick;
+        let missing: Vec<_> = presence.partitions.iter().map(|slot| slot.missing(&overdue)).collect();
+
+        if outage.check_recovery(&presence.contact, &missing, tick) {
+            info!(seconds, "visitors' requests arrive again");
+            presence.contact.record(Arrival::OnTime, tick);
             return outage.has_grace.then(|| {
-                for (_, table) in slot.tables() {
-                    table.postpone_timeouts(seconds, tick + TAKEOVER_GRACE_S);
+                for (_, table) in presence.tables() {
+                    table.postpone_timeouts(seconds, tick);
                 }
                 Signal::VisitorsBack
             });
         }
         if tick - outage.detected_at >= MAX_OUTAGE_S {
-            warn!(partition, seconds, "the visitors have not come back; their deadlines run again");
+            info!(seconds, "the visitors have not come back; their deadlines run again");
             return Some(Signal::GraceExhausted);
         }
-        let has_grace = outage.has_grace && self.spend_grace(tick);
-        self.outage = Some(Outage { has_grace, ..outage });
-        if has_grace != outage.has_grace {
-            warn!(
-                partition,
-                seconds, "visitors are cut off, but this hour's grace is used up; their deadlines run"
-            );
-            return Some(Signal::GraceExhausted);
-        }
-        (tick == outage.detected_at).then(|| {
-            warn!(partition, seconds, "no visitor reaches the partition; extending deadlines");
-            Signal::VisitorsCutOff
-        })
+
+        outage.update_alerts(&missing, seconds);
+        let signal = if outage.has_grace && !self.spend_grace(tick) {
+            warn!(seconds, "visitors are silent, but this hour's grace is used up; their deadlines run");
+            outage.has_grace = false;
+            Some(Signal::GraceExhausted)
+        } else if tick == outage.detected_at {
+            info!(seconds, "no visitor's request has arrived; extending deadlines");
+            Some(Signal::VisitorsCutOff)
+        } else {
+            None
+        };
+
+        self.outage = Some(outage);
+        signal
     }
 }
 
 impl Presence {
-    /// Records that a visitor's request has reached the partition.
-    pub(crate) fn record_request(&self, partition: PartitionId) {
-        if let Some(slot) = self.partition(partition) {
-            slot.contact.record_request(self.now_tick());
-        }
+    /// Records that a visitor's request, other than a heartbeat, has arrived.
+    pub(crate) fn record_request(&self) {
+        self.contact.record(Arrival::OnTime, self.now_tick());
     }
 
-    /// Stops waiting for visitors, whose requests go to another owner now.
+    /// Call this before dropping the tables: a network that fails also takes the log, and so ends the tenure.
+    pub(super) fn remember_expected_heartbeats(&self, slot: &PartitionPresence) {
+        let outage_start = self.contact.detector.lock().outage.as_ref().map(|outage| outage.missing_since);
+        let missing = slot.missing(&(outage_start.unwrap_or(self.contact.missing_since())..u32::MAX));
+
+        *slot.missing_when_dropped.lock() = Some((self.now_tick(), missing));
+    }
+
+    /// Stops waiting for a partition's visitors, whose requests go to another owner now.
     pub(crate) fn dismiss_silence(&self, partition: PartitionId) {
-        if let Some(PartitionPresence { contact, .. }) = self.partition(partition) {
-            contact.detector.lock().dismissed_silence = Some(contact.last_request_tick());
+        if let Some(slot) = self.partition(partition) {
+            *slot.missing_when_dropped.lock() = None;
         }
     }
 
-    /// Returns what the writer must be told about an outage. Call this once per tick, before collecting timeouts.
-    pub(crate) fn check_contact(&self, partition: PartitionId) -> Option<Signal> {
-        let slot = self.partition(partition)?;
-        let silent_since = slot.contact.last_request_tick();
+    /// Returns what every writer must be told about an outage. Call this once per tick, before collecting timeouts.
+    pub(crate) fn check_contact(&self) -> Option<Signal> {
         let tick = self.now_tick();
-        let mut detector = slot.contact.detector.lock();
-        let is_suspected = detector.outage.is_none() && detector.examine_silence(slot, silent_since, tick);
-        let signal = detector.follow_outage(partition, slot, tick);
-        let is_paused = detector.outage.map_or(is_suspected, |outage| outage.has_grace);
-        slot.contact.are_timeouts_paused.store(is_paused, Ordering::Relaxed);
+        let mut detector = self.contact.detector.lock();
+        let is_suspected = detector.outage.is_none() && detector.examine_silence(self, tick);
+        let signal = detector.follow_outage(self, tick);
+
+        let is_paused = detector.outage.as_ref().map_or(is_suspected, |outage| outage.has_grace);
+        self.contact.are_timeouts_paused.store(is_paused, Ordering::Relaxed);
+        self.contact.is_in_outage.store(detector.outage.is_some(), Ordering::Relaxed);
         signal
     }
 
     pub(crate) fn are_visitors_cut_off(&self, partition: PartitionId) -> bool {
-        self.partition(partition).is_some_and(|slot| slot.contact.detector.lock().outage.is_some())
+        self.contact.detector.lock().outage.as_ref().is_some_and(|outage| outage.alerts.contains(&partition))
     }
 }

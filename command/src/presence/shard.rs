@@ -220,9 +220,11 @@ impl Shard {
         self.tickets.iter().filter(|slot| slot.is_heartbeat_due_in(ticks)).take(limit).count()
     }
 
-    /// Moves the deadlines of waiting visitors by `ticks`, and at least to `earliest`.
-    pub(super) fn postpone_deadlines(&mut self, ticks: u32, earliest: u32) {
+    /// Moves the deadlines of waiting visitors by `ticks`, and at least to `earliest`. Those who have already returned
+    /// need no more time.
+    pub(super) fn postpone_deadlines(&mut self, ticks: u32, now: u32, earliest: u32) {
         for slot in self.tickets.iter_mut().filter(|slot| is_waiting(slot.state())) {
+            let ticks = if slot.is_heartbeat_due_in(&(now..u32::MAX)) { 0 } else { ticks };
             slot.deadline_tick = (slot.deadline_tick + ticks).max(earliest);
         }
     }

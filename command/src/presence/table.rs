@@ -5,11 +5,13 @@ use std::ops::Range;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 
 use parking_lot::{Mutex, MutexGuard};
-use usher_events::event::TicketState;
+use usher_events::event::{TAKEOVER_GRACE_S, TicketState};
 use usher_events::ids::Ticket;
 use usher_opening::presence::{PresenceRules, TicketSnapshot, max_heartbeat_interval_s};
 use usher_opening::{Queue, Refusal};
 
+use super::absence::Attendance;
+use super::contact::Arrival;
 use super::shard::{Shard, TicketPresence};
 use super::visits::Visits;
 use super::{OpeningLoad, PresenceChangeKind, PresentVisitor, heartbeat_interval};
@@ -40,7 +42,8 @@ pub(super) struct PresenceTable {
     away_after_s: AtomicU32,
     serving_number: AtomicU32,
     is_over: AtomicBool,
-    last_late_heartbeat_tick: AtomicU32,
+    is_sold_out: AtomicBool,
+    pub(super) attendance: Mutex<Attendance>,
     pub(super) visits: Visits,
     load: Mutex<OpeningLoad>,
     has_seats: AtomicBool,
@@ -58,7 +61,8 @@ impl PresenceTable {
             away_after_s: AtomicU32::new(0),
             serving_number: AtomicU32::new(0),
             is_over: AtomicBool::new(false),
-            last_late_heartbeat_tick: AtomicU32::new(0),
+            is_sold_out: AtomicBool::new(false),
+            attendance: Mutex::default(),
             visits: Visits::default(),
             load: Mutex::default(),
             has_seats: AtomicBool::new(false),
@@ -185,14 +189,16 @@ impl PresenceTable {
         ticket: &Ticket,
         tick: u32,
         is_heartbeat: bool,
-    ) -> Result<PresentVisitor, Refusal> {
+    ) -> Result<(PresentVisitor, Arrival), Refusal> {
         let away_after_s = self.away_after_s.load(Ordering::Relaxed);
         let over = self.is_over.load(Ordering::Relaxed);
         let silent_until = |interval| tick + 1 + heartbeat_interval::timeout_s(interval, away_after_s);
+
         let (fingerprint, shard) = self.fingerprint_and_shard(ticket);
         let mut shard = self.shards[shard].lock();
         let slot = shard.get(fingerprint).ok_or(Refusal::UnknownTicket)?;
         let state = slot.state();
+
         let next_in_s = match state {
             TicketState::Lobby | TicketState::Waiting if !over => {
                 let interval =
@@ -215,18 +221,28 @@ impl PresenceTable {
             // Admitted and inside visitors do not need heartbeats to keep their state.
             _ => max_heartbeat_interval_s(away_after_s),
         };
+
+        let mut arrival = Arrival::OnTime;
         if is_heartbeat {
             let is_queued = matches!(state, TicketState::Lobby | TicketState::Waiting | TicketState::Away);
             let was_due = slot.replace_heartbeat_due(is_queued.then_some(tick + next_in_s));
             if was_due.is_some_and(|due| tick > due + LATE_HEARTBEAT_S) {
-                self.last_late_heartbeat_tick.store(tick, Ordering::Relaxed);
+                arrival = Arrival::Late;
             }
         }
-        Ok(PresentVisitor::new(state, next_in_s))
+        Ok((PresentVisitor::new(state, next_in_s), arrival))
     }
 
-    pub(super) fn last_late_heartbeat_tick(&self) -> u32 {
-        self.last_late_heartbeat_tick.load(Ordering::Relaxed)
+    pub(super) fn ticket_count(&self) -> usize {
+        self.ticket_count.load(Ordering::Relaxed) as usize
+    }
+
+    pub(super) fn is_sold_out(&self) -> bool {
+        self.is_sold_out.load(Ordering::Relaxed)
+    }
+
+    pub(super) fn set_sold_out(&self, is_sold_out: bool) {
+        self.is_sold_out.store(is_sold_out, Ordering::Relaxed);
     }
 
     /// Counts up to `limit` visitors whose next heartbeat is due in `ticks`.
@@ -237,9 +253,10 @@ impl PresenceTable {
         self.shards.iter().fold(0, |count, shard| count + shard.lock().count_due(ticks, limit - count))
     }
 
-    /// Keeps an outage of `ticks` from counting towards any timeout. Nobody is marked away before `earliest`.
-    pub(super) fn postpone_timeouts(&self, ticks: u32, earliest: u32) {
-        self.shards.iter().for_each(|shard| shard.lock().postpone_deadlines(ticks, earliest));
+    /// Keeps an outage of `ticks` from counting towards any timeout. Nobody is marked away in the grace period.
+    pub(super) fn postpone_timeouts(&self, ticks: u32, now: u32) {
+        let earliest = now + TAKEOVER_GRACE_S;
+        self.shards.iter().for_each(|shard| shard.lock().postpone_deadlines(ticks, now, earliest));
         self.visits.postpone_idle_timeouts(earliest);
     }
 

@@ -38,7 +38,7 @@ struct QueueFixture(Presence);
 
 impl QueueFixture {
     fn empty(rules: PresenceRules) -> Self {
-        let queue = Self(Presence::new(1));
+        let queue = Self(Presence::new(2));
         queue.0.start_tracking(0, &PartitionState::default());
         queue.apply_change(PresenceChangeKind::Rules(rules));
         queue

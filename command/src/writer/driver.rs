@@ -19,6 +19,7 @@ use super::inbox::{Receiver, Sender};
 use super::mailbox::{EarlyHeartbeat, Owner, Reply, ReplyTo, Writers};
 use super::partition::{HashRequest, Output, Partition, PartitionHealth, Signal};
 use super::snapshots::SnapshotScheduler;
+use super::start::MAX_CLOCK_SKEW_MS;
 use super::threads::WriterInput;
 use crate::presence::Presence;
 
@@ -160,7 +161,9 @@ impl WriterThread {
         let log_wait = std::mem::take(&mut self.log_wait);
         let now = reading.now;
         let step_ms = reading.adjustment_ms - previous.adjustment_ms;
-        let has_stepped = step_ms.abs() > SteadyClock::TOLERANCE_MS;
+        // A step starts a tenure, which extends all deadlines. If small ones did, nothing would ever expire under a
+        // clock that is corrected again and again.
+        let has_stepped = step_ms.abs() > MAX_CLOCK_SKEW_MS;
         if !has_stepped && now <= previous.now + MAX_SLEEP {
             return now;
         }
@@ -185,6 +188,7 @@ impl WriterThread {
             self.health_published_at = now;
             for partition in &self.partitions {
                 self.writers.set_health(partition.id(), PartitionHealth::of(partition, now));
+                self.presence.mark_sold_out(partition.id(), partition.state(), now);
             }
         }
     }

@@ -1,11 +1,10 @@
 //! Decides when an instance that cannot serve leaves the writers' consumer group, and when it joins again.
 //!
-//! The last member never leaves, and the others wait for a sign that the trouble is over. So trouble that all
-//! instances share does not move the partitions back and forth.
+//! It leaves only for trouble that another instance may not have: its clock or its connections. In case all have that
+//! too, the last member never leaves, and the others wait for a sign that the trouble is over.
 
 use std::time::{Duration, Instant};
 
-use usher_log::record::Offset;
 use usher_reach::backoff::Backoff;
 
 use super::partition::{ClockCheck, PartitionHealth};
@@ -25,10 +24,10 @@ const MIN_STAY: Backoff = Backoff::new(Duration::from_secs(30), MAX_BACKOFF).wit
 pub enum Trouble {
     /// A takeover has shown that its clock is wrong.
     #[error(
-        "its clock differs from Kafka's by more than 2 s: check time synchronisation here and on the brokers"
+        "its clock differs from Kafka's by more than 10 s: check time synchronisation here and on the brokers"
     )]
     Clock,
-    /// It could not serve this partition for too long.
+    /// It could not serve this partition for too long, and a leader does not respond.
     #[error(
         "it could not serve partition {0}: see its earlier messages, and check its connection to each broker"
     )]
@@ -44,6 +43,8 @@ pub struct Surroundings<'a> {
     pub member_count: Option<usize>,
     /// Whether the leaders of all partitions respond.
     pub is_log_reachable: bool,
+    /// Whether this instance's clock has recently agreed with a broker's.
+    pub is_clock_confirmed: bool,
 }
 
 impl Surroundings<'_> {
@@ -69,17 +70,14 @@ struct Absence {
     trouble: Trouble,
     since: Instant,
     backoff: Duration,
-    /// The partition that could not be served, and its position then.
+    /// The partition that could not be served.
     partition: usize,
-    position: Offset,
-    was_log_unreachable: bool,
 }
 
 impl GiveWay {
     /// Returns why this instance must be outside the group now, if it must. `random` is from 0 to 1.
     pub fn decide(&mut self, surroundings: Surroundings<'_>, now: Instant, random: f64) -> Option<Trouble> {
-        if let Some(absence) = &mut self.absence {
-            absence.was_log_unreachable |= !surroundings.is_log_reachable;
+        if let Some(absence) = &self.absence {
             if surroundings.member_count == Some(0) && now - absence.since >= MEMBERS_LAG {
                 self.rejoin(now + MIN_STAY.jittered(self.absence_count, random));
             } else if absence.is_over(surroundings, now) {
@@ -94,8 +92,6 @@ impl GiveWay {
                 since: now,
                 backoff: BACKOFF.jittered(self.absence_count, random),
                 partition,
-                position: surroundings.partitions[partition].position,
-                was_log_unreachable: false,
             });
         }
         self.absence.as_ref().map(|absence| absence.trouble)
@@ -108,34 +104,80 @@ impl GiveWay {
 
     /// Finds a partition that another member might serve better.
     fn find_trouble(&mut self, surroundings: Surroundings<'_>, now: Instant) -> Option<(usize, Trouble)> {
-        let Surroundings { partitions, member_count, .. } = surroundings;
+        let Surroundings { partitions, member_count, is_log_reachable, is_clock_confirmed } = surroundings;
         let has_peers = member_count.is_some_and(|count| count > 1);
         self.interrupted_since.resize(partitions.len(), None);
         for (since, health) in self.interrupted_since.iter_mut().zip(partitions) {
-            *since = (has_peers && health.is_interrupted).then(|| since.unwrap_or(now));
+            *since =
+                (has_peers && health.is_interrupted && !health.lacks_draw_key).then(|| since.unwrap_or(now));
         }
+
         if self.stay_until.is_some_and(|until| now < until) {
             return None;
         }
+
         self.interrupted_since.iter().enumerate().find_map(|(partition, since)| {
             let duration = now - (*since)?;
             if partitions[partition].clock == ClockCheck::Failed {
-                return Some((partition, Trouble::Clock));
+                return (!is_clock_confirmed).then_some((partition, Trouble::Clock));
             }
-            (duration >= MAX_INTERRUPTION).then_some((partition, Trouble::Partition(partition)))
+            (duration >= MAX_INTERRUPTION && !is_log_reachable)
+                .then_some((partition, Trouble::Partition(partition)))
         })
     }
 }
 
 impl Absence {
     fn is_over(&self, surroundings: Surroundings<'_>, now: Instant) -> bool {
-        let health = &surroundings.partitions[self.partition];
-        let has_improved = match self.trouble {
-            Trouble::Clock => health.clock != ClockCheck::Failed,
-            Trouble::Partition(_) => self.was_log_unreachable || health.position > self.position,
-        };
+        let has_improved = surroundings.partitions[self.partition].clock != ClockCheck::Failed;
         surroundings.is_log_reachable
             && !surroundings.is_clock_wrong()
             && now - self.since >= if has_improved { self.backoff } else { MAX_BACKOFF }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const HEALTHY: Surroundings<'_> = Surroundings {
+        partitions: &[],
+        member_count: Some(3),
+        is_log_reachable: true,
+        is_clock_confirmed: true,
+    };
+
+    /// The decision after a partition has not been served for a minute.
+    fn decision(health: PartitionHealth, surroundings: Surroundings<'_>) -> Option<Trouble> {
+        let partitions = &[PartitionHealth { is_interrupted: true, ..health }];
+        let surroundings = Surroundings { partitions, ..surroundings };
+        let start = Instant::now();
+        let mut give_way = GiveWay::default();
+
+        give_way.decide(surroundings, start, 0.0);
+        give_way.decide(surroundings, start + Duration::from_mins(1), 0.0)
+    }
+
+    #[test]
+    fn an_instance_gives_way_for_a_lost_connection_but_not_for_appends_that_the_broker_refuses() {
+        let disconnected = Surroundings { is_log_reachable: false, ..HEALTHY };
+        assert_eq!(decision(PartitionHealth::default(), disconnected), Some(Trouble::Partition(0)));
+        assert_eq!(decision(PartitionHealth::default(), HEALTHY), None);
+    }
+
+    #[test]
+    fn a_missing_draw_key_moves_nothing_even_while_a_broker_restarts() {
+        let health = PartitionHealth { lacks_draw_key: true, ..PartitionHealth::default() };
+        assert_eq!(decision(health, Surroundings { is_log_reachable: false, ..HEALTHY }), None);
+    }
+
+    #[test]
+    fn an_instance_gives_way_for_its_own_clock_but_not_for_one_brokers() {
+        let health = PartitionHealth { clock: ClockCheck::Failed, ..PartitionHealth::default() };
+        assert_eq!(decision(health.clone(), HEALTHY), None);
+        assert_eq!(
+            decision(health, Surroundings { is_clock_confirmed: false, ..HEALTHY }),
+            Some(Trouble::Clock)
+        );
     }
 }

@@ -376,7 +376,7 @@ impl Writers {
         let partition = self.partition_of(&opening);
         let mailbox = self.mailbox(partition).ok_or(Overloaded)?;
         if matches!(request.actor, Actor::Visitor(_)) {
-            self.shared.presence.record_request(partition);
+            self.shared.presence.record_request();
         }
         let permits = mailbox.permits.get(Priority::for_command(&request.command));
         let permit = Arc::clone(permits).try_acquire_owned().map_err(|_| {

@@ -90,15 +90,19 @@ impl WriterInbox {
 }
 
 fn send_notices(presence: &Presence, inboxes: &[WriterInbox], is_new_tick: bool) {
+    let mut signal = None;
     if is_new_tick {
         presence.advance_tick();
+        presence.sample_attendance();
+        signal = presence.check_contact();
     }
+
     for (partition, writer) in (0..).zip(inboxes) {
         for notice in presence.take_returned(partition, writer.available_permits()) {
             writer.send_notice(partition, notice, |indexes| Command::Return { indexes });
         }
         if is_new_tick {
-            if let Some(signal) = presence.check_contact(partition) {
+            if let Some(signal) = signal {
                 drop(writer.inbox.send(WriterInput::Signal(partition, signal)));
             }
             for notice in presence.take_timed_out(partition, writer.available_permits()) {

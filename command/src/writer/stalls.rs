@@ -7,6 +7,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use parking_lot::Mutex;
+use usher_events::ids::OpeningId;
 use usher_log::Partition as PartitionId;
 
 use super::partition::PartitionHealth;
@@ -75,6 +76,8 @@ pub struct PartitionReport {
     pub stalled_for: Duration,
     /// Whether its waiting visitors have stopped reaching it.
     pub are_visitors_cut_off: bool,
+    /// Its openings in which most waiting visitors have fallen silent, and how many have.
+    pub mass_absences: Vec<(OpeningId, usize)>,
 }
 
 /// The latest health of each partition, in order.
@@ -95,6 +98,7 @@ pub fn partition_reports(monitor: &mut StallMonitor, writers: &Writers) -> Vec<P
             health,
             stalled_for: stall.observe(sample, Instant::now()),
             are_visitors_cut_off: writers.presence().are_visitors_cut_off(id),
+            mass_absences: writers.presence().mass_absences(id),
         })
         .collect()
 }

@@ -93,7 +93,7 @@ fn a_suspension_straight_after_another_extends_deadlines_too() {
 
 #[test]
 fn an_instance_with_a_wrong_clock_writes_no_wrong_time_and_stays_away_until_it_is_corrected() {
-    for skew_ms in [5_000, -5_000, YEAR_MS, -YEAR_MS] {
+    for skew_ms in [15_000, -15_000, YEAR_MS, -YEAR_MS] {
         for fault in [Deployment::restart, Deployment::step_clock] {
             for mut deployment in deployments() {
                 deployment.run(10);
@@ -108,6 +108,17 @@ fn an_instance_with_a_wrong_clock_writes_no_wrong_time_and_stays_away_until_it_i
                 assert!(deployment.seconds_without_sales(10) <= 1);
                 assert_eq!(deployment.owner(), Some(0));
             }
+        }
+    }
+}
+
+#[test]
+fn a_broker_whose_clock_is_a_few_seconds_off_stops_no_sale_after_a_restart() {
+    for skew_ms in [4_000, -4_000] {
+        for mut deployment in deployments() {
+            (0..2).for_each(|index| deployment.restart(index, skew_ms));
+            assert!(deployment.seconds_without_sales(60) <= 3);
+            assert_eq!(deployment.instances.each_ref().map(|instance| instance.absence_count), [0, 0]);
         }
     }
 }

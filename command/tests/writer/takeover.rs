@@ -81,8 +81,8 @@ fn a_takeover_whose_record_is_lost_is_retried_after_a_backoff() {
 }
 
 #[test]
-fn an_instance_with_over_two_seconds_of_clock_skew_does_not_serve() {
-    for (behind_ms, serves) in [(2_000, true), (2_001, false)] {
+fn an_instance_with_over_ten_seconds_of_clock_skew_does_not_serve() {
+    for (behind_ms, serves) in [(10_000, true), (10_001, false)] {
         let mut cluster = TestCluster::new(1);
         cluster.set_wanted(0, true);
         // Stamp the takeover with a log clock that is behind this instance's.
@@ -95,9 +95,9 @@ fn an_instance_with_over_two_seconds_of_clock_skew_does_not_serve() {
     }
     let mut ahead = TestCluster::new(1);
     ahead.set_wanted(0, true);
-    ahead.now = Timestamp(ahead.now.0 + 2_001);
+    ahead.now = Timestamp(ahead.now.0 + 10_001);
     ahead.append_next_records(0, 1);
-    ahead.now = Timestamp(ahead.now.0 - 2_001);
+    ahead.now = Timestamp(ahead.now.0 - 10_001);
     ahead.deliver_reports(0);
     ahead.read_log(0);
     assert!(!ahead.is_serving(0));

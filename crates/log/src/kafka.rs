@@ -8,6 +8,7 @@
 //! void (see [`crate::tenure::Cursor`]), counted and logged, so all readers continue and agree.
 
 mod admin;
+pub(crate) mod broker_clocks;
 mod dead_letters;
 mod event_topic;
 mod headers;

@@ -28,6 +28,7 @@
 #![warn(missing_docs)]
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
+mod clock_skew;
 pub mod continuity;
 pub mod copy;
 mod deprecated;
@@ -44,6 +45,9 @@ pub mod wire;
 /// Items for usher's other crates. Any release may change them.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::clock_skew::clock_skew_ms;
+    #[cfg(feature = "kafka")]
+    pub use crate::kafka::broker_clocks::clock_skews;
     #[cfg(feature = "kafka")]
     pub use crate::kafka::owner_group::rejoin;
 }

@@ -3,6 +3,7 @@
 //! They are functions because [`Command`] and its results are exhaustive, so a new variant would break other programs.
 
 use usher_events::ids::{Actor, Hash, Ticket};
+use usher_events::time::Timestamp;
 
 pub use crate::bookings::AdmissionTicket;
 use crate::{Command, Decision, Opening, Refusal, Request};
@@ -10,6 +11,13 @@ use crate::{Command, Decision, Opening, Refusal, Request};
 /// Whether the log records the pseudonym of anyone in this opening.
 pub fn has_subjects(opening: &Opening) -> bool {
     opening.subjects.count() > 0
+}
+
+/// Whether the sale has begun, no seat is available, and no hold can return one.
+pub fn is_sold_out(opening: &Opening, now: Timestamp) -> bool {
+    opening.lifecycle.opens_at() <= now
+        && opening.holds.next_expiry().is_none()
+        && opening.inventory.is_sold_out(now, &opening.policy)
 }
 
 /// Whether `subject` joined with `ticket`. `None` if the queue ticket is unknown or has no pseudonym.

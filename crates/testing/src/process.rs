@@ -2,7 +2,7 @@
 
 use std::fs::File;
 use std::net::{TcpListener, TcpStream};
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, ChildStderr, Command, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
@@ -97,6 +97,11 @@ impl Process {
         std::fs::read_to_string(self.output_file.path()).unwrap_or_default()
     }
 
+    /// Waits for `text` in the output. A server may log a line after the response that it belongs to.
+    pub async fn logged(&self, text: &str) {
+        crate::until(text, async || self.output().contains(text)).await;
+    }
+
     pub fn signal(&self, signal: &str) {
         send_signal(&self.id().to_string(), signal);
     }
@@ -105,6 +110,13 @@ impl Process {
     pub fn kill(&mut self) {
         self.child.0.kill().unwrap();
         self.child.0.wait().unwrap();
+    }
+
+    /// Kills the process, and starts it again with standard error on the returned pipe.
+    pub fn restart_with_piped_log(&mut self) -> ChildStderr {
+        self.kill();
+        self.child = ChildGuard::spawn(self.command.stderr(Stdio::piped()));
+        self.child.0.stderr.take().unwrap()
     }
 
     /// Sends SIGTERM, and waits for exit code 0.

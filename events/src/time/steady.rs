@@ -2,16 +2,17 @@
 
 use std::sync::OnceLock;
 use std::sync::atomic::{AtomicBool, AtomicI64, Ordering};
-use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
+use boot_time::Instant;
 use jiff::fmt::rfc2822::DateTimePrinter;
 
 use super::Timestamp;
 
 static INSTALLED: OnceLock<SteadyClock> = OnceLock::new();
 
-/// The system time at the start, plus monotonic time, plus adjustments. NTP slews monotonic time too, so only a step
-/// makes this clock differ from the system's.
+/// The system time at the start, plus the uptime since, plus adjustments. The uptime includes time in suspend, and NTP
+/// slews it too, so only a step makes this clock differ from the system's.
 #[derive(Debug)]
 pub struct SteadyClock {
     started_at: Instant,

@@ -1,6 +1,7 @@
 //! Manages which partitions a `command` instance owns: membership of the owners' consumer group, and the
 //! handover at shutdown.
 
+mod clock_skew;
 mod participation;
 
 use std::sync::Arc;
@@ -115,6 +116,10 @@ impl OwnershipTask {
         let reporting =
             service_health::report(writers.writers(), Some(self.forwarder.clone()), readiness.clone());
         tokio::spawn(stop.clone().run_until_cancelled_owned(reporting));
+        tokio::spawn(
+            stop.clone().run_until_cancelled_owned(clock_skew::report(Arc::clone(log), readiness.clone())),
+        );
+
         let following = self.follow_group(&group, is_log_reachable, risks);
         stop.run_until_cancelled(following).await.transpose()?;
         self.hand_over(group).await;
@@ -142,7 +147,7 @@ impl OwnershipTask {
             // Check contact with the group before reading the assignment, and tell the writers after applying it.
             // Otherwise an instance that has just reconnected could take back a partition that it has lost.
             let has_contact = !group.is_out_of_contact();
-            let assigned = participation.update(&writers, &self.readiness);
+            let assigned = participation.update(&writers, &self.log, &self.readiness);
             // Wait for the other instances' versions. Until they are known, only the oldest event format is
             // written, and commands that need a newer one would be refused.
             if let Some(mut members) = unknown_members.take_if(|_| !assigned.is_empty()) {

@@ -1,20 +1,22 @@
-//! `serve` on a machine whose clock is wrong, or whose disk hangs.
+//! A machine whose clock is wrong or corrected, which is suspended, or whose disk or log reader hangs.
 
 pub(crate) mod host;
 
+use std::io::{BufRead, BufReader};
 use std::time::Duration;
 
 use reqwest::Method;
 use serde_json::json;
 use tempfile::TempDir;
-use usher_testing::{ApiClient, LONG_LOBBY_S, OPERATOR_KEY, Process, Visitor, Wait, succeeds};
+use usher_testing::{ApiClient, LONG_LOBBY_S, OPERATOR_KEY, Process, Visitor, Wait, succeeds, until};
 use uuid::Uuid;
 
 use self::host::Host;
 use super::outages::{wait_for_component_error, wait_for_component_health};
 use crate::selling::embedded::environment;
 use crate::support::machine;
-use crate::support::roles::assert_full_purchase_flow;
+use crate::support::roles::{RoleProcesses, assert_full_purchase_flow};
+use crate::support::servers::Deployment;
 
 /// A server with a running sale that closes in an hour.
 struct Venue {
@@ -75,12 +77,12 @@ impl Venue {
 }
 
 #[tokio::test]
-async fn a_step_of_the_clock_is_reported_and_changes_no_sale() {
+async fn a_large_step_of_the_clock_is_reported_and_changes_no_sale() {
     let _permit = machine::light_permit().await;
     let venue = Venue::start().await;
     let upcoming = venue.client("upcoming");
     upcoming.schedule_in(LONG_LOBBY_S, 10, 10).await;
-    for (step_s, report) in [(9 * 3_600, "32400 s ahead"), (-60, "60 s back")] {
+    for (step_s, report) in [(9 * 3_600, "32400 s ahead"), (-900, "900 s back")] {
         venue.host.set_clock_ahead(step_s);
         assert!(wait_for_component_error(&venue.usher, "clock").await.contains(report));
         venue.usher.ready().await;
@@ -92,6 +94,69 @@ async fn a_step_of_the_clock_is_reported_and_changes_no_sale() {
     assert_eq!(Visitor::new().join(&upcoming).await.body["state"], "lobby");
     venue.buy(&venue.enter().await).await;
     venue.audit().await;
+}
+
+#[tokio::test]
+async fn a_suspend_is_no_step_and_a_correction_is_followed_and_neither_ends_a_visit() {
+    let _permit = machine::light_permit().await;
+    let venue = Venue::start().await;
+    let visitor = venue.enter().await;
+
+    venue.host.suspend_for(1_800);
+    venue.usher.logged("the writer was paused").await;
+    assert!(!venue.usher.output().contains("clock jumped"));
+    venue.buy(&visitor).await;
+
+    venue.host.set_clock_ahead(120);
+    venue.usher.logged("keeps the old time for 10 s").await;
+    until("the correction to be accepted", async || venue.minutes_ahead().await == 32).await;
+    venue.audit().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn ordinary_records_show_a_few_seconds_of_skew_to_kafka_and_a_restart_stops_no_sale() {
+    let _permit = machine::light_permit().await;
+    let host = Host::new();
+    let mut deployment = Deployment::new().await;
+    deployment.environment = host.environment(&deployment.environment);
+    let mut roles = RoleProcesses::start(&deployment, 1).await;
+    let sale = roles.api_client("running");
+    sale.schedule_in(LONG_LOBBY_S, 10, 10).await;
+
+    host.set_clock_ahead(-4);
+    roles.commands[0].logged("following it").await;
+    until("a warning", async || {
+        assert!(Visitor::new().join(&sale).await.status < 300);
+        roles.commands[0].readiness().await.is_some_and(|it| it["parts"]["clock-skew"].is_string())
+    })
+    .await;
+
+    roles.commands[0].stop().await;
+    roles.commands[0].start_again();
+    roles.commands[0].ready().await;
+    assert!(Visitor::new().join(&sale).await.status < 300);
+}
+
+#[tokio::test]
+async fn a_stalled_log_reader_stops_no_sale_and_later_learns_of_the_dropped_lines() {
+    let _permit = machine::light_permit().await;
+    let data = tempfile::tempdir().unwrap();
+    let filter = ("USHER_TRACE__FILTER".to_owned(), "info,usher_http=debug".to_owned());
+    let mut usher = Process::start(&["serve"], &[environment(&data), vec![filter]].concat());
+    let log = usher.restart_with_piped_log();
+    usher.ready().await;
+    let sale = ApiClient::new(vec![usher.url()], usher.url(), "running");
+
+    let request = async |_| sale.client.get(format!("{}/v1/unknown", usher.url())).send().await.unwrap();
+    for _ in 0..100 {
+        futures::future::join_all((0..50).map(&request)).await;
+    }
+    assert_full_purchase_flow(&sale).await;
+
+    let reading = tokio::task::spawn_blocking(move || {
+        BufReader::new(log).lines().any(|line| line.unwrap().contains("log lines were dropped"))
+    });
+    assert!(tokio::time::timeout(Duration::from_mins(1), reading).await.unwrap().unwrap());
 }
 
 /// Follows "If the log is ahead of the clock" in `docs/operate/clock.md`.
@@ -142,7 +207,7 @@ async fn a_hung_disk_is_reported_until_it_works_again() {
     let outage = async {
         wait_for_component_error(&venue.usher, "disk").await;
         assert_eq!(venue.usher.readiness().await.unwrap()["ready"], false);
-        assert!(venue.usher.output().contains("sales have stalled"));
+        venue.usher.logged("sales have stalled").await;
         venue.host.set_disk_hung(false);
     };
     let visitor = Visitor::new();

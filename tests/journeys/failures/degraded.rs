@@ -141,6 +141,10 @@ async fn each_role_warns_of_its_own_disabled_capabilities_and_names_the_setting(
     let mut deployment = Deployment::new().await;
     deployment.environment.retain(|(name, _)| name != "USHER_RECEIPT__KEYS");
     let roles = RoleProcesses::start(&deployment, 1).await;
+    roles.commands[0].logged("receipt.keys").await;
+    roles.projector.logged("webhooks.receivers").await;
+    roles.query.logged("pages.payment_url").await;
+
     let warned = |setting: &str| {
         [&roles.commands[0], &roles.projector, &roles.query]
             .map(|role| role.output().lines().any(|line| line.contains("WARN") && line.contains(setting)))

@@ -91,6 +91,7 @@ async fn commands_are_refused_while_topic_retention_is_finite_until_repaired() {
         let message = wait_for_component_error(role, "topic").await;
         assert!(message.contains("retention.ms is 604800000, expected -1"), "{message}");
         assert!(message.contains("`usher migrate --repair`"), "{message}");
+        role.logged(&message).await;
         assert!(
             role.output().lines().any(|line| line.contains("ERROR") && line.contains(&message)),
             "{}",

@@ -57,6 +57,7 @@ async fn one_request_id_finds_a_failed_forwarded_hold_in_the_logs_of_both_instan
         let response = api.client.put(url).bearer_auth(credential).json(&body).send().await.unwrap();
         let id = response.headers()["x-request-id"].to_str().unwrap();
         for (instance, forwarded_to) in [(forwarder, Some(owner.url())), (owner, None)] {
+            until("the line", async || !lines_with(instance, "request", id).is_empty()).await;
             let lines = lines_with(instance, "request", id);
             let [line] = &lines[..] else { panic!("expected one line for {id}: {}", instance.output()) };
             assert_eq!(

@@ -9,10 +9,11 @@ use usher_http::server::Readiness;
 
 const READINESS_COMPONENT: &str = "clock";
 const CHECK_INTERVAL: Duration = Duration::from_millis(250);
-/// A step that lasts this long is accepted, because a resumed virtual machine looks like a wrong clock.
-const ACCEPT_AFTER: Duration = Duration::from_mins(5);
-/// The same, while the old time is known to be wrong.
-const ACCEPT_CORRECTION_AFTER: Duration = Duration::from_secs(10);
+/// A step of up to this size is probably time synchronisation at work.
+const MAX_CORRECTION_S: i64 = 600;
+const CORRECTION_WAIT: Duration = Duration::from_secs(10);
+/// A larger step is accepted too in the end, because a resumed virtual machine looks like a wrong clock.
+const LARGE_STEP_WAIT: Duration = Duration::from_mins(5);
 /// Following an offset this small would only make the clock jitter.
 const MEASUREMENT_ERROR_MS: i64 = 5;
 
@@ -24,7 +25,7 @@ pub(crate) async fn watch_steps(readiness: Readiness) {
     // An alert on an increase needs the value from before the first step.
     metrics::counter!("usher_clock_steps_total").increment(0);
     loop {
-        match check(ACCEPT_AFTER) {
+        match check(LARGE_STEP_WAIT) {
             Some(step) => readiness.set_degraded(READINESS_COMPONENT, step.describe()),
             None => readiness.set(READINESS_COMPONENT, Ok(())),
         }
@@ -32,17 +33,21 @@ pub(crate) async fn watch_steps(readiness: Readiness) {
     }
 }
 
-/// Accepts a step of the system clock early. Call this repeatedly while the old time is known to be wrong.
+/// Accepts a large step of the system clock early. Call this repeatedly while the old time is known to be wrong.
 pub fn accept_clock_correction() {
-    check(ACCEPT_CORRECTION_AFTER);
+    check(CORRECTION_WAIT);
 }
 
 /// Compares the clocks, and returns the step that is being ignored, if any.
-fn check(accept_after: Duration) -> Option<Step> {
+fn check(max_wait: Duration) -> Option<Step> {
     let mut filter = STEP_FILTER.lock().unwrap_or_else(PoisonError::into_inner);
     let clock = SteadyClock::install();
-    clock.adjust(filter.adjustment_ms(clock.measure_offset_ms(), Instant::now(), accept_after));
+    clock.adjust(filter.adjustment_ms(clock.measure_offset_ms(), Instant::now(), max_wait));
     filter.pending
+}
+
+fn rounded_size_s(step_ms: i64) -> i64 {
+    (step_ms.abs() + 500) / 1_000
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -52,13 +57,16 @@ struct Step {
 }
 
 impl Step {
+    fn wait(self) -> Duration {
+        if rounded_size_s(self.offset_ms) <= MAX_CORRECTION_S { CORRECTION_WAIT } else { LARGE_STEP_WAIT }
+    }
+
     fn describe(self) -> String {
         format!(
-            "the system clock jumped {} s {}; usher keeps the old time for {} minutes: correct the clock, or restart \
-             usher if the new time is right",
-            (self.offset_ms.abs() + 500) / 1_000,
+            "the system clock jumped {} s {}; usher keeps the old time for {} s: if the new time is wrong, correct it",
+            rounded_size_s(self.offset_ms),
             if self.offset_ms > 0 { "ahead" } else { "back" },
-            ACCEPT_AFTER.as_secs() / 60,
+            self.wait().as_secs(),
         )
     }
 }
@@ -69,27 +77,29 @@ struct StepFilter {
 
 impl StepFilter {
     /// How far to move usher's clock, given that the system's is `offset_ms` ahead of it.
-    fn adjustment_ms(&mut self, offset_ms: i64, now: Instant, accept_after: Duration) -> i64 {
+    fn adjustment_ms(&mut self, offset_ms: i64, now: Instant, max_wait: Duration) -> i64 {
         if offset_ms.abs() <= SteadyClock::TOLERANCE_MS {
             if self.pending.take().is_some() {
                 info!("the system clock is back at usher's time");
             }
             return if offset_ms.abs() > MEASUREMENT_ERROR_MS { offset_ms } else { 0 };
         }
-        match self.pending.filter(|step| (offset_ms - step.offset_ms).abs() <= SteadyClock::TOLERANCE_MS) {
-            Some(step) if now - step.seen_at >= accept_after => {
-                warn!(offset_ms, "the system clock has kept its new time; following it");
-                self.pending = None;
-                return offset_ms;
-            }
-            Some(_) => {}
-            None => {
-                let step = self.pending.insert(Step { offset_ms, seen_at: now });
-                metrics::counter!("usher_clock_steps_total").increment(1);
-                warn!("{}", step.describe());
-            }
+
+        let earlier =
+            self.pending.filter(|step| rounded_size_s(offset_ms - step.offset_ms) <= MAX_CORRECTION_S);
+        let step = Step { offset_ms, seen_at: earlier.map_or(now, |step| step.seen_at) };
+        if earlier.is_none() {
+            metrics::counter!("usher_clock_steps_total").increment(1);
+            warn!("{}", step.describe());
         }
-        0
+
+        if now - step.seen_at < step.wait().min(max_wait) {
+            self.pending = Some(step);
+            return 0;
+        }
+        warn!(offset_ms, "the system clock has kept its new time; following it");
+        self.pending = None;
+        offset_ms
     }
 }
 
@@ -104,19 +114,40 @@ mod tests {
         let start = Instant::now();
         let mut filter = StepFilter { pending: None };
         measurements.map(|(second, offset_ms)| {
-            filter.adjustment_ms(offset_ms, start + Duration::from_secs(second), ACCEPT_AFTER)
+            filter.adjustment_ms(offset_ms, start + Duration::from_secs(second), LARGE_STEP_WAIT)
         })
     }
 
     #[test]
-    fn a_step_in_either_direction_is_accepted_after_five_minutes() {
-        for step in [HOUR_MS, -HOUR_MS] {
+    fn a_step_of_up_to_ten_minutes_is_accepted_after_ten_seconds() {
+        for step in [2_000, -90_000, 600_001] {
+            assert_eq!(adjustments([(0, step), (9, step), (10, step), (11, 0)]), [0, 0, step, 0]);
+        }
+    }
+
+    #[test]
+    fn repeated_corrections_do_not_restart_the_wait() {
+        assert_eq!(adjustments([(0, 2_000), (4, 4_000), (8, 6_000), (10, 6_000)]), [0, 0, 0, 6_000]);
+        assert_eq!(adjustments([(0, HOUR_MS), (200, 4_000_000), (300, 4_400_000)]), [0, 0, 4_400_000]);
+    }
+
+    #[test]
+    fn a_large_jump_during_a_correction_waits_its_own_five_minutes() {
+        assert_eq!(
+            adjustments([(0, 2_000), (9, HOUR_MS), (308, HOUR_MS), (309, HOUR_MS)]),
+            [0, 0, 0, HOUR_MS]
+        );
+    }
+
+    #[test]
+    fn a_larger_step_in_either_direction_is_accepted_after_five_minutes() {
+        for step in [601_000, HOUR_MS, -HOUR_MS] {
             assert_eq!(adjustments([(0, step), (299, step + 1), (300, step), (301, 0)]), [0, 0, step, 0]);
         }
     }
 
     #[test]
-    fn a_correction_or_another_step_restarts_the_five_minutes() {
+    fn a_return_or_another_large_step_restarts_the_five_minutes() {
         for between in [0, 2 * HOUR_MS] {
             assert_eq!(adjustments([(0, HOUR_MS), (300, between), (301, HOUR_MS), (600, HOUR_MS)]), [0; 4]);
         }

@@ -13,6 +13,7 @@ mod deprecated;
 mod description;
 pub mod key_rings;
 pub mod listener;
+mod log_queue;
 pub mod metrics;
 pub mod open_files;
 pub mod shutdown;
@@ -22,6 +23,7 @@ pub use crate::deprecated::root::*;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::clock::accept_clock_correction;
+    pub use crate::log_queue::{finish_logging, log_writer, start_log_queue};
 }
 
 /// An error that stops a role or a subcommand.

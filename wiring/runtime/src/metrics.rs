@@ -7,13 +7,14 @@ use metrics_exporter_prometheus::{Matcher, PrometheusBuilder, PrometheusHandle};
 
 use crate::RoleError;
 pub use crate::deprecated::metrics::*;
+use crate::log_queue::report_dropped_lines;
 
 /// The histogram buckets for request durations, in seconds.
 const LATENCY_BUCKETS_S: [f64; 12] =
     [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 5.0];
 
 /// The name and description of every counter.
-const COUNTER_DESCRIPTIONS: [(&str, &str); 16] = [
+const COUNTER_DESCRIPTIONS: [(&str, &str); 17] = [
     ("usher_booking_view_reads_total", "Reads of halls and seats from the booking view, by kind"),
     ("usher_clock_steps_total", "Steps of the system clock by more than a second"),
     ("usher_connections_refused_total", "Connections refused at the open file limit"),
@@ -23,6 +24,7 @@ const COUNTER_DESCRIPTIONS: [(&str, &str); 16] = [
         "usher_log_foreign_records_total",
         "Records in the log's topic that usher did not write; they are ignored",
     ),
+    ("usher_log_lines_dropped_total", "Log lines that were dropped because standard error was not read"),
     ("usher_mailbox_full_total", "Commands refused because their partition's queue was full"),
     ("usher_problems_total", "Error responses, by problem type"),
     ("usher_projected_events_total", "Events that were applied to a view"),
@@ -36,9 +38,13 @@ const COUNTER_DESCRIPTIONS: [(&str, &str); 16] = [
 ];
 
 /// The name and description of every gauge.
-const GAUGE_DESCRIPTIONS: [(&str, &str); 23] = [
+const GAUGE_DESCRIPTIONS: [(&str, &str); 25] = [
     ("usher_audit_lag", "Records that `usher audit watch` has not checked yet"),
     ("usher_beacons_overdue", "Openings whose draw is waiting for an overdue beacon round"),
+    (
+        "usher_clock_skew_seconds",
+        "How far this instance's clock was from a Kafka broker's in the last minute",
+    ),
     ("usher_connections", "Open connections"),
     ("usher_events_blocked", "1 while a problem keeps public events from being published"),
     ("usher_events_lag_records", "Records whose public events are not published yet, by partition"),
@@ -65,7 +71,14 @@ const GAUGE_DESCRIPTIONS: [(&str, &str); 23] = [
     ),
     ("usher_projection_stopped", "1 if the view has stopped until an operator intervenes"),
     ("usher_projector_partitions", "Partitions that this instance projects"),
-    ("usher_visitors_cut_off", "Partitions that their waiting visitors have stopped reaching"),
+    (
+        "usher_visitors_cut_off",
+        "Partitions whose waiting visitors are missing while hardly any request arrives",
+    ),
+    (
+        "usher_visitors_missing",
+        "Silent visitors in openings where most of the queue has just stopped sending heartbeats",
+    ),
     ("usher_webhooks_gone", "1 if a receiver responded with 410 Gone"),
     ("usher_webhooks_oldest_pending_seconds", "Age of the oldest webhook that awaits delivery"),
     ("usher_webhooks_pending", "Webhooks that await delivery"),
@@ -93,6 +106,7 @@ pub fn start() -> Result<PrometheusHandle, RoleError> {
         loop {
             ticks.tick().await;
             upkeep.run_upkeep();
+            report_dropped_lines();
         }
     });
     Ok(handle)

@@ -7,6 +7,8 @@ use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
 
+use crate::log_queue::finish_logging;
+
 /// Two SIGTERMs within this time count as one, because `timeout` and anything else that signals a whole
 /// process group delivers it twice.
 const DUPLICATE_SIGTERM_WINDOW: Duration = Duration::from_secs(1);
@@ -47,7 +49,9 @@ impl Shutdown {
                 again = signals.next_distinct(first, received_at) => again,
                 never = ending => never,
             };
-            warn!(signal = signal_name(again), "stopping immediately: received a second signal");
+            finish_logging(move || {
+                warn!(signal = signal_name(again), "stopping immediately: received a second signal");
+            });
             std::process::exit(128 + again.as_raw_value());
         });
         Ok(shutdown)

@@ -1,7 +1,6 @@
 //! The HTTP/2 connections to other instances.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use axum::http::{HeaderValue, Method, Request, Response, StatusCode, Uri, Version, header, uri};
@@ -12,6 +11,7 @@ use hyper_util::client::legacy::connect::HttpConnector;
 use hyper_util::rt::{TokioExecutor, TokioTimer};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tracing::warn;
+use usher_events::internal::LogThrottle;
 use usher_http::problem::Problem;
 use usher_log::Partition;
 
@@ -33,7 +33,7 @@ pub struct Forwarder {
     /// The client for heartbeats and the gate's activity reports.
     shared_client: Http2Client,
     timeout: Duration,
-    warning_throttle: Arc<LogThrottle>,
+    warning_throttle: Arc<LogThrottle<()>>,
     unreachable_peers: Arc<UnreachablePeers>,
 }
 
@@ -62,15 +62,6 @@ pub(in crate::http) enum ExchangeError {
     Interrupted(String),
 }
 
-/// Limits warnings to one per second, so that an unreachable owner does not log a line per request.
-#[derive(Debug)]
-struct LogThrottle {
-    started_at: Instant,
-    /// When the last warning was logged, in seconds since the throttle was created, plus one.
-    last_logged_second: AtomicU64,
-    suppressed_count: AtomicU64,
-}
-
 impl Forwarder {
     /// Creates a forwarder for a log with `partitions` partitions. It waits at most `timeout` for a complete
     /// response.
@@ -78,16 +69,11 @@ impl Forwarder {
         let channel =
             || Channel { client: http2_client(), permits: Arc::new(Semaphore::new(MAX_PENDING_COMMANDS)) };
         let channels = (0..partitions).map(|_| ByPriority::new(channel)).collect();
-        let throttle = LogThrottle {
-            started_at: Instant::now(),
-            last_logged_second: 0.into(),
-            suppressed_count: 0.into(),
-        };
         Self {
             channels,
             shared_client: http2_client(),
             timeout,
-            warning_throttle: Arc::new(throttle),
+            warning_throttle: Arc::default(),
             unreachable_peers: Arc::default(),
         }
     }
@@ -154,13 +140,7 @@ impl Forwarder {
 
     /// Logs a failure to communicate with the instance at `address`, at most once a second.
     pub(in crate::http) fn warn_throttled(&self, address: &str, fault: &str, message: &str) {
-        let LogThrottle { started_at, last_logged_second, suppressed_count } = &*self.warning_throttle;
-        let second = started_at.elapsed().as_secs() + 1;
-        if last_logged_second.swap(second, Ordering::Relaxed) == second {
-            suppressed_count.fetch_add(1, Ordering::Relaxed);
-            return;
-        }
-        let held_back = suppressed_count.swap(0, Ordering::Relaxed);
+        let Some(held_back) = self.warning_throttle.admit((), Duration::from_secs(1)) else { return };
         warn!(address, fault, held_back, "{message}");
     }
 }

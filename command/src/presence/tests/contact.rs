@@ -5,7 +5,7 @@ use std::ops::Range;
 use usher_events::event::TicketState;
 use usher_opening::presence::PresenceRules;
 
-use super::{DEFAULT_RULES, QueueFixture, opening_id, ticket_indexes};
+use super::{DEFAULT_RULES, QueueFixture, opening_id, ticket, ticket_indexes};
 use crate::presence::VisitTimeouts;
 use crate::writer::PartitionState;
 use crate::writer::internal::Signal::{self, GraceExhausted, VisitorsBack, VisitorsCutOff};
@@ -41,11 +41,25 @@ impl QueueFixture {
         }
     }
 
+    fn sell_out(&self) {
+        self.0.tables().for_each(|(_, table)| table.set_sold_out(true));
+    }
+
     fn silence(&self, seconds: u32) -> Period {
+        self.run(seconds, 1, |_| {})
+    }
+
+    /// Lets `seconds` pass, and calls `send` with a counter every `interval_s`.
+    fn run(&self, seconds: u32, interval_s: u32, send: impl Fn(u32)) -> Period {
         let mut period = Period::default();
         for second in 1..=seconds {
+            if (second - 1).is_multiple_of(interval_s) {
+                send((second - 1) / interval_s);
+            }
+
             self.0.advance_tick();
-            period.signals.extend(self.0.check_contact(0).map(|signal| (second, signal)));
+            self.0.sample_attendance();
+            period.signals.extend(self.0.check_contact().map(|signal| (second, signal)));
             period.has_timeouts |= !ticket_indexes(self.0.take_timed_out(0, 100)).is_empty();
         }
         period
@@ -68,8 +82,8 @@ fn visitors_have_thirty_seconds_to_return_and_visits_do_not_become_idle() {
     let timeouts = VisitTimeouts { idle_timeout_s: 20, done_grace_s: 0 };
     queue.silence(300);
     assert_eq!(queue.0.overdue_visits(0, &opening_id(), timeouts, 1), []);
-    queue.heartbeats(0..1);
-    queue.set_ticket(0, 1, TicketState::Left);
+    queue.heartbeats(0..6);
+    (0..6).for_each(|visitor| queue.set_ticket(visitor, visitor + 1, TicketState::Left));
     assert_eq!(queue.silence(30), protected(&[(1, VisitorsBack)]));
     assert_eq!(queue.0.overdue_visits(0, &opening_id(), timeouts, 1), []);
     assert_eq!(queue.silence(10), UNPROTECTED);
@@ -104,22 +118,83 @@ fn a_script_that_goes_silent_times_out_as_usual_while_one_fan_gets_through() {
 }
 
 #[test]
-fn a_second_outage_is_detected_even_if_only_one_visitor_got_through_in_between() {
-    let queue = QueueFixture::with_crowd(50, DEFAULT_RULES);
-    queue.silence(45);
-    for visitor in 0..3 {
-        queue.heartbeat_interval(visitor);
-        assert_eq!(queue.silence(45), protected(&[(1, VisitorsBack), (16, VisitorsCutOff)]));
+fn a_buyer_in_another_partition_shows_that_locked_phones_are_no_outage() {
+    let queue = QueueFixture::with_crowd(20, DEFAULT_RULES);
+    let buyer = |_| drop(queue.0.heartbeat(1, &opening_id(), &ticket(FAN)));
+
+    assert_eq!(queue.run(120, 1, buyer), UNPROTECTED);
+    assert_eq!(queue.0.mass_absences(0), []);
+}
+
+#[test]
+fn what_a_nearly_dead_proxy_lets_through_ends_no_outage() {
+    for interval_s in [1, 5, 14, 45] {
+        let queue = QueueFixture::with_crowd(50, DEFAULT_RULES);
+        queue.silence(45);
+
+        assert_eq!(
+            queue.run(300, interval_s, |nth| queue.heartbeats(nth % 50..nth % 50 + 1)),
+            protected(&[])
+        );
+        assert!(queue.0.are_visitors_cut_off(0));
+        assert_eq!(queue.run(60, 10, |_| queue.heartbeats(0..50)), protected(&[(1, VisitorsBack)]));
     }
 }
 
 #[test]
-fn a_fan_whose_rare_heartbeats_arrive_on_time_does_not_renew_a_silent_scripts_outage() {
+fn a_late_heartbeat_only_delays_the_detection() {
     let queue = QueueFixture::with_crowd(50, DEFAULT_RULES);
-    queue.set_ticket(FAN, 10_000, TicketState::Waiting);
-    queue.silence(queue.heartbeat_interval(FAN));
-    assert_eq!(queue.silence(queue.heartbeat_interval(FAN)).signals, [(1, VisitorsBack)]);
-    assert_eq!(queue.silence(queue.heartbeat_interval(FAN)), UNPROTECTED);
+    queue.silence(14);
+    queue.heartbeats(0..1);
+    assert_eq!(queue.silence(100), protected(&[(16, VisitorsCutOff)]));
+}
+
+#[test]
+fn steady_requests_end_an_outage_whose_visitors_have_left() {
+    for (interval_s, end) in [(1, Some(10)), (10, Some(91)), (20, None)] {
+        let queue = QueueFixture::with_crowd(50, DEFAULT_RULES);
+        queue.silence(45);
+
+        let signals = queue.run(300, interval_s, |_| queue.0.record_request()).signals;
+        assert_eq!(signals, end.map(|second| (second, VisitorsBack)).as_slice());
+    }
+}
+
+#[test]
+fn those_who_leave_a_sold_out_sale_keep_their_grace_but_alert_nobody() {
+    let queue = QueueFixture::with_crowd(60, DEFAULT_RULES);
+    queue.sell_out();
+
+    assert_eq!(queue.silence(100), protected(&[(16, VisitorsCutOff)]));
+    assert!(!queue.0.are_visitors_cut_off(0));
+
+    queue.run(20, 1, |_| queue.0.record_request());
+    assert_eq!(queue.0.mass_absences(0), []);
+}
+
+#[test]
+fn a_silent_majority_alerts_for_five_minutes_and_gets_no_grace() {
+    for (remaining, alerts) in [(20, vec![(opening_id(), 180)]), (100, vec![])] {
+        let queue = QueueFixture::with_crowd(200, DEFAULT_RULES);
+
+        assert_eq!(queue.run(40, 10, |_| queue.heartbeats(0..remaining)), UNPROTECTED);
+        assert_eq!(queue.0.mass_absences(0), alerts);
+
+        queue.run(280, 10, |_| queue.heartbeats(0..remaining));
+        assert_eq!(queue.0.mass_absences(0), []);
+    }
+}
+
+#[test]
+fn those_who_gave_up_are_no_majority_of_a_queue_that_has_been_served() {
+    let queue = QueueFixture::with_crowd(200, DEFAULT_RULES);
+    queue.run(60, 10, |_| queue.heartbeats(0..150));
+    (0..150).for_each(|visitor| queue.set_ticket(visitor, visitor + 1, TicketState::Done));
+
+    for _ in 0..80 {
+        queue.silence(5);
+        assert_eq!(queue.0.mass_absences(0), []);
+    }
 }
 
 #[test]

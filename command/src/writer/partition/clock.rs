@@ -16,7 +16,7 @@ pub enum ClockCheck {
     /// No record has shown the log's time since the start, or since this clock stepped.
     #[default]
     Pending,
-    /// They were within two seconds of each other.
+    /// They were within ten seconds of each other.
     Passed,
     /// A takeover has shown a larger difference.
     Failed,

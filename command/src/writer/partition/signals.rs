@@ -4,6 +4,7 @@ use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 
 use super::{ClockCheck, Partition};
+use crate::writer::start::{MAX_CLOCK_SKEW_MS, check_draw_keys};
 
 /// An observation that a partition cannot make itself.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -32,16 +33,16 @@ pub struct PartitionHealth {
     pub is_log_silent: bool,
     /// How this instance's clock compares with the log's.
     pub clock: ClockCheck,
-    /// The log position that this instance has reached.
-    pub position: u64,
+    /// Whether it is interrupted because an opening needs a draw key that is not configured.
+    pub lacks_draw_key: bool,
     /// The latest time in the log, if that is in the future.
     pub ahead_until: Option<Timestamp>,
     /// Some of the openings whose last event is in the future. Their time stands still until then.
     pub openings_ahead: Vec<OpeningId>,
 }
 
-/// Two instances can each be two seconds from the log's clock, so only a later time counts as the future.
-const AHEAD_TOLERANCE_S: u32 = 5;
+/// Two instances can differ from the log's clock in opposite directions, so only a later time counts as the future.
+const AHEAD_TOLERANCE_MS: i64 = 2 * MAX_CLOCK_SKEW_MS;
 const MAX_OPENINGS_AHEAD_LISTED: usize = 10;
 
 impl Signal {
@@ -67,16 +68,18 @@ impl PartitionHealth {
     /// The health of `partition` at `now`.
     pub fn of<T>(partition: &Partition<T>, now: Timestamp) -> Self {
         let state = &partition.confirmed_state;
-        let future = now.plus_s(AHEAD_TOLERANCE_S);
+        let future = Timestamp(now.0 + AHEAD_TOLERANCE_MS);
         let ahead = || state.openings.iter().filter(|(_, chained)| chained.last_at > future);
         let latest = ahead().map(|(_, chained)| chained.last_at).fold(state.taken_over_at, Timestamp::max);
         let is_log_silent = partition.log_silence.is_long(now);
         let should_serve = partition.may_take_over() && partition.is_caught_up();
+        let is_interrupted = should_serve && (is_log_silent || !partition.is_serving());
+
         Self {
-            is_interrupted: should_serve && (is_log_silent || !partition.is_serving()),
+            is_interrupted,
             is_log_silent,
             clock: partition.clock_check,
-            position: state.position,
+            lacks_draw_key: is_interrupted && check_draw_keys(state, &partition.config.draw_keys).is_err(),
             ahead_until: (latest > future).then_some(latest),
             openings_ahead: ahead().take(MAX_OPENINGS_AHEAD_LISTED).map(|(id, _)| id.clone()).collect(),
         }

@@ -160,6 +160,7 @@ impl Deployment {
             partitions: &[PartitionHealth::of(&instance.partition, now)],
             member_count: instance.reaches_coordinator.then_some(member_count),
             is_log_reachable: instance.reaches_leader,
+            is_clock_confirmed: false,
         };
         let instant = self.started_at + Duration::from_millis(self.now.ms_since(at(0)).cast_unsigned());
         let is_absent = instance.give_way.decide(surroundings, instant, self.random.random()).is_some();

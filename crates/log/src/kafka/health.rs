@@ -1,7 +1,6 @@
 //! Tracks broker reachability and throttles librdkafka's logging, so that an outage produces one log line
 //! instead of one per second from each client.
 
-use std::collections::HashMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
@@ -13,7 +12,9 @@ use rdkafka::config::RDKafkaLogLevel;
 use rdkafka::consumer::{BaseConsumer, ConsumerContext};
 use rdkafka::error::{KafkaError, RDKafkaErrorCode};
 use tracing::{error, info, warn};
+use usher_events::internal::LogThrottle;
 
+use super::broker_clocks::BrokerClocks;
 use super::reasons;
 use super::security::Security;
 
@@ -22,8 +23,6 @@ const LOG_TARGET: &str = "usher_log::kafka::contact";
 
 /// The minimum interval between log lines of the same kind.
 const LOG_THROTTLE_INTERVAL: Duration = Duration::from_secs(60);
-/// The maximum number of log line kinds that the throttle tracks.
-const MAX_THROTTLED_LOG_KINDS: usize = 256;
 /// The maximum number of client events handled in one call.
 const MAX_EVENTS_PER_DRAIN: usize = 256;
 /// How long a diagnosed cause is used to explain generic connection errors.
@@ -37,21 +36,20 @@ pub(super) struct BrokerHealth(Arc<HealthState>);
 struct HealthState {
     security: Security,
     is_unreachable: AtomicBool,
-    throttles: Mutex<HashMap<String, LogThrottle>>,
+    throttle: LogThrottle<String>,
+    clocks: BrokerClocks,
     /// The latest diagnosed cause of a connection failure, with its time.
     last_failure_cause: Mutex<Option<(Instant, String)>>,
-}
-
-#[derive(Debug)]
-struct LogThrottle {
-    last_logged_at: Instant,
-    suppressed_count: u64,
 }
 
 impl BrokerHealth {
     /// Creates the state for clients that authenticate with `security`.
     pub(super) fn new(security: &Security) -> Self {
         Self(Arc::new(HealthState { security: security.clone(), ..HealthState::default() }))
+    }
+
+    pub(super) fn clocks(&self) -> &BrokerClocks {
+        &self.0.clocks
     }
 
     /// Records a response from a broker, and logs the end of an outage.
@@ -115,24 +113,7 @@ impl BrokerHealth {
     /// Returns `None` if this log line should be suppressed. Otherwise returns how many lines of its kind
     /// were suppressed since the last one.
     pub(super) fn throttle_log(&self, kind: &str) -> Option<u64> {
-        self.throttle_log_at(kind, Instant::now())
-    }
-
-    fn throttle_log_at(&self, kind: &str, now: Instant) -> Option<u64> {
-        let mut throttles = self.0.throttles.lock();
-        if let Some(before) = throttles.get_mut(kind) {
-            if now.duration_since(before.last_logged_at) < LOG_THROTTLE_INTERVAL {
-                before.suppressed_count += 1;
-                return None;
-            }
-            before.last_logged_at = now;
-            return Some(std::mem::take(&mut before.suppressed_count));
-        }
-        if throttles.len() >= MAX_THROTTLED_LOG_KINDS {
-            throttles.clear();
-        }
-        throttles.insert(kind.to_owned(), LogThrottle { last_logged_at: now, suppressed_count: 0 });
-        Some(0)
+        self.0.throttle.admit(kind.to_owned(), LOG_THROTTLE_INTERVAL)
     }
 }
 
@@ -256,20 +237,6 @@ mod tests {
     use super::*;
 
     #[test]
-    fn repeated_log_lines_are_throttled_to_one_a_minute_with_a_count() {
-        let (contact, start) = (BrokerHealth::default(), Instant::now());
-        assert_eq!(contact.throttle_log_at("FAIL", start), Some(0));
-        assert_eq!(contact.throttle_log_at("FAIL", start + LOG_THROTTLE_INTERVAL / 2), None);
-        assert_eq!(contact.throttle_log_at("FAIL", start + LOG_THROTTLE_INTERVAL / 2), None);
-        assert_eq!(
-            contact.throttle_log_at("REQTMOUT", start + LOG_THROTTLE_INTERVAL / 2),
-            Some(0),
-            "each kind of log line must be throttled separately"
-        );
-        assert_eq!(contact.throttle_log_at("FAIL", start + LOG_THROTTLE_INTERVAL), Some(2));
-    }
-
-    #[test]
     fn a_hang_up_is_blamed_on_the_settings_only_until_any_client_has_connected() {
         for line in [
             "a:1/1: Disconnected: connection reset by peer (after 4ms in state APIVERSION_QUERY)",
@@ -305,14 +272,5 @@ mod tests {
         let _ = go_on.send(());
         assert_eq!(ended.recv(), Ok(true), "the drop must not block the caller");
         assert!(wait_for_closed_clients(Duration::from_secs(10)));
-    }
-
-    #[test]
-    fn the_log_throttle_tracks_a_bounded_number_of_kinds() {
-        let (contact, now) = (BrokerHealth::default(), Instant::now());
-        for i in 0..10 * MAX_THROTTLED_LOG_KINDS {
-            assert_eq!(contact.throttle_log_at(&i.to_string(), now), Some(0));
-        }
-        assert!(contact.0.throttles.lock().len() <= MAX_THROTTLED_LOG_KINDS);
     }
 }

@@ -27,6 +27,7 @@ use rdkafka::error::{KafkaError, RDKafkaErrorCode};
 use rdkafka::message::Message as _;
 use rdkafka::producer::{BaseProducer, BaseRecord, DeliveryResult, ProducerContext};
 use tracing::error;
+use usher_events::time::Timestamp;
 
 use self::backlog::{Backlog, Message, PendingReports};
 use super::health::BrokerHealth;
@@ -75,9 +76,12 @@ pub(super) struct PartitionProducer {
 impl PartitionProducer {
     /// Creates the producer and starts its poller thread. It connects automatically.
     pub(super) fn start(config: &KafkaConfig, broker_health: BrokerHealth) -> Result<Self, KafkaConfigError> {
-        let shared =
-            Arc::new(SharedProducerState { topic: config.topic.clone(), ..SharedProducerState::default() });
-        let context = DeliveryListener { broker_health, shared: Arc::clone(&shared) };
+        let shared = Arc::new(SharedProducerState {
+            topic: config.topic.clone(),
+            broker_health,
+            ..SharedProducerState::default()
+        });
+        let context = DeliveryListener { shared: Arc::clone(&shared) };
         let certificates = config.security.certificate_generation();
         let producer: Arc<BaseProducer<DeliveryListener>> =
             config.create_client(&self::config(config), context)?;
@@ -162,6 +166,7 @@ impl Drop for PartitionProducer {
 #[derive(Default)]
 struct SharedProducerState {
     topic: String,
+    broker_health: BrokerHealth,
     /// The producer. The reference is weak because the producer's context owns this struct.
     producer: OnceLock<Weak<BaseProducer<DeliveryListener>>>,
     backlogs: Mutex<BTreeMap<Partition, Backlog>>,
@@ -174,6 +179,10 @@ impl SharedProducerState {
     fn send_next_batch(&self, partition: Partition, backlog: &mut Backlog, reports: &mut PendingReports) {
         let producer = self.producer.get().and_then(Weak::upgrade);
         backlog.dispatch(reports, |index, Message { record, headers }| {
+            if index == 0 {
+                self.broker_health.clocks().record_sent(partition);
+            }
+
             let closed = || AppendError::Retryable("the producer was closed".to_owned());
             let message = BaseRecord::<[u8], [u8], _> {
                 topic: &self.topic,
@@ -214,7 +223,6 @@ impl SharedProducerState {
 
 /// Receives delivery reports from librdkafka.
 struct DeliveryListener {
-    broker_health: BrokerHealth,
     shared: Arc<SharedProducerState>,
 }
 
@@ -222,18 +230,18 @@ impl ClientContext for DeliveryListener {
     const ENABLE_REFRESH_OAUTH_TOKEN: bool = true;
 
     fn generate_oauth_token(&self, config: Option<&str>) -> Result<OAuthToken, Box<dyn std::error::Error>> {
-        self.broker_health.generate_oauth_token(config)
+        self.shared.broker_health.generate_oauth_token(config)
     }
 
     fn log(&self, level: RDKafkaLogLevel, facility: &str, line: &str) {
-        self.broker_health.log(level, facility, line);
+        self.shared.broker_health.log(level, facility, line);
     }
 
     fn error(&self, error: KafkaError, reason: &str) {
         if error.rdkafka_error_code() == Some(RDKafkaErrorCode::Fatal) {
             self.shared.has_fatal_error.store(true, Ordering::Relaxed);
         }
-        self.broker_health.error(error, reason);
+        self.shared.broker_health.error(error, reason);
     }
 }
 
@@ -244,12 +252,19 @@ impl ProducerContext for DeliveryListener {
     fn delivery(&self, result: &DeliveryResult<'_>, index: usize) {
         let (message, outcome) = match result {
             Ok(message) => {
-                self.broker_health.mark_reachable();
+                self.shared.broker_health.mark_reachable();
                 (message, delivered_offset(message.offset()))
             }
             Err((error, message)) => (message, Err(delivery_error(error))),
         };
         let partition = Partition::try_from(message.partition()).unwrap_or(Partition::MAX);
+
+        if index == 0
+            && outcome.is_ok()
+            && let rdkafka::Timestamp::LogAppendTime(ms) = message.timestamp()
+        {
+            self.shared.broker_health.clocks().record_acknowledged(partition, Timestamp(ms));
+        }
         self.shared.record_outcome(partition, index, outcome);
     }
 }

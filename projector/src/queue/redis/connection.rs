@@ -15,6 +15,7 @@ use ::redis::{
 use futures::FutureExt;
 use parking_lot::{Mutex, MutexGuard};
 use tracing::warn;
+use usher_events::internal::LogThrottle;
 use usher_reach::rotation::Rotating;
 
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);
@@ -38,7 +39,7 @@ struct SharedConnection {
 struct ConnectionState {
     active: ActiveConnection,
     connected_at: Instant,
-    warned_at: Option<Instant>,
+    warning_throttle: LogThrottle<()>,
 }
 
 /// The connection in use.
@@ -78,7 +79,7 @@ impl Connection {
         let state = ConnectionState {
             active: ActiveConnection::new(server.get())?,
             connected_at: Instant::now(),
-            warned_at: None,
+            warning_throttle: LogThrottle::default(),
         };
         Ok(Self(Arc::new(SharedConnection { server, state: Mutex::new(state) })))
     }
@@ -142,8 +143,7 @@ impl Connection {
             Ok(new) => (state.active, state.connected_at) = (new, Instant::now()),
             Err(fault) => return warn!(%fault, "failed to reconnect to Redis"),
         }
-        if state.warned_at.is_none_or(|warned_at| warned_at.elapsed() >= WARNING_INTERVAL) {
-            state.warned_at = Some(Instant::now());
+        if state.warning_throttle.admit((), WARNING_INTERVAL).is_some() {
             drop(state);
             warn!(why, "replacing a Redis connection");
         }

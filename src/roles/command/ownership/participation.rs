@@ -10,11 +10,11 @@ use usher_command::writer::Writers;
 use usher_http::server::Readiness;
 use usher_log::Partition;
 use usher_log::internal::rejoin;
-use usher_log::kafka::OwnerGroup;
+use usher_log::kafka::{KafkaLog, OwnerGroup};
 use usher_runtime::RoleError;
 use usher_runtime::internal::accept_clock_correction;
 
-use super::LOG_TARGET;
+use super::{LOG_TARGET, clock_skew};
 
 const READINESS_COMPONENT: &str = "group";
 
@@ -49,7 +49,12 @@ impl<'a> Participation<'a> {
     }
 
     /// Leaves or joins the group as needed, and returns the partitions to own.
-    pub(super) fn update(&mut self, writers: &Writers, readiness: &Readiness) -> Vec<Partition> {
+    pub(super) fn update(
+        &mut self,
+        writers: &Writers,
+        log: &KafkaLog,
+        readiness: &Readiness,
+    ) -> Vec<Partition> {
         self.read_assignment();
         // A member that has lost contact cannot know who is left, but one that has given way keeps asking.
         let knows_members = self.trouble.is_some() || !self.group.is_out_of_contact();
@@ -59,6 +64,7 @@ impl<'a> Participation<'a> {
         let surroundings = Surroundings {
             partitions: &partitions,
             member_count: member_count.filter(|_| knows_members),
+            is_clock_confirmed: clock_skew::agrees_with_a_broker(log),
             is_log_reachable,
         };
         if surroundings.is_clock_wrong() {

@@ -17,8 +17,12 @@ impl Host {
 
     /// The environment of a process that runs on this host with `settings`.
     pub(crate) fn environment(&self, settings: &[(String, String)]) -> Vec<(String, String)> {
-        let files =
-            [("LD_PRELOAD", "preload.so"), ("CLOCK_OFFSET_LINK", "offset"), ("DISK_HUNG_FILE", "hung")];
+        let files = [
+            ("LD_PRELOAD", "preload.so"),
+            ("CLOCK_OFFSET_LINK", "offset"),
+            ("SUSPEND_LINK", "suspend"),
+            ("DISK_HUNG_FILE", "hung"),
+        ];
         let own = files.map(|(name, file)| (name.to_owned(), self.0.path().join(file).display().to_string()));
         [settings, &own].concat()
     }
@@ -27,6 +31,10 @@ impl Host {
         let new = self.0.path().join("new-offset");
         std::os::unix::fs::symlink(seconds.to_string(), &new).unwrap();
         std::fs::rename(new, self.0.path().join("offset")).unwrap();
+    }
+
+    pub(super) fn suspend_for(&self, seconds: u32) {
+        std::os::unix::fs::symlink(seconds.to_string(), self.0.path().join("suspend")).unwrap();
     }
 
     pub(super) fn set_disk_hung(&self, is_hung: bool) {

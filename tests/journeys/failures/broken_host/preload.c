@@ -4,12 +4,17 @@
 #include <time.h>
 #include <unistd.h>
 
-// CLOCK_OFFSET_LINK is a symbolic link to a number of seconds. Monotonic time is not affected, as with a real step.
+// The variable names a symbolic link to a number of seconds.
+static long seconds_in(const char *variable) {
+  char seconds[32] = {0};
+  return readlink(getenv(variable), seconds, sizeof seconds - 1) > 0 ? atol(seconds) : 0;
+}
+
+// As on a real machine, neither a step nor a suspend affects monotonic time.
 int clock_gettime(clockid_t id, struct timespec *time) {
   int result = syscall(SYS_clock_gettime, id, time);
-  char seconds[32] = {0};
-  if (id == CLOCK_REALTIME && readlink(getenv("CLOCK_OFFSET_LINK"), seconds, sizeof seconds - 1) > 0)
-    time->tv_sec += atol(seconds);
+  if (id == CLOCK_REALTIME) time->tv_sec += seconds_in("CLOCK_OFFSET_LINK");
+  if (id == CLOCK_REALTIME || id == CLOCK_BOOTTIME) time->tv_sec += seconds_in("SUSPEND_LINK");
   return result;
 }
 

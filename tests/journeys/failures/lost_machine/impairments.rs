@@ -39,7 +39,7 @@ pub(super) const IMPAIRMENTS: [Impairment; 10] = [
     Impairment::OwnerWithoutLeader,
     Impairment::OwnerWithoutCoordinator,
     Impairment::OwnerWithoutHttp,
-    Impairment::OwnerClock(5),
+    Impairment::OwnerClock(15),
     Impairment::OwnerClock(YEAR_S),
     Impairment::ClockStep(9 * 3_600),
     Impairment::ClockStep(-9 * 3_600),
@@ -163,5 +163,5 @@ async fn expect_interruption_in_report(cluster: &Cluster, opening: &str) {
     let arguments =
         ["audit", "report", "--log", "kafka", "--opening", opening, "--html", page.to_str().unwrap()];
     succeeds(&arguments, &cluster.deployment.environment).await;
-    assert!(std::fs::read_to_string(page).unwrap().contains("The sale was interrupted once"));
+    assert!(std::fs::read_to_string(page).unwrap().contains("In 1 period, the server extended"));
 }

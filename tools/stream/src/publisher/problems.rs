@@ -1,10 +1,11 @@
 //! Reports what keeps events from being published, at `/health/ready`, as a metric, and once in the process log.
 
 use std::collections::BTreeMap;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use parking_lot::Mutex;
 use tracing::warn;
+use usher_events::internal::LogThrottle;
 use usher_http::server::Readiness;
 use usher_log::Partition;
 
@@ -25,35 +26,20 @@ pub(super) struct Problems {
     readiness: Readiness,
     current: Mutex<BTreeMap<Scope, String>>,
     topic: String,
-    logged: Mutex<RecentlyLogged>,
-}
-
-#[derive(Default)]
-struct RecentlyLogged(BTreeMap<String, Instant>);
-
-impl RecentlyLogged {
-    /// Whether to log `problem` now.
-    fn admit(&mut self, problem: &str, now: Instant) -> bool {
-        self.0.retain(|_, logged_at| now < *logged_at + REPEAT_INTERVAL);
-        let is_new = !self.0.contains_key(problem);
-        if is_new {
-            self.0.insert(problem.to_owned(), now);
-        }
-        is_new
-    }
+    throttle: LogThrottle<String>,
 }
 
 impl Problems {
     pub(super) fn new(readiness: Readiness, topic: String) -> Self {
         readiness.set(COMPONENT, Ok(()));
-        Self { readiness, current: Mutex::default(), topic, logged: Mutex::default() }
+        Self { readiness, current: Mutex::default(), topic, throttle: LogThrottle::default() }
     }
 
     pub(super) fn report(&self, scope: Scope, problem: &impl ToString) {
         let problem = problem.to_string();
         self.change(|current| {
             let has_changed = current.insert(scope, problem.clone()).as_ref() != Some(&problem);
-            if has_changed && self.logged.lock().admit(&problem, Instant::now()) {
+            if has_changed && self.throttle.admit(problem.clone(), REPEAT_INTERVAL).is_some() {
                 warn!(topic = self.topic, problem, "events are not being published");
             }
         });
@@ -76,20 +62,5 @@ impl Problems {
             Some(first) => self.readiness.set_degraded(COMPONENT, first.clone()),
             None => self.readiness.set(COMPONENT, Ok(())),
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_recurring_problem_is_logged_once_per_interval_and_hides_no_other() {
-        let mut logged = RecentlyLogged::default();
-        let start = Instant::now();
-        assert!(logged.admit("timed out", start));
-        assert!(logged.admit("denied", start));
-        assert!(!logged.admit("timed out", start + REPEAT_INTERVAL / 2));
-        assert!(logged.admit("timed out", start + REPEAT_INTERVAL));
     }
 }

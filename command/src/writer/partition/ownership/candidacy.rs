@@ -5,8 +5,6 @@ use std::time::Duration;
 use usher_events::time::Timestamp;
 use usher_reach::backoff::Backoff;
 
-use crate::writer::start;
-
 /// The shortest and longest backoff between two takeovers.
 const TAKEOVER_BACKOFF: Backoff =
     Backoff::new(Duration::from_millis(50), Duration::from_secs(5)).with_jitter(1.0, 1.5);
@@ -106,7 +104,7 @@ impl TakeoverState {
 
     /// The clock skew that the latest takeover shows, given the log's timestamp of its record.
     pub(crate) fn clock_skew_ms(&self, appended_at: Timestamp, now: Timestamp) -> i64 {
-        start::clock_skew_ms(self.attempted_at, appended_at, now)
+        usher_log::internal::clock_skew_ms(self.attempted_at, appended_at, now)
     }
 
     /// Follows a step of the clock, so that backoffs keep their length in monotonic time.
