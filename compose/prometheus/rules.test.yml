@@ -153,6 +153,12 @@ tests:
         values: "0 1 0 1 1"
       - series: usher_clock_steps_total
         values: "0 0 1 1 1"
+      - series: usher_visitors_missing
+        values: "0 0 0 0 180"
+      - series: usher_clock_skew_seconds
+        values: "1 2 4 0 0"
+      - series: usher_log_lines_dropped_total
+        values: "0 0 9 9 9"
       - series: usher_log_ahead_seconds
         values: "0 0 0 0 32400"
     promql_expr_test:
@@ -167,3 +173,6 @@ tests:
           - { labels: '{alertname="WriterOutsideGroup"}', value: 1 }
           - { labels: '{alertname="ClockStepped"}', value: 1 }
           - { labels: '{alertname="LogAhead"}', value: 1 }
+          - { labels: '{alertname="VisitorsMissing"}', value: 1 }
+          - { labels: '{alertname="ClockSkewed"}', value: 1 }
+          - { labels: '{alertname="LogLinesDropped"}', value: 1 }

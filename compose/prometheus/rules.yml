@@ -20,8 +20,8 @@ groups:
         expr: max(usher_visitors_cut_off) > 0
         labels: { severity: page }
         annotations:
-          summary: "Waiting visitors have stopped reaching usher"
-          do: "Check the proxy, the CDN and the network. Their turns and holds are kept for ten minutes at most."
+          summary: "Waiting visitors have fallen silent"
+          do: "They have left, or cannot reach usher: try the public address. Their turns and holds are kept for ten minutes at most."
       - alert: OwnerUnreachable
         expr: max by (owner) (usher_owner_unreachable_seconds) > 0
         labels: { severity: page }
@@ -40,7 +40,25 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "The clock of {{ $labels.instance }} has jumped"
-          do: "Check its time synchronisation. usher follows the new time after five minutes."
+          do: "Check its time synchronisation. usher follows the new time after ten seconds, or five minutes for a large step."
+      - alert: VisitorsMissing
+        expr: max(usher_visitors_missing) > 0
+        labels: { severity: ticket }
+        annotations:
+          summary: "Most of a queue has stopped sending heartbeats"
+          do: "/health/ready names the opening. Deadlines keep running, so pause it if they cannot reach usher."
+      - alert: ClockSkewed
+        expr: max_over_time(usher_clock_skew_seconds[10m]) > 2
+        labels: { severity: ticket }
+        annotations:
+          summary: "The clocks of a `command` and a broker differ"
+          do: "Check time synchronisation on both. Above ten seconds, a restart can stop sales."
+      - alert: LogLinesDropped
+        expr: increase(usher_log_lines_dropped_total[10m]) > 0
+        labels: { severity: ticket }
+        annotations:
+          summary: "An instance has dropped log lines"
+          do: "Check the program that reads its standard error. Sales are not affected."
       - alert: LogAhead
         expr: max(usher_log_ahead_seconds) > 0
         labels: { severity: page }

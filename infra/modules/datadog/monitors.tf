@@ -33,7 +33,7 @@ locals {
       page  = true
       query = "max(last_1m):max:usher.visitors_cut_off{${local.env}}"
       above = 0
-      text  = "Waiting visitors have stopped reaching usher. Check the proxy, the CDN and the network. Their turns and holds are kept for ten minutes at most."
+      text  = "Waiting visitors have fallen silent. They have left, or cannot reach usher: try the public address. Their turns and holds are kept for ten minutes at most."
     }
     owner-unreachable = {
       page  = true
@@ -51,7 +51,25 @@ locals {
       page  = true
       query = "sum(last_10m):sum:usher.clock_steps.count{${local.env}}.as_count()"
       above = 0
-      text  = "The clock of an instance has jumped. Check its time synchronisation. usher follows the new time after five minutes."
+      text  = "The clock of an instance has jumped. Check its time synchronisation. usher follows the new time after ten seconds, or five minutes for a large step."
+    }
+    visitors-missing = {
+      page  = false
+      query = "max(last_1m):max:usher.visitors_missing{${local.env}}"
+      above = 0
+      text  = "Most of a queue has stopped sending heartbeats. /health/ready names the opening. Deadlines keep running, so pause it if they cannot reach usher."
+    }
+    clock-skewed = {
+      page  = false
+      query = "max(last_10m):max:usher.clock_skew_seconds{${local.env}}"
+      above = 2
+      text  = "The clocks of a `command` and a broker differ. Check time synchronisation on both. Above ten seconds, a restart can stop sales."
+    }
+    log-lines-dropped = {
+      page  = false
+      query = "sum(last_10m):sum:usher.log_lines_dropped.count{${local.env}}.as_count()"
+      above = 0
+      text  = "An instance has dropped log lines. Check the program that reads its standard error. Sales are not affected."
     }
     log-ahead = {
       page  = true

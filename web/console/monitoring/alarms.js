@@ -73,6 +73,10 @@ const visitorsCutOffAlarm = (sale) =>
   isReported(sale, "visitors") && { name: "cut-off", says: messages.cutOff, more: messages.cutOffDetail };
 
 /** @type {Alarm} */
+const absenceAlarm = (sale) =>
+  isReported(sale, "absence") && { name: "cut-off", says: messages.absence, more: messages.absenceDetail };
+
+/** @type {Alarm} */
 const clockStepAlarm = (sale) =>
   isReported(sale, "clock") && { name: "clock", says: messages.clockStep, more: messages.clockStepDetail };
 
@@ -219,6 +223,7 @@ export function activeAlarm(sale) {
   const alarms = [
     noDataAlarm,
     visitorsCutOffAlarm,
+    absenceAlarm,
     bypassAlarm,
     untrustedProxyAlarm,
     admissionsStuckAlarm,

@@ -120,4 +120,5 @@ test("the most severe alarm is shown, and a wrong clock on the staff device hide
 test("an instance that reports cut-off visitors or a wrong clock raises an alarm", () => {
   const alarmFor = (part) => alarmName({ instances: [{ unwell: [] }, { unwell: [part] }] });
   assert.deepEqual(["visitors", "clock", "log-time", "versions"].map(alarmFor), ["cut-off", "clock", "clock", null]);
+  assert.equal(alarmFor("absence"), "cut-off");
 });

@@ -5,11 +5,12 @@ export const en = {
   /** @param {string} time */
   noData: (time) => `No data since ${time}.`,
   noDataDetail: "The figures shown are out of date.",
-  cutOff: "Visitors cannot reach the server.",
-  cutOffDetail:
-    "Ask your administrator to check the proxy and the network. Turns and holds are kept for up to 10 minutes.",
+  cutOff: "Waiting visitors have fallen silent.",
+  cutOffDetail: "They have left, or cannot reach the server. Turns and holds are kept for up to 10 minutes.",
+  absence: "Most visitors in a queue have fallen silent.",
+  absenceDetail: "Their turns keep expiring. If they cannot reach the server, pause the sale.",
   clockStep: "A server's clock has jumped.",
-  clockStepDetail: "Sales keep the old time for 5 minutes.",
+  clockStepDetail: "Sales keep the old time for up to 5 minutes.",
   logAhead: "Some records are dated in the future.",
   logAheadDetail: "A server's clock is or was wrong. Admissions may stop.",
   allRefused: "All visitors are being refused.",
