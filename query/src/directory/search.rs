@@ -128,6 +128,10 @@ impl QueryState {
     async fn openings_joined(&self, openings: &[OpeningId], text: &str) -> Result<Vec<OpeningId>, Problem> {
         let ticket = String::from_iter(text.split_whitespace()).to_lowercase().parse::<Ticket>();
         let Some(ticket) = ticket.ok().filter(|ticket| !ticket.is_reserved()) else { return Ok(Vec::new()) };
+        for opening in openings {
+            self.rebuild_tracker.ensure_not_rebuilding(self.partition_of(opening), &["history"])?;
+        }
+
         self.histories.openings_of(openings, self.config.partitions, &ticket).await.map_err(view_unavailable)
     }
 

@@ -227,6 +227,10 @@ impl QueryState {
         after: &AfterParam,
         freshness: Freshness,
     ) -> Result<PreparedList, Problem> {
+        for partition in 0..self.config.partitions {
+            self.rebuild_tracker.ensure_not_rebuilding(partition, &["queue"])?;
+        }
+
         let (mut ids, mut positions) = self.filtered_ids(query, after, freshness).await?;
         ids.retain(|name| query.prefix.matches(name));
         // Drop rehearsals that are recognisable by id before paginating, so that they take no room on a page.

@@ -152,7 +152,9 @@ async fn get_history(
     let mut earlier = view.moved_from;
     for _ in 0..MAX_LINKED_TICKETS {
         let found = state
-            .poll_until_position(partition, at_least, || state.histories.of(&opening, partition, &current))
+            .poll_until_position("history", partition, at_least, || {
+                state.histories.of(&opening, partition, &current)
+            })
             .await?;
         position = position.min(found.position);
         for entry in found.value {

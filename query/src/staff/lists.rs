@@ -54,6 +54,8 @@ pub(crate) trait StaffList: DeserializeOwned + Send + Sync + 'static {
     /// The name of the list's export file, without an extension.
     const FILE_STEM: &'static str;
     const REQUIRED_VIEWS: RequiredViews = RequiredViews::Booking;
+    /// The projection that has the rows.
+    const PROJECTION: &'static str = "booking";
     const COLUMNS: &'static [Column<Self::Row>];
     /// Returns the log offset of a row's last change. `None` if the list cannot be read in order of change.
     const LAST_CHANGE: Option<LastChange<Self::Row>> = None;
@@ -177,7 +179,9 @@ impl<L: StaffList> ListRequest<L> {
         let (partition, at_least) =
             AfterParam::new(after).wait_for_views(&state, &opening, L::REQUIRED_VIEWS).await?;
         let found = state
-            .poll_until_position(partition, at_least, || list.read_page(&state, &opening, paging))
+            .poll_until_position(L::PROJECTION, partition, at_least, || {
+                list.read_page(&state, &opening, paging)
+            })
             .await?;
         if found.value.rows.is_empty() {
             state.reject_unknown_opening(&opening, at_least).await?;

@@ -196,7 +196,7 @@ async fn get_report(
         ResponseFormat::Json => {}
     }
     let funnel_report = state
-        .poll_until_position(partition, at_least, || state.histories.course(&opening, partition))
+        .poll_until_position("history", partition, at_least, || state.histories.course(&opening, partition))
         .await?;
     let OpeningFunnel { funnel: [joined, admitted, entered, held, booked], refusals, minutes } =
         funnel_report.value;

@@ -210,8 +210,7 @@ impl QueryState {
         days: &RangeInclusive<BusinessDay>,
         booking_position: Offset,
     ) -> Result<store::AsOf<Vec<(OpeningId, TillLine)>>, Problem> {
-        self.rebuild_tracker.ensure_not_rebuilding(partition, &["till"])?;
-        self.poll_until_position(partition, booking_position, || {
+        self.poll_until_position("till", partition, booking_position, || {
             self.bookings.till(openings, partition, days)
         })
         .await

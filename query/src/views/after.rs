@@ -123,9 +123,11 @@ impl QueryState {
         }
     }
 
-    /// Repeats `read` until its result has reached `at_least`. For views that send no change notifications.
+    /// Repeats `read`, of the view of `projection`, until its result has reached `at_least`. For views that send no
+    /// change notifications.
     pub(crate) async fn poll_until_position<T, F>(
         &self,
+        projection: &'static str,
         partition: Partition,
         at_least: Offset,
         read: impl Fn() -> F,
@@ -136,7 +138,7 @@ impl QueryState {
         let started_at = Instant::now();
         let deadline = started_at + self.config.after_timeout;
         loop {
-            self.rebuild_tracker.ensure_not_rebuilding(partition, &["booking", "history"])?;
+            self.rebuild_tracker.ensure_not_rebuilding(partition, &[projection])?;
             let found = read().await.map_err(view_unavailable)?;
             if found.position >= at_least {
                 return Ok(found);

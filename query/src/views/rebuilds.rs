@@ -1,5 +1,5 @@
-//! Detects views that are being rebuilt because the log was replaced. They are not served until the rebuild
-//! ends, and data cached from them is dropped.
+//! Detects views that are being rebuilt. They are not served until the rebuild ends, and data cached from them is
+//! dropped.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -22,6 +22,7 @@ pub(crate) struct RebuildTracker {
     rebuilding_views: RwLock<BTreeSet<(&'static str, Partition)>>,
     /// The number of times that each partition's caches were dropped.
     cache_epochs: Vec<AtomicU64>,
+    generation_changes: AtomicU64,
 }
 
 impl RebuildTracker {
@@ -29,6 +30,7 @@ impl RebuildTracker {
         Self {
             rebuilding_views: RwLock::default(),
             cache_epochs: (0..partitions).map(|_| AtomicU64::new(0)).collect(),
+            generation_changes: AtomicU64::new(0),
         }
     }
 
@@ -42,13 +44,18 @@ impl RebuildTracker {
         let Some(view) = views.iter().find(|view| running.contains(&(**view, partition))) else {
             return Ok(());
         };
-        let detail = format!("the {view} view was built from another log and is being rebuilt");
+        let detail = format!("the {view} view is being rebuilt");
         Err(Problem::of(ProblemType::ViewFilling).detail(detail))
     }
 
     /// Returns a counter that changes whenever earlier responses about `partition` become invalid.
     pub(crate) fn cache_epoch(&self, partition: Partition) -> u64 {
         self.cache_epochs.get(partition as usize).map_or(0, |epoch| epoch.load(Ordering::Acquire))
+    }
+
+    /// Returns a counter that changes whenever any view of any partition is rebuilt.
+    pub(crate) fn generation_changes(&self) -> u64 {
+        self.generation_changes.load(Ordering::Acquire)
     }
 
     fn update(&self, view: &'static str, generations: &[Generation], readiness: &Readiness) {
@@ -60,10 +67,7 @@ impl RebuildTracker {
         let names: Vec<_> =
             running.iter().map(|(view, partition)| format!("{view} of partition {partition}")).collect();
         if !names.is_empty() {
-            readiness.set_degraded(
-                "views",
-                format!("built from another log and being rebuilt: {}", names.join(", ")),
-            );
+            readiness.set_degraded("views", format!("being rebuilt: {}", names.join(", ")));
         } else if were_running {
             readiness.set("views", Ok(()));
         }
@@ -109,6 +113,9 @@ async fn poll_for_rebuilds(services: Weak<QueryServices>, store: impl Store, rea
                     if before != now && RequiredViews::Both.projections().contains(&name) {
                         state.drop_caches(partition).await;
                     }
+                }
+                if previous != generations {
+                    state.rebuild_tracker.generation_changes.fetch_add(1, Ordering::Release);
                 }
                 previous = generations;
                 state.rebuild_tracker.update(name, &previous, &readiness);

@@ -70,7 +70,7 @@ async fn query_role_returns_503_during_a_view_rebuild_and_then_omits_lost_bookin
     for process in [&projector, &roles.query] {
         WAIT.until("the reason in /health/ready", async || {
             let readiness = process.readiness().await.unwrap_or_default().to_string();
-            readiness.contains("another log") && readiness.contains(&view)
+            readiness.contains("being rebuilt") && readiness.contains(&view)
         })
         .await;
     }

@@ -49,11 +49,6 @@ impl OfferedSeats {
     }
 }
 
-/// Changes whenever a partition's views are rebuilt.
-fn cache_epoch(state: &QueryState) -> u64 {
-    (0..state.config.partitions).map(|partition| state.rebuild_tracker.cache_epoch(partition)).sum()
-}
-
 impl VenueScan {
     /// Whether a new scan of `openings` would have the same result.
     pub(super) fn is_current(&self, state: &QueryState, openings: &DirectoryEntries) -> bool {
@@ -63,7 +58,7 @@ impl VenueScan {
         });
         are_unchanged
             && self.openings.keys().eq(openings.keys())
-            && self.cache_epoch == cache_epoch(state)
+            && self.cache_epoch == state.rebuild_tracker.generation_changes()
             && self.overlaps.iter().all(|overlap| overlap.ends_at > Timestamp::now())
     }
 
@@ -75,7 +70,7 @@ impl VenueScan {
         let mut scan = Self {
             overlaps: Vec::new(),
             openings,
-            cache_epoch: cache_epoch(state),
+            cache_epoch: state.rebuild_tracker.generation_changes(),
             has_compared_seats: false,
         };
         let now = Timestamp::now();
