@@ -170,7 +170,21 @@ pub(crate) struct ProjectorArgs {
     pub(crate) act: Option<ProjectorAction>,
 }
 
-/// Inspect and recover stopped projections.
+/// A view in Redis or Postgres, by the name of its projection.
+#[derive(Debug, Clone, Copy, ValueEnum)]
+#[value(rename_all = "snake_case")]
+pub(crate) enum View {
+    Queue,
+    Booking,
+    History,
+    Analytics,
+    SeatEvents,
+    Outcomes,
+    Till,
+    Directory,
+}
+
+/// Inspect, recover and rebuild projections.
 #[derive(Debug, Clone, Subcommand)]
 pub(crate) enum ProjectorAction {
     /// Show each projection's position, and which have stopped and why.
@@ -180,6 +194,18 @@ pub(crate) enum ProjectorAction {
         /// Also accept the loss: rebuild the views without these bookings, and let sales resume.
         #[arg(long)]
         accept: bool,
+    },
+    /// Rebuild one view from the log, while the others keep serving.
+    ///
+    /// Prints what will be unavailable, clears the view, and shows progress while the running projectors replay the
+    /// log. Run it again to continue an interrupted rebuild. No webhook is sent again.
+    Rebuild {
+        /// Projection name.
+        #[arg(long)]
+        projection: View,
+        /// Rebuild `queue` or `booking` even though that interrupts a sale.
+        #[arg(long)]
+        yes: bool,
     },
     /// Retry the event that stopped a projection.
     Resume {
@@ -241,9 +267,9 @@ impl Cli {
             Role::Projector(ProjectorArgs { act: None }) => server
                 .run_role(async |settings, shutdown| roles::projector::run(settings.config, shutdown).await),
             #[cfg(feature = "servers")]
-            Role::Projector(ProjectorArgs { act: Some(act) }) => {
-                tool.run_role(async |settings, _| roles::projector::run_action(settings.config, act).await)
-            }
+            Role::Projector(ProjectorArgs { act: Some(act) }) => tool.run_role(async |settings, shutdown| {
+                roles::projector::run_action(settings.config, act, shutdown.leaving).await
+            }),
             #[cfg(feature = "servers")]
             Role::Query => {
                 server.run_role(async |settings, shutdown| roles::query::run(settings.config, shutdown).await)

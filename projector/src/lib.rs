@@ -42,6 +42,8 @@ mod traced;
 pub mod validation;
 #[cfg(feature = "servers")]
 mod view_queries;
+#[cfg(feature = "servers")]
+mod view_rebuild;
 pub mod webhooks;
 
 #[allow(deprecated)]
@@ -63,4 +65,6 @@ pub mod internal {
     };
     #[cfg(feature = "servers")]
     pub use crate::till::PostgresTill;
+    #[cfg(feature = "servers")]
+    pub use crate::view_rebuild::{RebuildError, RebuildProgress, ViewRebuild};
 }

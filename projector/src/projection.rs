@@ -6,7 +6,7 @@ mod verify;
 use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
 use tokio_util::sync::CancellationToken;
@@ -89,6 +89,7 @@ impl Projections {
                 partition_count: self.partition_count,
                 tracker,
                 failing_partitions: Arc::clone(&failing_partitions),
+                is_replacing_foreign_view: AtomicBool::new(false),
             };
             self.tasks.spawn(LogContext::projection(store.projection(), partition).scope(projection.run()));
         }
@@ -147,6 +148,9 @@ struct Projection {
     tracker: Arc<LagTracker>,
     /// Number of this projection's partitions that currently cannot be updated.
     failing_partitions: Arc<AtomicUsize>,
+    /// Whether the view is being rebuilt because it came from another log. Only that rebuild is reported as a halt:
+    /// one that an operator requested must not make a supervisor replace the process.
+    is_replacing_foreign_view: AtomicBool,
 }
 
 /// Why a projection's loop was interrupted.
@@ -302,9 +306,12 @@ impl Projection {
     }
 
     async fn follow_log(&self, outage: &mut Outage) -> Result<std::convert::Infallible, Interruption> {
-        let mut rebuild_until =
-            self.stop.run_until_cancelled(self.verify()).await.ok_or(Interruption::Cancelled)??;
+        self.stop.run_until_cancelled(self.verify()).await.ok_or(Interruption::Cancelled)??;
         let mut checkpoint = self.load_checkpoint().await?;
+        // Read this after the checkpoint, because an operator may have started a rebuild during a halt.
+        let mut rebuild_until =
+            self.stop.run_until_cancelled(self.rebuild_target()).await.ok_or(Interruption::Cancelled)??;
+
         let mut prefetcher = Prefetcher::spawn(&self.log, self.partition, checkpoint, &*self.store);
         loop {
             if self.stop.is_cancelled() {
@@ -318,7 +325,7 @@ impl Projection {
             self.tracker.set_position(checkpoint.position);
             self.wait_while_deferred(&checkpoint).await?;
             self.apply_next_batch(&mut prefetcher, &mut checkpoint).await?;
-            if rebuild_until.is_none() {
+            if !self.is_replacing_foreign_view.load(Ordering::Relaxed) {
                 self.tracker.clear_errors();
             }
             if outage.reset() {

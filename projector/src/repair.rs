@@ -15,6 +15,12 @@ use crate::store::{Checkpoint, StoreError};
 /// How often readers poll [`Rebuild::generations`].
 pub const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
+/// Delay between flagging a view as rebuilding and clearing it, so that readers stop serving it first.
+pub(crate) const REBUILD_NOTICE_DELAY: Duration = POLL_INTERVAL.saturating_mul(4);
+
+/// The generation of a partition that an operator wants rebuilt, until it has been cleared.
+pub(crate) const AWAITING_CLEAR: Uuid = Uuid::nil();
+
 /// How a store is repaired when its checkpoint belongs to another log.
 #[derive(Clone, Copy)]
 pub enum Repair<'a> {
@@ -33,6 +39,12 @@ pub struct Generation {
     pub id: Option<Uuid>,
     /// Whether the view is being rebuilt and must not be served.
     pub rebuilding: bool,
+}
+
+impl Generation {
+    pub(crate) fn awaits_clear(self) -> bool {
+        self.id == Some(AWAITING_CLEAR)
+    }
 }
 
 /// A persistent view that can be cleared and rebuilt from the log. In its methods, `partitions` is the log's

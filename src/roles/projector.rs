@@ -1,11 +1,13 @@
 //! The projector role, which updates the views in Redis and Postgres from the log.
 
+mod rebuild;
 mod sharing;
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
+use clap::ValueEnum;
 use serde_json::json;
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
@@ -39,7 +41,7 @@ use super::lost_records::{self, LossMonitor};
 use super::staff::StaffRoutes;
 use super::webhooks::{Webhooks, report_backlog};
 use super::{health, servers, topic};
-use crate::cli::ProjectorAction;
+use crate::cli::{ProjectorAction, View};
 use crate::logging;
 
 /// How long view updates in progress may take at shutdown.
@@ -66,8 +68,6 @@ impl DeadLetters for DeadLetterTopic {
 struct Stores {
     queues: Arc<dyn Store>,
     bookings: Arc<dyn Store>,
-    /// The history, analytics, seat event, outcome, till and directory views in Postgres.
-    other_views: [Arc<dyn Store>; 6],
     /// The Postgres database that holds every view except the queue view.
     database: Database,
 }
@@ -79,21 +79,34 @@ impl Stores {
         Ok(Self {
             queues: Arc::new(connect::redis_queues(config)?.with_archive(pool.clone())),
             bookings: Arc::new(PostgresBookings::new(pool.clone()).protecting(topic)),
-            other_views: [
-                Arc::new(PostgresHistory::new(pool.clone())),
-                Arc::new(PostgresAnalytics::new(pool.clone())),
-                Arc::new(PostgresSeatEvents::new(pool.clone())),
-                Arc::new(PostgresOutcomes::new(pool.clone())),
-                Arc::new(PostgresTill::new(pool.clone())),
-                Arc::new(PostgresDirectory::new(pool.clone())),
-            ],
             database: pool,
         })
     }
 
-    fn into_all_stores(self) -> Vec<Arc<dyn Store>> {
-        [self.queues, self.bookings].into_iter().chain(self.other_views).collect()
+    fn store(&self, view: View) -> Arc<dyn Store> {
+        let pool = self.database.clone();
+        match view {
+            View::Queue => Arc::clone(&self.queues),
+            View::Booking => Arc::clone(&self.bookings),
+            View::History => Arc::new(PostgresHistory::new(pool)),
+            View::Analytics => Arc::new(PostgresAnalytics::new(pool)),
+            View::SeatEvents => Arc::new(PostgresSeatEvents::new(pool)),
+            View::Outcomes => Arc::new(PostgresOutcomes::new(pool)),
+            View::Till => Arc::new(PostgresTill::new(pool)),
+            View::Directory => Arc::new(PostgresDirectory::new(pool)),
+        }
     }
+
+    fn into_all_stores(self) -> Vec<Arc<dyn Store>> {
+        View::value_variants().iter().map(|view| self.store(*view)).collect()
+    }
+}
+
+/// Returns the stores of all views, and the webhook outbox.
+fn projection_stores(config: &Config) -> Result<Vec<Arc<dyn Store>>, RoleError> {
+    let mut stores = Stores::new(config)?.into_all_stores();
+    stores.extend(Webhooks::in_database(config)?.as_ref().map(Webhooks::projection_store));
+    Ok(stores)
 }
 
 /// Runs the projector role until shutdown.
@@ -297,16 +310,18 @@ async fn report_projection_health(
 }
 
 /// Runs a subcommand of `usher projector`.
-pub(crate) async fn run_action(config: Config, act: ProjectorAction) -> Result<(), RoleError> {
-    let mut stores = Stores::new(&config)?.into_all_stores();
-    stores.extend(Webhooks::in_database(&config)?.as_ref().map(Webhooks::projection_store));
+pub(crate) async fn run_action(
+    config: Config,
+    act: ProjectorAction,
+    interrupt: CancellationToken,
+) -> Result<(), RoleError> {
     let failed = |error: StoreError| match error {
         StoreError::Refused => RoleError::Other("the projection has not stopped there".to_owned()),
         error => RoleError::Other(error.to_string()),
     };
     match act {
         ProjectorAction::Inspect => {
-            for store in &stores {
+            for store in projection_stores(&config)? {
                 for partition in 0..config.log.partitions {
                     let checkpoint = store.checkpoint(partition).await.map_err(failed)?;
                     let stop = store.stopped(partition).await.map_err(failed)?;
@@ -324,9 +339,12 @@ pub(crate) async fn run_action(config: Config, act: ProjectorAction) -> Result<(
             Ok(())
         }
         ProjectorAction::LostRecords { accept } => lost_records::list(&config, accept).await,
+        ProjectorAction::Rebuild { projection, yes } => {
+            rebuild::run(&config, projection, yes, &interrupt).await
+        }
         ProjectorAction::Resume { projection, partition, by } => {
-            let store = find_store(&stores, &projection)?;
-            match projection::resume(&**store, partition, &by).await.map_err(failed)? {
+            let store = find_store(&config, &projection)?;
+            match projection::resume(&*store, partition, &by).await.map_err(failed)? {
                 Some(stop) => terminal::print(&format!(
                     "{projection} of partition {partition} retries offset {}\n",
                     stop.offset
@@ -336,10 +354,10 @@ pub(crate) async fn run_action(config: Config, act: ProjectorAction) -> Result<(
             Ok(())
         }
         ProjectorAction::Skip { projection, partition, offset, by, reason } => {
-            let store = find_store(&stores, &projection)?;
+            let store = find_store(&config, &projection)?;
             let kafka = connect::kafka(&config)?;
             let log = KafkaLog::new(kafka).map_err(|error| RoleError::Other(error.to_string()))?;
-            projection::skip(&log, &**store, partition, offset, &by, &reason).await.map_err(failed)?;
+            projection::skip(&log, &*store, partition, offset, &by, &reason).await.map_err(failed)?;
             info!(projection, partition, offset, by, reason, "a record was skipped");
             terminal::print(&format!(
                 "{projection} of partition {partition} continues after offset {offset}\n"
@@ -349,9 +367,10 @@ pub(crate) async fn run_action(config: Config, act: ProjectorAction) -> Result<(
     }
 }
 
-fn find_store<'a>(stores: &'a [Arc<dyn Store>], projection: &str) -> Result<&'a Arc<dyn Store>, RoleError> {
+fn find_store(config: &Config, projection: &str) -> Result<Arc<dyn Store>, RoleError> {
+    let stores = projection_stores(config)?;
     let found = stores.iter().find(|store| store.projection() == projection);
-    found.ok_or_else(|| {
+    found.cloned().ok_or_else(|| {
         let known: Vec<_> = stores.iter().map(|store| store.projection()).collect();
         RoleError::Setting(format!("--projection: expected one of {}", known.join(", ")))
     })

@@ -6,6 +6,7 @@ mod incremental;
 mod keys;
 mod lost_records;
 pub(crate) mod moving;
+mod rebuild;
 mod refusals;
 pub(crate) mod restored_views;
 pub(crate) mod second_region;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use async_trait::async_trait;
-use sqlx::{AssertSqlSafe, PgConnection};
+use sqlx::{AssertSqlSafe, Connection, PgConnection};
 use usher_events::ids::OpeningId;
 use usher_log::Partition;
 use usher_log::partition::partition_of;
@@ -12,9 +12,10 @@ use uuid::Uuid;
 use super::{Checkpoints, partition_column, store_error, to_bigint};
 use crate::directory::postgres::DIRECTORY_TABLES;
 use crate::pool::{CancellableConnection, Session};
-use crate::repair::{Generation, Rebuild};
+use crate::repair::{AWAITING_CLEAR, Generation, Rebuild};
 use crate::store::{Batch, Checkpoint, StoreError};
 use crate::till::TILL_TABLES;
+use crate::view_rebuild::ClearOnRequest;
 
 /// Timeout for clearing a view. Deleting years of history takes longer than the normal statement timeout.
 const CLEAR_TIMEOUT: Duration = Duration::from_mins(15);
@@ -135,12 +136,15 @@ impl Checkpoints {
         }
         let renew = sqlx::query(
             "INSERT INTO rebuilds (projection, partition, generation) VALUES ($1, $2, $3)
-             ON CONFLICT (projection, partition) DO UPDATE SET generation = excluded.generation",
+             ON CONFLICT (projection, partition) DO UPDATE
+             SET generation = excluded.generation,
+                 rebuilding = rebuilds.rebuilding OR rebuilds.generation IS NOT DISTINCT FROM $4",
         );
         renew
             .bind(self.projection)
             .bind(partition_column(partition))
             .bind(Uuid::new_v4())
+            .bind(AWAITING_CLEAR)
             .execute(connection)
             .await?;
         Ok(())
@@ -213,6 +217,49 @@ impl Rebuild for Checkpoints {
             transaction.commit().await.map_err(store_error)
         };
         session.watch(&self.pool, clearing).await.map_err(store_error)??;
+        held.release();
+        Ok(())
+    }
+}
+
+#[async_trait]
+impl ClearOnRequest for Checkpoints {
+    async fn request_clear(&self, partitions: &[Partition]) -> Result<(), StoreError> {
+        let upsert = sqlx::query(
+            "INSERT INTO rebuilds (projection, partition, generation, rebuilding)
+             SELECT $1, unnest($2::integer[]), $3, true
+             ON CONFLICT (projection, partition) DO UPDATE SET generation = $3, rebuilding = true",
+        );
+        let partitions = Vec::from_iter(partitions.iter().copied().map(partition_column));
+        let upsert = upsert.bind(self.projection).bind(partitions).bind(AWAITING_CLEAR);
+        upsert.execute(&self.pool).await.map(drop).map_err(store_error)
+    }
+
+    async fn clear_requested(&self, partition: Partition, partitions: u32) -> Result<(), StoreError> {
+        let mut held = CancellableConnection::acquire(&self.pool).await.map_err(store_error)?;
+        let session = Session::of(&mut held.connection).await.map_err(store_error)?;
+
+        let clearing = async {
+            let mut transaction = held.connection.begin().await?;
+            // Deleting the checkpoint waits for a projector's current batch, and makes its next one fail.
+            let rewind = sqlx::query("DELETE FROM places WHERE projection = $1 AND partition = $2");
+            rewind.bind(self.projection).bind(partition_column(partition)).execute(&mut *transaction).await?;
+
+            let request = sqlx::query(
+                "SELECT FROM rebuilds WHERE projection = $1 AND partition = $2 AND generation = $3 FOR UPDATE",
+            );
+            let request =
+                request.bind(self.projection).bind(partition_column(partition)).bind(AWAITING_CLEAR);
+            if request.fetch_optional(&mut *transaction).await?.is_none() {
+                return transaction.rollback().await;
+            }
+
+            self.delete_rows(&mut transaction, partition, partitions).await?;
+            self.delete_halt(&mut transaction, partition).await?;
+            transaction.commit().await
+        };
+        session.watch(&self.pool, clearing).await.map_err(store_error)?.map_err(store_error)?;
+
         held.release();
         Ok(())
     }

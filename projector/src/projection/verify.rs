@@ -1,31 +1,28 @@
 //! Checks a projection's store against the log, and repairs it on a mismatch.
 
-use std::time::Duration;
+use std::sync::atomic::Ordering;
 
 use tracing::{info, warn};
 use usher_log::record::{Offset, StoredRecord};
 
 use super::{Interruption, Projection};
 use crate::lineage::{checkpoint_matches_log, find_divergence, is_truncated_at};
-use crate::repair::{POLL_INTERVAL, Rebuild, Repair, Rewind};
+use crate::repair::{REBUILD_NOTICE_DELAY, Rebuild, Repair, Rewind};
 use crate::store::Checkpoint;
-
-/// Delay between flagging a view as rebuilding and clearing it, so that readers stop serving it first.
-const REBUILD_NOTICE_DELAY: Duration = POLL_INTERVAL.saturating_mul(4);
 
 const REBUILDING_MESSAGE: &str = "the view was built from another log and is being rebuilt";
 const LOST_RECORDS_MESSAGE: &str =
     "the log has lost records that this view has applied: run `usher projector lost-records`";
 
 impl Projection {
-    /// Repairs the store if it was built from another log. During a rebuild, returns the position from which
-    /// the view may be served again.
-    pub(super) async fn verify(&self) -> Result<Option<Offset>, Interruption> {
-        let rebuild_until = match self.store.repair() {
-            Repair::NotNeeded => return Ok(None),
+    /// Repairs the store if it was built from another log.
+    pub(super) async fn verify(&self) -> Result<(), Interruption> {
+        match self.store.repair() {
+            Repair::NotNeeded => return Ok(()),
             Repair::Rebuild(view) => self.verify_view(view).await?,
-            Repair::Rewind(outbox) => self.verify_outbox(outbox).await.map(|()| None)?,
-        };
+            Repair::Rewind(outbox) => self.verify_outbox(outbox).await?,
+        }
+
         if let Some(stop) = self.store.stopped(self.partition).await?
             && is_truncated_at(&*self.log, self.partition, stop.offset).await?
         {
@@ -34,10 +31,10 @@ impl Projection {
             info!(projection, partition, %stop, "the record is no longer in the log: resuming");
             super::resume(&*self.store, partition, "usher").await?;
         }
-        Ok(rebuild_until)
+        Ok(())
     }
 
-    async fn verify_view(&self, view: &dyn Rebuild) -> Result<Option<Offset>, Interruption> {
+    async fn verify_view(&self, view: &dyn Rebuild) -> Result<(), Interruption> {
         let Self { partition, partition_count, .. } = *self;
         let stored = self.store.checkpoint(partition).await?;
         let furthest = view.furthest(partition, partition_count).await?;
@@ -49,6 +46,7 @@ impl Projection {
             }
             self.report_mismatch(furthest, "rebuilding the view");
             self.report_halt(&REBUILDING_MESSAGE);
+            self.is_replacing_foreign_view.store(true, Ordering::Relaxed);
             view.mark(partition, stored, true).await?;
             tokio::time::sleep(REBUILD_NOTICE_DELAY).await;
         }
@@ -56,11 +54,19 @@ impl Projection {
         if is_foreign || furthest.position == 0 {
             view.clear(partition, partition_count, furthest).await?;
         }
-        view.protect(partition).await?;
-        let generations = view.generations(partition_count).await?;
-        if generations.get(partition as usize).is_some_and(|generation| generation.rebuilding) {
-            return Ok(Some(self.log.end(partition).await?));
+        Ok(view.protect(partition).await?)
+    }
+
+    /// During a rebuild, returns the position from which the view may be served again.
+    pub(super) async fn rebuild_target(&self) -> Result<Option<Offset>, Interruption> {
+        let Repair::Rebuild(view) = self.store.repair() else { return Ok(None) };
+        let generations = view.generations(self.partition_count).await?;
+        let generation = generations.get(self.partition as usize).copied().unwrap_or_default();
+
+        if generation.rebuilding && !generation.awaits_clear() {
+            return Ok(Some(self.log.end(self.partition).await?));
         }
+        self.is_replacing_foreign_view.store(false, Ordering::Relaxed);
         Ok(None)
     }
 
@@ -100,12 +106,18 @@ impl Projection {
     /// is complete.
     pub(super) async fn finish_rebuild(&self, at: Checkpoint, until: Offset) -> Result<bool, Interruption> {
         if at.position < until {
-            self.report_halt(&format_args!("{REBUILDING_MESSAGE}: {} records to go", until - at.position));
+            if self.is_replacing_foreign_view.load(Ordering::Relaxed) {
+                self.report_halt(&format_args!(
+                    "{REBUILDING_MESSAGE}: {} records to go",
+                    until - at.position
+                ));
+            }
             return Ok(false);
         }
         if let Repair::Rebuild(view) = self.store.repair() {
             view.mark(self.partition, at, false).await?;
         }
+        self.is_replacing_foreign_view.store(false, Ordering::Relaxed);
         self.tracker.clear_errors();
         info!(projection = self.store.projection(), partition = self.partition, "the view is rebuilt");
         Ok(true)

@@ -5,4 +5,5 @@ pub(crate) mod failover;
 pub(crate) mod lost_writes;
 pub(crate) mod poison;
 pub(crate) mod progress;
+pub(crate) mod rebuilds;
 pub(crate) mod restored;

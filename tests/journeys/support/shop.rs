@@ -80,6 +80,11 @@ impl WebhookReceiver {
         received
     }
 
+    /// Returns the number of accepted webhooks, including duplicates.
+    pub(crate) fn delivery_count(&self) -> usize {
+        self.received.lock().unwrap().len()
+    }
+
     /// Returns the type and data of each accepted webhook for `opening`, without duplicates.
     pub(crate) fn received_payloads(&self, opening: &str) -> Vec<(String, Value)> {
         let (mut seen, received) = (HashSet::new(), self.received.lock().unwrap());

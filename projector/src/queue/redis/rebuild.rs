@@ -15,8 +15,9 @@ use uuid::Uuid;
 
 use super::checkpoint::{OPENINGS_PER_PIPELINE, parse_checkpoint};
 use super::{RedisQueues, store_error};
-use crate::repair::{Generation, Rebuild};
+use crate::repair::{AWAITING_CLEAR, Generation, Rebuild};
 use crate::store::{Checkpoint, StoreError};
+use crate::view_rebuild::ClearOnRequest;
 
 impl RedisQueues {
     /// Returns the partition's openings by ascending checkpoint, including those of a half-applied batch.
@@ -81,7 +82,7 @@ impl RedisQueues {
         }
         let mut invocation = self.scripts.rebuild.key(key);
         invocation.key(self.positions_key(partition)).key(self.unclosed_set_key(partition));
-        invocation.arg(operation).arg(stored.unwrap_or_default()).arg(value);
+        invocation.arg(operation).arg(stored.unwrap_or_default()).arg(value).arg(AWAITING_CLEAR.to_string());
         let done: bool = invocation.invoke_async(&mut connection).await.map_err(store_error)?;
         if done { Ok(()) } else { Err(StoreError::Refused) }
     }
@@ -136,5 +137,44 @@ impl Rebuild for RedisQueues {
             self.delete_opening(opening, &tag).await.map_err(store_error)?;
         }
         self.run_partition_operation("reset", partition, stored, generation).await
+    }
+}
+
+#[async_trait]
+impl ClearOnRequest for RedisQueues {
+    async fn request_clear(&self, partitions: &[Partition]) -> Result<(), StoreError> {
+        let fields = [("generation", AWAITING_CLEAR.to_string()), ("rebuilding", "1".to_owned())];
+        let mut pipeline = Pipeline::new();
+        for partition in partitions {
+            pipeline.hset_multiple(self.checkpoint_key(*partition), &fields).ignore();
+        }
+        pipeline.query_async(&mut self.connection.clone()).await.map_err(store_error)
+    }
+
+    async fn clear_requested(&self, partition: Partition, partitions: u32) -> Result<(), StoreError> {
+        let mut connection = self.connection.clone();
+        // The summaries are copies of this view, and would bring its errors back.
+        self.delete_summaries(partition).await?;
+
+        let mut fence = self.scripts.rebuild.key(self.checkpoint_key(partition));
+        fence.arg("fence").arg(AWAITING_CLEAR.to_string());
+        let is_requested: bool = fence.invoke_async(&mut connection).await.map_err(store_error)?;
+        if !is_requested {
+            return Ok(());
+        }
+
+        // `clear` passes over an opening without a status, so give one to each that has lost it.
+        for (opening, checkpoint) in
+            self.opening_checkpoints(partition, partitions).await.map_err(store_error)?
+        {
+            if checkpoint.position == 0 {
+                let () =
+                    connection.hset(self.keys(&opening).status, "clear", 1).await.map_err(store_error)?;
+            }
+        }
+
+        self.clear(partition, partitions, self.furthest(partition, partitions).await?).await?;
+        // A projector may have saved them again before the openings were deleted.
+        self.delete_summaries(partition).await
     }
 }

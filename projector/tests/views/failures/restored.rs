@@ -25,9 +25,9 @@ use crate::support::history::{LogEntry, PARTITION, continued_after_restore, reco
 use crate::support::queries::QuerySet;
 use crate::support::servers::{PostgresDatabase, RedisFixture};
 
-struct Deployment {
-    redis: RedisFixture,
-    database: PostgresDatabase,
+pub(super) struct Deployment {
+    pub(super) redis: RedisFixture,
+    pub(super) database: PostgresDatabase,
 }
 
 fn as_rebuildable(store: &Arc<dyn Store>) -> &dyn Rebuild {
@@ -36,13 +36,13 @@ fn as_rebuildable(store: &Arc<dyn Store>) -> &dyn Rebuild {
 }
 
 impl Deployment {
-    async fn built_from(records: &[StoredRecord]) -> Self {
+    pub(super) async fn built_from(records: &[StoredRecord]) -> Self {
         let deployment = Self { redis: RedisFixture::new(), database: PostgresDatabase::new().await };
         deployment.run_projectors(records, 1).await;
         deployment
     }
 
-    fn stores(&self) -> Vec<Arc<dyn Store>> {
+    pub(super) fn stores(&self) -> Vec<Arc<dyn Store>> {
         let pool = || self.database.pool.clone();
         vec![
             Arc::new(self.redis.queues()),
@@ -57,7 +57,7 @@ impl Deployment {
     }
 
     /// Runs `instances` projectors until they have caught up.
-    async fn run_projectors(&self, records: &[StoredRecord], instances: usize) {
+    pub(super) async fn run_projectors(&self, records: &[StoredRecord], instances: usize) {
         let log: Arc<dyn Log> = log_with_records(records).await;
         let all: Vec<_> =
             (0..instances).map(|_| start_projections(&log, self.stores(), &Arc::default())).collect();
@@ -81,7 +81,7 @@ impl Deployment {
 
     /// Returns the Redis query results and keys, and the rows of every table, including tables added in
     /// future.
-    async fn dump_contents(&self, history: &[LogEntry]) -> Vec<String> {
+    pub(super) async fn dump_contents(&self, history: &[LogEntry]) -> Vec<String> {
         let (queues, pool) = (self.redis.queues(), &self.database.pool);
         let mut lines = QuerySet::for_history(history).query_queue_view(&queues).await;
         lines.push(format!("{:?} {:?}", queues.openings().await, queues.current(PARTITION).await));

@@ -9,6 +9,8 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_log::record::{Offset, Record};
 use usher_log::{Log, LogReader, Partition, ReadError, ReportSink};
+use usher_projector::internal::ViewRebuild;
+use usher_projector::progress::StoredProgress;
 use usher_projector::queue::QueueReader;
 use usher_projector::queue::redis::RedisQueues;
 use usher_projector::repair::Rebuild;
@@ -256,6 +258,28 @@ async fn summaries_of_a_log_that_was_replaced_by_an_older_backup_are_not_restore
     deployment.save_summaries().await;
     deployment.history.pop();
     deployment.redis = RedisFixture::new();
+    deployment.archive_and_verify().await;
+    deployment.postgres.remove().await;
+}
+
+#[tokio::test]
+async fn a_requested_rebuild_does_not_restore_the_summary_of_a_corrupt_archived_opening() {
+    let deployment = Deployment::with_archived_opening().await;
+    let mut connection = deployment.redis.client().get_connection().unwrap();
+    let status =
+        deployment.redis.keys(&mut connection).into_iter().find(|key| key.ends_with(b"{premiere}:status"));
+    redis::cmd("HSET").arg(status.unwrap()).arg("joined").arg(99).query::<()>(&mut connection).unwrap();
+    deployment.save_summaries().await;
+
+    let log = deployment.log().await;
+    let servers = StoredProgress { queues: deployment.queues(), pool: deployment.postgres.pool.clone() };
+    let rebuild = ViewRebuild::prepare(&*log, 1, Arc::new(deployment.queues()), servers).await.unwrap();
+    rebuild.request().await.unwrap();
+    rebuild.clear().await.unwrap();
+
+    let summaries = sqlx::query("SELECT FROM queue_summaries").fetch_all(&deployment.postgres.pool).await;
+    assert!(summaries.unwrap().is_empty());
+    apply_remaining(&deployment.queues(), &deployment.history).await;
     deployment.archive_and_verify().await;
     deployment.postgres.remove().await;
 }

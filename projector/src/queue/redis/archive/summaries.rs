@@ -14,9 +14,9 @@ use super::super::checkpoint::parse_checkpoint;
 use super::super::{LAYOUT_VERSION, MAX_CONCURRENT_OPENINGS};
 use super::listing::PartitionListing;
 use super::{Archive, ArchiveError, RedisQueues};
-use crate::checkpoints::{from_bigint, to_bigint};
+use crate::checkpoints::{from_bigint, store_error, to_bigint};
 use crate::lineage::checkpoint_matches_log;
-use crate::store::Checkpoint;
+use crate::store::{Checkpoint, StoreError};
 
 /// Describes a partition's saved summaries.
 pub(super) struct SummariesHeader {
@@ -131,6 +131,12 @@ impl RedisQueues {
         let position = header.replay_from.position;
         info!(partition, openings, position, "restored closed openings from Postgres; replaying the rest");
         Ok(())
+    }
+
+    pub(crate) async fn delete_summaries(&self, partition: Partition) -> Result<(), StoreError> {
+        let Some(archive) = &self.archive else { return Ok(()) };
+        let delete = sqlx::query("DELETE FROM queue_summaries WHERE partition = $1");
+        delete.bind(partition.cast_signed()).execute(&archive.pool).await.map(drop).map_err(store_error)
     }
 
     async fn restore_summary(&self, summary: &Summary) -> RedisResult<()> {

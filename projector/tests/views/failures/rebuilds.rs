@@ -1,0 +1,123 @@
+//! An operator rebuilds one view from the log that it was built from.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures::future::join_all;
+use usher_events::event::OpeningClosed;
+use usher_log::Log;
+use usher_projector::analytics::grant_analyst_access;
+use usher_projector::internal::{RebuildError, ViewRebuild};
+use usher_projector::progress::StoredProgress;
+use usher_projector::projection::skip;
+use usher_projector::store::Store;
+
+use super::restored::Deployment;
+use crate::contents::every_event::every_event;
+use crate::storage::resumed::log_with_records;
+use crate::support::fixtures::*;
+use crate::support::harness::{WAIT, start_projections};
+use crate::support::history::{LogEntry, PARTITION, records};
+
+impl Deployment {
+    async fn prepare(&self, log: &Arc<dyn Log>, store: Arc<dyn Store>) -> Result<ViewRebuild, RebuildError> {
+        let servers = StoredProgress { queues: self.redis.queues(), pool: self.database.pool.clone() };
+        ViewRebuild::prepare(&**log, 1, store, servers).await
+    }
+
+    async fn clear_all_views(&self, log: &Arc<dyn Log>) -> Vec<ViewRebuild> {
+        let clear = async |store| {
+            let rebuild = self.prepare(log, store).await.unwrap();
+            rebuild.request().await.unwrap();
+            rebuild.clear().await.unwrap();
+            rebuild
+        };
+        join_all(self.stores().into_iter().map(clear)).await
+    }
+}
+
+#[tokio::test]
+async fn corrupt_views_are_repaired_and_analysts_see_which_are_incomplete() {
+    let history = every_event().0;
+    let log: Arc<dyn Log> = log_with_records(&records(&history)).await;
+    let deployment = Deployment::built_from(&records(&history)).await;
+    let database = &deployment.database;
+    let intact = deployment.dump_contents(&history).await;
+    grant_analyst_access(&database.pool, &database.name).await.unwrap();
+    let analyst = database.connect_as_role(&database.name).await;
+    let incomplete = async || -> Vec<String> {
+        sqlx::query_scalar("SELECT analytics.rebuilding()").fetch_all(&analyst).await.unwrap()
+    };
+
+    let corrupt = "UPDATE bookings SET seats = '[]'; UPDATE directory_showings SET title = ''; DELETE FROM ticket_history";
+    sqlx::raw_sql(corrupt).execute(&database.pool).await.unwrap();
+    let mut connection = deployment.redis.client().get_connection().unwrap();
+    for key in deployment.redis.keys(&mut connection).iter().filter(|key| key.ends_with(b":status")) {
+        redis::cmd("DEL").arg(key).query::<()>(&mut connection).unwrap();
+    }
+
+    let rebuilds = deployment.clear_all_views(&log).await;
+    assert_eq!(incomplete().await.len(), rebuilds.len() - 1, "all but the queue are in Postgres");
+
+    let projections = start_projections(&log, deployment.stores(), &Arc::default());
+    for rebuild in rebuilds {
+        WAIT.until("the rebuild", async || {
+            assert_eq!(projections.stopped(), [""; 0], "the projector must stay ready");
+            rebuild.progress().await.unwrap().is_complete
+        })
+        .await;
+    }
+    projections.stop().await;
+
+    assert_eq!(incomplete().await, [""; 0]);
+    assert_eq!(deployment.dump_contents(&history).await, intact);
+    deployment.database.remove().await;
+}
+
+#[tokio::test]
+async fn the_checks_before_a_rebuild_find_lost_records_a_missing_projector_and_a_sale() {
+    let mut history = to_history(open_queue_with([]));
+    let on_sale: Arc<dyn Log> = log_with_records(&records(&history)).await;
+    let deployment = Deployment::built_from(&records(&history)).await;
+    let rebuild = deployment.prepare(&on_sale, deployment.stores().remove(0)).await.unwrap();
+    assert!(!rebuild.are_all_openings_closed().await);
+    assert!(matches!(rebuild.wait_for_projector(Duration::ZERO).await, Err(RebuildError::NoProjector)));
+
+    history.extend(to_history([OpeningClosed { at: at(100) }.into()]));
+    deployment.run_projectors(&records(&history), 1).await;
+    assert!(rebuild.are_all_openings_closed().await);
+
+    for store in deployment.stores() {
+        assert!(matches!(
+            deployment.prepare(&on_sale, store).await,
+            Err(RebuildError::LostRecords(PARTITION))
+        ));
+    }
+    deployment.database.remove().await;
+}
+
+#[tokio::test]
+async fn the_rebuild_of_a_halted_view_reports_the_bad_record_and_completes_once_it_is_skipped() {
+    let history = [to_history([opening_scheduled()]), vec![LogEntry::Garbage(opening())]].concat();
+    let log: Arc<dyn Log> = log_with_records(&records(&history)).await;
+    let deployment = Deployment::built_from(&[]).await;
+    let projections = start_projections(&log, deployment.stores(), &Arc::default());
+    for store in deployment.stores() {
+        WAIT.until("the first halt", async || store.stopped(PARTITION).await.unwrap().is_some()).await;
+    }
+
+    let rebuilds = deployment.clear_all_views(&log).await;
+    for (rebuild, store) in rebuilds.iter().zip(deployment.stores()) {
+        WAIT.until("the second halt", async || {
+            matches!(rebuild.progress().await, Err(RebuildError::Halted(..)))
+        })
+        .await;
+        skip(&*log, &*store, PARTITION, 2, "ann", "garbage").await.unwrap();
+    }
+
+    for rebuild in rebuilds {
+        WAIT.until("the rebuild", async || rebuild.progress().await.unwrap().is_complete).await;
+    }
+    projections.stop().await;
+    deployment.database.remove().await;
+}
