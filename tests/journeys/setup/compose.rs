@@ -104,8 +104,6 @@ async fn compose_roles_sell_the_sample_and_pass_the_smoke_test_behind_the_proxy(
     };
     // With `--save`, the smoke test creates and revokes API keys, which every role must learn of.
     smoke.assert_passes(target, &["--save", saved.to_str().unwrap()]).await;
-    let output =
-        tokio::task::block_in_place(|| readme::run_documented_walkthrough(&proxy.url(), &proxy.url()));
-    assert!(output.lines().last().unwrap().contains(r#""seats":["G7","G8"]"#), "{output}");
+    readme::run_tutorial("", &[readme::TUTORIAL_PURCHASE], &proxy.url());
     Subscriber::new(&deployment).wait_for(1).await;
 }

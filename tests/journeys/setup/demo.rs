@@ -4,6 +4,7 @@ use std::net::{TcpListener, TcpStream};
 use std::path::Path;
 use std::time::{Duration, Instant};
 
+use serde_json::Value;
 use usher_testing::{Process, Wait, binary, free_port, send_signal};
 
 use crate::setup::readme;
@@ -68,8 +69,37 @@ impl Drop for DemoProcess {
     }
 }
 
+/// Follows a booking through the three stores, corrupts the till and repairs it.
+fn assert_tutorial_works(settings_file: &str, url: &str) {
+    let sections = [
+        readme::TUTORIAL_PURCHASE,
+        "The events in Kafka",
+        "The queue in Redis",
+        "The booking in Postgres",
+        "Replaying the log",
+    ];
+    let output = readme::run_tutorial(&format!(". {settings_file}"), &sections, url);
+    let documents: Vec<Value> = output.lines().filter_map(|line| serde_json::from_str(line).ok()).collect();
+
+    let events = Vec::from_iter(documents.iter().filter_map(|document| document["type"].as_str()));
+    assert_eq!(
+        events,
+        ["VisitorJoined", "VisitorsAdmitted", "VisitorEntered", "SeatsHeld", "BookingConfirmed"]
+    );
+    assert!(output.contains("\nentered\t1\n"), "{output}");
+    assert!(output.contains(r#"gangnam-1-evening | ["G7", "G8"]"#), "{output}");
+
+    let lines = documents.iter().filter_map(|document| document["till"].as_array()).flatten();
+    let at_venue = lines.filter(|line| line["venue"] == "Gangnam (강남)");
+    assert_eq!(
+        Vec::from_iter(at_venue.map(|line| line["taken"]["amount"].clone())),
+        [34_000, 1, 34_000],
+        "{output}"
+    );
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn demo_sells_the_sample_passes_the_smoke_test_and_cleans_up_on_ctrl_c() {
+async fn demo_passes_the_smoke_test_and_the_tutorial_and_cleans_up_on_ctrl_c() {
     let _permit = machine::light_permit().await;
     let (smoke, port) = (SmokeTest::new(), free_port());
     let mut demo = DemoProcess::start(port, &[smoke.receiver_setting()]);
@@ -93,8 +123,7 @@ async fn demo_sells_the_sample_passes_the_smoke_test_and_cleans_up_on_ctrl_c() {
             &[],
         )
         .await;
-    let output = tokio::task::block_in_place(|| readme::run_documented_walkthrough(url, url));
-    assert!(output.lines().last().unwrap().contains(r#""seats":["G7","G8"]"#), "{output}");
+    assert_tutorial_works(&demo.printed_value(". ").await, url);
 
     let processes = demo.process_ids().await;
     demo.0.signal("INT");

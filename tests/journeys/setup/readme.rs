@@ -31,22 +31,31 @@ pub(crate) fn run_shell(lines: &str, environment: &[(&str, &str)]) -> String {
     stdout.into_owned()
 }
 
-/// Runs the documented walkthrough from lobby to booking against the given addresses.
-pub(crate) fn run_documented_walkthrough(commands: &str, queries: &str) -> String {
-    let lines = shell_blocks("docs/integrate/http.md", "From the lobby to two seats").join("\n");
-    let written = "COMMANDS=http://127.0.0.1:8080 QUERIES=http://127.0.0.1:8080";
+/// The tutorial's section that needs only the API.
+pub(crate) const TUTORIAL_PURCHASE: &str = "From the lobby to two seats";
+
+/// Runs `sections` of the tutorial against `url`, after the shell line `setup`. They must book G7 and G8.
+pub(crate) fn run_tutorial(setup: &str, sections: &[&str], url: &str) -> String {
+    let blocks = sections.iter().flat_map(|section| shell_blocks("docs/start/booking.md", section));
+    let lines = Vec::from_iter(blocks).join("\n");
+    let written = "URL=http://127.0.0.1:8080";
     assert!(lines.contains(written), "{lines}");
-    run_shell(&lines.replace(written, &format!("COMMANDS={commands} QUERIES={queries}")), &[])
+
+    let script = format!("{setup}\n{}", lines.replace(written, &format!("URL={url}")));
+    let output = tokio::task::block_in_place(|| run_shell(&script, &[]));
+
+    assert!(output.contains(r#""ahead":"#) && output.contains(r#"{"seat":"G8","state":"free"}"#), "{output}");
+    let booked = output.lines().find(|line| line.contains(r#""state":"booked""#));
+    assert!(booked.is_some_and(|line| line.contains(r#""seats":["G7","G8"]"#)), "{output}");
+    output
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn documented_walkthrough_books_seats_g7_and_g8_on_serve() {
+async fn tutorial_books_seats_g7_and_g8_on_serve() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let settings = [("USHER_DATA__DIR".to_owned(), dir.path().display().to_string())];
     let usher = Process::start(&["serve", "--sample"], &settings);
     usher.ready().await;
-    let stdout = tokio::task::block_in_place(|| run_documented_walkthrough(&usher.url(), &usher.url()));
-    assert!(stdout.lines().last().unwrap().contains(r#""state":"booked""#), "{stdout}");
-    assert!(stdout.lines().last().unwrap().contains(r#""seats":["G7","G8"]"#), "{stdout}");
+    run_tutorial("", &[TUTORIAL_PURCHASE], &usher.url());
 }
