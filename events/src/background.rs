@@ -24,6 +24,7 @@ pub fn sort_in_buckets<T: Ord>(items: &mut [T], head: impl Fn(&T) -> u8) {
     if items.len() <= MAX_UNBUCKETED_LEN {
         return items.sort_unstable();
     }
+
     let mut counts = [0; 256];
     items.iter().for_each(|item| counts[usize::from(head(item))] += 1);
     let mut end = 0;
@@ -31,6 +32,7 @@ pub fn sort_in_buckets<T: Ord>(items: &mut [T], head: impl Fn(&T) -> u8) {
         end += count;
         end
     });
+
     let mut next = std::array::from_fn::<_, 256, _>(|bucket| ends[bucket] - counts[bucket]);
     let mut bucket = 0;
     // Each iteration moves one item into its bucket.
@@ -42,6 +44,7 @@ pub fn sort_in_buckets<T: Ord>(items: &mut [T], head: impl Fn(&T) -> u8) {
         items.swap(next[bucket], next[to]);
         next[to] += 1;
     }
+
     let mut rest = items;
     let mut begin = 0;
     for end in ends {

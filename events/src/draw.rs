@@ -109,6 +109,7 @@ fn map_slices_in_parallel<T: Send>(
     if threads == 1 {
         return work(0, tickets);
     }
+
     let share = tickets.len().div_ceil(TICKETS_PER_SLICE).div_ceil(threads) * TICKETS_PER_SLICE;
     let firsts = (0..).step_by(share);
     thread::scope(|scope| {
@@ -119,6 +120,7 @@ fn map_slices_in_parallel<T: Send>(
                 (first, slice, thread::Builder::new().spawn_scoped(scope, move || work(first, slice)))
             })
             .collect();
+
         let mut all = Vec::with_capacity(tickets.len());
         for (first, slice, started) in started {
             // If the worker thread failed, process its slice on this thread.

@@ -65,6 +65,7 @@ impl Event {
             introduced_in: 1,
             uses_additions: [Some(two), Some(three), None],
         };
+
         match self {
             Self::OpeningScheduled(event) => {
                 let [policy_needs_2, policy_needs_3] = policy_format_requirements(&event.policy);
@@ -212,6 +213,7 @@ fn policy_format_requirements(policy: &Policy) -> [bool; 2] {
         groups,
         phases,
     } = policy;
+
     let needs_2 = *booking_names_seats
         || *sold_until_s != Policy::default().sold_until_s
         || *only_while_seats_last
@@ -226,5 +228,6 @@ fn policy_format_requirements(policy: &Policy) -> [bool; 2] {
         || !groups.is_empty()
         // Any phase needs log format 3. The exhaustive pattern fails to compile if `Phase` gains a field.
         || phases.iter().any(|Phase { starts_at: _, join: _, groups: _, max_seats: _ }| true);
+
     [needs_2, needs_3]
 }

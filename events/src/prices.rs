@@ -173,12 +173,14 @@ impl Prices {
                 format!("expected at most {MAX_TICKET_TYPES} types"),
             )];
         }
+
         let is_name = |name: &String| {
             !name.trim().is_empty()
                 && name.chars().count() <= MAX_NAME_CHARS
                 && !name.contains(char::is_control)
         };
         let expected = format!("expected 1 to {MAX_NAME_CHARS} characters in one line");
+
         let fault = |(i, kind): (usize, &TicketType)| {
             let mut titles = kind.titles.keys().chain(kind.titles.values());
             let (field, problem) = if !is_name(&kind.name) {
@@ -198,6 +200,7 @@ impl Prices {
             };
             Some(PlanError::new(format!("ticket_types[{i}].{field}"), problem))
         };
+
         types.iter().enumerate().filter_map(fault).collect()
     }
 }

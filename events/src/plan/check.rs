@@ -159,6 +159,7 @@ impl SeatDetails {
         let mut errors: Vec<PlanError> = stray
             .map(|(field, seat)| PlanError::new(format!("details.{field}"), format!("no seat `{seat}`")))
             .collect();
+
         let never = self.opens_at.keys().filter(|seat| self.blocked.contains_key(*seat));
         errors.extend(never.map(|seat| {
             PlanError::new("details.opens_at", format!("seat `{seat}` is blocked, and so never sold"))
@@ -170,6 +171,7 @@ impl SeatDetails {
         errors.extend(self.opens_at.iter().filter_map(|(seat, at)| {
             Some(PlanError::new(format!("details.opens_at.{seat}"), at.0.validation_error()?))
         }));
+
         let has_seat = |seat: &SeatId| seats.contains(seat.as_str());
         let price_errors =
             self.prices().errors(&Prices::default(), has_seat, |name| categories.contains(name));

@@ -132,6 +132,7 @@ impl Names {
         let mut rows = Vec::new();
         let mut seats = Vec::new();
         let mut prices = BTreeMap::new();
+
         for (zone, row) in
             plan.seating.zones.iter().flat_map(|zone| zone.rows.iter().map(move |row| (zone, row)))
         {
@@ -145,6 +146,7 @@ impl Names {
             }
             rows.push(RowName::new(zone, row));
         }
+
         let price = |name: String| {
             let price = details.category_prices.get(&name).cloned();
             (name, price)
