@@ -195,12 +195,15 @@ impl History {
             (self.opening, self.partition) = (Some(valid_record.opening.clone()), valid_record.partition);
             self.first = (when, headers.chain);
         }
+
         if std::mem::take(&mut self.has_pending_takeover) {
             self.record_outage(event);
         }
         self.may_outage_continue &= !headers.actor.starts_with("visitor:");
+
         self.records += 1;
         self.last = (when, headers.chain);
+
         if let Event::HallChanged(event) = &**event
             && let Some((showing, moved)) = self.halls.seat_mapping(&event.showing)
             && let Some(shown) = self.halls.showing_at(showing)
@@ -212,13 +215,16 @@ impl History {
         {
             self.has_per_source_limit = policy.max_per_source.is_some();
         }
+
         self.record_showing_release(when, &headers.actor, event);
         let changed = showings_in(event).first().and_then(|showing| self.halls.find(&showing.showing));
         let former = changed.and_then(|index| self.halls.showing_at(index)).cloned();
         let added = self.halls.apply(event);
+
         let entries = ledger::entries(event, Some(ActorHeader::parse(&headers.actor)));
         let actions = self.record_actions(when, &headers.actor, event, &entries, former.as_ref());
         let is_intervention = actions.iter().any(Action::is_intervention);
+
         self.apply_queue_event(when, event, &headers.actor);
         self.seat_changes.apply(when, event, &entries, &self.halls, added);
         self.record_concessions(when, &headers.actor, &entries);
@@ -229,6 +235,7 @@ impl History {
             self.record_hold_change(when, &headers.actor, entry);
             self.add_to_till(when.at, entry);
         }
+
         // Record every block, unblock and cancellation, even if staff did not cause it, because it explains why a seat
         // was or was not available.
         let changes_availability = entries

@@ -209,6 +209,7 @@ impl<'a> ReportPage<'a> {
         let footer = t!(self, "footer", opening = opening.as_str(), records = *records, chain = &chain[..32]);
         let style = STYLE_SHEET.replace("THE-LOG", &footer);
         let hash = STANDARD.encode(Sha256::digest(&style));
+
         let page = html! {
             (DOCTYPE)
             html lang=(t!(self, "language")) {

@@ -187,6 +187,7 @@ impl RuleChecker {
         let writer = self.writers_by_partition.get(&recorded.partition).copied().unwrap_or_default();
         let new = || Box::new(TrackedOpening { partition: recorded.partition, ..TrackedOpening::default() });
         let tracked = self.openings.entry_ref(recorded.opening).or_insert_with(new);
+
         // No hash chain covers a takeover record, so the release version in it may be forged. An older release's rules
         // apply only if it could have read the earlier events and written this one.
         tracked.format = tracked.format.max(recorded.event.format());
@@ -198,12 +199,14 @@ impl RuleChecker {
         } else {
             writer
         };
+
         let mut check = EventCheck::new(recorded, writer, &mut self.totals);
         tracked.performances.apply(recorded.opening, recorded.event, &tracked.sale);
         tracked.timetable.apply(recorded.opening, recorded.event);
         tracked.sale.check_event(&mut check);
         self.short_admissions += u64::from(check.is_excused_by_heartbeat_pause);
         self.legacy_events += u64::from(check.is_legacy_release);
+
         let false_claim = is_new_false_claim.then(|| ViolationKind::Precondition {
             event: recorded.event.kind(),
             requires: "a newer release than the one that its writer's takeover claims",

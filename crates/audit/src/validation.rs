@@ -336,16 +336,19 @@ impl LogValidator {
         if tenure.next_offset < offset && !self.has_gaps {
             return Err(LogValidationError::Missing { partition, from: tenure.next_offset, to: offset - 1 });
         }
+
         self.records += 1;
         self.compare_heads_up_to(partition, offset);
         let tenure = self.fencing_states.entry(partition).or_default();
         let verdict = tenure.classify(offset, record);
+
         let opening =
             record.key.as_ref().filter(|key| self.only_opening.as_ref().is_none_or(|only| only == *key));
         let is_excluded = self.excluded_records.contains(&(partition, offset));
         if let Some(opening) = opening.filter(|_| is_excluded) {
             self.raise_evidence_position(opening, offset + 1);
         }
+
         if verdict == FencingVerdict::Void {
             self.void += 1;
             if let Some(opening) = opening {
@@ -356,6 +359,7 @@ impl LogValidator {
         if opening.is_none() && verdict == FencingVerdict::Valid {
             return Ok(RecordClass::Nothing);
         }
+
         let event = prepared.event.map_or_else(|| record.event(), Ok);
         let event = event.map_err(|error| LogValidationError::Unreadable { partition, offset, error })?;
         let Some(opening) = opening else {
@@ -366,6 +370,7 @@ impl LogValidator {
             }
             return Ok(RecordClass::Takeover);
         };
+
         let chain = self.chains.entry_ref(opening).or_default();
         chain.partition = partition;
         if let Some(violation) =
@@ -373,6 +378,7 @@ impl LogValidator {
         {
             self.referee.record_violation(offset, opening, violation);
         }
+
         if is_excluded {
             return Ok(RecordClass::Nothing);
         }

@@ -150,9 +150,11 @@ pub(crate) fn verify_signed<T: DeserializeOwned>(
         return Err(ReceiptError::Malformed);
     }
     let kid = header.kid.ok_or(ReceiptError::Malformed)?;
+
     let mut validation = Validation::new(Algorithm::EdDSA);
     validation.required_spec_claims.clear();
     (validation.validate_exp, validation.validate_aud) = (false, false);
+
     let mut refusal = ReceiptError::UnknownKey(kid.clone());
     // Try every key with this id, because an operator may have given a new key the id of a former one.
     let named = published.keys.iter().filter(|key| key.common.key_id.as_ref() == Some(&kid));

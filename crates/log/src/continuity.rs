@@ -91,6 +91,7 @@ impl LogReader for CheckedReader {
             Some(read) => read,
             None => self.unchecked_read.insert(self.reader.next().await),
         };
+
         match read {
             Ok(records) => {
                 if self.last_seen.zip(records.first()).is_some_and(|(seen, next)| !seen.is_continued_by(next))
@@ -105,6 +106,7 @@ impl LogReader for CheckedReader {
             }
             Err(ReadError::Retryable(_)) => {}
         }
+
         let records = self.unchecked_read.take().unwrap_or(Ok(Vec::new()))?;
         let last = records.last().map(|it| SeenRecord { offset: it.offset, token: it.record.stamp() });
         self.last_seen = last.or(self.last_seen);

@@ -395,6 +395,7 @@ impl Copier {
     ) -> Result<Appended, CopyError> {
         let Appended { partition, records } = appended;
         let copied = self.partitions.get_mut(partition as usize).ok_or(CopyError::Partition(partition))?;
+
         let mut new = Vec::with_capacity(records.len());
         for mut stored in records {
             let offset = stored.offset;
@@ -407,16 +408,19 @@ impl Copier {
                 }
                 continue;
             }
+
             if target_position > next {
                 if !has_gaps || next == copied.verified_end && !copied.has_previous_record {
                     return Err(CopyError::Missing { partition, from: next, to: target_position - 1 });
                 }
                 copied.target_offset.push((offset, offset - next));
             }
+
             shift_takeover_nonce(&mut stored.record, offset - next);
             stored.offset = next;
             copied.end_offset = next + 1;
             hash_record(&mut copied.written_hash, &stored);
+
             if let Some(opening) = &stored.record.key
                 && !self.openings.contains(opening)
             {
@@ -426,6 +430,7 @@ impl Copier {
             self.summary.newest = self.summary.newest.max(Some(stored.appended_at));
             new.push(stored);
         }
+
         Ok(Appended { partition, records: new })
     }
 
@@ -435,6 +440,7 @@ impl Copier {
             if copied.verified_end == copied.end_offset {
                 continue;
             }
+
             let mut read = blake3::Hasher::new();
             let mut next = copied.verified_end;
             let mut reader = self.target.log().read(partition, next);
@@ -446,9 +452,11 @@ impl Copier {
                     next = stored.offset + 1;
                 }
             }
+
             if read.finalize() != copied.written_hash.finalize() {
                 return Err(CopyError::Another { partition, offset: copied.verified_end });
             }
+
             copied.has_previous_record = true;
             copied.verified_end = copied.end_offset;
             copied.written_hash.reset();

@@ -134,6 +134,7 @@ impl SimulatedLog {
             self.store(&mut state, partition, record);
             return None;
         }
+
         let mut queues: Vec<(Node, Partition)> = state
             .in_flight_queues
             .iter()
@@ -144,11 +145,13 @@ impl SimulatedLog {
         if queues.is_empty() {
             return None;
         }
+
         let (node, partition) = queues[random.random_range(0..queues.len())];
         let queue = state.in_flight_queues.get_mut(&(node, partition))?;
         if queue.len() > 1 && random.random_bool(faults.overtaken) {
             queue.swap(0, 1);
         }
+
         let record = queue.pop_front()?;
         let stamp = record.stamp();
         let outcome = self.deliver_with_faults(&mut state, partition, record, faults, random);
@@ -165,6 +168,7 @@ impl SimulatedLog {
     ) -> Result<Offset, AppendError> {
         let n = record.stamp().n;
         let unknown = |what: &str| Err(AppendError::Unknown(what.to_owned()));
+
         if random.random_bool(faults.dropped) {
             return unknown("timed out");
         }
@@ -172,10 +176,12 @@ impl SimulatedLog {
             state.delayed_records.push((partition, record));
             return unknown("timed out, and still on its way");
         }
+
         if random.random_bool(faults.doubled) {
             self.store(state, partition, record.clone());
         }
         let offset = self.store(state, partition, record);
+
         if random.random_bool(faults.lost_acknowledgement) {
             return unknown("the acknowledgement was lost");
         }

@@ -121,9 +121,11 @@ impl Tally {
                 if offset > tip.end && (tip.end == 0 || !source.has_gaps()) {
                     return Err(CopyError::Missing { partition, from: tip.end, to: offset - 1 });
                 }
+
                 tip.end += 1;
                 tip.last = (index == count).then(|| record_fingerprint(stored));
                 self.newest = self.newest.max(Some(stored.appended_at));
+
                 // Check fenced (void) records too, because records from a different log also appear void.
                 let record = &stored.record;
                 let is_void = tip.cursor.advance(offset, record.stamp()) == Verdict::Void;
@@ -134,6 +136,7 @@ impl Tally {
                 {
                     return Err(CopyError::Another { partition, offset });
                 }
+
                 if !is_void {
                     self.count_record(stored);
                 }
@@ -154,11 +157,13 @@ impl Tally {
             }
             return;
         };
+
         let events = record.headers.seq.saturating_sub(1);
         let chain = record.headers.chain;
         let head =
             self.heads.entry(opening.clone()).or_insert(ChainHead { events, chain, has_subjects: false });
         (head.events, head.chain) = (head.events + 1, chain);
+
         match record.event().as_deref() {
             Ok(Event::VisitorJoined(joined)) => head.has_subjects |= joined.subject.is_some(),
             Ok(Event::OpeningScheduled(scheduled)) => {

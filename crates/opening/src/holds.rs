@@ -80,9 +80,11 @@ impl Opening {
         }
         self.check_seat_limit(&ticket, count, None)?;
         self.check_channel_may_take(now, &ticket, count)?;
+
         let (at, indexes) =
             self.inventory.choose_best(showing, best, ticket_types, ticket, now, &self.policy)?;
         let seats = self.inventory.seat_ids(at, &indexes);
+
         let ticket_types = seats.iter().cloned().zip(ticket_types.iter().cloned()).collect();
         let fares =
             self.inventory.fares(at, &indexes, &ticket_types, None).map_err(|refusal| match refusal {
@@ -191,6 +193,7 @@ impl Opening {
         }
         check_seat_count("seats", seats.len(), MAX_SEATS_PER_HOLD)?;
         self.check_seat_limit(&ticket, seats.len(), Some(hold))?;
+
         let showing = self.inventory.showing_id(found.showing());
         let held = found.seats();
         let (at, indexes) = self.inventory.require_seats(&showing, seats)?;
@@ -200,6 +203,7 @@ impl Opening {
         if has_same_seats && fares == *found.fares() {
             return Ok(Decision::Already);
         }
+
         // A swap that only drops seats is allowed after the sale has ended.
         let taken = seats_except(&indexes, held).len();
         if taken > 0 {
@@ -211,10 +215,12 @@ impl Opening {
                 self.check_may_hold(now, &ticket)?;
             }
         }
+
         if !has_same_seats {
             let rules = self.inventory.rules_for(at, ticket, now, &self.policy);
             self.inventory.check_seats(at, rules, held, &indexes, wheelchair)?;
         }
+
         let freed = self.inventory.seat_ids(at, &released_seats);
         let seats = seats.to_vec();
         let expires_at = found.expires_at();
@@ -284,6 +290,7 @@ impl Opening {
             Actor::Operator(_) if found.has_slow_payment() => found.ticket(),
             _ => ticket,
         };
+
         match self.holds.owned_by(ticket, hold)?.state() {
             HoldState::Live => {
                 let released = found.to_released(hold, &self.inventory);

@@ -64,16 +64,19 @@ impl Opening {
         if let Some(at) = self.queue.find(&ticket) {
             return self.check_same_person(at, joiner).map(|()| Decision::Repeated);
         }
+
         self.lifecycle.check_not_closed()?;
         if self.queue.len() >= self.policy.max_tickets_ever() as usize {
             return Err(Refusal::Full { max_tickets: self.policy.max_tickets_ever() });
         }
+
         let Pseudonyms { subject, source } = self.recorded_pseudonyms(joiner)?;
         if let Some(subject) = subject
             && let Some(moved) = self.transfer_place(now, subject, ticket)?
         {
             return Ok(Decision::Accepted(moved.into()));
         }
+
         let number = match self.state() {
             OpeningState::Scheduled => None,
             OpeningState::Drawing | OpeningState::Open | OpeningState::Paused => {
@@ -81,6 +84,7 @@ impl Opening {
             }
             state => return Err(Refusal::WrongState { state }),
         };
+
         self.check_group(joiner)?;
         if let (None, Some(source)) = (subject, &source) {
             self.queue.sources().check_limit(source, &self.policy, self.lifecycle.lobby_closes_at())?;
@@ -88,6 +92,7 @@ impl Opening {
         if self.queue.live_count() >= self.policy.max_tickets as usize {
             return Err(Refusal::Full { max_tickets: self.policy.max_tickets });
         }
+
         Ok(Decision::Accepted(VisitorJoined { at: now, ticket, number, subject, source }.into()))
     }
 

@@ -81,6 +81,7 @@ impl Opening {
         if self.settlements.is_settled(hold, payment_reference) {
             return Ok(Decision::Repeated);
         }
+
         match actor {
             Actor::Merchant(_) | Actor::Channel(_) => {}
             Actor::Visitor(_) if self.policy.payment == Payment::None => {}
@@ -88,6 +89,7 @@ impl Opening {
             Actor::Operator(_) if found.ticket() == Ticket::HOUSE || found.has_slow_payment() => {}
             _ => return Err(Refusal::MerchantConfirms),
         }
+
         let by_visitor = matches!(actor, Actor::Visitor(_));
         let paid_for = found.ticket() != Ticket::HOUSE && !by_visitor;
         if self.policy.booking_names_seats && paid_for && seats.is_none() {
@@ -96,6 +98,7 @@ impl Opening {
                 "this opening requires the list of seats that were paid for",
             ));
         }
+
         let fares = match payment.amounts.is_empty() {
             true => found.fares().clone(),
             false if by_visitor => {
@@ -103,6 +106,7 @@ impl Opening {
             }
             false => payment.fares(found, &self.inventory)?,
         };
+
         let settled =
             found.settle(now, seats, self.booked_seat_count(&found.ticket()), &self.inventory, &self.policy);
         if by_visitor {
@@ -123,10 +127,12 @@ impl Opening {
                 return Ok(Decision::Accepted(refund.into()));
             }
         };
+
         let others_live =
             self.customers.visit_holds(self.person_of(&found.ticket())).iter().any(|id| *id != hold);
         let visit_continues = others_live || self.may_book_again(now, found);
         let inside = self.queue.get(&found.ticket()).is_some_and(|entry| entry.state == TicketState::Inside);
+
         Ok(Decision::Accepted(
             BookingConfirmed {
                 at: now,

@@ -34,6 +34,7 @@ impl Opening {
                 Err(Refusal::IdReused)
             };
         }
+
         let now = request.now;
         check_text("title", &schedule.title)?;
         check_titles("titles", &schedule.titles)?;
@@ -44,6 +45,7 @@ impl Opening {
         if let Some(beacon) = &schedule.beacon {
             check_beacon(beacon, schedule.opens_at, schedule.closes_at)?;
         }
+
         let seats = |plan: &Plan| plan.seating.seats().count();
         let seats: BTreeMap<&PlanName, usize> =
             schedule.plans.iter().map(|(name, plan)| (name, seats(plan))).collect();
@@ -53,6 +55,7 @@ impl Opening {
         }
         let seats_per_showing = schedule.showings.iter().filter_map(|showing| seats.get(&showing.plan));
         check_showing_limits("showings", schedule.showings.len(), seats_per_showing.sum())?;
+
         let mut halls = BTreeMap::new();
         let mut ids = HashSet::new();
         for (i, showing) in schedule.showings.iter().enumerate() {
@@ -72,6 +75,7 @@ impl Opening {
                 return Err(Refusal::invalid(format!("showings[{i}].showing"), problem));
             }
         }
+
         Ok(Decision::Accepted(
             OpeningScheduled {
                 at: now,
@@ -98,6 +102,7 @@ impl Opening {
         let Value::Object(changes) = patch else {
             return Err(Refusal::invalid("policy", "expected an object with the fields to change"));
         };
+
         let unreadable = |error: serde_json::Error| Refusal::invalid("policy", error.to_string());
         let before = serde_json::to_value(&self.policy).map_err(unreadable)?;
         let mut merged = before.clone();
@@ -109,6 +114,7 @@ impl Opening {
             }
         }
         let policy: Policy = serde_json::from_value(merged).map_err(unreadable)?;
+
         check_policy(&policy)?;
         if !self.policy.phases.ends_with(&policy.phases) {
             check_phases(&policy, now)?;
@@ -116,6 +122,7 @@ impl Opening {
         if policy == self.policy {
             return Ok(Decision::Already);
         }
+
         let after = serde_json::to_value(&policy).map_err(unreadable)?;
         let changed = changes.keys().filter(|field| before.get(field) != after.get(field));
         let changed = changed.cloned().collect();

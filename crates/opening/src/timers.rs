@@ -60,6 +60,7 @@ impl Opening {
         let (timer, _) = self
             .timer_due_times(now)
             .find(|(timer, at)| is_usable(*timer) && at.is_some_and(|at| at <= now))?;
+
         Some(match timer {
             TimerKind::WithholdSeats => DueTimer::Random(|random| Command::WithholdSeats { random }),
             TimerKind::StartPhase => DueTimer::Decide(Command::StartPhase),

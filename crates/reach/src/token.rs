@@ -92,11 +92,13 @@ impl ClientCredentials {
             .header(header::ACCEPT, "application/json")
             .body(Full::new(Bytes::from(format!("grant_type=client_credentials{scope}"))))
             .map_err(|_| TokenError::Address(self.endpoint.clone()))?;
+
         let requested_at = SystemTime::now();
         let (status, body) = fetcher.send(request, MAX_RESPONSE_BYTES, REQUEST_TIMEOUT).await?;
         if !status.is_success() {
             return Err(TokenError::Refused(error_message(status, &body)));
         }
+
         let response: TokenResponse = serde_json::from_slice(&body).map_err(|_| TokenError::NoToken)?;
         let lifetime = response.expires_in.map(Duration::from_secs);
         let expires_at = lifetime

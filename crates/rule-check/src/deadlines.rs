@@ -33,6 +33,7 @@ impl Deadlines {
         let mut forget = |showing: &ShowingId, seats: &[SeatId]| {
             self.withheld_until.retain(|(of, seat), _| of != showing || !seats.contains(seat));
         };
+
         match event {
             Event::SeatsHeld(event) => drop(self.hold_deadlines.insert(event.hold, event.expires_at)),
             Event::HoldExtended(event) => drop(self.hold_deadlines.insert(event.hold, event.expires_at)),

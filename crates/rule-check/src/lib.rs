@@ -136,6 +136,7 @@ impl HistoryChecker {
     fn record(&mut self, event: &Event) {
         self.last_event_at = event.at();
         self.deadlines.record(event);
+
         let mut show =
             |showing: &Showing| drop(self.showings.insert(showing.showing.clone(), showing.clone()));
         match event {
@@ -165,6 +166,7 @@ impl HistoryChecker {
 fn listed_item_count(event: &Event) -> usize {
     let of_hold = |released: &ReleasedHold| 1 + released.seats.len();
     let of_visit = |visit: &EndedVisit| 1 + visit.released.iter().map(of_hold).sum::<usize>();
+
     match event {
         Event::VisitorsAdmitted(event) => event.admitted.len(),
         Event::AdmissionsExpired(event) => event.away.len() + event.spent.len(),

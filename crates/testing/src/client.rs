@@ -104,6 +104,7 @@ impl ApiClient {
         if let Some(body) = body {
             request = request.json(&body);
         }
+
         let started = Instant::now();
         let response = request.send().await;
         {
@@ -117,11 +118,13 @@ impl ApiClient {
                 }
             }
         }
+
         let response = response.ok()?;
         let status = response.status().as_u16();
         let retry_after = response.headers().get("retry-after");
         let retry_after = retry_after.and_then(|seconds| seconds.to_str().ok()?.parse().ok());
         let body = self.read_body(&method, response).await;
+
         if status == 503 {
             let kind = body["type"].as_str().unwrap_or("no problem document").to_owned();
             *self.stats.lock().unwrap().unavailable.entry(kind).or_default() += 1;

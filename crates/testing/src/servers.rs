@@ -78,6 +78,7 @@ impl PgBouncer {
         let (account, server) = url.split_once("://").unwrap().1.rsplit_once('@').unwrap();
         let (user, password) = account.split_once(':').unwrap();
         let (host, port) = server.split_once('/').unwrap().0.split_once(':').unwrap();
+
         let listen_port = free_port();
         let dir = tempfile::tempdir().unwrap();
         let settings = dir.path().join("pgbouncer.ini");
@@ -88,6 +89,7 @@ impl PgBouncer {
         );
         std::fs::write(&settings, text).unwrap();
         std::fs::set_permissions(dir.path(), PermissionsExt::from_mode(0o755)).unwrap();
+
         let program = Some("/usr/sbin/pgbouncer").filter(|path| std::fs::exists(path).unwrap());
         let mut command = Command::new(program.unwrap_or("pgbouncer"));
         // PgBouncer refuses to run as root.
@@ -95,6 +97,7 @@ impl PgBouncer {
             command.args(["-u", "postgres"]);
         }
         command.arg(settings);
+
         let process = Process::spawn(command, listen_port);
         STARTUP_WAIT.until_blocking("PgBouncer to start", || process.is_listening());
         Self { process, dir }

@@ -66,6 +66,7 @@ impl ScriptedSale {
             issued_id_count: 0,
         };
         sale.take_over();
+
         let row: Vec<_> = (1..=6)
             .map(|seat| {
                 json!({"seat_guid": format!("A{seat}"), "seat_number": seat.to_string(), "category": "Floor",
@@ -77,6 +78,7 @@ impl ScriptedSale {
         let details = json!({"blocked": {"A6": "camera"},
             "category_prices": {"Floor": {"amount": 11_000, "currency": "KRW"}}});
         let plan = serde_json::from_value(json!({"seating": seating, "details": details})).unwrap();
+
         let showing = json!({"showing": "evening", "title": "Evening", "starts_at": OPENS_AT.0 + 86_400_000,
                              "plan": "hall-1"});
         let schedule = Schedule {
@@ -93,6 +95,7 @@ impl ScriptedSale {
             draw_key_id: "a".to_owned(),
             poster: None,
         };
+
         sale.submit(staff(), Command::Schedule(Box::new(schedule)));
         sale
     }
@@ -151,6 +154,7 @@ impl ScriptedSale {
         let digest = request.digest;
         let event = Arc::new(event);
         let value = encode(&event).unwrap();
+
         (self.fencing_counter, self.seq) = (self.fencing_counter + 1, self.seq + 1);
         let tenure = self.tenure;
         let n = self.fencing_counter;
@@ -159,8 +163,10 @@ impl ScriptedSale {
         let mut headers = Headers { tenure, n, seq, command_id, digest, actor, chain: Hash::default() };
         headers.chain = chain(&self.chain_head, &opening(), &value, &headers);
         self.chain_head = headers.chain;
+
         let record = Record { key: Some(opening()), value: value.into(), headers };
         self.log.push(StoredRecord { offset: self.log.len() as u64, appended_at: self.now, record });
+
         let by_visitor = matches!(request.actor, Actor::Visitor(_));
         self.opening
             .fold(&EventEnvelope {

@@ -40,19 +40,24 @@ pub fn small_sale() -> SmallSale {
     let mut sale =
         ScriptedSale::new(json!({"capacity": 2, "enter_within_s": 30, "stay_for_s": 120, "hold_for_s": 60,
         "max_seats": 2, "max_extensions": 0}));
+
     sale.advance_to(-60);
     for visitor in 1..=4 {
         sale.join(visitor);
     }
+
     sale.advance_to(10);
     let one = sale.number(1);
     sale.enter(one);
     let first = sale.hold(one, "A1 A2");
+
     sale.advance_to(20);
     sale.join(5);
     sale.join(6);
+
     sale.advance_to(30);
     sale.pay(first, "p-1");
+
     sale.advance_to(40);
     let two = sale.number(2);
     let three = sale.number(3);
@@ -60,6 +65,7 @@ pub fn small_sale() -> SmallSale {
     sale.enter(three);
     let late = sale.hold(three, "A3");
     sale.enter(four);
+
     let hold_a3 = |sale: &mut ScriptedSale| {
         let hold = usher_events::ids::HoldId(sale.id());
         let ticket = four;
@@ -71,9 +77,11 @@ pub fn small_sale() -> SmallSale {
     sale.try_submit(Actor::Visitor(four), command)
         .expect_err("a hold of a seat that is already held must be refused");
     let given_back = sale.hold(four, "A4");
+
     sale.advance_to(50);
     sale.submit(staff(), Command::Pause);
     sale.mark_returned(&[two]);
+
     sale.advance_to(60);
     sale.submit(Actor::Visitor(four), Command::Release { hold: given_back, ticket: four });
     sale.submit(Actor::Visitor(four), Command::LeaveWindow { ticket: four });
@@ -81,26 +89,35 @@ pub fn small_sale() -> SmallSale {
     let by_reason = [("seats-taken".to_owned(), 1)].into();
     let since = sale.now;
     sale.submit(Actor::Timer("count_refusals"), Command::CountRefusals { since, by_reason, by_seat });
+
     sale.advance_to(80);
     sale.submit(staff(), Command::Resume);
+
     sale.advance_to(90);
     sale.enter(two);
     let second = sale.hold(two, "A4 A5");
+
     sale.advance_to(105);
     sale.pay(late, "p-2");
+
     sale.advance_to(120);
     let booking = sale.pay(second, "p-3");
+
     sale.advance_to(130);
     let five = sale.number(5);
     sale.enter(five);
     sale.submit(Actor::Visitor(five), Command::LeaveWindow { ticket: five });
+
     sale.advance_to(140);
     let seat = Some(seats("A5").remove(0));
     sale.submit(shop(), Command::Cancel { booking, seat });
+
     sale.advance_to(150);
     sale.pay(late, "p-4");
+
     sale.advance_to(180);
     sale.submit(staff(), Command::Close);
+
     let tickets = (1..=6).map(|number| sale.number(number)).collect();
     SmallSale { log: sale.log, tickets }
 }

@@ -116,6 +116,7 @@ async fn forward_bytes(
             read = from.read(&mut buffer) => read,
         };
         let Ok(count @ 1..) = read else { return };
+
         if is_client
             && let Some(trigger) = *shared.stall_trigger.lock().unwrap()
             && buffer[..count].windows(trigger.len()).any(|sent| sent == trigger.as_bytes())
@@ -124,6 +125,7 @@ async fn forward_bytes(
             stall.cancel();
             continue;
         }
+
         if to.write_all(&buffer[..count]).await.is_err() {
             return;
         }

@@ -143,6 +143,7 @@ impl Step {
         let caller = self.0.caller.take();
         let span = self.0.into_span_data(outcome, failed, tracer.scope.clone());
         let is_sampled = tracer.sample.contains(command);
+
         if let Some(caller) = caller {
             let mut child = span.clone();
             let state = caller.trace_state().clone();
@@ -153,6 +154,7 @@ impl Step {
             child.links.links.extend(is_sampled.then(|| Link::with_context(span.span_context.clone())));
             tracer.span_processor.on_end(child);
         }
+
         if !is_sampled {
             return;
         }
@@ -175,6 +177,7 @@ impl OpenSpan {
                 (format!("view {name}").into(), random_span_id(), request_span, SpanKind::Consumer)
             }
         };
+
         let trace = TraceId::from(self.command.0.as_u128());
         SpanData {
             span_context: SpanContext::new(trace, span, TraceFlags::SAMPLED, false, TraceState::NONE),

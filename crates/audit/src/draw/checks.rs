@@ -59,8 +59,10 @@ pub fn run_checks(published: &PublishedDraw<'_>) -> Vec<CheckResult> {
         checks
             .push(CheckResult { what: what.to_owned(), fault: outcome.err().map(|error| error.to_string()) });
     };
+
     let draw = published.draw;
     record("the seed opens the commitment", check_seed_commitment(draw));
+
     let mut randomness = None;
     if let Some(beacon) = &draw.beacon {
         record(
@@ -74,6 +76,7 @@ pub fn run_checks(published: &PublishedDraw<'_>) -> Vec<CheckResult> {
             verified.map(drop).map_err(DrawError::from),
         );
     }
+
     let tickets = parse_cohort(published.cohort);
     record(
         "the cohort is ascending, and names nobody twice",
@@ -85,12 +88,14 @@ pub fn run_checks(published: &PublishedDraw<'_>) -> Vec<CheckResult> {
         "the cohort's root is that of its tickets",
         check_equal(draw.cohort_root, merkle_tree_hash(&tickets)),
     );
+
     let order = compute_order(draw, randomness, &tickets);
     let order_root = order.as_ref().map_err(DrawError::clone).map(|order| merkle_tree_hash(order));
     record(
         "the order's root is that of the tickets by SHA-256(seed, cohort root, beacon, ticket)",
         order_root.and_then(|computed| check_equal(draw.order_root, computed)),
     );
+
     let order = order.unwrap_or_default();
     for proof in published.proofs {
         record(&format!("the proofs of ticket {}", proof.ticket), check_proof(draw, &tickets, &order, proof));
@@ -108,6 +113,7 @@ pub fn check_unchanged(name: &str, saved: &Draw, current: &Draw) -> CheckResult 
     };
     let text = |value: Option<Bytes32>| value.map(|value| value.to_string());
     let randomness = |draw: &Draw| draw.beacon.as_ref().and_then(|value| text(value.randomness));
+
     let fields = |draw: &Draw| {
         [
             ("seed_commitment", Some(draw.seed_commitment.to_string())),
@@ -120,6 +126,7 @@ pub fn check_unchanged(name: &str, saved: &Draw, current: &Draw) -> CheckResult 
             ("order_root", text(draw.order_root)),
         ]
     };
+
     let differs = fields(saved)
         .into_iter()
         .zip(fields(current))

@@ -167,11 +167,13 @@ impl History {
                 });
             }
         }
+
         self.actions.is_closed |= matches!(event, Event::OpeningClosed(_));
         if let Event::GateChanged(gate) = event {
             self.actions.is_bypassed = gate.bypass;
             self.actions.is_rolling_over = gate.rollover;
         }
+
         &self.actions.list[first..]
     }
 
@@ -200,9 +202,11 @@ impl History {
                 Audience::Queue => offsets.push(action.when.offset),
             }
         }
+
         for (visitor, _) in self.actions.sources.iter().filter(|(_, source)| sources.contains(source)) {
             is_touched[*visitor as usize] = true;
         }
+
         if !offsets.is_empty() {
             let mut ends = vec![Offset::MAX; self.visitors.len()];
             for step in self.steps.iter().rev().filter(|step| step.became.is_final()) {
@@ -213,6 +217,7 @@ impl History {
                 *is_touched |= next.is_some_and(|offset| *offset < end);
             }
         }
+
         is_touched.into_iter().filter(|is_touched| *is_touched).count()
     }
 }

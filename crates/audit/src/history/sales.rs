@@ -261,6 +261,7 @@ impl Sales {
             });
             return Some(());
         }
+
         match entry.hold {
             Some(hold) => {
                 self.apply_to_hold((when, kind, actor), *self.hold_indexes.get(&hold)?, entry, halls)
@@ -279,6 +280,7 @@ impl Sales {
         let hold = &mut self.holds[index as usize];
         let seats = seat_indexes(halls, hold.showing, entry.seats);
         hold.expires_at = entry.deadline.unwrap_or(hold.expires_at);
+
         match entry.cause {
             Cause::Swapped => {
                 hold.spans.push(HoldSpan { from: when, seats: seats.into() });
@@ -338,6 +340,7 @@ impl Sales {
             note(BookingFollowUp::PaidBack);
             return self.owed.get_mut(&entry.refund?).map(|owed| owed.is_paid = true);
         }
+
         let booking = &mut self.bookings[*self.booking_indexes.get(&id)? as usize];
         let showing = self.holds[booking.hold as usize].showing;
         let seats = seat_indexes(halls, showing, entry.seats);
@@ -350,6 +353,7 @@ impl Sales {
                     seats,
                     refund: entry.refund,
                 });
+
                 booking.fares = entry.fares.restricted_to(entry.remaining);
                 let hall = &halls.showing_at(showing)?.hall;
                 let amount = entry.fares.total(entry.seats, |seat| hall.plan_price(seat));

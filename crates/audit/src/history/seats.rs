@@ -53,6 +53,7 @@ impl History {
                         let how = SeatLossReason::NotYet;
                         holders.push(SeatHolder { hold: hold_index, from, until: None, booked: None, how });
                     }
+
                     if let Some(holder) = holders.last_mut() {
                         (holder.until, holder.how) = (end, SeatLossReason::Swapped);
                         match hold.ended.filter(|(ended, _)| Some(*ended) == end) {
@@ -69,6 +70,7 @@ impl History {
                 }
             }
         }
+
         for booking in &self.sales.bookings {
             if self.sales.hold_by_index(booking.hold).showing != showing {
                 continue;
@@ -81,6 +83,7 @@ impl History {
                     let booked = Some(stay.from);
                     holders.push(SeatHolder { hold, from, until: None, booked, how: SeatLossReason::NotYet });
                 }
+
                 let is_same_booking = |candidate: &&mut SeatHolder| {
                     candidate.hold == booking.hold && candidate.booked == Some(stay.from)
                 };
@@ -91,6 +94,7 @@ impl History {
                 }
             }
         }
+
         all.iter_mut().for_each(|holders| holders.sort_by_key(|holder| holder.from));
         all
     }

@@ -87,6 +87,7 @@ impl SeatChanges {
         {
             shown(at, matches!(event, Event::HallChanged(HallChanged { fresh: true, .. })));
         }
+
         let find = |showing: &ShowingId, seats: &[SeatId]| {
             let at = halls.find(showing)?;
             let hall = &halls.showing_at(at)?.hall;
@@ -96,6 +97,7 @@ impl SeatChanges {
             let (at, seats) = find(entry.showing?, entry.seats)?;
             Some((when, at, SeatChange::SeatStates(seats, entry.state()?, entry.is_house())))
         }));
+
         if let Event::SeatsBlocked(event) = event {
             let withheld = event.until.and_then(|_| find(&event.showing, &event.seats));
             self.0.extend(withheld.map(|(at, seats)| (when, at, SeatChange::Withheld(seats))));
@@ -138,6 +140,7 @@ impl ShowingReplay {
         match change {
             SeatChange::ShowingVersion(shown, fresh) => {
                 self.seats.iter().for_each(|seat| counts.add(-1, self.count_flags(*seat)));
+
                 let free = ReplayedSeat {
                     state: SeatState::Free,
                     is_taken_by_house: false,
@@ -155,6 +158,7 @@ impl ShowingReplay {
                     .hall
                     .house_seats(&shown.showing)
                     .for_each(|seat| seats[seat as usize].is_house_only = true);
+
                 *self = Self { hall: Arc::clone(&shown.hall), is_cancelled: shown.showing.cancelled, seats };
                 self.seats.iter().for_each(|seat| counts.add(1, self.count_flags(*seat)));
             }

@@ -140,6 +140,7 @@ impl ReportPage<'_> {
         let counts = [totals.count, totals.before_draw, totals.others_present, totals.seats, totals.visitors];
         let lines = Vec::from_iter(totals.key_lines().take(max_lines));
         let rest: usize = totals.key_lines().skip(max_lines).map(<[KeyTotals]>::len).sum();
+
         html! {
             tr {
                 th scope="row" { a href={ "#" (id) } { (t!(self, &id)) } }

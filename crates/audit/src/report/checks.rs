@@ -56,6 +56,7 @@ impl ReportPage<'_> {
         });
         let phases =
             acts.iter().filter(|act| matches!(*act.event, Event::PolicyChanged(_)) && !act.is_by_staff());
+
         let cases = match rule {
             Rule::Draw if self.history.drawn.is_none() => return t!(self, "shown-no-draw"),
             Rule::Draw if totals.drawn == 0 => return t!(self, "shown-no-lobby"),
@@ -74,6 +75,7 @@ impl ReportPage<'_> {
             Rule::Phases => phases.count() as u64,
             Rule::Events | Rule::Unchanged => self.history.records,
         };
+
         match cases {
             0 => t!(self, "shown-nothing"),
             _ => t!(
@@ -94,6 +96,7 @@ impl ReportPage<'_> {
             0 => ("held", "finding-held"),
             _ => ("broken", "finding-broken"),
         };
+
         html! {
             "\n" tr class=(class) {
                 th scope="row" {
@@ -138,10 +141,12 @@ impl ReportPage<'_> {
             it.event.when.offset > opening
                 && (it.difference.setting.rule != Some(Rule::Phases) || it.event.is_by_staff())
         });
+
         let mut findings: Vec<&RuleFinding> = self.figures.rules.iter().collect();
         findings.sort_by_key(|finding| finding.broken == 0);
         let answer =
             t!(self, "checks-answer", rules = findings.len(), questions = self.figures.unprovable.len());
+
         self.section(
             "checks",
             &answer,

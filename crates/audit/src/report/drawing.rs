@@ -32,6 +32,7 @@ impl HallDrawing {
                 );
             }
         }
+
         let apart = |row: &Vec<(f64, f64)>| {
             row.windows(2)
                 .map(|pair| (pair[1].0 - pair[0].0).hypot(pair[1].1 - pair[0].1))
@@ -54,12 +55,14 @@ impl HallDrawing {
                 })
                 .collect(),
         };
+
         let min_of = |values: &mut dyn Iterator<Item = f64>| values.fold(f64::INFINITY, f64::min);
         let left = min_of(&mut positions.iter().map(|place| place.0));
         let top = min_of(&mut positions.iter().map(|place| place.1));
         for (x, y) in &mut positions {
             (*x, *y) = (*x - left + SEAT_SPACING / 2.0, *y - top + SEAT_SPACING / 2.0);
         }
+
         let max_of = |values: &mut dyn Iterator<Item = f64>| values.fold(0.0, f64::max) + SEAT_SPACING / 2.0;
         let width = max_of(&mut positions.iter().map(|place| place.0));
         let height = max_of(&mut positions.iter().map(|place| place.1));

@@ -235,11 +235,13 @@ fn payment_totals(report: &Report<'_>) -> [PaymentTotals; 5] {
                 .add_payment(&total);
         }
     }
+
     all.count += sales.refunds.len();
     for owed in sales.owed.values() {
         if owed.is_paid { &mut refunded } else { &mut back }
             .add_payment(&currency_totals(owed.amount.as_ref()));
     }
+
     [&kept, &house, &back, &refunded]
         .into_iter()
         .for_each(|part| add_totals(&mut all.amounts, &part.amounts));

@@ -26,6 +26,7 @@ impl ReportPage<'_> {
             (0, _) => in_vain.clone(),
             (periods, _) => t!(self, "wrong-outages", n = periods),
         };
+
         let row = |outage: &Outage| {
             html! {
                 th scope="row" { (self.time(outage.from)) }
@@ -33,6 +34,7 @@ impl ReportPage<'_> {
                 td { (self.duration(outage.to.ms_since(outage.from))) }
             }
         };
+
         self.section(
             "wrong",
             &answer,

@@ -59,6 +59,7 @@ pub(super) fn find_unprovable(
         steps([false, true].map(|waitlisted| TransitionCause::Requeued { declined: true, waitlisted }));
     let ever = |has: fn(&Policy) -> bool| history.policies().any(|(_, policy)| has(policy));
     let counted = |count: usize| (count > 0, Some(count as u64));
+
     let all = [
         (UnprovableKind::Away, counted(steps([TransitionCause::FellSilent, TransitionCause::Missed]))),
         (UnprovableKind::Quiet, (checker.short_admissions() > 0, Some(checker.short_admissions()))),
@@ -77,6 +78,7 @@ pub(super) fn find_unprovable(
         (UnprovableKind::Takeovers, (true, None)),
         (UnprovableKind::Tail, (true, Some(history.records.saturating_sub(figures.evidence.records)))),
     ];
+
     let applies = all.into_iter().filter(|(_, (applies, _))| *applies);
     applies.map(|(question, (_, count))| Unprovable { question, count }).collect()
 }

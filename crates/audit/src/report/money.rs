@@ -30,6 +30,7 @@ impl ReportPage<'_> {
         if figures.payments.count == 0 {
             return html! {};
         }
+
         let mut totals = vec![("money-all", &figures.payments), ("money-kept", &figures.kept)];
         totals.extend((figures.house.count > 0).then_some(("money-house", &figures.house)));
         totals.extend([("money-due", &figures.back), ("money-refunded", &figures.refunded)]);
@@ -39,12 +40,14 @@ impl ReportPage<'_> {
             2..2,
             channels.map(|(name, paid)| (t!(self, "money-channel", name = name.as_str()), paid)),
         );
+
         let row = |(label, payments): (String, &PaymentTotals)| {
             html! {
                 th scope="row" { (label) } td.n { (format_count(payments.count)) }
                 td.n { (self.format_amounts(&payments.amounts)) }
             }
         };
+
         self.section(
             "money",
             &self.rule_heading(Rule::Payments),
@@ -77,6 +80,7 @@ impl ReportPage<'_> {
             refunds.extend(owed);
         }
         refunds.sort_by_key(|(when, ..)| *when);
+
         let row = |(when, refund, cause): (EventTime, RefundId, RefundCause<'_>)| {
             let owed = sales.owed.get(&refund);
             let why = match cause {
@@ -97,6 +101,7 @@ impl ReportPage<'_> {
                 td { (why) @if owed.is_some_and(|owed| owed.is_paid) { " " (t!(self, "refund-paid")) } }
             }
         };
+
         self.table("rows", &["due", "amount", "reason"], MAX_TABLE_ROWS, refunds.into_iter(), row)
     }
 
@@ -106,6 +111,7 @@ impl ReportPage<'_> {
     fn explain_not_booked(&self, refund: &Refund) -> String {
         let hold = self.history.sales.hold_by_index(refund.hold);
         let showing = self.history.halls.showing_at(hold.showing).map(|shown| &shown.showing.showing);
+
         let mut cancelled = false;
         let mut replaced = false;
         for act in self.history.acts.iter().filter(|act| (hold.created_at()..refund.when).contains(&act.when))
@@ -116,9 +122,11 @@ impl ReportPage<'_> {
                 replaced |= event.fresh && Some(&event.showing.showing) == showing;
             }
         }
+
         let ended = hold.ended.map_or(hold.expires_at, |(ended, _)| ended.at);
         let closed = ended < hold.expires_at
             && self.first_event_of_kind("OpeningClosed").is_some_and(|act| act.when.at <= ended);
+
         let id = match refund.reason {
             RefundReason::AlreadyBooked => "refund-already-booked",
             RefundReason::OtherSeats => "refund-other-seats",
@@ -135,6 +143,7 @@ impl ReportPage<'_> {
             RefundReason::SeatsTaken => "refund-seats-taken",
             RefundReason::TooLate => "refund-too-late",
         };
+
         t!(
             self,
             id,

@@ -58,6 +58,7 @@ impl ReportPage<'_> {
             )
         };
         let grid: String = rules.iter().map(across).collect();
+
         plot(
             height + 34,
             &t!(self, about),
@@ -86,6 +87,7 @@ impl ReportPage<'_> {
             if step.how != TransitionCause::Admitted {
                 continue;
             }
+
             let number = self.history.visitors[visitor].number;
             let at = step.when.at;
             if reached.last().is_none_or(|(last, _)| *last < number) {
@@ -93,6 +95,7 @@ impl ReportPage<'_> {
             }
             let reached_index = reached.partition_point(|(last, _)| *last < number);
             let due_at = reached.get(reached_index).map_or(at, |(_, due_at)| *due_at);
+
             admissions.push(Admission {
                 number,
                 admitted_at: at,
@@ -107,6 +110,7 @@ impl ReportPage<'_> {
     pub(super) fn order_section(&self) -> Markup {
         let admissions = self.admissions();
         let (Some(first), Some(last)) = (admissions.first(), admissions.last()) else { return html! {} };
+
         let axis = TimeAxis::new(self.opened_at, first.admitted_at.min(self.opened_at), last.admitted_at);
         let max_number =
             f64::from(admissions.iter().map(|admission| admission.number).max().unwrap_or(1).max(1));
@@ -116,6 +120,7 @@ impl ReportPage<'_> {
         };
         let drawn = sampling_step(admissions.len());
         let some = || admissions.iter().step_by(drawn);
+
         let tail = |admission: &Admission| {
             let y = format_coordinate(max_number - f64::from(admission.number));
             format!(
@@ -131,9 +136,11 @@ impl ReportPage<'_> {
             (path_element("tail", &tails(false))) (path_element("tail missed", &tails(true)))
             (path_element("dot", &dots_path(some().map(point))))
         };
+
         let later = admissions.iter().filter(late).count();
         let missed = admissions.iter().filter(late).filter(|admission| admission.had_missed_turn).count();
         let requeued = admissions.iter().filter(late).filter(|admission| admission.was_requeued).count();
+
         self.section(
             "order",
             &self.rule_heading(Rule::Order),
@@ -162,11 +169,13 @@ impl ReportPage<'_> {
         else {
             return html! {};
         };
+
         let answer = match self.rule_holds(Rule::Draw) {
             true if self.figures.totals.drawn == 0 => return html! {},
             true if self.draw_warning().is_some() => t!(self, "draw-open-to-influence"),
             _ => self.rule_heading(Rule::Draw),
         };
+
         let visitors: Vec<_> = self.history.visitors.iter().filter(|visitor| visitor.number > 0).collect();
         let axis = self.time_axis().trimmed_to(visitors.iter().map(|visitor| visitor.joined.at));
         let max_number = f64::from(visitors.iter().map(|visitor| visitor.number).max().unwrap_or(1));
@@ -174,6 +183,7 @@ impl ReportPage<'_> {
         let some = visitors.iter().step_by(drawn).filter(|visitor| axis.contains(visitor.joined.at));
         let points =
             some.map(|visitor| (axis.x_of(visitor.joined.at), max_number - f64::from(visitor.number)));
+
         self.section(
             "draw",
             &answer,

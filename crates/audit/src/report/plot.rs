@@ -84,10 +84,12 @@ impl TimeAxis {
         };
         let step = TICK_STEPS_S.into_iter().find(|step| width / step <= max_ticks(*step));
         let step = step.unwrap_or((width / SECONDS_PER_DAY / 4 + 1) * SECONDS_PER_DAY);
+
         let begin = self.opened_at.0 + centiseconds_to_ms(self.from);
         let zone = clock.offset_s(self.opened_at) * 1_000;
         let first = (begin + zone).div_euclid(step * 1_000) * step * 1_000 - zone;
         let ticks = (0..=max_ticks(step) + 1).map(|nth| Timestamp(first + nth * step * 1_000));
+
         let tick = |nth: usize, at: Timestamp| {
             let text = match step {
                 ..60 => clock.time(at),
@@ -103,6 +105,7 @@ impl TimeAxis {
             let class = if nth.is_multiple_of(3) { "soft" } else { "soft wide" };
             label(self.width_fraction_of(at), y + 20, class, anchor, &text)
         };
+
         html! {
             line.base x1="0" x2="100%" y1=(y) y2=(y) {}
             @for (nth, at) in ticks.filter(|at| self.contains(*at)).enumerate() { (tick(nth, at)) }

@@ -40,6 +40,7 @@ impl ReportPage<'_> {
             to = last.0.offset,
             records = *records
         );
+
         self.section("proof", &t!(self, "proof-answer"), html! {
             p { (t!(self, "proof-ask")) }
             pre { code { "usher audit extract --opening " (opening) " --to " (opening) ".usher" } }

@@ -55,10 +55,12 @@ pub(super) fn removals(history: &History) -> Vec<Removal> {
         before_lobby_closed &= !matches!(*act.event, Event::LobbyClosed(_));
         before_draw &= !matches!(*act.event, Event::DrawHeld(_));
         let Event::TicketsRemoved(event) = &*act.event else { continue };
+
         let visitors = event.visits.iter().filter_map(|visit| history.find(&visit.ticket));
         let numbers = visitors.map(|at| history.visitors[at as usize].number);
         let mut numbers: Vec<u32> = numbers.filter(|number| *number > 0).collect();
         numbers.sort_unstable();
+
         removals.push(Removal {
             at: event.at,
             actor: actor_without_reason(&act.actor),
@@ -96,12 +98,14 @@ impl ReportPage<'_> {
         if removals.is_empty() && !has_limit {
             return html! {};
         }
+
         let all: usize = removals.iter().map(|it| it.tickets).sum();
         let early: usize = removals.iter().filter(|it| it.before_lobby_closed).map(|it| it.tickets).sum();
         let answer = match all {
             0 => t!(self, "removals-none"),
             _ => t!(self, "removals-answer", tickets = self.count_with_unit("tickets", all), early = early),
         };
+
         let ruling = |ruling: &SourceRuling| {
             html! {
                 th scope="row" { (self.time(ruling.at)) }
@@ -109,6 +113,7 @@ impl ReportPage<'_> {
                 td { (self.describe_source_rule(ruling.source, ruling.rule)) }
             }
         };
+
         self.section("removals", &answer, html! {
             (self.table("rows", &["when", "who", "removed"], MAX_TABLE_ROWS, removals.iter(), |it| self.removal_row(it)))
             @if early > 0 { p.note { (t!(self, "removals-note")) } }

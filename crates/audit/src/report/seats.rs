@@ -66,6 +66,7 @@ impl ReportPage<'_> {
     fn hall_map(&self, at: u32, shown: &ShowingState) -> Markup {
         let sales = &self.history.sales;
         let drawing = HallDrawing::new(&shown.hall);
+
         let mut sold = String::new();
         let mut bookings = 0_usize;
         let mut seats = 0;
@@ -76,6 +77,7 @@ impl ReportPage<'_> {
                 drawing.append_bars(&booked_seats, &mut sold);
             }
         }
+
         let held = sales.holds.iter().filter(|it| it.showing == at && it.is_house() && it.ended.is_none());
         let mut house = Vec::from_iter(held.flat_map(|hold| hold.seats().iter().copied()));
         let states = self.history.seats_at(at, self.history.last.0.offset + 1);
@@ -85,8 +87,10 @@ impl ReportPage<'_> {
         house.sort_unstable();
         let held_by_customers = in_state(SeatState::Held).filter(|seat| house.binary_search(seat).is_err());
         let unsold = drawing.squares_path(in_state(SeatState::Free).chain(held_by_customers));
+
         let twice = self.seats_with_two_holders().filter(|(showing, _)| *showing == at);
         let twice = Vec::from_iter(twice.filter_map(|(_, seat)| shown.hall.find(seat)));
+
         let says = match shown.showing.cancelled {
             true => t!(self, "hall-cancelled"),
             false => {
@@ -98,6 +102,7 @@ impl ReportPage<'_> {
                 )
             }
         };
+
         let shapes = html! {
             (path_element("free", &unsold)) (path_element("sold", &sold))
             (path_element("off", &drawing.unavailable_seats_path(&house, &blocked)))
@@ -116,6 +121,7 @@ impl ReportPage<'_> {
         if self.history.sales.holds.is_empty() {
             return html! {};
         }
+
         let drawn = self.showings_to_draw(self.history.sales.holds.iter().map(|hold| hold.showing));
         let holders: Vec<Vec<Vec<SeatHolder>>> =
             drawn.iter().map(|(at, _)| self.history.all_holders(*at)).collect();
@@ -124,6 +130,7 @@ impl ReportPage<'_> {
             .zip(&holders)
             .filter_map(|((at, shown), holders)| self.demand_map(*at, shown, holders))
             .collect();
+
         let seats = holders.iter().zip(&drawn).flat_map(|(seats, (showing, _))| {
             seats.iter().zip(0_u32..).map(move |(holders, seat)| (holders, *showing, seat))
         });
@@ -133,6 +140,7 @@ impl ReportPage<'_> {
         let busiest = seats
             .filter(|(holders, ..)| changes(holders) > 0)
             .min_by_key(|(holders, ..)| std::cmp::Reverse(changes(holders)));
+
         self.section("seats", &self.rule_heading(Rule::Seats), html! {
             @if !wanted.is_empty() {
                 (figure(&t!(self, "wanted-title"), &t!(self, "wanted-caption"), html! {
@@ -154,6 +162,7 @@ impl ReportPage<'_> {
         }
         let (max_count, seat) =
             times.iter().copied().zip(0_u32..).min_by_key(|(times, _)| std::cmp::Reverse(*times))?;
+
         let drawing = HallDrawing::new(&shown.hall);
         // A dot's area is proportional to the count, up to the size of a seat.
         let dots_of = |size: u32| {
@@ -171,6 +180,7 @@ impl ReportPage<'_> {
             }
             (drawing.circle("ring", seat, 21))
         };
+
         let says = t!(
             self,
             "wanted-most",
@@ -187,6 +197,7 @@ impl ReportPage<'_> {
         let [first, .., last] = holders else { return html! {} };
         let end = last.until.map_or(Timestamp(last.from.at.0 + 60_000), |until| until.at);
         let axis = TimeAxis::new(self.opened_at, first.from.at, end);
+
         let mut held = String::new();
         let mut booked = String::new();
         let mut names = Vec::new();
@@ -201,6 +212,7 @@ impl ReportPage<'_> {
             };
             held += &bar(holder.from.at);
             booked.extend(holder.booked.map(|booked| bar(booked.at.min(until))));
+
             let from = axis.width_fraction_of(holder.from.at);
             let to = axis.width_fraction_of(until);
             let hold = self.history.sales.hold_by_index(holder.hold);
@@ -217,6 +229,7 @@ impl ReportPage<'_> {
                 names.push(label(middle, 22, class.join(" ").trim(), "middle", &name));
             }
         }
+
         let title = t!(self, "holders-title", seat = self.seats_with_showing(showing, &[seat]));
         figure(
             &title,
@@ -242,17 +255,20 @@ impl ReportPage<'_> {
         if gaps.is_empty() {
             return html! {};
         }
+
         let mut buckets = [0_u32; GAP_HISTOGRAM_BUCKET_COUNT];
         for gap in &gaps {
             if let Some(bucket) = usize::try_from(gap / 500).ok().and_then(|bucket| buckets.get_mut(bucket)) {
                 *bucket += 1;
             }
         }
+
         let max_count = buckets.iter().copied().max().unwrap_or(0).max(1);
         let bar = |(bucket, times): (u32, u32)| {
             format!("M{bucket}.1 {max_count}V{}h.8V{max_count}z", max_count - times)
         };
         let bars: String = (0..).zip(buckets).filter(|(_, times)| *times > 0).map(bar).collect();
+
         let title = t!(self, "gaps-title");
         let soon = buckets.iter().sum::<u32>();
         let caption =

@@ -38,6 +38,7 @@ impl ReportPage<'_> {
         let keys =
             totals.keys.iter().map(|key| format!("{} ×{}", self.actor(&key.actor), format_count(key.count)));
         let listed = self.listed_actions(totals.kind);
+
         let row = |action: &&Action| {
             let (says, text) = self.describe_action(action);
             let reason = ActorHeader::parse(&action.actor).reason.filter(|reason| Some(*reason) != text);
@@ -53,6 +54,7 @@ impl ReportPage<'_> {
                 td { code { (self.history.partition) "." (action.when.offset) } }
             }
         };
+
         html! {
             h3 id=(id) { (t!(self, &id)) ": " (self.count_with_unit("times", totals.count)) }
             @if totals.keys.len() > 1 { p.note { (Vec::from_iter(keys).join(", ")) } }
@@ -113,6 +115,7 @@ impl ReportPage<'_> {
         let Some(act) = self.history.act_at(action.when.offset) else {
             return (self.describe_step(action), None);
         };
+
         let kind = action.effect.kind;
         let is_of_kind = |difference: &&Difference| difference.setting.kind == kind;
         let count = self.count_with_unit("seats", action.effect.seat_count);
@@ -126,6 +129,7 @@ impl ReportPage<'_> {
         let on_showing = |id: &str, showing: &Showing| {
             t!(self, id, title = self.title_with_hall(showing), time = self.date_time(showing.starts_at))
         };
+
         let mut text = None;
         let says = match &*act.event {
             _ if kind == ActionKind::Reserved => t!(self, "act-reserved", count = count),
@@ -226,6 +230,7 @@ impl ReportPage<'_> {
                 self.describe_step(action)
             }
         };
+
         (says, text)
     }
 

@@ -45,12 +45,14 @@ impl Takings {
         let mut takings = Self { at: history.last.0.at, ..Self::default() };
         let now = now.map_or(takings.at, |now| now.max(takings.at));
         let policy = history.policies().last().map(|(_, policy)| policy.clone()).unwrap_or_default();
+
         for booking in &history.sales.bookings {
             let shown = history.halls.showing_at(history.sales.hold_by_index(booking.hold).showing);
             let Some((shown, total)) = shown.zip(total_still_booked(history, booking)) else { continue };
             let end = showing_end(&shown.showing, &policy);
             let part = history.sales.payment(booking).part(end <= now);
             let is_free = total.values().all(|amount| *amount == 0);
+
             let totals = match part {
                 TakingsPart::PaidOnline => &mut takings.paid_online,
                 TakingsPart::Collected => {
@@ -66,6 +68,7 @@ impl Takings {
                     &mut takings.never_collected
                 }
             };
+
             totals.add_payment(&total);
             takings.bookings += 1;
             if is_free || part.is_revenue() {
@@ -82,6 +85,7 @@ impl ReportPage<'_> {
         if takings.bookings == 0 {
             return html! {};
         }
+
         let mut parts = vec![
             ("takings-online", &takings.paid_online),
             ("takings-collected", &takings.collected),
@@ -89,12 +93,14 @@ impl ReportPage<'_> {
         ];
         parts.extend((takings.free.count > 0).then_some(("takings-free", &takings.free)));
         parts.extend([("takings-revenue", &takings.revenue), ("takings-never", &takings.never_collected)]);
+
         let cells = |totals: &PaymentTotals| {
             html! { td.n { (format_count(totals.count)) } td.n { (self.format_amounts(&totals.amounts)) } }
         };
         let part_row = |(id, totals): (&str, &PaymentTotals)| {
             html! { th.total[id == "takings-revenue"] scope="row" { (t!(self, id)) } (cells(totals)) }
         };
+
         self.section(
             "takings",
             &t!(self, "takings-answer", n = takings.bookings),

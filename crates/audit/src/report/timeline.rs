@@ -91,6 +91,7 @@ impl ReportPage<'_> {
         if self.history.visitors.is_empty() {
             return html! {};
         }
+
         let axis = self.time_axis();
         let mut people: Vec<(Timestamp, VisitorCounts)> =
             self.visitor_counts().into_iter().filter(|(at, _)| axis.contains(*at)).collect();
@@ -99,10 +100,12 @@ impl ReportPage<'_> {
         let line_of = |of: &dyn Fn(&VisitorCounts) -> u32| -> Vec<(f64, f64)> {
             downsample(&people).iter().map(|(at, now)| (axis.x_of(*at), all - f64::from(of(now)))).collect()
         };
+
         let bottom = if self.has_seats() { 498 } else { 348 };
         let (marks, legend) = self.staff_markers(&axis, bottom);
         let came = self.figures.came;
         let called = self.figures.called;
+
         let chart = html! {
             (axis.plot_area(62, 190, all, html! {
                 (path_element("went", &area_path(&line_of(&|now| now.joined), all)))
@@ -125,6 +128,7 @@ impl ReportPage<'_> {
             }
             (axis.tick_labels(bottom, self.clock))
         };
+
         let answer =
             t!(self, "evening-answer", came = self.count_with_unit("visitors", came), called = called);
         self.section(
@@ -145,6 +149,7 @@ impl ReportPage<'_> {
         let acts = Vec::from_iter(self.history.actions().iter().filter(is_marked));
         let slots = f64::from(BADGE_SEGMENT_COUNT);
         let slot = |act: &Action| (axis.width_fraction_of(act.when.at) * slots).floor().min(slots - 1.0);
+
         let mut marks = Vec::new();
         let mut legend = Vec::new();
         for group in acts.chunk_by(|one, next| slot(one) == slot(next)) {
@@ -160,6 +165,7 @@ impl ReportPage<'_> {
                 })
                 .collect();
             lines.dedup();
+
             marks.push(html! {
                 g.hand {
                     @for at in &lines {
@@ -172,6 +178,7 @@ impl ReportPage<'_> {
                     }
                 }
             });
+
             let kinds: BTreeSet<_> = group.iter().map(|act| act.effect.kind).collect();
             let labels = Vec::from_iter(kinds.into_iter().map(|kind| t!(self, &kind_id(kind))));
             legend.push(html! {
@@ -179,6 +186,7 @@ impl ReportPage<'_> {
                     " " (labels.join(" · ")) }
             });
         }
+
         let legend = html! { @if !legend.is_empty() { ul.legend { @for item in legend { (item) } } } };
         (html! { @for mark in marks { (mark) } }, legend)
     }
@@ -192,10 +200,12 @@ impl ReportPage<'_> {
         // flatten the chart.
         let near = limits.iter().map(|(_, limit)| *limit).filter(|limit| *limit <= peak * 4).max();
         let high = f64::from(near.unwrap_or(0).max(peak).max(1));
+
         let inside: Vec<(f64, f64)> = downsample(people)
             .iter()
             .map(|(at, now)| (axis.x_of(*at), high - f64::from(now.in_seat_window)))
             .collect();
+
         let mut limit = String::new();
         for (at, (from, capacity)) in limits.iter().enumerate() {
             let until = limits.get(at + 1).map_or(axis.to, |(next, _)| axis.x_of(*next)).min(axis.to);
@@ -204,6 +214,7 @@ impl ReportPage<'_> {
                 limit += &step_line_path([(from, y), (until, y)]);
             }
         }
+
         axis.plot_area(
             288,
             60,
@@ -245,10 +256,12 @@ impl ReportPage<'_> {
         else {
             return html! {};
         };
+
         let is_active =
             |it: &&Booking| sales.hold_by_index(it.hold).showing == at && it.booked_seats().next().is_some();
         let bookings: Vec<&Booking> = sales.bookings.iter().filter(is_active).collect();
         let [first, .., last] = bookings[..] else { return html! {} };
+
         let drawing = HallDrawing::new(&shown.hall);
         let free = drawing.squares_path((0..).take(shown.hall.seats.len()));
         let mut booked = 0;
@@ -262,6 +275,7 @@ impl ReportPage<'_> {
                 booked += booking.booked_seats().count();
                 booking.booked_seats().for_each(|seat| drawing.append_bars(&[seat], &mut path));
             }
+
             let says = self.count_with_unit("seats", booked);
             // Each picture of the hall reuses the SVG shapes of the earlier ones.
             let shapes = html! {
@@ -271,6 +285,7 @@ impl ReportPage<'_> {
             };
             html! { li { (drawing.svg(&says, shapes)) b { (self.clock.time(until)) } " " small { (says) } } }
         });
+
         let title = t!(self, "film-title", showing = self.showing_name(at));
         figure(&title, &t!(self, "film-caption"), html! { ol.film { @for frame in frames { (frame) } } })
     }

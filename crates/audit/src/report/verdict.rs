@@ -91,6 +91,7 @@ impl ReportPage<'_> {
         let time = self.clock.minute(self.opened_at);
         let is_open = self.first_event_of_kind("OpeningOpened").is_some();
         let is_closed = self.first_event_of_kind("OpeningClosed").is_some();
+
         let mut lead = vec![
             t!(self, if is_open { "lead-opened" } else { "lead-scheduled" }, date = date, time = time),
             t!(self, "lead-joined", visitors = self.count_with_unit("visitors", figures.came)),
@@ -100,11 +101,13 @@ impl ReportPage<'_> {
             lead.push(t!(self, "lead-no-showings"));
         }
         lead.extend(self.sales_sentence(is_open));
+
         let by_staff = self.history.seats_held_by_staff();
         lead.extend(
             (by_staff > 0).then(|| t!(self, "lead-staff", seats = self.count_with_unit("seats", by_staff))),
         );
         lead.extend(figures.sold_out_at.map(|at| t!(self, "lead-sold-out", time = self.date_time(at))));
+
         let cancelled = self.history.halls.showings.iter().filter(|shown| shown.showing.cancelled).count();
         lead.extend((cancelled > 0).then(|| t!(self, "lead-cancelled", n = cancelled)));
         lead.extend((is_open && !is_closed).then(|| t!(self, "lead-not-closed")));

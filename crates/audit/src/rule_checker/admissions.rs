@@ -68,23 +68,27 @@ impl SaleState {
     pub(super) fn on_visitors_admitted(&mut self, check: &mut EventCheck<'_>, event: &VisitorsAdmitted) {
         let newest_offer = self.newest_offer(check.at);
         self.check_admission_size(check, event, newest_offer);
+
         let mut due =
             self.next_in_turn(newest_offer).map(|(number, _)| number).take(event.admitted.len()).collect();
         for admitted in &event.admitted {
             self.admit(check, event, admitted, newest_offer, &mut due);
         }
+
         let taken = saturating_u32(self.tickets.window_places.len());
         let capacity = self.policy.capacity;
         if taken > capacity {
             check.report(ViolationKind::OverCapacity { taken, capacity });
         }
         check.totals.most_in_window = check.totals.most_in_window.max(taken);
+
         let longer_s = self.policy.waitlist_enter_within_s.filter(|_| event.waitlist).unwrap_or(0);
         check.expect_time(
             "enter_by",
             event.enter_by,
             check.at.plus_s(self.policy.enter_within_s.max(longer_s)),
         );
+
         let last = event.admitted.last().map_or(0, |last| last.number);
         self.admission_rate.serving_number = self.admission_rate.serving_number.max(last);
         check.expect_field("serving_number", &event.serving_number, &self.admission_rate.serving_number);
@@ -103,6 +107,7 @@ impl SaleState {
         let count = event.admitted.len();
         let admits = [OpeningState::Open, OpeningState::Draining];
         check.require(count > 0, "at least one visitor");
+
         if let Some(admission) = event.admission {
             check.require_actor(&[ActorKind::Operator]);
             let is_running = admits.contains(&self.state) || self.state == OpeningState::Paused;
@@ -114,19 +119,23 @@ impl SaleState {
             );
             return self.mark_id_used(check, admission.0.as_bytes());
         }
+
         check.require_actor(&[ActorKind::Timer]);
         check.require(admits.contains(&self.state), "an opening that is open or draining");
         check.require(!self.gate.rollover, "an opening whose visitors the gate does not admit");
+
         let last_at = self.admission_rate.last_admission_at.replace(check.at);
         let is_spaced = last_at.is_none_or(|last_at| check.at.ms_since(last_at) >= MIN_ADMISSION_INTERVAL_MS);
         check.require(is_spaced, "100 ms since the last automatic admission");
         let (allowed, next_at) = self.admission_rate.admission_allowance(&self.policy, check.at, count);
         check.require(count <= allowed, "room under `admissions_per_minute`");
         check.expect_time("next_admission_at", event.next_admission_at, next_at);
+
         let free = (self.policy.capacity as usize).saturating_sub(self.tickets.window_places.len());
         let max_count =
             self.admissible_count(allowed.min(free).min(MAX_ITEMS_PER_EVENT), check.at, !check.is_before_0_4);
         check.require(count <= max_count, "a free seat for each visitor, under `only_while_seats_last`");
+
         // An admission event has one entry deadline, so it cannot mix waitlisted visitors with others.
         let next = self.next_in_turn(newest_offer).take(max_count);
         let mut due = next.take_while(|(_, at)| self.tickets.list[*at].is_waitlisted == event.waitlist);
@@ -152,6 +161,7 @@ impl SaleState {
         let Some(at) = self.tickets.find(&ticket) else {
             return check.report(ViolationKind::NotInLine { ticket, state: None });
         };
+
         let entry = &self.tickets.list[at];
         let number = entry.number;
         if entry.state != TicketState::Waiting {
@@ -159,17 +169,20 @@ impl SaleState {
         } else if number != told {
             check.report(ViolationKind::WrongNumber { ticket, told, number });
         }
+
         check.require(!self.offers.skips(at, newest_offer), "visitors who have not declined the free seats");
         due.remove(&number);
         if let Some(first) = due.first().copied().filter(|first| *first < number) {
             check.report(ViolationKind::Inversion { admitted: number, first });
         }
+
         check.expect_field("waitlist", &event.waitlist, &entry.is_waitlisted);
         let until = check.at.plus_s(self.policy.waitlist_enter_within_s.unwrap_or(0));
         // Without the event's `waitlist` flag, the shop would not notify the visitor.
         if entry.is_waitlisted && (event.enter_by < until || !event.waitlist) {
             check.report(ViolationKind::WaitlistAdmission { ticket, until });
         }
+
         self.set_state(check, at, TicketState::Admitted);
         self.assign_window_place(at, ticket, event.enter_by);
     }
@@ -303,6 +316,7 @@ impl SaleState {
                 check.require_actor(&[ActorKind::visitor(ticket), ActorKind::Merchant, ActorKind::Operator])
             });
         }
+
         for visit in &event.visits {
             let Some(at) = check.require_some(self.tickets.find(&visit.ticket), "a ticket that joined")
             else {
@@ -312,9 +326,11 @@ impl SaleState {
             if by_timer {
                 self.check_deadline_passed(check, at, DeadlineKind::Visit);
             }
+
             let keeps_place =
                 check.actor_kind.is_visitor() && !check.is_before_0_4 && self.finds_no_seats(at, check.at);
             check.require(!keeps_place, "that a visitor who leaves a sold-out sale keeps their place");
+
             let without_booking = if by_timer { TicketState::Spent } else { TicketState::Left };
             self.end_visit(check, at, visit, without_booking, &self.holds_of_person(at).in_visit.clone());
         }

@@ -198,6 +198,7 @@ impl SaleState {
         self.check_booked(check, event.booking, &event.showing, &event.freed);
         let named = (event.booking, &event.ticket, &event.showing);
         let index = self.find_booking(check, named, Some(&event.payment_reference))?;
+
         let booking = &self.bookings.list[index];
         let hold_index = booking.hold_index;
         let hold = &self.holds.list[booking.hold_index];
@@ -205,8 +206,10 @@ impl SaleState {
         let showing = hold.showing;
         let payment = hold.payment_reference_hash;
         let shown = self.seats.showing(showing);
+
         self.check_canceller(check, event, booking);
         check.validate_text(event.blocked.as_ref());
+
         let is_freed = |seat: &u32| event.freed.contains(shown.hall.seat_id(*seat));
         let (freed, remaining): (Vec<u32>, Vec<u32>) = booking.seats.iter().copied().partition(is_freed);
         check.require(
@@ -215,6 +218,7 @@ impl SaleState {
         );
         check.expect_field("freed", &event.freed, &shown.hall.seat_ids(&freed));
         check.expect_field("remaining", &event.remaining, &shown.hall.seat_ids(&remaining));
+
         check.expect_field("fares", &event.fares, &booking.details().fares);
         let is_free =
             shown.total_price(hold, &event.freed, &event.fares).is_some_and(|total| total.amount == 0);
@@ -228,6 +232,7 @@ impl SaleState {
         let person = self.tickets.person_mut(owner);
         person.booked_seat_count =
             person.booked_seat_count.saturating_sub(u16::try_from(freed.len()).unwrap_or(u16::MAX));
+
         if !event.unpaid {
             let refund = RefundId { booking: event.booking, seats_left: saturating_u32(remaining.len()) };
             self.bookings.unpaid_refunds.insert(refund, (owner, payment));
@@ -235,6 +240,7 @@ impl SaleState {
         if remaining.is_empty() {
             self.bookings.pending_cancellations.remove(&event.booking);
         }
+
         let booking = &mut self.bookings.list[index];
         booking.seats = remaining.into();
         let details = booking.details_mut();
@@ -257,9 +263,11 @@ impl SaleState {
                 if !self.people.later_tickets.contains(&(person, name)) {
                     check.require_actor(&[ActorKind::Visitor(self.tickets.list[person].ticket_prefix())]);
                 }
+
                 let starts_at = self.seats.showing(hold.showing).showing.starts_at;
                 let is_in_time = deadlines::allows_cancellation(&self.policy, starts_at, check.at);
                 check.require(is_in_time, "time left under `cancel_until_s`");
+
                 let is_checked_in = |scan: &CheckIn| {
                     scan.seats.is_empty() || scan.seats.iter().any(|seat| event.freed.contains(seat))
                 };
@@ -284,10 +292,12 @@ impl SaleState {
         self.check_booked(check, event.booking, &event.showing, &event.left);
         let named = (event.booking, &event.ticket, &event.showing);
         let index = self.find_booking(check, named, Some(&event.payment_reference))?;
+
         let booking = &self.bookings.list[index];
         let hold = booking.hold_index;
         let shown = self.seats.showing(self.holds.list[booking.hold_index].showing);
         self.require_not_cancelled(check, booking);
+
         let seats = shown.checked_indexes(check, &event.seats);
         check.require(seats.len() == booking.seats.len(), "as many seats as are booked");
         let was_cancelled = |seat| booking.details().cancelled_seats.contains(seat);
@@ -295,6 +305,7 @@ impl SaleState {
             !event.seats.iter().any(was_cancelled),
             "seats that were not cancelled from this booking",
         );
+
         let by_price = |seats: &[u32], except: &[u32]| {
             let price = |seat: u32| {
                 let price = shown
@@ -312,10 +323,12 @@ impl SaleState {
             priced.sort_by(|one, other| one.0.cmp(&other.0));
             priced.into_iter().unzip::<_, _, Vec<_>, Vec<u32>>()
         };
+
         let (old_prices, left) = by_price(&booking.seats, &seats);
         let (new_prices, taken) = by_price(&seats, &booking.seats);
         check.require(!taken.is_empty(), "a change");
         check.require(old_prices == new_prices, "seats at the same prices");
+
         for (field, found, expected) in [("left", &event.left, &left), ("taken", &event.taken, &taken)] {
             let expected = shown.hall.seat_ids(expected);
             // Release 0.2.0 did not sort the moved seats by price.
@@ -323,6 +336,7 @@ impl SaleState {
                 check.expect_field(field, found, &expected);
             }
         }
+
         let own = &booking.details().fares;
         let mut fares = booking.details().fares.clone();
         let labels =
@@ -334,6 +348,7 @@ impl SaleState {
 
         self.vacate_seats(hold, &left, if event.blocked.is_some() { BLOCKED } else { FREE });
         self.assign_seats(check, hold, &taken);
+
         let booking = &mut self.bookings.list[index];
         booking.seats = seats.into();
         let BookingDetails { fares, moved_seats, check_ins, .. } = booking.details_mut();
@@ -361,6 +376,7 @@ impl SaleState {
         );
         check.validate_date(event.entered_at);
         check.require(event.entered_at <= check.at, "an `entered_at` that is not in the future");
+
         let index = self.find_booking(check, (event.booking, &event.ticket, &event.showing), None)?;
         let booking = &mut self.bookings.list[index];
         let shown = self.seats.showing(self.holds.list[booking.hold_index].showing);
@@ -370,6 +386,7 @@ impl SaleState {
             event.seats.is_empty() || !are_same_seats(&event.seats, &booked),
             "no `seats` for a whole booking",
         );
+
         let BookingDetails { moved_seats, check_ins, .. } = booking.details_mut();
         let is_current = |seat| {
             booked.contains(seat)
@@ -377,6 +394,7 @@ impl SaleState {
                 || moved_seats.values().any(|now| now == seat)
         };
         check.require(event.seats.iter().all(is_current), "the seats that the guests were moved to");
+
         let door = event.door.clone();
         let seats = event.seats.clone();
         check_ins.push(CheckIn { id: event.check_in, door, entered_at: event.entered_at, seats });

@@ -77,6 +77,7 @@ impl ShowingSeats {
         if fares.0.len() != seats.len() {
             return false;
         }
+
         let hold_fares = &hold.details().fares;
         let currency_of = |seat: &SeatId| {
             self.total_price(hold, std::slice::from_ref(seat), hold_fares).map(|money| money.currency)
@@ -92,6 +93,7 @@ impl ShowingSeats {
         else {
             return false;
         };
+
         // A plan written by an earlier release may use a currency that this release rejects.
         let is_accepted =
             |stated: &str| stated == currency || !Money::is_currency(&currency) && Money::is_currency(stated);

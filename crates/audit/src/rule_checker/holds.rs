@@ -259,6 +259,7 @@ impl SaleState {
         let owner = self.check_seat_choice(check, event.ticket)?;
         let showing = self.seats.find(check, &event.showing)?;
         self.require_unused_id(check, event.hold.0.as_bytes()).then_some(())?;
+
         let seats = self.seats.showing(showing).checked_indexes(check, &event.seats);
         check.require(!seats.is_empty(), "at least one seat");
         self.require_visit_time(check, owner);
@@ -266,6 +267,7 @@ impl SaleState {
         self.require_no_visitor_ahead(check, owner, seats.len());
         self.require_on_sale(check, owner, showing);
         self.require_seats_allowed(check, owner, showing, &seats);
+
         check.expect_time("expires_at", event.expires_at, check.at.plus_s(self.policy.hold_for_s));
         check.expect_time("leave_by", event.leave_by, self.tickets.leave_by(owner, event.expires_at));
         check.expect_field(
@@ -273,6 +275,7 @@ impl SaleState {
             &event.fares,
             &self.seats.showing(showing).expected_fares(&seats, &event.fares, None),
         );
+
         let index = self.holds.list.push(Hold {
             id: event.hold,
             owner,
@@ -289,6 +292,7 @@ impl SaleState {
         if !event.fares.is_empty() {
             self.holds.list[index].details_mut().fares = event.fares.clone();
         }
+
         self.holds.by_deadline.insert((event.expires_at, event.hold, index));
         self.update_person_holds(index);
         self.assign_seats(check, index, &seats);
@@ -300,19 +304,23 @@ impl SaleState {
         self.check_seat_choice(check, event.ticket);
         self.check_seats_belong_to(check, event.hold, &event.showing, &event.freed);
         let index = self.live_hold(check, event.hold, &event.ticket)?;
+
         let hold = &self.holds.list[index];
         let owner = hold.owner;
         let showing = hold.showing;
         let shown = self.seats.showing(hold.showing);
+
         check.expect_field("showing", &event.showing, shown.id());
         check.require(hold.details().payments.is_empty(), "that no payment is under way");
         check.expect_time("expires_at", event.expires_at, hold.expires_at);
+
         let seats = shown.checked_indexes(check, &event.seats);
         check.require(!seats.is_empty(), "at least one seat");
         self.require_within_max_seats(check, owner, seats.len(), Some(index));
         let freed: Vec<u32> = hold.seats.iter().copied().filter(|seat| !seats.contains(seat)).collect();
         check.expect_field("freed", &event.freed, &shown.hall.seat_ids(&freed));
         check.expect_field("fares", &event.fares, &shown.expected_fares(&seats, &event.fares, Some(hold)));
+
         let taken = seats.iter().filter(|seat| !hold.seats.contains(seat)).count();
         if taken > 0 {
             self.require_no_visitor_ahead(check, owner, taken);
@@ -326,11 +334,13 @@ impl SaleState {
         } else {
             check.require(event.fares != hold.details().fares, "a change");
         }
+
         let repriced = shown.repricing_cause(hold, event);
         let fares = event.fares.restricted_to(&event.seats);
         self.vacate_seats(index, &freed, FREE);
         self.record_freed_seats(showing, &freed, owner == BOX_OFFICE_INDEX);
         self.assign_seats(check, index, &seats);
+
         let hold = &mut self.holds.list[index];
         (hold.seats, hold.max_seats) = (seats.into(), self.policy.max_seats);
         let details = hold.details_mut();
@@ -376,15 +386,18 @@ impl SaleState {
         } else {
             check.require_actor(&[ActorKind::holder_of(&event.ticket), ActorKind::Merchant]);
         }
+
         if event.extension != ExtensionId::FOR_PAYMENT {
             self.mark_id_used(check, event.extension.0.as_bytes());
         }
+
         let hold = &self.holds.list[index];
         let owner = hold.owner;
         check.require(hold.details().slow_payments.is_none(), "a hold without a slow payment");
         check.require(owner == BOX_OFFICE_INDEX || self.can_extend(hold), "room under `max_extensions`");
         check.expect_time("expires_at", event.expires_at, hold.expires_at.plus_s(self.policy.hold_for_s));
         check.expect_time("leave_by", event.leave_by, self.tickets.leave_by(owner, event.expires_at));
+
         self.holds.set_deadline(index, event.expires_at);
         self.tickets.set_deadline(owner, event.leave_by);
         let hold = &mut self.holds.list[index];

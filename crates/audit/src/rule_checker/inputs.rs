@@ -125,6 +125,7 @@ impl EventCheck<'_> {
             max_payment_s: _,
             rejoin: _,
         } = policy;
+
         self.require_valid_input(policy.validate().is_ok(), "a policy within the documented ranges");
         let phase_rules =
             phases.iter().map(|Phase { join, groups, starts_at: _, max_seats: _ }| (join, groups));
@@ -132,6 +133,7 @@ impl EventCheck<'_> {
             self.require(*join == Join::Claim || groups.is_empty(), "claims where groups are required");
             groups.iter().for_each(|group| self.validate_text(Some(group)));
         }
+
         let is_higher = |after_draw| max_per_source.is_some_and(|in_lobby| in_lobby <= after_draw);
         self.require(
             max_per_source_after_draw.is_none_or(is_higher),
@@ -141,6 +143,7 @@ impl EventCheck<'_> {
             *only_while_seats_last || return_within_s.or(*waitlist_enter_within_s).is_none(),
             "`only_while_seats_last` for withheld returns and the waitlist",
         );
+
         if !before.phases.ends_with(phases) {
             let starts = phases.iter().map(|phase| phase.starts_at);
             starts.clone().for_each(|start| self.validate_date(start));

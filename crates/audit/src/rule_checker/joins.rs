@@ -101,9 +101,11 @@ impl SaleState {
         let ticket = event.ticket;
         check.totals.joined += 1;
         let index = self.add_ticket(check, &ticket)?;
+
         let is_over = matches!(self.state, OpeningState::Draining | OpeningState::Closed);
         check.require(!is_over, "an opening that is not draining or closed");
         check.require(self.tickets.live_count <= self.policy.max_tickets, "room under `max_tickets`");
+
         let expected = self.tickets.last_number.saturating_add(1);
         check.expect_field(
             "number",
@@ -118,6 +120,7 @@ impl SaleState {
             self.tickets.last_number = self.tickets.last_number.max(number);
             self.tickets.assign_number(index, number);
         }
+
         match &event.subject {
             Some(subject) => {
                 self.check_person(check, ticket, subject);
@@ -126,6 +129,7 @@ impl SaleState {
             None if self.policy.join == Join::Claim => check.report(ViolationKind::NoClaim { ticket }),
             None => {}
         }
+
         if let Some(source) = event.source {
             self.check_source(check, event, index, source);
         }
@@ -207,6 +211,7 @@ impl SaleState {
         self.require_not_closed(check);
         let newest = self.people.newest_tickets.get(&subject_key(&event.subject)).map(|(ticket, _)| *ticket);
         check.expect_field("from", &Some(event.from), &newest);
+
         let is_queueing = |index: &u32| {
             let state = self.tickets.list[*index].state;
             !state.is_final() && state != TicketState::Inside
@@ -214,6 +219,7 @@ impl SaleState {
         let from = self.tickets.find(&event.from).filter(is_queueing);
         let from = check.require_some(from, "a ticket that is queueing or admitted")?;
         let to = self.add_ticket(check, &event.to)?;
+
         let entry = &self.tickets.list[from];
         let number = entry.number;
         let misses = entry.missed_admission_count;
@@ -224,12 +230,14 @@ impl SaleState {
         if let Some(claimed) = event.number.filter(|claimed| *claimed != number) {
             check.report(ViolationKind::WrongNumber { ticket: event.to, told: claimed, number });
         }
+
         self.link_to_person(check, to, event.to, &event.subject);
         if let Some(origin) = self.sources.origin(from) {
             self.sources.add_ticket(to, origin);
         }
         self.offers.on_ticket_moved(from, to);
         self.set_state(check, from, TicketState::Left);
+
         if number == 0 {
             self.lobby.transfers.insert(from, to);
         }
@@ -300,6 +308,7 @@ impl SaleState {
             check.report(ViolationKind::RemovedWithoutReason);
         }
         check.validate_text(Some(&event.reason));
+
         let listed: Vec<_> = event.visits.iter().map(|visit| self.tickets.find(&visit.ticket)).collect();
         let is_complete = match event.source {
             Some(source) => {
@@ -308,6 +317,7 @@ impl SaleState {
             None => listed.len() == 1,
         };
         check.require(is_complete && !listed.is_empty(), "one ticket, or all live tickets of its source");
+
         for (visit, index) in event.visits.iter().zip(listed) {
             let ticket = visit.ticket;
             let origin = index.and_then(|index| self.sources.origin(index)).map(|origin| origin.source);
@@ -317,6 +327,7 @@ impl SaleState {
             if !matches!(visit.state, TicketState::Spent | TicketState::Done) {
                 check.report(ViolationKind::RemovedAs { ticket, state: visit.state });
             }
+
             let Some(index) = check.require_some(index, "a ticket that joined") else { continue };
             let holds = self.holds_released_by_removal(index);
             for hold in holds.iter().map(|hold| self.holds.list[*hold].id) {
@@ -324,6 +335,7 @@ impl SaleState {
                     check.report(ViolationKind::RemovedWithHold { ticket, hold });
                 }
             }
+
             self.end_visit(check, index, visit, TicketState::Spent, &holds);
             self.tickets.list[index].is_removed = true;
         }

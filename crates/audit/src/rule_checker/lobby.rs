@@ -63,12 +63,14 @@ impl SaleState {
             self.state == OpeningState::Drawing && !lobby.is_drawn,
             "a closed lobby that was not drawn",
         );
+
         if !draw::matches_commitment(&event.seed, &lobby.seed_commitment) {
             check.report(ViolationKind::Seed);
         }
         if let Err(fault) = lobby.verify_announced_beacon(event) {
             check.report(ViolationKind::Beacon { fault: fault.to_string() });
         }
+
         let beacon = event.beacon.as_ref().map(|value| &value.randomness);
         let order = draw::compute_drawn_order(
             &event.seed,
@@ -80,6 +82,7 @@ impl SaleState {
         if root != event.order_root {
             check.report(ViolationKind::DrawnOrder { told: event.order_root, root });
         }
+
         check.totals.drawn += order.len() as u64;
         let moved = std::mem::take(&mut lobby.transfers);
         lobby.is_drawn = true;

@@ -59,9 +59,11 @@ impl SaleState {
             ]),
             None => check.require_actor(&ActorKind::sellers_for(&event.ticket)),
         }
+
         self.mark_id_used(check, event.payment.0.as_bytes());
         self.count_seat_choice(check, owner);
         check.require(self.is_within_seat_limit(&self.holds.list[at]), "room under `max_seats`");
+
         let hold = &mut self.holds.list[at];
         let ordinary_deadline = hold.expires_at;
         let details = hold.details_mut();
@@ -69,6 +71,7 @@ impl SaleState {
         if !std::mem::replace(&mut details.was_paying, true) {
             details.repricing_cause = RepricingCause::Unchanged;
         }
+
         let Some(pay_by) = event.pay_by else { return Some(()) };
         let slow = details.slow_payments.get_or_insert(SlowPayments {
             started_at: check.at,
@@ -76,6 +79,7 @@ impl SaleState {
             payments: Vec::new(),
         });
         slow.payments.push(event.payment);
+
         let latest = self.policy.max_payment_s.map_or(check.at, |max_s| slow.started_at.plus_s(max_s));
         check.require(check.at < latest.min(pay_by), "time left under `max_payment_s`");
         let showing = &self.seats.showing(self.holds.list[at].showing).showing;
@@ -86,6 +90,7 @@ impl SaleState {
             "a `pay_by` between the hold's deadline and the end of `max_payment_s`",
         );
         check.require(check.is_before_0_4 || is_in_time, "a `pay_by` no later than the end of the showing");
+
         self.holds.list[at].has_slow_payment = true;
         self.holds.set_deadline(at, pay_by);
         self.update_person_holds(at);
@@ -101,6 +106,7 @@ impl SaleState {
         let at = self.live_hold(check, event.hold, &event.ticket)?;
         let hold = &mut self.holds.list[at];
         let is_inside = !self.tickets.is_visitor(hold.owner) || self.tickets.visit(hold.owner).is_some();
+
         let details = hold.details_mut();
         check.require(details.payments.contains(&event.payment), "a payment that is under way");
         details.payments.retain(|payment| *payment != event.payment);
@@ -108,6 +114,7 @@ impl SaleState {
         if let Some(slow) = &mut details.slow_payments {
             slow.payments.retain(|payment| *payment != event.payment);
         }
+
         let expires_at =
             last.map(|slow| if is_inside { slow.ordinary_deadline.max(check.at) } else { check.at });
         check.expect_field("expires_at", &event.expires_at, &expires_at);
@@ -129,6 +136,7 @@ impl SaleState {
         let at = check.at;
         let shown = self.seats.showing(hold.showing);
         let is_expired = hold.state == HoldState::Expired;
+
         Some(match hold.state {
             HoldState::Booked => RefundReason::AlreadyBooked,
             HoldState::Released => RefundReason::HoldReleased,
@@ -168,6 +176,7 @@ impl SaleState {
     ) -> Option<()> {
         check.totals.bookings += 1;
         check.totals.booked += event.seats.len() as u64;
+
         let not_bookable = |state| ViolationKind::NotBookable {
             hold: event.hold,
             payment: event.payment_reference.clone(),
@@ -177,6 +186,7 @@ impl SaleState {
             check.report(not_bookable(None));
             return None;
         };
+
         let payment = self.check_not_settled(check, at, &event.payment_reference);
         let hold = &self.holds.list[at];
         let owner = hold.owner;
@@ -187,10 +197,12 @@ impl SaleState {
         if hold.state != state || !are_same_seats(&event.seats, &held) {
             check.report(not_bookable(Some(hold.state)));
         }
+
         self.tickets.require_owner(check, owner, &event.ticket);
         self.check_confirmer(check, event, hold);
         check.expect_field("showing", &event.showing, shown.id());
         check.expect_field("seats", &event.seats, &held);
+
         // Ignore `TooManySeats` here: a booking over the seat limit is reported under its own rule, below.
         let reason = self.refund_reason(check, hold, false).filter(|it| *it != RefundReason::TooManySeats);
         check.require(
@@ -200,6 +212,7 @@ impl SaleState {
         if check.actor_kind.is_visitor() || !shown.are_valid_stated_amounts(hold, &held, &event.fares) {
             check.expect_field("fares", &event.fares, &hold.details().fares);
         }
+
         let booked = self.tickets.booked_seats(owner) + saturating_u32(seats.len());
         let max_seats = self.seat_limit(hold);
         let visit_continues = self.tickets.visit(owner).map(|visit| {
@@ -210,6 +223,7 @@ impl SaleState {
         if owner != BOX_OFFICE_INDEX && booked > max_seats {
             check.report(ViolationKind::MoreThanTheirShare { ticket: event.ticket, booked, max_seats });
         }
+
         self.assign_seats(check, at, &seats);
         self.end_hold(at, HoldState::Booked);
         self.holds.list[at].payment_reference_hash = payment;
@@ -220,6 +234,7 @@ impl SaleState {
         if event.visit_ended && self.tickets.is_visitor(owner) {
             self.set_state(check, owner, TicketState::Done);
         }
+
         self.add_booking(check, event, at, seats);
         Some(())
     }
@@ -255,11 +270,13 @@ impl SaleState {
             check.report(refused());
             return None;
         };
+
         let payment = self.check_not_settled(check, at, &event.payment_reference);
         self.mark_id_used(check, event.booking.0.as_bytes());
         let hold = &self.holds.list[at];
         self.tickets.require_owner(check, hold.owner, &event.ticket);
         Self::check_payment_reporter(check, &event.ticket, hold);
+
         // Releases 0.1.0 and 0.2.0 did not record which seats a refunded payment was for.
         let is_for_other_seats = if check.is_legacy_release {
             reason == RefundReason::OtherSeats
@@ -269,6 +286,7 @@ impl SaleState {
         if self.refund_reason(check, hold, is_for_other_seats) != Some(reason) {
             check.report(refused());
         }
+
         let refund = RefundId { booking: event.booking, seats_left: 0 };
         self.bookings.unpaid_refunds.insert(refund, (hold.owner, payment));
         self.bookings.refused_payments.insert((at, payment));
@@ -295,6 +313,7 @@ impl SaleState {
                 &(hold.state == HoldState::Live).then_some(&held),
             );
         }
+
         // If the shop stated no amounts, the fares must be the hold's, or unknown if a swap may have changed
         // what was paid.
         let repriced = hold.details().repricing_cause;
@@ -308,6 +327,7 @@ impl SaleState {
                 || shown.are_valid_stated_amounts(hold, seats, &event.fares),
             "the hold's fares, or the amounts that the shop stated",
         );
+
         let is_free = shown.total_price(hold, seats, &event.fares).is_some_and(|total| total.amount == 0);
         check.require(!is_free, "an amount above zero");
         !are_held

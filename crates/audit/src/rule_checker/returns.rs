@@ -93,6 +93,7 @@ impl SaleState {
         let kept = shown.checked_indexes(check, &event.kept);
         check.require(shown.all_have_holder(&seats, FREE), "seats that are free");
         check.require(!seats.is_empty() || !kept.is_empty(), "at least one seat");
+
         if let Some(until) = event.until {
             self.check_withholding(check, event, showing, until);
         } else {
@@ -104,6 +105,7 @@ impl SaleState {
                 "`kept` seats that would go on sale later",
             );
         }
+
         self.set_unheld_seats(showing, &[seats.as_slice(), &kept].concat(), BLOCKED);
         let returns = &mut self.returns;
         returns.withheld_keys.retain(|key| returns.scheduled_unblocks.contains_key(key));
@@ -124,6 +126,7 @@ impl SaleState {
         check.require_actor(&[ActorKind::Timer]);
         check.expect_field("reason", event.reason.as_str(), WITHHELD_REASON);
         check.expect_field("kept", event.kept.as_slice(), &[]);
+
         let pending =
             self.returns.seats_to_withhold.first_key_value().filter(|(first, _)| **first == showing);
         if let Some((_, seats)) = check.require_some(pending, "returned seats that the policy withholds") {
@@ -131,6 +134,7 @@ impl SaleState {
                 self.seats.showing(showing).hall.seat_ids(&seats[..seats.len().min(MAX_ITEMS_PER_EVENT)]);
             check.expect_field("seats", &event.seats, &seats);
         }
+
         let inside = self.tickets.visit_deadlines.last().map(|(leave_by, _)| *leave_by);
         let admitted =
             self.tickets.entry_deadlines.last().map(|(enter_by, _)| enter_by.plus_s(self.policy.stay_for_s));
@@ -156,10 +160,12 @@ impl SaleState {
         let seats = shown.checked_indexes(check, &event.seats);
         check.require_actor(&[if event.by_hand { ActorKind::Operator } else { ActorKind::Timer }]);
         check.require(!seats.is_empty(), "at least one seat");
+
         if check.actor_kind != ActorKind::Timer {
             self.unblock_manually(check, showing, &seats);
             return Some(());
         }
+
         let due = self.returns.due_seats(showing, check.at);
         for seat in seats.iter().filter(|seat| !due.contains(*seat)) {
             check.report(ViolationKind::UnblockedEarly {
@@ -167,6 +173,7 @@ impl SaleState {
                 seat: shown.hall.seat_id(*seat).clone(),
             });
         }
+
         let next = self.next_unblock().filter(|((_, showing_index), _)| *showing_index == showing);
         if let Some((_, next)) = check.require_some(next, "the seats that are next to go on sale") {
             check.expect_field(
@@ -175,6 +182,7 @@ impl SaleState {
                 &shown.hall.seat_ids(&next[..next.len().min(MAX_ITEMS_PER_EVENT)]),
             );
         }
+
         self.set_unheld_seats(showing, &seats, FREE);
         Some(())
     }

@@ -42,6 +42,7 @@ impl SaleState {
         check.require_some((!self.is_scheduled).then_some(()), "an opening id that was not used before")?;
         self.is_scheduled = true;
         self.lobby.on_opening_scheduled(check, event);
+
         let title = event.title.clone();
         let titles = event.titles.clone();
         let poster = event.poster.clone();
@@ -52,8 +53,10 @@ impl SaleState {
             check,
             AnnouncedSchedule { title, titles, poster, message: None, opens_at, drains_at, closes_at },
         );
+
         check.validate_policy(&event.policy, &self.policy);
         self.policy.clone_from(&event.policy);
+
         event.plans.iter().for_each(|(name, plan)| self.add_plan(check, name, plan));
         for showing in &event.showings {
             self.add_showing(check, showing);

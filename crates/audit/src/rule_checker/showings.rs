@@ -105,6 +105,7 @@ impl SaleState {
         let after = &event.showing;
         let new = self.hall_for(check, after)?;
         let old = self.seats.showing(index);
+
         let is_unsold = !old.has_had_booking && self.holds.live_holds_in_showing(index).next().is_none();
         let is_added_again = old.showing.cancelled && is_unsold && !self.is_closed();
         check.require(after.plan != old.showing.plan || is_added_again, "another plan");
@@ -119,6 +120,7 @@ impl SaleState {
         let mut shown = ShowingSeats::new(after, &new);
         shown.has_had_booking = old.has_had_booking;
         shown.released_house_seats = after.released.iter().filter_map(|seat| new.find(seat)).collect();
+
         for ((seat, holder), to) in (0..).zip(&old.holders).zip(&moved) {
             let is_same = || old.hall.label(seat) == to.and_then(|to| new.label(to));
             check
@@ -131,6 +133,7 @@ impl SaleState {
                 check.report(ViolationKind::SeatLost { showing, seat, hold: hold.id });
             }
         }
+
         let old = std::mem::replace(self.seats.showing_mut(index), shown);
         self.renumber_seats(index, &old.hall, &moved, event.fresh);
         let is_new = |seat: u32| event.fresh || old.hall.find(new.seat_id(seat)).is_none();

@@ -63,12 +63,14 @@ impl SaleState {
             ("VisitsEnded", is_due(self.tickets.visit_deadlines.first().map(|(time, _)| *time))),
             ("OpeningClosed", !matches!(self.state, Scheduled | Closed) && self.schedule.closes_at <= now),
         ];
+
         // During an upgrade, the writer defers a booking cancellation that older instances could not read,
         // and all timers that run after it.
         let may_wait = self
             .bookings
             .is_next_cancellation_paid()
             .is_some_and(|is_paid| !is_paid || self.timers.has_legacy_events);
+
         earlier
             .into_iter()
             .chain(later.into_iter().filter(|_| !may_wait))

@@ -82,6 +82,7 @@ fn seat_row(
     let hold = history.sales.hold_by_index(booking.hold);
     let shown = history.halls.showing_at(hold.showing)?;
     let label = labels.get(shown, &seat)?;
+
     let fare = cancellation.map_or(&booking.fares, |cancellation| &cancellation.fares).fare_for(&label);
     let refund = cancellation.and_then(|cancellation| cancellation.refund);
     let price_if = |applies: bool| fare.price.as_ref().map(|price| if applies { price.amount } else { 0 });
@@ -91,6 +92,7 @@ fn seat_row(
     let is_paid = if cancellation.is_some() { refund.is_some() } else { !is_due };
     let is_collected = part == TakingsPart::Collected && price_if(is_paid) > Some(0);
     let collected_at = is_collected.then(|| history.sales.paid_at(booking));
+
     let facts = showings.get(hold.showing as usize)?;
     let mut row: Row = vec![
         shown.showing.showing.as_str().into(),
@@ -103,6 +105,7 @@ fn seat_row(
         shown.showing.venue.clone().into(),
         facts.hall.into(),
     ];
+
     row.extend(label_cells(label));
     row.extend([
         fare.ticket_type.clone().into(),

@@ -97,6 +97,7 @@ pub(super) fn bookings_table(source: &TableSource) -> Table<'_> {
         let seats = source.booked_seat_ids(booking);
         let checked_in = source.checked_in_count(booking, &seats);
         let in_plan = |seat: &SeatId| history.halls.showing_at(hold.showing)?.hall.plan_price(seat);
+
         let mut row = hold_cells(history, hold);
         row.extend([
             booking.id.to_string().into(),
@@ -114,6 +115,7 @@ pub(super) fn bookings_table(source: &TableSource) -> Table<'_> {
         ]);
         row
     };
+
     let columns = &[
         ("showing", Text),
         ("hold", Text),
@@ -137,6 +139,7 @@ pub(super) fn refunds_table(source: &TableSource) -> Table<'_> {
     let TableSource { history, ledger_details, .. } = source;
     let cancelled = history.sales.bookings.iter().filter(|booking| !booking.cancelled.is_empty());
     let holds: HashMap<BookingId, u32> = cancelled.map(|booking| (booking.id, booking.hold)).collect();
+
     let row = move |(refund, due_at, reason): &(RefundId, Timestamp, RefundCause)| {
         let booked = || holds.get(&refund.booking).map(|hold| history.sales.hold_by_index(*hold));
         let (hold, booking, reason) = match reason {
@@ -150,6 +153,7 @@ pub(super) fn refunds_table(source: &TableSource) -> Table<'_> {
                 reason.as_ref().map_or_else(|| "showing-cancelled".to_owned(), api_name),
             ),
         };
+
         let mut row = hold_cells(history, hold);
         row.extend([booking.map(|id| id.to_string()).into(), refund.to_string().into(), reason.into()]);
         row.extend(money_cells(history.sales.owed.get(refund).and_then(|owed| owed.amount.clone())));
@@ -157,6 +161,7 @@ pub(super) fn refunds_table(source: &TableSource) -> Table<'_> {
         row.push(history.refunded_payment(*refund).map(|payment| api_name(&payment.place)).into());
         Some(row)
     };
+
     let columns = &[
         ("showing", Text),
         ("hold", Text),

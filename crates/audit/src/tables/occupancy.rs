@@ -86,6 +86,7 @@ impl Occupancy {
             showing.is_cancelled_since.insert(minute, added.showing.cancelled);
             self.0.push(showing);
         }
+
         if let Event::ShowingChanged(ShowingChanged { showing, .. })
         | Event::HallChanged(HallChanged { showing, .. }) = event
             && let Some(index) = halls.find(&showing.showing).map(|index| index as usize)
@@ -95,6 +96,7 @@ impl Occupancy {
                 self.0[index].change_hall(minute, &halls.showings[index].hall, changed.fresh);
             }
         }
+
         for entry in ledger::entries(event, None) {
             let (booked, cancelled) = entry.turnover();
             if (booked + cancelled > 0 || entry.blocked() != 0)

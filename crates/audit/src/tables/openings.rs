@@ -66,14 +66,17 @@ pub(super) fn sell_through_table(history: &History) -> Table<'_> {
             minutes.entry((showing, seats::seat_category(history, showing, seat), minute)).or_default();
         *if change > 0 { booked } else { cancelled } += 1;
     }
+
     let moved = net_moves_by_minute(history);
     for key in moved.keys() {
         minutes.entry(key.clone()).or_default();
     }
+
     let mut for_sale: BTreeMap<(u32, String), i64> = BTreeMap::new();
     for ((showing, category, _), (seats, ..)) in seats::sales_by_category(history) {
         *for_sale.entry((showing, category)).or_default() += seats;
     }
+
     let mut total: BTreeMap<(u32, String), i64> = BTreeMap::new();
     let row = move |((at, category, minute), (booked, cancelled)): ((u32, String, i64), (i64, i64))| {
         let kind = (at, category);
@@ -90,6 +93,7 @@ pub(super) fn sell_through_table(history: &History) -> Table<'_> {
         ];
         row
     };
+
     let columns = &[
         ("showing", Text),
         ("category", Text),
@@ -129,11 +133,13 @@ fn opened_at(history: &History) -> Option<Timestamp> {
 pub(super) fn opening_summary_table(history: &History) -> Table<'_> {
     let mut waits: Vec<f64> = history.admission_waits_ms().into_iter().flatten().map(ms_to_seconds).collect();
     waits.sort_by(f64::total_cmp);
+
     let mut seats = 0;
     let mut booked = 0;
     for (for_sale, sold, _) in seats::sales_by_category(history).into_values() {
         (seats, booked) = (seats + for_sale, booked + sold);
     }
+
     let mut so_far = 0;
     let mut mostly = None;
     let sold = sold_seat_changes(history);
@@ -143,6 +149,7 @@ pub(super) fn opening_summary_table(history: &History) -> Table<'_> {
             mostly = same_event.first().map(|(when, ..)| when.at);
         }
     }
+
     let (paused, changes) = paused_ms_and_policy_changes(history);
     let came = history.visitors.len();
     let called = waits.len();
@@ -162,6 +169,7 @@ pub(super) fn opening_summary_table(history: &History) -> Table<'_> {
         changes.into(),
         history.policies().last().map_or(Cell::None, |(_, policy)| json_cell(policy)),
     ];
+
     let columns = &[
         ("opened_at", Time),
         ("came", Whole),
@@ -204,12 +212,14 @@ pub(super) fn estimates_table(history: &History) -> Table<'_> {
         history.visitors.iter().zip(history.admission_waits_ms()).filter_map(called).collect();
     visitors.sort_unstable_by_key(|(_, admitted_at)| *admitted_at);
     let admission_times: Vec<i64> = visitors.iter().map(|(_, admitted_at)| *admitted_at).collect();
+
     let first = opened.0.div_euclid(MINUTE_MS) * MINUTE_MS + MINUTE_MS;
     let last = if self::opened_at(history).is_some() {
         admission_times.last().copied().unwrap_or(i64::MIN)
     } else {
         i64::MIN
     };
+
     let mut rows: Vec<Row> = Vec::new();
     for minute in (first..=last).step_by(MINUTE_MS as usize) {
         let Some((called, ms)) = recent_admission_rate(history, &admission_times, minute) else { continue };
@@ -219,6 +229,7 @@ pub(super) fn estimates_table(history: &History) -> Table<'_> {
             .filter(|(joined, _)| *joined < minute)
             .map(|(_, admitted_at)| *admitted_at)
             .collect();
+
         let mut sampled_positions: Vec<usize> =
             (1..=3).map(|part| (waiting.len() * part).div_ceil(4)).collect();
         sampled_positions.dedup();
@@ -229,6 +240,7 @@ pub(super) fn estimates_table(history: &History) -> Table<'_> {
             rows.push(vec![Timestamp(minute).into(), (nth - 1).into(), expected.into(), waited.into()]);
         }
     }
+
     let columns = &[("minute", Time), ("ahead", Whole), ("expected_s", Decimal), ("waited_s", Decimal)];
     Table::new(history, "estimates_v1", columns, rows.into_iter())
 }

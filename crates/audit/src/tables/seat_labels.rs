@@ -53,8 +53,10 @@ pub(super) fn seats_table(history: &History) -> Table<'_> {
         ]);
         Some(row)
     };
+
     let showings = history.halls.showings.iter();
     let seats = showings.flat_map(|shown| std::iter::repeat(shown).zip((0..).zip(&shown.hall.seats)));
+
     let columns = &[
         ("showing", Text),
         ("seat", Text),

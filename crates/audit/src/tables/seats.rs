@@ -53,6 +53,7 @@ pub(super) fn hold_counts_table(source: &TableSource) -> Table<'_> {
         row.extend(hold_end_cells(hold, booking));
         row
     };
+
     let columns = &[
         ("showing", Text),
         ("hold", Text),
@@ -74,11 +75,13 @@ pub(super) fn holds_table(history: &History) -> Table<'_> {
         history.sales.refunds.iter().map(|refund| (refund.hold, api_name(&refund.reason))).collect();
     refunds.sort_unstable_by(|one, other| other.cmp(one));
     let refunds: BTreeMap<u32, String> = refunds.into_iter().collect();
+
     let row = move |(at, hold, booking): (u32, &Hold, Option<&Booking>)| {
         let kept = booking.map_or(0, |booking| booking.booked_seats().count());
         let seats = booking.map_or_else(|| hold.seats(), |booking| &booking.seats);
         let names =
             history.halls.seat_ids(hold.showing, seats).into_iter().map(ToString::to_string).collect();
+
         let mut row = hold_cells(history, hold);
         row.extend([
             Cell::List(names),
@@ -92,6 +95,7 @@ pub(super) fn holds_table(history: &History) -> Table<'_> {
         row.extend(hold_end_cells(hold, booking));
         row
     };
+
     let columns = &[
         ("showing", Text),
         ("hold", Text),
@@ -119,6 +123,7 @@ pub(super) fn demand_table(history: &History) -> Table<'_> {
                 *refusals.entry(seat).or_default() += times;
             }
         }
+
         let mut held: BTreeMap<u32, (usize, Timestamp)> = BTreeMap::new();
         let visitors = history.sales.holds.iter().filter(|hold| hold.showing == at && !hold.is_house());
         for hold in visitors {
@@ -136,6 +141,7 @@ pub(super) fn demand_table(history: &History) -> Table<'_> {
                 (*holds, *first) = (*holds + 1, since.min(*first));
             }
         }
+
         let mut seats: Vec<u32> = held.keys().chain(refusals.keys()).copied().collect();
         seats.sort_unstable();
         seats.dedup();
@@ -152,6 +158,7 @@ pub(super) fn demand_table(history: &History) -> Table<'_> {
             row
         })
     };
+
     let columns = &[
         ("showing", Text),
         ("seat", Text),

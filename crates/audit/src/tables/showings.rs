@@ -66,6 +66,7 @@ pub(super) fn showings_table(source: &TableSource) -> Table<'_> {
         let no_shows = guests.sold + guests.house_booked - guests.checked_in;
         let facts = &facts[at as usize];
         let blocked = count(SeatState::Blocked).saturating_sub(withheld);
+
         let row: Row = vec![
             showing.showing.as_str().into(),
             showing.title.as_str().into(),
@@ -91,6 +92,7 @@ pub(super) fn showings_table(source: &TableSource) -> Table<'_> {
         ];
         row
     };
+
     let columns = &[
         ("showing", Text),
         ("title", Text),

@@ -92,6 +92,7 @@ pub(super) fn waiting_table(history: &History) -> Table<'_> {
         *came += 1;
         waits.extend(waited.map(ms_to_seconds));
     }
+
     let row = move |(minute, (came, mut waits)): (i64, (usize, Vec<f64>))| {
         waits.sort_by(f64::total_cmp);
         let row: Row = vec![
@@ -105,6 +106,7 @@ pub(super) fn waiting_table(history: &History) -> Table<'_> {
         ];
         row
     };
+
     let columns = &[
         ("minute", Time),
         ("came", Whole),

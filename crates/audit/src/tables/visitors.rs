@@ -25,6 +25,7 @@ fn stage_times(history: &History) -> Vec<StageTimes> {
             *first = Some(first.map_or(at, |first| first.min(at)));
         }
     };
+
     for step in &history.steps {
         match step.how {
             TransitionCause::Admitted => reach(Some(step.visitor), ADMITTED_STAGE, step.when.at),
@@ -41,6 +42,7 @@ fn stage_times(history: &History) -> Vec<StageTimes> {
     for booking in &history.sales.bookings {
         reach(history.sales.hold_by_index(booking.hold).visitor, BOOKED_STAGE, booking.when.at);
     }
+
     all
 }
 
@@ -65,6 +67,7 @@ pub(super) fn visitors_table(history: &History) -> Table<'_> {
     for step in history.steps.iter().filter(|step| step.how != TransitionCause::Drawn) {
         last[step.visitor as usize] = Some(step);
     }
+
     let began = history.began_at();
     let row = move |((visitor, reached), last): ((&Visitor, StageTimes), Option<&TicketTransition>)| {
         let mut row: Row = vec![
@@ -79,6 +82,7 @@ pub(super) fn visitors_table(history: &History) -> Table<'_> {
         );
         row
     };
+
     let columns = &[
         ("ticket", Text),
         ("stage", Text),

@@ -63,6 +63,7 @@ impl LogValidator {
         let (first, rest) = records.split_at(records.len().min(RECORDS_PER_CHUNK));
         let only = self.only_opening.clone();
         let threads = rest.len().div_ceil(RECORDS_PER_CHUNK).min(*DECODE_THREAD_COUNT);
+
         thread::scope(|scope| {
             let start = |nth| {
                 let (sender, receiver) = sync_channel(MAX_QUEUED_CHUNKS);
@@ -75,6 +76,7 @@ impl LogValidator {
                 receiver
             };
             let receivers: Vec<_> = (0..threads).map(start).collect();
+
             let later = rest.chunks(RECORDS_PER_CHUNK).zip(receivers.iter().cycle());
             let later = later.map(|(chunk, receiver)| (chunk, receiver.recv().unwrap_or_default()));
             for (chunk, prepared) in [(first, Vec::new())].into_iter().chain(later) {

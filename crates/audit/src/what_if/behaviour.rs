@@ -61,11 +61,13 @@ impl VisitorBehaviour {
         for step in &history.steps {
             by_visitor[step.visitor as usize].push(*step);
         }
+
         let mut ends: Vec<_> = history.sales.holds.iter().map(|hold| hold.ended).collect();
         // Treat a hold that a late payment booked as ending with that booking.
         for late in history.sales.bookings.iter().filter(|booking| booking.late) {
             ends[late.hold as usize] = Some((late.when, HoldEnd::Booked));
         }
+
         let mut paid: Vec<_> = ends
             .iter()
             .map(|end| end.filter(|(_, end)| *end == HoldEnd::Booked).map(|(when, _)| when))
@@ -74,6 +76,7 @@ impl VisitorBehaviour {
         for refund in history.sales.refunds.iter().filter(is_late) {
             paid[refund.hold as usize].get_or_insert(refund.when);
         }
+
         let mut holds: Vec<Vec<HoldOutcome<'_>>> = vec![Vec::new(); history.visitors.len()];
         for ((hold, end), paid) in history.sales.holds.iter().zip(ends).zip(paid) {
             if let Some(visitor) = hold.visitor {
@@ -82,6 +85,7 @@ impl VisitorBehaviour {
                 holds[visitor as usize].push((hold, end, paid, is_slow));
             }
         }
+
         let stock = history.seat_counts(None);
         // A visitor had a real choice if at least `max_seats` seats were available.
         let has_choice = |when: EventTime| {
@@ -91,6 +95,7 @@ impl VisitorBehaviour {
             history.halls.showings.is_empty()
                 || now.is_some_and(|now| now.for_sale - now.held - now.sold >= max_seats)
         };
+
         let mut people = Self { sold_out_visit_ms: 5_000, ..Self::default() };
         let mut in_vain = Vec::new();
         for (visitor, steps) in (0..).zip(&by_visitor) {
@@ -104,6 +109,7 @@ impl VisitorBehaviour {
                 }
                 is_informative
             });
+
             // The simulation copies only typical visitors' behaviour. Waitlisted visitors have longer to enter, removed
             // ones had their turn ended by staff, and requeued ones found no seats, so none of them is typical.
             let is_typical = !steps.iter().any(|step| {
@@ -117,6 +123,7 @@ impl VisitorBehaviour {
             }
             people.visits.push(visit);
         }
+
         in_vain.sort_unstable();
         if let Some(middle) = in_vain.get(in_vain.len() / 2) {
             people.sold_out_visit_ms = *middle;
@@ -188,6 +195,7 @@ fn visit_from_entry(
 ) -> Option<ObservedVisit> {
     let over =
         steps.iter().find(|step| step.when > next.when && step.how != TransitionCause::Entered)?.when.at;
+
     let mut last = next.when.at;
     let mut held = Vec::new();
     for (hold, end, paid, is_slow) in holds {
@@ -209,6 +217,7 @@ fn visit_from_entry(
         });
         last = ended.at;
     }
+
     let entered_after_ms = Some(next.when.at.ms_since(admission.when.at));
     Some(ObservedVisit {
         entered_after_ms,

@@ -84,12 +84,14 @@ pub(super) fn run_simulation(history: &History, rules: &RuleOverrides) -> SaleOu
         mostly_sold_at: None,
         sold_out_at: None,
     };
+
     for presence in &simulation.behaviour.presence_changes {
         simulation.pending_events.push(Reverse((
             presence.at,
             SimulatedEvent::PresenceChanged(presence.visitor, presence.is_present),
         )));
     }
+
     let changes = history
         .policies()
         .map(|(from, _)| from.at)
@@ -99,6 +101,7 @@ pub(super) fn run_simulation(history: &History, rules: &RuleOverrides) -> SaleOu
     simulation
         .pending_events
         .extend(looks.into_iter().map(|at| Reverse((at, SimulatedEvent::RecheckAdmissions))));
+
     // Ignore an early close of the real sale, because staff close when nobody is left. The simulated sale
     // runs until the scheduled closing time.
     let end = history.closes_at();
@@ -108,6 +111,7 @@ pub(super) fn run_simulation(history: &History, rules: &RuleOverrides) -> SaleOu
         simulation.handle_event(now, next);
         simulation.admit_waiting(now);
     }
+
     simulation.outcome()
 }
 
@@ -203,6 +207,7 @@ impl Simulation<'_> {
         let capacity = self.rules.capacity.unwrap_or(policy.capacity);
         let rate = self.rules.admissions_per_minute.or(policy.admissions_per_minute);
         let interval_ms = rate.map(|rate| 60_000 / i64::from(rate.max(1)));
+
         while self.window_occupancy < capacity && !self.present_by_number.is_empty() {
             // Set one seat aside for each visitor in the seat window who holds none yet.
             let choosing = i64::from(self.window_occupancy.saturating_sub(self.visitors_with_holds));
@@ -211,6 +216,7 @@ impl Simulation<'_> {
             {
                 return;
             }
+
             if interval_ms.is_some() && now < self.next_admission_at {
                 // Schedule the admission recheck only once, because this code runs after every simulated
                 // event.
@@ -225,6 +231,7 @@ impl Simulation<'_> {
                 let from = self.next_admission_at.0.max(now.0 - MAX_BURST_MS.max(interval_ms) + interval_ms);
                 self.next_admission_at = Timestamp(from + interval_ms);
             }
+
             let Some((_, visitor)) = self.present_by_number.pop_first() else { return };
             self.window_occupancy += 1;
             self.admitted(now, visitor, policy.enter_within_s);
@@ -282,6 +289,7 @@ impl Simulation<'_> {
                 if let Some(paid_after) = late {
                     self.schedule(now, paid_after, SimulatedEvent::PaysLate(visitor, seat_count));
                 }
+
                 self.held_seat_count += seat_count;
                 self.visitors_with_holds += 1;
                 self.has_bought[visitor as usize] |= buys;

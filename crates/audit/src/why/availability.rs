@@ -35,12 +35,14 @@ impl LocalizedExplainer<'_> {
         for (act, version) in self.history.showing_versions(showing) {
             self.explain_showing_change(act, before.replace(version), version, seat, found);
         }
+
         let is_listed = |showing, seats: &[SeatId]| showing == &shown.showing.showing && seats.contains(seat);
         for act in &self.history.acts {
             let blocked = |reason: &str| {
                 let text = say!(self.language, "why-blocked", actor = self.actor_name(&act.actor));
                 join_sentences([Some(text), Some(say!(self.language, "why-reason", reason = reason))])
             };
+
             if let Event::SeatsBlocked(event) = &*act.event
                 && (is_listed(&event.showing, &event.seats) || is_listed(&event.showing, &event.kept))
             {
@@ -95,9 +97,11 @@ impl LocalizedExplainer<'_> {
             (true, false) => found.add_statement(act, by_actor("why-showing-reinstated")),
             _ => {}
         }
+
         if before.is_some_and(|before| before.plan != after.plan) {
             found.add_statement(act, by_actor("why-hall-changed"));
         }
+
         let had_seat = before.is_some_and(|before| self.has_seat(before, seat));
         if !had_seat || matches!(*act.event, Event::HallChanged(HallChanged { fresh: true, .. })) {
             if let Some(text) = self.plan_restriction(after, seat, act.when) {

@@ -33,6 +33,7 @@ impl LocalizedExplainer<'_> {
         let refunded = |refund: &&Refund| {
             refund.payment.as_str() == name || refund.booking.to_string() == name.to_lowercase()
         };
+
         let booked = sales.bookings.iter().filter(is_match).map(|booking| (booking.hold, booking.id));
         let refunded = sales.refunds.iter().filter(refunded).map(|refund| (refund.hold, refund.booking));
         let holds: BTreeMap<u32, BookingId> = refunded.chain(booked).collect();
@@ -45,12 +46,15 @@ impl LocalizedExplainer<'_> {
             ));
         }
         let hold = *holds.keys().next().ok_or_else(|| ExplainError::Booking(name.to_owned()))?;
+
         let mut told = self.explain_hold(hold);
         told.sort_by_key(|told| told.when);
+
         let visitor = sales.hold_by_index(hold).visitor;
         let ends = visitor.and_then(|at| self.history.visitors.get(at as usize)).map(|visitor| {
             format!("{}\n  --ticket {}", say!(self.language, "why-booking-more"), visitor.ticket)
         });
+
         let title = say!(
             self.language,
             "why-booking-title",
@@ -79,6 +83,7 @@ impl LocalizedExplainer<'_> {
             told.push(
                 self.explain_confirmation(booking, join_sentences([Some(booked), reference, Some(payment)])),
             );
+
             told.extend(self.explain_follow_ups(booking.id, showing, &booking.stays));
             for cancelled in &booking.cancelled {
                 let refund = cancelled.refund.map(|_| say!(self.language, "why-cancelled-refund"));
@@ -86,6 +91,7 @@ impl LocalizedExplainer<'_> {
                 told.push(statement(cancelled.when, "BookingCancelled", says));
             }
         }
+
         for refund in sales.refunds.iter().filter(|refund| refund.hold == hold) {
             let due = say!(self.language, "why-refund-due", payment = refund.payment.as_str());
             let says = join_sentences([Some(due), Some(say!(self.language, self.refund_cause(refund)))]);
@@ -135,6 +141,7 @@ impl LocalizedExplainer<'_> {
         let value = |policy: &Policy| policy.value_of(rule);
         let promised = value(&self.history.announced_policy(when)?);
         let used = value(self.history.policy_in_force(when)?);
+
         let policies = || self.history.policies();
         let other = policies().filter(|(from, policy)| *from <= when && value(policy) != used).last();
         let (set, _) = policies().find(|(from, _)| other.is_none_or(|(other, _)| *from > other))?;
@@ -146,6 +153,7 @@ impl LocalizedExplainer<'_> {
                     duration = self.format_duration(from.at.ms_since(set.at))
                 )
             });
+
         let setting = settings::find(rule)?;
         let text = SettingText { language: self.language, clock: self.clock };
         let says = say!(
@@ -183,6 +191,7 @@ impl LocalizedExplainer<'_> {
             matches!(*act.event, Event::HallChanged(HallChanged { fresh: true, .. }))
                 && (hold.created_at()..refund.when).contains(&act.when)
         });
+
         match refund.reason {
             RefundReason::TooLate if is_cancelled || self.ended_by_showing_cancellation(hold) => {
                 "why-refund-showing-cancelled"
@@ -237,6 +246,7 @@ impl LocalizedExplainer<'_> {
                 }
                 BookingFollowUp::PaidBack => ("RefundPaid", say!(language, "why-refund-paid", actor = actor)),
             };
+
             statement(*when, event, self.with_reason(says, by))
         });
         told.collect()

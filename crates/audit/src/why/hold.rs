@@ -37,6 +37,7 @@ impl LocalizedExplainer<'_> {
             (HoldChange::PaymentFailed, Some(_)) => ("PaymentEnded", "why-slow-payment-failed"),
             (HoldChange::Released, _) => return None,
         };
+
         let until = record.deadline.map(|until| self.format_time(until, record.when.at)).unwrap_or_default();
         let says =
             say!(self.language, id, seats = seats, until = until, actor = self.actor_name(&record.actor));
@@ -91,6 +92,7 @@ impl LocalizedExplainer<'_> {
                 ])
             }
         };
+
         Some(statement(when, hold.ended_by, says))
     }
 

@@ -15,6 +15,7 @@ impl LocalizedExplainer<'_> {
         let (showing, seat) = self.find_seat(name)?;
         let holders = self.history.holders(showing, seat);
         let label = self.seat_labels(showing, &[seat]);
+
         let mut availability = AvailabilityHistory::default();
         let mut told = Vec::new();
         for holder in &holders {
@@ -25,6 +26,7 @@ impl LocalizedExplainer<'_> {
         self.explain_availability(showing, seat, &mut availability);
         told.append(&mut availability.statements);
         told.extend(self.explain_refusals(showing, seat));
+
         told.sort_by_key(|told| told.when);
         // Merge statements from the same event, which can both free and block the seat.
         told.dedup_by(|later, earlier| {
@@ -34,6 +36,7 @@ impl LocalizedExplainer<'_> {
             }
             is_same
         });
+
         let title = say!(self.language, "why-seat-title", seat = label.as_str(), holders = holders.len());
         let mut ends = self.explain_beneficiaries(showing, seat, &holders, &availability.blocked_at);
         ends.extend(at.map(|at| self.explain_state_at(showing, seat, &holders, at)));
@@ -49,6 +52,7 @@ impl LocalizedExplainer<'_> {
         let found: Vec<(u32, u32)> = meant
             .flat_map(|(at, shown)| shown.hall.seats_named(seat).into_iter().map(move |seat| (at, seat)))
             .collect();
+
         match found[..] {
             [one] => Ok(one),
             [] => {
@@ -87,11 +91,13 @@ impl LocalizedExplainer<'_> {
         let who = || self.holder_name(hold);
         let reference =
             booking.zip(holder.booked).and_then(|(booking, when)| self.state_reference(booking, when));
+
         if let Some(actor) = booking.and_then(|booking| self.moved_by(booking, holder.from)) {
             let says = say!(self.language, "why-seat-moved-in", who = who(), actor = self.actor_name(actor));
             let says = join_sentences([Some(says), reference]);
             return vec![statement(holder.from, "BookingMoved", self.with_reason(says, actor))];
         }
+
         let mut told = Vec::new();
         let during = |when| holder.from <= when && holder.until.is_none_or(|until| when < until);
         for record in self.history.hold_records(hold).filter(|record| during(record.when)) {
@@ -104,6 +110,7 @@ impl LocalizedExplainer<'_> {
                 told.extend(self.explain_hold_change(hold, record));
             }
         }
+
         if let Some(booking) = booking {
             let id = if hold.is_house() { "why-seat-booked-by-staff" } else { "why-seat-booked" };
             let says = say!(self.language, id, who = who(), actor = self.actor_name(&booking.actor));
@@ -153,6 +160,7 @@ impl LocalizedExplainer<'_> {
                 ("BookingMoved", self.with_reason(says, actor))
             }
         };
+
         let duration = self.format_duration(until.at.ms_since(holder.from.at));
         let had = say!(self.language, "why-seat-had", who = self.holder_name(hold), duration = duration);
         Some(statement(until, event, join_sentences([Some(cause), Some(had)])))
@@ -172,6 +180,7 @@ impl LocalizedExplainer<'_> {
                 && halls.find(&release.showing) == Some(showing)
                 && halls.seat(showing, seat).is_some_and(|id| release.seats.contains(id))
         });
+
         let benefit = |SeatRelease { when, actor, .. }: &SeatRelease| {
             let next = holders.iter().find(|holder| holder.from > *when)?;
             if blocked.iter().any(|blocked| (*when..next.from).contains(blocked)) {
@@ -191,6 +200,7 @@ impl LocalizedExplainer<'_> {
             );
             Some(join_sentences([Some(says)]))
         };
+
         freed.filter_map(benefit).collect()
     }
 
@@ -213,6 +223,7 @@ impl LocalizedExplainer<'_> {
         let time = self.with_date_if_different(self.clock.time_with_millis(at), at, self.history.began_at());
         let exactly =
             |when: EventTime| self.with_date_if_different(self.clock.time_with_millis(when.at), when.at, at);
+
         let has = |it: &&SeatHolder| it.from.at <= at && it.until.is_none_or(|until| until.at > at);
         let describe = |holder: &SeatHolder| {
             let is_booked = holder.booked.is_some_and(|booked| booked.at <= at);
@@ -226,6 +237,7 @@ impl LocalizedExplainer<'_> {
             };
             [Some(say!(self.language, id, time = time.as_str(), who = who)), Some(span)]
         };
+
         // In a log that violates the rules, a seat can have several holders at once.
         let says = join_sentences(holders.iter().filter(has).flat_map(describe));
         if says.is_empty() {

@@ -15,10 +15,12 @@ impl LocalizedExplainer<'_> {
         if ticket.is_reserved() {
             return self.explain_reserved_ticket(ticket);
         }
+
         let at = self.history.find(ticket).ok_or(ExplainError::Ticket(*ticket))?;
         let number = self.history.visitors[at as usize].number;
         let steps: Vec<TicketTransition> =
             self.history.steps.iter().filter(|step| step.visitor == at).copied().collect();
+
         let mut told: Vec<Statement> = steps
             .iter()
             .enumerate()
@@ -29,6 +31,7 @@ impl LocalizedExplainer<'_> {
                 told.extend(self.explain_hold(index));
             }
         }
+
         told.sort_by_key(|told| told.when);
         // When a visit's end also ends a hold, the hold's statement repeats the visit's, so keep only the
         // longer one.
@@ -39,6 +42,7 @@ impl LocalizedExplainer<'_> {
             }
             repeats
         });
+
         let id = if number == 0 { "why-ticket-title-unnumbered" } else { "why-ticket-title" };
         let title = say!(
             self.language,
@@ -93,6 +97,7 @@ impl LocalizedExplainer<'_> {
             ])
         };
         let is_in_lobby = step.became == TicketState::Lobby;
+
         let (event, says) = match step.how {
             TransitionCause::Joined if is_in_lobby => ("VisitorJoined", say!(language, "why-joined-lobby")),
             TransitionCause::Joined => {
@@ -154,6 +159,7 @@ impl LocalizedExplainer<'_> {
             // A booking that ends the visit needs no statement here, because the booking has its own.
             TransitionCause::Booked => return None,
         };
+
         Some(statement(step.when, event, says))
     }
 

@@ -51,6 +51,7 @@ impl LocalizedExplainer<'_> {
         });
         let closed = self.history.closed_at().map(|when| (when, "why-end-closed"));
         let ended = gone.into_iter().chain(closed).min();
+
         let outcome = match (steps.iter().any(|step| step.how == TransitionCause::Admitted), ended.is_some())
         {
             (false, true) => "why-never-admitted",
@@ -58,6 +59,7 @@ impl LocalizedExplainer<'_> {
             (true, true) => "why-never-readmitted",
             (true, false) => "why-not-readmitted-yet",
         };
+
         let (end, id) = ended.unwrap_or((self.history.last.0, "why-end-of-log"));
         let sold_out = self.history.sold_out_at().filter(|sold_out| *sold_out <= end);
         Some(join_sentences([
@@ -79,12 +81,14 @@ impl LocalizedExplainer<'_> {
     ) -> String {
         let language = self.language;
         let from = since.at.max(self.history.opened_at());
+
         let first = self.count_admitted_ahead(number, since, until);
         let policy = self.history.policy_in_force(until);
         let limits = policy.filter(|_| first > 0).map(|policy| match policy.admissions_per_minute {
             Some(rate) => say!(language, "why-capacity-and-rate", capacity = policy.capacity, rate = rate),
             None => say!(language, "why-capacity", capacity = policy.capacity),
         });
+
         let pauses = self.history.acts.iter().filter_map(|act| {
             let pauses = matches!(*act.event, Event::OpeningPaused(_));
             let ends = matches!(
@@ -94,6 +98,7 @@ impl LocalizedExplainer<'_> {
             (pauses || ends).then_some((act.when.at, pauses))
         });
         let absences = wait.iter().map(|step| (step.when.at, step.became == TicketState::Away));
+
         let lasting = |id, ms| {
             (ms >= MIN_EXPLAINED_DELAY_MS).then(|| say!(language, id, duration = self.format_duration(ms)))
         };

@@ -66,10 +66,12 @@ impl StaticBody {
             response.headers_mut().insert(header::VARY, HeaderValue::from_static("accept-encoding"));
             Encoding::preferred(request_headers, &[Encoding::Brotli, Encoding::Gzip, Encoding::Identity])
         };
+
         if etag::matches(request_headers, &self.etag) {
             *response.status_mut() = StatusCode::NOT_MODIFIED;
             return Ok(response);
         }
+
         let body = match encoding {
             Encoding::Brotli => self.brotli.clone().await,
             Encoding::Gzip => self.gzip.clone().await,

@@ -148,6 +148,7 @@ impl ApiSpec {
     fn strict_schema(&self, schema: &Value, whole: bool) -> Value {
         let mut schema = self.schema(schema).clone();
         let Some(keywords) = schema.as_object_mut() else { return schema };
+
         for (keyword, value) in keywords.iter_mut() {
             let (subschemas, whole): (Vec<_>, _) = match (keyword.as_str(), value) {
                 ("properties", Value::Object(properties)) => (properties.values_mut().collect(), true),
@@ -161,21 +162,25 @@ impl ApiSpec {
                 *subschema = self.strict_schema(subschema, whole);
             }
         }
+
         let has_fields = keywords.contains_key("properties") || keywords.contains_key("allOf");
         if whole && has_fields && !keywords.contains_key("additionalProperties") {
             keywords.insert("unevaluatedProperties".to_owned(), false.into());
         }
+
         if let Some(Value::Array(mut values)) = keywords.remove(OPEN_ENUM_KEYWORD) {
             // Allow null in the `enum`, so that only the schema's `type` decides whether null is valid.
             values.push(Value::Null);
             keywords.insert("enum".to_owned(), values.into());
         }
+
         let is_integer = |kind: &Value| {
             kind == "integer" || kind.as_array().is_some_and(|kinds| kinds.contains(&"integer".into()))
         };
         if keywords.get("type").is_some_and(is_integer) {
             keywords.insert(NO_FLOAT_KEYWORD.to_owned(), true.into());
         }
+
         schema
     }
 }

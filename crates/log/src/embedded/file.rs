@@ -134,6 +134,7 @@ impl LogFile {
                 Err(invalid_data("not an usher log, or an unsupported version"))
             };
         }
+
         let index = if let Scan::BeyondIndex(path) = scan { Some(path) } else { None };
         let found = index.and_then(|path| Index::read(path, &mut window, self.partitions.len()));
         let mut position = if let Scan::After(bookmark) = scan {
@@ -143,11 +144,13 @@ impl LogFile {
         };
         let known = position;
         let mut last = None;
+
         for (partition_index, (runs, end)) in
             self.partitions.iter().zip(found.into_iter().flat_map(|index| index.partitions))
         {
             partition_index.load(runs, end);
         }
+
         while let Some(head) = window.frame_header_at(position)? {
             last = Some((position, head));
             if let Some(partition_index) = self.partitions.get(head.partition as usize) {
@@ -155,6 +158,7 @@ impl LogFile {
             }
             position += head.frame_size() as u64;
         }
+
         // Each write waits until the previous one is durable, so only the last can be torn. A valid frame
         // after this point means damage.
         match window.find_frame(position)? {
@@ -211,6 +215,7 @@ impl LogFile {
                 heads.push((begin, head));
             }
         }
+
         cursor.write(&*self.storage)?;
         for (begin, head) in heads {
             if let Some(partition_index) = self.partitions.get(head.partition as usize) {

@@ -94,6 +94,7 @@ pub(super) fn write_frame<'a>(
     out.extend_from_slice(&encode_length(records.len())?);
     out.extend_from_slice(&first.to_be_bytes());
     out.extend_from_slice(&at.0.to_be_bytes());
+
     for record in records {
         let start = out.len();
         out.extend_from_slice(&[0; 4]);
@@ -101,6 +102,7 @@ pub(super) fn write_frame<'a>(
         let size = encode_length(out.len() - start - 4)?;
         out[start..start + 4].copy_from_slice(&size);
     }
+
     let frame = &mut out[begin..];
     let size = encode_length(frame.len() - FRAME_HEADER_BYTES)?;
     let check = check(&frame[CHECKSUMMED_START_OFFSET..]);

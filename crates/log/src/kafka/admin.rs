@@ -216,11 +216,13 @@ impl TopicClient {
         if self.layout(topic).await?.partitions > 0 {
             return self.await_leaders(topic).await;
         }
+
         let count = |n: u32| i32::try_from(n).unwrap_or(i32::MAX);
         let not_made = |reason| TopicAdminError::NotMade { topic: topic.to_owned(), reason };
         let options = AdminOptions::new()
             .request_timeout(Some(RESPONSE_TIMEOUT))
             .operation_timeout(Some(RESPONSE_TIMEOUT));
+
         // The second attempt omits settings that a managed Kafka may control. They are checked afterwards.
         for leave_managed in [false, true] {
             for max_message_bytes in MESSAGE_SIZE_LIMITS {
@@ -239,6 +241,7 @@ impl TopicClient {
                 return self.await_leaders(topic).await;
             }
         }
+
         Err(not_made(format!(
             "the brokers reject its settings; have their administrator create it with {partitions} partitions \
              and {}",
@@ -263,10 +266,12 @@ impl TopicClient {
             Err(TopicAdminError::Missing(_)) => return Ok(Vec::new()),
             found => found?,
         };
+
         let (wrong, values) = self.plan_repair(&found, MIN_MESSAGE_BYTES);
         if wrong.is_empty() {
             return Ok(wrong);
         }
+
         // Only the message limit has fallback values to try.
         let has_limit = wrong.iter().any(|error| error.setting == Setting::MaxMessageBytes);
         let limits = if has_limit { &MESSAGE_SIZE_LIMITS[..] } else { &MESSAGE_SIZE_LIMITS[..1] };
@@ -282,6 +287,7 @@ impl TopicClient {
                 tokio::time::sleep(POLL_INTERVAL).await;
             }
         }
+
         let reason = "the brokers did not apply the change (it needs AlterConfigs on the topic)".to_owned();
         Err(TopicAdminError::NotMended {
             topic: self.config.topic.clone(),
@@ -325,6 +331,7 @@ impl TopicClient {
         let client = self.consumer()?;
         let topic = topic.to_owned();
         let contact = self.broker_health.clone();
+
         let response = tokio::task::spawn_blocking(move || {
             let metadata = fetch_metadata_with_retry(&client, &topic, &contact)
                 .map_err(|error| contact.explain_error(&error))?;
@@ -335,6 +342,7 @@ impl TopicClient {
                     "not authorised for the topic `{topic}`: grant the ACLs in docs/operate/kafka.md"
                 ));
             }
+
             let partitions = found.map_or(&[][..], |found| found.partitions());
             let count = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
             Ok(TopicLayout {
@@ -344,6 +352,7 @@ impl TopicClient {
                 has_leaders: !partitions.is_empty() && partitions.iter().all(|p| p.leader() >= 0),
             })
         });
+
         match response.await {
             Ok(layout) => layout.map_err(TopicAdminError::Unreachable),
             Err(error) => Err(TopicAdminError::Unreachable(error.to_string())),

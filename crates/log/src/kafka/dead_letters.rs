@@ -132,13 +132,16 @@ fn read_newest(
         .create_client(&reader::config(config), contact.clone())
         .map_err(|error| DeadLetterError(error.to_string()))?;
     health::drain_events(&consumer);
+
     let topic = config.dead_letter_topic.as_str();
     let marks = consumer.fetch_watermarks(topic, DEAD_LETTER_PARTITION, RESPONSE_TIMEOUT);
     let (low, high) = marks.map_err(|error| dead_letter_error(&error))?;
     let from = low.max(high - i64::from(limit));
+
     let mut places = TopicPartitionList::new();
     let added = places.add_partition_offset(topic, DEAD_LETTER_PARTITION, KafkaOffset::Offset(from));
     added.and_then(|()| consumer.assign(&places)).map_err(|error| dead_letter_error(&error))?;
+
     let start = Instant::now();
     let mut letters = Vec::new();
     let mut next = from;

@@ -153,6 +153,7 @@ impl ClientContext for BrokerHealth {
         if code == Some(RDKafkaErrorCode::PartitionEOF) {
             return;
         }
+
         if matches!(code, Some(RDKafkaErrorCode::Authentication | RDKafkaErrorCode::SSL)) {
             self.0.security.notify_rejected();
         }
@@ -162,6 +163,7 @@ impl ClientContext for BrokerHealth {
         if let Some(why) = self.diagnose(reason) {
             return self.record_refusal(why);
         }
+
         *self.0.last_failure_cause.lock() = None;
         match code {
             // An "all brokers down" error follows if this was the last reachable broker.

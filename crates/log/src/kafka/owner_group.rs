@@ -104,6 +104,7 @@ impl OwnerGroup {
         let is_out_of_contact = Arc::new(AtomicBool::new(false));
         let is_coordinator_silent = Arc::new(AtomicBool::new(false));
         let broker_health = BrokerHealth::new(&config.security);
+
         let context = GroupListener {
             broker_health: broker_health.clone(),
             partition_count: config.partitions,
@@ -114,6 +115,7 @@ impl OwnerGroup {
             is_coordinator_silent: Arc::clone(&is_coordinator_silent),
             has_rebalanced: Arc::clone(&moved),
         };
+
         let join = |config: &KafkaConfig, context: &GroupListener| {
             let consumer: Arc<BaseConsumer<GroupListener>> =
                 config.create_client(&self::config(config), context.clone())?;
@@ -121,6 +123,7 @@ impl OwnerGroup {
             Ok::<_, KafkaConfigError>(consumer)
         };
         let mut consumer = join(config, &context).map_err(broken)?;
+
         let should_stop = Arc::new(AtomicBool::new(false));
         let is_leaving = Arc::clone(&leaving);
         let has_ended = Arc::clone(&should_stop);
@@ -133,6 +136,7 @@ impl OwnerGroup {
             while !has_ended.load(Ordering::Relaxed) {
                 // Records can arrive only between an assignment and the pause that follows it. Discard them.
                 drop(consumer.poll(POLL_INTERVAL));
+
                 // Rejoining causes a rebalance, so do it only if the brokers reject the old certificates.
                 let renewed = config.security.certificate_generation();
                 if !left && renewed != certificates && broker_health.has_recent_failure_cause() {
@@ -144,6 +148,7 @@ impl OwnerGroup {
                     }
                     certificates = renewed;
                 }
+
                 if !left && is_leaving.load(Ordering::Relaxed) {
                     consumer.unsubscribe();
                     left = true;
@@ -151,6 +156,7 @@ impl OwnerGroup {
                     context.suggest.send_replace(BTreeSet::new());
                     left = consumer.subscribe(&[&config.topic]).is_err();
                 }
+
                 let every = if left { MEMBER_REFRESH_INTERVAL_AFTER_LEAVING } else { MEMBER_REFRESH_INTERVAL };
                 if refresh.as_ref().is_none_or(JoinHandle::is_finished)
                     && (moved.swap(false, Ordering::Relaxed) || refreshed_at.elapsed() >= every)
@@ -159,9 +165,11 @@ impl OwnerGroup {
                     refreshed_at = Instant::now();
                 }
             }
+
             drop(refresh.map(JoinHandle::join));
         });
         let thread = thread.map_err(|fault| JoinGroupError(fault.to_string()))?;
+
         Ok(Self {
             assigned_partitions,
             members,
@@ -346,12 +354,14 @@ impl GroupListener {
             .iter()
             .filter_map(|held| Partition::try_from(held.partition()).ok())
             .collect();
+
         if matches!(consumer.rebalance_protocol(), RebalanceProtocol::Cooperative) {
             consumer.incremental_assign(moved)?;
         } else {
             consumer.assign(moved)?;
         }
         consumer.pause(moved)?;
+
         self.suggest(before.union(partitions).copied().collect());
         self.membership.send_replace(Membership::Joined);
         self.is_out_of_contact.store(false, Ordering::Relaxed);

@@ -81,11 +81,13 @@ impl PartitionProducer {
             broker_health,
             ..SharedProducerState::default()
         });
+
         let context = DeliveryListener { shared: Arc::clone(&shared) };
         let certificates = config.security.certificate_generation();
         let producer: Arc<BaseProducer<DeliveryListener>> =
             config.create_client(&self::config(config), context)?;
         shared.producer.get_or_init(|| Arc::downgrade(&producer));
+
         let polled = Arc::clone(&producer);
         let state = Arc::clone(&shared);
         let timeout = config.message_timeout;
@@ -99,6 +101,7 @@ impl PartitionProducer {
             }
         });
         let poller = poller.map_err(|error| KafkaConfigError(format!("cannot start a thread: {error}")))?;
+
         Ok(Self {
             certificate_generation: certificates,
             producer: Some(producer),

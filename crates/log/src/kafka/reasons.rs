@@ -60,11 +60,13 @@ pub(super) fn diagnose_connection_error(reason: &str) -> Option<String> {
     let (address, message) = reason.split_once(": ").unwrap_or(("", reason));
     let (protocol, address) = address.split_once("://").unwrap_or(("", address));
     let address = address.split_once('/').map_or(address, |(address, _)| address);
+
     let mechanisms = message.split_once("broker's supported mechanisms: ").map(|(_, mechanisms)| mechanisms);
     // The list is empty if the broker disconnected before sending its mechanisms.
     let mechanisms = mechanisms
         .and_then(|mechanisms| mechanisms.split(" (").next())
         .filter(|mechanisms| !mechanisms.is_empty());
+
     let meaning = if let Some(mechanisms) = mechanisms {
         format!("the broker does not support this SASL mechanism (`kafka.mechanism`), only {mechanisms}")
     } else if let Some((_, why)) = message.split_once("SASL authentication error: ") {

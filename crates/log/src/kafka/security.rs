@@ -251,12 +251,14 @@ impl CredentialState {
                 (Some(_), Some(_)) => "sasl_ssl",
             },
         );
+
         if let Some(Tls { authorities, identity }) = tls {
             client.set("ssl.ca.pem", authorities);
             if let Some((certificate, key)) = identity {
                 client.set("ssl.certificate.pem", certificate).set("ssl.key.pem", key.expose_secret());
             }
         }
+
         match login {
             Some(Login::Password { mechanism, username, password }) => {
                 client

@@ -195,6 +195,7 @@ pub(super) fn find_problems(
         CleanupPolicy, CompressionType, MaxMessageBytes, MinInsyncReplicas, Partitions, Replicas,
         RetentionBytes, RetentionMs, TimestampType, UncleanLeaderElection,
     };
+
     let mut problems = Vec::new();
     let mut need = |holds: bool, setting, expected: &str, actual: &str, severity, why| {
         if !holds {
@@ -203,10 +204,12 @@ pub(super) fn find_problems(
             problems.push(TopicProblem { setting, expected, actual, why, severity });
         }
     };
+
     let partitions = config.partitions.to_string();
     let actual = layout.partitions.to_string();
     let why = "the number is stored in the log's first record and cannot be changed";
     need(layout.partitions == config.partitions, Partitions, &partitions, &actual, Severity::Refuse, why);
+
     for (setting, expected, why) in [
         (CleanupPolicy, "delete", "compaction would remove records"),
         (RetentionMs, "-1", "the log must never be deleted"),
@@ -217,12 +220,14 @@ pub(super) fn find_problems(
         let actual = settings.text_value(setting);
         need(actual == expected, setting, expected, actual, Severity::Refuse, why);
     }
+
     let minimum = format!("at least {MIN_MESSAGE_BYTES}");
     let fits =
         usize::try_from(settings.numeric_value(MaxMessageBytes)).is_ok_and(|max| max >= MIN_MESSAGE_BYTES);
     let actual = settings.text_value(MaxMessageBytes);
     let why = "the largest timer event would not fit";
     need(fits, MaxMessageBytes, &minimum, actual, Severity::Refuse, why);
+
     let replicas = i64::from(layout.replicas);
     let in_sync = settings.numeric_value(MinInsyncReplicas);
     let actual = settings.text_value(MinInsyncReplicas);
@@ -233,8 +238,10 @@ pub(super) fn find_problems(
     let why = "losing one broker stops all writes";
     let spare = replicas < 2 || in_sync < replicas;
     need(spare, MinInsyncReplicas, "fewer than the replicas", actual, Severity::Warn, why);
+
     let actual = settings.text_value(CompressionType);
     let why = "the brokers recompress every record";
     need(actual == "producer", CompressionType, "producer", actual, Severity::Warn, why);
+
     problems
 }

@@ -22,6 +22,7 @@ pub fn set_oauth_token<C: ClientContext>(client: &Client<C>, token: &OAuthToken)
     let text = |text: &str| CString::new(text).map_err(|error: NulError| error.to_string());
     let value = text(&token.token)?;
     let principal = text(&token.principal_name)?;
+
     let mut reason = [0; MAX_ERROR_BYTES];
     // SAFETY: the borrow keeps the client alive. librdkafka copies both strings, does not read the extensions
     // pointer when their count is 0, and NUL-terminates the error message within the buffer's size.
@@ -40,6 +41,7 @@ pub fn set_oauth_token<C: ClientContext>(client: &Client<C>, token: &OAuthToken)
     if outcome == RDKafkaRespErr::RD_KAFKA_RESP_ERR_NO_ERROR {
         return Ok(());
     }
+
     // `c_char` is signed on some platforms only.
     let reason: Vec<u8> = reason.iter().take_while(|byte| **byte != 0).map(|byte| *byte as u8).collect();
     Err(String::from_utf8_lossy(&reason).into_owned())

@@ -42,15 +42,18 @@ impl Bookings {
         if booked.is_empty() {
             return Ok(Decision::Repeated);
         }
+
         let until = policy.cancel_until(inventory.showing(found.showing).starts_at);
         if matches!(actor, Actor::Visitor(_)) && until.is_none_or(|until| now >= until) {
             return Err(Refusal::MerchantCancels { until });
         }
+
         let (freed, remaining): (Vec<_>, _) =
             booked.into_iter().partition(|booked| seat.is_none_or(|seat| seat == booked));
         if matches!(actor, Actor::Visitor(_)) {
             found.check_not_checked_in(booking, &freed)?;
         }
+
         let total = holds.get(found.hold).and_then(|hold| hold.total_price(&freed, &found.fares, inventory));
         let cancelled = BookingCancelled {
             at: now,

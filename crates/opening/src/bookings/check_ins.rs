@@ -97,6 +97,7 @@ impl Bookings {
         }
         check_text("door", door)?;
         entered_at.map_or(Ok(()), |at| check_time("at", at.min(now)))?;
+
         let booking = *self.by_reference.get(reference).ok_or(Refusal::UnknownBooking)?;
         let found = match entered_at {
             Some(_) => self.require(booking)?,
@@ -106,15 +107,18 @@ impl Bookings {
         if expected.as_ref().is_some_and(|expected| *expected != showing) {
             return Err(Refusal::OtherShowing { showing });
         }
+
         let booked = inventory.seat_ids(found.showing, &found.seats);
         if !seats.is_empty() {
             check_seat_count("seats", seats.len(), MAX_SEATS_PER_HOLD)?;
             inventory.require_seats(&showing, seats)?;
         }
+
         let mut seats = seats.clone();
         if entered_at.is_some() {
             seats = found.current_seats(&seats, &booked);
         }
+
         if entered_at.is_none() {
             let others: Vec<SeatId> = seats.iter().filter(|seat| !booked.contains(seat)).cloned().collect();
             if !others.is_empty() {
@@ -138,9 +142,11 @@ impl Bookings {
         {
             return Err(Refusal::AlreadyIn { reference: reference.clone(), first: first.clone() });
         }
+
         if seats.len() == booked.len() && seats.iter().all(|seat| booked.contains(seat)) {
             seats.clear();
         }
+
         // Clamp the entry time, because the scanning phone's clock may be ahead.
         let entered_at = entered_at.map_or(now, |at| at.min(now));
         let ticket = found.ticket;

@@ -33,6 +33,7 @@ impl Bookings {
             let problem = format!("expected as many seats as are booked: {}", found.seats.len());
             return Err(Refusal::invalid("seats", problem));
         }
+
         let showing = inventory.showing_id(found.showing);
         let (at, wanted) = inventory.require_seats(&showing, seats)?;
         let left = seats_except(&found.seats, &wanted);
@@ -40,6 +41,7 @@ impl Bookings {
         if taken.is_empty() {
             return Ok(Decision::Already);
         }
+
         // Refuse seats that were cancelled from this booking: cancelling one again would look like a retry.
         if let Some(seat) = seats.iter().find(|seat| found.cancelled_seats.contains(seat)) {
             return Err(Refusal::invalid(
@@ -48,6 +50,7 @@ impl Bookings {
             ));
         }
         inventory.check_seats(at, SeatRules::unrestricted(), &found.seats, &wanted, false)?;
+
         let hall = inventory.hall_of(at).ok_or(Refusal::UnknownPlan)?;
         let by_price = |seats: Vec<SeatIndex>| {
             let prices = hall
@@ -64,10 +67,12 @@ impl Bookings {
             let problem = "their prices differ from those paid; cancel the booking and make a new one";
             return Err(Refusal::invalid("seats", problem));
         }
+
         let mut fares = found.fares.clone();
         for (old, new) in hall.labels(left.iter().copied()).iter().zip(hall.labels(taken.iter().copied())) {
             fares.set(&new, found.fares.fare_for(old));
         }
+
         let moved = BookingMoved {
             at: now,
             booking,

@@ -84,6 +84,7 @@ impl FreeSeats<'_> {
         let is_candidate = |place: &usize| self.is_free(*place) && self.may_fit_around(*place, count, relax);
         let mut places: Vec<usize> = floor.wheelchair_places().filter(is_candidate).collect();
         places.sort_by_key(|place| far.seats[*place]);
+
         let around = |place: &usize| {
             // Leave other wheelchair spaces for other parties.
             let party = floor.accessible_group(*place);
@@ -93,6 +94,7 @@ impl FreeSeats<'_> {
             SeatSearch::around_seat(*place, floor, categories, |seat| far.seats[seat], free)
         };
         let surveys: Vec<SeatSearch<'_>> = places.iter().map(around).collect();
+
         let best = |surveys: &[SeatSearch<'_>], relax| {
             surveys.iter().filter_map(|survey| survey.best_choice(count, relax)).min()
         };
@@ -132,6 +134,7 @@ impl FreeSeats<'_> {
         if !self.rules.no_single_seat {
             return Vec::new();
         }
+
         let floor = self.geometry;
         let count = seats.len();
         let category = self.geometry.common_category(seats);
@@ -147,6 +150,7 @@ impl FreeSeats<'_> {
         };
         let singles: Vec<u32> =
             rows.into_iter().flat_map(|row| survey(row).seats_left_isolated(seats)).collect();
+
         let another = || match self.needs_wheelchair_space {
             true => self.best_choice(count, category.as_slice(), Relaxation::Nothing).is_some(),
             false => SeatRequest {

@@ -70,11 +70,13 @@ impl SeatGeometry {
         let places = |(r, row)| if is_drawn { seat_points(zone, row) } else { grid_points(first + r, row) };
         let rows: Vec<Vec<Point>> = zone.rows.iter().enumerate().map(places).collect();
         let aisle = AISLE_GAP_FACTOR * median_gap(&rows);
+
         for (r, row) in zone.rows.iter().enumerate() {
             let places = &rows[r];
             if !places.is_empty() {
                 self.rows.extend(u32::try_from(self.spots.len()));
             }
+
             let behind = seats_behind(places, rows.get(r + 1).map(Vec::as_slice).unwrap_or_default());
             let first_behind = self.spots.len() + places.len();
             for (i, seat) in row.seats.iter().enumerate() {

@@ -112,6 +112,7 @@ impl<'a> SeatSearch<'a> {
     ) -> Self {
         #[cfg(test)]
         SEATS_SCANNED.with(|count| count.set(count.get() + seats.len()));
+
         let sums = || Vec::with_capacity(seats.len() + 1);
         let mut all_far = sums();
         let mut all_unwanted = sums();
@@ -125,6 +126,7 @@ impl<'a> SeatSearch<'a> {
         }
         all_far.push(far);
         all_unwanted.push(unwanted);
+
         let runs = floor.free_runs(seats.clone(), is_free);
         let home = seats.clone();
         Self {
@@ -223,6 +225,7 @@ impl<'a> SeatSearch<'a> {
             parts[part.seats(back).end - 1 - first] = part;
         }
         sliding_minimum(back, &mut parts);
+
         let behind = |seat: usize| {
             let other = self.geometry.behind(seat).filter(|other| self.seats.contains(other))?;
             let at_home = self.anchor_range.contains(&seat) || self.anchor_range.contains(&other);
@@ -231,6 +234,7 @@ impl<'a> SeatSearch<'a> {
         let mut behind: Vec<SeatBlock> =
             self.seats.clone().map(|seat| behind(seat).unwrap_or(SeatBlock::NONE)).collect();
         sliding_minimum(front, &mut behind);
+
         let pairs = self.candidate_blocks(front).map(|part| (part, behind[part.seats(front).start - first]));
         let scored = pairs.filter(|(_, other)| *other != SeatBlock::NONE).map(|(part, other)| {
             let singles = part.isolated_seat_count() + other.isolated_seat_count();
@@ -247,6 +251,7 @@ impl<'a> SeatSearch<'a> {
                 other,
             )
         });
+
         let (score, part, other) = scored.min_by_key(|(score, part, _)| (*score, part.seats(front).start))?;
         Some(SeatChoice {
             score,

@@ -21,6 +21,7 @@ impl Opening {
             return Ok(());
         }
         self.lifecycle.check_not_closed()?;
+
         let choosing = self.choosing_count();
         let needed = choosing + count;
         let reason = if self.state() != OpeningState::Open {

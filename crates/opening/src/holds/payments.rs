@@ -24,10 +24,12 @@ impl Opening {
             // payments.
             return Err(Refusal::Gone { state: self.queue.require(&ticket)?.state });
         }
+
         self.visits.check_selection_limit(&ticket)?;
         if !found.fits_seat_limit(self.booked_seat_count(&ticket), &self.policy) {
             return Err(self.too_many_seats_refusal(&ticket, Some(hold)));
         }
+
         let pay_by = pay_by
             .map(|requested| {
                 found.slow_payment_deadline(now, actor, requested, &self.inventory, &self.policy)

@@ -58,6 +58,7 @@ impl Inventory {
         check_seat_count("block", seats.len(), MAX_MEMBERS)?;
         check_text("reason", reason)?;
         let (at, indexes) = self.require_seats(showing, seats)?;
+
         let conflict = |(seat, index): (&SeatId, &SeatIndex)| {
             let why = why_taken(self.showing_seats(at).states[index.position()])?;
             Some(SeatConflict { seat: seat.clone(), why })
@@ -68,6 +69,7 @@ impl Inventory {
             let alternative = Alternative::from(None);
             return Err(Refusal::SeatsTaken { showing, conflicts, alternative });
         }
+
         let later = self.sold_later.iter().filter(|((_, of), _)| *of == at);
         let later: HashSet<SeatIndex> = later.flat_map(|(_, seats)| seats).copied().collect();
         let kept = filter_by_index(seats, &indexes, |seat| later.contains(&seat));
@@ -75,6 +77,7 @@ impl Inventory {
         if seats.is_empty() && kept.is_empty() {
             return Ok(Decision::Already);
         }
+
         let showing = showing.clone();
         let reason = reason.to_owned();
         Ok(Decision::Accepted(SeatsBlocked { at: now, showing, seats, reason, until: None, kept }.into()))
@@ -90,6 +93,7 @@ impl Inventory {
         check_seat_count("free", seats.len(), MAX_MEMBERS)?;
         let hall = self.hall_of(self.require(showing)?).ok_or(Refusal::UnknownPlan)?;
         let (at, indexes) = self.require_seats(showing, seats)?;
+
         let before = self.showing_seats(at);
         let mut after = before.showing.clone();
         after
@@ -97,6 +101,7 @@ impl Inventory {
             .extend(filter_by_index(seats, &indexes, |seat| hall.floor.is_house_seat(seat.position())));
         let seats =
             filter_by_index(seats, &indexes, |seat| before.states[seat.position()] == SeatState::Blocked);
+
         if after != before.showing {
             if after.released.len() + seats.len() > MAX_MEMBERS {
                 let problem = format!("to release more than {MAX_MEMBERS} house seats, change the plan");
@@ -106,6 +111,7 @@ impl Inventory {
                 HouseSeatsReleased { at: now, showing: after, unblocked: seats }.into(),
             ));
         }
+
         if seats.is_empty() {
             return Ok(Decision::Already);
         }

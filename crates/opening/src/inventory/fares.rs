@@ -26,12 +26,14 @@ impl Inventory {
         if prices.is_empty() && hall.prices.ticket_types.is_empty() && ticket_types.is_empty() {
             return Ok(fares);
         }
+
         let invalid = |seat: &SeatId, problem| Refusal::invalid(format!("ticket_types.{seat}"), problem);
         if let Some(seat) =
             ticket_types.keys().find(|seat| hall.find_seat(seat).is_none_or(|at| !seats.contains(&at)))
         {
             return Err(invalid(seat, "this seat is not in `seats`".to_owned()));
         }
+
         let labels = hall.labels(seats.iter().copied());
         for (index, label) in seats.iter().zip(&labels) {
             let requested_type = ticket_types.get(&label.seat).map(String::as_str);
@@ -42,6 +44,7 @@ impl Inventory {
             }) {
                 continue;
             }
+
             let unknown = || {
                 let name = requested_type.unwrap_or_default();
                 let category = &label.category;
@@ -52,6 +55,7 @@ impl Inventory {
             let fare = prices.fare(&hall.prices, &label.seat, &label.category, requested_type);
             fares.set(label, fare.ok_or_else(|| invalid(&label.seat, unknown()))?);
         }
+
         let mut currencies = labels.iter().filter_map(|label| Some(fares.fare_for(label).price?.currency));
         if held.is_some() && currencies.next().is_some_and(|first| currencies.any(|other| other != first)) {
             let problem = "the currency has changed; release this hold and choose again";

@@ -59,18 +59,21 @@ impl Inventory {
         if showing.cancelled {
             return Err(Refusal::invalid("plan", "the hall of a cancelled showing cannot be changed"));
         }
+
         check_showing_limits(
             "plan",
             self.showings.len(),
             self.seat_count() - old.seats.len() + new.seats.len(),
         )?;
         new.check_prices("prices", &showing)?;
+
         let differs = |at, seat| old.labels([SeatIndex::new(at)]) != new.labels(new.find_seat(seat));
         if is_unsold {
             showing.released.clear();
         } else if let Some((_, seat)) = old.seats.iter().enumerate().find(|(at, seat)| differs(*at, seat)) {
             return Err(Refusal::HallInUse { showing: showing.showing, seat: seat.clone() });
         }
+
         Ok(Decision::Accepted(HallChanged { at: now, showing, fresh: is_unsold }.into()))
     }
 

@@ -60,6 +60,7 @@ impl Inventory {
         let floor = &hall.floor;
         let reserved = rules.violations(floor, vacancy, seats, wheelchair);
         let conflicts = seat_conflicts(hall, states, own, seats, &reserved);
+
         let wheelchair =
             wheelchair && seats.iter().any(|seat| floor.is_wheelchair_or_companion(seat.position()));
         let id = || showing.showing.clone();
@@ -82,9 +83,11 @@ impl Inventory {
                 .into(),
             )
         };
+
         if conflicts.iter().any(|conflict| conflict.why != SeatProblem::NotForYou) {
             return Err(Refusal::SeatsTaken { showing: id(), conflicts, alternative: alternative() });
         }
+
         let violations: Vec<(SeatIndex, SeatRule)> = if reserved.is_empty() && rules.no_single_seat {
             let mut vacancy = Arc::clone(vacancy);
             Vacancy::set_free(&mut vacancy, floor, own, true);
@@ -97,6 +100,7 @@ impl Inventory {
         } else {
             reserved
         };
+
         let Some((_, rule)) = violations.first().copied() else { return Ok(()) };
         let seats = violations
             .iter()
@@ -120,6 +124,7 @@ impl Inventory {
             let unknown = || Refusal::invalid("best.category", format!("unknown category `{name}`"));
             hall.floor.category_index(name).ok_or_else(unknown)
         });
+
         let prices = &self.showing(at).prices;
         let sells_all = |name: &str| ticket_types.iter().all(|kind| prices.sells(&hall.prices, name, kind));
         // If no category sells all the ticket types, the empty list allows any seat. Pricing the chosen seats then
@@ -129,12 +134,14 @@ impl Inventory {
             None if ticket_types.is_empty() => Vec::new(),
             None => hall.floor.categories_where(sells_all),
         };
+
         let count = best.count as usize;
         self.check_on_sale(at, ticket, now, policy)?;
         let rules = self.rules_for(at, ticket, now, policy);
         let vacancy = &*self.showing_seats(at).vacancy;
         let free =
             FreeSeats { geometry: &hall.floor, rules, vacancy, needs_wheelchair_space: best.wheelchair };
+
         match free.best_choice(count, &categories, best.relax) {
             Some(choice) => Ok((at, choice.into_seats())),
             None => Err(Refusal::NoSuchChoice {

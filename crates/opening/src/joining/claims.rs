@@ -80,6 +80,7 @@ impl Opening {
         let entry = self.queue.entry(at);
         let number = (entry.number > 0).then_some(entry.number);
         let may_rejoin = entry.state.is_final() && self.may_rejoin(at);
+
         let state = match entry.state {
             TicketState::Inside => return Err(Refusal::InsideElsewhere),
             state @ (TicketState::Done | TicketState::Spent) if !may_rejoin => {
@@ -99,6 +100,7 @@ impl Opening {
             TicketState::Away => TicketState::Lobby,
             state => state,
         };
+
         Ok(Some(TicketMoved { at: now, from, to, number, state, subject }))
     }
 }

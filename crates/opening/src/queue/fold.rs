@@ -70,12 +70,14 @@ impl Queue {
         self.entries.states[at.position()] = state;
         self.counts[old as usize] -= 1;
         self.counts[state as usize] += 1;
+
         if !self.lobby_closed && state.is_final() {
             self.cohort.remove(at.into());
         }
         if state.is_final() && !old.is_final() {
             self.sources.apply_ended(at);
         }
+
         let has_turn = matches!(state, TicketState::Admitted | TicketState::Inside);
         if !has_turn {
             self.waitlist.remove(at.into());
@@ -86,6 +88,7 @@ impl Queue {
         } else {
             self.skips.set_present(at, state == TicketState::Waiting);
         }
+
         match old {
             TicketState::Away => self.sources.set_away(at, deadline, false),
             TicketState::Waiting => drop(self.present.remove(number)),

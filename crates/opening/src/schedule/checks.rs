@@ -178,6 +178,7 @@ pub(crate) fn check_policy(policy: &Policy) -> Result<(), Refusal> {
     if let Some((path, error)) = first {
         return Err(Refusal::invalid(format!("policy.{path}"), error.to_string()));
     }
+
     let phases = policy.phases.iter().enumerate();
     let phases = phases.map(|(i, phase)| (format!("policy.phases[{i}].groups"), phase.join, &phase.groups));
     for (field, join, groups) in
@@ -188,12 +189,14 @@ pub(crate) fn check_policy(policy: &Policy) -> Result<(), Refusal> {
         }
         groups.iter().try_for_each(|group| check_text(&field, group))?;
     }
+
     if let Some(after_draw) = policy.max_per_source_after_draw
         && policy.max_per_source.is_none_or(|in_draw| in_draw > after_draw)
     {
         let problem = "requires a `max_per_source` that is not greater";
         return Err(Refusal::invalid("policy.max_per_source_after_draw", problem));
     }
+
     // Without `only_while_seats_last`, the whole queue is admitted to a sold-out hall, and nobody is left
     // waiting for returned seats.
     for (field, rule) in [
@@ -204,5 +207,6 @@ pub(crate) fn check_policy(policy: &Policy) -> Result<(), Refusal> {
             return Err(Refusal::invalid(field, "requires `only_while_seats_last`"));
         }
     }
+
     Ok(())
 }

@@ -128,6 +128,7 @@ impl Lifecycle {
         {
             return Err(Refusal::LobbyClosed);
         }
+
         let event = OpeningRescheduled {
             at: now,
             title: title.unwrap_or(&self.title).clone(),
@@ -137,12 +138,14 @@ impl Lifecycle {
             drains_at: drains_at.unwrap_or(self.drains_at),
             closes_at: closes_at.unwrap_or(self.closes_at),
         };
+
         let times = (event.opens_at, event.drains_at, event.closes_at);
         let has_same_texts =
             event.title == self.title && event.titles == self.titles && event.poster == self.poster;
         if has_same_texts && times == (self.opens_at, self.drains_at, self.closes_at) {
             return Ok(Decision::Already);
         }
+
         check_times(now, event.opens_at, event.drains_at, event.closes_at)?;
         draw.check_beacon_timing(event.opens_at, event.closes_at)?;
         Ok(Decision::Accepted(event.into()))

@@ -50,10 +50,12 @@ impl ReturnedSeats {
         let due = self.pending.first_key_value().zip(policy.return_within_s);
         let ((showing, seats), within_s) = due.ok_or(Refusal::NotDue)?;
         let hall = inventory.hall_of(*showing).ok_or(Refusal::NotDue)?;
+
         // Start the random delay after all current visits end. Otherwise a partner who is already inside
         // could poll until the seats are back.
         let from = queue.last_visit_end(policy.stay_for_s).map_or(now, |end| end.max(now));
         let delay_ms = 1 + ((i64::from(within_s) * 1_000 * i64::from(random)) >> u32::BITS);
+
         let withheld = SeatsBlocked {
             at: now,
             showing: inventory.showing_id(*showing),

@@ -135,6 +135,7 @@ impl History {
             | Event::WriterAlive(_)
             | Event::KeysChanged(_) => Vec::new(),
         };
+
         if effects.is_empty() { vec![Effect::on_seats(Kind::Other, 0)] } else { effects }
     }
 
@@ -230,6 +231,7 @@ impl History {
                 vec![Kind::Other]
             }
         };
+
         let seats = self.entry_seats(entry);
         let seat_count = seats.as_ref().map_or(0, |(_, seats)| seats.len());
         let mut effects =
@@ -243,6 +245,7 @@ impl History {
                     ..self.on_visitors(kind, seat_count, entry.ticket)
                 }),
             );
+
         if matches!(entry.cause, Cause::Booked { .. }) {
             effects.extend(self.price_effects(entry).unwrap_or_default());
         }
@@ -274,6 +277,7 @@ impl History {
         let standard = Fares::default();
         let quoted = self.concessions.quoted.get(&confirmed.hold?).unwrap_or(&standard);
         let has_key_chosen = confirmed.ticket?.is_reserved();
+
         let mut seats_by_kind = BTreeMap::<_, Vec<SeatId>>::new();
         for seat in confirmed.seats.chunks(1) {
             let amount = |fares: &Fares| total(fares, seat).map(|it| it.amount);
@@ -283,11 +287,13 @@ impl History {
                 let kind = if paid < price { Kind::Discount } else { Kind::Surcharge };
                 seats_by_kind.entry(kind).or_default().extend_from_slice(seat);
             }
+
             let cost = |fares: &Fares| hall.cost(seat, fares, &showing.prices);
             if has_key_chosen && cost(quoted) < cost(&standard) {
                 seats_by_kind.entry(Kind::TicketType).or_default().extend_from_slice(seat);
             }
         }
+
         let effects = seats_by_kind.into_iter().map(|(kind, seats)| {
             let amounts = total(confirmed.fares, &seats).zip(total(quoted, &seats));
             let terms = amounts

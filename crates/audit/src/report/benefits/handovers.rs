@@ -102,6 +102,7 @@ fn takes_of_released_seats(history: &History) -> HashMap<(u32, u32), Vec<Take>> 
         history.seat_releases().iter().filter_map(|it| find_seats(history, &it.showing, &it.seats));
     let released = released.flat_map(|(showing, seats)| seats.into_iter().map(move |seat| (showing, seat)));
     let mut takes: HashMap<_, Vec<Take>> = released.map(|seat| (seat, Vec::new())).collect();
+
     let mut add = |showing, seat, take| takes.get_mut(&(showing, seat)).map(|all| all.push(take));
     for (index, hold) in (0..).zip(&history.sales.holds) {
         let mut before: &[u32] = &[];
@@ -114,6 +115,7 @@ fn takes_of_released_seats(history: &History) -> HashMap<(u32, u32), Vec<Take>> 
             before = &span.seats;
         }
     }
+
     for booking in &history.sales.bookings {
         for stay in booking.stays.iter().filter(|stay| booking.late || stay.from != booking.when) {
             let is_move = stay.from != booking.when;
@@ -121,6 +123,7 @@ fn takes_of_released_seats(history: &History) -> HashMap<(u32, u32), Vec<Take>> 
             add(history.sales.hold_by_index(booking.hold).showing, stay.seat, take);
         }
     }
+
     takes.values_mut().for_each(|all| all.sort_unstable());
     takes
 }
@@ -147,6 +150,7 @@ fn handovers<'a>(sale: &SaleIndex<'a>) -> Vec<Handover<'a>> {
     let takes = takes_of_released_seats(sale.history);
     let mut found = Vec::new();
     let mut attributed = HashSet::new();
+
     // Process the latest releases first, so that a seat freed twice before anybody took it is attributed to
     // the second release.
     for release in history.seat_releases().iter().rev() {
@@ -156,6 +160,7 @@ fn handovers<'a>(sale: &SaleIndex<'a>) -> Vec<Handover<'a>> {
         let available = reinstated
             .filter(|_| earlier.last().is_some_and(|(_, version)| version.cancelled))
             .map_or(release.when, |(act, _)| act.when);
+
         let mut by_take = BTreeMap::<Take, (EventTime, Vec<u32>)>::new();
         for seat in seats {
             let all = &takes[&(showing, seat)];
@@ -172,6 +177,7 @@ fn handovers<'a>(sale: &SaleIndex<'a>) -> Vec<Handover<'a>> {
             let taken = before.last().map(|take| take.when).unwrap_or_default();
             by_take.entry(*take).or_insert((taken, Vec::new())).1.push(seat);
         }
+
         for (take, (mut kept_since, seats)) in by_take {
             if release.from == ReleasedFrom::OffSale
                 && let Some(id) = history.halls.seat(showing, seats[0])
@@ -182,6 +188,7 @@ fn handovers<'a>(sale: &SaleIndex<'a>) -> Vec<Handover<'a>> {
             found.push(Handover { release, showing, seats, available, kept_since, take });
         }
     }
+
     found
 }
 
@@ -236,6 +243,7 @@ impl Handover<'_> {
             None => return by_operator && !returns.contains(release),
             Some(visitor) => visitor,
         };
+
         if returns.contains(release) {
             return sale.was_inside(visitor, self.available)
                 && self.is_unusual_return(sale, returns, refused);
@@ -243,6 +251,7 @@ impl Handover<'_> {
         if refused > 0 || sale.was_inside(visitor, self.available) {
             return true;
         }
+
         match release.from {
             ReleasedFrom::OffSale => release.seats.len() <= MAX_NAMED_ITEMS,
             // Whoever arrives after a booking was moved or its showing reinstated simply finds free seats.

@@ -32,6 +32,7 @@ pub(super) fn cases(sale: &SaleIndex<'_>, handed_over: &HashSet<Offset>) -> Vec<
     let history = sale.history;
     let search = Search { sale, seat_counts: OnceCell::new(), hold_bounds: OnceCell::new() };
     let mut cases = Vec::from_iter(history.sales.bookings.iter().filter_map(|it| search.staff_booking(it)));
+
     let mut is_bypassed = false;
     let mut is_rolling_over = false;
     for act in sale.staff_events() {
@@ -70,6 +71,7 @@ pub(super) fn cases(sale: &SaleIndex<'_>, handed_over: &HashSet<Offset>) -> Vec<
             setup_events!() | queue_events!() | sale_events!() | writer_events!() => {}
         }
     }
+
     cases
 }
 

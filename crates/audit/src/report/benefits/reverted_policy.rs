@@ -65,9 +65,11 @@ fn reverted_periods<'a, 'h: 'a>(sale: &SaleIndex<'h>, changes: &'a [SettingChang
         if is_announced || is_pace || difference.setting.unit == Unit::Phases {
             continue;
         }
+
         let mut later = changes[nth + 1..].iter().filter(|later| later.difference.setting.name == name);
         let Some(end) = later.find(|later| reverts(difference, &later.difference.to)) else { continue };
         let period = Period { author, difference, from: event.when, until: end.event.when };
+
         // The normal value between two briefer exceptions is not an exception itself.
         let is_usual =
             period.lasted_ms() > BRIEF_MS || difference.to == null_if_off(announced.value_of(name));
@@ -79,6 +81,7 @@ fn reverted_periods<'a, 'h: 'a>(sale: &SaleIndex<'h>, changes: &'a [SettingChang
             });
         periods.extend((!is_normal).then_some(period));
     }
+
     periods
 }
 
@@ -150,6 +153,7 @@ impl Period<'_> {
         let hold = history.sales.hold_by_index(booking.hold);
         let joined = history.visitors[visitor as usize].joined;
         let chosen = hold.spans.last()?.from;
+
         // The admission and entry of the visit in which the seats were held.
         let last_step =
             |how| sale.steps_of(visitor).iter().rfind(|step| step.how == how && step.when < chosen);
@@ -157,6 +161,7 @@ impl Period<'_> {
             last_step(TransitionCause::Admitted).map(|step| step.when).filter(|it| self.contains(*it));
         let starts_at =
             |when: EventTime| sale.showing(hold.showing, when.offset).map(|showing| showing.starts_at);
+
         Some(match self.difference.setting.gain? {
             Gain::Purchase => {
                 let policies = |rule, when: EventTime| {

@@ -57,6 +57,7 @@ fn find_dip<'a>(
     if later.is_empty() {
         return None;
     }
+
     let current = cost(earlier.last()?.1)?;
     let is_higher = |(_, version): &ShowingVersion<'_>| cost(version).is_some_and(|cost| cost > current);
     let before = earlier.iter().rposition(is_higher)?;
@@ -64,11 +65,13 @@ fn find_dip<'a>(
     let start = earlier[before + 1];
     let [cost_before, cost_after] = [cost(earlier[before].1)?, cost(after.1)?];
     let lasted_ms = after.0.when.at.ms_since(start.0.when.at);
+
     // The normal price after a briefer rise is not a reduction.
     let rise = earlier[..before].iter().rposition(|it| !is_higher(it)).map(|normal| earlier[normal + 1].0);
     let announced = earlier[..earlier.partition_point(|(act, _)| act.when.offset < sale.opening)].last();
     let is_usual = lasted_ms > BRIEF_MS || cost(announced.unwrap_or(&earlier[0]).1) == Some(current);
     let is_normal = is_usual && rise.is_some_and(|rise| start.0.when.at.ms_since(rise.when.at) <= lasted_ms);
+
     // A cost that merely rises again is not restored: it must end up close to where it was, possibly in steps.
     let restores = |old: u64, new: u64| {
         new.abs_diff(old).saturating_mul(2) < old - current && (new >= old || lasted_ms <= BRIEF_MS)
@@ -76,6 +79,7 @@ fn find_dip<'a>(
     let old_costs = climb(current, earlier[..=before].iter().rev().filter_map(|it| cost(it.1)));
     let new_costs = climb(current, later.iter().skip_while(|it| !is_higher(it)).filter_map(|it| cost(it.1)));
     let is_reverted = old_costs.iter().any(|old| new_costs.iter().any(|new| restores(*old, *new)));
+
     let dip = Dip { start, lasted_ms, usual_cost: cost_before.min(cost_after) };
     (start.0.when.offset > sale.opening && is_reverted && !is_normal).then_some(dip)
 }
@@ -125,6 +129,7 @@ fn free_upgrade(sale: &SaleIndex<'_>, booking: &Booking) -> Option<Case> {
         let left = booking.stays.iter().filter(|stay| stay.until.is_some_and(|(until, _)| until == when));
         let old = ids(&Vec::from_iter(left.map(|stay| stay.seat)));
         let new = ids(&taken);
+
         let is_dearer = |version: &Showing| {
             let hall = history.halls.hall(&version.plan)?;
             let standard = Fares::default();
@@ -132,6 +137,7 @@ fn free_upgrade(sale: &SaleIndex<'_>, booking: &Booking) -> Option<Case> {
             Some(u64::from(cost(&new)? > cost(&old)?))
         };
         let dip = find_dip(sale, hold.showing, when, is_dearer)?;
+
         let facts = BenefitCase {
             former_seats: old.iter().take(MAX_NAMED_ITEMS).cloned().collect(),
             ..dip.facts("prices", json!(dip.start.1.prices)).with_booking(history, booking)
@@ -176,12 +182,14 @@ fn first_after_restart(
     if !matches!(*act.event, Event::PolicyChanged(_) | Event::ShowingChanged(_)) {
         return None;
     }
+
     let is_stopped = |showing, offset: Offset| {
         let found = sale.showing(showing, offset).zip(sale.policy(offset));
         found.is_some_and(|(version, policy)| {
             version.cancelled || !allows_sale(policy, version.starts_at, act.when.at)
         })
     };
+
     let delay_ms = |when: EventTime| when.at.ms_since(act.when.at);
     let holds = sale.holds_after(act.when).iter().take_while(|hold| delay_ms(hold.created_at()) <= PROMPT_MS);
     let hold = holds
@@ -190,6 +198,7 @@ fn first_after_restart(
     hold.visitor.filter(|visitor| {
         sale.was_inside(*visitor, act.when) && !handed_over.contains(&hold.created_at().offset)
     })?;
+
     let facts = BenefitCase {
         taken_after_ms: Some(delay_ms(hold.created_at())),
         booked: matches!(hold.ended, Some((_, HoldEnd::Booked))),

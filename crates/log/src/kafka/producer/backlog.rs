@@ -138,6 +138,7 @@ impl Backlog {
         if self.in_flight_count > 0 {
             return;
         }
+
         self.batch.clear();
         self.reported_count = 0;
         let mut bytes = 0;
@@ -146,11 +147,13 @@ impl Backlog {
                 self.queue.pop_front();
                 continue;
             };
+
             bytes += message.estimated_bytes();
             if bytes > MAX_BATCH_BYTES && self.in_flight_count > 0 {
                 burst.messages.push_front(message);
                 return;
             }
+
             self.queued_records -= 1;
             self.queued_bytes -= message.estimated_bytes();
             let stamp = message.record.stamp();

@@ -156,6 +156,7 @@ impl Dispatcher {
             if std::mem::replace(&mut broker_generation, generation) != generation {
                 self.disconnect();
             }
+
             loop {
                 match inbox.try_recv() {
                     Ok((partition, request)) => {
@@ -165,9 +166,11 @@ impl Dispatcher {
                     Err(TryRecvError::Disconnected) => return,
                 }
             }
+
             for (partition, waiting) in &mut partitions {
                 self.serve(*partition, waiting);
             }
+
             if maintained_at.elapsed() >= MAINTENANCE_INTERVAL {
                 if let Err(error) = self.tail_fetcher.maintain().and(self.catch_up_fetcher.maintain()) {
                     partitions.values_mut().for_each(|waiting| waiting.fail_matching(|_| true, &error));
@@ -180,6 +183,7 @@ impl Dispatcher {
                     }
                 }
             }
+
             std::thread::park_timeout(MAINTENANCE_INTERVAL.saturating_sub(maintained_at.elapsed()));
         }
     }

@@ -119,15 +119,18 @@ impl Fetcher {
         self.close_stream(partition);
         let consumer = self.consumer()?;
         let topic = &self.config.topic;
+
         // Split the queue before assigning, so that no record goes to the consumer's main queue.
         let queue = consumer.split_partition_queue(topic, kafka_partition(partition));
         let mut queue = queue.ok_or_else(|| retryable_error(format!("partition {partition} is unknown")))?;
         let thread = std::thread::current();
         queue.set_nonempty_callback(move || thread.unpark());
+
         let mut list = TopicPartitionList::new();
         let from = KafkaOffset::Offset(i64::try_from(offset).unwrap_or(i64::MAX));
         list.add_partition_offset(topic, kafka_partition(partition), from).map_err(retryable_error)?;
         consumer.incremental_assign(&list).map_err(retryable_error)?;
+
         let stream = PartitionStream {
             queue,
             window: RecordWindow::starting_at(offset),
@@ -135,6 +138,7 @@ impl Fetcher {
             last_used_at: Instant::now(),
         };
         self.streams.insert(partition, stream);
+
         // Wake this thread now: the queue's callback does not fire while it holds the old stream's records.
         std::thread::current().unpark();
         Ok(())
@@ -169,6 +173,7 @@ impl Fetcher {
         let Some(PartitionStream { queue, window, is_at_end, .. }) = self.streams.get_mut(&partition) else {
             return Ok(());
         };
+
         let mut bytes = 0;
         let now = Instant::now();
         while bytes < MAX_WINDOW_BYTES {
@@ -187,6 +192,7 @@ impl Fetcher {
                 Some(Err(error)) => return Err(StreamError::Kafka(error)),
             }
         }
+
         // More records may be waiting, so run again after the other partitions have been served.
         std::thread::current().unpark();
         Ok(())
@@ -222,9 +228,11 @@ impl Fetcher {
         for partition in idle.map(|(partition, _)| *partition).collect::<Vec<_>>() {
             self.close_stream(partition);
         }
+
         if self.certificate_generation != self.config.security.certificate_generation() {
             self.disconnect();
         }
+
         let Some(consumer) = &self.consumer else { return Ok(()) };
         let mut outcome = Ok(());
         let mut reconnect = false;
@@ -242,6 +250,7 @@ impl Fetcher {
                 }
             }
         }
+
         if reconnect {
             self.disconnect();
         }
@@ -267,6 +276,7 @@ fn decode(
     if offset < expected {
         return Ok(None);
     }
+
     if offset > expected
         && let Some(held_back) = contact.throttle_log("offsets without records")
     {
@@ -278,6 +288,7 @@ fn decode(
             "offsets without records: check whether another producer writes to this topic"
         );
     }
+
     match foreign {
         Some(newer @ DecodeError::Newer(_)) => return Err(StreamError::Record(newer)),
         Some(fault) => {
