@@ -117,6 +117,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
         let (read, compared) = evidence::read(config, source, only, &options.evidence, |_| {}).await?;
         (read, None, compared)
     };
+
     let openings = read.validator.openings().count();
     if let Some(opening) =
         options.opening.as_ref().filter(|_| openings == 0 && read.validator.referee.violation_count() == 0)
@@ -126,6 +127,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     if let Some(as_of) = source.as_of.as_ref().filter(|_| openings == 0) {
         return Err(AuditError::Asked(format!("{} has no opening before --as-of {as_of}", read.location)));
     }
+
     let duplicates = read.validator.referee.duplicates();
     let overlaps = overlapping_showings(&read.validator.referee);
     let found = CheckFindings {
@@ -148,9 +150,11 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
         evidence: read.validator.evidence.clone(),
         short_admissions: read.validator.referee.short_admissions(),
     };
+
     if !super::write_json(&found, options.json.as_deref())? {
         terminal::print(&findings_text(&found, read.is_truncated));
     }
+
     let has_warnings = !found.warnings.is_empty() || !found.duplicates.is_empty();
     Ok(if found.held && !(options.strict && has_warnings) {
         ExitCode::SUCCESS
@@ -171,6 +175,7 @@ async fn compare_views_with_log(
     let mut history = History::default();
     while opened.validate_next_batch(None, &mut |seen| reading::apply_to_history(&mut history, seen)).await? {
     }
+
     let screens = ViewSnapshot::fetch(url, opening.as_str(), &history).await?;
     let until = Instant::now() + LOG_CATCH_UP_TIMEOUT;
     while !opened.has_reached(history.partition, screens.newest_position(history.partition)) {
@@ -186,6 +191,7 @@ async fn compare_views_with_log(
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
     }
+
     Ok((opened.finish()?, Some(screens.compare(&history))))
 }
 
@@ -274,6 +280,7 @@ fn evidence_text(found: &CheckFindings) -> String {
             "  note    {admissions} of usher 0.3 or older left slots free while visitors waited, as was allowed then\n"
         );
     }
+
     if let Some(published) = &found.compared.published {
         let checkpoints = count_with_noun(published.checkpoints, "checkpoint", "checkpoints");
         let mut says = format!("the published heads are signed: {checkpoints}");
@@ -289,6 +296,7 @@ fn evidence_text(found: &CheckFindings) -> String {
             text += &format!("  note    cosignatures of {names} were not verified: pass --witness-key\n");
         }
     }
+
     if let Some(checked) = &found.compared.receipts {
         let says = format!("the log matches the receipts: {} checked", format_count(checked.receipts));
         text += &comparison_line(&says, &checked.differences);
@@ -297,6 +305,7 @@ fn evidence_text(found: &CheckFindings) -> String {
             text += &format!("  note    {skipped} of another opening or after --as-of\n");
         }
     }
+
     if found.evidence.records > 0 && found.evidence.witnesses.is_empty() {
         text +=
             "  note    no verified witness cosigned: a log that was rewritten and signed anew would pass\n";
@@ -319,6 +328,7 @@ fn findings_text(found: &CheckFindings, is_truncated: bool) -> String {
     );
     text.extend(found.duplicates.iter().map(duplicate_showings_text));
     text.extend(found.warnings.iter().map(warning_text));
+
     if let Some(screens) = &found.screens {
         let seats = count_with_noun(screens.seats, "seat", "seats");
         let tickets = count_with_noun(screens.tickets, "ticket", "tickets");
@@ -326,6 +336,7 @@ fn findings_text(found: &CheckFindings, is_truncated: bool) -> String {
         text += &comparison_line(&says, &screens.differences);
     }
     text += &evidence_text(found);
+
     let AuditTotals { joined, admitted, entered, held, bookings, refunds, .. } = found.totals;
     text += &format!(
         "  {} of {}, among {} ({} void) in {}\n",
@@ -344,6 +355,7 @@ fn findings_text(found: &CheckFindings, is_truncated: bool) -> String {
         count_with_noun(bookings, "booking", "bookings"),
         count_with_noun(refunds, "payment", "payments")
     );
+
     text += &format!("  checked as of {}\n", found.as_of);
     if is_truncated {
         text += "  the file ends within a record: it was truncated, or is being written\n";

@@ -147,6 +147,7 @@ impl PublishedTree {
     ) -> Result<VerifiedCheckpoint, CheckpointError> {
         let invalid = |why: &str| CheckpointError::InvalidCheckpoint(file.to_owned(), why.to_owned());
         let note = Note::from_bytes(text).map_err(|_| invalid("not a checkpoint"))?;
+
         let mut known: Vec<Box<dyn Verifier>> = Vec::new();
         for key in keys.lines().filter(|line| !line.trim().is_empty()) {
             let verifier = StandardVerifier::new(key.trim());
@@ -155,6 +156,7 @@ impl PublishedTree {
         let signed = note.verify(&VerifierList::new(known));
         let (_, mut others) = signed
             .map_err(|error| invalid(&format!("none of the keys published with it signed it: {error}")))?;
+
         let mut cosigned = Vec::new();
         for witness in witnesses {
             match note.verify(&VerifierList::new(vec![Box::new(witness.clone())])) {
@@ -164,6 +166,7 @@ impl PublishedTree {
             }
             others.retain(|other| (other.name(), other.id()) != (witness.name(), witness.key_id()));
         }
+
         let checkpoint = Checkpoint::from_bytes(note.text()).map_err(|_| invalid("not a checkpoint"))?;
         if checkpoint.size() > self.tree.leaf_count {
             return Err(invalid("it covers more heads than are published"));
@@ -172,6 +175,7 @@ impl PublishedTree {
         if root != *checkpoint.hash() {
             return Err(invalid("the published heads are not those that were signed"));
         }
+
         Ok(VerifiedCheckpoint {
             log_name: checkpoint.origin().to_owned(),
             head_count: usize::try_from(checkpoint.size()).unwrap_or(usize::MAX),
@@ -244,6 +248,7 @@ impl CheckpointPublisher {
         let signer = signer.map_err(|_| {
             signing_error("`pass.issuer` names the log in it, and must have neither spaces nor `+`")
         })?;
+
         let failed = |error| CheckpointError::File(folder.clone(), error);
         fs::create_dir_all(&folder).map_err(failed)?;
         let published = PublishedTree::read(&folder)?;
@@ -252,20 +257,24 @@ impl CheckpointPublisher {
         if folder.join(CHECKPOINT_FILE).exists() {
             published.verify(&folder.join(CHECKPOINT_FILE), &keys, &[])?;
         }
+
         if !keys.lines().any(|key| key == verifier) {
             keys += &format!("{verifier}\n");
             fs::write(folder.join(KEYS_FILE), keys).map_err(failed)?;
         }
+
         let mut newest = BTreeMap::new();
         for head in &published.heads {
             newest.insert(head.opening.clone(), head.seq);
         }
+
         let witness =
             witness.map(|url| Ok(Witness { url, fetcher: Fetcher::new()?, known_tree_size: 0 })).transpose();
         let witness = witness.map_err(|error: rustls::Error| signing_error(&error.to_string()))?;
         // Resend the last checkpoint, because the witness may be new or may have been down when it was
         // published.
         let needs_cosignature = witness.is_some() && !newest.is_empty();
+
         Ok(Self {
             folder,
             log_name: name.to_owned(),
@@ -318,12 +327,14 @@ impl CheckpointPublisher {
             lines += &leaf;
             lines += "\n";
         }
+
         let mut file =
             OpenOptions::new().create(true).write(true).truncate(false).open(&path).map_err(failed)?;
         // Truncate any incomplete line that an interrupted write left behind.
         file.set_len(self.published_tree.complete_lines_bytes).map_err(failed)?;
         std::io::Seek::seek(&mut file, std::io::SeekFrom::End(0)).map_err(failed)?;
         file.write_all(lines.as_bytes()).and_then(|()| file.sync_all()).map_err(failed)?;
+
         for (head, leaf) in heads.into_iter().zip(lines.lines()) {
             self.published_tree
                 .tree
@@ -374,6 +385,7 @@ impl Witness {
                 proof.iter().for_each(|hash| body += &format!("{hash}\n"));
             }
             let body = [body.as_bytes(), b"\n", &note.to_bytes()].concat();
+
             let address = format!("{}/add-checkpoint", self.url.trim_end_matches('/'));
             let request = Request::builder().method(Method::POST).uri(address);
             let request =
@@ -381,6 +393,7 @@ impl Witness {
             let response = self.fetcher.send(request, MAX_WITNESS_RESPONSE_BYTES, WITNESS_TIMEOUT).await;
             let (status, response_text) = response.map_err(|error| failed(error.to_string()))?;
             let response_text = String::from_utf8_lossy(&response_text).into_owned();
+
             match status {
                 StatusCode::OK => {
                     self.known_tree_size = tree.leaf_count;

@@ -67,6 +67,7 @@ pub async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditErr
         has_gaps: reader.source().has_gaps(),
     };
     let translator = Translator::new(selection, &[&std::env::temp_dir()]);
+
     let after = options.after.clone().unwrap_or_default();
     if let Some(partition) = after.partitions().find(|partition| *partition >= reader.partition_count) {
         return Err(AuditError::Asked(format!("--after: {} has no partition {partition}", reader.location)));
@@ -76,6 +77,7 @@ pub async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditErr
             "--after is a plain position, so events are skipped if the log was restored; pass a `cursor` instead"
         );
     }
+
     let mut printer = Printer { reader, translator, after, output: Output::default() };
     let printed = if options.follow { printer.follow().await } else { printer.print_available().await };
     match printer.flush().await.and(printed) {
@@ -122,6 +124,7 @@ impl Printer {
                 }
                 Err(error) => return Err(AuditError::log(error).into()),
             }
+
             self.flush().await?;
             if tokio::time::timeout(POLL_INTERVAL, output::closed()).await.is_ok() {
                 return Err(Interruption::Output(ErrorKind::BrokenPipe.into()));

@@ -75,6 +75,7 @@ impl CheckedCheckpoints {
         // covers them.
         let notes: Vec<_> = files.iter().map(|file| (file, std::fs::read(file))).collect();
         let published = PublishedTree::read(folder).map_err(AuditError::bad_request)?;
+
         let mut found = Self { heads: published.heads.len(), checkpoints: files.len(), ..Self::default() };
         let mut signed = Vec::new();
         for (file, note) in notes {
@@ -84,6 +85,7 @@ impl CheckedCheckpoints {
                 Err(why) => found.differences.push(why.to_string()),
             }
         }
+
         found.signed = signed.iter().map(|checkpoint| checkpoint.head_count).max().unwrap_or(0);
         for name in witnesses.iter().map(Verifier::name) {
             let cosigned =
@@ -93,6 +95,7 @@ impl CheckedCheckpoints {
                 None => found.differences.push(format!("no checkpoint is cosigned with the key of {name}")),
             }
         }
+
         for checkpoint in signed {
             found.origins.insert(checkpoint.log_name);
             found.witnesses.extend(checkpoint.witnesses);
@@ -153,6 +156,7 @@ pub(super) async fn read(
     let (extracted, trailer) =
         reading::open_if_extract(config, source)?.map(|it| (it.header.opening, it.trailer)).unzip();
     let only = only.or(extracted.as_ref());
+
     let applies = |head: &ChainHead| {
         let position = reading::head_position(head, trailer.as_ref());
         only.is_none_or(|only| *only == head.opening)
@@ -163,6 +167,7 @@ pub(super) async fn read(
         let before = source.as_of.as_ref().map(|as_of| format!(" before {as_of}")).unwrap_or_default();
         AuditError::Asked(format!("{} covers no record{of}{before}, so it proves nothing", path.display()))
     };
+
     let mut heads = Vec::new();
     let mut signed = Vec::new();
     let mut compared = EvidenceResults::default();

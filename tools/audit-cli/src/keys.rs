@@ -30,10 +30,12 @@ pub(super) async fn run(config: &Config, Options { source, json }: Options) -> R
         text.extend(extract.header.receipt_keys().map(|key| format!("  `{}`: {}\n", key.id, key.x)));
         return Ok(terminal::print(&text));
     }
+
     let position = source.as_of.as_ref().map_or(u64::MAX, |as_of| as_of.position(KeysChanged::PARTITION));
     let register = logs::logged_keys(config, &reading::log_location(config, &source), position)
         .await
         .map_err(AuditError::log)?;
+
     let mut changes: Vec<_> = register.changes().collect();
     // List each key's revocation once. An earlier release may have rewritten it without the key's name, so
     // keep the entry that has the name, which sorts last.
@@ -43,6 +45,7 @@ pub(super) async fn run(config: &Config, Options { source, json }: Options) -> R
         |change| !matches!(change.action, KeyAction::Revoked { sha256, .. } if !revoked.insert(sha256)),
     );
     changes.sort_by_key(|change| change.at);
+
     if super::write_json(&changes, json.as_deref())? {
         return Ok(ExitCode::SUCCESS);
     }

@@ -100,6 +100,7 @@ impl LogReader {
         let origin = LogStorage::from_location(config, &place).map_err(AuditError::bad_request)?;
         let extract = origin.extract().map_err(AuditError::log)?;
         let extracted = extract.as_ref().map(|extract| (extract.header.clone(), extract.trailer.clone()));
+
         let mut excluded_records: Vec<_> =
             config.writer.pass_over.iter().map(|place| (place.partition, place.offset)).collect();
         let (partitions, only_opening) = match &extracted {
@@ -121,6 +122,7 @@ impl LogReader {
                 (header.partitions, Some(&header.opening))
             }
         };
+
         let within = only_opening.map(|only| partition_of(only, partitions)).or(within);
         let is_selected = |partition: &Partition| within.is_none_or(|within| within == *partition);
         let positions: Vec<_> = (0..partitions).filter(is_selected).map(|partition| (partition, 0)).collect();
@@ -128,6 +130,7 @@ impl LogReader {
             Some(extract) => RecordReader::Extract(Box::new(extract.into_source())),
             None => RecordReader::new(&origin, positions.clone()).map_err(AuditError::log)?,
         };
+
         let mut validator = LogValidator::new(only_opening.cloned(), excluded_records.clone());
         validator.has_gaps = record_reader.source().has_gaps();
         let only_opening = only_opening.cloned();
@@ -165,12 +168,14 @@ impl LogReader {
         if let Some(interruption) = self.pending_end_or_error.take() {
             return interruption.map(|()| false);
         }
+
         let batches = self.read_ahead(as_of).await;
         if batches.is_empty()
             && let Some(interruption) = self.pending_end_or_error.take()
         {
             return interruption.map(|()| false);
         }
+
         for (partition, records) in batches {
             let is_checked =
                 |opening: &OpeningId| self.only_opening.as_ref().is_none_or(|only| only == opening);
@@ -200,11 +205,13 @@ impl LogReader {
                     break;
                 }
             };
+
             size += RECORD_OVERHEAD_BYTES
                 + records
                     .iter()
                     .map(|stored| RECORD_OVERHEAD_BYTES + stored.record.value.len())
                     .sum::<usize>();
+
             records.retain(|stored| as_of.is_none_or(|as_of| stored.offset < as_of.position(partition)));
             let meant = self.positions.iter_mut().find(|(meant, _)| *meant == partition);
             if let Some(((_, position), last)) = meant.zip(records.last()) {
@@ -256,6 +263,7 @@ pub(super) async fn read(
         }
     }
     progress_bar.finish();
+
     if let Some(as_of) = &source.as_of {
         let ends = &reader.positions;
         let behind = ends.iter().find(|(partition, end)| !covers_position(*end, as_of.position(*partition)));
@@ -265,6 +273,7 @@ pub(super) async fn read(
             )));
         }
     }
+
     reader.finish()
 }
 

@@ -53,6 +53,7 @@ impl ReceiptChecker {
             None => serde_json::from_slice(&receipt_key_ring(config, source).await?.published())
                 .map_err(AuditError::bad_request)?,
         };
+
         let text = text_file::read(file).map_err(AuditError::Asked)?;
         let mut loaded = Self::default();
         // Skip duplicate receipts, which add no evidence.
@@ -61,6 +62,7 @@ impl ReceiptChecker {
             if text.is_empty() || !lines.insert(text) {
                 continue;
             }
+
             let receipt = Receipt::verify(text, &keys)
                 .map_err(|why| AuditError::Asked(format!("{}, line {line}: {why}", file.display())))?;
             let head = receipt.as_of.positions().first().map(|&(partition, position)| ChainHead {
@@ -77,6 +79,7 @@ impl ReceiptChecker {
                 None => loaded.skipped_receipt_count += 1,
             }
         }
+
         if lines.is_empty() {
             return Err(AuditError::Asked(format!("{}: there is no receipt in it", file.display())));
         }

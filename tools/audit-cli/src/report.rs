@@ -51,11 +51,13 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     let mut report_options = ReportOptions::default();
     report_options.omit_reasons = options.omit_reasons;
     report_options.now = options.at.or_else(|| is_whole_log.then(Timestamp::now));
+
     let note = |seen: &RecordClass<'_>| reading::apply_to_history(&mut history, seen);
     let (read, compared) = evidence::read(config, source, Some(opening), &options.evidence, note).await?;
     if history.records == 0 {
         return Err(reading::no_records_error(&read.location, opening));
     }
+
     // A log that differs from the evidence still gets a report, but evidence that is itself invalid prevents
     // one.
     let is_changed = read.validator.referee.violations_of_rule(Rule::Unchanged) > 0;
@@ -67,6 +69,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
         ));
         return Ok(EXIT_VIOLATION.into());
     }
+
     let report = Report {
         history: &history,
         judge: &read.validator,
@@ -79,5 +82,6 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     if let Some(file) = &options.html {
         super::write_file(file, &report.render(&content))?;
     }
+
     Ok(if content.figures.held { ExitCode::SUCCESS } else { EXIT_VIOLATION.into() })
 }

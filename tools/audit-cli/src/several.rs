@@ -50,6 +50,7 @@ impl MultiOpeningOptions {
         // Determine the available partitions, because an extract has only one.
         let available = Vec::from_iter(first.positions.iter().map(|(partition, _)| *partition));
         drop(first);
+
         let mut is_empty = true;
         for partition in 0..partitions {
             let named: BTreeSet<&OpeningId> =
@@ -68,12 +69,14 @@ impl MultiOpeningOptions {
                 let reader = LogReader::for_partition(config, &self.source, only, Some(partition))?;
                 reading::read(reader, &self.source, note).await?;
             }
+
             if let Some(missing) = named.into_iter().find(|id| !found.contains_key(id)) {
                 return Err(reading::no_records_error(&place, missing));
             }
             is_empty &= found.is_empty();
             found.into_values().try_for_each(|opening| each(&opening))?;
         }
+
         if is_empty { Err(AuditError::Asked(format!("{place} has no openings"))) } else { Ok(()) }
     }
 }

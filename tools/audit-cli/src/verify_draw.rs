@@ -78,6 +78,7 @@ impl VerifyDraw {
             }
             cohort => cohort?,
         };
+
         let mut proofs = Vec::new();
         for file in &self.proofs {
             proofs.push(parse_json(self.load_document(&fetcher, Some(file), "").await?, "the proof")?);
@@ -91,11 +92,13 @@ impl VerifyDraw {
             };
             proofs.push(parse_json(proof, "the proof")?);
         }
+
         let mut saved_draws = Vec::new();
         for file in &self.saved {
             let saved_copy = self.load_document(&fetcher, Some(file), "").await?;
             saved_draws.push(parse_json(saved_copy, &format!("{}: the draw that was kept", file.display()))?);
         }
+
         Ok(DrawDocuments { draw: parse_json(draw, "the draw")?, cohort, proofs, saved_draws })
     }
 

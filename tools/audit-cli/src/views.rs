@@ -103,6 +103,7 @@ impl ViewSnapshot {
         let mut compared = ViewComparison::default();
         let mut add_difference = |what: String| compared.differences.push(what);
         let at = |as_of: &AsOf| as_of.position(history.partition);
+
         let mut queue_counts: BTreeMap<String, (u64, u64)> = BTreeMap::new();
         for (state, logged) in history.queue_counts_at(at(&self.status.as_of)) {
             queue_counts.entry(api_name(&state)).or_default().1 = logged.into();
@@ -119,6 +120,7 @@ impl ViewSnapshot {
                 add_difference(format!("{shown} are shown as {state}, and {logged} are"));
             }
         }
+
         for (showing, map) in (0_u32..).zip(&self.seat_maps) {
             let Some(shown) = history.halls.showing_at(showing) else { continue };
             let logged_states = history.seats_at(showing, at(&map.as_of));
@@ -139,6 +141,7 @@ impl ViewSnapshot {
             }
             compared.seats += map.seats.len();
         }
+
         for (visitor_index, ticket) in &self.tickets {
             let logged = history.ticket_state_at(*visitor_index, at(&ticket.as_of));
             let visitor = &history.visitors[*visitor_index as usize];
@@ -152,6 +155,7 @@ impl ViewSnapshot {
             }
         }
         compared.tickets = self.tickets.len();
+
         compared
     }
 }

@@ -96,10 +96,12 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     let shutdown =
         Shutdown::on_signal(Duration::from_secs(config.http.shutdown_delay_s)).map_err(AuditError::log)?;
     let stop = shutdown.stop.clone();
+
     let listener = listener::listen(config, 8084).await.map_err(AuditError::bad_request)?;
     let metrics = metrics::start().map_err(AuditError::bad_request)?;
     let readiness = Readiness::default();
     readiness.set("audit", Err("reading the log from its beginning".to_owned()));
+
     let mut publishing = PublishSchedule::from_options(config, &options)?;
     let published = publishing.iter().flat_map(|publishing| publishing.publisher.heads());
     let mut follower = LogFollower::open(config, source, published)?;
@@ -107,6 +109,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     for rule in Rule::ALL {
         metrics::record_rule_violations(api_name(&rule), 0);
     }
+
     let surroundings = ServerLayers { readiness: readiness.clone(), gate: ApiGate::new(true), metrics };
     let openapi = Default::default();
     let serving = listener::serve(config, listener, Router::new(), openapi, surroundings, shutdown);
@@ -116,6 +119,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
         stop.cancel();
         watched
     });
+
     served.map_err(AuditError::bad_request)?;
     watched?;
     Ok(if follower.has_violations { EXIT_VIOLATION.into() } else { ExitCode::SUCCESS })
@@ -193,6 +197,7 @@ async fn watch(
             // The records after this error cannot be validated, so stop.
             Err(failure) => return Err(failure),
         };
+
         if std::mem::take(&mut is_unreadable) {
             info!("the log is readable again");
         }

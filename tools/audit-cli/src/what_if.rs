@@ -72,6 +72,7 @@ fn comparison_table(compared: &OutcomeComparison) -> String {
     let number = |format_value: fn(&SaleOutcome) -> usize| {
         move |outcome: &SaleOutcome| format_count(format_value(outcome) as u64)
     };
+
     let rows: [TableRow<'_>; 8] = [
         ("95% sold after", &|outcome| after(outcome.mostly_sold_after_ms)),
         ("sold out after", &|outcome| after(outcome.sold_out_after_ms)),
@@ -82,12 +83,14 @@ fn comparison_table(compared: &OutcomeComparison) -> String {
         ("median wait", &|outcome| lasting(outcome.half_waited_ms)),
         ("p95 wait", &|outcome| lasting(outcome.most_waited_ms)),
     ];
+
     let mut text = format!("{:<28}{:>14}{:>14}{:>14}\n", "", "actual", "replayed", "predicted");
     for (what, format_value) in rows {
         let [was, again, would_be] =
             [&compared.was, &compared.played_again, &compared.would_be].map(format_value);
         text += &format!("{what:<28}{was:>14}{again:>14}{would_be:>14}\n");
     }
+
     text + "\n`replayed` simulates the original rules: its difference from `actual` indicates the margin of error.\n\
             Visitors arrive, choose and pay as they did, but accept any free seats. Those who were never admitted\n\
             copy another visitor.\n"

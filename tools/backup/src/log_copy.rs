@@ -144,9 +144,11 @@ impl CopySession {
         if options.from == options.to {
             return Err(Error::SamePlace);
         }
+
         let mut plan = CopyPlan::new(config, options).await?;
         // Make new files readable only by their owner, because copies contain keys.
         rustix::process::umask(Mode::from_raw_mode(0o077));
+
         // A new file has the extension `.partial` until it is verified, so that an incomplete copy is not
         // mistaken for a backup.
         let is_new = plan.to.is_missing_or_empty_file();
@@ -174,6 +176,7 @@ impl CopySession {
                 }))
             }
         };
+
         let since: Vec<_> = (0..partitions).map(|partition| plan.tally_before_copy.end(partition)).collect();
         let mut copier = Copier::new(target.clone(), &since).await?;
         let mut verification = Verification::new(&plan)?;
@@ -183,6 +186,7 @@ impl CopySession {
                 .await?;
             verification.check(&plan.expected).await?;
         }
+
         let mut session = Self { plan, target, copier, verification };
         session.write_state(session.plan.from.file.end).await?;
         if let (LogStorage::File(path, _), Some((name, dir))) = (&mut session.plan.to.storage, rename) {
@@ -191,6 +195,7 @@ impl CopySession {
                 .map_err(Error::io(&name))?;
             *path = name;
         }
+
         Ok(session)
     }
 
@@ -230,6 +235,7 @@ impl CopySession {
         loop {
             // After the stop signal, copy once more to pick up the last second's records.
             let is_last = stop.run_until_cancelled(tokio::time::sleep(FOLLOW_INTERVAL)).await.is_none();
+
             let from = &self.plan.from;
             let mut state = BackupState::default();
             from.read_state(&mut state, |kind| kind == StateKind::Outbox).await?;
@@ -244,9 +250,11 @@ impl CopySession {
                 };
                 state = serde_json::from_slice(&trailer.record.value).map_err(unreadable)?;
             }
+
             self.plan.restores_outbox |=
                 self.plan.state.webhooks.is_none() && !from.shares_database(&self.plan.to);
             state.merge(&self.plan.state)?;
+
             let records = self.copier.summary().records;
             let is_due = is_last || records - records_at_trailer >= MAX_RECORDS_BETWEEN_TRAILERS;
             if is_due || !state.has_same_contents(&self.plan.state) {
@@ -256,6 +264,7 @@ impl CopySession {
                 written?;
                 inherited?;
             }
+
             if is_last {
                 return Ok(());
             }

@@ -159,6 +159,7 @@ pub async fn logged_keys(
     {
         return Ok(KeyRegister::default());
     }
+
     let mut tally = Tally::default();
     let mut reading = RecordReader::new(&origin, [(KeysChanged::PARTITION, 0)])?;
     tally.read(reading.source()).await.map_err(other_error)?;

@@ -50,6 +50,7 @@ fn give(parent: BorrowedFd<'_>, path: &Path, owner: (Uid, Gid), descend: bool) -
         fs::chownat(parent, name, Some(owner.0), Some(owner.1), AtFlags::SYMLINK_NOFOLLOW)
             .map_err(error_at(path))?;
     }
+
     if !descend || FileType::from_raw_mode(status.st_mode) != FileType::Directory {
         return Ok(());
     }

@@ -59,6 +59,7 @@ async fn export_changed_openings(config: &Config) -> Result<usize, AuditError> {
     let chains_file = folder.join(CHAINS_FILE);
     let mut exported = load::<AsOf>(&file);
     let mut chains = load::<Hash>(&chains_file);
+
     let mut count = 0;
     for (opening, (ends, chain)) in opening_end_positions(config).await? {
         let format = config.export.format;
@@ -68,14 +69,17 @@ async fn export_changed_openings(config: &Config) -> Result<usize, AuditError> {
         if is_same_log && exported.get(&opening) == Some(&ends) && !lacks_tables(&out, format) {
             continue;
         }
+
         let of = OpeningOptions::before(Location::Kafka(None), ends.clone(), opening.clone()).into();
         super::write_tables(config, &Options { of, format, out }).await?;
+
         chains.insert(opening.clone(), chain);
         exported.insert(opening, ends);
         save(&chains_file, &chains)?;
         save(&file, &exported)?;
         count += 1;
     }
+
     // Save even if nothing changed, because the file's modification time records the last run.
     save(&file, &exported)?;
     save(&chains_file, &chains)?;

@@ -62,6 +62,7 @@ impl<W: Write + Send> TableWriter for XlsxWriter<W> {
             if self.next_row == MAX_SHEET_ROWS {
                 self.add_sheet()?;
             }
+
             let sheet = self.workbook.worksheet_from_index(self.sheet_count - 1)?;
             let at = self.next_row;
             for (column, cell) in (0_u16..).zip(row) {
@@ -86,6 +87,7 @@ impl<W: Write + Send> TableWriter for XlsxWriter<W> {
                     }
                 };
             }
+
             self.next_row += 1;
         }
         Ok(())

@@ -287,6 +287,7 @@ impl ImportResult {
                 return Self { faults, ..Self::default() };
             }
         };
+
         let mut read = table.map(|table| prices::read(table, &plan, hints, mapping)).unwrap_or_default();
         let mut bands = BTreeMap::new();
         if table.is_some() && read.errors.is_empty() {
@@ -295,6 +296,7 @@ impl ImportResult {
                 Err(error) => read.errors.push(error),
             }
         }
+
         let unpriced = plan.seating.seats().filter(|seat| {
             !plan.details.seat_prices.contains_key(&seat.seat_guid)
                 && !plan.details.category_prices.contains_key(&seat.category)
@@ -330,6 +332,7 @@ fn read_plan(
             .map_err(|_| vec![ImportError::new(Cause::UnknownEncoding, &[])])?;
         return Ok((read_json(&json)?, IgnoredParts::default()));
     }
+
     let sheet = match sheet::open(bytes, mapping.plan_sheet.as_deref(), MappingField::PlanSheet) {
         Ok(DecodedFile::Text(sheet)) if sheet.is_json_list() => {
             Err(ImportError::new(Cause::Unsupported, &[&"JSON (array)"]))

@@ -139,6 +139,7 @@ pub(crate) fn read(
         vec![if is_futile { ImportError::new(Cause::NotAHall, &[]) } else { fault }]
     })?;
     let ParsedSeats { mut entries, stage_side, ignored_parts, mut errors } = found;
+
     if entries.len() > MAX_SEATS {
         return Err(vec![ImportError::new(
             Cause::TooManySeats,
@@ -154,9 +155,11 @@ pub(crate) fn read(
     if entries.is_empty() {
         return Err(vec![ImportError::new(Cause::NotAHall, &[])]);
     }
+
     unify_spelling(&mut entries);
     let ids = assign_seat_ids(&entries)?;
     order::check_seat_order(&entries, &ids).map_err(|fault| vec![fault])?;
+
     let mut details = SeatDetails::default();
     for (entry, id) in entries.iter().zip(&ids) {
         details.kinds.extend(entry.kind.map(|kind| (id.clone(), kind)));
@@ -164,6 +167,7 @@ pub(crate) fn read(
     }
     // Without positions, the first rows are drawn at the top.
     details.front = stage_side.or(entries[0].position.is_none().then_some(Front::Top));
+
     let mut seen = HashSet::new();
     let categories = entries.iter().map(|entry| &entry.category).filter(|name| seen.insert(*name));
     let seating = Seating {
@@ -172,6 +176,7 @@ pub(crate) fn read(
         zones: layout::build_zones(&entries, &ids),
         size: Size::default(),
     };
+
     let plan = Plan::new(seating, details);
     plan.check().map_err(|error| vec![ImportError::from_plan_error(error)])?;
     Ok((plan, ignored_parts))
@@ -243,18 +248,21 @@ fn assign_seat_ids(entries: &[SeatEntry]) -> Result<Vec<SeatId>, Vec<ImportError
         } else {
             format!("{row}{dash}{number}")
         };
+
         let id = if id.is_empty() { &label } else { id };
         for (name, lines) in [(&label, &mut labels), (id, &mut given)] {
             if let Some(before) = lines.insert(name.to_lowercase(), *line) {
                 return Err(ImportError::new(Cause::SeatTwice, &[name, &before]));
             }
         }
+
         let place = position.map(|Point { x, y }| (section.clone(), x.to_bits(), y.to_bits()));
         if let Some(before) = place.and_then(|place| positions.insert(place, *line)) {
             return Err(ImportError::new(Cause::SamePosition, &[&before]));
         }
         SeatId::new(id).map_err(|_| ImportError::new(Cause::BadSeat, &[id]))
     };
+
     let mut ids = Vec::new();
     let mut faults = Vec::new();
     for entry in entries {

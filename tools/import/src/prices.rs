@@ -248,6 +248,7 @@ pub(super) fn read(bytes: &[u8], plan: &Plan, hints: &PriceHints, mapping: &Tabl
         mapping,
         plan_currency: plan_currencies(plan).first().copied(),
     };
+
     match sheet::open(bytes, mapping.prices_sheet.as_deref(), MappingField::PricesSheet) {
         Ok(DecodedFile::Text(sheet)) => answers::read(reader, &sheet),
         // The file is not Unicode, so choose the encoding under which it best matches the plan's names.

@@ -129,14 +129,17 @@ pub(crate) fn open(
     if bytes.len() > MAX_FILE_BYTES {
         return Err(ImportError::new(Cause::FileTooLarge, &[&(MAX_FILE_BYTES / BYTES_PER_MB)]));
     }
+
     if bytes.starts_with(b"PK\x03\x04") {
         return workbook::read(bytes, chosen, field).map(DecodedFile::Text);
     }
+
     let text = match text_file::decode(bytes.to_vec()) {
         Ok(text) => text,
         Err(text_file::NOT_UTF_8_MESSAGE) => return Ok(DecodedFile::LegacyEncoding),
         Err(_) => return Err(ImportError::new(Cause::UnknownEncoding, &[])),
     };
+
     let start = String::from_iter(text.trim_start().chars().take(1_000)).to_lowercase();
     match MARKUP_SIGNATURES.iter().find(|(tag, _)| start.starts_with('<') && start.contains(tag)) {
         Some((_, format)) => Err(ImportError::new(Cause::Unsupported, &[format])),
@@ -168,6 +171,7 @@ fn unclosed_quote_line(text: &str, separator: u8) -> Option<usize> {
     let mut bytes = text.bytes().peekable();
     let mut line = 1;
     let mut is_cell_start = true;
+
     while let Some(byte) = bytes.next() {
         if is_cell_start && byte == b'"' {
             let first_line = line;
@@ -185,6 +189,7 @@ fn unclosed_quote_line(text: &str, separator: u8) -> Option<usize> {
                 return Some(first_line);
             }
         }
+
         line += usize::from(byte == b'\n');
         is_cell_start = ends_cell(&byte);
     }

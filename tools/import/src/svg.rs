@@ -29,6 +29,7 @@ pub(super) fn draw(plan: &Plan) -> String {
     });
     let taken: Vec<Point> =
         seats.iter().map(|(_, seat)| Point { x: seat.x, y: seat.y }).chain(areas).collect();
+
     let min_of =
         |coordinate: fn(&Point) -> f64| taken.iter().map(coordinate).fold(f64::INFINITY, f64::min) - MARGIN;
     let max_of = |coordinate: fn(&Point) -> f64| {
@@ -37,6 +38,7 @@ pub(super) fn draw(plan: &Plan) -> String {
     let left = min_of(|at| at.x);
     let top = min_of(|at| at.y);
     let (width, height) = (max_of(|at| at.x) - left, max_of(|at| at.y) - top);
+
     // maud writes void elements without a slash, so every element here has a body to keep the XML well-formed.
     let svg = html! {
         svg xmlns="http://www.w3.org/2000/svg" role="img" viewBox={ (left) " " (top) " " (width) " " (height) } {

@@ -67,6 +67,7 @@ fn draw_row(
 ) -> String {
     let left = zone.rows.iter().flat_map(|row| row.seats.iter().map(|seat| row.position.x + seat.position.x));
     let left = left.fold(f64::INFINITY, f64::min);
+
     let mut seats: Vec<(f64, char)> = Vec::with_capacity(row.seats.len());
     for seat in &row.seats {
         let drawn = DrawnSeat::new(plan, zone, row, seat);
@@ -75,6 +76,7 @@ fn draw_row(
         seats.push((row.position.x + seat.position.x - left, letter));
     }
     seats.sort_by(|a, b| a.0.total_cmp(&b.0));
+
     let in_place: String = seats.iter().fold(String::new(), |mut line, (x, letter)| {
         #[allow(
             clippy::cast_possible_truncation,
@@ -87,6 +89,7 @@ fn draw_row(
         line.push(*letter);
         line
     });
+
     // Draw the seats without gaps if they all have the same position, or if the row would be too wide.
     let fits = in_place.chars().count() <= MAX_ROW_CHARS && unit.is_finite();
     if fits { in_place } else { seats.into_iter().map(|(_, letter)| letter).collect() }

@@ -94,6 +94,7 @@ impl ConnectionPool {
         };
         let commands: Vec<usize> = commands.iter().map(&mut pool_of).collect();
         let queries: Vec<usize> = queries.iter().map(&mut pool_of).collect();
+
         let count = count.max(pools.len());
         let (done, completed) = mpsc::channel(count.max(1));
         let mut connection_tasks = Vec::with_capacity(count);
@@ -104,6 +105,7 @@ impl ConnectionPool {
             pools[at].idle_connections.push(line);
             connection_tasks.push((at, jobs));
         }
+
         (
             Self {
                 pools,
@@ -178,6 +180,7 @@ async fn run_connection(
                 RequestOutcome::NoResponse(cause)
             }
         };
+
         if done
             .send(CompletedRequest {
                 visitor,
@@ -238,16 +241,19 @@ async fn send_and_receive(
         Some(connection) => connection,
         None => open.insert(connect(address).await?),
     };
+
     let ApiRequest { drop_connection, seat_choice, ticket_to_rank, keep_body, .. } = api_request;
     let mut request = build_http_request(api_request)?;
     request.headers_mut().insert(header::HOST, address.host_header.clone());
     // A proxy at its limit closes idle connections, even as they are reused. HTTP clients then repeat a GET.
     let retry = (is_reused && request.method() == Method::GET).then(|| request.clone());
+
     let response_future = connection.send_request(request);
     if drop_connection {
         drop(tokio::time::timeout(DROP_CONNECTION_AFTER, response_future).await);
         return Err(NoResponse::DroppedOnPurpose);
     }
+
     let full_response = async {
         let response = match (response_future.await, retry) {
             (Err(_), Some(request)) => open.insert(connect(address).await?).send_request(request).await,
@@ -310,12 +316,14 @@ pub(super) fn parse_response(
     .unwrap_or_default();
     // A gateway may send problem documents of its own, which must not pass for usher's.
     data.problem.take_if(|problem| !problem.starts_with(usher_http::problem::TYPE_PREFIX));
+
     if status == 429 || status >= 500 {
         let seconds =
             head.headers.get(header::RETRY_AFTER).and_then(|value| value.to_str().ok()?.parse::<u64>().ok());
         let retry_after_ms = seconds.unwrap_or(1).min(60) * 1_000;
         return RequestOutcome::RetryLater { status, problem: data.reason().into(), retry_after_ms };
     }
+
     data.lowest_rank = rank_of.and_then(|ticket| lowest_rank(&body, &ticket));
     data.body = keep_body.then_some(body);
     RequestOutcome::Response { status, response: data }

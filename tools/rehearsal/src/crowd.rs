@@ -165,12 +165,14 @@ impl<'a> Crowd<'a> {
         for index in 0..self.visitors.len() {
             self.wake_at(index, 0);
         }
+
         let RunEnvironment { max_duration, stop, mut progress, memory_mib } = environment;
         let mut second = 0;
         let deadline = self.started_at + max_duration;
         let mut batch = Vec::with_capacity(MAX_RESPONSE_BATCH);
         while self.finished_count < self.visitors.len() && !stop.is_cancelled() && Instant::now() < deadline {
             self.wake_all_due();
+
             let next_second = u64::from(second + 1) * 1_000;
             if self.elapsed_ms() >= next_second {
                 second += 1;
@@ -188,6 +190,7 @@ impl<'a> Crowd<'a> {
                 );
                 continue;
             }
+
             let next = self.timers.peek().map_or(next_second, |Reverse((at, _))| (*at).min(next_second));
             let wake = self.started_at + Duration::from_millis(next);
             tokio::select! {
@@ -199,6 +202,7 @@ impl<'a> Crowd<'a> {
                 () = stop.cancelled() => {}
             }
         }
+
         self.listeners.values().for_each(AbortHandle::abort);
         let fans = self.visitors.iter().filter(|visitor| !visitor.is_script());
         CrowdResult {
@@ -242,6 +246,7 @@ impl<'a> Crowd<'a> {
         if self.sellout_detector.is_final() {
             visitor.stop_waiting();
         }
+
         match visitor.step(now) {
             NextAction::Send(kind) => {
                 self.wake_times[index] = NO_WAKE_TIME;
@@ -250,6 +255,7 @@ impl<'a> Crowd<'a> {
                     // The visitor is woken again when the page has loaded.
                     return browsers.open(visitor.index, due);
                 }
+
                 let request = self.request_factory.visitor_request(visitor, kind);
                 let turn = index + visitor.failed_attempts as usize;
                 if let Some(timings) = &mut self.timings {
@@ -279,6 +285,7 @@ impl<'a> Crowd<'a> {
                 }
             }
         }
+
         self.update_listener(index);
     }
 
@@ -349,6 +356,7 @@ impl<'a> Crowd<'a> {
         if !has_page && !self.listeners.contains_key(&index) {
             return;
         }
+
         let at = index as usize;
         let now = self.elapsed_ms();
         let visitor = &mut self.visitors[at];
@@ -373,6 +381,7 @@ impl<'a> Crowd<'a> {
                 visitor.handle_status(now, &response);
             }
         }
+
         if self.wake_times[at] != NO_WAKE_TIME {
             self.wake(at);
         }

@@ -147,6 +147,7 @@ impl TargetDeployment {
             Some(url) => (vec![Address::parse(url)?], vec![Address::parse(url)?]),
             None => (parse(&options.commands)?, parse(&options.queries)?),
         };
+
         if commands.is_empty() {
             let host = LocalServer::start(file, issuer).await?;
             let at = vec![host.address.clone()];
@@ -160,6 +161,7 @@ impl TargetDeployment {
                 merchant_key: merchant,
             });
         }
+
         let set = |key: &SecretString| Some(key.clone()).filter(|key| !key.expose_secret().is_empty());
         let Some(operator) = set(&config.auth.operator_key) else {
             return Err(RehearsalError::NoOperatorKey);

@@ -83,6 +83,7 @@ pub(super) async fn forward_statuses(
         if text.len() > MAX_EVENT_BYTES {
             return Some(());
         }
+
         while let Some(end) = text.windows(2).position(|pair| pair == b"\n\n") {
             let event: Vec<u8> = text.drain(..end + 2).collect();
             let ServerSentEvent { id, status } = ServerSentEvent::parse(&event);

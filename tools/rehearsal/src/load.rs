@@ -83,12 +83,14 @@ impl Load {
             Transport::SharedConnections => None,
             Transport::Browsers => Some(PageUrls::discover(&query, &self.opening).await?),
         };
+
         let commands = self.commands.iter().map(|url| Address::parse(url)).collect::<Result<Vec<_>, _>>()?;
         let connections = self.connections * (commands.len() + 1);
         let (lines, responses) = ConnectionPool::open(&commands, &[query], connections);
         let request_factory = RequestFactory::new(self.opening.clone(), self.showings.clone(), None, 0.0);
         let visitors = (0..self.visitors).map(|index| self.visitor(index)).collect();
         let mut timings = Timings::new(self.visitors);
+
         let stop = CancellationToken::new();
         let all_joined = timings.all_joined.clone();
         let stopping = stop.clone();
@@ -98,6 +100,7 @@ impl Load {
             tokio::time::sleep(linger).await;
             stopping.cancel();
         });
+
         let max_duration = self.arrive_over + self.linger + JOIN_TIMEOUT;
         let environment = RunEnvironment { max_duration, stop, progress: None, memory_mib: &|| None };
         let (mut crowd, events) = Crowd::new(&request_factory, visitors, lines, Instant::now())?;
@@ -107,6 +110,7 @@ impl Load {
         let CrowdResult { ledger, stats, .. } =
             crowd.with_timings(&mut timings).run(responses, events, environment).await;
         timer.abort();
+
         let opening = self.opening.clone();
         let timings = timings.finish(Instant::now());
         Ok((LoadResult { timings, opening, visitor_count: self.visitors, request_factory, ledger }, stats))

@@ -42,9 +42,11 @@ impl LocalServer {
         let server_log = File::create(dir.path().join("serve.log")).map_err(with_context("a log file"))?;
         let listening = std::net::TcpListener::bind("127.0.0.1:0").and_then(|listener| listener.local_addr());
         let listen = listening.map_err(with_context("a port"))?.to_string();
+
         let key = || SecretString::from(auth::generate_secret());
         let operator = key();
         let merchant = key();
+
         let mut command = Command::new(std::env::current_exe().map_err(with_context("this program"))?);
         if let Some(config) = config {
             command.arg("--config").arg(config);
@@ -57,6 +59,7 @@ impl LocalServer {
             let issuers = format!(r#"[{{issuer = "{ISSUER}", audience = "{ISSUER}", jwks = {jwks}}}]"#);
             command.env("USHER_CLAIMS__ISSUERS", issuers);
         }
+
         command
             .arg("serve")
             .env("USHER_HTTP__LISTEN", &listen)
@@ -72,6 +75,7 @@ impl LocalServer {
             .stdout(server_log.try_clone().map_err(with_context("a log file"))?)
             .stderr(server_log)
             .kill_on_drop(true);
+
         let child = command.spawn().map_err(with_context("usher serve"))?;
         let address = Address::parse(&format!("http://{listen}"))?;
         let mut server = Self { dir, child, address, operator_key: operator, merchant_key: merchant };

@@ -110,17 +110,20 @@ impl VisitorPlan {
         let wave_ms = u64::from(options.over) * 1_000;
         let waits_ms = options.expected_duration_ms();
         let arrives_at_ms = arrival_time_ms(rng.next_fraction(), wave_ms);
+
         let visit_ms = u64::from(options.visit) * 1_000;
         let seat_choice_ms = rng.jittered(visit_ms * 2 / 5);
         let in_time_ms = rng.jittered(visit_ms * 3 / 5);
         let too_late_ms = u64::from(options.hold_for_s()) * 1_000 + rng.between(500, 5_000);
         let payment_delay_ms = if rng.chance(pay_late) { too_late_ms } else { in_time_ms };
+
         let mut sometimes = |percent, value: u64| rng.chance(percent).then(|| rng.below(value));
         let reloads_after_ms = sometimes(reload, waits_ms);
         let away_after = sometimes(away, waits_ms);
         let leaves_after_ms = sometimes(leave, waits_ms);
         let duration_ms = rng.between(2_000, (waits_ms / 2).clamp(5_000, 180_000));
         let absence = away_after.map(|starts_after_ms| Absence { starts_after_ms, duration_ms });
+
         let no_show = rng.chance(no_show);
         let back = rng.chance(50.0).then(|| rng.between(2_000, (waits_ms / 2).clamp(5_000, 90_000)));
         let ending = match rng.chance(no_pay) {
@@ -128,6 +131,7 @@ impl VisitorPlan {
             true if rng.chance(50.0) => VisitEnding::Releases,
             true => VisitEnding::AbandonsHold,
         };
+
         let plan = Self {
             arrives_at_ms,
             uses_event_stream: rng.chance(listen),

@@ -42,6 +42,7 @@ impl Progress {
             });
             return print_json_line("progress", &figures);
         }
+
         let text = format!(
             "{} waiting, {} away, {} in the window, {} seats booked; {} answers/s, p99 {:.0} ms",
             now.lobby + now.waiting,

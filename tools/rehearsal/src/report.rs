@@ -260,6 +260,7 @@ impl RequestStats {
             let times = tally.latencies_of(kind)?;
             Some(RequestKindStats { kind, name: kind.name(), per_s: per_s(times.count), times })
         };
+
         let refusal = |((reason, status), count): (&(String, u16), &u64)| RefusalCount {
             reason: reason.clone(),
             status: *status,
@@ -267,6 +268,7 @@ impl RequestStats {
         };
         let mut refusals: Vec<RefusalCount> = tally.refusals.iter().map(refusal).collect();
         refusals.sort_by_key(|refusal| std::cmp::Reverse(refusal.count));
+
         Self {
             answers: tally.response_count,
             commands: tally.command_count,
@@ -318,6 +320,7 @@ pub(super) fn admission_delays(
     let mut known = LatencyHistogram::new(3)?;
     let mut entered = LatencyHistogram::new(3)?;
     let took = |ms: i64| std::time::Duration::from_millis(u64::try_from(ms).unwrap_or(0));
+
     for (visitor, at) in &ledger.admissions_seen {
         let at = began_ms + i64::try_from(*at).unwrap_or(i64::MAX);
         let before = verifier.logged_visitors[*visitor as usize]
@@ -328,12 +331,14 @@ pub(super) fn admission_delays(
             known.record(took(at - admitted.0));
         }
     }
+
     for seen in &verifier.logged_visitors {
         let Some(at) = seen.entered_at else { continue };
         if let Some(admitted) = seen.admission_times.iter().rfind(|admitted| **admitted <= at) {
             entered.record(took(at.ms_since(*admitted)));
         }
     }
+
     Ok((known.summary(), entered.summary()))
 }
 
@@ -355,6 +360,7 @@ impl EstimateAccuracy {
         if compared.is_empty() {
             return None;
         }
+
         let bounds =
             [(0.0, Some(15.0)), (15.0, Some(60.0)), (60.0, Some(180.0)), (180.0, Some(600.0)), (600.0, None)];
         let by_wait = bounds
@@ -363,6 +369,7 @@ impl EstimateAccuracy {
             .collect();
         let every = compared.len().div_ceil(MAX_ESTIMATE_POINTS).max(1);
         let points = compared.iter().step_by(every).map(|one| (one.estimated_s, one.actual_s)).collect();
+
         let chances = (0..=10).filter_map(|in_ten| {
             #[allow(clippy::cast_precision_loss, reason = "the value is at most 10")]
             let is_in_bucket = |chance: f64| (chance * 10.0 - in_ten as f64).abs() < 0.5;
@@ -372,6 +379,7 @@ impl EstimateAccuracy {
             ChanceAccuracy::from_outcomes(in_ten, &found)
         });
         let chances = chances.collect();
+
         Some(Self { all: EstimateErrorStats::for_range(&compared, 0.0, None)?, by_wait, chances, points })
     }
 }

@@ -114,6 +114,7 @@ impl RequestFactory {
         let ticket_path = |rest: &str| format!("/tickets/{}{rest}", self.ticket(visitor_index));
         let after =
             || visitor.min_log_position.as_deref().map(|after| format!("?after={after}")).unwrap_or_default();
+
         let mut body = None;
         let (method, path) = match kind {
             RequestKind::Join => {
@@ -151,6 +152,7 @@ impl RequestFactory {
                 (Method::PUT, format!("/bookings/{}", self.booking_id(visitor_index)))
             }
         };
+
         let path = format!("/v1/openings/{}{path}", self.opening);
         let body = body.map(|body| body.to_string());
         let authorization = match (kind, &self.merchant_authorization) {
@@ -159,6 +161,7 @@ impl RequestFactory {
             (kind, _) if kind.is_query() => None,
             _ => self.authorization(visitor_index),
         };
+
         let seat_choice = (kind == RequestKind::SeatMap).then(|| visitor.random_seat_choice());
         let ticket_to_rank =
             (kind == RequestKind::Draw && visitor.needs_rank()).then(|| self.ticket(visitor_index));
@@ -168,6 +171,7 @@ impl RequestFactory {
             .map(|groups| groups.address(visitor_index));
         let drop_connection =
             kind.is_command() && !visitor.is_script() && visitor.rng.chance(self.dropped_connection_percent);
+
         ApiRequest {
             authorization,
             forwarded_for,

@@ -193,11 +193,13 @@ impl RunStats {
                 Some((&**problem, *status))
             }
         };
+
         if let Some((reason, status)) = refused {
             self.proxy_refusal_count += u64::from(reason == NO_PROBLEM_DOCUMENT);
             let reason = if self.refusals.len() < MAX_REFUSAL_REASONS { reason } else { "others" };
             *self.refusals.entry((reason.to_owned(), status)).or_default() += 1;
         }
+
         self.response_count += 1;
         self.current_second.answers += 1;
     }

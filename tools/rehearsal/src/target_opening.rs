@@ -78,6 +78,7 @@ fn schedule_body(options: &Options, merchant: bool) -> Value {
     if let Some(draft) = &options.draft {
         return draft.rehearsal_body(opens_at, closes_at, &policy(options, merchant));
     }
+
     let last = options.seats() % MAX_HALL_SEATS;
     let showings = showing_ids(options);
     let count = showings.len();
@@ -85,6 +86,7 @@ fn schedule_body(options: &Options, merchant: bool) -> Value {
         let plan = if at + 1 == count && last > 0 { "last" } else { "hall" };
         json!({"showing": showing, "title": showing, "starts_at": closes_at.plus_s(86_400).to_rfc3339(), "plan": plan})
     };
+
     let mut plans = serde_json::Map::new();
     if options.seats() >= MAX_HALL_SEATS {
         plans.insert("hall".to_owned(), seating_plan(MAX_HALL_SEATS));
@@ -92,6 +94,7 @@ fn schedule_body(options: &Options, merchant: bool) -> Value {
     if last > 0 {
         plans.insert("last".to_owned(), seating_plan(last));
     }
+
     json!({
         "title": TITLE,
         "opens_at": opens_at.to_rfc3339(),
@@ -213,6 +216,7 @@ impl TargetOpening {
                 }
                 Ok(RequestOutcome::NoResponse(cause)) | Err(cause) => NoResponse::name(cause).to_owned(),
             };
+
             if attempt == 0 {
                 let Address { host, port, .. } = address;
                 print_to_stderr(&format!(
@@ -224,6 +228,7 @@ impl TargetOpening {
                 let port = address.port;
                 return Err(RehearsalError::UnknownOutcome { host, port, cause: failed });
             }
+
             tokio::time::sleep(Duration::from_millis(200)).await;
         }
         Err(RehearsalError::NoAddress)

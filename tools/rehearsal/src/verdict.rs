@@ -219,6 +219,7 @@ impl LogVerifier {
             | sale_events!()
             | writer_events!() => {}
         }
+
         for entry in entries(event, None) {
             if matches!(entry.cause, Cause::Released | Cause::Expired) {
                 self.ended_holds.extend(entry.hold);
@@ -259,6 +260,7 @@ impl LogVerifier {
         let mut findings: BTreeMap<Rule, RuleFinding> =
             Rule::ALL.into_iter().map(|rule| (rule, RuleFinding::default())).collect();
         let mut add = |rule, example: String| findings.entry(rule).or_default().add_violation(|| example);
+
         for violation in self.validator.referee.violations() {
             add(Rule::from_audit_rule(violation.broken.rule()), violation.to_string());
         }
@@ -271,6 +273,7 @@ impl LogVerifier {
         for (visitor, inconsistency) in &ledger.inconsistencies {
             add(inconsistency.rule(), format!("ticket {}: {inconsistency}", script.ticket(*visitor)));
         }
+
         for (visitor, logged) in (0..).zip(&self.logged_visitors) {
             for (what, times) in [
                 ("joined", logged.join_count),
@@ -282,6 +285,7 @@ impl LogVerifier {
                 }
             }
         }
+
         // Also count the violations whose details were not stored because there were too many.
         let checker = &self.validator.referee;
         for rule in audit::Rule::ALL {
@@ -292,6 +296,7 @@ impl LogVerifier {
         for (rule, count) in &ledger.unstored_inconsistencies {
             findings.entry(*rule).or_default().broken += count;
         }
+
         findings
     }
 
@@ -314,6 +319,7 @@ impl LogVerifier {
             true => Ok(()),
             false => Err((Rule::Durable, format!("was told `{acknowledged}`, and the log has it not"))),
         };
+
         match acknowledgement {
             Acknowledgement::Joined => durable(logged.join_count > 0, "joined"),
             Acknowledgement::Entered => durable(logged.entry_count > 0, "entered"),

@@ -160,6 +160,7 @@ impl Visitor {
         if let Some((kind, at)) = self.pending_command {
             return if at <= now { NextAction::Send(kind) } else { NextAction::SleepUntil(at) };
         }
+
         let due = |at: u64, kind| if at <= now { NextAction::Send(kind) } else { NextAction::SleepUntil(at) };
         match self.phase {
             VisitorPhase::Arriving => due(self.plan.arrives_at_ms, RequestKind::Join),
@@ -220,6 +221,7 @@ impl Visitor {
                 self.failed_attempts = 0;
                 self.pending_command = None;
                 let succeeded = matches!(status, 200 | 201);
+
                 if std::mem::take(&mut self.is_repeating) && kind.is_command() {
                     // A repeated request to enter may get `gone`, if the visit expired during an outage.
                     let over = kind == RequestKind::Entry && response.reason() == "gone";
@@ -232,6 +234,7 @@ impl Visitor {
                     }
                     return;
                 }
+
                 self.handle_response(now, kind, succeeded, response, ledger);
                 if succeeded && kind.is_command() && self.rng.chance(self.settings.repeat_percent) {
                     self.is_repeating = true;
@@ -266,6 +269,7 @@ impl Visitor {
             self.phase = VisitorPhase::Finished(VisitorOutcome::Astray);
             return;
         }
+
         match (kind, succeeded) {
             (RequestKind::Join, true) => self.handle_joined(now, response, ledger),
             (RequestKind::Join, false) => match self.plan.rejoins_at_ms.take() {

@@ -76,11 +76,13 @@ impl EventReader {
             Some(opening) => vec![partition_of(opening, count)],
             None => (0..count).collect(),
         };
+
         let mut excluded = Vec::from_iter(config.writer.pass_over.iter().map(|at| (at.partition, at.offset)));
         if let Some(extract) = storage.extract()? {
             excluded
                 .extend(extract.trailer.pass_over.iter().map(|offset| (extract.header.partition(), *offset)));
         }
+
         Ok(Self {
             records: RecordReader::new(&storage, selected.iter().map(|partition| (*partition, 0)))?,
             only_opening,
@@ -122,12 +124,14 @@ impl EventReader {
             return Err(ReplayError::Missing { partition, from: state.next_offset });
         }
         state.next_offset = offset + 1;
+
         let headers = &record.headers;
         let verdict = state.cursor.advance(offset, FencingToken { tenure: headers.tenure, n: headers.n });
         let is_wanted = |key: &&OpeningId| self.only_opening.as_ref().is_none_or(|only| only == *key);
         let (Verdict::Valid, Some(opening)) = (verdict, record.key.as_ref().filter(is_wanted)) else {
             return Ok(None);
         };
+
         let previous = self.chain_heads.insert(opening.clone(), headers.chain).unwrap_or_default();
         if self.excluded.contains(&(partition, offset)) {
             warn!(partition, offset, %opening, "skipping a record that `writer.pass_over` excludes");
@@ -136,6 +140,7 @@ impl EventReader {
         if chain(&previous, opening, &record.value, headers) != headers.chain {
             return Err(ReplayError::BrokenChain { partition, offset, opening: opening.clone() });
         }
+
         let envelope = EventEnvelope {
             command_id: headers.command_id,
             digest: headers.digest,

@@ -20,6 +20,7 @@ pub fn json_schema() -> Value {
     let context = register::<OpeningContext>(&mut components);
     let booking_details = register::<BookingDetails>(&mut components);
     let types = Payload::types(&mut components);
+
     let mut definitions = json!(components.schemas);
     // Make all policy fields optional. The API returns every field, but an event may omit those with default values.
     definitions[&*Policy::name()]["required"] = json!([]);
@@ -28,11 +29,13 @@ pub fn json_schema() -> Value {
     for part in definitions[&*BookingDetails::name()]["allOf"].as_array_mut().into_iter().flatten() {
         part.as_object_mut().map(|schema| schema.remove("required"));
     }
+
     let envelope = &mut definitions[&*Attributes::name()];
     envelope["description"] = json!("The CloudEvents attributes, which are those of the webhooks.");
     envelope["properties"]["subject"]["description"] = json!(
         "What the event is about: `openings/`, `showings/`, `tickets/`, `holds/` or `bookings/`, and the id."
     );
+
     for EventType { schema_name, name, summary, payload } in &types {
         let mut data = vec![&context, payload];
         if name.starts_with("booking.") || name.starts_with("refund.") {
@@ -51,6 +54,7 @@ pub fn json_schema() -> Value {
             },
         });
     }
+
     let by_type = types.iter().map(|kind| {
         json!({
             "if": {"required": ["type"], "properties": {"type": {"const": kind.name}}},
@@ -94,6 +98,7 @@ pub fn asyncapi() -> Value {
     };
     let messages: Map<String, Value> =
         Payload::types(&mut Components::new()).into_iter().map(message).collect();
+
     json!({
         "asyncapi": "3.1.0",
         "id": "urn:usher:events",

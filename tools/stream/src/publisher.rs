@@ -145,15 +145,18 @@ impl Publisher {
                 _ = election.wait_for(|election| *election == Election::Lost) => None,
             };
             progress.take_if(|_| failure.as_ref().is_none_or(|(_, error)| !error.keeps_progress()));
+
             let Some((scope, error)) = failure else {
                 info!("another projector publishes the events now");
                 problems.retain(&[Scope::Election]);
                 continue;
             };
+
             problems.report(scope, &error);
             failures = if started_at.elapsed() < STABLE_SESSION { failures } else { 0 };
             tokio::time::sleep(RESTART_BACKOFF.delay(failures)).await;
             failures += 1;
+
             progress.take_if(|_| *election.borrow() == Election::Lost);
             if *election.borrow() != Election::Won {
                 problems.retain(&[Scope::Election]);

@@ -112,6 +112,7 @@ impl Translator {
         {
             return Err(TranslationError::Missing { partition, expected, offset });
         }
+
         let mut rest = records;
         let excluded = |selection: &Selection, records: &[StoredRecord]| {
             records.iter().position(|stored| selection.excluded_records.contains(&(partition, stored.offset)))
@@ -124,6 +125,7 @@ impl Translator {
             checkpoint.position = skipped.offset + 1;
             rest = &rest[index + 1..];
         }
+
         self.translate_all(partition, rest, from, &mut emit)
     }
 
@@ -139,6 +141,7 @@ impl Translator {
         let is_replay = records.last().is_some_and(|last| last.offset < from);
         let ignored: &[&str] = if is_replay { &["VisitorJoined"] } else { &[] };
         let validated = validate_records_ignoring(partition, self.checkpoint(partition), records, ignored);
+
         for positioned in &validated.batch.events {
             if self.selection.opening.as_ref().is_some_and(|only| *only != positioned.opening) {
                 continue;
@@ -148,6 +151,7 @@ impl Translator {
                 emit(events, checkpoint_after(positioned));
             }
         }
+
         self.checkpoints.insert(partition, validated.batch.to);
         match (validated.poison, validated.newer) {
             (Some((offset, cause)), _) => Err(TranslationError::Invalid { partition, offset, cause }),
@@ -166,6 +170,7 @@ impl Translator {
         if matches!(**event, Event::CheckedIn(_) | Event::CheckInUndone(_) | Event::RefusalsCounted(_)) {
             return Ok(Vec::new());
         }
+
         let offset = *offset;
         let invalid = |error: UnknownReference| TranslationError::Invalid {
             partition,
@@ -174,12 +179,14 @@ impl Translator {
         };
         let state = self.openings.state_for(opening, event)?;
         let state = state.ok_or(UnknownReference("opening")).map_err(invalid)?;
+
         // Put the sales events first, so that they get the same ids as their webhooks. An id contains the event's
         // index within its record.
         let (mut facts, details): (Vec<_>, Vec<_>) =
             state.sales.apply(event, *by_visitor).map_err(invalid)?.into_iter().unzip();
         let mut details = details.into_iter();
         payloads::add_queue_and_opening_facts(opening, event, &mut facts);
+
         let count = facts.len();
         let events = (0..).zip(facts).map(|(part, (subject, payload))| {
             let is_last = part as usize + 1 == count;

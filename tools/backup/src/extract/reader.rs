@@ -82,12 +82,14 @@ impl Extract {
         let (HEADER_TAG, header) = read_item(&mut file)? else {
             return Err(ReadErrorCause::Damaged("it has no header"));
         };
+
         let first = file.stream_position()?;
         let trailer = loop {
             if let (TRAILER_TAG, trailer) = read_item(&mut file)? {
                 break trailer;
             }
         };
+
         let length = file.stream_position()?;
         let mut checksum = [0; blake3::OUT_LEN];
         file.read_exact(&mut checksum)?;
@@ -98,6 +100,7 @@ impl Extract {
         if blake3::Hasher::new().update_reader(file.by_ref().take(length))?.finalize() != checksum {
             return Err(ReadErrorCause::Damaged("its checksum does not match"));
         }
+
         file.seek(SeekFrom::Start(first))?;
         let header = serde_json::from_slice(&header)
             .ok()

@@ -113,6 +113,7 @@ impl ExtractWriter {
             return Err(WriteError::Missing { partition: self.partition, from, to: offset - 1 });
         }
         self.trailer.end = offset + 1;
+
         let verdict = self.fencing_cursor.advance(offset, record.stamp());
         if record.key.as_ref() == Some(&self.header.opening) {
             if verdict != Verdict::Void {
@@ -135,6 +136,7 @@ impl ExtractWriter {
         } else {
             self.omit_record(offset, record.stamp());
         }
+
         Ok(())
     }
 

@@ -84,6 +84,7 @@ impl FileScan {
             found.end_offsets = verified.tips.iter().map(|(partition, tip)| (*partition, tip.end)).collect();
             found.skipped = Some(verified);
         }
+
         found.damage = loop {
             let Appended { partition, mut records } = match frames.next_append() {
                 Ok(Some(appended)) => appended,
@@ -98,6 +99,7 @@ impl FileScan {
                 Err(FramesError::Torn { at, later }) => break Some(describe_damage(&mut frames, at, later)?),
                 Err(error) => return Err(error),
             };
+
             found.has_records_after_trailer = partition != AUXILIARY_PARTITION;
             if partition == AUXILIARY_PARTITION {
                 trailer = records.pop();
@@ -108,6 +110,7 @@ impl FileScan {
                 found.partition_starts.insert(partition, PartitionTip::assumed_before(first));
             }
         };
+
         found.end = frames.bookmark();
         let trailer = trailer.map(|stored| serde_json::from_slice(&stored.record.value)).transpose();
         found.trailer = trailer.map_err(io::Error::other)?;

@@ -202,6 +202,7 @@ impl BackupState {
         {
             return Err(Error::Conflict(DRAW_KEY_FILE.to_owned()));
         }
+
         for (opening, other) in &older.subjects {
             let own = self.subjects.entry(opening.clone()).or_insert_with(|| other.clone());
             match (&own, other) {
@@ -212,11 +213,13 @@ impl BackupState {
                 _ => {}
             }
         }
+
         self.register.add(older.register.changes());
         self.subjects.extend(self.register.destroyed().map(|opening| (opening.clone(), None)));
         for (purpose, key) in [self.generated_signing_keys(), older.generated_signing_keys()].concat() {
             self.register.publish(purpose, key);
         }
+
         for (file, text) in &older.keys {
             self.keys.entry(file.clone()).or_insert_with(|| text.clone());
         }

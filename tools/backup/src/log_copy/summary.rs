@@ -40,12 +40,14 @@ pub(super) fn print_contents(CopyPlan { to, expected, state, .. }: &CopyPlan) {
         }
         (count, false) => format!("verified openings: {count}\n"),
     };
+
     if !expected.heads.is_empty() {
         text += &format!("  {:width$}  {:>10}  chain head\n", "opening", "events");
     }
     for (opening, head) in &expected.heads {
         text += &format!("  {:width$}  {:>10}  {}\n", opening.as_str(), head.events, head.chain);
     }
+
     text += &format!(
         "receipt keys: {}, subject keys: {}, API keys created: {}, revoked: {}, undelivered webhooks: {}\n",
         state.register.verification_keys(KeyPurpose::Receipts).len(),
@@ -67,6 +69,7 @@ pub(super) fn warn_of_missing_data(CopyPlan { from, to, expected, tally_before_c
             "the destination's end was unusable and has been copied again: check its disk, unless the last copy was interrupted"
         );
     }
+
     match (&from.location, &from.file.trailer) {
         (Location::Kafka(_), _) if from.state_store().is_none() => warn!(
             "postgres.url is not set for the source: subject keys and undelivered webhooks are not copied"
@@ -84,6 +87,7 @@ pub(super) fn warn_of_missing_data(CopyPlan { from, to, expected, tally_before_c
         }
         _ => {}
     }
+
     if state.register.verification_keys(KeyPurpose::Receipts).is_empty() {
         warn!(
             "the copy has no receipt key: QR codes and receipts issued earlier are refused, unless the original key is in receipt.keys or `receipt.key` is put into the data directory"
@@ -96,6 +100,7 @@ pub(super) fn warn_of_missing_data(CopyPlan { from, to, expected, tally_before_c
     {
         warn!(%opening, "the copy has no subject key for this opening: new claims are refused");
     }
+
     if matches!(to.location, Location::Kafka(_)) {
         if state.keys.contains_key(DRAW_KEY_FILE) {
             warn!(

@@ -15,12 +15,14 @@ pub(super) fn add_notes(entries: &mut [SeatEntry], other_rows: &[&Row], marks: &
     if entries.iter().all(|entry| entry.color == 0) {
         return;
     }
+
     let legend = legend(other_rows);
     let mut groups = HashMap::<_, HashSet<u32>>::new();
     for entry in entries.iter() {
         let group = (entry.category.as_str(), entry.kind.map(|kind| kind as usize), entry.is_blocked);
         groups.entry(group).or_default().insert(entry.color);
     }
+
     let mut telling: HashSet<u32> =
         groups.into_values().filter(|colors| colors.len() > 1).flatten().collect();
     if are_stripes(entries, |a, b| a.line == b.line) || are_stripes(entries, |a, b| a.row == b.row) {
@@ -33,6 +35,7 @@ pub(super) fn add_notes(entries: &mut [SeatEntry], other_rows: &[&Row], marks: &
             .map(|(color, _)| color),
     );
     telling.remove(&0);
+
     let mut notes = HashMap::new();
     for entry in entries.iter_mut().filter(|entry| telling.contains(&entry.color)) {
         let (cause, text) = notes.entry(entry.color).or_insert_with(|| match legend.get(&entry.color) {

@@ -158,6 +158,7 @@ impl<'a> SeatListColumns<'a> {
                 .zip(&row.cells)
                 .for_each(|(is_filled, cell)| *is_filled |= !cell.is_empty());
         }
+
         for choice in chosen {
             columns.apply_choice(choice)?;
         }
@@ -166,6 +167,7 @@ impl<'a> SeatListColumns<'a> {
                 columns.detect_role(role)?;
             }
         }
+
         let has = |columns: &Self, role| columns.index_of(role).is_some();
         if !has(&columns, ColumnRole::Seat) {
             // Without a seat column, an id such as `A7` can name the seat.
@@ -175,6 +177,7 @@ impl<'a> SeatListColumns<'a> {
                 id.ok_or_else(|| columns.ambiguous_column_error(ColumnRole::Seat, columns.unused_columns()))?;
             columns.column_by_role.insert(ColumnRole::Seat, Some(id));
         }
+
         let seat = columns.cell(example, ColumnRole::Seat);
         if !columns.column_by_role.contains_key(&ColumnRole::Row) && split_label(seat, true).is_none() {
             return Err(columns.ambiguous_column_error(ColumnRole::Row, columns.unused_columns()));
@@ -265,6 +268,7 @@ impl<'a> SeatListColumns<'a> {
         let (name, column) = parsed
             .filter(|(name, _)| names.contains(name))
             .ok_or_else(|| ImportError::new(Cause::UnknownRole, &[&choice, &names.join(", ")]))?;
+
         let role = roles.into_iter().find(|role| role.name() == name);
         self.column_by_role.extend(role.map(|role| (role, None)));
         let is_match = |at: &usize| match column.parse::<usize>() {
@@ -289,6 +293,7 @@ impl<'a> SeatListColumns<'a> {
                 ));
             }
         };
+
         match role {
             Some(role) => self.column_by_role.extend([(role, at)]),
             None if name == NOTES => self.note_columns.extend(at),
@@ -307,6 +312,7 @@ impl<'a> SeatListColumns<'a> {
             HEADINGS.iter().find(|(own, _)| *own == role).map_or(Vec::new(), |(_, known)| headed(known))
         };
         let starts_range = |at| is_in_word_list(&normalize_heading(self.heading(at)), FROM_HEADINGS);
+
         let mut found = of_role(role);
         match role {
             ColumnRole::Seat if found.is_empty() => {
@@ -321,6 +327,7 @@ impl<'a> SeatListColumns<'a> {
             ColumnRole::Count if self.index_of(ColumnRole::To).is_none() => found.clear(),
             _ => {}
         }
+
         match found[..] {
             [] => {}
             [at] => {

@@ -28,12 +28,14 @@ pub(super) fn classify(
         let cells = Vec::from_iter(seats.iter().map(|row| row.cell(at)));
         let values: HashSet<&str> = cells.iter().copied().collect();
         let Some(example) = cells.iter().find(|cell| !cell.is_empty()) else { continue };
+
         let are_flags = values.iter().all(|cell| flags::is_flag(cell));
         let is_serial = values.len() == cells.len()
             && (cells.len() > 2 || is_in_word_list(&words(title).concat(), NUMBER_HEADINGS))
             && cells.array_windows().all(|[one, next]| {
                 parse_whole_number(one).is_some_and(|one| one.checked_add(1) == parse_whole_number(next))
             });
+
         if heading::is_price_heading(title) {
             if !is_price_table {
                 question.get_or_insert_with(|| column_question(Cause::PricesInHall, columns, at, example));
@@ -57,6 +59,7 @@ pub(super) fn classify(
             question.get_or_insert_with(|| column_question(Cause::UnusedColumn, columns, at, example));
         }
     }
+
     // Ask about columns that may hold categories, because ignoring them would give all seats the same price.
     if !possible_categories.is_empty() && !columns.is_decided(ColumnRole::Category) {
         return Err(columns.ambiguous_column_error(ColumnRole::Category, possible_categories));
@@ -82,6 +85,7 @@ fn column_question(cause: Cause, columns: &SeatListColumns<'_>, at: usize, examp
     } else {
         &[ColumnRole::Category, ColumnRole::Section, ColumnRole::Floor, ColumnRole::Id]
     };
+
     let free = roles.iter().filter(|role| columns.index_of(**role).is_none()).map(|role| role.name());
     let names = free.chain((cause != Cause::PricesInHall).then_some(NOTES)).chain([IGNORE]);
     let candidates = names.map(|name| MappingCandidate {

@@ -49,6 +49,7 @@ impl FlagColumn {
         let other = if role == ColumnRole::Blocked { ColumnRole::Wheelchair } else { ColumnRole::Blocked };
         let own = marks(role);
         let beside = marks(other);
+
         let (cross, circle) = if columns.is_korean(role) {
             // In a Korean column, `X` means no. But if it is the only symbol among empty cells, it may be a
             // tick that means yes.
@@ -64,6 +65,7 @@ impl FlagColumn {
             let cross = ticks && !has_circles && !(columns.is_korean(other) && beside.contains("x"));
             (cross.then_some(true), ticks.then_some(true))
         };
+
         // In an availability column, an empty cell means "for sale" only if every filled cell is a no or a known mark
         // such as `Kill`. Otherwise it is ambiguous.
         let marks_only_no = || {

@@ -36,11 +36,13 @@ pub(super) fn read(rows: &[Row], marks: &Marks) -> Option<Result<ParsedSeats, Im
     for row in rows {
         grid.add_row(row)?;
     }
+
     let ParsedSeats { entries, errors, .. } = &grid.parsed;
     // If at least as many cells are unreadable as are seats, the table is a seat list and not a grid.
     if entries.len() <= errors.len() {
         return None;
     }
+
     // In `1,2,3` above `4,5,6`, the first cells are seats and not row names.
     let continues = |line: &[SeatEntry]| {
         parse_whole_number(&line[0].row)
@@ -49,6 +51,7 @@ pub(super) fn read(rows: &[Row], marks: &Marks) -> Option<Result<ParsedSeats, Im
     if !grid.row_names.is_empty() && entries.chunk_by(|a, b| a.line == b.line).all(continues) {
         return Some(Err(ImportError::new(Cause::NotAHall, &[])));
     }
+
     let step = |pair: &[SeatEntry]| {
         let is_neighbour = pair[0].line == pair[1].line && pair[0].row == pair[1].row;
         Some(parse_whole_number(&pair[0].number)?.abs_diff(parse_whole_number(&pair[1].number)?))
@@ -58,6 +61,7 @@ pub(super) fn read(rows: &[Row], marks: &Marks) -> Option<Result<ParsedSeats, Im
     if !grid.row_names.is_empty() && near.len() <= far.len() {
         return Some(Err(ImportError::new(Cause::SeatCounts, &[])));
     }
+
     let stated =
         rows.iter().flat_map(Row::non_empty_cells).map(|cell| split_cell(cell).0.to_lowercase()).collect();
     let mut doubts = misfits::suspected_obstacles(entries, &stated, marks);
@@ -201,6 +205,7 @@ impl<'a> GridParser<'a> {
             Some(meaning) => meaning == Meaning::Gap,
             None => is_in_word_list(&cell.to_lowercase(), GAP_WORDS) || marks::is_obstacle(cell),
         };
+
         let mut cells = Vec::new();
         for (at, cell) in row.cells.iter().enumerate().filter(|(_, cell)| !cell.is_empty() && !is_gap(cell)) {
             let format = row.spanning_format(at);
@@ -209,6 +214,7 @@ impl<'a> GridParser<'a> {
                 continue;
             }
             cells.push((at, cell));
+
             let has_number = |at: &usize| {
                 self.number_heading.is_some_and(|numbers| parse_whole_number(numbers.cell(*at)).is_some())
             };
@@ -286,6 +292,7 @@ fn parse_seat(
     let (category, seat, is_wheelchair) = split_cell(cell);
     let is_ambiguous = is_in_word_list(&seat.to_lowercase(), AMBIGUOUS_MARKS);
     let labelled = split_label(seat, true).filter(|(named, _)| row.is_none_or(|row| row == named));
+
     let (category, (row, number)) = match (labelled, row, parse_whole_number(seat), number) {
         _ if is_ambiguous && marks.answer(cell).is_none() => {
             let has_number = row.is_some() && number.is_some();
@@ -307,6 +314,7 @@ fn parse_seat(
             return Err(ImportError::new(Cause::BadSeat, &[&cell]).with_candidates(candidates));
         }
     };
+
     let kind = is_wheelchair.then_some(SeatKind::Wheelchair);
     let is_blocked = is_ambiguous && marks.answer(cell) == Some(Meaning::Blocked);
     Ok(SeatEntry { row, number, category: category.to_owned(), kind, is_blocked, ..SeatEntry::default() })

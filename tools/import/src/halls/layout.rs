@@ -126,6 +126,7 @@ fn place_rows(rows: &mut [Row]) {
     let span = |numbers: &Vec<u32>| Some(shared[numbers.iter().max()?] - shared[numbers.iter().min()?]);
     let is_aligned = 1.5 * max_or_zero(numbered.iter().flatten().filter_map(span))
         >= max_or_zero(shared.values().copied());
+
     let of_row = |(row, numbers): (&Row, &Option<Vec<u32>>)| match numbers {
         Some(numbers) if is_aligned => Vec::from_iter(numbers.iter().map(|number| shared[number])),
         Some(numbers) => {
@@ -138,6 +139,7 @@ fn place_rows(rows: &mut [Row]) {
     };
     let places = Vec::from_iter(rows.iter().zip(&numbered).map(of_row));
     let width = max_or_zero(places.iter().flatten().copied());
+
     for (at, (row, places)) in rows.iter_mut().zip(places).enumerate() {
         let is_centred = !is_aligned || numbered[at].is_none();
         let indent = if is_centred { (width - max_or_zero(places.iter().copied())) / 2.0 } else { 0.0 };
@@ -154,12 +156,14 @@ fn place_sections(zones: &mut [Zone]) {
     if zones.len() < 2 {
         return;
     }
+
     let inner =
         |zone: &Zone| max_or_zero(zone.rows.iter().flat_map(|row| &row.seats).map(|seat| seat.position.x));
     let width = |zone: &Zone| inner(zone) + SECTION_MARGIN_SEATS * SEAT_PITCH;
     let height = |zone: &Zone| (zone.rows.len() as f64 - 1.0 + SECTION_MARGIN_SEATS) * SEAT_PITCH;
     let area: f64 = zones.iter().map(|zone| width(zone) * height(zone)).sum();
     let full = (area * ASPECT_RATIO).sqrt().max(max_or_zero(zones.iter().map(width)));
+
     let mut rest = zones;
     let mut y = 0.0;
     while !rest.is_empty() {
@@ -168,6 +172,7 @@ fn place_sections(zones: &mut [Zone]) {
             Some(*end)
         });
         let (line, others) = rest.split_at_mut(ends.take_while(|end| *end <= full).count().max(1));
+
         let mut x = (full - line.iter().map(width).sum::<f64>()) / 2.0;
         for zone in line.iter_mut() {
             zone.position = Point { x: x.round(), y };
@@ -183,6 +188,7 @@ fn place_sections(zones: &mut [Zone]) {
             });
             x += width(zone);
         }
+
         y += max_or_zero(line.iter().map(height));
         rest = others;
     }

@@ -44,9 +44,11 @@ pub(super) fn read(
             seats.push(row);
         }
     }
+
     extra_columns::classify(&mut columns, &seats, is_price_table)?;
     let ignored = [columns.unused_columns(), columns.ignored_columns.clone()].concat();
     found.ignored_parts.columns = ignored.into_iter().map(|at| columns.heading_or_number(at)).collect();
+
     let flags = Vec::from_iter(
         FLAG_ROLES.iter().filter_map(|(role, meaning)| FlagColumn::detect(&seats, &columns, *role, *meaning)),
     );
@@ -73,11 +75,13 @@ pub(super) fn read(
             Err(error) => found.add_seat_or_error(row.line, Err(error)),
         }
     }
+
     let mut seen = HashSet::new();
     let is_one_per_row = found.entries.iter().all(|entry| seen.insert((&entry.section, &entry.row)));
     if found.entries.len() > 1 && is_one_per_row && found.entries.iter().any(|entry| entry.number != "1") {
         return Err(ImportError::new(Cause::SeatCounts, &[]));
     }
+
     // Look for totals only in lists without coordinates, because a line with coordinates is never a total.
     if columns.index_of(ColumnRole::X).is_none() {
         found.add_suspect_seat_errors(misfits::suspected_totals(&found.entries).collect());
@@ -107,6 +111,7 @@ fn range_numbers(
         .zip(last.and_then(|(_, number)| parse_whole_number(&number)))
         .filter(|_| row.cells.as_slice().len() + first.notes.len() * MAX_NOTE_CHARS <= MAX_RANGE_LINE_BYTES)
         .ok_or_else(|| ImportError::new(Cause::BadRange, &[&first.number, &end]))?;
+
     let distance = from.abs_diff(to);
     let count = columns.cell(row, ColumnRole::Count);
     // The seat count decides the step: 1 for consecutive numbers, or 2 for only odd or only even numbers.
@@ -118,6 +123,7 @@ fn range_numbers(
         .into_iter()
         .find(fits)
         .ok_or_else(|| ImportError::new(Cause::WrongCount, &[&from, &to, &count]))?;
+
     Ok(Some(
         (0..=distance / step).map(move |nth| if from <= to { from + nth * step } else { from - nth * step }),
     ))
@@ -147,6 +153,7 @@ fn parse_seat(
     if let Some(stray) = row.cells.iter().skip(columns.width()).find(|cell| !cell.is_empty()) {
         return Err(ImportError::new(Cause::StrayCell, &[&stray]));
     }
+
     let required = |role| match columns.index_of(role) {
         Some(at) if row.cell(at).is_empty() => {
             Err(ImportError::new(Cause::EmptyCell, &[&columns.heading_or_number(at)]))
@@ -156,10 +163,12 @@ fn parse_seat(
     let seat = required(ColumnRole::Seat)?;
     let plain_seat = seat.trim_matches([WHEELCHAIR_SIGN, '\u{fe0f}', ' ']);
     let (row_name, number) = parse_row_and_number(required(ColumnRole::Row)?, plain_seat)?;
+
     let mut meanings = Vec::from_iter((plain_seat != seat).then_some(WHEELCHAIR));
     for flag in flags {
         meanings.extend(flag.read(row)?);
     }
+
     let position = match (required(ColumnRole::X)?, required(ColumnRole::Y)?) {
         ("", _) => None,
         (x, y) => Some(Point { x: parse_coordinate(x)?, y: parse_coordinate(y)? }),
@@ -168,6 +177,7 @@ fn parse_seat(
     if floor.parse::<u8>().is_ok() {
         floor.push(if columns.is_korean(ColumnRole::Floor) { '층' } else { 'F' });
     }
+
     let mut entry = SeatEntry {
         section: format!("{floor} {}", required(ColumnRole::Section)?),
         row: row_name,
@@ -181,6 +191,7 @@ fn parse_seat(
         position,
         ..SeatEntry::default()
     };
+
     entry.add_note(Cause::BadKind, columns.cell(row, ColumnRole::Kind));
     columns.note_columns.iter().for_each(|at| entry.add_note(Cause::UnknownNote, row.cell(*at)));
     row.format.comments.iter().for_each(|(_, text)| entry.add_note(Cause::UnknownNote, text));

@@ -53,6 +53,7 @@ pub(super) fn resolve_seat_counts(entries: &mut Vec<SeatEntry>, marks: &Marks) -
             .map(|line| if is_last { line.iter().rev().collect() } else { line.iter().collect() })
             .collect();
         let is_column = is_last && is_separate_column(&lines);
+
         // If the counts have their own column, accept one that is too high by 1: a spreadsheet formula may have counted
         // the cell with the row's name too.
         let counts_others = |line: &&Vec<&SeatEntry>| {
@@ -61,6 +62,7 @@ pub(super) fn resolve_seat_counts(entries: &mut Vec<SeatEntry>, marks: &Marks) -
         };
         let is_everywhere = lines.iter().all(|line| counts_others(&line));
         let mut counts = lines.iter().filter(counts_others);
+
         match marks.answer(end) {
             Some(Meaning::Gap) => {
                 let counts: HashMap<_, _> = counts.map(|line| (line[0].line, line[0].position)).collect();
@@ -145,10 +147,12 @@ pub(super) fn suspected_obstacles(
             (*seats, *rows) = (*seats + size, *rows + 1);
         }
     }
+
     let widespread = totals
         .into_iter()
         .filter(|(_, (seats, rows))| *rows > 1 && *seats > *rows && 2 * seats > entries.len());
     settled.extend(widespread.map(|(word, _)| word));
+
     // Each word is reported once.
     let is_new = |entry: &&SeatEntry| {
         !entry.category.is_empty()
@@ -162,5 +166,6 @@ pub(super) fn suspected_obstacles(
         let error = ImportError::new(Cause::ObstacleOrSeat, &[&entry.category, &explicit]);
         error.with_candidates(marks::candidates(&entry.category, possible)).at_line(entry.line)
     };
+
     entries.iter().filter(is_new).map(to_error).collect()
 }

@@ -126,6 +126,7 @@ fn significant_lines(entries: &[SeatEntry], ignored: &[&Row]) -> Vec<(usize, Str
     };
     let seat_colors: HashSet<_> = entries.iter().map(|entry| entry.color).collect();
     let first_seat_line = entries.first().map_or(0, |entry| entry.line);
+
     let is_significant = |row: &&&Row| {
         let text = row.text();
         let mentioned = marks::mentioned_meanings(&text);
@@ -141,6 +142,7 @@ fn significant_lines(entries: &[SeatEntry], ignored: &[&Row]) -> Vec<(usize, Str
             words(&text).iter().any(|word| remarks::is_total(word)) && !remarks::is_instruction(&text);
         remarks::has_text(&text) && !is_legend && !is_title && !is_total
     };
+
     let significant = ignored.iter().filter(is_significant);
     significant.map(|row| (row.line, format!("{:.MAX_NOTE_CHARS$}", row.text()))).collect()
 }

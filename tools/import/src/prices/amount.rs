@@ -42,6 +42,7 @@ pub(super) fn spelled_amount(cell: &str) -> Option<String> {
     if FREE_WORDS.contains(&cell.to_lowercase().as_str()) {
         return Some("0".to_owned());
     }
+
     let (before, number) = cell.split_at(cell.find(|c: char| c.is_ascii_digit())?);
     let mut rest = number;
     let mut total = 0u64;
@@ -56,6 +57,7 @@ pub(super) fn spelled_amount(cell: &str) -> Option<String> {
     if limit == u64::MAX {
         return None;
     }
+
     let (ones, after) = rest.split_at(rest.rfind(|c: char| c.is_ascii_digit()).map_or(0, |at| at + 1));
     if !ones.is_empty() {
         // Reject a number below 100 after the last numeral: colloquially, `1만5` means 15,000 and not 10,005.
@@ -135,6 +137,7 @@ pub(super) fn parse_amount(
     let doubtful = ambiguous_separator(number);
     // In a currency without minor units, the comma in 27,000 is a thousands separator.
     let stated = stated.or((digits == 0 && doubtful == Some(',')).then_some(Decimal::Point));
+
     let reading = |decimal| {
         let amount = parse_minor_units(number, decimal, digits)?;
         Some(AmountReading { decimal, price: Money { amount, currency: currency.to_owned() } })
@@ -143,6 +146,7 @@ pub(super) fn parse_amount(
         .into_iter()
         .filter(|mark| stated.is_none_or(|stated| stated == *mark));
     let mut readings: Vec<AmountReading> = marks.filter_map(reading).collect();
+
     if doubtful.is_some() && stated.is_none() {
         let mut descriptions: Vec<String> = readings.iter().map(|one| one.price.to_string()).collect();
         descriptions.resize(2, "have too many decimals".to_owned());
@@ -151,6 +155,7 @@ pub(super) fn parse_amount(
             ..ImportError::new(Cause::AmbiguousAmount, &[&number, &descriptions.join(" or ")])
         });
     }
+
     readings.pop().map(|reading| reading.price).ok_or_else(|| {
         let mark = stated
             .map_or("", |stated| if stated == Decimal::Comma { " after a comma" } else { " after a point" });

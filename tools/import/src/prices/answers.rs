@@ -60,9 +60,11 @@ impl Trials<'_> {
     ) -> Result<(), Vec<ImportError>> {
         let Some(remaining) = self.remaining.checked_sub(1) else { return Ok(()) };
         self.remaining = remaining;
+
         let mapping = with_answer(reader.mapping.clone(), candidate);
         let reader = PriceReader { mapping: &mapping, ..reader };
         let errors = reader.read(self.sheet).errors;
+
         if let Some(question) = errors.last().filter(|error| is_triable(error)) {
             let mut obstacles = Vec::new();
             for next in &question.candidates {
@@ -73,6 +75,7 @@ impl Trials<'_> {
             }
             return Err(obstacles.into_iter().min_by_key(Vec::len).unwrap_or_default());
         }
+
         let is_answerable = |error: &ImportError| {
             match error.cause {
                 Cause::NoCurrency | Cause::AmbiguousAmount => true,

@@ -124,6 +124,7 @@ impl<'a> PriceLayout<'a> {
             currency_column: None,
             ignored_columns: Vec::new(),
         };
+
         for wanted in mapping.ignore_columns.iter().filter(|wanted| unused::names_column(wanted)) {
             layout.ignored_columns.push(layout.find_chosen_column(MappingField::IgnoreColumns, wanted)?);
         }
@@ -139,9 +140,11 @@ impl<'a> PriceLayout<'a> {
         for wanted in &mapping.price_columns {
             layout.price_columns.push(layout.find_chosen_column(MappingField::PriceColumns, wanted)?);
         }
+
         // Find the band columns first, because the band `Standard` could be mistaken for a category, and `일반`
         // (standard) for a ticket type.
         layout.add_band_columns(|column| bands::has_band_names(column, table, names));
+
         if names.is_empty() {
             layout.find_types_without_categories();
         } else if layout.name_columns.is_empty() {
@@ -154,6 +157,7 @@ impl<'a> PriceLayout<'a> {
         if layout.has_repeated_names() || !layout.band_columns.is_empty() {
             layout.add_band_columns(|column| bands::is_band_heading(column.heading));
         }
+
         if layout.price_columns.is_empty() {
             layout.price_columns = layout.find_price_columns()?;
             if let [column] = layout.price_columns[..]
@@ -163,6 +167,7 @@ impl<'a> PriceLayout<'a> {
                 return Err(layout.ambiguity_error(MappingField::PriceColumns, error, &[column]));
             }
         }
+
         layout.ticket_type_column = layout.ticket_type_column.or_else(|| layout.find_ticket_type_column());
         if layout.ticket_type_column.is_some()
             && layout.price_headings()?.iter().any(|one| !one.ticket_type.is_empty())
@@ -177,6 +182,7 @@ impl<'a> PriceLayout<'a> {
             let error = ImportError::new(Cause::OnePriceColumn, &[]).with_candidates(candidates.collect());
             return Err(error.at_line(layout.heading_line()));
         }
+
         let has_currencies = |column: &&Column<'_>| match column.role {
             ColumnRole::Currency => true,
             ColumnRole::Unknown => {
@@ -280,6 +286,7 @@ impl<'a> PriceLayout<'a> {
             unused.iter().copied().filter(|column| roles.contains(&column.role)).collect()
         };
         let has_names = |column: &&Column<'_>| column.cells.iter().any(|cell| names.contains_name(cell));
+
         // Always keep seat columns, so that misspelt seats cause errors instead of pricing their whole
         // category.
         let mut seats = with(&[ColumnRole::Seat]);
@@ -289,6 +296,7 @@ impl<'a> PriceLayout<'a> {
             found = with(&[ColumnRole::TicketType, ColumnRole::Note, ColumnRole::Unknown]);
             found.retain(has_names);
         }
+
         // Prefer non-numeric columns, because row numbers and amounts may equal seat ids.
         if found.iter().any(|column| !column.is_numeric()) {
             found.retain(|column| !column.is_numeric());
@@ -302,6 +310,7 @@ impl<'a> PriceLayout<'a> {
                 &found,
             ));
         }
+
         seats.append(&mut found);
         if seats.is_empty() {
             // No cell matches a category or seat in the plan. Use the likeliest name column anyway, so that
@@ -331,6 +340,7 @@ impl<'a> PriceLayout<'a> {
         let any_numeric = |role| unused.iter().any(|column| column.role == role && column.is_numeric());
         let has_types = any_numeric(ColumnRole::TicketTypePrice);
         let has_price = any_numeric(ColumnRole::Price);
+
         let mut found = columns_where(&|column| match column.role {
             ColumnRole::TicketTypePrice => has_types,
             ColumnRole::Price => column.is_numeric() || !(has_price || has_types),
@@ -345,12 +355,14 @@ impl<'a> PriceLayout<'a> {
                     && !column.cells.is_empty()
             });
         }
+
         let mut seen = HashSet::new();
         let mut is_new_type = |column: &&Column<'_>| {
             column.role == ColumnRole::TicketTypePrice
                 && !bands::mentions_band(column.heading)
                 && seen.insert(heading::ticket_type_words(column.heading))
         };
+
         match found[..] {
             [] => Err(self.ambiguity_error(
                 MappingField::PriceColumns,
@@ -431,6 +443,7 @@ impl<'a> PriceLayout<'a> {
         {
             return Ok(vec![PriceHeading::default()]);
         }
+
         let mut types: Vec<String> = Vec::new();
         for column in &self.price_columns {
             let mut name = heading::ticket_type_name(column.heading);
@@ -444,6 +457,7 @@ impl<'a> PriceLayout<'a> {
             }
             types.push(name);
         }
+
         Ok(types.into_iter().map(|ticket_type| PriceHeading { band: String::new(), ticket_type }).collect())
     }
 }

@@ -33,6 +33,7 @@ pub(super) fn choose(
     if let Some(name) = &reader.mapping.default_type {
         return index_of_name(types, name).ok_or_else(question);
     }
+
     let of_plan = reader.plan.details.ticket_types.first();
     // If the user chose the price columns, the first one is the default. If the table has a single type and the plan
     // already has types, `merge` checks that it is the plan's default.
@@ -44,6 +45,7 @@ pub(super) fn choose(
     if let Some(at) = of_plan.and_then(|default| index_of_name(types, &default.name)) {
         return Ok(at);
     }
+
     match Vec::from_iter((0..types.len()).filter(|at| rank(&types[*at]) == Rank::FullPrice))[..] {
         [only] => Ok(only),
         _ if is_first_dearest && rank(&types[0]) != Rank::Reduced => Ok(0),

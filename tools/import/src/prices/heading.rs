@@ -120,11 +120,13 @@ pub(super) fn heading_role(cell: &str) -> ColumnRole {
     if let Some(role) = exact_role(cell) {
         return role;
     }
+
     // A heading's last noun decides its role: `Price category` holds categories, and
     // `Category price per seat` holds prices.
     let mut nouns = words(split_at_bracket(cell).0);
     let end = nouns.iter().position(|word| is_in_word_list(word, "per pro for with without incl excl inkl"));
     nouns.truncate(end.unwrap_or(nouns.len()));
+
     let ends_in = |known| nouns.last().is_some_and(|word| matches_word_list(word, known));
     let by_noun = [
         (ColumnRole::Category, CATEGORY_WORDS),

@@ -71,6 +71,7 @@ fn merged_ticket_types(
     if is_alone {
         return Ok(old.to_vec());
     }
+
     let merged = |name: &String| {
         let new = || TicketType {
             name: name.clone(),
@@ -85,5 +86,6 @@ fn merged_ticket_types(
         }
         merged
     };
+
     Ok(names.iter().map(merged).collect())
 }

@@ -40,6 +40,7 @@ impl PriceLayout<'_> {
         if let Some(unit) = chosen {
             return Ok(unit);
         }
+
         let of_notes = self.table.notes.iter().filter_map(|note| {
             let mention = if note.is_heading {
                 unit::unit_in_heading(&note.text)
@@ -55,6 +56,7 @@ impl PriceLayout<'_> {
         let Some(((likely, text), line)) = mentions.next() else { return Ok(Unit::Major) };
         let likely =
             likely.ok_or_else(|| ImportError::new(Cause::UnsupportedUnit, &[&text]).at_line(line))?;
+
         // `x100` may mean that amounts were multiplied or divided by 100, so offer both cents and hundreds.
         let units = [Some(likely), (text == "100").then_some(Unit::Minor), Some(Unit::Major)];
         let candidates = units.into_iter().flatten().map(Unit::name_and_example).map(|(value, label)| {

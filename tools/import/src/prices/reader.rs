@@ -78,6 +78,7 @@ impl PriceReader<'_> {
             layout,
         };
         let ignored_columns = unused::ignored_columns(layout, self.plan_names)?;
+
         let mut cells = parser.parse(false);
         // An empty band cell normally means the standard band. If that gives something two prices, the cell is
         // probably part of a merged cell, so parse again and repeat the band from the row above.
@@ -86,6 +87,7 @@ impl PriceReader<'_> {
         {
             cells = Some(parser.parse(true)).filter(|filled| filled.errors.is_empty()).unwrap_or(cells);
         }
+
         let ignored_lines = table.notes.iter().map(|note| note.line).collect();
         let mut prices = ParsedPrices { ignored_lines, ignored_columns, ..cells.into_prices(self, table) };
         // Ask about notes last, so that nobody confirms them for a table that is then refused.
@@ -167,6 +169,7 @@ impl<'a> RowParser<'a> {
                     *part = if amount::is_blank(cell) { "" } else { cell };
                 }
             }
+
             let added = if self.implied.is_empty() {
                 self.row_target(row, previous.take()).and_then(|target| {
                     let target = previous.insert(target);
@@ -175,6 +178,7 @@ impl<'a> RowParser<'a> {
             } else {
                 self.add_to_implied(&mut parsed, row, &band, &mut type_above)
             };
+
             parsed.errors.extend(added.err().map(|error| error.at_line(row.line)));
             if parsed.errors.len() == MAX_ERRORS {
                 break;
@@ -225,6 +229,7 @@ impl<'a> RowParser<'a> {
         let seat_prices = self.layout.table.rows.len() + self.reader.plan.details.seat_prices.len();
         let max_bands = (MAX_PRICES_IN_BANDS / seat_prices).clamp(1, MAX_BANDS);
         let mut cells: Vec<PriceCell<'a>> = Vec::new();
+
         for (column, heading) in self.layout.price_columns.iter().zip(&self.headings) {
             let parts = band.iter().copied().chain([heading.band.as_str()]).filter(|part| !part.is_empty());
             let band =
@@ -237,9 +242,11 @@ impl<'a> RowParser<'a> {
                         .ok_or_else(|| ImportError::new(Cause::TooManyTypes, &[&MAX_TICKET_TYPES]))?,
                 ),
             };
+
             if let Some(before) = parsed.priced_lines.insert((target.clone(), band, ticket_type), row.line) {
                 return Err(ImportError::new(Cause::PricedTwice, &[&target.noun(), &target.name(), &before]));
             }
+
             let cell = row.spanning_cell(column.index);
             let is_unsold = ticket_type.is_some() && amount::is_blank(cell);
             let price = if is_unsold { None } else { Some(self.parse_price(row, column)?) };
@@ -250,6 +257,7 @@ impl<'a> RowParser<'a> {
             }
             cells.push(PriceCell { row, target: target.clone(), band, ticket_type, price });
         }
+
         parsed.cells.append(&mut cells);
         Ok(())
     }
@@ -334,11 +342,13 @@ impl PriceCells<'_> {
             let default = default_type::choose(reader, &self.ticket_types, self.is_first_type_dearest());
             self.make_default(default.map_err(|error| vec![error])?);
         }
+
         let is_valid = |is_standard: &[bool]| self.lines_in(is_standard, None).is_ok();
         let is_standard =
             bands::find_standard(&self.bands, reader.mapping.standard_band.as_deref(), is_valid)
                 .map_err(|error| vec![error])?;
         *standard_lines = self.lines_in(&is_standard, None)?;
+
         // Leave out the standard band if it has a name such as `Standard`, because the schedule import already takes
         // that name to mean the plan's own prices.
         let is_listed = |&(band, name): &(usize, &String)| !(is_standard[band] && bands::is_implicit(name));
@@ -388,6 +398,7 @@ impl PriceCells<'_> {
                 return Err(vec![error]);
             }
         }
+
         let applies = |cell: &PriceCell<'_>| {
             applying
                 .get(&(&cell.target, cell.ticket_type.unwrap_or(0)))
@@ -408,6 +419,7 @@ impl PriceCells<'_> {
         if !errors.is_empty() {
             return Err(errors);
         }
+
         let priced = self.cells.iter().filter(|cell| cell.price.is_some()).enumerate();
         Ok(priced.filter(|(_, cell)| applies(cell)).map(|(at, _)| at).collect())
     }

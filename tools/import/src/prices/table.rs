@@ -128,6 +128,7 @@ impl PriceTable {
         let (first, has_head) = find_first_price_row(&above, names);
         let below = above.split_off(first);
         let head = above.pop_if(|_| has_head);
+
         let mut table = Self { separator, width, heading_row: head, rows: Vec::new(), notes: Vec::new() };
         for row in &above {
             let is_heading = row.may_be_heading(names);
@@ -140,6 +141,7 @@ impl PriceTable {
                 table.add_row(row, names)?;
             }
         }
+
         if table.rows.is_empty() {
             return Err(ImportError::new(Cause::NoPrices, &[]));
         }

@@ -85,6 +85,7 @@ fn check_types(layout: &PriceLayout<'_>, mapping: &TableMapping) -> Result<(), I
             let error = ImportError::new(Cause::BandAmongTypes, &[&cell]);
             return Err(error.with_candidates(Vec::from_iter(as_bands())).at_line(row.line));
         }
+
         // `2 adults` is the price of a pair, while `65+ Senior` has an age.
         let is_bundle = cell.split(' ').next().is_some_and(|count| matches!(count.parse::<u8>(), Ok(2..10)));
         let is_doubtful =

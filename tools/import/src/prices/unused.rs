@@ -128,6 +128,7 @@ pub(super) fn note_questions(table: &PriceTable, mapping: &TableMapping) -> Vec<
     let question = |line, text: &str, answer| {
         ImportError::new(Cause::UnusedNote, &[&text]).with_candidates(vec![answer]).at_line(line)
     };
+
     let notes = table.notes.iter().filter(|note| {
         !note.is_harmless
             && remarks::has_text(&note.text)
@@ -136,6 +137,7 @@ pub(super) fn note_questions(table: &PriceTable, mapping: &TableMapping) -> Vec<
     });
     let notes = notes
         .map(|note| question(note.line, &note.text, skip_line_candidate(note.line, "it changes nothing")));
+
     let in_rows = table
         .heading_row
         .iter()
@@ -151,6 +153,7 @@ pub(super) fn note_questions(table: &PriceTable, mapping: &TableMapping) -> Vec<
             MappingCandidate::new(MappingField::IgnoreColumns, COMMENTS, "ignore the comments"),
         )
     });
+
     notes.chain(comments).take(MAX_ERRORS).collect()
 }
 
@@ -159,6 +162,7 @@ pub(super) fn may_be_revenue(layout: &PriceLayout<'_>, column: &Column<'_>) -> b
     if !mentions(column.heading, AMOUNT_WORDS) && !mentions(column.heading, TOTAL_WORDS) {
         return false;
     }
+
     let number = |cell: &str| {
         let cell = amount::spelled_amount(cell).unwrap_or_else(|| cell.to_owned());
         cell.replace(|c: char| !c.is_ascii_digit(), "").parse::<u64>().ok()
@@ -173,6 +177,7 @@ pub(super) fn may_be_revenue(layout: &PriceLayout<'_>, column: &Column<'_>) -> b
         mentions(other.heading, QUANTITY_WORDS)
             || (mentions(other.heading, COUNT_WORDS) && is_multiple_of(other))
     });
+
     // A total suggests a sales report, because a price list has no reason to sum its prices.
     let is_report = |text: &str| {
         let is_total =

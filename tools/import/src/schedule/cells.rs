@@ -40,6 +40,7 @@ fn tokenize(text: &str) -> Vec<Token<'_>> {
             first.len_utf8()
         };
         let (token, after) = rest.split_at(length);
+
         if first.is_ascii_digit() {
             tokens.push(Token::Number(token));
         } else if first.is_alphabetic() {
@@ -47,6 +48,7 @@ fn tokenize(text: &str) -> Vec<Token<'_>> {
         } else if !first.is_whitespace() {
             tokens.push(Token::Mark(first));
         }
+
         (rest, follows_number) = (after, first.is_ascii_digit());
     }
     tokens
@@ -116,6 +118,7 @@ fn parse_date(tokens: &[Token<'_>]) -> Option<WrittenDate> {
     let mut year = None;
     let mut month = None;
     let mut day = None;
+
     for token in tokens {
         let is_repeated = match *token {
             Token::Number(number) => {
@@ -136,6 +139,7 @@ fn parse_date(tokens: &[Token<'_>]) -> Option<WrittenDate> {
             return None;
         }
     }
+
     let readings = match (month, &numbers[..]) {
         (Some(month), _) => {
             if let Some(at) = numbers.iter().position(|number| number.len() == 4 && year.is_none()) {
@@ -183,6 +187,7 @@ fn parse_time(tokens: &[Token<'_>]) -> Option<WrittenTime> {
         [Word("익일", _), rest @ ..] => (1, rest),
         _ => (0, tokens),
     };
+
     let (is_pm, tokens) = match tokens {
         [Word("am" | "오전" | "아침" | "새벽", _), rest @ ..] | [rest @ .., Word("am" | "a" | "오전", _)] => {
             (Some(false), rest)
@@ -195,6 +200,7 @@ fn parse_time(tokens: &[Token<'_>]) -> Option<WrittenTime> {
         [Word("밤", _), Number("7" | "8" | "9" | "10" | "11"), ..] => (Some(true), &tokens[1..]),
         _ => (None, tokens),
     };
+
     let (hour_text, minute) = match *tokens {
         [Word("noon" | "정오", _)] => ("12", "00"),
         [Number(hour)] if is_pm.is_some() && hour.len() <= 2 => (hour, "00"),
@@ -213,6 +219,7 @@ fn parse_time(tokens: &[Token<'_>]) -> Option<WrittenTime> {
         }
         _ => return None,
     };
+
     let hour: u32 = hour_text.parse().ok()?;
     let minute: u32 = minute.parse().ok()?;
     let (hour, style) = match is_pm {
@@ -225,6 +232,7 @@ fn parse_time(tokens: &[Token<'_>]) -> Option<WrittenTime> {
         None if hour > 12 || hour_text.starts_with('0') => (hour, ClockStyle::TwentyFourHours),
         None => (hour, ClockStyle::Unknown),
     };
+
     let hour = hour.checked_add(24 * days).filter(|hour| *hour <= MAX_HOUR && minute < 60)?;
     Some(WrittenTime { minutes: hour * 60 + minute, style })
 }

@@ -72,6 +72,7 @@ impl<'a> Comparison<'a> {
         for (at, showing) in programme.showings.iter().enumerate() {
             by_room.entry(halls.room_of(showing)).or_default().push(at);
         }
+
         Self {
             programme,
             options,
@@ -96,6 +97,7 @@ impl<'a> Comparison<'a> {
                 *found = found.or_else(|| self.match_moved(row, now, is_match));
             }
         }
+
         let is_on_sale_with_prices = !self.programme.draft
             && (self.programme.halls.iter().any(|hall| !hall.prices.is_empty())
                 || self.programme.showings.iter().any(|showing| !showing.prices.is_empty()));
@@ -116,15 +118,18 @@ impl<'a> Comparison<'a> {
             }
             lines.push(line);
         }
+
         let omitted = self.omitted(&rows, now);
         self.warn_of_omitted_days(&rows, &omitted, now);
         let (removed, kept): (Vec<_>, Vec<_>) = omitted
             .into_iter()
             .partition(|at| self.options.remove_omitted && self.is_removable(&self.programme.showings[*at]));
         self.matched.extend(&removed);
+
         self.check_overlaps(&rows, &lines, &kept);
         self.warn_of_times(&lines, &removed);
         self.check_answered_ids();
+
         let added = lines.iter().filter(|it| it.change == Change::New).count();
         // In a published opening, a removed showing is only cancelled, so it still counts towards the limit.
         let total = self.programme.showings.len() + added
@@ -132,6 +137,7 @@ impl<'a> Comparison<'a> {
         if total > MAX_SHOWINGS {
             self.errors.push(ImportError::new(Cause::TooManyShowings, &[&total, &MAX_SHOWINGS]));
         }
+
         self.errors.sort_by_key(|error| error.line);
         let all = &self.programme.showings;
         let showings = |indexes: Vec<usize>| indexes.into_iter().map(|at| all[at].clone()).collect();
@@ -183,6 +189,7 @@ impl<'a> Comparison<'a> {
         let zones: HashSet<_> =
             self.programme.showings.iter().filter_map(|it| it.time_zone.as_ref()).collect();
         let only_zone = zones.iter().next().copied().filter(|_| zones.len() == 1);
+
         let mut locations = HashMap::new();
         let mut rows = Vec::new();
         for (entry, times) in entries.iter().zip(times) {
@@ -194,6 +201,7 @@ impl<'a> Comparison<'a> {
             else {
                 continue;
             };
+
             let of_showing = location.neighbour.and_then(|showing| showing.time_zone.as_ref());
             let of_hall = location.hall.and_then(Hall::time_zone);
             let chosen = of_hall.filter(|_| self.programme.draft).or(options.time_zone.as_ref());
@@ -202,6 +210,7 @@ impl<'a> Comparison<'a> {
                 self.report_once(ImportError::new(Cause::NoTimeZone, &[]), entry);
                 continue;
             };
+
             match times.in_zone(entry, &zone, options.repeated_times) {
                 Ok((starts_at, ends_at)) => {
                     let zone = zone.iana_name().unwrap_or(name).to_owned();
@@ -269,9 +278,11 @@ impl<'a> Comparison<'a> {
             proposed: proposed.clone(),
             keeps_own_prices: false,
         };
+
         if let Some(change) = self.reason_to_skip(&current, proposed.as_deref(), row, now) {
             return line(change, Vec::new(), current);
         }
+
         let mut showing = with_row(current, row);
         let keeps_own_prices = self.apply_prices(&mut showing, old, row);
         let fields = old.map(|old| changed_fields(old, &showing, self.programme.draft)).unwrap_or_default();
@@ -292,6 +303,7 @@ impl<'a> Comparison<'a> {
             shortened(&location.plan),
             wall_clock(*starts_at, Some(zone)).strftime("%m%d-%H%M")
         );
+
         ScheduledShowing {
             showing: unique_id(&id, &mut self.ids),
             title: entry.title.clone(),
@@ -340,6 +352,7 @@ fn with_row(mut showing: ScheduledShowing, row: &Placed<'_>) -> ScheduledShowing
         }
         showing.titles.extend(entry.titles.clone());
     }
+
     if !is_same_minute(showing.starts_at, *starts_at) {
         showing.ends_at = showing.ends_at.map(|end| Timestamp(end.0 + starts_at.ms_since(showing.starts_at)));
         showing.starts_at = *starts_at;
@@ -347,6 +360,7 @@ fn with_row(mut showing: ScheduledShowing, row: &Placed<'_>) -> ScheduledShowing
     if let Some(end) = ends_at.filter(|end| showing.ends_at.is_none_or(|old| !is_same_minute(old, *end))) {
         showing.ends_at = Some(end);
     }
+
     showing.venue = showing.venue.or(location.hall.and_then(|it| it.venue.clone())).or(entry.venue.clone());
     showing.cancelled = false;
     showing

@@ -41,6 +41,7 @@ impl<'a> Columns<'a> {
             .filter(|(_, row)| known_headings(row) >= 2)
             .or_else(|| sample().find(|(_, row)| is_unknown_headings(row)))
             .ok_or_else(|| vec![ImportError::new(Cause::NotASchedule, &[])])?;
+
         let mut columns = Self {
             above: &rows[..at],
             headings,
@@ -51,10 +52,12 @@ impl<'a> Columns<'a> {
             formats: Vec::new(),
             ignored: Vec::new(),
         };
+
         let chosen: Result<BTreeMap<_, _>, _> = chosen.iter().map(|one| columns.parse_choice(one)).collect();
         let chosen = chosen.map_err(|error| vec![error])?;
         let unknown = columns.assign(&chosen);
         let errors = columns.questions(&unknown, &chosen, programme);
+
         // No answer about another column can supply the dates, so their absence is reported first.
         if errors.iter().all(|error| error.cause == Cause::UnknownScheduleColumn)
             && let Err(error) = implied::date(&columns, answers)
@@ -152,6 +155,7 @@ impl<'a> Columns<'a> {
             && ((heading_role(heading) != Some(Role::Start) && headings::may_head_starts(heading))
                 || self.continues_starts(at)
                 || (self.is_day(at) && !has_heading(Role::Date)));
+
         match heading_role(heading) {
             Some(Role::Start) if is_start_or_length(heading) && self.has(Role::Start) => {
                 Some(Role::RunningTime)
@@ -196,6 +200,7 @@ impl<'a> Columns<'a> {
         let waits =
             |at: usize| is_start_or_length(self.headings.cell(at)) && !self.headings.cell(at + 1).is_empty();
         filled.sort_by_key(|at| (!chosen.contains_key(at), waits(*at) || self.has_lengths(*at)));
+
         let mut unknown = Vec::new();
         for at in filled {
             match chosen.get(&at).copied().or_else(|| self.detected_role(at)) {
@@ -208,21 +213,25 @@ impl<'a> Columns<'a> {
         }
         self.starts.sort_unstable();
         self.formats.sort_unstable();
+
         // The import supports only an English and a Korean title, so ask the user about any further title column.
         let titles = [Role::Film, Role::TranslatedTitle, Role::EnglishTitle, Role::KoreanTitle];
         let present: Vec<_> = titles.into_iter().filter(|role| self.has(*role)).collect();
         unknown.extend(present.iter().rev().skip(2).filter_map(|role| self.by_role.remove(role)));
+
         // A round that no film has yet still shows that the times are across the columns.
         if self.has(Role::Start) {
             let rounds = empty.iter().filter(|at| headings::is_numbered_start(self.headings.cell(**at)));
             self.starts.extend(rounds);
         }
+
         // A template for an opening without showings has only halls under its headings.
         if self.by_role.keys().all(|role| matches!(role, Role::Venue | Role::Hall)) {
             for &at in &empty {
                 heading_role(self.headings.cell(at)).into_iter().for_each(|role| self.add(role, at));
             }
         }
+
         // An empty band means the standard prices, even if every row has one.
         let role = |at: &usize| chosen.get(at).copied().or_else(|| heading_role(self.headings.cell(*at)));
         if let Some(at) = empty.into_iter().find(|at| role(at) == Some(Role::Band)) {

@@ -52,6 +52,7 @@ impl<'a> Halls<'a> {
             plan_names: programme.halls.iter().map(|hall| hall.plan.clone()).collect(),
             new: Vec::new(),
         };
+
         for hall in &programme.halls {
             halls.by_name.entry(hall_key(&hall.name)).or_default().push(hall);
         }
@@ -107,6 +108,7 @@ impl<'a> Halls<'a> {
         if found.is_empty() {
             found.extend(self.by_name.get(&wanted.1).into_iter().flatten().copied().filter(is_at_venue));
         }
+
         let count = |hall: &&'a Hall| self.showings_in(hall).len();
         let Some(usual) = found.iter().copied().max_by_key(count) else {
             let plan = unique_id(&hall_slug(entry.venue.as_deref(), &entry.hall), &mut self.plan_names);
@@ -117,6 +119,7 @@ impl<'a> Halls<'a> {
             });
             return Ok(Location { room: wanted, plan, hall: None, neighbour: None });
         };
+
         // If several plans match, use the one with the most showings, provided that it has over two thirds of them and
         // all the plans describe the same physical hall. Otherwise report the name as ambiguous.
         let room = self.room(usual.venue.as_ref(), &usual.name);
@@ -126,6 +129,7 @@ impl<'a> Halls<'a> {
             let plans = listed(found.iter().map(|hall| hall.plan.as_str()));
             return Err(ImportError::new(Cause::AmbiguousHall, &[&entry.hall, &plans]));
         }
+
         let neighbour = self.showings_in(usual).last().copied();
         Ok(Location { room, plan: usual.plan.clone(), hall: Some(usual), neighbour })
     }

@@ -78,10 +78,12 @@ impl Preview<'_> {
             let shown = |value: Option<String>| value.unwrap_or_else(|| "none".to_owned());
             (old != new).then(|| format!("{} -> {}", shown(old), shown(new)))
         };
+
         let fields = values(old).into_iter().zip(values(new));
         let mut lines = Vec::from_iter(
             fields.filter_map(|((name, old), (_, new))| Some(format!("{name}: {}", arrow(old, new)?))),
         );
+
         let prices = price_differences(&self.prices(old), &self.prices(new));
         if !prices.is_empty() {
             let is_reset = !old.prices.is_empty()
@@ -161,6 +163,7 @@ pub(super) fn describe(check: &ScheduleCheck, programme: &Programme) -> String {
         before: programme.showings.iter().map(|showing| (&showing.showing, showing)).collect(),
     };
     let removed = if programme.is_published() { "cancelled" } else { "removed" };
+
     let mut entries = Vec::new();
     let mut totals = Vec::new();
     entries.extend(check.removed.iter().map(|showing| (removed, showing, Vec::new())));
@@ -176,14 +179,17 @@ pub(super) fn describe(check: &ScheduleCheck, programme: &Programme) -> String {
     if !check.removed.is_empty() {
         totals.push(format!("{} {removed}", check.removed.len()));
     }
+
     // Buyers come first, and new showings last, so that hundreds of them cannot hide a change.
     entries
         .sort_by_key(|(_, it, _)| (programme.sold_seats(it) == 0, !preview.before.contains_key(&it.showing)));
+
     let mut text = String::new();
     for (label, showing, details) in entries {
         let _ = writeln!(text, "{label}: {}", sanitize(&preview.summary(showing)));
         text.extend(details.iter().map(|detail| format!("  {}\n", sanitize(detail))));
     }
+
     let unpriced = check.showings.iter().filter_map(|line| {
         preview.halls.get(&line.showing.plan).filter(|hall| !hall.is_priced_with(&line.showing.prices))
     });
@@ -195,12 +201,14 @@ pub(super) fn describe(check: &ScheduleCheck, programme: &Programme) -> String {
         let band = sanitize(band);
         let _ = writeln!(text, "band `{band}`: the file gives it to no showing; name it in a `Band` column");
     }
+
     for line in &check.ignored_lines {
         let _ = writeln!(text, "line {line}: ignored as a title, total or footnote");
     }
     for column in &check.ignored_columns {
         let _ = writeln!(text, "column `{}`: ignored", sanitize(column));
     }
+
     format!("{text}{}\n", totals.join(", "))
 }
 

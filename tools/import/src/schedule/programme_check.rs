@@ -104,6 +104,7 @@ impl ProgrammeCheck {
             }
             requests.sort_by_key(|request| request.stage);
         }
+
         warnings.check_sale_end(showings.iter());
         warnings.check_other_openings(showings.iter());
         warnings.check_own_opening(&showings);

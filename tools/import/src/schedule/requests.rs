@@ -149,6 +149,7 @@ pub(super) fn for_import(
         let body = json!({"cancelled": true, "only_if_unsold": true});
         showing_request(Stage::Cancel, RequestMethod::Patch, showing, body)
     });
+
     let changed = lines(Change::Changed).map(|line| {
         let mut body = Value::from(patch_body(line));
         let affects_buyers = line.fields.iter().any(|field| ["title", "starts_at"].contains(field));
@@ -160,6 +161,7 @@ pub(super) fn for_import(
         }
         showing_request(Stage::Change, RequestMethod::Patch, &line.showing, body)
     });
+
     let added = Vec::from_iter(lines(Change::New).map(|line| &line.showing));
     cancelled.chain(changed).chain(for_new_showings(&added, programme)).collect()
 }

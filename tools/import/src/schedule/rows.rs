@@ -78,6 +78,7 @@ pub(super) fn read<'a>(
 ) -> Result<Vec<Entry>, Vec<ImportError>> {
     let (above, formats) = Default::default();
     let mut reader = RowReader { columns, empty_cells, only_date, above, formats, interruption: None };
+
     let mut entries = Vec::new();
     let mut errors = Vec::new();
     for (at, row) in columns.rows.iter().enumerate() {
@@ -89,6 +90,7 @@ pub(super) fn read<'a>(
             }
             continue;
         }
+
         match reader.fill(row).and_then(|()| reader.entries(row)) {
             Ok(of_row) => entries.extend(of_row),
             // Stop at the first error that asks the user to choose, because the choice applies to all rows.
@@ -100,9 +102,11 @@ pub(super) fn read<'a>(
             return Err(vec![ImportError::new(Cause::TooManyShowings, &[&count, &MAX_SHOWINGS])]);
         }
     }
+
     if !errors.is_empty() {
         return Err(errors);
     }
+
     share_translations(&mut entries);
     for Entry { title, titles, formats, .. } in &mut entries {
         titles.values_mut().chain([title]).for_each(|title| add_formats(title, formats));
@@ -186,12 +190,14 @@ impl<'a> RowReader<'a> {
                 _ if self.empty_cells.is_none() && above.is_some() => return Err(self.ask_about_empty(role)),
                 _ => true,
             };
+
             if let Some(line) = self.interruption.filter(|_| is_repeated) {
                 return Err(ImportError::new(Cause::HeadingBetweenRows, &[&line]));
             }
             let value = if is_repeated { above.ok_or_else(|| self.empty_cell_error(role))? } else { cell };
             filled.insert(role, value);
         }
+
         for role in [Role::Weekday, Role::End, Role::RunningTime] {
             filled.insert(role, columns.cell(row, role));
         }
@@ -201,6 +207,7 @@ impl<'a> RowReader<'a> {
         {
             filled.insert(Role::RunningTime, above);
         }
+
         // Under a repeated film, an empty format can mean the one above or the ordinary one, so the file must say.
         let mut formats = Vec::from_iter(columns.formats.iter().map(|at| row.cell(*at)));
         for ((format, above), at) in formats.iter_mut().zip(&self.formats).zip(&columns.formats) {
@@ -210,6 +217,7 @@ impl<'a> RowReader<'a> {
                 return Err(ImportError::new(Cause::EmptyCell, &[&columns.headings.cell(*at)]));
             }
         }
+
         (self.above, self.formats, self.interruption) = (filled, formats, None);
         Ok(())
     }
@@ -323,11 +331,13 @@ impl<'a> RowReader<'a> {
             "" => WrittenCell::default(),
             text => cells::date_cell(text).ok_or_else(|| bad_date(text))?,
         };
+
         let end = self.parse(Role::End, cells::time_cell, Cause::BadTime)?.unwrap_or_default();
         let is_in_start = date_text.is_empty() && !self.columns.has(Role::Date);
         let date_text = if is_in_start { start_text } else { date_text }.to_owned();
         let start_text = start_text.to_owned();
         let end_text = end.time.map_or(start_text.clone(), |_| self.cell(Role::End).to_owned());
+
         // Ignore 00:00 in the date column if there is a start column, because databases export plain dates that way.
         let time_in_date = day.time.filter(|time| time.minutes > 0 || !self.columns.has(Role::Start));
         let minutes = |time: Option<WrittenTime>| time.map(|time| time.minutes);
@@ -339,11 +349,13 @@ impl<'a> RowReader<'a> {
         if end.until.is_some() || differ(minutes(start.until), minutes(end.time)) {
             return Err(ImportError::new(Cause::Contradiction, &[&start_text, &end_text]));
         }
+
         let (title, titles) = self.titles()?;
         let hall = self.name(Role::Hall)?;
         if name_key(&hall).is_empty() && self.columns.has(Role::Hall) {
             return Err(self.empty_cell_error(Role::Hall));
         }
+
         let formats = self.formats.iter().filter(|cell| !cells::is_blank(cell));
         Ok(Entry {
             line,

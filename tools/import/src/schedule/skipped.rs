@@ -104,6 +104,7 @@ impl<'a> SkippedLines<'a> {
         if !is_total(row) && times.any(|cell| cells::time_list(cell).is_some()) {
             return false;
         }
+
         let text = row.text();
         if self.is_empty_hall(row) {
             self.has_empty_hall = true;
@@ -119,6 +120,7 @@ impl<'a> SkippedLines<'a> {
         } else {
             return false;
         }
+
         self.lines.push(row.line);
         true
     }

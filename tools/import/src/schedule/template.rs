@@ -104,12 +104,14 @@ impl<'a> Tables<'a> {
                 None => groups.push(hall.clone()),
             }
         }
+
         let mut showings_of_group = vec![Vec::new(); groups.len()];
         for showing in programme.showings.iter().filter(|it| !it.cancelled && it.starts_at > now) {
             if let Some(at) = group_of_plan.get(&showing.plan) {
                 showings_of_group[*at].push(showing);
             }
         }
+
         let mut protected = HashSet::new();
         for (group, showings) in groups
             .iter_mut()
@@ -121,6 +123,7 @@ impl<'a> Tables<'a> {
                 protected.extend(showings.iter().map(|showing| &showing.showing));
             }
         }
+
         Self { programme, halls, groups, protected, language, now }
     }
 
@@ -232,6 +235,7 @@ fn price_table(hall: &Hall, language: TemplateLanguage) -> String {
     let standard = hall.bands.get("").map_or(hall.prices.clone(), |own| own.merged_over(&hall.prices));
     let bands = hall.bands.iter().filter(|(name, _)| !name.is_empty());
     let bands = bands.map(|(name, own)| (name.as_str(), own.merged_over(&hall.prices)));
+
     let mut rows = Vec::new();
     for (band, prices) in [("", standard.clone())].into_iter().chain(bands) {
         // A band inherits what it omits, so it lists the standard ticket types that it does not sell.
@@ -249,6 +253,7 @@ fn price_table(hall: &Hall, language: TemplateLanguage) -> String {
             }
         }
     }
+
     let [band, category, kind, price] =
         language.pick([["Band", "Category", "Ticket type", "Price"], ["요금대", "등급", "권종", "요금"]]);
     let currency = standard.currency().or_else(|| hall.bands.values().find_map(Prices::currency));
@@ -285,6 +290,7 @@ fn schedule(tables: &Tables<'_>, zone: Option<&str>) -> String {
     for hall in &programme.halls {
         by_name.entry(hall_key(&hall.name)).or_default().insert((venue_key(hall.venue.as_ref()), &hall.plan));
     }
+
     // A hall whose name is not enough to find it is written as its plan's name.
     let place = |plan: &String, venue: Option<&String>| {
         let is_unique = |hall: &&&Hall| {
@@ -296,12 +302,14 @@ fn schedule(tables: &Tables<'_>, zone: Option<&str>) -> String {
         let name = by_plan.get(plan).filter(is_unique).map_or(plan, |hall| &hall.name);
         (venue.cloned().unwrap_or_else(|| "-".to_owned()), name.clone())
     };
+
     let mut showings =
         Vec::from_iter(programme.showings.iter().filter(|it| !it.cancelled && it.starts_at > now));
     let at = |showing: &ScheduledShowing, time| wall_clock(time, showing.time_zone.as_deref().or(zone));
     showings.sort_by_cached_key(|it| {
         (business_day(at(it, it.starts_at)), place(&it.plan, it.venue.as_ref()), it.starts_at)
     });
+
     let mut rows = Vec::new();
     let mut listed = HashSet::new();
     for showing in showings {
@@ -325,6 +333,7 @@ fn schedule(tables: &Tables<'_>, zone: Option<&str>) -> String {
             .to_owned(),
         ]);
     }
+
     for hall in &programme.halls {
         let (venue, hall) = place(&hall.plan, hall.venue.as_ref());
         if listed.insert((venue.clone(), hall.clone())) {
@@ -333,6 +342,7 @@ fn schedule(tables: &Tables<'_>, zone: Option<&str>) -> String {
             rows.push(row);
         }
     }
+
     let headings = language.pick([
         ["Film", "Korean title", "Venue", "Hall", "Date", "Start", "End", "Band"],
         ["영화", "한글 제목", "극장", "상영관", "날짜", "시작", "종료", "요금대"],

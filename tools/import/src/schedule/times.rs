@@ -96,14 +96,17 @@ fn choose_calendar(
             question(Cause::WhichYear, &[&entry.date_text], MappingField::Year, years).at_line(entry.line)
         );
     }
+
     if let Some(order) = options.date_order {
         return Ok(Calendar::new(order, entries, year));
     }
+
     let all = DateOrder::ALL.map(|order| Calendar::new(order, entries, year));
     let errors = |calendar: &Calendar| entries.iter().filter(|it| calendar.checked_date(it).is_err()).count();
     let counts = all.each_ref().map(errors);
     let best = (0..all.len()).min_by_key(|at| counts[*at]).unwrap_or(0);
     let possible: Vec<_> = (0..all.len()).filter(|at| counts[*at] == 0).map(|at| all[at]).collect();
+
     let is_ambiguous =
         |entry: &&Entry| possible.iter().any(|it| it.date(&entry.date) != all[best].date(&entry.date));
     let Some(entry) = entries.iter().find(is_ambiguous) else { return Ok(all[best]) };
@@ -119,6 +122,7 @@ pub(super) fn local_times(
     this_year: i16,
 ) -> Result<Vec<LocalTimes>, Vec<ImportError>> {
     let calendar = choose_calendar(entries, options, this_year).map_err(|error| vec![error])?;
+
     let has_style = |style| {
         entries.iter().flat_map(|it| it.end.into_iter().chain([it.start])).any(|it| it.style == style)
     };
@@ -130,6 +134,7 @@ pub(super) fn local_times(
         (false, true) => 12 * 60,
         (false, false) => 10 * 60,
     };
+
     let mut times = Vec::new();
     let mut errors = Vec::new();
     let mut latest_starts = HashMap::new();
@@ -141,6 +146,7 @@ pub(super) fn local_times(
                 continue;
             }
         };
+
         let latest = latest_starts.entry((&entry.venue, &entry.hall, date)).or_insert(0);
         let may_be_next_day =
             entry.start.minutes < DAY_START_MINUTES && (!entry.is_timestamp || *latest >= DAY_START_MINUTES);
@@ -158,11 +164,13 @@ pub(super) fn local_times(
             }
             None => false,
         };
+
         match entry_times(entry, calendar, date, is_next_day, doubtful_before_minutes) {
             Ok(local) => times.push(local),
             Err(error) => errors.push(error.at_line(entry.line)),
         }
     }
+
     // A row with several starts has the same error for each.
     errors.dedup_by(|one, other| one.line == other.line && one.problem == other.problem);
     if errors.is_empty() { Ok(times) } else { Err(errors) }
@@ -184,9 +192,11 @@ fn entry_times(
     if entry.may_lack_pm {
         return Err(ImportError::new(Cause::MorningOrEvening, &[&entry.start_text]));
     }
+
     let at = |date: Date, minutes: u32| date.at(0, 0, 0, 0).saturating_add(i64::from(minutes).minutes());
     let start_minutes = minutes(entry.start, &entry.start_text)? + if is_next_day { DAY_MINUTES } else { 0 };
     let start = at(date, start_minutes);
+
     let Some(end) = entry.end else { return Ok(LocalTimes { start, end: None, date }) };
     let end_minutes = minutes(end, &entry.end_text)?;
     let is_overnight = end_minutes <= start_minutes
@@ -199,6 +209,7 @@ fn entry_times(
         ),
         None => at(date, end_minutes + if is_overnight { DAY_MINUTES } else { 0 }),
     };
+
     if end <= start {
         return Err(ImportError::new(Cause::EndBeforeStart, &[&entry.end_text, &entry.start_text]));
     }
@@ -244,6 +255,7 @@ impl LocalTimes {
                 }
             }
         };
+
         let start = choose(self.start, None)?;
         let end = self.end.map(|end| choose(end, Some(start))).transpose()?;
         Ok((start, end.or(entry.running_minutes.map(|minutes| start.plus_s(minutes * 60)))))

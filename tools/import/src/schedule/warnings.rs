@@ -82,6 +82,7 @@ impl Concern {
             doubt: None,
             seats: None,
         };
+
         match self {
             Self::OtherOpening(opening) => {
                 let cause = format!(

@@ -58,6 +58,7 @@ pub(super) fn read(bytes: &[u8], chosen: Option<&str>, field: MappingField) -> R
     if names.len() > MAX_SHEETS {
         return Err(workbook_too_large_error());
     }
+
     let (chosen, hidden) = HIDDEN_CELL_CHOICES
         .iter()
         .find_map(|(hidden, suffix, _)| Some((Some(chosen?.strip_suffix(suffix)?), *hidden)))
@@ -74,9 +75,11 @@ pub(super) fn read(bytes: &[u8], chosen: Option<&str>, field: MappingField) -> R
             error.with_candidates(candidates)
         })
     };
+
     if let Some(name) = names.iter().find(|name| Some(name.as_str()) == chosen) {
         return read_sheet(&mut workbook, name);
     }
+
     let mut filled = Vec::new();
     for name in names {
         if has_values(&mut workbook, &name)? {
@@ -101,6 +104,7 @@ fn check_archive(bytes: &[u8]) -> Result<(), ImportError> {
     if archive.len() > MAX_ARCHIVE_PARTS {
         return Err(workbook_too_large_error());
     }
+
     let mut remaining = MAX_UNPACKED_BYTES;
     let mut is_xlsx = false;
     let mut format = "ZIP";
@@ -117,12 +121,14 @@ fn check_archive(bytes: &[u8]) -> Result<(), ImportError> {
             return Err(workbook_too_large_error());
         }
         remaining -= size;
+
         let mut content = Vec::new();
         if part.take(size + 1).read_to_end(&mut content).map_err(broken_workbook_error)? as u64 > size
             || (name.ends_with("styles.xml") && style_copy_bytes(&content) > MAX_STYLE_COPY_BYTES)
         {
             return Err(workbook_too_large_error());
         }
+
         // Limit the memory that the xlsx reader calamine needs to copy a relationship path for each sheet.
         // The archive part that lists the sheets can have any name, so check every part.
         sheets = sheets.max(count_sheet_elements(&content));
@@ -130,6 +136,7 @@ fn check_archive(bytes: &[u8]) -> Result<(), ImportError> {
         if sheets * links > MAX_PATH_COPY_BYTES {
             return Err(workbook_too_large_error());
         }
+
         match name.as_str() {
             "xl/workbook.bin" => format = "xlsb",
             "content.xml" => format = "OpenDocument",
@@ -138,6 +145,7 @@ fn check_archive(bytes: &[u8]) -> Result<(), ImportError> {
             name => is_xlsx |= name.starts_with("xl") && name.ends_with(".xml"),
         }
     }
+
     if is_xlsx && format == "ZIP" { Ok(()) } else { Err(ImportError::new(Cause::Unsupported, &[&format])) }
 }
 

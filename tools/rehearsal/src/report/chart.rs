@@ -45,6 +45,7 @@ impl Chart {
         );
         let point =
             |(across, up): (f64, f64)| format!("{:.1} {:.1}", x.position_of(across), y.position_of(up));
+
         html! {
             figure {
                 figcaption {

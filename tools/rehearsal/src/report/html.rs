@@ -66,6 +66,7 @@ fn verdict_section(verdict: &Verdict) -> Markup {
     let Some(held) = verdict.held else {
         return html! { section.verdict.none { p { "No verdict" } p { "The rules were not checked, " (verdict.source) } } };
     };
+
     html! {
         section.verdict.held[held].broken[!held] {
             p { @if held { "Every rule held" } @else { "A rule was broken" } }
@@ -149,6 +150,7 @@ fn charts(report: &Report) -> Vec<Chart> {
         reference_line: None,
         is_scatter: false,
     };
+
     let capacity = f64::from(report.rehearsed.capacity);
     let mut charts = vec![
         chart(
@@ -196,6 +198,7 @@ fn charts(report: &Report) -> Vec<Chart> {
             ],
         ),
     ];
+
     if let Some(estimates) = &report.estimates {
         let points = vec![Series { name: "one estimate", points: estimates.points.clone() }];
         let level = None;
@@ -210,6 +213,7 @@ fn charts(report: &Report) -> Vec<Chart> {
             is_scatter: true,
         });
     }
+
     if report.seconds.iter().any(|second| second.memory_mib.is_some()) {
         let memory = series("usher", |second| second.memory_mib.unwrap_or(0.0));
         charts.push(chart("Memory", " MiB", vec![memory]));
@@ -285,10 +289,12 @@ fn estimates_section(estimates: &EstimateAccuracy) -> Markup {
             [format_count(accuracy.count as u64), format!("{:.0} %", accuracy.within_percent), median, p90],
         )
     });
+
     let chances = estimates.chances.iter().map(|chance| {
         let cells = [format_count(chance.count as u64), format!("{:.0} %", chance.found_percent)];
         table_row(&format!("{} in 10", chance.in_ten), cells)
     });
+
     html! {
         h2 { "Accuracy of estimates" }
         div.wide {

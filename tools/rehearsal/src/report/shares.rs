@@ -33,6 +33,7 @@ impl GroupResults {
         if options.script == 0 && options.signed_in == 0 {
             return None;
         }
+
         let first_numbers = options.seats().div_ceil(options.max_seats().max(1).into());
         let of = GroupAssignment::new(options);
         let mut groups = BTreeMap::<VisitorGroup, GroupResult>::new();
@@ -42,6 +43,7 @@ impl GroupResults {
         for visitor in &ledger.lobby_visitors {
             groups.entry(of.group_of(*visitor)).or_default().in_draw += 1;
         }
+
         for (visitor, acknowledgement) in &ledger.acknowledgements {
             let share = groups.entry(of.group_of(*visitor)).or_default();
             match acknowledgement {
@@ -54,6 +56,7 @@ impl GroupResults {
                 Acknowledgement::Entered | Acknowledgement::Released | Acknowledgement::Left => {}
             }
         }
+
         Some(Self { first_numbers, groups })
     }
 

@@ -37,6 +37,7 @@ fn write_report(out: &mut String, report: &Report) -> fmt::Result {
     for note in &parameters.notes {
         writeln!(out, "Note: {note}\n")?;
     }
+
     write_verdict(out, &report.verdict)?;
     for warning in &report.warnings {
         writeln!(out, "\nWarning: {warning}")?;
@@ -44,6 +45,7 @@ fn write_report(out: &mut String, report: &Report) -> fmt::Result {
     if let Some(got) = &report.shares {
         write_group_results(out, got)?;
     }
+
     writeln!(out, "\nHow it ended")?;
     for (end, count) in &report.ends {
         writeln!(out, "  {:<22}{count:>9}", display_name(end))?;
@@ -51,6 +53,7 @@ fn write_report(out: &mut String, report: &Report) -> fmt::Result {
     if report.unfinished > 0 {
         writeln!(out, "  {:<22}{:>9}", "not finished", report.unfinished)?;
     }
+
     if let Some(pages) = &report.pages {
         writeln!(
             out,
@@ -59,7 +62,9 @@ fn write_report(out: &mut String, report: &Report) -> fmt::Result {
         write_row(out, "page load", "", &pages.loads)?;
         writeln!(out, "  {}", pages.summary())?;
     }
+
     write_requests(out, &report.requests)?;
+
     if report.admitted_to_known.is_some() {
         writeln!(
             out,
@@ -74,6 +79,7 @@ fn write_report(out: &mut String, report: &Report) -> fmt::Result {
             write_row(out, what, "", &times)?;
         }
     }
+
     match &report.estimates {
         Some(accuracy) => write_estimates(out, accuracy)?,
         None => writeln!(out, "\nNo estimate could be compared with the truth")?,
@@ -93,6 +99,7 @@ fn write_verdict(out: &mut String, verdict: &Verdict) -> fmt::Result {
         Some(false) => writeln!(out, "Verdict: A RULE WAS BROKEN")?,
         None => return writeln!(out, "Verdict: NOT GIVEN, {}", verdict.source),
     }
+
     for rule in &verdict.rules {
         match rule.finding.broken {
             0 => writeln!(out, "  held    {}", rule.says)?,
@@ -102,6 +109,7 @@ fn write_verdict(out: &mut String, verdict: &Verdict) -> fmt::Result {
             writeln!(out, "            {example}")?;
         }
     }
+
     let totals = &verdict.totals;
     writeln!(out, "  from {}: {} records, {} of them void", verdict.source, verdict.records, verdict.void)?;
     writeln!(
@@ -163,6 +171,7 @@ fn write_requests(out: &mut String, requests: &RequestStats) -> fmt::Result {
         let listeners = requests.most_listeners;
         writeln!(out, "  {events} status events heard, by {listeners} listeners at most")?;
     }
+
     writeln!(out, "\nRefusals")?;
     for refusal in &requests.refusals {
         writeln!(out, "  {:<34}{:>5}{:>10}", refusal.reason, refusal.status, refusal.count)?;
@@ -182,6 +191,7 @@ fn write_estimates(out: &mut String, estimates: &EstimateAccuracy) -> fmt::Resul
             accuracy.count, accuracy.within_percent, accuracy.median_error_s, accuracy.p90_error_s
         )
     };
+
     for accuracy in &estimates.by_wait {
         let what = match accuracy.to_s {
             Some(to) => format!("{:.0} to {to:.0} s ahead", accuracy.from_s),
@@ -190,6 +200,7 @@ fn write_estimates(out: &mut String, estimates: &EstimateAccuracy) -> fmt::Resul
         line(out, &what, accuracy)?;
     }
     line(out, "all", &estimates.all)?;
+
     if !estimates.chances.is_empty() {
         writeln!(out, "\nTold chance of a seat      count  found one free")?;
     }

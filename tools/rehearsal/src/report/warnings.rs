@@ -9,6 +9,7 @@ pub(crate) fn failure_warnings(stats: &RunStats) -> Vec<String> {
     let refused_by_usher = stats.refusals.iter().filter_map(|((reason, status), count)| {
         (reason != NO_PROBLEM_DOCUMENT && (*status == 429 || *status >= 500)).then_some(count)
     });
+
     let causes = [
         (
             refused_by_usher.sum(),
@@ -41,6 +42,7 @@ pub(crate) fn failure_warnings(stats: &RunStats) -> Vec<String> {
             "for the rehearsal's own statistics failed, so the timeline repeats older counts for as many seconds.",
         ),
     ];
+
     let occurred = causes.into_iter().filter(|(count, _)| *count > 0);
     occurred.map(|(count, explanation)| format!("{count} of the requests {explanation}")).collect()
 }

@@ -108,6 +108,7 @@ impl Visitor {
             self.phase = VisitorPhase::Finished(VisitorOutcome::TurnedAway);
             return;
         }
+
         let page = &mut self.page;
         page.serving_number = response.serving_number.unwrap_or(0);
         page.poll_after_ms = response.poll_after_ms.unwrap_or(page.poll_after_ms);
@@ -117,6 +118,7 @@ impl Visitor {
         if is_new {
             page.opening_state.clone_from(&response.state);
         }
+
         let is_undrawn = matches!(response.state.as_deref(), Some("scheduled" | "drawing"));
         match self.number {
             Some(number)
@@ -174,6 +176,7 @@ impl Visitor {
             }
             None => self.page.cancel(RequestKind::Place),
         }
+
         match response.ticket_state() {
             Some(TicketState::Lobby | TicketState::Waiting) => {
                 if let Some(eta) =

@@ -50,6 +50,7 @@ async fn follow_assignments(
             Err(_) if *result.borrow() == Election::Undecided => return,
             Err(_) => continue,
         };
+
         result.send_replace(match assignment {
             Assignment::Partitions(partitions) => {
                 problems.clear(Scope::Election);

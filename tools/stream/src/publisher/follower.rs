@@ -26,16 +26,19 @@ pub(super) async fn follow(session: &Session<'_>, partition: Partition) -> Resul
     if !checkpoint_matches_log(log, partition, translated).await? {
         return Err(PublishError::LogReplaced(partition));
     }
+
     let from = recovery::recover(session, partition).await?;
     let missing =
         uncommitted.missing_after(partition, from).map_err(|_| PublishError::TopicBehind(partition))?;
     for batch in missing {
         session.enqueue(batch).await;
     }
+
     if let Some(problem) = untranslatable.lock().get(&partition) {
         session.problems.report(scope, problem);
         return Ok(());
     }
+
     let mut follower = Follower::new(session, partition, from);
     let mut reader = log.read(partition, translated.position);
     loop {
@@ -117,6 +120,7 @@ impl<'a> Follower<'a> {
     async fn publish(&self, records: &[StoredRecord]) -> Result<(), PublishError> {
         let Self { session, partition, from, .. } = *self;
         self.check_log_is_the_same(records).await?;
+
         let mut batch = Vec::new();
         let mut encoded = Ok(());
         let translated = session.progress.translator.lock().translate_detailed(
@@ -132,6 +136,7 @@ impl<'a> Follower<'a> {
             },
         );
         encoded?;
+
         // Record the outcome before waiting, because the session may end meanwhile and the translator has moved on.
         session.progress.uncommitted.add(&batch);
         match &translated {
@@ -141,6 +146,7 @@ impl<'a> Follower<'a> {
             Err(_) => return Ok(translated?),
             Ok(()) => {}
         }
+
         session.enqueue(batch).await;
         Ok(translated?)
     }

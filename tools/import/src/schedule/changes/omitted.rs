@@ -40,6 +40,7 @@ impl Comparison<'_> {
         let last_day = rows.iter().map(|row| row.date).max().unwrap_or(first.date);
         let rooms = HashSet::<_>::from_iter(rows.iter().map(|row| &row.location.room));
         let omitted = HashSet::<_>::from_iter(omitted);
+
         let mut unlisted = HashMap::<_, Vec<_>>::new();
         for room in self.by_room.keys() {
             for (at, old) in self.unmatched_in(room) {
@@ -49,6 +50,7 @@ impl Comparison<'_> {
                 }
             }
         }
+
         let repeated = self.matched.len();
         let repeats_most = unlisted.values().map(Vec::len).sum::<usize>() <= repeated.div_ceil(2);
         unlisted.retain(|(room, day), showings| {
@@ -57,6 +59,7 @@ impl Comparison<'_> {
             let was_only_row = repeated > 0 && days_outside <= 1 && showings.len() == 1;
             repeats_most || is_gap || was_only_row
         });
+
         for showing in unlisted.into_values().flatten() {
             self.warnings.add(Concern::OmittedDay, showing);
         }

@@ -59,16 +59,19 @@ impl Comparison<'_> {
             !line.showing.cancelled
                 && (line.change != Change::Skipped || existing.contains(&line.showing.showing))
         };
+
         let mut rooms = HashMap::<&Room, Vec<Slot<'_>>>::new();
         for (row, line) in rows.iter().zip(lines).filter(|(_, line)| takes_place(line)) {
             rooms.entry(&row.location.room).or_default().push((&line.showing, Some(line)));
         }
+
         let mut errors = Vec::new();
         for (room, mut slots) in rooms {
             slots.extend(
                 self.unmatched_in(room).filter(|(_, old)| !old.cancelled).map(|(_, old)| (old, None)),
             );
             slots.sort_by_key(|(showing, line)| (showing.starts_at, line.map(|it| it.line)));
+
             let mut conflicts = Vec::new();
             let periods = occupied_periods(slots.iter().map(|(it, _)| (room, it.starts_at, it.ends_at)));
             let mut ends = slots.iter().copied().zip(periods.iter().map(|period| period.end));
@@ -83,6 +86,7 @@ impl Comparison<'_> {
                     longest = next;
                 }
             }
+
             let mut reported =
                 HashSet::<_>::from_iter(conflicts.iter().map(|(line, _)| &line.showing.showing));
             let close =
@@ -90,6 +94,7 @@ impl Comparison<'_> {
             let all = conflicts.iter().copied().chain(close);
             errors.extend(all.map(|(line, other)| overlap_error(line, other, &removable).at_line(line.line)));
         }
+
         self.errors.append(&mut errors);
     }
 }

@@ -60,10 +60,12 @@ impl Columns<'_> {
         if let Some(at) = unknown.iter().find(is_unreadable) {
             return vec![ImportError::new(Cause::UnsupportedLayout, &[&self.label(*at)])];
         }
+
         if let Some(role) = self.missing_role(unknown, programme) {
             let fitting = unknown.iter().filter(|at| self.fits(**at, role, programme));
             return vec![self.ask_for(role, fitting)];
         }
+
         // A cinema with one site may call its halls theatres.
         if let Some(at) = self.by_role.get(&Role::Venue).filter(|at| !chosen.contains_key(at))
             && !self.has(Role::Hall)
@@ -72,6 +74,7 @@ impl Columns<'_> {
         {
             return vec![self.ask_for(Role::Hall, [at].into_iter())];
         }
+
         unknown.iter().map(|at| self.ask_about(*at, programme)).collect()
     }
 
@@ -147,6 +150,7 @@ impl Columns<'_> {
                 .filter(|row| self.starts.iter().any(|at| cells::has_clear_times(row.cell(*at))));
             showings.take(1).all(|row| !row.cell(at).is_empty())
         };
+
         match role {
             Role::Ignored => true,
             Role::Start if self.has(role) => self.has_other_starts(at),

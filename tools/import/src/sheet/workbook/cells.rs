@@ -25,10 +25,12 @@ pub(super) fn read(
         structure.hidden_rows.clear();
         structure.hidden_columns.clear();
     }
+
     let is_1904 = workbook.has_1904_epoch();
     let mut cells = workbook.worksheet_cells_reader(name).map_err(broken_workbook_error)?;
     let styles = CellStyle::from_palette(cells.styles());
     let plain = CellStyle::default();
+
     let mut table = TableWriter::new(&structure);
     let mut last = None;
     while let Some((cell, style)) = cells.next_cell_with_style_id().map_err(broken_workbook_error)? {
@@ -36,6 +38,7 @@ pub(super) fn read(
         let value = cell.get_value();
         let style = styles.get(style).unwrap_or(&plain);
         let is_uncalculated = structure.uncalculated.contains(&at);
+
         if *value == DataRef::Empty && style.fill_id == 0 && !is_uncalculated {
             continue;
         }
@@ -48,6 +51,7 @@ pub(super) fn read(
             }
             continue;
         }
+
         let text = match value {
             _ if is_uncalculated => return Err(ImportError::new(Cause::Uncalculated, &[&cell_address(at)])),
             DataRef::Error(error) => {
@@ -65,9 +69,11 @@ pub(super) fn read(
         if !text.trim().is_empty() && (style.is_struck || structure.partly_struck.contains(&at)) {
             return Err(ImportError::new(Cause::StruckThrough, &[&cell_address(at), &text]));
         }
+
         let color = if text.is_empty() { style.fill_id } else { style.color_id };
         table.add_cell(at, text, color)?;
     }
+
     table.finish()
 }
 
@@ -182,16 +188,19 @@ impl<'a> TableWriter<'a> {
         if cells.values().all(|cell| cell.text.is_empty()) {
             return Ok(());
         }
+
         self.merged.retain(|_, cell| cell.end.0 >= row);
         cells.extend(self.merged.clone());
         self.check_size(row - self.written_row)?;
         self.text.extend(repeat_n('\n', row - self.written_row));
         let stray_comments = self.stray_comments(row);
         (self.written_row, self.first_unwritten_row) = (row, row + 1);
+
         let comments = self.structure.comments.range((row, 0)..(row, MAX_SHEET_COLUMNS));
         let comments =
             comments.map(|(at, text)| (self.visible_before[at.1], without_author(text).to_owned())).collect();
         let mut format = RowFormat { cells: Vec::new(), comments, stray_comments };
+
         let mut written_column = 0;
         let mut first_uncovered = 0;
         for (sheet_column, cell) in cells {
@@ -215,6 +224,7 @@ impl<'a> TableWriter<'a> {
                 self.merged.insert(sheet_column, Cell { is_merged_from_above: true, ..cell });
             }
         }
+
         if !format.cells.is_empty() || !format.comments.is_empty() || !format.stray_comments.is_empty() {
             self.formats.insert(row + 1, Arc::new(format));
         }

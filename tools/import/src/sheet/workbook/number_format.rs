@@ -123,6 +123,7 @@ impl Section {
         if let Some(rest) = after("am/pm").or_else(|| after("a/p")) {
             return rest;
         }
+
         let mut chars = code.chars();
         let Some(first) = chars.next() else { return "" };
         let token = match first {
@@ -157,6 +158,7 @@ impl Section {
             }
             _ => Token::Literal(first),
         };
+
         self.tokens.push(token);
         chars.as_str()
     }
@@ -212,6 +214,7 @@ impl Section {
         if self.tokens[..last].iter().skip_while(|token| !is_digit(token)).any(is_fraction_or_exponent) {
             return plain_number(number);
         }
+
         let point = self.tokens[..last].iter().position(|token| *token == Token::Point).unwrap_or(last + 1);
         let decimals = self.tokens[point..].iter().filter(|token| is_digit(token)).count();
         // Each comma after the last digit placeholder divides the value by 1,000.
@@ -222,6 +225,7 @@ impl Section {
         // 1.005, whose floating-point value is just below the half.
         let rounded = format!("{:.decimals$}", scaled * (1.0 + 4.0 * f64::EPSILON));
         let (whole, fraction) = rounded.split_once('.').unwrap_or((&rounded, ""));
+
         let (before, after) = self.tokens.split_at(point);
         let mut text = fill_whole_digits(before, whole.trim_start_matches('0'), !fraction.is_empty());
         if !fraction.is_empty() {

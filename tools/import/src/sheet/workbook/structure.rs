@@ -36,6 +36,7 @@ impl SheetStructure {
         let mut package = Package(ZipArchive::new(Cursor::new(bytes)).map_err(broken_workbook_error)?);
         let missing = || broken_workbook_error(format!("sheet {name} is missing"));
         let workbook = package.linked_path("", "Type", "/officeDocument")?.ok_or_else(missing)?;
+
         let mut id = None;
         let mut awaits_calculation = false;
         walk(&package.part(&workbook)?, |node| match node {
@@ -45,6 +46,7 @@ impl SheetStructure {
             Node::Start("calcPr", options) => awaits_calculation = is_set(options, "fullCalcOnLoad"),
             _ => {}
         })?;
+
         let sheet = package.linked_path(&workbook, "Id", &id.ok_or_else(missing)?)?.ok_or_else(missing)?;
         let strings = package.part(&resolve(&workbook, "sharedStrings.xml"))?;
         let mut scan = SheetScan {
@@ -54,6 +56,7 @@ impl SheetStructure {
         };
         walk(&package.part(&sheet)?, |node| scan.add(&node))?;
         let mut structure = scan.finish();
+
         // Read threaded comments last, so that they replace their copies among the plain comments. Those copies start
         // with a compatibility notice.
         for kind in ["/comments", "/threadedComment"] {
