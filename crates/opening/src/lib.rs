@@ -172,12 +172,14 @@ impl Opening {
         if !self.exists() {
             return Err(Refusal::UnknownOpening);
         }
+
         if let Command::Confirm { hold, .. } | Command::StartPayment { hold, .. } = &request.command {
             self.holds.visible_to(&request.actor, *hold)?;
         }
         if let Command::ReplaceCode { booking } = &request.command {
             self.check_booking_access(&request.actor, *booking)?;
         }
+
         if let Some(outcome) = self.commands.duplicate_outcome(request, &self.queue) {
             return match &request.command {
                 // A repeated confirmation of an already settled payment is a retry, even if its other fields
@@ -190,6 +192,12 @@ impl Opening {
                 _ => outcome,
             };
         }
+
+        self.decide_command(request)
+    }
+
+    /// Decides a request for an existing opening, once it is known not to be a duplicate.
+    fn decide_command(&self, request: &Request) -> Result<Decision, Refusal> {
         let now = request.now;
         match &request.command {
             Command::Schedule(_) => Err(Refusal::IdReused),
@@ -304,6 +312,20 @@ impl Opening {
     pub fn fold(&mut self, envelope: &EventEnvelope) -> Result<(), ApplyError> {
         self.commands.record(envelope, &self.queue);
         self.end_expired_skips(envelope.event.at());
+
+        self.dispatch_event(envelope)?;
+
+        self.update_offers(&envelope.event);
+        self.returns.update_pending(
+            envelope.event.at(),
+            &self.inventory,
+            &self.policy,
+            self.lifecycle.is_closed(),
+        );
+        Ok(())
+    }
+
+    fn dispatch_event(&mut self, envelope: &EventEnvelope) -> Result<(), ApplyError> {
         match &*envelope.event {
             Event::OpeningScheduled(event) => self.apply_scheduled(envelope.command_id, event)?,
             Event::OpeningRescheduled(event) => self.lifecycle.apply_rescheduled(event),
@@ -380,13 +402,6 @@ impl Opening {
             | Event::KeysChanged(_)
             | Event::WriterAlive(_) => {}
         }
-        self.update_offers(&envelope.event);
-        self.returns.update_pending(
-            envelope.event.at(),
-            &self.inventory,
-            &self.policy,
-            self.lifecycle.is_closed(),
-        );
         Ok(())
     }
 }
