@@ -19,7 +19,9 @@ mod stock;
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use usher_events::event::{DrawHeld, Event, OpeningScheduled, PolicyChanged, RefusalsCounted, TicketState};
+use usher_events::event::{
+    DrawHeld, Event, OpeningScheduled, PolicyChanged, RefusalsCounted, TicketState, VisitorJoined,
+};
 use usher_events::ids::{ActorHeader, Hash, OpeningId, Ticket};
 use usher_events::internal::{KeyTill, Till};
 use usher_events::ledger::{self, Cause};
@@ -265,28 +267,7 @@ impl History {
                 self.record_opening_event(when, actor, event);
             }
             Event::RefusalsCounted(refusals) => self.refusals.push((when, refusals.clone())),
-            Event::VisitorJoined(joined) => {
-                let state = if joined.number.is_some() { TicketState::Waiting } else { TicketState::Lobby };
-                let visitor = u32::try_from(self.visitors.len()).unwrap_or(u32::MAX);
-                let ticket = joined.ticket;
-                let number = joined.number.unwrap_or(0);
-                let is_unknown = joined.source.is_none() && joined.subject.is_none();
-                self.joins_without_source += u64::from(self.has_per_source_limit && is_unknown);
-                self.visitor_indexes.insert(ticket, visitor);
-                self.actions.record_join(visitor, joined.source);
-                if let Some(subject) = joined.subject {
-                    self.first_visitor_of_person
-                        .insert(visitor, *self.first_visitor_by_subject.entry(subject).or_insert(visitor));
-                }
-                self.visitors.push(Visitor { ticket, number, joined: when, state });
-                self.steps.push(TicketTransition {
-                    visitor,
-                    when,
-                    how: TransitionCause::Joined,
-                    became: state,
-                    until: None,
-                });
-            }
+            Event::VisitorJoined(joined) => self.add_visitor(when, joined),
             Event::TicketMoved(moved) => {
                 if let Some(visitor) = self.visitor_indexes.get(&moved.from).copied() {
                     self.visitor_indexes.insert(moved.to, visitor);
@@ -409,6 +390,32 @@ impl History {
             Event::SourceRuled(_) | setup_events!() => self.record_opening_event(when, actor, event),
             sale_events!() | writer_events!() => {}
         }
+    }
+
+    fn add_visitor(&mut self, when: EventTime, joined: &VisitorJoined) {
+        let state = if joined.number.is_some() { TicketState::Waiting } else { TicketState::Lobby };
+        let visitor = u32::try_from(self.visitors.len()).unwrap_or(u32::MAX);
+        let ticket = joined.ticket;
+        let number = joined.number.unwrap_or(0);
+
+        let is_unknown = joined.source.is_none() && joined.subject.is_none();
+        self.joins_without_source += u64::from(self.has_per_source_limit && is_unknown);
+
+        self.visitor_indexes.insert(ticket, visitor);
+        self.actions.record_join(visitor, joined.source);
+        if let Some(subject) = joined.subject {
+            self.first_visitor_of_person
+                .insert(visitor, *self.first_visitor_by_subject.entry(subject).or_insert(visitor));
+        }
+
+        self.visitors.push(Visitor { ticket, number, joined: when, state });
+        self.steps.push(TicketTransition {
+            visitor,
+            when,
+            how: TransitionCause::Joined,
+            became: state,
+            until: None,
+        });
     }
 
     fn record_transition(

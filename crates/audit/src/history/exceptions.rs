@@ -150,71 +150,73 @@ impl History {
         let (Some(visitor), Some(chosen)) = (hold.visitor, hold.spans.last().map(|span| span.from)) else {
             return Vec::new();
         };
-        let mut found: Vec<RelaxedRule> = Vec::new();
-        // `needed` decides whether the booking relied on the change, given both policies.
-        let mut check = |rule, when, needed: &dyn Fn(&Policy, &Policy) -> bool| {
-            if policies(rule, when).is_some_and(|(promised, current)| needed(&promised, current))
-                && found.iter().all(|known| known.rule != rule)
-            {
-                found.push(RelaxedRule { rule, when });
-            }
-        };
 
+        let mut search = RuleSearch { policies: &policies, found: Vec::new() };
+        self.check_join_rules(&mut search, visitor);
+        check_visit_rules(&mut search, hold, buyer, visitor, entered);
+        self.check_seat_rules(&mut search, booking, hold, buyer, chosen);
+        self.check_deadline_rules(&mut search, booking, hold);
+        check_payment_rules(&mut search, booking, hold);
+        search.found
+    }
+
+    fn check_join_rules(&self, search: &mut RuleSearch<'_, '_>, visitor: u32) {
         let joined = self.visitors[visitor as usize].joined;
         let person = self.first_visitor_of_person.get(&visitor);
-        check("join", joined, &|promised_policy, current| {
+        search.check("join", joined, |promised_policy, current| {
             promised_policy.join == Join::Claim && current.join != promised_policy.join && person.is_none()
         });
-        check("rejoin", joined, &|promised_policy, current| {
+        search.check("rejoin", joined, |promised_policy, current| {
             !promised_policy.rejoin && current.rejoin && person.is_some_and(|first| *first != visitor)
         });
-        if let Some(entered) = entered {
-            check("stay_for_s", entered, &|promised_policy, current| {
-                current.stay_for_s > promised_policy.stay_for_s
-                    && hold.created_at().at >= entered.at.plus_s(promised_policy.stay_for_s)
-            });
-        }
-        for earlier in buyer.bookings_that_end_visits(visitor).filter(|earlier| *earlier < hold.created_at())
-        {
-            check("books_again", earlier, &|promised_policy, current| {
-                !promised_policy.books_again && current.books_again
-            });
-        }
+    }
+
+    fn check_seat_rules(
+        &self,
+        search: &mut RuleSearch<'_, '_>,
+        booking: &Booking,
+        hold: &Hold,
+        buyer: &Buyer<'_>,
+        chosen: EventTime,
+    ) {
         for when in [chosen, booking.when] {
-            check("max_seats", when, &|promised_policy, current| {
+            search.check("max_seats", when, |promised_policy, current| {
                 current.max_seats > promised_policy.max_seats
                     && buyer.seat_count(when) > promised_policy.max_seats as usize
             });
         }
-        check("sold_until_s", hold.created_at(), &|promised_policy, current| {
+        search.check("sold_until_s", hold.created_at(), |promised_policy, current| {
             current.sold_until_s > promised_policy.sold_until_s
                 && self.showing_at(hold.showing, chosen).is_some_and(|showing| {
                     !deadlines::allows_sale(promised_policy, showing.starts_at, hold.created_at().at)
                 })
         });
+    }
 
+    fn check_deadline_rules(&self, search: &mut RuleSearch<'_, '_>, booking: &Booking, hold: &Hold) {
         let mut extensions = 0;
         let lasts = |policy: &Policy| {
             hold.created_at().at.plus_s(policy.hold_for_s.saturating_mul(1 + hold.extensions))
         };
         let outlasts = |deadline: Timestamp| !booking.late && booking.when.at > deadline;
         let is_slow = self.hold_records(hold).any(|record| record.payment_deadline().is_some());
+
         for record in self.hold_records(hold) {
             let is_extension = matches!(record.change, HoldChange::Extended);
             if is_extension {
                 extensions += 1;
-                check("max_extensions", record.when, &|promised_policy, current| {
+                search.check("max_extensions", record.when, |promised_policy, current| {
                     current.max_extensions > promised_policy.max_extensions
                         && extensions > promised_policy.max_extensions
                 });
             }
             if !is_slow && (is_extension || record.when == hold.created_at()) {
-                check("hold_for_s", record.when, &|promised_policy, current| {
+                search.check("hold_for_s", record.when, |promised_policy, current| {
                     current.hold_for_s > promised_policy.hold_for_s && outlasts(lasts(promised_policy))
                 });
             }
             if let Some(pay_by) = record.payment_deadline() {
-                check("max_payment_s", record.when, &|promised_policy, current| {
+                search.check("max_payment_s", record.when, |promised_policy, current| {
                     current.max_payment_s > promised_policy.max_payment_s
                         && promised_policy
                             .max_payment_s
@@ -222,16 +224,58 @@ impl History {
                 });
             }
         }
-        if let Some((ended, _)) = hold.ended.filter(|_| booking.late) {
-            check("late_payment_grace_s", booking.when, &|promised_policy, current| {
-                current.late_payment_grace_s > promised_policy.late_payment_grace_s
-                    && booking.when.at > ended.at.plus_s(promised_policy.late_payment_grace_s)
-            });
-        }
-        check("payment", booking.when, &|promised_policy, _| {
-            promised_policy.payment == Payment::Merchant && booking.actor.starts_with("visitor:")
+    }
+}
+
+fn check_visit_rules(
+    search: &mut RuleSearch<'_, '_>,
+    hold: &Hold,
+    buyer: &Buyer<'_>,
+    visitor: u32,
+    entered: Option<EventTime>,
+) {
+    if let Some(entered) = entered {
+        search.check("stay_for_s", entered, |promised_policy, current| {
+            current.stay_for_s > promised_policy.stay_for_s
+                && hold.created_at().at >= entered.at.plus_s(promised_policy.stay_for_s)
         });
-        found
+    }
+    for earlier in buyer.bookings_that_end_visits(visitor).filter(|earlier| *earlier < hold.created_at()) {
+        search.check("books_again", earlier, |promised_policy, current| {
+            !promised_policy.books_again && current.books_again
+        });
+    }
+}
+
+fn check_payment_rules(search: &mut RuleSearch<'_, '_>, booking: &Booking, hold: &Hold) {
+    if let Some((ended, _)) = hold.ended.filter(|_| booking.late) {
+        search.check("late_payment_grace_s", booking.when, |promised_policy, current| {
+            current.late_payment_grace_s > promised_policy.late_payment_grace_s
+                && booking.when.at > ended.at.plus_s(promised_policy.late_payment_grace_s)
+        });
+    }
+    search.check("payment", booking.when, |promised_policy, _| {
+        promised_policy.payment == Payment::Merchant && booking.actor.starts_with("visitor:")
+    });
+}
+
+/// See the `policies` parameter of [`History::rules_needed`].
+type PolicyLookup<'a, 'p> = &'a dyn Fn(&'static str, EventTime) -> Option<(Policy, &'p Policy)>;
+
+/// Collects the relaxed rules that one booking relied on, each once.
+struct RuleSearch<'a, 'p> {
+    policies: PolicyLookup<'a, 'p>,
+    found: Vec<RelaxedRule>,
+}
+
+impl RuleSearch<'_, '_> {
+    /// Records `rule` if `needed`, given both policies, finds that the booking relied on the change.
+    fn check(&mut self, rule: &'static str, when: EventTime, needed: impl Fn(&Policy, &Policy) -> bool) {
+        if (self.policies)(rule, when).is_some_and(|(promised, current)| needed(&promised, current))
+            && self.found.iter().all(|known| known.rule != rule)
+        {
+            self.found.push(RelaxedRule { rule, when });
+        }
     }
 }
 

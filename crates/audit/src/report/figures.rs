@@ -13,7 +13,7 @@ use crate::evidence::Evidence;
 use crate::history::{
     Booking, CurrencyTotals, History, SeatCounts, TransitionCause, add_totals, currency_totals,
 };
-use crate::rule_checker::{AuditTotals, Rule, Violation};
+use crate::rule_checker::{AuditTotals, Rule, RuleChecker, Violation};
 
 /// Maximum number of examples listed for a violated rule.
 const MAX_VIOLATION_EXAMPLES: usize = 10;
@@ -116,41 +116,15 @@ impl ReportFigures {
         let reasons_omitted = options.omit_reasons;
         let history = report.history;
         let validator = report.judge;
-        let finding = |rule: Rule| RuleFinding {
-            rule,
-            broken: validator.referee.violations_of_rule(rule),
-            examples: {
-                let of =
-                    validator.referee.violations().iter().filter(|violation| violation.broken.rule() == rule);
-                // A violation can quote any field of its record, including free text.
-                let example = |violation: &Violation| match reasons_omitted {
-                    true => format!("offset {}, opening {}", violation.offset, violation.opening),
-                    false => violation.to_string(),
-                };
-                of.take(MAX_VIOLATION_EXAMPLES).map(example).collect()
-            },
-        };
+
         let sold_out_at = history.sold_out_at();
         let stock = history.seat_counts(None);
-        let mut called = vec![false; history.visitors.len()];
-        let mut entered = vec![false; history.visitors.len()];
-        let mut in_vain = 0;
-        for step in &history.steps {
-            match step.how {
-                TransitionCause::Admitted => called[step.visitor as usize] = true,
-                TransitionCause::Entered => {
-                    entered[step.visitor as usize] = true;
-                    let before = &stock[..stock.partition_point(|stock| stock.when < step.when)];
-                    in_vain += usize::from(before.last().is_some_and(SeatCounts::is_sold_out));
-                }
-                _ => {}
-            }
-        }
+        let turns = count_turns(history, &stock);
         let buyers = history.buyer_count();
-        let count = |these: &[bool]| these.iter().filter(|is| **is).count();
         let stock = stock.last().copied().unwrap_or_default();
         let [payments, kept, house, back, refunded] = payment_totals(report);
         let (_, chain) = history.last;
+
         let mut figures = Self {
             opening: history.opening.as_ref().map(ToString::to_string).unwrap_or_default(),
             title: history.title().to_owned(),
@@ -158,14 +132,17 @@ impl ReportFigures {
             records: history.records,
             chain: chain.to_string(),
             held: validator.referee.violation_count() == 0,
-            rules: Rule::ALL.into_iter().map(finding).collect(),
+            rules: Rule::ALL
+                .into_iter()
+                .map(|rule| rule_finding(&validator.referee, rule, reasons_omitted))
+                .collect(),
             totals: validator.referee.totals(),
             opened_at: history.began_at(),
             came: history.visitors.len(),
-            called: count(&called),
-            entered: count(&entered),
+            called: turns.called,
+            entered: turns.entered,
             buyers,
-            in_vain,
+            in_vain: turns.in_vain,
             seats: stock.for_sale,
             sold: stock.sold,
             sold_out_at: sold_out_at.map(|moment| moment.at),
@@ -189,12 +166,51 @@ impl ReportFigures {
             unprovable: Vec::new(),
             reasons_omitted,
         };
+
         figures.unprovable = find_unprovable(history, &validator.referee, &figures);
         if reasons_omitted {
             figures.removals.iter_mut().for_each(|removal| removal.reason.clear());
         }
         figures
     }
+}
+
+fn rule_finding(checker: &RuleChecker, rule: Rule, reasons_omitted: bool) -> RuleFinding {
+    let broken = checker.violations_of_rule(rule);
+    let violations = checker.violations().iter().filter(|violation| violation.broken.rule() == rule);
+    // A violation can quote any field of its record, including free text.
+    let example = |violation: &Violation| match reasons_omitted {
+        true => format!("offset {}, opening {}", violation.offset, violation.opening),
+        false => violation.to_string(),
+    };
+    RuleFinding { rule, broken, examples: violations.take(MAX_VIOLATION_EXAMPLES).map(example).collect() }
+}
+
+/// The fields of [`ReportFigures`] that count admissions and entries.
+struct TurnCounts {
+    called: usize,
+    entered: usize,
+    in_vain: usize,
+}
+
+fn count_turns(history: &History, stock: &[SeatCounts]) -> TurnCounts {
+    let mut called = vec![false; history.visitors.len()];
+    let mut entered = vec![false; history.visitors.len()];
+    let mut in_vain = 0;
+    for step in &history.steps {
+        match step.how {
+            TransitionCause::Admitted => called[step.visitor as usize] = true,
+            TransitionCause::Entered => {
+                entered[step.visitor as usize] = true;
+                let before = &stock[..stock.partition_point(|stock| stock.when < step.when)];
+                in_vain += usize::from(before.last().is_some_and(SeatCounts::is_sold_out));
+            }
+            _ => {}
+        }
+    }
+
+    let count = |these: &[bool]| these.iter().filter(|is| **is).count();
+    TurnCounts { called: count(&called), entered: count(&entered), in_vain }
 }
 
 fn channel_totals(report: &Report<'_>) -> BTreeMap<String, PaymentTotals> {
