@@ -36,6 +36,7 @@ impl CopyPlan {
         let mut to = CopyEndpoint::new(config, &options.to)?;
         let earlier =
             options.since.as_ref().map(|location| CopyEndpoint::new(config, location)).transpose()?;
+
         let resume_point = |backup: &CopyEndpoint| if options.verify { None } else { backup.resume_point() };
         let to_point = resume_point(&to);
         let earlier_point = earlier.as_ref().and_then(resume_point);
@@ -43,28 +44,9 @@ impl CopyPlan {
         // Skip the already copied records only if the source is a live log. A backup as the source is read in full,
         // so that a restore finds any damage.
         let copied = continued.as_ref().filter(|_| from.state_store().is_some());
-        // Read the webhook outbox before the log, because later webhooks can be derived from the log. Read
-        // the keys after the log, so that every copied event has its key.
-        let mut state = BackupState::default();
-        from.read_state(&mut state, |kind| kind == StateKind::Outbox).await?;
-        from.scan_file(options.up_to_tear, copied.and_then(ResumePoint::copied_from_source))?;
-        let ends = from.end_offsets().await?;
-        from.read_state(&mut state, |kind| kind != StateKind::Outbox).await?;
+        let (mut state, ends) = read_source(&mut from, copied, options.up_to_tear).await?;
 
-        to.ensure_unlocked()?;
-        if !to.is_missing_or_empty_file() {
-            // Tolerate damage at the destination's end: it is a write that a crash interrupted, which this
-            // run discards.
-            to.scan_file(true, to_point.map(|point| point.verified))?;
-        }
-        if let LogStorage::Cluster(cluster) = &to.storage {
-            // Do not create a topic with the wrong partition count.
-            agreed_partition_count([
-                from.partitions().or(from.storage.partitions(config).ok()),
-                to.partitions(),
-            ])?;
-            cluster.create_topics().await?;
-        }
+        prepare_destination(config, &from, &mut to, to_point).await?;
         let (since, earlier_keys) = match earlier {
             Some(earlier) => read_since_backup(earlier, earlier_point, &from, &ends).await?,
             None => Default::default(),
@@ -74,19 +56,16 @@ impl CopyPlan {
         } else if since.check_continuous_with(&to.file.partition_starts).is_err() {
             return Err(Error::BeginsLater);
         }
+
         let before = to.tally().await?;
         let expected = if options.state_only {
             ensure_same_log(&from, &to, &before).await?
         } else {
-            expected_tally(&from, &ends, &to.location, &before).await.map_err(|error| match error {
-                Error::Ahead { .. } | Error::Copy(CopyError::Another { .. })
-                    if before.heads.is_empty() && !matches!(to.location, Location::File(_)) =>
-                {
-                    Error::AlreadyStarted
-                }
-                error => error,
-            })?
+            expected_tally(&from, &ends, &to.location, &before)
+                .await
+                .map_err(|error| explain_mismatch(error, &to.location, &before))?
         };
+
         let counts =
             [expected.partitions, since.partitions, from.partitions(), before.partitions, to.partitions()];
         let partitions = agreed_partition_count(counts)?.unwrap_or(config.log.partitions);
@@ -94,30 +73,8 @@ impl CopyPlan {
             check_format_1_backup_complete(&state, &expected, partitions)?;
         }
 
-        let mut existing = BackupState::default();
-        to.read_state(&mut existing, |_| true).await?;
-        let keeps_outbox = from.shares_database(&to) || options.state_only && state.shares_outbox(&existing);
-        let restores_outbox = state.webhooks.is_some() && !keeps_outbox;
-        if options.state_only {
-            // Prefer the deployment's own state, because it is newer than the backup's.
-            existing.webhooks.take_if(|_| restores_outbox);
-            std::mem::swap(&mut state, &mut existing);
-        }
-        let logged: KeyRegister = expected.key_changes.iter().map(|(_, change)| change.clone()).collect();
-        state.register.add(logged.changes());
-        // Merge the earlier backup's keys, so that the newest file has every key, even one that the source
-        // has lost since.
-        state.merge(&earlier_keys)?;
-        state.merge(&existing).map_err(|error| match error {
-            Error::Conflict(key) if options.state_only => Error::Regenerated(key),
-            error => error,
-        })?;
-        if to.state_store().is_none()
-            && matches!(to.location, Location::Kafka(_))
-            && state.needs_database(&logged)
-        {
-            return Err(Error::NeedsDatabase);
-        }
+        let restores_outbox = merge_state(&mut state, &from, &to, &expected, &earlier_keys, options).await?;
+
         let base = to.file.partition_starts.clone();
         let manifest = Manifest { format: BACKUP_FORMAT, partitions, base, resume: None };
         Ok(Self {
@@ -131,6 +88,98 @@ impl CopyPlan {
             restores_outbox,
         })
     }
+}
+
+/// Returns the source's keys and webhook outbox, and the offsets up to which it is copied.
+async fn read_source(
+    from: &mut CopyEndpoint,
+    copied: Option<&ResumePoint>,
+    up_to_tear: bool,
+) -> Result<(BackupState, EndOffsets), Error> {
+    // Read the webhook outbox before the log, because later webhooks can be derived from the log. Read
+    // the keys after the log, so that every copied event has its key.
+    let mut state = BackupState::default();
+    from.read_state(&mut state, |kind| kind == StateKind::Outbox).await?;
+    from.scan_file(up_to_tear, copied.and_then(ResumePoint::copied_from_source))?;
+    let ends = from.end_offsets().await?;
+    from.read_state(&mut state, |kind| kind != StateKind::Outbox).await?;
+    Ok((state, ends))
+}
+
+/// Scans the destination's file, or creates its topics.
+async fn prepare_destination(
+    config: &Config,
+    from: &CopyEndpoint,
+    to: &mut CopyEndpoint,
+    resume_point: Option<ResumePoint>,
+) -> Result<(), Error> {
+    to.ensure_unlocked()?;
+    if !to.is_missing_or_empty_file() {
+        // Tolerate damage at the destination's end: it is a write that a crash interrupted, which this
+        // run discards.
+        to.scan_file(true, resume_point.map(|point| point.verified))?;
+    }
+
+    if let LogStorage::Cluster(cluster) = &to.storage {
+        // Do not create a topic with the wrong partition count.
+        agreed_partition_count([
+            from.partitions().or(from.storage.partitions(config).ok()),
+            to.partitions(),
+        ])?;
+        cluster.create_topics().await?;
+    }
+    Ok(())
+}
+
+/// Reports a deployment whose log differs from the source, but has no openings, as already started.
+fn explain_mismatch(error: Error, destination: &Location, before: &Tally) -> Error {
+    match error {
+        Error::Ahead { .. } | Error::Copy(CopyError::Another { .. })
+            if before.heads.is_empty() && !matches!(destination, Location::File(_)) =>
+        {
+            Error::AlreadyStarted
+        }
+        error => error,
+    }
+}
+
+/// Merges the destination's state, the logged keys and the earlier backup's keys into the source's `state`.
+/// Returns whether the copy must restore the webhook outbox.
+async fn merge_state(
+    state: &mut BackupState,
+    from: &CopyEndpoint,
+    to: &CopyEndpoint,
+    expected: &Tally,
+    earlier_keys: &BackupState,
+    options: &CopyOptions,
+) -> Result<bool, Error> {
+    let mut existing = BackupState::default();
+    to.read_state(&mut existing, |_| true).await?;
+    let keeps_outbox = from.shares_database(to) || options.state_only && state.shares_outbox(&existing);
+    let restores_outbox = state.webhooks.is_some() && !keeps_outbox;
+    if options.state_only {
+        // Prefer the deployment's own state, because it is newer than the backup's.
+        existing.webhooks.take_if(|_| restores_outbox);
+        std::mem::swap(state, &mut existing);
+    }
+
+    let logged: KeyRegister = expected.key_changes.iter().map(|(_, change)| change.clone()).collect();
+    state.register.add(logged.changes());
+    // Merge the earlier backup's keys, so that the newest file has every key, even one that the source
+    // has lost since.
+    state.merge(earlier_keys)?;
+    state.merge(&existing).map_err(|error| match error {
+        Error::Conflict(key) if options.state_only => Error::Regenerated(key),
+        error => error,
+    })?;
+
+    if to.state_store().is_none()
+        && matches!(to.location, Location::Kafka(_))
+        && state.needs_database(&logged)
+    {
+        return Err(Error::NeedsDatabase);
+    }
+    Ok(restores_outbox)
 }
 
 /// Returns the record summary and keys of the earlier backup that `--since` names.
