@@ -39,6 +39,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{Args, Subcommand};
+use usher_events::plan::Plan;
 use usher_text::terminal::{fail, print};
 
 use self::cause::Cause;
@@ -115,92 +116,106 @@ impl PlanCommand {
 }
 
 fn check_plan(file: &Path, svg: Option<&Path>, pricing: &PricingOptions) -> Result<String, CheckError> {
-    let write = |file: &Path, text| {
-        std::fs::write(file, text).map_err(|error| CheckError::File(file.to_owned(), error))
-    };
     let table = pricing.prices.as_deref();
     let mut mapping = pricing.mapping.clone();
     let stem = file.file_stem().map(|stem| stem.to_string_lossy().into_owned());
     mapping.hall.hall_name = mapping.hall.hall_name.or(stem);
-    let ImportResult {
-        plan,
-        prices,
-        bands,
-        ignored_lines,
-        ignored_columns,
-        ignored_in_hall,
-        unpriced,
-        faults,
-        ..
-    } = ImportResult::with_mapping(
+    let mut imported = ImportResult::with_mapping(
         read_file(file)?,
         table.map(read_file).transpose()?.as_deref(),
         &pricing.hints,
         &mapping,
     );
-    let Some(plan) = plan.filter(|_| faults.is_empty()) else {
-        let named =
-            table.filter(|_| faults.iter().all(|fault| fault.file == InputFile::Prices)).unwrap_or(file);
-        let mut output =
-            format!("{}: {} wrong", named.display(), count_with_noun(faults.len(), "thing is", "things are"));
-        let suggests_template = faults.iter().any(ImportError::suggests_template);
-        output.extend(faults.into_iter().map(describe_error));
-        if suggests_template {
-            output
-                .push_str("\nFor a table that usher can read, replace --prices with --price-template FILE.");
-        }
-        return Err(CheckError::InvalidPlan(output));
+    let Some(plan) = imported.plan.take().filter(|_| imported.faults.is_empty()) else {
+        return Err(CheckError::InvalidPlan(describe_errors(imported.faults, file, table)));
     };
+
+    write_requested_files(&plan, &imported, svg, pricing)?;
+
+    let mut output = text::draw(&plan);
+    for line in &imported.ignored_in_hall.lines {
+        let _ = writeln!(output, "line {line}: ignored as a title, total or footnote");
+    }
+    for column in &imported.ignored_in_hall.columns {
+        let _ = writeln!(output, "column `{}`: ignored", text::sanitize(column));
+    }
+    if table.is_some() {
+        output.push_str(&describe_price_table(&plan, imported));
+    }
+    Ok(output)
+}
+
+fn write_requested_files(
+    plan: &Plan,
+    imported: &ImportResult,
+    svg: Option<&Path>,
+    pricing: &PricingOptions,
+) -> Result<(), CheckError> {
+    let write = |file: &Path, text| {
+        std::fs::write(file, text).map_err(|error| CheckError::File(file.to_owned(), error))
+    };
+
     if let Some(svg) = svg {
-        write(svg, svg::draw(&plan))?;
+        write(svg, svg::draw(plan))?;
     }
     if let Some(json) = &pricing.json {
-        write(json, serde_json::to_string(&plan)?)?;
+        write(json, serde_json::to_string(plan)?)?;
     }
     if let Some(file) = &pricing.price_template {
-        let template = schedule::Templates::for_plan(&plan, bands.clone());
+        let template = schedule::Templates::for_plan(plan, imported.bands.clone());
         std::fs::File::create_new(file)
             .and_then(|mut created| created.write_all(template.as_bytes()))
             .map_err(|error| CheckError::File(file.clone(), error))?;
     }
-    let mut output = text::draw(&plan);
-    for line in ignored_in_hall.lines {
-        let _ = writeln!(output, "line {line}: ignored as a title, total or footnote");
+    Ok(())
+}
+
+fn describe_price_table(plan: &Plan, imported: ImportResult) -> String {
+    let ImportResult { prices, bands, ignored_lines, ignored_columns, unpriced, .. } = imported;
+    let mut output = String::new();
+    let _ = writeln!(output, "\n{} from the table", count_with_noun(prices.len(), "price", "prices"));
+    for line in prices {
+        let ticket_type = line.ticket_type.map(|name| format!(", {name}")).unwrap_or_default();
+        let band = line.band.map(|name| format!(", band `{name}`")).unwrap_or_default();
+        let _ = writeln!(
+            output,
+            "  {}: {}",
+            text::sanitize(&format!("{}{ticket_type}{band}", line.of)),
+            line.price
+        );
     }
-    for column in ignored_in_hall.columns {
-        let _ = writeln!(output, "column `{}`: ignored", text::sanitize(&column));
+
+    if let Some(default) = plan.details.ticket_types.first() {
+        let _ = writeln!(output, "  default ticket type: {}", text::sanitize(&default.name));
     }
-    if table.is_some() {
-        let _ = writeln!(output, "\n{} from the table", count_with_noun(prices.len(), "price", "prices"));
-        for line in prices {
-            let ticket_type = line.ticket_type.map(|name| format!(", {name}")).unwrap_or_default();
-            let band = line.band.map(|name| format!(", band `{name}`")).unwrap_or_default();
-            let _ = writeln!(
-                output,
-                "  {}: {}",
-                text::sanitize(&format!("{}{ticket_type}{band}", line.of)),
-                line.price
-            );
-        }
-        if let Some(default) = plan.details.ticket_types.first() {
-            let _ = writeln!(output, "  default ticket type: {}", text::sanitize(&default.name));
-        }
-        if !bands.is_empty() {
-            output.push_str(
-                "  the plan has the standard prices; a schedule's band column selects the others\n",
-            );
-        }
-        for column in ignored_columns {
-            let _ = writeln!(output, "  column `{}`: ignored", text::sanitize(&column));
-        }
-        for category in unpriced {
-            let _ = writeln!(output, "  category `{}`: no price", text::sanitize(&category));
-        }
-        for line in ignored_lines {
-            let _ = writeln!(output, "  line {line}: ignored as a title, total or footnote");
-        }
+    if !bands.is_empty() {
+        output.push_str("  the plan has the standard prices; a schedule's band column selects the others\n");
     }
-    Ok(output)
+
+    for column in ignored_columns {
+        let _ = writeln!(output, "  column `{}`: ignored", text::sanitize(&column));
+    }
+    for category in unpriced {
+        let _ = writeln!(output, "  category `{}`: no price", text::sanitize(&category));
+    }
+    for line in ignored_lines {
+        let _ = writeln!(output, "  line {line}: ignored as a title, total or footnote");
+    }
+    output
+}
+
+/// Lists the errors under the price table's name if all of them are in it, and otherwise under the plan's.
+fn describe_errors(faults: Vec<ImportError>, file: &Path, table: Option<&Path>) -> String {
+    let named = table.filter(|_| faults.iter().all(|fault| fault.file == InputFile::Prices)).unwrap_or(file);
+    let mut output =
+        format!("{}: {} wrong", named.display(), count_with_noun(faults.len(), "thing is", "things are"));
+
+    let suggests_template = faults.iter().any(ImportError::suggests_template);
+    output.extend(faults.into_iter().map(describe_error));
+    if suggests_template {
+        output.push_str("\nFor a table that usher can read, replace --prices with --price-template FILE.");
+    }
+    output
 }
 
 /// Describes an error for a terminal. A question lists the flag for each answer, and favours none.
@@ -251,8 +266,6 @@ fn count_with_noun(count: usize, one: &str, many: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use usher_events::plan::Plan;
-
     use super::*;
 
     /// Returns a plan of two rows with an aisle, prices, special seat kinds and a blocked seat.

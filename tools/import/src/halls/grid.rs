@@ -116,33 +116,12 @@ impl<'a> GridParser<'a> {
     /// Adds one line of the grid. Returns `None` if the line shows that the table is a seat list.
     fn add_row(&mut self, row: &'a Row) -> Option<()> {
         let mut cells = self.filled_cells(row);
-        if self.previous_row.is_none()
-            && let Some((at, _)) = cells.pop_if(|(at, cell)| *at > 0 && is_count_heading(cell))
-        {
-            self.count_column = Some(at);
-            self.parsed.ignored_parts.columns.push(row.cell(at).to_owned());
-        } else if cells.len() > 2 {
-            cells.pop_if(|(at, cell)| {
-                self.count_column == Some(*at) && parse_whole_number(cell.trim_end_matches('석')).is_some()
-            });
-        }
+        self.remove_count_cell(row, &mut cells);
         let Some(&(at, first)) = cells.first() else { return Some(()) };
-        if cells.iter().all(|(_, cell)| is_in_word_list(&words(cell).concat(), STAGE_WORDS)) {
-            self.parsed.stage_side =
-                Some(if self.previous_row.is_none() { Front::Top } else { Front::Bottom });
+        if self.read_non_seat_line(row, &cells, first) {
             return Some(());
         }
-        if self.previous_row.is_none() && self.number_heading.is_none() && is_seat_number_heading(&cells) {
-            self.number_heading = Some(row);
-            return Some(());
-        }
-        if is_in_word_list(&first.to_lowercase(), TOTAL_WORDS)
-            || (cells.len() == 1 && !has_row_and_number(first))
-            || is_legend(row, &cells)
-        {
-            self.parsed.ignored_parts.lines.push(row.line);
-            return Some(());
-        }
+
         let is_numbered =
             self.number_heading.is_some_and(|numbers| parse_whole_number(numbers.cell(at)).is_some());
         let name = parse_label(first, '열').filter(|_| !has_row_and_number(first) && !is_numbered);
@@ -154,9 +133,52 @@ impl<'a> GridParser<'a> {
             });
             self.row_names.insert(name.clone()).then_some(())?;
         }
+
+        self.add_seats(row, cells, first, name.as_deref());
+        Some(())
+    }
+
+    /// Removes the last cell if it is the row's seat count, or the heading of such counts.
+    fn remove_count_cell(&mut self, row: &Row, cells: &mut Vec<(usize, &str)>) {
+        if self.previous_row.is_none()
+            && let Some((at, _)) = cells.pop_if(|(at, cell)| *at > 0 && is_count_heading(cell))
+        {
+            self.count_column = Some(at);
+            self.parsed.ignored_parts.columns.push(row.cell(at).to_owned());
+        } else if cells.len() > 2 {
+            cells.pop_if(|(at, cell)| {
+                self.count_column == Some(*at) && parse_whole_number(cell.trim_end_matches('석')).is_some()
+            });
+        }
+    }
+
+    /// Records a stage, a heading of seat numbers or a line to ignore. Returns `false` for any other line.
+    fn read_non_seat_line(&mut self, row: &'a Row, cells: &[(usize, &str)], first: &str) -> bool {
+        if cells.iter().all(|(_, cell)| is_in_word_list(&words(cell).concat(), STAGE_WORDS)) {
+            self.parsed.stage_side =
+                Some(if self.previous_row.is_none() { Front::Top } else { Front::Bottom });
+            return true;
+        }
+        if self.previous_row.is_none() && self.number_heading.is_none() && is_seat_number_heading(cells) {
+            self.number_heading = Some(row);
+            return true;
+        }
+        if is_in_word_list(&first.to_lowercase(), TOTAL_WORDS)
+            || (cells.len() == 1 && !has_row_and_number(first))
+            || is_legend(row, cells)
+        {
+            self.parsed.ignored_parts.lines.push(row.line);
+            return true;
+        }
+        false
+    }
+
+    /// Adds the seats in `cells`. `first` is the line's first cell, and `name` the row name that it holds, if any.
+    fn add_seats(&mut self, row: &Row, cells: Vec<(usize, &str)>, first: &str, name: Option<&str>) {
         // Any number of empty lines counts as one aisle.
         let y = self.previous_row.map_or(0.0, |(line, y)| y + if row.line > line + 1 { 2.0 } else { 1.0 });
         self.previous_row = Some((row.line, y));
+
         let omitted = omitted_numbers(&cells);
         for (nth, (at, cell)) in cells.into_iter().enumerate() {
             let number = self.number_heading.map(|numbers| parse_whole_number(numbers.cell(at)));
@@ -164,25 +186,17 @@ impl<'a> GridParser<'a> {
                 continue;
             }
             if number == Some(None)
-                && let (Some(name), Some(_)) = (&name, parse_whole_number(cell))
+                && let (Some(name), Some(_)) = (name, parse_whole_number(cell))
+                && !self.resolve_unheaded_number(row.line, cell, name)
             {
-                let error = ImportError::new(Cause::CountOrSeat, &[&cell, name]);
-                let answer = self.marks.answer(UNHEADED_NUMBERS);
-                if answer.is_none() {
-                    let candidates = marks::candidates(UNHEADED_NUMBERS, |meaning| {
-                        matches!(meaning, Meaning::Seat | Meaning::Gap)
-                    });
-                    self.parsed.add_seat_or_error(row.line, Err(error.with_candidates(candidates)));
-                }
-                if answer != Some(Meaning::Seat) {
-                    continue;
-                }
+                continue;
             }
+
             let entry = match (&omitted, number.flatten()) {
                 (Some((of_cells, numbers)), None) if is_lone_wheelchair_sign(cell) => {
-                    parse_seat(cell, name.as_deref().or(of_cells.as_deref()), Some(numbers[nth]), self.marks)
+                    parse_seat(cell, name.or(of_cells.as_deref()), Some(numbers[nth]), self.marks)
                 }
-                (_, number) => parse_seat(cell, name.as_deref(), number, self.marks),
+                (_, number) => parse_seat(cell, name, number, self.marks),
             };
             let entry = entry.map(|mut entry| {
                 entry.add_note(Cause::UnknownNote, split_note(cell).1);
@@ -195,7 +209,19 @@ impl<'a> GridParser<'a> {
             });
             self.parsed.add_seat_or_error(row.line, entry);
         }
-        Some(())
+    }
+
+    /// Returns whether a number with no seat number above it is a seat. Asks the user if they have not said so yet.
+    fn resolve_unheaded_number(&mut self, line: usize, cell: &str, row_name: &str) -> bool {
+        let error = ImportError::new(Cause::CountOrSeat, &[&cell, &row_name]);
+        let answer = self.marks.answer(UNHEADED_NUMBERS);
+        if answer.is_none() {
+            let candidates = marks::candidates(UNHEADED_NUMBERS, |meaning| {
+                matches!(meaning, Meaning::Seat | Meaning::Gap)
+            });
+            self.parsed.add_seat_or_error(line, Err(error.with_candidates(candidates)));
+        }
+        answer == Some(Meaning::Seat)
     }
 
     /// Returns the cells that are not gaps, with their column indexes. A category cell that is merged across several
