@@ -190,6 +190,7 @@ async fn rehearse(
     if options.whole_visitors {
         browser::check_open_file_limit(options)?;
     }
+
     let mut progress = Progress::new(options.total_tickets() as usize, options.json_lines);
     let issuer = (options.signed_in > 0).then(ClaimIssuer::new);
     let mut deployment = TargetDeployment::open(config, file, options, issuer.as_ref()).await?;
@@ -206,11 +207,13 @@ async fn rehearse(
         options.mix.cut,
     )
     .with_identities(options.needs_forwarded_addresses().then(|| GroupAssignment::new(options)), issuer);
+
     unless_stopped(&stop, target.schedule(options, deployment.merchant_key.is_some())).await?;
     let page_urls = match options.whole_visitors {
         true => Some(unless_stopped(&stop, find_page(&deployment, &target)).await?),
         false => None,
     };
+
     let at = deployment.command_addresses.first().filter(|_| deployment.local_server.is_none());
     let at = at.map(|address| format!("at {}:{}", address.host, address.port));
     let mut rehearsed = RunParameters::from_options(options, name, at, deployment.merchant_key.is_some());
@@ -224,6 +227,22 @@ async fn rehearse(
         rehearsed.max_per_source = None;
         rehearsed.notes.push(SOURCE_LIMIT_DISABLED_NOTE.to_owned());
     }
+    announce(&progress, &opening, options, &rehearsed);
+
+    let crowd_run = run_crowd(options, &deployment, &script, page_urls, &mut progress, stop).await?;
+    rehearsed.took_s = crowd_run.result.duration.as_secs_f64();
+    progress.finish();
+    if let Err(why) = target.close().await {
+        progress.print_message(&format!("the opening was not closed: {why}"));
+    }
+
+    progress.print_message("reading the log");
+    let mut verifier = LogVerifier::new(opening.clone(), &script, options.total_tickets());
+    let read = read_log(config, &mut deployment, &mut verifier).await;
+    build_report(options, rehearsed, crowd_run, &script, &verifier, read)
+}
+
+fn announce(progress: &Progress, opening: &OpeningId, options: &Options, rehearsed: &RunParameters) {
     for note in &rehearsed.notes {
         progress.print_message(note);
     }
@@ -234,7 +253,23 @@ async fn rehearse(
         options.capacity(),
         (options.expected_duration_ms() / 1_000 + 30).min(options.time_limit().as_secs()),
     ));
+}
 
+/// What was measured while the simulated visitors ran.
+struct CrowdRun {
+    result: CrowdResult,
+    load: ResourceUsage,
+    began_ms: i64,
+}
+
+async fn run_crowd(
+    options: &Options,
+    deployment: &TargetDeployment,
+    script: &RequestFactory,
+    page_urls: Option<PageUrls>,
+    progress: &mut Progress,
+    stop: CancellationToken,
+) -> Result<CrowdRun, RehearsalError> {
     let began = Instant::now();
     let began_ms = Timestamp::now().0;
     let (connections, responses) = ConnectionPool::open(
@@ -242,37 +277,45 @@ async fn rehearse(
         &deployment.query_addresses,
         options.connections as usize,
     );
-    let (mut crowd, page_events) = Crowd::new(&script, crowd::visitors(options), connections, began)?;
+    let (mut crowd, page_events) = Crowd::new(script, crowd::visitors(options), connections, began)?;
     if let Some(urls) = page_urls {
         crowd = crowd.with_browsers(urls, options.connections as usize);
     }
+
     let usher = deployment.local_server.as_ref().and_then(LocalServer::process_id);
     let memory = || usher.and_then(memory_mib).map(|(now, _)| now);
     let environment = RunEnvironment {
         max_duration: options.time_limit(),
         stop,
-        progress: Some(&mut progress),
+        progress: Some(progress),
         memory_mib: &memory,
     };
-    let mut result = crowd.with_options(options).run(responses, page_events, environment).await;
+    let result = crowd.with_options(options).run(responses, page_events, environment).await;
+
     let load = resource_usage(&result, usher);
-    rehearsed.took_s = result.duration.as_secs_f64();
-    progress.finish();
-    if let Err(why) = target.close().await {
-        progress.print_message(&format!("the opening was not closed: {why}"));
-    }
-    progress.print_message("reading the log");
-    let mut verifier = LogVerifier::new(opening.clone(), &script, options.total_tickets());
-    let read = read_log(config, &mut deployment, &mut verifier).await;
+    Ok(CrowdRun { result, load, began_ms })
+}
+
+/// Compares what the visitors were told with the log. `read` is the result of [`read_log`].
+fn build_report(
+    options: &Options,
+    rehearsed: RunParameters,
+    crowd_run: CrowdRun,
+    script: &RequestFactory,
+    verifier: &LogVerifier,
+    read: Result<String, LogError>,
+) -> Result<Report, RehearsalError> {
+    let CrowdRun { mut result, load, began_ms } = crowd_run;
     let verdict = match &read {
         Ok(source) => {
-            let findings = verifier.findings(&script, &result.ledger);
-            Verdict::from_findings(source.clone(), &verifier, findings, &result.ledger)
+            let findings = verifier.findings(script, &result.ledger);
+            Verdict::from_findings(source.clone(), verifier, findings, &result.ledger)
         }
         Err(why) => Verdict::unavailable(why.to_string(), &result.ledger),
     };
     let turns =
-        read.is_ok().then(|| report::admission_delays(&verifier, &result.ledger, began_ms)).transpose()?;
+        read.is_ok().then(|| report::admission_delays(verifier, &result.ledger, began_ms)).transpose()?;
+
     Ok(Report {
         usher: env!("CARGO_PKG_VERSION"),
         rehearsed,
@@ -285,7 +328,7 @@ async fn rehearse(
         warnings: report::failure_warnings(&result.stats),
         admitted_to_known: turns.map(|(known, _)| known),
         admitted_to_entered: turns.map(|(_, entered)| entered),
-        estimates: EstimateAccuracy::from_log(&verifier, &result.ledger, began_ms),
+        estimates: EstimateAccuracy::from_log(verifier, &result.ledger, began_ms),
         load,
         seconds: std::mem::take(&mut result.stats.stats_per_second),
     })
