@@ -183,12 +183,14 @@ impl CommandState {
         let digest = command.digest(opening);
         let id = id.or_else(|| command.own_id(&digest));
         let Some(id) = id else { return Err(Problem::malformed("an `Idempotency-Key` is required")) };
+
         // Anyone may join with any ticket. Every other visitor command proves the secret, so it counts as a
         // heartbeat.
         let joins = matches!(command, Command::Join { .. } | Command::JoinWith { .. });
         if let (Actor::Visitor(ticket), false) = (&actor, joins) {
             self.writers.record_activity(opening, ticket);
         }
+
         let step = Step::request(id, command.name(), !matches!(actor, Actor::Visitor(_)));
         let request = Request { id, digest, actor, now: Timestamp::default(), command };
         let deciding = self.writers.decide_with(opening.clone(), request, decision);
@@ -250,6 +252,7 @@ pub fn router(state: CommandState, forwarder: Option<Forwarder>) -> (Router, Ope
     });
     let (router, mut openapi) = routes().with_state(Arc::clone(&shared)).split_for_parts();
     openapi::add_common_documentation(&mut openapi);
+
     // Each layer adds a cost to every request, so add only those that are needed.
     let router = match usher_trace::is_enabled() {
         true => router.layer(axum::middleware::from_fn(run_in_callers_trace)),
@@ -263,5 +266,6 @@ pub fn router(state: CommandState, forwarder: Option<Forwarder>) -> (Router, Ope
         }
         None => router,
     };
+
     (router, openapi)
 }

@@ -218,6 +218,7 @@ impl Presence {
     pub(crate) fn apply(&self, partition: PartitionId, changes: Vec<PresenceChange>, position: Offset) {
         let Some(slot) = self.partition(partition) else { return };
         let tick = self.now_tick();
+
         for PresenceChange { opening, what } in changes {
             if let (Some(TableLookup::UnknownOpening), Some(PresenceChangeKind::Rules(rules))) =
                 (slot.find(&opening), what.first())
@@ -225,6 +226,7 @@ impl Presence {
                 let table = Some(Arc::new(PresenceTable::new(*rules)));
                 slot.update_tables(|tables| drop(tables.insert(opening.clone(), table)));
             }
+
             for change in &what {
                 match change {
                     PresenceChangeKind::Gate(flags) => {
@@ -234,6 +236,7 @@ impl Presence {
                     _ => None,
                 };
             }
+
             match (what.last(), slot.find(&opening)) {
                 (Some(PresenceChangeKind::Archived), _) => {
                     slot.update_tables(|tables| drop(tables.remove(&opening)))
@@ -245,6 +248,7 @@ impl Presence {
                 _ => {}
             }
         }
+
         slot.position.store(position, Ordering::Relaxed);
     }
 

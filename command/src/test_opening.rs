@@ -56,6 +56,7 @@ pub(crate) fn opening_with_seats(seats: usize) -> Opening {
     let plan = serde_json::json!({ "name": "Hall", "zones": [{ "rows": [{ "seats": row }] }] });
     let plan = Plan { seating: serde_json::from_value(plan).unwrap(), details: Default::default() };
     let hall = PlanName::new("hall").unwrap();
+
     let schedule = Schedule {
         titles: Default::default(),
         title: "The concert".to_owned(),
@@ -84,6 +85,7 @@ pub(crate) fn opening_with_seats(seats: usize) -> Opening {
         draw_key_id: "a".to_owned(),
         poster: None,
     };
+
     let mut opening = Opening::default();
     let scheduled = decide(&opening, Command::Schedule(Box::new(schedule))).unwrap();
     apply_event(&mut opening, scheduled);
@@ -110,6 +112,7 @@ pub(crate) fn seat_d5_taken_refusal() -> Refusal {
     let mut opening = opening_with_seats(10);
     let leave_by = NOW.plus_s(600);
     apply_event(&mut opening, OpeningOpened { at: NOW });
+
     let [ann, ben] = [Ticket([1; 32]), Ticket([2; 32])];
     for (ticket, number) in [(ann, 1), (ben, 2)] {
         apply_event(
@@ -118,6 +121,7 @@ pub(crate) fn seat_d5_taken_refusal() -> Refusal {
         );
         apply_event(&mut opening, VisitorEntered { at: NOW, ticket, leave_by });
     }
+
     let hold = HoldId(Uuid::from_u128(1));
     let showing = showing_id();
     let seats = vec![seat(5)];
@@ -132,6 +136,7 @@ pub(crate) fn seat_d5_taken_refusal() -> Refusal {
         fares: Default::default(),
     };
     apply_event(&mut opening, held);
+
     let hold = HoldId(Uuid::from_u128(2));
     let showing = showing_id();
     let seats = vec![seat(5)];

@@ -204,12 +204,14 @@ impl SubjectKeys {
                     Ok(Err(cause)) => cause,
                     Err(_) => KeyStoreError("timed out".to_owned()).into(),
                 };
+
             let mut failed = failed();
             failed.retain(|_, at| at.elapsed() < SOURCE_KEY_RETRY_DELAY);
             if failed.insert(opening.clone(), Instant::now()).is_none() {
                 warn!(%opening, %cause, "cannot load the subject key; without a cached one, joins are not limited by source");
             }
         }
+
         match self.cached_within(opening, MAX_STALE_AGE)? {
             StoredKey::Key(key) => Some(key),
             StoredKey::Destroyed => None,
@@ -231,6 +233,7 @@ impl SubjectKeys {
             // A concurrent first join may have created the key.
             self.store.find(opening).await
         };
+
         match loading.await {
             Ok(None) => {
                 if self.missing_key_throttle.admit(opening.clone(), CACHE_TTL).is_some() {

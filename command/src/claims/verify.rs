@@ -209,6 +209,7 @@ impl Issuers {
         if claim.len() > MAX_CLAIM_BYTES {
             return Err(ClaimError::TooLarge);
         }
+
         let (signed, signature) = claim.rsplit_once('.').ok_or(ClaimError::Malformed)?;
         let (header, payload) = signed.split_once('.').ok_or(ClaimError::Malformed)?;
         let header: TokenHeader = decode_part(header)?;
@@ -216,6 +217,7 @@ impl Issuers {
         if header.crit.is_some() {
             return Err(ClaimError::Malformed);
         }
+
         // The payload is not verified yet. Read the issuer only to select its keys.
         let UnverifiedIssuer { iss } = decode_part(payload)?;
         let issuer = self.issuers.iter().find(|known| *known.name == *iss).ok_or(ClaimError::Issuer)?;
@@ -227,6 +229,7 @@ impl Issuers {
         if !crypto::verify(signature, signed.as_bytes(), &key.key, algorithm).unwrap_or(false) {
             return Err(ClaimError::Signature);
         }
+
         let claims: Claims = decode_part(payload)?;
         let audience = issuer.audience.as_deref().unwrap_or(opening.as_str());
         if !claims.aud.is_some_and(|aud| aud.contains(audience)) {
@@ -236,6 +239,7 @@ impl Issuers {
         if claims.sub.is_empty() || claims.sub.len() > MAX_SUBJECT_BYTES {
             return Err(ClaimError::Subject);
         }
+
         let person = Person {
             issuer: Arc::clone(&issuer.name),
             subject: claims.sub,

@@ -113,6 +113,7 @@ async fn check_in(
         (None, Some(reference)) => normalize_reference(reference.trim())?,
         _ => return Err(Problem::invalid("reference", "expected `reference`, or `code`")),
     };
+
     let door = body.door.unwrap_or_else(|| ActorHeader::parse(&actor.header()).name.to_owned());
     let seats = body.seats.unwrap_or_default();
     let refuses_unpaid = unpaid == Some(UnpaidGuests::Refuse);

@@ -121,6 +121,7 @@ impl ForwardingState {
         let Some(opening) = opening_in_path(request.uri()).filter(|_| !is_heartbeat(&request)) else {
             return Ok(next.run(request).await);
         };
+
         if request.headers().contains_key(HOP_HEADER) {
             if let Owner::Other(_) = self.writers.owner(&opening) {
                 return Err(problems::owner_changed());
@@ -129,6 +130,7 @@ impl ForwardingState {
             let is_elsewhere = response.extensions().get::<ForwardToOwner>().is_some();
             return if is_elsewhere { Err(problems::owner_changed()) } else { Ok(response) };
         }
+
         let request = self.buffer_body(request).await?;
         for _ in 0..=MAX_HANDOVERS {
             let elsewhere = match self.writers.owner(&opening) {
@@ -141,6 +143,7 @@ impl ForwardingState {
                     elsewhere
                 }
             };
+
             let address = Arc::clone(&elsewhere.address);
             let owner = Owner::Other(Arc::clone(&address));
             // Box the forwarding future, so that it does not enlarge the future of locally processed
@@ -150,11 +153,13 @@ impl ForwardingState {
                 Err(problem) if has_owner_left(&self.writers, &opening, &owner, &problem).await => continue,
                 Err(problem) => return Ok((axum::Extension(ForwardedTo(address)), problem).into_response()),
             };
+
             let problem_type = problem_type(&response);
             if let Some(problem_type) = problem_type {
                 response.extensions_mut().insert(ProblemKind(problem_type.name()));
                 response.extensions_mut().insert(ForwardedTo(address));
             }
+
             // A former owner that responds with `owner-changed` has finished with the command, so a retry
             // cannot put two copies in flight.
             if problem_type != Some(ProblemType::OwnerChanged)
@@ -163,6 +168,7 @@ impl ForwardingState {
                 return Ok(response.map(Body::from));
             }
         }
+
         Err(problems::owner_changed())
     }
 
@@ -188,6 +194,7 @@ impl ForwardingState {
     ) -> Result<Response<Bytes>, Problem> {
         let priority = batch_priority(request).unwrap_or(Priority::High);
         let channel_key = ChannelKey { partition: self.writers.partition_of(opening), priority };
+
         let sending = async {
             if let Some(command) = command.filter(|_| request.body().len() <= MAX_MEMBER_BYTES) {
                 let to = Destination { address: Arc::clone(&address), opening: opening.clone(), channel_key };
@@ -211,6 +218,7 @@ impl ForwardingState {
                 Err(problems::outcome_unknown())
             }
         };
+
         match response.as_ref().map(Response::status) {
             Err(_) | Ok(StatusCode::SERVICE_UNAVAILABLE) => self.writers.count_failure(channel_key.partition),
             Ok(status) if status.is_success() || status == StatusCode::CONFLICT => {

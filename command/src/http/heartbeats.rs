@@ -103,6 +103,7 @@ pub(super) async fn deliver_heartbeat(
             }
             _ => record_heartbeat(&state.writers, opening, ticket).await,
         };
+
         if outcome != HeartbeatOutcome::Elsewhere
             || !state.has_forwarding()
             || !state.writers.wait_for_handover(opening, &owner).await
@@ -110,6 +111,7 @@ pub(super) async fn deliver_heartbeat(
             return Ok(outcome);
         }
     }
+
     Ok(HeartbeatOutcome::Elsewhere)
 }
 
@@ -143,6 +145,7 @@ async fn record_heartbeat(writers: &Writers, opening: &OpeningId, ticket: &Ticke
         },
         None => return HeartbeatOutcome::Elsewhere,
     };
+
     let as_of = AsOf::one(writers.partition_of(opening), position);
     match outcome {
         Ok(PresentVisitor { state, next_in_s, .. }) => HeartbeatOutcome::Here { state, next_in_s, as_of },

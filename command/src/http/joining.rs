@@ -40,6 +40,7 @@ async fn submit_join(
     let unnamed_proxy = client
         .filter(|_| person.is_none())
         .and_then(|client| state.join_rates.unnamed_proxy_to_examine(client));
+
     let pseudonyms = |key: Option<SubjectKey>| Pseudonyms {
         subject: key.as_ref().zip(person).and_then(|(key, person)| key.subject_hash(person)),
         source: key.as_ref().zip(address).and_then(|(key, address)| key.source_hash(address)),
@@ -51,20 +52,24 @@ async fn submit_join(
         };
         state.submit(opening, None, Actor::Visitor(ticket), command)
     };
+
     let cached_key = state.claims.cached_subject_key(opening).filter(|_| unnamed_proxy.is_none());
     let reply = submit(cached_key.map(|key| pseudonyms(Some(key))))?.await;
     if !is_refused(&reply, &Refusal::KeyNeeded) {
         return Ok(reply);
     }
+
     if let Some(proxy) = unnamed_proxy {
         state.join_rates.record_unnamed_join(proxy);
     }
+
     // Box this future: few joins take this path, and it would otherwise enlarge every join's future.
     Box::pin(async {
         let is_unused = has_no_subjects(state, opening);
         if person.is_none() {
             return Ok(submit(Some(pseudonyms(state.claims.key_for_source(opening, is_unused).await)))?.await);
         }
+
         let key = state.claims.subject_key(opening, is_unused).await;
         let reply = submit(Some(pseudonyms(key.clone().ok())))?.await;
         match key {

@@ -77,16 +77,19 @@ async fn list_member_tickets(
     {
         return Ok(ForwardToOwner { address, command: None }.into_response());
     }
+
     state.check_opening_known(&opening)?;
     state.join_rates.count_lookup_from(client)?;
     let person = authenticate_member(&state, &opening, &claim).await?;
     state.join_rates.count_lookup_by(&opening, &person)?;
+
     let keys = receipts::receipt_keys_or_not_found(&state)?;
     let subject = find_subject(&state, &opening, &person).await?;
     let read = move |opening: &Opening| {
         Ok(subject.map_or_else(Vec::new, |subject| internal::member_tickets(opening, &subject)))
     };
     let (tickets, as_of) = state.read(&opening, Priority::Low, read).await?;
+
     let mut response = MemberTickets { tickets: Vec::new(), as_of: as_of.clone() };
     for ticket in tickets {
         response.tickets.push(AdmissionTicketResponse::with_code(ticket, keys, &opening, as_of.clone())?);

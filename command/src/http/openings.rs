@@ -247,6 +247,7 @@ async fn schedule_from_body(
     if let Some(name) = details.keys().next() {
         return Err(Problem::invalid(&format!("details.{name}"), "there is no such plan"));
     }
+
     check_policy_is_supported(state, &body.policy)?;
     let id = schedule_id(&opening);
     let (draw_key_id, seed_commitment) = state.draw_keys.commit(&opening, id).map_err(Problem::internal)?;
@@ -264,6 +265,7 @@ async fn schedule_from_body(
         seed_commitment,
         draw_key_id,
     };
+
     state.decide(opening, Some(id), actor, Command::Schedule(Box::new(schedule))).await
 }
 

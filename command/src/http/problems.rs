@@ -15,6 +15,7 @@ const UPGRADE_RETRY_AFTER: Duration = Duration::from_secs(30);
 pub(super) fn from_refusal(refusal: &Refusal) -> Problem {
     let problem = Problem::of(problem_type(refusal)).detail(refusal.to_string());
     debug_assert_eq!(problem.kind(), refusal.kind(), "a refusal's kind must equal its problem type");
+
     match refusal {
         Refusal::Archived { over_at } => problem.with("over_at", over_at.to_rfc3339()),
         Refusal::AlreadyIn { reference, first } => {

@@ -77,6 +77,7 @@ impl JoinRateLimits {
                 clock(),
             ))),
         };
+
         Self {
             by_address,
             by_opening: NonZeroU32::new(per_opening_per_second).map(|limit| {

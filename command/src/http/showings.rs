@@ -112,6 +112,7 @@ async fn add_showing(
         prices: prices.unwrap_or_default().normalized(),
         released: Default::default(),
     };
+
     state.decide(opening, None, actor, Command::AddShowing { showing }).await
 }
 
@@ -218,6 +219,7 @@ async fn change_showing(
         external_id,
         prices,
     };
+
     let command = Command::ChangeShowing { showing, patch };
     let decision = (only_if_unsold == Some(true)).then(|| CustomDecision::new(decide_if_unsold));
     let reply = state.submit_with(&opening, Some(id), actor, command, decision)?.await;

@@ -161,6 +161,7 @@ async fn remove_source_tickets(
 ) -> Result<Response, Problem> {
     let reason = required_reason(&actor)?;
     let partition = state.writers.partition_of(&opening);
+
     if block {
         let command = Command::RuleSource { source, rule: SourceRule::Blocked };
         let reply = state.submit(&opening, None, actor.clone(), command)?.await;
@@ -168,6 +169,7 @@ async fn remove_source_tickets(
             return response::respond(&opening, partition, reply);
         }
     }
+
     // One event removes at most a few thousand tickets, so repeat until none remain. The returned counts are
     // exact, because no join is processed between the event and its reply.
     loop {

@@ -102,6 +102,7 @@ async fn join(
         };
         Ok::<_, Problem>((opening, ticket, person))
     };
+
     // Only the owner applies the rate limits, and invalid joins count too. So a join that fails to parse is forwarded
     // as it arrived, instead of being refused here.
     let path_opening = forward::opening_in_path(&uri);
@@ -110,6 +111,7 @@ async fn join(
             parsing.await.ok().map(|(_, ticket, person)| VisitorCommand::Join { ticket, client, person });
         return ForwardToOwner { address, command }.into_response();
     }
+
     let (allowance, counted) = state.join_rates.count_join(client, path_opening.as_ref());
     let joining = async {
         counted?;

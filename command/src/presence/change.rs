@@ -63,10 +63,12 @@ pub enum PresenceChangeKind {
 pub(crate) fn push_changes(envelope: &EventEnvelope, after: &Opening, changes: &mut Vec<PresenceChangeKind>) {
     // Drop the previous update of the opening's visitor counts, because only the latest one matters.
     changes.pop_if(|last| matches!(last, PresenceChangeKind::Load(_)));
+
     // Share the drawn numbers instead of copying them, because this runs on the writer's thread.
     if let Some(numbering) = &envelope.numbering {
         changes.push(PresenceChangeKind::Numbers(numbering.numbers()));
     }
+
     let queue = after.queue();
     let mut ticket =
         |ticket: &Ticket| changes.extend(queue.ticket_status(ticket).map(PresenceChangeKind::Ticket));
@@ -74,6 +76,7 @@ pub(crate) fn push_changes(envelope: &EventEnvelope, after: &Opening, changes: &
     if matches!(&*envelope.event, Event::DrawHeld(_)) {
         queue.transferred_before_draw().for_each(|owner| ticket(&owner));
     }
+
     // Only these events change the presence rules, so joins skip this work.
     if matches!(
         &*envelope.event,
@@ -92,5 +95,6 @@ pub(crate) fn push_changes(envelope: &EventEnvelope, after: &Opening, changes: &
     if matches!(&*envelope.event, Event::GateChanged(_)) {
         changes.push(PresenceChangeKind::Gate(after.gate()));
     }
+
     changes.push(PresenceChangeKind::Load(OpeningLoad::from_opening(after)));
 }

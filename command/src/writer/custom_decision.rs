@@ -64,12 +64,14 @@ impl Writers {
             *writers_result.lock() = Some(read(opening)?);
             Ok(Decision::Repeated)
         });
+
         // This command is never decided. It only selects the mailbox in which the read waits.
         let placeholder = match priority {
             Priority::High => Command::AskSubjects,
             Priority::Low => Command::AskReceipt { ticket: Ticket::HOUSE },
         };
         let request = Request::for_timer(opening, placeholder, Timestamp::default(), Timestamp::default());
+
         match self.decide_with(opening.clone(), request, Some(decision)).await {
             Ok(Reply::Done { position, .. }) => {
                 Ok((result.lock().take().ok_or(Ok(Reply::Unknown))?, position))

@@ -94,6 +94,7 @@ impl WriterThread {
                 partition
             })
             .collect();
+
         Self {
             inbox,
             own_sender,
@@ -125,12 +126,14 @@ impl WriterThread {
             }
         }
         self.execute_outputs();
+
         loop {
             let inputs = self.inbox.take(MAX_INPUTS_PER_BATCH, self.time_until_next_step());
             let now = self.read_clock();
             for input in inputs {
                 self.handle_input(input, now);
             }
+
             let now = self.read_clock();
             for partition in &mut self.partitions {
                 if partition.next_tick() <= now {
@@ -145,9 +148,11 @@ impl WriterThread {
                     scheduler.snapshot_if_due(partition.id(), partition.state());
                 }
             }
+
             self.execute_outputs();
             self.load_presence_step();
             self.publish_health(now);
+
             if self.is_stopping && self.partitions.iter().all(|p| !p.is_serving()) {
                 return self.snapshot_all();
             }
@@ -160,6 +165,7 @@ impl WriterThread {
         let previous = std::mem::replace(&mut self.last_reading, reading);
         let log_wait = std::mem::take(&mut self.log_wait);
         let now = reading.now;
+
         let step_ms = reading.adjustment_ms - previous.adjustment_ms;
         // A step starts a tenure, which extends all deadlines. If small ones did, nothing would ever expire under a
         // clock that is corrected again and again.
@@ -167,10 +173,12 @@ impl WriterThread {
         if !has_stepped && now <= previous.now + MAX_SLEEP {
             return now;
         }
+
         // The presence thread keeps counting while this one is merely busy. Waiting for a disk is no work either.
         let counted_ms = i64::from(reading.presence_tick - previous.presence_tick) * 1_000;
         let was_suspended =
             counted_ms.min(now.ms_since(previous.now + log_wait)) < now.ms_since(previous.now) / 2;
+
         for partition in &mut self.partitions {
             if has_stepped {
                 Signal::ClockStepped(step_ms).deliver(partition, now, rand::random());

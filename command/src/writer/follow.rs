@@ -117,6 +117,7 @@ pub(super) fn spawn_followers(log: &Arc<dyn Log>, inboxes: &[Sender]) -> Followe
             has_caught_up: AtomicBool::new(false),
             stop_signal,
         });
+
         let follower =
             Follower { partition, log: Arc::clone(log), inbox: inbox.clone(), instructions, applied_offset };
         let polling =
@@ -130,6 +131,7 @@ pub(super) fn spawn_followers(log: &Arc<dyn Log>, inboxes: &[Sender]) -> Followe
             }
         });
     }
+
     Followers { states: Arc::new(states), has_group_contact }
 }
 
@@ -202,12 +204,14 @@ impl Follower {
         let credit = Arc::new(Semaphore::new(MAX_PENDING_BATCHES));
         let mut reader = CheckedReader::new(Arc::clone(&self.log), self.partition, from, previous);
         let mut failing = false;
+
         loop {
             let Ok(permit) = Arc::clone(&credit).acquire_owned().await else { return true };
             let batch = tokio::select! {
                 changed = self.instructions.changed() => return changed.is_err(),
                 batch = reader.next() => batch,
             };
+
             match batch {
                 Ok(records) => {
                     failing = false;

@@ -193,6 +193,7 @@ impl Writers {
             awaited_beacons: watch::Sender::default(),
         };
         let mailboxes = inboxes.into_iter().map(mailbox).collect();
+
         let partition_count = config.partitions;
         let command_timeout = config.patience;
         Self {
@@ -378,11 +379,13 @@ impl Writers {
         if matches!(request.actor, Actor::Visitor(_)) {
             self.shared.presence.record_request();
         }
+
         let permits = mailbox.permits.get(Priority::for_command(&request.command));
         let permit = Arc::clone(permits).try_acquire_owned().map_err(|_| {
             metrics::counter!("usher_mailbox_full_total").increment(1);
             Overloaded
         })?;
+
         let (sender, receiver) = oneshot::channel();
         let log_context = LogContext::current();
         let submitted = SubmittedCommand {
@@ -391,6 +394,7 @@ impl Writers {
             patience_until: Timestamp::now() + self.shared.command_timeout,
             reply_to: ReplyTo { sender, trace_step: None, custom_decision, log_context, _permit: permit },
         };
+
         // If the writer has stopped, the reply channel closes and the caller gets `Unknown`.
         drop(mailbox.inbox.send(WriterInput::Submit(partition, Box::new(submitted))));
         Ok(receiver)

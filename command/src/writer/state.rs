@@ -176,6 +176,7 @@ impl PartitionState {
         if offset < self.position {
             return Ok(Verdict::Void);
         }
+
         let mut cursor = self.cursor;
         let stamp = record.stamp();
         let verdict = cursor.advance(offset, stamp);
@@ -188,11 +189,13 @@ impl PartitionState {
             // next attempt.
             _ => Some(event.map_err(|error| FoldError::Unknown { offset, error })?),
         };
+
         (self.cursor, self.position, self.last) = (cursor, offset + 1, Some(stamp));
         let Some(event) = event else {
             self.voids += 1;
             return Ok(verdict);
         };
+
         self.archive_expired(event.at());
         match (&*event, record.key) {
             (Event::WriterClaimed(event), _) => {
@@ -249,6 +252,7 @@ impl PartitionState {
             return Vec::new();
         }
         self.day = day;
+
         let yesterday = Timestamp(at.0 - DAY_MS);
         let over = self.openings.extract_if(|_, chained| chained.opening.is_archived(yesterday));
         let forget = |(opening, OpeningWithChainHead { opening: aggregate, seq, chain, .. }): (
@@ -260,11 +264,13 @@ impl PartitionState {
             opening
         };
         let mut archived_ids: Vec<OpeningId> = over.map(forget).collect();
+
         let is_over = |evicted: &EvictedOpening| evicted.archived_from.is_some_and(|from| yesterday >= from);
         for (opening, evicted) in self.evicted.extract_if(|_, evicted| is_over(evicted)) {
             self.archived.insert(opening.clone(), evicted.to_archived());
             archived_ids.push(opening);
         }
+
         self.halls.drop_unused(self.evicted.values().map(EvictedOpening::halls));
         archived_ids
     }

@@ -116,6 +116,7 @@ impl BatchTransport {
         let mut request = client::post_json(batch::BATCH_PATH, body.into());
         request_ids.add_to(request.headers_mut());
         request.headers_mut().extend(signature.map(|signature| (signature::SIGNATURE_HEADER, signature)));
+
         let response =
             self.forwarder.send(to.channel_key, &to.address, request, count * MAX_RESPONSE_BYTES).await?;
         match response.status() {
@@ -137,6 +138,7 @@ impl BatchTransport {
             // commands.
             _ => return Ok(vec![Ok(Some(response)); count]),
         }
+
         let responses: Vec<MemberResponse> = serde_json::from_slice(response.body()).unwrap_or_default();
         let responses = responses.into_iter().filter_map(MemberResponse::into_http);
         let outcomes: Vec<BatchOutcome> = responses.map(|response| Ok(Some(response))).collect();

@@ -99,6 +99,7 @@ impl Forwarder {
         let exchange = exchange(&self.channel(lane)?.client, address, request, max_response_bytes);
         let outcome = tokio::time::timeout(self.timeout, exchange).await;
         self.unreachable_peers.record(address, matches!(outcome, Ok(Ok(_))), Instant::now());
+
         match outcome {
             Ok(Ok(response)) => Ok(response),
             Ok(Err(ExchangeError::NotSent(fault))) => {

@@ -88,11 +88,13 @@ async fn set_bypass(
             "expected the `opening` of a site in `gate.sites`, without `--`",
         ));
     }
+
     let members = owned_openings(&state.writers, first).ok_or_else(problems::owner_changed)?;
     // Turning the bypass on sets its flag on the site's newest opening, because that one is archived last. Turning it
     // off clears the flag on all of the site's openings.
     let newest = members.last().map_or(first, |member| &member.opening);
     let flagged = members.iter().filter(|member| !bypass && member.gate.bypass).map(|member| &member.opening);
+
     let partition = state.writers.partition_of(first);
     let mut position = 0;
     for opening in flagged.filter(|opening| *opening != newest).chain([newest]) {
@@ -104,6 +106,7 @@ async fn set_bypass(
             failure => return response::respond(opening, partition, failure),
         }
     }
+
     response::json_response(
         StatusCode::OK,
         &GateBypassResponse { bypass, as_of: AsOf::one(partition, position) },

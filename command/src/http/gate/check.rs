@@ -72,6 +72,7 @@ pub(super) fn denied_response(site: &Site, visitor: &Parts) -> Response {
         let referrer = request::header_text(headers, header::REFERER).unwrap_or_default();
         referrer.strip_prefix(&origin.url).filter(|path| !site.config.is_done_path(path)).unwrap_or_default()
     };
+
     let response = match (site.known_status(), RequestKind::of(visitor)) {
         (Some(_), RequestKind::PageLoad) => entrance::redirect_with_probe_cookie(site, headers, target),
         (None, RequestKind::PageLoad) => Ok(pages::notice_page(site, origin, Notice::Unavailable, target)),

@@ -118,6 +118,7 @@ impl SiteConfig {
     /// Validates the site's settings. Its name and opening must differ from those of the `earlier` sites.
     pub fn check(&self, earlier: &[Self]) -> Result<(), InvalidSetting> {
         let are_paths = |paths: &[String]| paths.iter().all(|path| is_safe_path(path) && !path.contains('?'));
+
         require_setting(OpeningId::new(&self.name).is_ok(), "name", "1 to 64 characters of [a-z0-9-]")?;
         require_setting(
             earlier.iter().all(|site| site.name != self.name),
@@ -125,15 +126,18 @@ impl SiteConfig {
             "a name that no other site has",
         )?;
         self.check_origins()?;
+
         let id = self.opening.as_str();
         let fits = id.len() <= MAX_OPENING_ID_CHARS && !id.contains("--");
         require_setting(fits, "opening", "an id of at most 52 characters, without `--`")?;
         let is_own = earlier.iter().all(|site| site.opening != self.opening);
         require_setting(is_own, "opening", "an opening that no other site uses")?;
+
         let can_return = !self.return_paths.is_empty() && are_paths(&self.return_paths);
         require_setting(can_return, "return_paths", "one or more paths like /tickets")?;
         let can_stay = are_paths(&self.done_paths) && !self.is_done_path("/");
         require_setting(can_stay, "done_paths", "paths like /checkout/thanks")?;
+
         require_setting(self.done_grace_s <= 3_600, "done_grace_s", "0 to 3600")?;
         require_setting((5..=86_400).contains(&self.idle_timeout_s), "idle_timeout_s", "5 to 86400")?;
         require_setting(

@@ -62,6 +62,7 @@ pub(super) async fn start_visit(
     let origin = site.origins.resolve(&visitor.headers);
     let return_url = pages::return_url(&site, origin, &target);
     let notice = |notice| Ok(pages::notice_page(&site, origin, notice, &target));
+
     // Ask the partition's owner whether the session is live, because this instance's state may be stale. Sending the
     // visitor back to the site with a session that the owner denies would start a redirect loop.
     if activity::is_inside_for_owner(&site, headers).await {
@@ -70,6 +71,7 @@ pub(super) async fn start_visit(
     if request::is_crawler(headers) {
         return notice(Notice::Unavailable);
     }
+
     // The test cookie's value is also the visitor's secret, so a repeated request does not join twice.
     let secret = site.probe_secret(headers);
     let Some((secret, bytes)) = secret.and_then(|secret| Some((secret, auth::decode_secret(secret)?))) else {
@@ -78,11 +80,13 @@ pub(super) async fn start_visit(
             None => notice(Notice::CookiesNeeded),
         };
     };
+
     let status = activity::fetch_status(&site).await.or_else(|| site.known_status());
     if site.is_open_to_all(status.as_ref()) {
         return pages::redirect(return_url, None);
     }
     let Some(status) = status else { return notice(Notice::Unavailable) };
+
     let mut session = match site.latest_session(headers) {
         Some(previous) => readmission::readmit(&site, &visitor, Some(&previous)).await,
         None => None,
@@ -97,6 +101,7 @@ pub(super) async fn start_visit(
         };
         session = caller.join_and_enter().await?;
     }
+
     match session {
         Some(session) => pages::redirect(return_url, Some(site.session_cookie(origin, &session)?)),
         None => pages::redirect(pages::room_url(&site, origin, &status, &target), None),
@@ -122,6 +127,7 @@ pub(super) async fn exchange_pass_for_session(
     let pass =
         auth::credential(&visitor.headers)?.ok_or_else(|| Problem::unauthorized("a pass is required"))?;
     let ticket = site.state.passes.verify(pass, &opening, Timestamp::now())?.sub;
+
     // Call the entry route, because the pass shows neither the visit's deadline nor whether it has already
     // ended.
     let caller = TicketApiClient {
@@ -135,6 +141,7 @@ pub(super) async fn exchange_pass_for_session(
     if !entry.status().is_success() {
         return Ok(entry);
     }
+
     let origin = site.origins.resolve(&visitor.headers);
     let cookie = site.session_cookie(origin, &caller.session_from_entry(entry).await?)?;
     let headers = [(header::SET_COOKIE, cookie), (header::CACHE_CONTROL, pages::NO_STORE)];

@@ -136,6 +136,7 @@ fn render_page(notice: Notice, link_url: &str) -> Response {
     // Open the link in a new tab: only this tab has the form's content, which the browser resends on a reload.
     let keeps_tab = matches!(notice, Notice::FormNotSent | Notice::FormUnavailable);
     let link = if keeps_tab { NEW_TAB_LINK } else { RETRY_LINK };
+
     let page = html! {
         (DOCTYPE)
         html lang="en" {
@@ -162,6 +163,7 @@ fn render_page(notice: Notice, link_url: &str) -> Response {
             }
         }
     };
+
     let headers = [
         (header::CONTENT_TYPE, "text/html; charset=utf-8"),
         (header::CACHE_CONTROL, "no-store"),

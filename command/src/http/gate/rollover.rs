@@ -62,6 +62,7 @@ fn plan_steps(room: &WaitingRoom, rollover_after: u32, round: u64) -> Vec<Rollov
             _ => plan_capacity_transfer(room, previous, round),
         };
     }
+
     // Prefer to roll over when nobody is waiting, because the queue positions shown in the successor do not count the
     // visitors who still wait in the old opening.
     let threshold = if load.waiting == 0 { rollover_after } else { 2 * rollover_after };
@@ -90,11 +91,13 @@ fn plan_capacity_transfer(room: &WaitingRoom, previous: &OpeningSummary, round: 
     let old = previous.load;
     let new = current.load;
     let old_id = || previous.opening.clone();
+
     // An operator's pause of the successor must stop the old opening's admissions too. A draining opening cannot be
     // paused, so set its `rollover` flag instead.
     if old.state != Closed && previous.gate.rollover != room.is_paused() {
         steps.push(RolloverStep::HoldAdmissions(old_id(), room.is_paused()));
     }
+
     // Do not transfer capacity to a successor that has closed, or that is draining without the `rollover` flag.
     if new.state == Closed || new.state == Draining && !current.gate.rollover {
         return steps;
@@ -108,6 +111,7 @@ fn plan_capacity_transfer(room: &WaitingRoom, previous: &OpeningSummary, round: 
         _ if capacity != old.capacity => steps.push(RolloverStep::SetCapacity(old_id(), capacity)),
         _ => {}
     }
+
     // Manual admissions bypass the admission rate, so apply it here.
     let allowed = new.admissions_per_minute.map_or(u64::MAX, |rate| {
         let admitted_by_round = |round: u64| round * u64::from(rate) / ROUNDS_PER_MINUTE;
@@ -140,6 +144,7 @@ impl Rollover {
     async fn take_steps(&mut self, site: &Site, room: &WaitingRoom, round: u64) -> Result<(), Problem> {
         let current = &room.current().opening;
         let hold = |is_held| Command::ChangeGate { bypass: None, rollover: Some(is_held) };
+
         for step in plan_steps(room, site.config.rollover_after, round) {
             let (opening, id, command) = match step {
                 RolloverStep::ScheduleSuccessor => return schedule_successor(site, room).await,
@@ -220,6 +225,7 @@ async fn schedule_successor(site: &Site, room: &WaitingRoom) -> Result<(), Probl
     else {
         return Err(Problem::internal("the opening cannot have a successor"));
     };
+
     let id = schedule_id(&next);
     let (draw_key_id, seed_commitment) = site.state.draw_keys.commit(&next, id).map_err(Problem::internal)?;
     let schedule = Schedule {
@@ -238,6 +244,7 @@ async fn schedule_successor(site: &Site, room: &WaitingRoom) -> Result<(), Probl
         seed_commitment,
         draw_key_id,
     };
+
     site.submit_command(&next, Some(id), COMMAND_REASON, Command::Schedule(Box::new(schedule)))
         .await
         .map(drop)

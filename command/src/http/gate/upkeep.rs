@@ -26,13 +26,16 @@ pub(super) async fn run_upkeep(site: Arc<Site>) {
     let mut failed_rounds = 0_u32;
     let mut was_bypassed = false;
     let mut rollover = Rollover::default();
+
     for round in 0.. {
         site.session_keys.reload(site.state.passes.ring());
         site.store_status(activity::report_activity(&site).await);
+
         let status = site.known_status();
         let is_available = status.is_some();
         let is_bypassed = site.is_bypassed(status.as_ref());
         report_bypass(&site, std::mem::replace(&mut was_bypassed, is_bypassed), is_bypassed);
+
         metrics::gauge!("usher_gate_available", "site" => name.clone()).set(u8::from(is_available));
         if is_available && failed_rounds >= FAILED_ROUNDS_BEFORE_WARNING {
             info!(site = name, "the gate's queue is available again");
@@ -44,10 +47,12 @@ pub(super) async fn run_upkeep(site: Arc<Site>) {
                 "the gate's opening does not exist or has no owner; applying `on_failure`"
             );
         }
+
         if let Some(room) = site.owned_room() {
             rollover.advance(&site, &room, round).await;
             end_overdue_visits(&site, &room).await;
         }
+
         tokio::time::sleep(Duration::from_millis(60_000 / ROUNDS_PER_MINUTE)).await;
     }
 }

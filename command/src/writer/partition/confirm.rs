@@ -85,6 +85,7 @@ impl<T> Partition<T> {
         let epoch = self.tenure.epoch();
         let confirmed_before = self.tenure.confirmed();
         let mut confirmed = confirmed_before;
+
         for report in reports {
             let outcome = report.outcome.as_ref().map(|offset| *offset).map_err(|_| ());
             match self.tenure.on_report(report.tenure, report.n, outcome) {
@@ -104,12 +105,14 @@ impl<T> Partition<T> {
                 Progress::Over => {}
             }
         }
+
         if self.is_serving() && confirmed > confirmed_before {
             self.apply_confirmed_records(epoch, confirmed);
             let silent_since =
                 self.log_silence.record_confirmation(now, self.pipeline.is_awaiting_confirmation());
             self.end_silence(silent_since, now);
         }
+
         self.decide_backlog(now);
         self.advance_ownership(now, random);
     }
@@ -117,6 +120,7 @@ impl<T> Partition<T> {
     /// Applies the tenure's records up to `through`, which are durable and valid, and releases their replies.
     fn apply_confirmed_records(&mut self, epoch: Option<Offset>, through: u64) {
         let Some(epoch) = epoch.filter(|_| self.confirmed_state.cursor.n < through) else { return };
+
         let mut changes: Vec<PresenceChange> = Vec::new();
         while self.confirmed_state.cursor.n < through {
             let Some((effect, sent_at)) = self.pipeline.confirm_next() else { break };
@@ -129,6 +133,7 @@ impl<T> Partition<T> {
                 self.working_set.remove(&opening);
                 changes.push(PresenceChange { opening, what: vec![PresenceChangeKind::Archived] });
             }
+
             match effect {
                 RecordEffect::Heartbeat => {}
                 RecordEffect::Keys(keys) => self.confirmed_state.keys.apply(&keys.0, &keys.1),
@@ -155,6 +160,7 @@ impl<T> Partition<T> {
             }
             self.confirmed_state.cursor.n += 1;
         }
+
         let Cursor { tenure, n, .. } = self.confirmed_state.cursor;
         (self.confirmed_state.position, self.confirmed_state.last) =
             (epoch + n + 1, Some(FencingToken { tenure, n }));

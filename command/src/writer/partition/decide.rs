@@ -107,6 +107,7 @@ impl<T> Partition<T> {
         if priority == Priority::High {
             self.linger.end();
         }
+
         if let Some(refusal) = self.missing_opening_refusal(&submitted) {
             return self.replies.push(
                 self.refusal_barrier(now),
@@ -125,12 +126,14 @@ impl<T> Partition<T> {
             let outcome = CommandOutcome::Done { created: false, resource };
             return self.replies.push(sent + 1, sent, submitted, outcome);
         }
+
         let Some(submitted) = self.reload_for_command(submitted, now) else { return };
         self.run_due_timers(&submitted.opening, now);
         if self.backlog.is_closing_lobby(&submitted.opening) {
             return self.backlog.park(submitted);
         }
         let Some(mut submitted) = self.with_hashes(submitted) else { return };
+
         let opening = submitted.opening.clone();
         let decide = self.decider;
         let chained = self.working_copy(&opening);
@@ -142,6 +145,7 @@ impl<T> Partition<T> {
         {
             decision = decide(&submitted.reply_to, &self.working_copy(&opening).opening, &submitted.request);
         }
+
         let sent = self.tenure.sent();
         let (n, as_of, outcome) = match decision {
             Ok(Decision::Accepted(event)) => match self.append(&opening, &submitted.request, event) {
@@ -166,6 +170,7 @@ impl<T> Partition<T> {
             Ok(Decision::Already) => (sent + 1, sent, self.success_outcome(&submitted, false)),
             Err(refusal) => (self.refusal_barrier(now), sent, refused(refusal)),
         };
+
         let schedules = matches!(submitted.request.command, Command::Schedule(_));
         if schedules && self.working_copy(&opening).seq == 0 {
             self.working_set.drop_copy(&opening);
@@ -221,6 +226,7 @@ impl<T> Partition<T> {
         if event.format() > self.config.format.load(Ordering::Relaxed) {
             return Err(AppendFailure::FormatTooNew);
         }
+
         let event = Arc::new(event);
         let value = Value::from_event(Arc::clone(&event)).map_err(|fault| {
             error!(
@@ -235,6 +241,7 @@ impl<T> Partition<T> {
         if value.len() > max_bytes {
             return Err(AppendFailure::TooLarge { max_bytes });
         }
+
         let stamp = self.tenure.next_token().ok_or(AppendFailure::Failed)?;
         let chained = self.working_set.working_copy(opening, &self.confirmed_state);
         let mut headers = Headers {
@@ -247,12 +254,14 @@ impl<T> Partition<T> {
             chain: chained.chain,
         };
         headers.chain = record::chain(&chained.chain, opening, &value, &headers);
+
         let numbering = request.command.drawn().map(|drawn| Arc::clone(&drawn.numbering));
         let affects_beacon =
             matches!(*event, Event::LobbyClosed(_) | Event::DrawHeld(_) | Event::OpeningClosed(_));
         if let Event::VisitorsAdmitted(admitted) = &*event {
             self.renewal.record_admission(admitted.enter_by);
         }
+
         let by_visitor = matches!(request.actor, Actor::Visitor(_));
         let envelope =
             EventEnvelope { command_id: request.id, digest: request.digest, event, by_visitor, numbering };
@@ -262,6 +271,7 @@ impl<T> Partition<T> {
         // wait for all of the event's memory writes.
         let key = Some(opening.clone());
         let id = opening.clone();
+
         if let Err(fault) = chained.fold(&envelope, seq, chain) {
             let event = envelope.event.kind();
             error!(
@@ -271,11 +281,13 @@ impl<T> Partition<T> {
             self.end_tenure(self.now);
             return Err(AppendFailure::Failed);
         }
+
         if affects_beacon {
             self.outputs.set_beacon(opening, chained.opening.awaited_beacon());
         }
         let due = chained.opening.next_due(self.now.max(chained.last_at));
         self.working_set.set_timer(opening, due);
+
         let effect = RecordEffect::Opening { opening: id, envelope, seq, chain };
         self.pipeline.push(Record { key, value, headers }, effect, self.now);
         Ok(())

@@ -29,6 +29,7 @@ impl<T> Partition<T> {
                 self.confirmed_state.openings.iter().filter(|(_, chained)| is_evictable(chained, now));
             self.eviction_queue.refill(evictable.map(|(opening, _)| opening), now);
         }
+
         let Some(spill_file) = &self.config.shelf else { return };
         let mut budget = MAX_EVICTED_ITEMS_PER_PASS;
         let mut changes = Vec::new();
@@ -40,6 +41,7 @@ impl<T> Partition<T> {
             if self.working_set.has_copy(&opening) || !is_evictable(chained, now) {
                 continue;
             }
+
             budget = budget.saturating_sub(1 + chained.opening.size());
             if let Err(fault) = self.confirmed_state.evict(&opening, spill_file) {
                 if self.eviction_queue.note_failure() {
@@ -53,6 +55,7 @@ impl<T> Partition<T> {
             self.eviction_queue.note_success();
             changes.push(PresenceChange { opening, what: vec![PresenceChangeKind::Rests] });
         }
+
         if !changes.is_empty() && (self.is_serving() || self.renewal.is_seamless()) {
             self.outputs.push(Output::Changed(changes, self.confirmed_state.position));
         }

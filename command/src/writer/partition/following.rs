@@ -106,6 +106,7 @@ impl<T> Partition<T> {
         let partition = self.id;
         let offset = next.stored.offset;
         let appended_at = next.stored.appended_at;
+
         let pass_over = self.config.pass_over.contains(&LogLocation { partition, offset });
         if pass_over {
             warn!(
@@ -113,6 +114,7 @@ impl<T> Partition<T> {
                 "skipped a record listed in `writer.pass_over`"
             );
         }
+
         match self.confirmed_state.fold_with(next, numbering, pass_over) {
             Ok(Verdict::Void) => {
                 metrics::counter!("usher_void_records_total", "reader" => "writer").increment(1);

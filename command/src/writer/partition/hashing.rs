@@ -85,6 +85,7 @@ impl<T> Partition<T> {
         let Some(job) = self.working_copy(opening).opening.hashes_for(command) else {
             return Some(submitted);
         };
+
         let hashes = if self.backlog.is_hashing(opening) {
             HashJobStatus::Pending
         } else {

@@ -24,6 +24,7 @@ impl<T> Partition<T> {
         if !self.is_deciding() || self.pipeline.has_key_changes() {
             return;
         }
+
         let logged: BTreeSet<_> =
             self.confirmed_state.keys.changes.iter().map(|change| &change.action).collect();
         changes.retain(|change| !logged.contains(&change.action));
@@ -36,6 +37,7 @@ impl<T> Partition<T> {
         {
             return;
         }
+
         // If there are no key changes to import, append a writer heartbeat instead. Earlier releases can read
         // that record, so a rollback stays possible.
         let event = if is_empty { WriterAlive { at: now }.into() } else { event };
@@ -53,6 +55,7 @@ impl<T> Partition<T> {
         if is_last {
             record.headers.actor = IMPORT_COMPLETE_ACTOR.into();
         }
+
         let effect = RecordEffect::Keys(Box::new((event, record.headers.actor.clone())));
         self.pipeline.push(record, effect, now);
     }

@@ -163,9 +163,11 @@ impl<T> Partition<T> {
             self.interrupt_renewal();
             return self.takeover_state.back_off(now, random);
         }
+
         self.recovery.begin(now);
         self.renewal.record_takeover(now);
         let stamp = self.tenure.take_over(self.takeover_state.start_attempt(now, random));
+
         let takeover = WriterClaimed {
             at: self.takeover_time(now),
             address: self.config.address.clone(),
@@ -212,12 +214,14 @@ impl<T> Partition<T> {
         if !self.tenure.on_folded(self.confirmed_state.position, &self.confirmed_state.cursor) {
             return;
         }
+
         let Some(takeover) = &self.confirmed_state.takeover else { return self.end_tenure(now) };
         let logged_at = takeover.event.at;
         if !self.check_clock_against_takeover(takeover.appended_at, now) {
             self.takeover_state.defer(now, 0);
             return self.end_tenure(now);
         }
+
         self.outputs.set_error(None);
         let sent_at = self.takeover_state.record_success();
         if logged_at != sent_at {
@@ -225,6 +229,7 @@ impl<T> Partition<T> {
             self.takeover_state.skip_backoff();
             return self.end_tenure(now);
         }
+
         if !self.recovery.try_finish(sent_at, now) {
             let seconds = now.ms_since(sent_at) / 1_000;
             warn!(
@@ -233,10 +238,12 @@ impl<T> Partition<T> {
             );
             return self.end_tenure(now);
         }
+
         self.pipeline.start(sent_at);
         // Another instance may have sent its takeover before it saw this one.
         self.expect_competition(now);
         self.outputs.unfollow();
+
         let openings = &self.confirmed_state.openings;
         for (opening, chained) in openings {
             self.working_set.set_timer(opening, chained.opening.next_due(now.max(chained.last_at)));
@@ -246,6 +253,7 @@ impl<T> Partition<T> {
         });
         self.outputs.replace_beacons(beacons.collect());
         self.eviction_queue.request_scan();
+
         self.log_tenure_start();
         self.announce_owner();
         self.decide_backlog(now);

@@ -39,12 +39,14 @@ impl<T> Partition<T> {
             self.working_set.set_timer(opening, None);
             return true;
         }
+
         // Fast path: skip the timer checks if the due time cached after the last event is still in the
         // future, as it nearly always is.
         let at = now.max(self.working_copy(opening).last_at);
         if self.working_set.timer_due_at(opening).is_some_and(|due| due > at) {
             return true;
         }
+
         let format = self.config.format.load(Ordering::Relaxed);
         for _ in 0..MAX_TIMERS_PER_PASS {
             let chained = self.working_copy(opening);
@@ -69,6 +71,7 @@ impl<T> Partition<T> {
                 return true;
             }
         }
+
         false
     }
 
@@ -79,6 +82,7 @@ impl<T> Partition<T> {
         let now = now.max(chained.last_at);
         let due = chained.opening.due_at(&command, now).unwrap_or(now);
         let request = Request::for_timer(opening, command, due, now);
+
         match chained.opening.decide(&request) {
             Ok(Decision::Accepted(event)) => match self.append(opening, &request, event) {
                 Ok(()) => true,

@@ -53,6 +53,7 @@ impl SharedSnapshots {
             info!(partition, "the shared snapshot is up to date");
             return Ok(());
         }
+
         // Use a temporary directory per partition, so that the disk need not hold all snapshots at once.
         self.local_snapshots.create_directory().map_err(SpillError::File)?;
         let directory = tempfile::tempdir_in(&self.local_snapshots.directory).map_err(SpillError::File)?;
@@ -62,6 +63,7 @@ impl SharedSnapshots {
         if let Some(head) = base {
             scratch.download_or_skip(partition, head).await;
         }
+
         let spill_file = local.create_spill_file().map_err(SpillError::File)?;
         // The shared snapshot may have been replaced since it was verified.
         let state = match spawn_blocking(move || local.load(partition)).await? {
@@ -73,6 +75,7 @@ impl SharedSnapshots {
             }
             _ => PartitionState::default(),
         };
+
         info!(partition, from = state.position, to = end, "replaying the log");
         let mut reader = self.log.read(partition, state.position);
         let mut replay =
@@ -83,6 +86,7 @@ impl SharedSnapshots {
             replay = spawn_blocking(move || replay.fold(records).map(|()| replay)).await??;
         }
         drop(reader);
+
         let local = scratch.local_snapshots.clone();
         spawn_blocking(move || local.save(partition, replay.state)).await??;
         scratch.upload(partition).await

@@ -68,6 +68,7 @@ impl SharedSnapshots {
             warn!(partition, "ignoring a shared snapshot from a different log");
             return Ok(());
         }
+
         let (sender, chunks) = mpsc::channel(MAX_BUFFERED_CHUNKS);
         let local = self.local_snapshots.clone();
         let writing = tokio::task::spawn_blocking(move || {
@@ -78,6 +79,7 @@ impl SharedSnapshots {
         });
         let streamed = store::stream_chunks(&self.database, partition, sender).await;
         let written = writing.await?;
+
         // Report a download error before a write error, because an interrupted download also looks like a
         // damaged snapshot.
         streamed?;
@@ -121,6 +123,7 @@ fn assemble_snapshot(
             extents.insert(part, Packed::spill_verified(&bytes, &digest, spill_file)?.extent());
         }
     }
+
     let SnapshotIndex { state, openings, halls } = index.ok_or(SpillError::Damaged)?;
     let extent = |part: String| extents.get(&part).copied().ok_or(SpillError::Damaged);
     let openings = openings.into_iter().map(|(opening, evicted)| Ok((opening, evicted.map_handle(extent)?)));

@@ -26,6 +26,7 @@ impl SharedSnapshots {
         let mut uploaded = HashMap::new();
         let mut failing = HashSet::new();
         let mut refresh_at = Instant::now();
+
         loop {
             sleep(if failing.is_empty() { POLL_INTERVAL } else { RETRY_INTERVAL }).await;
             if refresh_at <= Instant::now() {
@@ -35,6 +36,7 @@ impl SharedSnapshots {
                     warn!(%error, "cannot delete unused shared snapshots");
                 }
             }
+
             for partition in 0..self.partition_count {
                 let file = tokio::fs::metadata(self.local_snapshots.snapshot_path(partition)).await;
                 let modified = file.and_then(|file| file.modified()).ok();
@@ -83,10 +85,12 @@ impl SharedSnapshots {
             }
             _ => HashSet::new(),
         };
+
         let (index, parts) = spawn_blocking(move || name_parts(index)).await??;
         let (unchanged, changed): (Vec<_>, Vec<_>) =
             parts.into_iter().partition(|(part, _)| stored.contains(part));
         let unchanged: Vec<String> = unchanged.into_iter().map(|(part, _)| part).collect();
+
         upload.retain_parts(&unchanged).await?;
         for (part, extent) in &changed {
             let value = spill_file.at(*extent);
@@ -94,6 +98,7 @@ impl SharedSnapshots {
         }
         upload.add_part(INDEX_PART_NAME, &index).await?;
         upload.commit(head).await?;
+
         let changed = changed.len();
         let unchanged = unchanged.len();
         info!(partition, position = head.position, changed, unchanged, "uploaded a snapshot");
