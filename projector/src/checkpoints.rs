@@ -112,6 +112,7 @@ impl Checkpoints {
             let insert = sqlx::query(insert).bind(self.projection).bind(partition_column(batch.partition));
             insert.execute(&mut *transaction).await.map_err(store_error)?;
         }
+
         let update = sqlx::query(
             "UPDATE places SET position = $4, tenure = $5, n = $6, open = $7, claim_offset = $8, claim_at = $9
              WHERE projection = $1 AND partition = $2 AND position = $3 AND tenure = $10",
@@ -128,6 +129,7 @@ impl Checkpoints {
             .bind(to.takeover.map(|takeover| to_bigint(takeover.offset)))
             .bind(to.takeover.map(|takeover| takeover.at.0))
             .bind(to_bigint(batch.follows.cursor.tenure));
+
         let moved = update.execute(&mut *transaction).await.map_err(store_error)?;
         if moved.rows_affected() == 1 { Ok(transaction) } else { Err(StoreError::Refused) }
     }
@@ -206,6 +208,7 @@ impl Checkpoints {
             }
             None => connection.begin().await.map_err(store_error)?,
         };
+
         let delete =
             sqlx::query("DELETE FROM stops WHERE projection = $1 AND partition = $2 AND at_offset = $3");
         let delete =
@@ -213,6 +216,7 @@ impl Checkpoints {
         if delete.execute(&mut *transaction).await.map_err(store_error)?.rows_affected() == 0 {
             return Err(StoreError::Refused);
         }
+
         let insert = sqlx::query(
             "INSERT INTO acts (projection, partition, what, at_offset, by_whom, reason, acted_at)
              VALUES ($1, $2, $3, $4, $5, $6, $7)",
@@ -226,6 +230,7 @@ impl Checkpoints {
             .bind(&act.reason)
             .bind(act.at.0);
         insert.execute(&mut *transaction).await.map_err(store_error)?;
+
         transaction.commit().await.map_err(store_error)
     }
 

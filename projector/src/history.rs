@@ -119,6 +119,7 @@ pub(crate) fn for_each_ticket_detail(event: &Event, mut visit_ticket: impl FnMut
         state: Some(state),
         ..ledger_details.remove(ticket).unwrap_or_default()
     };
+
     match event {
         Event::VisitorJoined(event) => {
             let state = if event.number.is_some() { TicketState::Waiting } else { TicketState::Lobby };

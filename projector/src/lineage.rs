@@ -25,6 +25,7 @@ pub async fn checkpoint_matches_log(
     if log.end(partition).await? < position {
         return Ok(false);
     }
+
     // The last valid record is at this offset, or later if the log has gaps in its offsets.
     let mut next = takeover.map_or(0, |takeover| takeover.offset.saturating_add(cursor.n));
     let mut replayed = takeover.is_none().then(Cursor::default);
@@ -43,6 +44,7 @@ pub async fn checkpoint_matches_log(
             next = next.max(stored.offset + 1);
         }
     }
+
     Ok(replayed == Some(cursor))
 }
 
@@ -82,24 +84,28 @@ pub async fn find_divergence(
     let mut at = Checkpoint::default();
     let mut tenure_start = Checkpoint::default();
     let mut first_new = None;
+
     loop {
         progress(at.position);
         for stored in reader.next().await? {
             if stored.offset < at.position {
                 continue;
             }
+
             let was_in_last_tenure = at.cursor.tenure == stale.cursor.tenure;
             at.position = stored.offset + 1;
             let verdict = at.cursor.advance(stored.offset, stored.record.stamp());
             if verdict == Verdict::Void {
                 continue;
             }
+
             let time = stored.record.event().ok().map(|event| event.at());
             if verdict == Verdict::Takeover {
                 let latest = time.max(at.takeover.map(|takeover| takeover.at));
                 at.takeover = latest.map(|at| Takeover { offset: stored.offset, at });
                 tenure_start = at;
             }
+
             if is_record_at_cursor(stale.cursor, &stored)
                 || was_in_last_tenure && verdict == Verdict::Takeover
             {
@@ -114,6 +120,7 @@ pub async fn find_divergence(
                 first_new.get_or_insert(tenure_start);
             }
         }
+
         if let Some(first_new) = first_new.filter(|_| at.position >= end) {
             return Ok(first_new);
         }

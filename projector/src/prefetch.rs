@@ -69,11 +69,13 @@ async fn read_batches(
     let mut reader = log.read(partition, checkpoint.position);
     let mut pace = interval(interval_between_batches);
     pace.set_missed_tick_behavior(MissedTickBehavior::Delay);
+
     loop {
         let mut remaining = match reader.next().await {
             Ok(records) => records,
             Err(error) => return drop(steps.send(Err(error)).await),
         };
+
         let is_small_read = remaining.len() < SMALL_READ_RECORDS;
         let mut only_ignored = false;
         while !remaining.is_empty() {
@@ -87,6 +89,7 @@ async fn read_batches(
                 return;
             }
         }
+
         if is_small_read {
             if only_ignored {
                 sleep(IGNORED_EVENTS_DELAY).await;

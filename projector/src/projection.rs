@@ -232,6 +232,7 @@ impl Projection {
         let partition = self.partition;
         let _maintenance =
             AbortOnDropHandle::new(spawn_in_context(async move { store.maintain(&*log, partition).await }));
+
         let mut outage = Outage::default();
         let mut suspected = None;
         while !self.stop.is_cancelled() {
@@ -259,6 +260,7 @@ impl Projection {
                 }
             }
         }
+
         if outage.reset() {
             self.failing_partitions.fetch_sub(1, Ordering::Relaxed);
         }
@@ -322,9 +324,11 @@ impl Projection {
             {
                 rebuild_until = None;
             }
+
             self.tracker.set_position(checkpoint.position);
             self.wait_while_deferred(&checkpoint).await?;
             self.apply_next_batch(&mut prefetcher, &mut checkpoint).await?;
+
             if !self.is_replacing_foreign_view.load(Ordering::Relaxed) {
                 self.tracker.clear_errors();
             }
@@ -353,6 +357,7 @@ impl Projection {
                 resume(&*self.store, self.partition, "usher").await?;
                 continue;
             }
+
             if !logged {
                 error!(
                     projection = self.store.projection(),
@@ -363,6 +368,7 @@ impl Projection {
                 );
                 logged = true;
             }
+
             self.set_halted_gauge(1.0);
             self.report_halt(&stop);
             self.pause(STORE_POLL_INTERVAL).await;
@@ -370,6 +376,7 @@ impl Projection {
                 return Err(Interruption::Cancelled);
             }
         }
+
         self.set_halted_gauge(0.0);
         Ok(self.store.recover(self.partition).await?)
     }
@@ -403,6 +410,7 @@ impl Projection {
         let PrefetchedBatch { records, validated: ValidatedBatch { batch, voids, mut poison, newer } } = step;
         self.verify_continuity(*checkpoint, &records, &voids).await?;
         self.report_fenced_records(&voids);
+
         if batch.to.position > checkpoint.position {
             self.tracker.set_drawing(batch.has_draw_step());
             match self.store.apply(&batch).await {
@@ -418,6 +426,7 @@ impl Projection {
                 Err(error) => return Err(error.into()),
             }
         }
+
         let Some((offset, reason)) = poison else {
             // Do not store a halt for an unknown event, because a newer projector sharing the store can
             // continue.

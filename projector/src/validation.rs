@@ -70,6 +70,7 @@ impl ValidatedBatch {
         let offset = stored.offset;
         let before = Checkpoint { position: offset, ..self.batch.to };
         let mut after = Checkpoint { position: offset + 1, ..before };
+
         if after.cursor.advance(offset, stored.record.stamp()) == Verdict::Void {
             self.voids.push(offset);
         } else if !is_ignored(&stored.record, ignored) {
@@ -91,6 +92,7 @@ impl ValidatedBatch {
                 });
             }
         }
+
         self.batch.to = after;
         Ok(())
     }

@@ -65,6 +65,7 @@ async fn grant(pool: &PgPool, name: &str) -> Result<AnalystWriteAccess, AnalystE
     let mut transaction = pool.begin().await?;
     // Serialise concurrent calls, which would otherwise both try to create the role.
     transaction.execute("SELECT pg_advisory_xact_lock(hashtext('usher analyst'))").await?;
+
     let existing = "SELECT shobj_description(oid, 'pg_authid') FROM pg_roles WHERE rolname = $1";
     let existing: Option<Option<String>> =
         sqlx::query_scalar(existing).bind(name).fetch_optional(&mut *transaction).await?;
@@ -78,16 +79,19 @@ async fn grant(pool: &PgPool, name: &str) -> Result<AnalystWriteAccess, AnalystE
         Some(Some(comment)) if comment == MANAGED_ROLE_COMMENT => {}
         Some(_) => return Err(AnalystError::Taken(name.to_owned())),
     }
+
     let views = "SELECT viewname::text FROM pg_views WHERE schemaname = 'analytics' ORDER BY viewname";
     let views: Vec<String> = sqlx::query_scalar(views).fetch_all(&mut *transaction).await?;
     let views: Vec<String> = views.iter().map(|view| format!("analytics.{view}")).collect();
     let database: String =
         sqlx::query_scalar("SELECT quote_ident(current_database())").fetch_one(&mut *transaction).await?;
+
     let is_superuser = "SELECT rolsuper FROM pg_roles WHERE rolname = current_user";
     if sqlx::query_scalar(is_superuser).fetch_one(&mut *transaction).await? {
         let revoke = format!("REVOKE EXECUTE ON FUNCTION {LARGE_OBJECT_FUNCTIONS} FROM PUBLIC");
         transaction.execute(AssertSqlSafe(revoke)).await?;
     }
+
     for statement in [
         // Revoke from PUBLIC, because a privilege granted to PUBLIC cannot be revoked from one role.
         format!("REVOKE TEMPORARY ON DATABASE {database} FROM PUBLIC"),
@@ -109,6 +113,7 @@ async fn grant(pool: &PgPool, name: &str) -> Result<AnalystWriteAccess, AnalystE
     ] {
         transaction.execute(AssertSqlSafe(statement)).await?;
     }
+
     let can_create_large_objects =
         "SELECT has_function_privilege($1, 'pg_catalog.lo_create(oid)', 'EXECUTE')";
     let can_create_large_objects =

@@ -128,6 +128,7 @@ impl AnalyticsChanges {
     fn add(&mut self, located: &PositionedEvent) {
         let opening = &located.opening;
         let at = Some(located.event.at());
+
         match &*located.event {
             Event::OpeningScheduled(event) => {
                 self.set_opening(opening, &event.title, event.opens_at);
@@ -171,6 +172,7 @@ impl AnalyticsChanges {
             }
             setup_events!() | queue_events!() | sale_events!() | writer_events!() => {}
         }
+
         located.ledger().iter().for_each(|entry| self.add_ledger_entry(located, entry));
     }
 
@@ -190,6 +192,7 @@ impl AnalyticsChanges {
             ),
             None => {}
         }
+
         let (booked, cancelled) = entry.turnover();
         let blocked = i32::try_from(entry.blocked()).unwrap_or(i32::MAX);
         if let Some(showing) = entry.showing.filter(|_| booked + cancelled > 0 || blocked != 0) {
@@ -215,6 +218,7 @@ impl AnalyticsChanges {
                 }),
             }
         }
+
         let Some(hold) = entry.hold else { return };
         let hold = self.holds.entry((opening.clone(), hold)).or_default();
         match entry.cause {

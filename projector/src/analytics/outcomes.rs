@@ -117,6 +117,7 @@ impl<'a> OutcomeRows<'a> {
         let at_offset = to_bigint(located.offset);
         let at = located.event.at().0;
         let row = |own| OutcomeRow { opening, partition, at_offset, at, own };
+
         for (ticket, status) in status_changes(&located.event) {
             let own = json!({"ticket": format!("\\x{ticket}"), "status": status});
             self.status_changes.insert((opening, ticket), row(own));
@@ -132,6 +133,7 @@ impl<'a> OutcomeRows<'a> {
                     .push(row(json!({"showing": event.showing, "seat": seat, "withheld": withheld})));
             }
         }
+
         let mut vacated: &[SeatId] = &[];
         for entry in located.ledger() {
             if let Some((rows, own)) = self.row_for_entry(&entry, vacated, located.by_visitor) {
@@ -157,6 +159,7 @@ impl<'a> OutcomeRows<'a> {
                 "reason": reason, "seats": seats, "fares": entry.fares,
             }))
         };
+
         Some(match entry.cause {
             Cause::Booked { .. } if by_visitor => (&mut self.unpaid_bookings, json!({"booking": booking})),
             Cause::Paid(_) => (&mut self.paid_bookings, json!({"booking": booking})),
@@ -248,6 +251,7 @@ impl Tables for PostgresOutcomes {
                 sqlx::query(AssertSqlSafe(delete)).bind(partition).execute(&mut *connection).await?;
             }
         }
+
         let mut rows = OutcomeRows::default();
         batch.events.iter().for_each(|located| rows.add(partition, located));
         // Insert first, because the batch may also update the rows that it adds.
@@ -272,10 +276,12 @@ impl Tables for PostgresOutcomes {
                 sqlx::query(AssertSqlSafe(statement)).bind(Json(rows)).execute(&mut *connection).await?;
             }
         }
+
         // Apply moves one at a time, because a booking may move twice in a batch.
         for moved in rows.booking_moves {
             sqlx::query(MOVE_CHECK_INS_SQL).bind(Json(moved)).execute(&mut *connection).await?;
         }
+
         let mark = "INSERT INTO analytics.outcome_marks (partition, position) VALUES ($1, $2)
                     ON CONFLICT (partition) DO UPDATE SET position = excluded.position";
         sqlx::query(mark).bind(partition).bind(to_bigint(batch.to.position)).execute(connection).await?;

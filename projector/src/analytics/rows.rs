@@ -49,6 +49,7 @@ pub(super) async fn write_changes(
             delete.execute(&mut *connection).await?;
         }
     }
+
     // Write sales first, because a hall change computes its row from the earlier sales rows.
     insert_sales(connection, partition, &changes).await?;
     let is_showing =
@@ -59,6 +60,7 @@ pub(super) async fn write_changes(
             showings => add_showings(connection, partition, showings).await?,
         }
     }
+
     transfer_stage_times(connection, &mut changes).await?;
     let (new, others): (Vec<_>, Vec<_>) = changes
         .visitors
@@ -66,10 +68,12 @@ pub(super) async fn write_changes(
         .partition(|(_, reached)| joins == JoinWriteMode::Insert && reached.joined_at.is_some());
     insert_visitors(connection, partition, &new, "").await?;
     insert_visitors(connection, partition, &others, MERGE_VISITOR_SQL).await?;
+
     insert_holds(connection, partition, &changes).await?;
     update_holds(connection, &changes).await?;
     insert_refusals(connection, partition, &changes.refusals_by_reason).await?;
     insert_seat_conflicts(connection, partition, &changes).await?;
+
     update_watermark(connection, batch).await
 }
 
@@ -90,6 +94,7 @@ async fn add_showings(
             "starts_at": showing.starts_at.0, "at_offset": to_bigint(*offset), "at": at.0,
         }))
     });
+
     let insert = sqlx::query(
         "WITH added AS (
              SELECT given.*, seats, blocked
@@ -178,6 +183,7 @@ async fn apply_setup_change(
         .bind(&showing.title)
         .bind(showing.starts_at.0),
     };
+
     query.execute(connection).await.map(drop)
 }
 
@@ -187,6 +193,7 @@ async fn transfer_stage_times(connection: &mut PgConnection, changes: &mut Analy
     if changes.transferred_tickets.is_empty() {
         return Ok(());
     }
+
     let moved: Vec<_> = changes
         .transferred_tickets
         .iter()
@@ -194,6 +201,7 @@ async fn transfer_stage_times(connection: &mut PgConnection, changes: &mut Analy
         .collect();
     let openings: Vec<&str> = moved.iter().map(|(opening, ..)| opening.as_str()).collect();
     let tickets: Vec<Vec<u8>> = moved.iter().map(|(_, from, _)| from.0.to_vec()).collect();
+
     let query = sqlx::query(
         "DELETE FROM analytics.visitors AS known
          USING UNNEST($1::text[], $2::bytea[]) WITH ORDINALITY AS gone (opening, ticket, nth)
@@ -201,6 +209,7 @@ async fn transfer_stage_times(connection: &mut PgConnection, changes: &mut Analy
          RETURNING gone.nth, joined_at, admitted_at, entered_at, held_at, booked_at",
     );
     let deleted = query.bind(&openings[..]).bind(&tickets[..]).fetch_all(connection).await?;
+
     for row in deleted {
         let time = |column| row.try_get(column).map(|at: Option<i64>| at.map(Timestamp));
         let reached = StageTimes {
@@ -228,6 +237,7 @@ async fn insert_visitors(
     if visitors.is_empty() {
         return Ok(());
     }
+
     let mut openings = Vec::new();
     let mut tickets = Vec::new();
     let mut times: [Vec<Option<i64>>; 5] = Default::default();
@@ -240,6 +250,7 @@ async fn insert_visitors(
             column.push(step.map(|at| at.0));
         }
     }
+
     let query = sqlx::query(sqlx::AssertSqlSafe(format!(
         "INSERT INTO analytics.visitors AS known
              (opening, partition, ticket, joined_at, admitted_at, entered_at, held_at, booked_at)
@@ -276,6 +287,7 @@ async fn insert_holds(
     if holds.is_empty() {
         return Ok(());
     }
+
     let query = sqlx::query(
         "INSERT INTO analytics.holds (opening, partition, hold, ticket, showing, seats, held_at)
          SELECT opening, $6, hold, ticket, showing, 0, held_at
@@ -291,6 +303,7 @@ async fn update_holds(connection: &mut PgConnection, changes: &AnalyticsChanges)
     if changes.holds.is_empty() {
         return Ok(());
     }
+
     let mut openings = Vec::new();
     let mut holds = Vec::new();
     let mut seats = Vec::new();
@@ -307,6 +320,7 @@ async fn update_holds(connection: &mut PgConnection, changes: &AnalyticsChanges)
         outcomes.push(marks.outcome.map(|(outcome, _)| outcome as i16));
         ends.push(marks.outcome.map(|(_, at)| at.0));
     }
+
     let query = sqlx::query(
         "UPDATE analytics.holds AS known
          SET seats = COALESCE(new.seats, known.seats), swaps = known.swaps + new.swaps,
@@ -329,6 +343,7 @@ async fn insert_sales(
     if changes.sales.is_empty() {
         return Ok(());
     }
+
     let openings: Vec<&str> = changes.sales.iter().map(|sale| sale.opening.as_str()).collect();
     let offsets: Vec<i64> = changes.sales.iter().map(|sale| to_bigint(sale.offset)).collect();
     let showings: Vec<&str> = changes.sales.iter().map(|sale| sale.showing.as_str()).collect();
@@ -336,6 +351,7 @@ async fn insert_sales(
     let booked: Vec<i32> = changes.sales.iter().map(|sale| sale.booked_seats).collect();
     let cancelled: Vec<i32> = changes.sales.iter().map(|sale| sale.cancelled_seats).collect();
     let blocked: Vec<i32> = changes.sales.iter().map(|sale| sale.blocked_seats).collect();
+
     let query = sqlx::query(
         "INSERT INTO analytics.sales (opening, partition, at_offset, showing, at, booked, cancelled, blocked)
          SELECT opening, $8, at_offset, showing, at, booked, cancelled, blocked
@@ -397,11 +413,13 @@ async fn insert_seat_conflicts(
     if changes.refusals_by_seat.is_empty() {
         return Ok(());
     }
+
     let columns = refusal_columns(&changes.refusals_by_seat);
     let showings: Vec<&str> =
         changes.refusals_by_seat.iter().map(|refused| refused.reason_or_seat.0.as_str()).collect();
     let seats: Vec<&str> =
         changes.refusals_by_seat.iter().map(|refused| refused.reason_or_seat.1.as_str()).collect();
+
     let query = sqlx::query(
         "INSERT INTO analytics.conflicts
              (opening, partition, at_offset, since, until, showing, seat, count)

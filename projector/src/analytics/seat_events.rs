@@ -75,6 +75,7 @@ impl SeatEvent {
             | Cause::CheckInUndone(_)
             | Cause::CodeReplaced => return None,
         };
+
         let fares = entry.fares.restricted_to(entry.seats);
         Some(Self {
             kind,
@@ -178,6 +179,7 @@ impl Tables for PostgresSeatEvents {
                 delete.execute(&mut *connection).await?;
             }
         }
+
         for chunk in rows_with_events(batch, seat_events).chunks(MAX_ROWS_PER_INSERT) {
             let mut insert = QueryBuilder::<Postgres>::new(
                 "INSERT INTO analytics.seat_events (opening, partition, at_offset, nth, at, what, hold, booking, \
@@ -195,6 +197,7 @@ impl Tables for PostgresSeatEvents {
             });
             insert.push(" ON CONFLICT DO NOTHING").build().execute(&mut *connection).await?;
         }
+
         for chunk in rows_with_events(batch, opening_changes).chunks(MAX_ROWS_PER_INSERT) {
             let mut insert = QueryBuilder::<Postgres>::new(
                 "INSERT INTO analytics.changes (opening, partition, at_offset, nth, at, what, body) ",
@@ -206,6 +209,7 @@ impl Tables for PostgresSeatEvents {
             });
             insert.push(" ON CONFLICT DO NOTHING").build().execute(&mut *connection).await?;
         }
+
         for located in &batch.events {
             for (name, plan) in added_plans(&located.event) {
                 insert_plan_seats(connection, located.opening.as_str(), partition, name, plan).await?;
@@ -214,6 +218,7 @@ impl Tables for PostgresSeatEvents {
                 change_hall(connection, located, partition, changed).await?;
             }
         }
+
         let mark = "INSERT INTO analytics.marks (partition, position) VALUES ($1, $2)
                     ON CONFLICT (partition) DO UPDATE SET position = excluded.position";
         sqlx::query(mark).bind(partition).bind(to_bigint(batch.to.position)).execute(connection).await?;
@@ -247,6 +252,7 @@ async fn insert_plan_seats(
     let mut zones = Vec::new();
     let mut rows = Vec::new();
     let mut numbers = Vec::new();
+
     let names = Names::from_plan(plan);
     for (nth, seat) in plan.seating.seats().enumerate() {
         let Some(place) = names.label(nth, seat.seat_guid.clone()) else { continue };
@@ -260,6 +266,7 @@ async fn insert_plan_seats(
         amounts.push(place.price.as_ref().map(|price| to_bigint(price.amount)));
         currencies.push(place.price.map(|price| price.currency));
     }
+
     let insert = sqlx::query(
         "INSERT INTO analytics.plan_seats
              (opening, partition, plan, seat, category, blocked, amount, currency, zone, \"row\", number, own_price)
@@ -315,6 +322,7 @@ async fn change_hall(
          ) AS truth
          WHERE blocked <> coalesce(by_event, by_new) GROUP BY blocked ON CONFLICT DO NOTHING",
     );
+
     let insert = insert.bind(located.opening.as_str()).bind(partition).bind(to_bigint(located.offset));
     let insert = insert.bind(changed.at.0).bind(changed.showing.showing.as_str());
     insert.bind(changed.showing.plan.as_str()).bind(changed.fresh).execute(connection).await.map(drop)

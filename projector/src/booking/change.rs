@@ -176,6 +176,7 @@ impl Change {
             check_in: Some(check_in),
             seats: entry.seats.to_vec(),
         };
+
         let takeover = located.before.takeover;
         let change = match entry.cause {
             Cause::Held => new_hold(entry, expires_at, located.offset).map(Self::Hold),

@@ -115,10 +115,12 @@ impl Checkpoints {
     ) -> Result<(), sqlx::Error> {
         let timeout = sqlx::query("SELECT set_config('statement_timeout', $1, true)");
         timeout.bind(CLEAR_TIMEOUT.as_millis().to_string()).execute(&mut *connection).await?;
+
         // Delete the checkpoints of partitions that the restored log no longer has, since their rows are
         // deleted below.
         let surplus = sqlx::query("DELETE FROM places WHERE projection = $1 AND partition >= $2");
         surplus.bind(self.projection).bind(partition_column(partitions)).execute(&mut *connection).await?;
+
         let own = TABLES_BY_OPENING.iter().find(|(projection, _)| *projection == self.projection);
         for table in own.map_or(&[][..], |(_, tables)| tables) {
             delete_openings(connection, table, partition, partitions).await?;
@@ -134,6 +136,7 @@ impl Checkpoints {
                 .execute(&mut *connection)
                 .await?;
         }
+
         let renew = sqlx::query(
             "INSERT INTO rebuilds (projection, partition, generation) VALUES ($1, $2, $3)
              ON CONFLICT (projection, partition) DO UPDATE

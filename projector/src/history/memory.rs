@@ -47,6 +47,7 @@ impl HistoryReader for LogBackedHistory {
     ) -> Result<AsOf<Vec<HistoryEntry>>, ViewError> {
         let AsOf { position, takeover, value: offsets } =
             self.queues.history_offsets(opening, partition, ticket).await?;
+
         let mut entries = Vec::with_capacity(offsets.len());
         for offset in offsets {
             let stored = self.read_record(partition, offset).await.map_err(view_error)?;
@@ -64,6 +65,7 @@ impl HistoryReader for LogBackedHistory {
                 details: own,
             });
         }
+
         Ok(AsOf { position, takeover, value: entries })
     }
 

@@ -139,6 +139,7 @@ impl HistoryReader for PostgresHistory {
                   ) AS sold) AS minutes"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str());
+
         decode_rows(fetch_rows(&self.checkpoints.pool, query).await?, |rows| {
             let row = rows.first().ok_or(sqlx::Error::RowNotFound)?;
             Ok(OpeningFunnel {
@@ -225,6 +226,7 @@ async fn insert_history(
     if let Some(first_error) = first_error {
         return Err(first_error);
     }
+
     if !rows.openings.is_empty() {
         let insert = sqlx::query(AssertSqlSafe(format!(
             "INSERT INTO ticket_history (opening, ticket, at_offset, at, what, details, for_all)

@@ -143,6 +143,7 @@ pub async fn lost_changes(
         .await
         .map_err(store_error)?;
     openings.retain(|opening| is_in_partition(opening, partition, partitions));
+
     let extent = (partition, log.end(partition).await.map_err(read_error)?);
     let mut lost = Vec::new();
     let mut before = i64::MAX.cast_unsigned();
@@ -162,6 +163,7 @@ pub async fn lost_changes(
             lost.push(change);
         }
     }
+
     lost.reverse();
     Ok(lost)
 }

@@ -45,6 +45,7 @@ impl<P: OpeningView> MemoryStore<P> {
             if state.checkpoint.position != position_at(batch, from) {
                 return Err(StoreError::Refused);
             }
+
             for (at, located) in batch.events.iter().enumerate().skip(from) {
                 if at > from && needs_preparation(located) || state.is_evicted(&located.opening) {
                     if at > from {
@@ -55,6 +56,7 @@ impl<P: OpeningView> MemoryStore<P> {
                 state.checkpoint = located.before;
                 apply(state, located)?;
             }
+
             state.checkpoint = batch.to;
             Ok(batch.events.len())
         })

@@ -31,6 +31,7 @@ impl<P: OpeningView> MemoryStore<P> {
                     .filter_map(|(opening, stored)| Some((opening.clone(), stored.eviction_candidate()?)))
                     .collect()
             };
+
             for (opening, (view, handle)) in found {
                 let handle = match handle {
                     Some(handle) => handle,
@@ -60,6 +61,7 @@ pub async fn run_maintenance(
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     let mut spill_file = None;
     let mut logged = false;
+
     while stop.run_until_cancelled(ticks.tick()).await.is_some() {
         let pass = async {
             spill_file = Some(evict(&queues, &bookings, spill_file.take(), &directory).await?);

@@ -187,12 +187,14 @@ impl<P: OpeningView> MemoryStore<P> {
                 is_due.then(|| CapturedPartition::capture(&state))
             };
             let Some(captured) = captured else { continue };
+
             // If the log cannot be read now, a later pass takes the snapshot.
             let Ok(Some(last)) =
                 snapshots.fencing_token_before(partition, captured.checkpoint.position).await
             else {
                 continue;
             };
+
             let file = snapshots.snapshot_path::<P>(partition);
             let common = Arc::clone(&self.shared_data);
             let position = captured.checkpoint.position;
@@ -207,6 +209,7 @@ impl<P: OpeningView> MemoryStore<P> {
                     Ok::<_, SpillError>(std::fs::metadata(&file)?.len())
                 })
             });
+
             let bytes = match writing.await.map_err(std::io::Error::other)? {
                 Ok(bytes) => bytes,
                 Err(fault @ (SpillError::Damaged | SpillError::Decode(_))) => {
@@ -227,6 +230,7 @@ impl<P: OpeningView> MemoryStore<P> {
         if self.write(partition, |state| Ok(state.checkpoint.position > 0 || state.rebuild_until > 0))? {
             return Ok(());
         }
+
         let file = snapshots.snapshot_path::<P>(partition);
         let path = file.clone();
         let read = move || -> Result<(SnapshotIndex<P::Summary>, SpillFile, u64), SpillError> {
@@ -246,11 +250,13 @@ impl<P: OpeningView> MemoryStore<P> {
                 return Ok(());
             }
         };
+
         let before = snapshots.fencing_token_before(partition, index.checkpoint.position).await;
         if before.map_err(unavailable_error)? != Some(index.last) {
             warn!(target: LOG_TARGET, partition, file = %file.display(), "ignoring a snapshot from a different log");
             return Ok(());
         }
+
         P::register_shared(&self.shared_data, index.common, &spill_file);
         let taken = LastSnapshot { position: index.checkpoint.position, size_bytes: bytes };
         let mut state = PartitionState {
@@ -267,11 +273,13 @@ impl<P: OpeningView> MemoryStore<P> {
                 .openings
                 .insert(opening, OpeningSlot::Evicted { summary: brief, spilled: spill_file.at(at) });
         }
+
         let current = state.unclosed_openings.clone();
         self.write(partition, |begun| {
             *begun = state;
             Ok(())
         })?;
+
         // Load unclosed openings now. Closed ones are loaded on demand.
         for opening in current {
             if self.ensure_resident(&opening, partition).await.is_err() {

@@ -130,6 +130,7 @@ impl QueueChange {
         let tickets = |tickets| small(tickets, None);
         let counted = |tickets, patch| small(tickets, Some(patch));
         let state = |state| status(StatusPatch::State(state));
+
         match &*located.event {
             Event::OpeningScheduled(event) => status(initial_status_patch(event)),
             Event::OpeningRescheduled(event) => status(StatusPatch::Rescheduled {

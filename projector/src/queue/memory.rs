@@ -166,6 +166,7 @@ impl MemoryQueues {
         if !lobby_closes && held.is_none() {
             return Ok(PreparedDraw::NotNeeded);
         }
+
         let prepare = move || match held {
             None => views
                 .store
@@ -179,6 +180,7 @@ impl MemoryQueues {
                 Some(PreparedDraw::Drawn { order, absent })
             }
         };
+
         let prepared = tokio::task::spawn_blocking(|| run_exclusively(prepare))
             .await
             .map_err(|error| StoreError::Unavailable(error.to_string()))?;

@@ -267,6 +267,7 @@ impl RedisQueues {
                 include_str!("redis/summaries.lua")
             )),
         };
+
         Ok(Self {
             connection,
             prefix: versioned_prefix(prefix).into(),

@@ -160,12 +160,14 @@ impl Dispatcher {
         let dispatcher = Arc::new(self);
         let mut deliveries = JoinSet::new();
         let mut is_outbox_down = false;
+
         while !stop.is_cancelled() {
             if dispatcher.policy.stop_when_gone && dispatcher.is_receiver_gone.load(Ordering::Relaxed) {
                 // Send nothing more. Pending messages stay in the outbox until the receiver is reconfigured.
                 stop.cancelled().await;
                 break;
             }
+
             let capacity = dispatcher.policy.lines - deliveries.len();
             let name = &dispatcher.receiver().name;
             let taken =
@@ -177,16 +179,19 @@ impl Dispatcher {
                 warn!(target: LOG_TARGET, receiver = name, %error, "cannot dispatch webhooks; retrying");
             }
             is_outbox_down = taken.is_err();
+
             for queue in taken.unwrap_or_default() {
                 let delivery = Arc::clone(&dispatcher).deliver_queue(queue, stop.clone());
                 deliveries.spawn(LogContext::current().scope(delivery));
             }
+
             tokio::select! {
                 () = stop.cancelled() => {}
                 Some(_) = deliveries.join_next() => {}
                 () = tokio::time::sleep(POLL_INTERVAL) => {}
             }
         }
+
         deliveries.join_all().await;
     }
 
@@ -213,6 +218,7 @@ impl Dispatcher {
             if stop.is_cancelled() {
                 break;
             }
+
             // The outbox must keep the stored body, because a retry needs the fares that enrichment removes.
             let mut outgoing = message.clone();
             if let Some(names) = &self.enricher {
@@ -224,6 +230,7 @@ impl Dispatcher {
                 };
                 outgoing.body = body;
             }
+
             let sent = tokio::time::timeout(self.policy.timeout, self.send(&outgoing)).await;
             let sent = sent.unwrap_or_else(|_| {
                 Err(DeliveryError::transient(format_args!("no response within {:?}", self.policy.timeout)))
@@ -234,6 +241,7 @@ impl Dispatcher {
                 with_outbox_timeout(self.outbox.delivered(queue, &message, self.lease_duration())).await?;
                 continue;
             };
+
             self.increment_counter("usher_webhooks_failed_total");
             if fault.is_receiver_gone {
                 self.record_gone(queue);
@@ -248,6 +256,7 @@ impl Dispatcher {
                 let delay = self.retry_delay(&message, &fault);
                 return with_outbox_timeout(self.outbox.failed(queue, &message, &fault.failure, delay)).await;
             }
+
             with_outbox_timeout(self.outbox.bury(queue, &message, &fault.failure, self.lease_duration()))
                 .await?;
             self.increment_counter("usher_webhooks_dead_total");
@@ -259,6 +268,7 @@ impl Dispatcher {
                 "dead-lettered a webhook; an operator can redrive it"
             );
         }
+
         with_outbox_timeout(self.outbox.give_back(queue)).await
     }
 

@@ -178,6 +178,7 @@ impl EmbeddedOutbox {
             read.latest = to;
             return Ok(());
         }
+
         let transaction = self.database.begin_write().map_err(outbox_error)?;
         {
             let mut checkpoints = transaction.open_table(CHECKPOINTS_TABLE).map_err(outbox_error)?;
@@ -191,6 +192,7 @@ impl EmbeddedOutbox {
             }
         }
         transaction.commit().map_err(outbox_error)?;
+
         let mut state = self.lock_state();
         state.checkpoints.insert(partition, CachedCheckpoint { latest: to, persisted_at: Instant::now() });
         for AddressedMessage { receiver, opening, .. } in new_messages {
@@ -212,11 +214,13 @@ impl EmbeddedOutbox {
             let leased = |state: &OutboxState| {
                 state.queues.get(&key).and_then(|entry| entry.lease_token) == Some(queue.lease)
             };
+
             // Check the lease inside the transaction, because rewinding the outbox ends leases.
             let transaction = outbox.database.begin_write().map_err(outbox_error)?;
             if !leased(&outbox.lock_state()) {
                 return Err(OutboxError::Lost);
             }
+
             change(&transaction)?;
             transaction.commit().map_err(outbox_error)?;
             if let Some(entry) = outbox.lock_state().queues.get_mut(&key) {
@@ -243,6 +247,7 @@ impl EmbeddedOutbox {
                     ..=message_key(receiver, opening, MAX_MESSAGE_ORDER),
             )
             .map_err(outbox_error)?;
+
         let mut found = Vec::new();
         for entry in range {
             let stored_message: StoredMessage = from_json(entry.map_err(outbox_error)?.1.value())?;
@@ -467,6 +472,7 @@ impl Outbox for EmbeddedOutbox {
         let opening = opening.clone();
         self.run_blocking(move |outbox| {
             let dead = outbox.read_messages(&receiver, &opening, true, usize::MAX)?;
+
             let transaction = outbox.database.begin_write().map_err(outbox_error)?;
             {
                 let mut table = transaction.open_table(MESSAGES_TABLE).map_err(outbox_error)?;
@@ -480,6 +486,7 @@ impl Outbox for EmbeddedOutbox {
                 }
             }
             transaction.commit().map_err(outbox_error)?;
+
             let mut state = outbox.lock_state();
             let leased = state.queues.entry((receiver, opening)).or_default();
             leased.pending_count += dead.len() as u64;

@@ -109,8 +109,10 @@ impl MessageEnricher {
         if data.get("places").is_some() {
             return Some(message.body.clone());
         }
+
         let fares = parse_field(data, FARES_FIELD).unwrap_or_default();
         data.as_object_mut().map(|fields| fields.remove(FARES_FIELD));
+
         let partition = self.seat_names.partition_of(opening);
         match self.add_details(opening, message, event, data, &fares).await {
             Ok(()) => drop(self.unusable_since.lock().remove(&partition)),
@@ -148,6 +150,7 @@ impl MessageEnricher {
             }
             (None, None) => None,
         };
+
         if let Some(refund) = parse_field(data, "refund")
             && let Some(refund) = self.seat_names.refund(opening, refund).await?
         {
@@ -191,6 +194,7 @@ fn add_places_and_amount(
         }
     };
     data["places"] = json!(described.places);
+
     match event {
         SeatEvent::Held | SeatEvent::HoldEnded | SeatEvent::Moved => {}
         SeatEvent::Booked => {

@@ -128,6 +128,7 @@ fn webhook_payloads(located: &PositionedEvent) -> Vec<(WebhookKind, String, Valu
         });
         return vec![(WebhookKind::ShowingChanged, format!("showings/{showing}"), data)];
     }
+
     if let Event::VisitorsAdmitted(event) = event {
         let listed = event.admitted.iter().filter(|_| event.waitlist);
         let to_payload = |&Admitted { ticket, number }| {
@@ -136,6 +137,7 @@ fn webhook_payloads(located: &PositionedEvent) -> Vec<(WebhookKind, String, Valu
         };
         return listed.map(to_payload).collect();
     }
+
     let entries = ledger::entries(event, None);
     let vacated = entries.first().map_or(&[][..], |first| first.seats);
     entries.iter().filter_map(|entry| entry_payload(entry, vacated, located.by_visitor)).collect()
@@ -183,6 +185,7 @@ fn entry_payload(
         | Cause::CheckedIn(_)
         | Cause::CheckInUndone(_) => return None,
     };
+
     let common = [
         ("showing", json!(entry.showing)),
         ("hold", json!(entry.hold)),
@@ -194,6 +197,7 @@ fn entry_payload(
         (enrichment::FARES_FIELD, json!(Some(entry.fares).filter(|fares| !fares.is_empty()))),
     ];
     common.into_iter().filter(|(_, value)| !value.is_null()).for_each(|(field, value)| data[field] = value);
+
     let subject = match entry.booking {
         Some(booking) => format!("bookings/{booking}"),
         None => format!("holds/{}", entry.hold?),

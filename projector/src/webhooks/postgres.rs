@@ -204,6 +204,7 @@ impl Tables for PostgresOutbox {
         let was_registered = |receiver: &str, located: &PositionedEvent| {
             registered.get(receiver).is_some_and(|since| located.event.at() >= *since)
         };
+
         let mut receivers = Vec::new();
         let mut openings = Vec::new();
         let mut offsets = Vec::new();
@@ -225,11 +226,13 @@ impl Tables for PostgresOutbox {
         if ids.is_empty() {
             return Ok(());
         }
+
         let lines = sqlx::query(
             "INSERT INTO usher_webhooks.lines (receiver, opening)
              SELECT DISTINCT * FROM UNNEST($1::text[], $2::text[]) ON CONFLICT DO NOTHING",
         );
         lines.bind(&receivers).bind(&openings).execute(&mut *connection).await?;
+
         // Insert only messages beyond the queue's `written_to` offset, so that none is sent again when the
         // views and this projection's checkpoint are rebuilt.
         let insert = sqlx::query(
@@ -242,6 +245,7 @@ impl Tables for PostgresOutbox {
         );
         let insert = insert.bind(&receivers).bind(&openings).bind(&offsets).bind(&parts);
         insert.bind(&ids).bind(&kinds).bind(&bodies).bind(&times).execute(&mut *connection).await?;
+
         let written = sqlx::query(
             "UPDATE usher_webhooks.lines SET written_to = greatest(written_to, told.last)
              FROM (SELECT receiver, opening, max(at_offset) AS last
@@ -250,6 +254,7 @@ impl Tables for PostgresOutbox {
              WHERE lines.receiver = told.receiver AND lines.opening = told.opening",
         );
         written.bind(&receivers).bind(&openings).bind(&offsets).execute(&mut *connection).await?;
+
         Ok(backup::save_checkpoint(connection, batch.partition).await?)
     }
 }
@@ -291,6 +296,7 @@ impl Outbox for PostgresOutbox {
         );
         let update = update.bind(receiver).bind(limit as i64).bind(token).bind(seconds(lease));
         let rows = update.fetch_all(&self.checkpoints.pool).await.map_err(outbox_error)?;
+
         let queue = |row: &PgRow| -> Result<DeliveryQueue, sqlx::Error> {
             let opening = from_json_name(row.try_get("opening")?)?;
             Ok(DeliveryQueue { receiver: receiver.to_owned(), opening, lease: token })
@@ -371,12 +377,14 @@ impl Outbox for PostgresOutbox {
         };
         let counts: Result<HashMap<_, _>, _> = rows.iter().map(counts).collect();
         let counts = counts.map_err(outbox_error)?;
+
         let mut names: Vec<String> = self.receivers.iter().map(|receiver| receiver.name.clone()).collect();
         // Roles that send no webhooks need not be configured with the receivers and their secrets.
         if names.is_empty() {
             let registered = sqlx::query_scalar("SELECT name FROM usher_webhooks.receivers ORDER BY name");
             names = registered.fetch_all(&self.checkpoints.pool).await.map_err(outbox_error)?;
         }
+
         let mut lines = Vec::with_capacity(names.len());
         for name in &names {
             let (waiting, dead_count) = counts.get(name).copied().unwrap_or_default();

@@ -141,6 +141,7 @@ impl Bookings {
                 .iter()
                 .any(|change| matches!(change, Change::Plan(require_absent, _) if require_absent == name))
         };
+
         for change in changes {
             match change {
                 Change::Plan(name, _) => require_absent(self.houses.contains_key(name), name)?,

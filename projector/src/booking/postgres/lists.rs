@@ -73,6 +73,7 @@ impl<'a> ListQueries<'a> {
                    AND ($14 IS NULL OR changed >= $14) AND ($15 IS NULL OR substring(ticket FOR 2) = $15)
                    AND (NOT $16 OR is_unpaid(bookings))"
         );
+
         self.bind_common_params(query, paging.limit, paging.behind.map(|booking| booking.0), &filter.about)
             .bind(filter.state.map(|state| state == BookingState::Cancelled))
             .bind(optional_text(&filter.payment_reference))
@@ -116,6 +117,7 @@ impl<'a> ListQueries<'a> {
                    AND ($8 IS NULL OR (paid_at IS NULL) = $8) AND ($9 IS NULL OR due.payment_reference = $9)
                    AND ($11 IS NULL OR due.changed >= $11) AND ($12 IS NULL OR (due.booking, seats_left) = ($12, $13))"
         );
+
         self.bind_common_params(
             query,
             paging.limit,

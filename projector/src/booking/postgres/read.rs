@@ -194,6 +194,7 @@ impl BookingReader for PostgresBookings {
              WHERE opening = $2 AND showing = $3"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(showing.as_str());
+
         decode_rows(self.fetch(query).await?, |rows| {
             let Some(row) = rows.first() else { return Ok(None) };
             let hall = hall_from_row(row)?;
@@ -228,6 +229,7 @@ impl BookingReader for PostgresBookings {
              WHERE opening = $2 AND showing = $3 AND showings.version >= $4"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(showing.as_str());
+
         decode_rows(self.fetch(query.bind(to_bigint(since))).await?, |rows| {
             let Some(row) = rows.first() else { return Ok(None) };
             let mut seats = changed_seats_from_row(row)?;

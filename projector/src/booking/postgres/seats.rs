@@ -62,6 +62,7 @@ pub(super) async fn add_showings(
         counts.push(halls.get(connection, opening, &showing.plan).await?.counts());
     }
     let count = |state: SeatState| column_values(&counts, |counts| to_bigint(counts.get(state)));
+
     let insert = sqlx::query(
         "INSERT INTO showings (opening, showing, title, starts_at, plan, free, blocked, time_zone, titles, cancelled,
                                released, ends_at, venue, region, prices, external_id)
@@ -74,6 +75,7 @@ pub(super) async fn add_showings(
                                       cancelled, released, ends_at, venue, region, prices, external_id, nth)
          ORDER BY nth",
     );
+
     let insert = insert
         .bind(column_values(showings, |(opening, _)| opening.to_string()))
         .bind(column_values(showings, |(_, showing)| showing.showing.to_string()))
@@ -180,6 +182,7 @@ pub(super) async fn update_seats(
         }
         new_versions.push(version + to_bigint(changed.version_increments));
     }
+
     let update = sqlx::query(UPDATE_SEATS_SQL).bind(&openings[..]).bind(&showings[..]).bind(&seats[..]);
     let update = update.bind(&first[..]).bind(&states[..]).bind(&versions[..]);
     let update = update.bind(&of_openings[..]).bind(&of_showings[..]).bind(&new_versions[..]);
@@ -217,6 +220,7 @@ pub(super) async fn change_hall(
 ) -> Result<(), TableWriteError> {
     let of_showing =
         |sql: &'static str| sqlx::query(sql).bind(opening.as_str()).bind(showing.showing.as_str());
+
     let before = of_showing(
         "WITH gone AS (DELETE FROM changed_seats WHERE opening = $1 AND showing = $2 RETURNING seat, state, version)
          SELECT plan, changes.* FROM showings, (
@@ -226,6 +230,7 @@ pub(super) async fn change_hall(
     let before = before.fetch_optional(&mut *connection).await?;
     let before = before
         .ok_or_else(|| TableWriteError::MissingRow(format!("there is no showing `{}`", showing.showing)))?;
+
     let former = decode_id(PlanName::new(before.try_get("plan")?))?;
     let retained = if *fresh {
         let reset = of_showing(
@@ -241,6 +246,7 @@ pub(super) async fn change_hall(
         ]
         .concat()
     };
+
     let hall = halls.get(connection, opening, &showing.plan).await?;
     let states = hall.states_carrying_over(&retained);
     let insert = of_showing(

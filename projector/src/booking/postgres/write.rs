@@ -48,12 +48,14 @@ pub(super) async fn write_rows(
         seats::update_seats(connection, halls, &rows.seats).await?;
         seats::add_seat_history(connection, &rows.seat_history).await?;
     }
+
     if !rows.holds.is_empty() {
         add_holds(connection, &rows.holds.into_iter().collect::<Vec<_>>()).await?;
     }
     if !rows.hold_patches.is_empty() {
         change_holds(connection, &rows.hold_patches.into_iter().collect::<Vec<_>>()).await?;
     }
+
     if !rows.bookings.is_empty() {
         add_bookings(connection, &rows.bookings.into_iter().collect::<Vec<_>>()).await?;
     }
@@ -65,6 +67,7 @@ pub(super) async fn write_rows(
     if !rows.booking_edits.is_empty() {
         edit_bookings(connection, rows.booking_edits).await?;
     }
+
     if !rows.refunds.is_empty() {
         add_refunds(connection, &rows.refunds).await?;
     }
@@ -85,6 +88,7 @@ pub(super) async fn write_rows(
         let update = sqlx::query(update).bind(opening.as_str()).bind(booking.0).bind(to_bigint(offset));
         update.execute(&mut *connection).await?;
     }
+
     if !rows.settlements.is_empty() {
         add_settlements(connection, &rows.settlements).await?;
     }
@@ -141,6 +145,7 @@ async fn add_holds(
                      $9::text[], $10::boolean[], $11::bigint[])
               AS new (opening, hold, ticket, showing, seats, state, expires_at, given, fares, slow, changed)",
     );
+
     let insert = insert
         .bind(column_values(rows, |((opening, _), _)| opening.to_string()))
         .bind(column_values(rows, |((_, hold), _)| hold.0))
@@ -167,6 +172,7 @@ async fn change_holds(
     let fares = rows
         .iter()
         .map(|(_, patch)| patch.seats.as_ref().map_or(Ok(None), |(_, fares)| fares_to_json(fares)));
+
     let update = sqlx::query(
         "UPDATE holds SET
              state = COALESCE(new.state, holds.state),
@@ -182,6 +188,7 @@ async fn change_holds(
               AS new (opening, hold, state, seats, expires_at, given, fares, slow, takeover, floor, changed)
          WHERE holds.opening = new.opening AND holds.hold = new.hold",
     );
+
     let update = update
         .bind(column_values(rows, |((opening, _), _)| opening.to_string()))
         .bind(column_values(rows, |((_, hold), _)| hold.0))
@@ -215,6 +222,7 @@ async fn add_bookings(
               AS new (opening, booking, ticket, hold, showing, seats, cancelled, payment_reference, late, reference,
                       booked_at, fares, changed, by_visitor)",
     );
+
     let insert = insert
         .bind(column_values(rows, |((opening, _), _)| opening.to_string()))
         .bind(column_values(rows, |((_, booking), _)| booking.0))
@@ -249,6 +257,7 @@ async fn edit_bookings(
     );
     let found = query.bind(openings).bind(ids).fetch_all(&mut *connection).await?;
     require_row_count(found.len() as u64, edits.len(), "booking")?;
+
     let mut rows = Vec::with_capacity(found.len());
     for row in found {
         let opening = decode_id(OpeningId::new(row.try_get("opening")?))?;
@@ -260,6 +269,7 @@ async fn edit_bookings(
         }
         rows.push((opening, booking));
     }
+
     let update = sqlx::query(
         "UPDATE bookings SET seats = new.seats::jsonb, cancelled = new.cancelled, reference = new.reference,
              check_ins = new.check_ins::jsonb, fares = new.fares::jsonb, seats_in = new.seats_in, scans = new.scans,
@@ -270,6 +280,7 @@ async fn edit_bookings(
                       paid_at)
          WHERE bookings.opening = new.opening AND bookings.booking = new.booking",
     );
+
     // Store a booking's check-in counts only if it has per-seat check-ins, because a 0.2.0 projector may add
     // whole-booking check-ins without updating the counts.
     let if_by_seat = |count: fn(&BookingView) -> usize| {
@@ -356,6 +367,7 @@ async fn add_refunds(
               AS new (opening, booking, seats_left, payment_reference, hold, cancelled, due_at, fares, changed)
          ON CONFLICT DO NOTHING",
     );
+
     let insert = insert
         .bind(column_values(rows, |(opening, _)| opening.to_string()))
         .bind(column_values(rows, |(_, due)| due.refund.booking.0))

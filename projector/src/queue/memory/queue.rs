@@ -102,6 +102,7 @@ impl Queue {
                 if let Some(unknown) = tickets.iter().find(unknown) {
                     return Err(QueueChangeError::UnknownTicket(unknown.ticket));
                 }
+
                 if let Some(patch) = status {
                     self.brief.status.patch(patch)?;
                 }
@@ -118,6 +119,7 @@ impl Queue {
                         expected: count,
                     });
                 }
+
                 self.cohort = cohort;
                 self.brief.status.state = OpeningState::Drawing;
                 self.brief.status.draw.cohort_root = Some(cohort_root);
@@ -127,6 +129,7 @@ impl Queue {
                 let PreparedDraw::Drawn { order, absent } = prepared else {
                     return Err(QueueChangeError::DrawBeforeLobbyClosed);
                 };
+
                 let draw = &mut self.brief.status.draw;
                 (draw.seed, draw.beacon_value, draw.order_root) = (Some(seed), beacon, Some(order_root));
                 self.order = order;

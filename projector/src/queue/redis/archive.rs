@@ -131,6 +131,7 @@ impl RedisQueues {
         if closed.is_empty() {
             return Ok(());
         }
+
         let statuses = archive.archive_statuses(&closed).await?;
         let mut missing = Vec::new();
         for (closed, status) in closed.into_iter().zip(statuses) {
@@ -141,6 +142,7 @@ impl RedisQueues {
                 missing.push(ClosedOpening { scheduled_offset, ..closed });
             }
         }
+
         self.archive_from_log(archive, log, partition, missing).await
     }
 

@@ -132,6 +132,7 @@ impl RedisQueues {
         let checkpoint = self.read_checkpoint(partition).await.map_err(store_error)?;
         let recorded: Vec<(String, Offset)> =
             self.connection.clone().hgetall(self.positions_key(partition)).await.map_err(store_error)?;
+
         let mut lost = Vec::new();
         for chunk in recorded.chunks(OPENINGS_PER_PIPELINE) {
             lost.extend(self.find_stale_openings(partition, chunk).await?);
@@ -142,6 +143,7 @@ impl RedisQueues {
             self.rebuild_unclosed_set(partition, checkpoint.position).await?;
             return Ok(checkpoint);
         };
+
         let earliest = if earliest.position < checkpoint.position { earliest } else { checkpoint };
         tracing::warn!(
             partition,
@@ -149,6 +151,7 @@ impl RedisQueues {
             position = earliest.position,
             "Redis lost queue view updates; replaying them from the log"
         );
+
         let openings: Vec<_> =
             lost.iter().map(|lost| (&lost.opening, lost.checkpoint.position, "")).collect();
         self.set_checkpoint(partition, checkpoint.position, &earliest, &openings).await?;
@@ -172,6 +175,7 @@ impl RedisQueues {
         }
         let found: Vec<(Option<Offset>, Option<String>)> =
             pipeline.query_async(&mut self.connection.clone()).await.map_err(store_error)?;
+
         let mut lost = Vec::new();
         let mut positions = Vec::with_capacity(openings.len());
         for ((opening, recorded), (position, checkpoint)) in openings.into_iter().zip(found) {
@@ -184,6 +188,7 @@ impl RedisQueues {
                 });
             }
         }
+
         self.cache_positions(partition, positions);
         Ok(lost)
     }

@@ -93,6 +93,7 @@ impl RedisQueues {
                 }
             }
         };
+
         match stored {
             Some(values) => Ok(DrawBlock::unpack(&values)),
             None => DrawBlock::index_in_background(self.read_draw_list(opening, list).await?).await,

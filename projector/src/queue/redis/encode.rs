@@ -162,12 +162,14 @@ impl<'a> ChangeGroup<'a> {
             }
             joining => *joining = None,
         }
+
         let kind = match step {
             TicketChange { moved_from: Some(_), .. } => b'm',
             TicketChange { deadline: Some(_), .. } => b'd',
             TicketChange { joins: true, .. } => b'n',
             _ => b'o',
         };
+
         let packed = &mut self.packed_ticket_changes;
         packed.push(kind);
         packed.extend(step.ticket.0);

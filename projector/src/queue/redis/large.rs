@@ -62,6 +62,7 @@ impl RedisQueues {
             expected_position: follows,
             keys: self.keys(opening),
         };
+
         let applied = match step {
             QueueChange::LobbyClosed { cohort_root, count } => {
                 self.close_lobby(&context, cohort_root, count).await
@@ -71,6 +72,7 @@ impl RedisQueues {
             }
             QueueChange::Small { .. } => Ok(ApplyOutcome::Applied(follows)),
         };
+
         match applied {
             Ok(applied) => Ok(applied),
             Err(LargeChangeError::PositionMismatch(stored)) => Ok(ApplyOutcome::PositionMismatch(stored)),
@@ -112,6 +114,7 @@ impl RedisQueues {
         let (Some(root), Some(count)) = (draw.cohort_root, draw.count) else {
             return Err(poison_error(context.event, "a draw before the lobby closed").into());
         };
+
         let keys = &context.keys;
         let lobby = self.read_lobby(&context.keys).await?;
         let cohort = if lobby.remaining_count() == count as usize {
@@ -123,10 +126,12 @@ impl RedisQueues {
         let shuffle = move |members: &[Ticket]| drawn_indices(&seed, &root, randomness.as_ref(), members);
         let drawn = compute(move || lobby.draw(cohort, shuffle)).await?;
         self.check_cohort_size(context, drawn.tickets().len(), count).await?;
+
         self.write_tickets(context, &keys.drawn_order, drawn.tickets()).await?;
         self.write_in_chunks(context, &keys.drawn_numbers, &encode::pack_numbers(&drawn.numbers)).await?;
         self.save_absent_numbers(context, &drawn.absent_numbers).await?;
         self.request_index(context.partition, context.opening, count).await?;
+
         draw.seed = Some(seed);
         draw.beacon_value = beacon;
         draw.order_root = Some(order_root);

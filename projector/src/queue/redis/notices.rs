@@ -93,6 +93,7 @@ async fn listen_once(
     if std::mem::take(is_disconnected) {
         info!(channel, "resubscribed to change notifications from Redis");
     }
+
     let mut notices = subscription.on_message();
     loop {
         match timeout(IDLE_TIMEOUT, notices.next()).await {

@@ -97,6 +97,7 @@ fn status(
         let letter = *name.strip_prefix("n:")?.as_bytes().first()?;
         Some((encode::decode_state(letter)?, count.parse().ok().filter(|count| *count > 0)?))
     };
+
     Ok(OpeningStatus {
         title: parse_status_field(fields, "title")?,
         titles: parse_status_field(fields, "titles")?,

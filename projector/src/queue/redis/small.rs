@@ -71,6 +71,7 @@ impl RedisQueues {
         let mut rest = &events[first..];
         let mut follows = position;
         let mut in_flight = FuturesOrdered::new();
+
         loop {
             while in_flight.len() < MAX_GROUPS_IN_FLIGHT
                 && let Some(group) = next_group(&mut rest)?
@@ -78,6 +79,7 @@ impl RedisQueues {
                 let end = group.end_position();
                 in_flight.push_back(self.apply_group(opening, group, mem::replace(&mut follows, end)));
             }
+
             match in_flight.next().await.transpose()? {
                 Some(ApplyOutcome::Applied(new_position)) => {
                     position = new_position;
@@ -89,6 +91,7 @@ impl RedisQueues {
                 }
                 None => {}
             }
+
             let Some((located, step)) = next_lobby_close_or_draw(&mut rest) else {
                 return Ok(ApplyOutcome::Applied(position));
             };
@@ -135,12 +138,14 @@ impl RedisQueues {
         let (Some(first), Some(last)) = (group.events.first(), group.events.last()) else {
             return Ok(ApplyOutcome::Applied(follows));
         };
+
         if group.creates_opening {
             // The set of openings is in another hash slot, so it is updated outside the script. Adding is
             // idempotent.
             let added = self.connection.clone().sadd(self.openings_key(), opening.as_str()).await;
             let () = added.map_err(store_error)?;
         }
+
         let keys = self.keys(opening);
         let after = last.checkpoint_after();
         let checkpoint = serde_json::to_string(&after).map_err(unexpected_response)?;
@@ -152,6 +157,7 @@ impl RedisQueues {
                 return ApplyOutcome::from_response(&response, first, after.position);
             }
         }
+
         let mut invocation = self.scripts.apply_changes.prepare_invoke();
         invocation.key(&keys.status).key(&keys.tickets).key(&keys.absent_numbers);
         invocation.key(&keys.lobby).key(&keys.lobby_states).key(&keys.drawn_numbers);
@@ -166,6 +172,7 @@ impl RedisQueues {
         for (bucket, count) in &group.joins_by_bucket {
             invocation.arg("J").arg(*bucket).arg(*count).arg(RATE_RETENTION_MS);
         }
+
         let response: String =
             invocation.invoke_async(&mut self.connection.clone()).await.map_err(store_error)?;
         if response == UNSETTLED_RESPONSE {

@@ -101,6 +101,7 @@ impl RedisQueues {
             .await
             .map_err(|_| corrupt_view_error("the read semaphore is closed"))?;
         let tickets = self.ticket_reads.close_batch(&opening, &requested);
+
         let keys = self.keys(&opening);
         let mut invocation = self.scripts.read_tickets.key(keys.status);
         invocation.key(keys.tickets).key(keys.absent_numbers).key(keys.drawn_numbers);
@@ -108,11 +109,13 @@ impl RedisQueues {
         for ticket in &tickets {
             invocation.arg(&ticket.0[..]);
         }
+
         let (checkpoint, (position, own, archived, found)): (
             _,
             (Offset, String, Option<String>, Vec<Value>),
         ) = self.run_with_checkpoint(&invocation, partition).await?;
         let own = StoredCheckpoint { position, checkpoint: Some(own) };
+
         // Release the permit first, so that reads of live openings never wait for Postgres.
         drop(permit);
         let views = match archived {

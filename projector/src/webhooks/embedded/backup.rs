@@ -73,6 +73,7 @@ impl EmbeddedOutbox {
         if self.read_checkpoint(partition)? != stale {
             return Err(OutboxError::Lost);
         }
+
         let is_affected = |opening: &OpeningId| partition_of(opening, partitions) == partition;
         let mut messages = read_contents(&self.database.begin_read().map_err(outbox_error)?)?.messages;
         messages.retain(|undelivered| is_affected(&undelivered.opening));
@@ -86,6 +87,7 @@ impl EmbeddedOutbox {
         }
         let messages = orphans::messages_after_rewind(messages, to.position);
         insert_messages(&transaction, &messages)?;
+
         // End the leases together with the commit; otherwise a delivery in progress would acknowledge its
         // message by an offset that is being reused.
         let mut state = self.lock_state();

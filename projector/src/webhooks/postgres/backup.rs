@@ -92,6 +92,7 @@ impl PostgresOutbox {
         let mut transaction = connection.begin().await.map_err(outbox_error)?;
         let existing = drain_outbox(&mut transaction).await.map_err(outbox_error)?;
         let contents = orphans::contents_after_restore(existing, contents);
+
         let names: Vec<&str> = openings.iter().map(|(opening, _)| opening.as_str()).collect();
         let position_of =
             |partition| contents.checkpoints.get(partition).map_or(0, |position_of| position_of.position);
@@ -107,6 +108,7 @@ impl PostgresOutbox {
             let insert = insert.bind(receiver).bind(&names[..]).bind(&written[..]);
             insert.execute(&mut *transaction).await.map_err(outbox_error)?;
         }
+
         for (&partition, &to) in &contents.checkpoints {
             let batch = Batch { partition, follows: Checkpoint::default(), to, events: Vec::new() };
             let moved = outbox_checkpoints(pool).begin_batch(&mut transaction, &batch).await;
@@ -115,6 +117,7 @@ impl PostgresOutbox {
             outbox_checkpoints(pool).delete_halt(&mut transaction, partition).await.map_err(outbox_error)?;
             save_checkpoint(&mut transaction, partition).await.map_err(outbox_error)?;
         }
+
         insert_messages(&mut transaction, &contents.messages).await.map_err(outbox_error)?;
         transaction.commit().await.map_err(outbox_error)
     }
@@ -235,6 +238,7 @@ async fn insert_messages(
         let kinds = chunk.iter().map(|undelivered| to_json_name(&undelivered.message.kind));
         let kinds: Vec<_> =
             kinds.collect::<Result<_, _>>().map_err(|error| sqlx::Error::Encode(error.into()))?;
+
         let mut insert = QueryBuilder::new(
             "WITH inserted AS (INSERT INTO usher_webhooks.messages
                  (receiver, opening, at_offset, part, id, kind, body, since, attempts, refusals, fault, died_at) ",
@@ -247,6 +251,7 @@ async fn insert_messages(
             row.push_bind(message.attempts.cast_signed()).push_bind(message.refusals.cast_signed());
             row.push_bind(&message.fault).push(if *dead { "now()" } else { "NULL" });
         });
+
         // Also create each message's delivery queue, without which it would never be sent.
         insert.push(
             " RETURNING receiver, opening)

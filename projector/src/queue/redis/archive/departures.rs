@@ -37,9 +37,11 @@ impl RedisQueues {
             pipeline.cmd("SRANDMEMBER").arg(&keys.unsettled_departures).arg(DEPARTURES_PER_SCRIPT);
             let (source, ids): (Option<String>, Vec<Vec<u8>>) = pipeline.query_async(&mut connection).await?;
             let Some(source) = source else { return Ok(()) };
+
             let tickets: Vec<Ticket> =
                 ids.into_iter().filter_map(|id| id.try_into().ok()).map(Ticket).collect();
             let former = self.archive()?.tickets(opening, &source, &tickets).await?;
+
             let mut invocation = self.scripts.archive.key(&keys.status);
             invocation.key(&keys.departure_keys()[..]).arg("settle").arg(&source);
             for (ticket, former) in tickets.iter().zip(former) {
@@ -74,6 +76,7 @@ impl RedisQueues {
                 *view = TicketView { state, ahead: None, ..*view };
             }
         }
+
         let mut waiting: Vec<(u32, &mut u32)> =
             views.iter_mut().flatten().filter_map(|view| view.number.zip(view.ahead.as_mut())).collect();
         if !waiting.is_empty() {

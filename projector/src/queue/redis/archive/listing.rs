@@ -45,6 +45,7 @@ impl RedisQueues {
         partition: Partition,
     ) -> Result<PartitionListing, ArchiveError> {
         type PartitionFields = ((Option<String>, Option<String>), Vec<(String, Offset)>);
+
         let mut pipeline = Pipeline::new();
         // Read the checkpoint before the list of openings, so that the list includes every opening up to the
         // checkpoint.
@@ -52,9 +53,11 @@ impl RedisQueues {
         pipeline.hgetall(self.positions_key(partition));
         let ((checkpoint, generation), recorded): PartitionFields =
             pipeline.query_async(&mut self.connection.clone()).await?;
+
         let valid = |(name, position): (String, Offset)| Some((OpeningId::new(&name).ok()?, position));
         let mut recorded: Vec<_> = recorded.into_iter().filter_map(valid).collect();
         recorded.sort_unstable();
+
         let mut openings = Vec::with_capacity(recorded.len());
         for chunk in recorded.chunks(OPENINGS_PER_PIPELINE) {
             let mut pipeline = Pipeline::new();
@@ -66,6 +69,7 @@ impl RedisQueues {
                 openings.push(ListedOpening::parse(opening.clone(), *position, fields)?);
             }
         }
+
         Ok(PartitionListing { checkpoint: parse_checkpoint(checkpoint.as_deref())?, generation, openings })
     }
 }

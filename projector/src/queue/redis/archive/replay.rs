@@ -72,11 +72,13 @@ impl RedisQueues {
         let Some(first) = openings.iter().min_by_key(|closed| closed.scheduled_offset) else { return Ok(()) };
         let checkpoints = openings.iter().map(|closed| closed.checkpoint);
         let last = checkpoints.max_by_key(|checkpoint| checkpoint.position).unwrap_or_default();
+
         let _one_partition_at_a_time = archive.replay_lock.lock().await;
         if !checkpoint_matches_log(log, partition, last).await? {
             // The view was built from another log and is about to be rebuilt, so do not archive it.
             return Ok(());
         }
+
         let mut at = replay_start(log, partition, first).await?;
         let mut pending = HashMap::new();
         for closed in openings {
@@ -85,12 +87,14 @@ impl RedisQueues {
                 ReplayedQueue { closed_opening: closed, queues: MemoryQueues::new(1), tickets: Vec::new() },
             );
         }
+
         let mut reader = log.read(partition, at.position);
         while at.position < last.position {
             for stored in reader.next().await? {
                 let before = at;
                 at.position = stored.offset + 1;
                 at.cursor.advance(stored.offset, stored.record.stamp());
+
                 let Some(opening) = &stored.record.key else { continue };
                 let Some(replayed) = pending.get_mut(opening) else { continue };
                 replayed.apply(before, &stored).await?;

@@ -70,6 +70,7 @@ impl RedisQueues {
         {
             return Ok(());
         }
+
         let mut summaries = Vec::new();
         let mut furthest = listing.checkpoint;
         for listed in openings {
@@ -84,11 +85,13 @@ impl RedisQueues {
             }
             summaries.push(Summary { opening: listed.opening.clone(), position, packed_keys });
         }
+
         let generation: Option<String> =
             self.connection.clone().hget(self.checkpoint_key(partition), "generation").await?;
         if generation != listing.generation || !checkpoint_matches_log(log, partition, furthest).await? {
             return Ok(());
         }
+
         let header = SummariesHeader { fingerprint, replay_from: replay_start(listing), furthest };
         archive.write_summaries(partition, &header, summaries).await
     }
@@ -116,9 +119,11 @@ impl RedisQueues {
         {
             return Ok(());
         }
+
         let Some(summaries) = archive.read_summaries(partition, header).await? else { return Ok(()) };
         let steps: Vec<_> = summaries.iter().map(|summary| self.restore_summary(summary)).collect();
         stream::iter(steps).buffer_unordered(MAX_CONCURRENT_OPENINGS).try_collect::<()>().await?;
+
         let mut invocation = self.scripts.summaries.key(key);
         invocation.key(self.positions_key(partition)).key(self.unclosed_set_key(partition));
         invocation.arg("advance").arg(&header.fingerprint[..]).arg(header.replay_from.position);
@@ -127,6 +132,7 @@ impl RedisQueues {
             invocation.arg(summary.opening.as_str()).arg(summary.position);
         }
         invocation.invoke_async::<()>(&mut connection).await?;
+
         let openings = summaries.len();
         let position = header.replay_from.position;
         info!(partition, openings, position, "restored closed openings from Postgres; replaying the rest");
@@ -202,6 +208,7 @@ impl Archive {
              SET (layout, fingerprint, replay_from, furthest, openings, positions, packed_keys)
                  = ($2, $3, $4, $5, $6, $7, $8)",
         );
+
         let upsert = upsert
             .bind(partition.cast_signed())
             .bind(LAYOUT_VERSION.cast_signed())

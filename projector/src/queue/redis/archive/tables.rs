@@ -124,6 +124,7 @@ impl Archive {
         if queues.status(opening, 0).await?.value.is_none() {
             return Err(view_error(format!("the replay missed the first event of `{opening}`")).into());
         }
+
         let cohort_index = DrawBlock::pack(&queues.draw_index(opening, DrawList::Cohort).await?);
         let order_index = DrawBlock::pack(&queues.draw_index(opening, DrawList::Order).await?);
         // Write this row first, so that its lock makes a second projector wait.
@@ -135,12 +136,14 @@ impl Archive {
         let upsert = upsert.bind(opening.as_str()).bind(raw_checkpoint);
         let upsert = upsert.bind(encode::pack_tickets(&queues.cohort(opening).await?));
         let upsert = upsert.bind(cohort_index).bind(order_index);
+
         // Write the drawn order separately: with the cohort, it would exceed a statement's size limit for the largest
         // lobby.
         let set_order = sqlx::query("UPDATE archived_queues SET drawn = $2 WHERE opening = $1");
         let set_order =
             set_order.bind(opening.as_str()).bind(encode::pack_tickets(&queues.order(opening).await?));
         let delete = sqlx::query("DELETE FROM archived_tickets WHERE opening = $1").bind(opening.as_str());
+
         let mut held = CancellableConnection::acquire(&self.pool).await?;
         let mut transaction = with_response_timeout(held.connection.begin(), identity).await?;
         with_response_timeout(upsert.execute(&mut *transaction), identity).await?;
