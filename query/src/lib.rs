@@ -48,6 +48,7 @@ pub fn router(state: QueryState) -> (Router, utoipa::openapi::OpenApi) {
         .merge(updates::routes())
         .with_state(state)
         .split_for_parts();
+
     openapi::add_common_responses(&mut openapi);
     (router, openapi)
 }

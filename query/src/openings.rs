@@ -187,11 +187,13 @@ async fn list_showings(
     let partition = state.partition_of(&opening);
     let at_least = AfterParam::new(after).position(partition);
     state.wait_for_status(partition, at_least).await?;
+
     if seats_left {
         let availability = state.availability(&opening, partition, at_least).await?;
         let not_found = || state.not_found_as_of("opening", partition, availability.position);
         return availability.value.to_response(&only, &headers)?.ok_or_else(not_found);
     }
+
     let cached = state.status(&opening, partition, Freshness::at_least(at_least)).await?;
     let not_found = || state.not_found_as_of("opening", partition, cached.position);
     let showings = cached.value.as_ref().ok_or_else(not_found)?.showings();
@@ -200,11 +202,13 @@ async fn list_showings(
     let showings = showings
         .filter(|showings| showings.position >= at_least)
         .ok_or_else(breaker::booking_view_unavailable)?;
+
     let position = cached.position.min(showings.position);
     let ready = || ShowingsDocument::prepare(&showings.value, &only, None, AsOf::one(partition, position));
     if !only.includes_all() {
         return ready()?.to_response(&headers).ok_or_else(not_found);
     }
+
     // Every visitor loads this list, which can reach a megabyte, so cache it and compress it only once.
     let version = showings.value.version.clone();
     let freshness = Freshness { at_least, max_staleness: CACHE_TTL };

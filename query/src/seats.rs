@@ -230,6 +230,7 @@ impl QueryState {
                 ));
             }
         }
+
         count_booking_view_read("seats");
         let found = self.bookings.seats(opening, partition, showing).await.map_err(view_unavailable)?;
         let as_of = AsOf::one(partition, found.position);
@@ -267,11 +268,13 @@ async fn seats(
     if compact && since.is_some() {
         return Err(Problem::invalid("compact", "changes have no compact form: omit `compact`"));
     }
+
     let (partition, at_least) =
         AfterParam::new(after).wait_for_views(&state, &opening, RequiredViews::Booking).await?;
     let cached = state.seats(&opening, partition, &showing, Freshness::at_least(at_least)).await?;
     let not_found = |what| state.not_found_as_of(what, partition, cached.position);
     let seat_map = cached.value.as_ref().ok_or_else(|| not_found("showing"))?;
+
     let response = match since {
         None if compact => seat_map.compact_response(&showing)?.to_response(&headers),
         None => seat_map.full_response(&showing)?.to_response(&headers),

@@ -162,6 +162,7 @@ impl QueryState {
             update_streams: StreamHub::new(config.updates_connections, stop),
             announcer: announcer.clone(),
         }));
+
         tokio::spawn(breaker::run_probes(Arc::downgrade(&state.0)));
         tokio::spawn(invalidate_on_changes(Arc::downgrade(&state.0), announcer.listen()));
         tokio::spawn(rebuild_guard::poll_progress(Arc::downgrade(&state.0)));

@@ -75,6 +75,7 @@ impl CachedStatus {
         let seats =
             inventory.halls.as_ref().map(|halls| SeatCountsDocument::from_halls(halls, &queue_status.policy));
         let seats = seats.unwrap_or_default();
+
         let created_at = Timestamp::now();
         let serialised = serde_json::to_vec(&status_document(
             opening,
@@ -87,6 +88,7 @@ impl CachedStatus {
         let mut hasher = DefaultHasher::new();
         hasher.write(&serialised.map_err(Problem::internal)?);
         let content = hasher.finish();
+
         let whole = OnceLock::new();
         let compact = OnceLock::new();
         let opening = opening.clone();

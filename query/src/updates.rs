@@ -93,6 +93,7 @@ async fn stream_updates(
         subscription = state.subscribe(&opening, Topic { showing: None, compact }, LastEvent::Absent).await;
     }
     let Subscription { initial_frames, events } = subscription?;
+
     let connection =
         SseConnection { initial_frames: initial_frames.into(), events, has_ended: false, _permit: permit };
     let frames = futures::stream::unfold(connection, async |mut connection| {
@@ -104,6 +105,7 @@ async fn stream_updates(
         ),
         false => Body::from_stream(frames),
     });
+
     let headers = response.headers_mut();
     headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("text/event-stream"));
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));

@@ -301,16 +301,19 @@ impl QueryState {
         for partition in 0..self.config.partitions {
             self.wait_for_status(partition, 0).await?;
         }
+
         let slot = self.opening_lists.entry_for_query(query);
         let read = |freshness| {
             move |_| async move { Ok::<_, Problem>((self.build_list(query, after, freshness).await?, 0)) }
         };
         let listed = slot.get(LIST_FRESHNESS, read(LIST_FRESHNESS)).await?;
+
         let is_valid = |(partition, _): &(Partition, Offset)| *partition < self.config.partitions;
         let requested_positions = || after.positions().iter().copied().filter(is_valid);
         if requested_positions().all(|position| listed.value.has_reached(position)) {
             return Ok(listed);
         }
+
         for (partition, position) in requested_positions() {
             self.wait_for_status(partition, position).await?;
         }

@@ -57,6 +57,7 @@ async fn get_showing(
     let partition = state.partition_of(&opening);
     let at_least = after.position(partition);
     state.wait_for_status(partition, at_least).await?;
+
     let cached = state.status(&opening, partition, Freshness::at_least(at_least)).await?;
     let status =
         cached.value.as_ref().ok_or_else(|| state.not_found_as_of("opening", partition, cached.position))?;
@@ -64,10 +65,12 @@ async fn get_showing(
         .showings()
         .filter(|it| it.position >= at_least)
         .ok_or_else(breaker::booking_view_unavailable)?;
+
     let position = cached.position.min(showings.position);
     let not_found = || state.not_found_as_of("showing", partition, position);
     let showing = showings.value.showings.iter().find(|it| it.showing == id).ok_or_else(not_found)?;
     let hall = state.seat_names.hall(&opening, &showing.plan).await.map_err(view_unavailable)?;
+
     let document = PricedShowingDocument {
         showing: showings.value.document(showing),
         effective_prices: showing.prices.merged_over(&hall.details.prices()),

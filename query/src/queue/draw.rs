@@ -187,6 +187,7 @@ async fn cohort(
     let Some((draw, roots @ (root, _))) = draw.zip(draw.and_then(draw_roots)) else {
         return Err(state.not_found_as_of("cohort", partition, queue_status.position));
     };
+
     let tag = etag::strong(&root.0);
     let mut response = if etag::matches(&headers, &tag) {
         let mut response = Response::new(Body::empty());
@@ -195,6 +196,7 @@ async fn cohort(
     } else {
         download(state.cohort(&opening, draw, roots).await?).await?
     };
+
     let forever = HeaderValue::from_static("public, max-age=86400, immutable");
     response.headers_mut().insert(header::CACHE_CONTROL, forever);
     response.headers_mut().insert(header::ETAG, tag);

@@ -164,6 +164,7 @@ async fn get_history(
         let view = state.queues.ticket(&opening, partition, &from).await.map_err(view_unavailable)?;
         (current, earlier) = (from, view.value.and_then(|view| view.moved_from));
     }
+
     let drawn_number = view.number.filter(|number| drawn.is_some_and(|drawn| *number <= drawn));
     private_json(&HistoryDocument {
         ticket: &ticket,

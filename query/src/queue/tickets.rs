@@ -111,6 +111,7 @@ async fn get_ticket(
     let Some(view) = found.value else {
         return Err(state.not_found_as_of("ticket", partition, found.position));
     };
+
     let (eta, chance) = match view.ahead {
         Some(ahead) if view.state == TicketState::Waiting => {
             let queue_status = state.queue_status(&opening, partition, Freshness::at_least(0)).await?;
@@ -128,6 +129,7 @@ async fn get_ticket(
         }
         _ => (None, None),
     };
+
     let deadline =
         |in_state| view.deadline.filter(|_| view.state == in_state).map(|at| at.effective_at(found.takeover));
     private_json(&TicketDocument {

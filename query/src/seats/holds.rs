@@ -82,10 +82,12 @@ async fn get_hold(
 ) -> Result<Response, Problem> {
     let caller = state.api_keys.caller(&headers)?;
     let (partition, _) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
+
     let read = state.bookings.hold(&opening, partition, hold);
     let found = state.rebuild_guard.checked_read(partition, RequiredViews::Booking, read).await?;
     let readable = found.value.filter(|view| caller.can_read(&opening, &view.ticket));
     let Some(view) = readable else { return Err(state.not_found_as_of("hold", partition, found.position)) };
+
     let hall = state.seat_names.hall_of_hold(&opening, &view).await.map_err(view_unavailable)?;
     let places = hall.map(|hall| hall.labels(&view.seats));
     private_json(&HoldDocument {
@@ -203,6 +205,7 @@ async fn get_booking(
 ) -> Result<Response, Problem> {
     let caller = state.api_keys.caller(&headers)?;
     let (partition, _) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
+
     let read = match &key {
         BookingKey::Id(booking) => state.bookings.booking(&opening, partition, *booking),
         BookingKey::Reference(reference) => state.bookings.booking_called(&opening, partition, reference),
@@ -214,6 +217,7 @@ async fn get_booking(
     let Some(view) = readable else {
         return Err(state.not_found_as_of("booking", partition, found.position));
     };
+
     let places =
         state.seat_names.labels(&opening, &view.showing, &view.seats).await.map_err(view_unavailable)?.value;
     let places = view.fares.priced(places.unwrap_or_default());

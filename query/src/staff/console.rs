@@ -181,12 +181,14 @@ async fn view_lag(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
+
     let partition = state.partition_of(&opening);
     let progress = state.progress.progress(partition).await.map_err(view_unavailable)?;
     // A stalled queue view may lack the opening, and the caller then needs to see the lag. So respond 404 only if the
     // view has reached the end of the log.
     let log_end = progress.iter().filter_map(|entry| entry.end).map(|end| end.offset).max();
     state.reject_unknown_opening(&opening, log_end.unwrap_or(0)).await?;
+
     let deferred = state.progress.deferred(partition).await.map_err(view_unavailable)?;
     let min_position = progress.iter().map(|entry| entry.position).min().unwrap_or(0);
     let view = |entry: Progress| {
@@ -199,6 +201,7 @@ async fn view_lag(
         (entry.projection, document)
     };
     let views = progress.into_iter().map(view).collect();
+
     private_json(&ViewsDocument {
         views,
         server_time: Timestamp::now(),

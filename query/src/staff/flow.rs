@@ -107,14 +107,17 @@ async fn get_flow_statistics(
 ) -> Result<Response, Problem> {
     state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
     let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Queue).await?;
+
     let queue_status = state.queue_status(&opening, partition, Freshness::at_least(at_least)).await?;
     let Some(status) = &queue_status.value.status else {
         return Err(state.not_found_as_of("opening", partition, queue_status.position));
     };
+
     let watched = match &queue_status.value.admission_rate {
         Some(rate) => state.sample_visitor(&opening, partition, status, rate).await?,
         None => None,
     };
+
     let totals = status.totals;
     private_json(&FlowDocument {
         joined: totals.joined,

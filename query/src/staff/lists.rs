@@ -136,6 +136,7 @@ impl<L: StaffList> ListRequest<L> {
         if own.is_none() {
             authorize(caller, opening)?;
         }
+
         let invalid = |problem| Problem::invalid("channel", problem);
         if let Some(name) = &self.1.channel {
             let ticket =
@@ -146,6 +147,7 @@ impl<L: StaffList> ListRequest<L> {
                 return Err(invalid("send either `channel` or `ticket`"));
             }
         }
+
         if let Some((own, filter)) = own.zip(self.0.owner_filter()) {
             caller.authorize_ticket_read(opening, filter.get_or_insert(own))?;
         }
@@ -172,10 +174,12 @@ impl<L: StaffList> ListRequest<L> {
                 "only bookings, holds and refunds can be read in order of change",
             ));
         }
+
         let is_file = matches!(format, Some(ResponseFormat::Csv | ResponseFormat::Xlsx));
         let limit = if is_file { EXPORT_PAGE_SIZE } else { limit };
         let paging =
             cursor::parse(cursor.as_deref(), changed_after.as_deref(), state.partition_of(&opening), limit)?;
+
         let (partition, at_least) =
             AfterParam::new(after).wait_for_views(&state, &opening, L::REQUIRED_VIEWS).await?;
         let found = state
@@ -186,6 +190,7 @@ impl<L: StaffList> ListRequest<L> {
         if found.value.rows.is_empty() {
             state.reject_unknown_opening(&opening, at_least).await?;
         }
+
         if format == Some(ResponseFormat::Xlsx) {
             return workbook::xlsx_response(list, state, opening, found.value, paging).await;
         }
@@ -199,6 +204,7 @@ impl<L: StaffList> ListRequest<L> {
                 decimal.unwrap_or(DecimalSeparator::Point),
             ));
         }
+
         let next = cursor::next::<L>(&found.value, paging).and_then(cursor::format);
         private_json(&document(found.value, next, AsOf::one(partition, found.position)))
     }

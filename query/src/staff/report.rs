@@ -177,6 +177,7 @@ async fn get_report(
     let (partition, at_least) =
         AfterParam::new(after).wait_for_views(&state, &opening, RequiredViews::Both).await?;
     let sales = state.sales(&opening, partition, at_least).await?;
+
     let table = |decimal| {
         download::table(
             &state,
@@ -195,6 +196,7 @@ async fn get_report(
         ResponseFormat::Xlsx => return table(DecimalSeparator::Point).await?.into_xlsx().await,
         ResponseFormat::Json => {}
     }
+
     let funnel_report = state
         .poll_until_position("history", partition, at_least, || state.histories.course(&opening, partition))
         .await?;
@@ -204,12 +206,14 @@ async fn get_report(
     let mut refusals: Vec<_> =
         refusals.into_iter().map(|(reason, count)| RefusalCount { reason, count }).collect();
     refusals.sort_by_key(|refused| Reverse(refused.count));
+
     let mut sell_through: Vec<SoldMinute> = Vec::with_capacity(minutes.len());
     for ((showing, minute), (booked, cancelled)) in minutes {
         let before = sell_through.last().filter(|last| last.showing == showing).map_or(0, |last| last.sold);
         let sold = (before + booked).saturating_sub(cancelled);
         sell_through.push(SoldMinute { showing, minute, booked, cancelled, sold });
     }
+
     let till = state.opening_till(&opening, sales.position).await.ok();
     let showings = &sales.value.showings;
     let tickets = TicketTotals::of(showings.iter().map(ShowingSales::tickets));

@@ -186,6 +186,7 @@ impl QueryState {
         let hall_changes =
             self.hall_change_log(opening, partition, Freshness::latest(listed.position)).await?;
         let now = Timestamp::now();
+
         let mut unchanged = HashMap::new();
         if let Some(previous) = previous.as_ref().filter(|_| hall_changes.position >= listed.position) {
             // Reuse the previous counts of unchanged showings. Compare the number of unpaid bookings too, because a
@@ -196,6 +197,7 @@ impl QueryState {
             });
             unchanged.extend(same.map(|old| (&old.showing, old)));
         }
+
         // A count also depends on whether the showing has ended, and on the time zone of its business days.
         let is_current = |(showing, has_ended): &(&Showing, bool)| {
             unchanged.get(&showing.showing).is_some_and(|old: &&ShowingSales| {
@@ -204,9 +206,11 @@ impl QueryState {
         };
         let showings = listed.value.iter().map(|showing| (showing, showing_end(showing, policy) <= now));
         let stale: Vec<_> = showings.filter(|showing| !is_current(showing)).collect();
+
         let mut counts: HashMap<_, _> =
             unchanged.into_values().map(|old| (old.showing.clone(), Arc::clone(&old.count))).collect();
         counts.extend(self.count_showings(opening, &stale, &guests).await?);
+
         let no_guests = GuestCounts::default();
         let showing_sales = |info: Showing| {
             let count = counts.remove(&info.showing);
@@ -214,6 +218,7 @@ impl QueryState {
             ShowingSales::new(info, count.unwrap_or_default(), guests.unwrap_or(&no_guests))
         };
         let showings: Vec<_> = listed.value.into_iter().map(showing_sales).collect();
+
         let total = SalesTotal {
             figures: showings.iter().fold(Figures::default(), |sum, one| sum.add_figures(&one.total.figures)),
             door: guests.values().fold(DoorFigures::default(), DoorFigures::add_guest_counts),

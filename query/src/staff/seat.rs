@@ -135,6 +135,7 @@ async fn get_staff_seat(
         .ok_or_else(|| not_found("showing"))?;
     let is_released = showing_info.released.contains(&seat);
     let place = hall.with_current_price(showing_info, place);
+
     let entries = state
         .bookings
         .seat_steps(&opening, partition, &showing, &seat)
@@ -148,6 +149,7 @@ async fn get_staff_seat(
         }
         SeatState::Free | SeatState::Blocked => (None, None),
     };
+
     let details = &hall.details;
     let (reason, sold_from) = match (seat_state, entries.last()) {
         (SeatState::Blocked, Some(last)) => (last.reason.clone(), None),
@@ -156,6 +158,7 @@ async fn get_staff_seat(
         }
         _ => (None, None),
     };
+
     private_json(&StaffSeatDocument {
         showing,
         place,

@@ -109,6 +109,7 @@ impl QueryState {
             cached.value.as_ref().ok_or_else(|| self.not_found_as_of("opening", partition, position))?;
         let halls = status.current_halls().ok_or_else(breaker::booking_view_unavailable)?;
         let hall_changes = self.hall_change_log(opening, partition, Freshness::at_least(position)).await?;
+
         let showings = Arc::clone(&halls.showings.value);
         let mut left = Vec::new();
         let mut counted = BTreeMap::new();
@@ -129,6 +130,7 @@ impl QueryState {
             left.push(count.map_or(free, |count| count.count));
             counted.extend(count.map(|count| (id.clone(), count)));
         }
+
         let as_of = AsOf::one(partition, position);
         Ok((
             Availability {

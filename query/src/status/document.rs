@@ -298,6 +298,7 @@ pub(super) fn status_document<'a>(
     let cancelled = halls.is_some_and(|halls| halls.showings.value.are_all_cancelled());
     let count = |state| status.count(state);
     let queue_length = count(TicketState::Waiting) + count(TicketState::Lobby);
+
     StatusDocument {
         opening,
         state: status.state,

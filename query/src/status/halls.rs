@@ -270,6 +270,7 @@ impl QueryState {
         {
             return Ok(counts);
         }
+
         count_booking_view_read("counts");
         let Some(base) =
             previous.filter(|base| base.is_recent() && change_log.is_list_unchanged_since(base.position))
@@ -278,6 +279,7 @@ impl QueryState {
             let found = found.map(|all| Arc::new(OpeningSeatCounts::new(&all)));
             return Ok(Versioned::newest_of(found, are_counts_unchanged, position, previous));
         };
+
         let changed = change_log.showings_changed_since(base.position);
         let found = self.bookings.counts_of(opening, partition, &changed).await.map_err(view_unavailable)?;
         let mut found =

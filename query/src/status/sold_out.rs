@@ -78,6 +78,7 @@ impl QueryState {
         let now = Timestamp::now();
         let position = halls.position();
         let change_log = self.hall_change_log(opening, partition, Freshness::at_least(0)).await?;
+
         let mut best = if showings.is_empty() { SeatsLeft::ForAnybody } else { SeatsLeft::NoShowings };
         for showing in showings.iter().filter(|showing| is_on_sale(showing, policy, now)) {
             best = best.max(SeatsLeft::None);
@@ -85,6 +86,7 @@ impl QueryState {
             if free == 0 {
                 continue;
             }
+
             let kinds = [SeatKind::Wheelchair, SeatKind::Companion];
             let inputs = ReservationInputs {
                 free_seat_count: free,
@@ -98,6 +100,7 @@ impl QueryState {
                 best = best.max(*left);
                 continue;
             }
+
             let plan = self.plan_summary(opening, partition, &showing.plan).await?;
             let reserved = &plan.reserved_seats;
             let is_seat_reserved = |seat: &SeatId| {
@@ -108,12 +111,14 @@ impl QueryState {
             if free > reserved.keys().filter(|seat| is_seat_reserved(seat)).count() as u64 {
                 return Ok(SeatsLeft::ForAnybody);
             }
+
             let seat_map = self.seats(opening, partition, &showing.showing, Freshness::at_least(0)).await?;
             let seats = seat_map.value.iter().flat_map(|seat_map| &seat_map.map.seats);
             let mut free_seats = seats.filter(|seat| seat.state == SeatState::Free);
             if free_seats.clone().any(|seat| !is_seat_reserved(&seat.seat)) {
                 return Ok(SeatsLeft::ForAnybody);
             }
+
             let has_space = free_seats.any(|seat| reserved.get(&seat.seat) == Some(&SeatKind::Wheelchair));
             let left = if has_space { SeatsLeft::WheelchairSpaces } else { SeatsLeft::None };
             only_reserved
@@ -121,6 +126,7 @@ impl QueryState {
                 .insert(showing.showing.clone(), (seat_map.position.min(position), inputs, left));
             best = best.max(left);
         }
+
         Ok(best)
     }
 }

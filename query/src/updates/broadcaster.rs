@@ -98,6 +98,7 @@ impl Broadcaster {
             (services.update_streams.stop.clone(), services.rebuild_tracker.cache_epoch(self.partition))
         });
         let Some((stop, mut epoch)) = initial else { return };
+
         let mut status = ThrottledCheck::with_delay(MIN_STATUS_INTERVAL);
         let mut seats = ThrottledCheck::with_delay(MIN_READ_INTERVAL);
         let mut poll_at = Instant::now() + POLL_INTERVAL;
@@ -108,10 +109,12 @@ impl Broadcaster {
                 () = tokio::time::sleep_until(wake_at) => false,
                 () = stop.cancelled() => false,
             };
+
             let Some(state) = services.upgrade().map(QueryState) else { return };
             if stop.is_cancelled() {
                 return state.update_streams.close_streams(&self.opening);
             }
+
             if notified || Instant::now() >= poll_at {
                 (status.is_pending, seats.is_pending) = (true, true);
                 poll_at = Instant::now() + POLL_INTERVAL;
@@ -119,6 +122,7 @@ impl Broadcaster {
             if !self.reset_streams_if_rebuilt(&state, &mut epoch).await {
                 (status.is_pending, seats.is_pending) = (false, false);
             }
+
             if seats.is_due() {
                 self.publish_seats(&state).await;
                 seats = ThrottledCheck::with_delay(MIN_READ_INTERVAL);
@@ -131,6 +135,7 @@ impl Broadcaster {
                     MIN_READ_INTERVAL
                 });
             }
+
             if !state.update_streams.heartbeat_and_prune(&self.opening) {
                 return;
             }
@@ -190,6 +195,7 @@ impl Broadcaster {
         if watched.is_empty() {
             return;
         }
+
         let change_log =
             state.hall_change_log(&self.opening, self.partition, Freshness::latest(0)).await.ok();
         for (topic, showing, stream) in watched {
@@ -218,6 +224,7 @@ impl Broadcaster {
         let Some(version) = stream.latest_id().version else { return Ok(()) };
         let cached = state.seats(&self.opening, self.partition, showing, Freshness::latest(0)).await?;
         let Some(CachedSeatMap { map, .. }) = &cached.value else { return Ok(()) };
+
         let as_of = || AsOf::one(self.partition, cached.position);
         match map.version.cmp(&version) {
             Ordering::Less => drop(self.reset_stream(state, topic, stream).await),

@@ -98,11 +98,13 @@ impl QueryState {
         if position == 0 {
             return Ok(());
         }
+
         // Subscribe before checking, so that a change in between is not missed.
         let mut changes = self.announcer.listen();
         if self.has_reached(partition, position, views, Instant::now()).await? {
             return Ok(());
         }
+
         let _permit = Arc::clone(&self.waiter_permits)
             .try_acquire_owned()
             .map_err(|_| view_behind_error(partition, position))?;
@@ -112,6 +114,7 @@ impl QueryState {
             let notified = tokio::time::timeout_at(poll_at, wait_for_notification(&mut changes, partition))
                 .await
                 .is_ok();
+
             // Without a notification, a position that another request has just read is recent enough.
             let since = if notified { Instant::now() } else { poll_at - POLL_INTERVAL };
             if self.has_reached(partition, position, views, since).await? {
@@ -137,6 +140,7 @@ impl QueryState {
     {
         let started_at = Instant::now();
         let deadline = started_at + self.config.after_timeout;
+
         loop {
             self.rebuild_tracker.ensure_not_rebuilding(partition, &[projection])?;
             let found = read().await.map_err(view_unavailable)?;
@@ -146,6 +150,7 @@ impl QueryState {
             if Instant::now() >= deadline {
                 return Err(view_behind_error(partition, at_least));
             }
+
             // Back off, because a view paused for peak load lags for minutes, and each attempt is a full
             // query.
             let pause = POLL_INTERVAL.max(started_at.elapsed() / 2);

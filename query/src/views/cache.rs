@@ -106,12 +106,14 @@ impl<V> CacheSlot<V> {
         if let Some(cached) = self.fresh_entry(freshness) {
             return Ok(cached);
         }
+
         // Box the future, so that the many requests that hit the cache do not carry its large state.
         Box::pin(async {
             let _reading = self.read_lock.lock().await;
             if let Some(cached) = self.fresh_entry(freshness) {
                 return Ok(cached);
             }
+
             // Load the invalidation count before reading, so that a change during the read makes the value
             // stale at once.
             let change_count = self.change_count.load(Ordering::Relaxed);

@@ -106,6 +106,7 @@ async fn poll_for_rebuilds(services: Weak<QueryServices>, store: impl Store, rea
     let Repair::Rebuild(view) = store.repair() else { return };
     let name = store.projection();
     let mut previous = Vec::new();
+
     while let Some(state) = services.upgrade().map(QueryState) {
         match view.generations(state.config.partitions).await {
             Ok(generations) => {
@@ -123,6 +124,7 @@ async fn poll_for_rebuilds(services: Weak<QueryServices>, store: impl Store, rea
             // Log only at debug level, because the store's own readiness check reports the outage.
             Err(error) => tracing::debug!(view = name, %error, "cannot check for rebuilds"),
         }
+
         drop(state);
         tokio::time::sleep(POLL_INTERVAL).await;
     }

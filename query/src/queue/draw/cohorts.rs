@@ -46,10 +46,12 @@ impl CohortCache {
         if let Some(cohort) = self.find(opening, roots) {
             return Ok(cohort);
         }
+
         let building = Arc::clone(&self.build_lock).lock_owned().await;
         if let Some(cohort) = self.find(opening, roots) {
             return Ok(cohort);
         }
+
         // Read in a task, so that the work is not lost if this request times out or its client disconnects.
         let cohorts = self.clone();
         let opening = opening.clone();

@@ -104,6 +104,7 @@ impl StaffList for HoldList {
             CommonFilter { showing: self.showing.clone(), ticket: self.ticket, seat: self.seat.clone() };
         let filter = HoldFilter { about, state: self.state };
         let read_page = || state.bookings.holds(opening, state.partition_of(opening), &filter, paging);
+
         let row = |view: HoldView, seated, takeover| {
             let HoldView { hold, state, ticket, booking, changed, .. } = view;
             let expires_at = view.deadline(takeover);
@@ -120,6 +121,7 @@ impl StaffList for HoldList {
                 booking,
             }
         };
+
         state
             .with_priced_seats(
                 opening,

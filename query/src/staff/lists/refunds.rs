@@ -169,6 +169,7 @@ impl StaffList for RefundList {
             state: self.state,
             payment_reference: self.payment_reference.clone(),
         };
+
         let partition = state.partition_of(opening);
         let read_page = || state.bookings.refunds(opening, partition, &filter, paging);
         let found = state
@@ -180,6 +181,7 @@ impl StaffList for RefundList {
                 |view, seated, _| (view, seated),
             )
             .await?;
+
         let bookings: Vec<_> = found.value.rows.iter().map(|(view, _)| view.refund.booking).collect();
         let by_visitors = state.bookings.confirmed_by_visitors(opening, partition, &bookings).await?;
         let row = |(view, seated)| {

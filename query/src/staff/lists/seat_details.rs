@@ -106,6 +106,7 @@ impl QueryState {
         let (mut found, showings) = self.page_with_showings(opening, only, read_page).await?;
         let showings: HashMap<_, _> =
             showings.iter().map(|showing_info| (&showing_info.showing, showing_info)).collect();
+
         let mut rows = Vec::with_capacity(found.value.rows.len());
         for view in std::mem::take(&mut found.value.rows) {
             let (showing, seats, fares, former) = seats_of(&view);
@@ -119,11 +120,13 @@ impl QueryState {
                 }
                 None => (String::new(), Vec::new(), None),
             };
+
             let title = showing_info.map(|showing_info| showing_info.title.clone()).unwrap_or_default();
             let seated =
                 PricedSeats { showing: showing.clone(), title, hall, seats: seats.to_vec(), amount, places };
             rows.push(row(view, seated, found.takeover));
         }
+
         Ok(found.map(|page| Page { rows, total: page.total }))
     }
 }

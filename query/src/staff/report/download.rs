@@ -74,6 +74,7 @@ pub(super) async fn table(
 ) -> Result<Table, Problem> {
     let booked = sales.showings.iter().filter(|showing| !showing.tickets().is_empty());
     let film_of = film_namer(&sales.showings);
+
     let mut rows = Vec::new();
     let (name, group_columns) = match grouping {
         Grouping::Film => {
@@ -102,6 +103,7 @@ pub(super) async fn table(
             ("sales-by-showing", SHOWING_COLUMNS.as_slice())
         }
     };
+
     let columns = [group_columns, &KIND_COLUMNS, figure_set.select(&FIGURE_COLUMNS)].concat();
     Ok(Table { name, columns, numeric_columns: &FIGURE_COLUMNS, rows })
 }
@@ -117,11 +119,13 @@ fn ticket_rows(
     for (kind, figures) in ShowingTickets::sum_by_kind(showings.iter().map(|showing| showing.tickets())) {
         let mut row = group_cells.to_vec();
         row.extend([format_cell(&kind.ticket_type), format_cell(&kind.currency)]);
+
         // Tickets without a currency have no known price, so leave their amount empty instead of writing 0.
         let no_amount = if kind.currency.is_some() { "0" } else { "" };
         let amount = |part: Subtotal| {
             part.amount.first().map_or_else(|| no_amount.to_owned(), |money| format_amount(money, decimal))
         };
+
         let Takings { revenue, paid_online, collected, due, never_collected } = figures.takings;
         let count_and_amount = |part: Subtotal| [part.tickets.to_string(), amount(part)];
         let mut cells =

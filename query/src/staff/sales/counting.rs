@@ -43,10 +43,12 @@ impl QueryState {
             let booked =
                 self.bookings.booking_sales(opening, partition, &ids).await.map_err(view_unavailable)?;
             let states = self.bookings.counts_of(opening, partition, &ids).await.map_err(view_unavailable)?;
+
             let mut by_showing = HashMap::<_, Vec<_>>::new();
             for sale in booked.value {
                 by_showing.entry(sale.booked.showing.clone()).or_default().push(sale);
             }
+
             for (&(showing, has_ended), id) in batch.iter().zip(ids) {
                 let bookings = by_showing.remove(&id).unwrap_or_default();
                 let count =
@@ -68,6 +70,7 @@ impl QueryState {
         states: Option<&SeatCounts>,
     ) -> Result<ShowingCount, Problem> {
         let mut hall = self.seat_names.hall(opening, &showing.plan).await.map_err(view_unavailable)?;
+
         // Skip the query for seat states if no seat is held or blocked and the plan blocks none, because every seat is
         // then either in a booking or free. Most showings of a long programme are in that state.
         let is_free_or_booked = |state: &SeatState| matches!(state, SeatState::Free | SeatState::Booked);
@@ -84,6 +87,7 @@ impl QueryState {
             hall = self.seat_names.hall(opening, &changes.plan).await.map_err(view_unavailable)?;
             changed = changes.seats;
         }
+
         let with_payment = |sale: BookingSale| {
             let payment = Payment::of(&sale, has_ended);
             (sale.booked, payment)

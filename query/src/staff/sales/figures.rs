@@ -102,6 +102,7 @@ pub(super) fn count_by_category(
     let is_reserved = |seat: &&SeatId| {
         hall.details.kinds.get(*seat) == Some(&SeatKind::House) && !showing.released.contains(*seat)
     };
+
     // Visit only the seats that are not simply free, because an opening may have millions of free ones.
     let reserved = hall.details.kinds.keys().filter(is_reserved).map(|seat| (seat, SeatState::Free));
     let blocked = hall.details.initially_blocked().into_iter().map(|seat| (seat, SeatState::Blocked));
@@ -110,6 +111,7 @@ pub(super) fn count_by_category(
     let booking_of: HashMap<_, _> =
         bookings.iter().flat_map(|sale| sale.0.seats.iter().map(move |seat| (seat, sale))).collect();
     states.extend(booking_of.keys().map(|seat| (*seat, SeatState::Booked)));
+
     let all_free =
         |(name, free): (&String, &u64)| (name.clone(), Figures { free: *free, ..Figures::default() });
     let mut all: BTreeMap<_, _> = hall.categories.iter().map(all_free).collect();
@@ -135,6 +137,7 @@ pub(super) fn count_by_category(
             SeatState::Blocked => figures.blocked += 1,
         }
     }
+
     for figures in all.values_mut().filter(|_| showing.cancelled) {
         figures.blocked += std::mem::take(&mut figures.free) + std::mem::take(&mut figures.kept);
     }

@@ -146,6 +146,7 @@ impl ShowingTickets {
             let currency = fare.price.as_ref().map(|price| price.currency.clone());
             let figures =
                 self.by_kind.entry(TicketKind { ticket_type: fare.ticket_type, currency }).or_default();
+
             let price = fare.price.as_slice();
             whole.add(1, price);
             figures.all.add(1, price);
@@ -155,6 +156,7 @@ impl ShowingTickets {
             if booking.ticket == Ticket::HOUSE {
                 figures.house.add(1, price);
             }
+
             figures.takings.add_seat(price.first(), payment);
             match payment.part {
                 _ if price.iter().all(|price| price.amount == 0) => {}
@@ -166,6 +168,7 @@ impl ShowingTickets {
                 TakingsPart::Due | TakingsPart::NeverCollected => figures.unpaid.add(1, price),
             }
         }
+
         if let Some(name) = channel {
             self.channels.entry(name).or_default().add(1, whole.tickets, &whole.amount);
         }
