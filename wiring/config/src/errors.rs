@@ -23,6 +23,7 @@ fn format_error(error: &figment::Error) -> String {
         None => format!(" in {}", data.name),
     });
     let origin = source.unwrap_or_default();
+
     match &error.kind {
         Kind::UnknownField(name, known) => {
             let section = path.rsplit_once('.').map(|(section, _)| format!("{section}."));

@@ -128,15 +128,18 @@ impl KeyStore {
             let json = serde_json::to_string_pretty(&register).map_err(to_register_error)?;
             Ok::<_, E>((register, json))
         };
+
         match self {
             Self::Directory(dir) => {
                 // Lock the file, because `usher signing-keys` may write while `serve` is running.
                 let lock = File::create(dir.join(LOCK_FILE)).and_then(|lock| lock.lock().map(|()| lock));
                 let _lock = lock.map_err(file_error(dir, LOCK_FILE))?;
+
                 let json = read_register_file(dir)?;
                 let (register, json) = changed(
                     serde_json::from_str(json.as_deref().unwrap_or("{}")).map_err(to_register_error)?,
                 )?;
+
                 // Write without awaiting, so that a cancelled request cannot leave the change stored but not
                 // enforced.
                 text_file::replace(dir, REGISTER_FILE, &json).map_err(file_error(dir, REGISTER_FILE))?;
@@ -151,6 +154,7 @@ impl KeyStore {
                     async {
                         let mut connection = PooledConnection::acquire(database).await.map_err(to_register_error)?;
 let mut transaction = connection.begin().await.map_err(to_register_error)?;
+
                         // Insert the row or, if it exists, lock it.
                         let locking = sqlx::query_scalar(
                             "INSERT INTO usher_staff.keys (register) VALUES ('{}')
@@ -158,6 +162,7 @@ let mut transaction = connection.begin().await.map_err(to_register_error)?;
                         );
                         let json: String =
                             locking.fetch_one(&mut *transaction).await.map_err(to_register_error)?;
+
                         let (register, json) =
                             changed(serde_json::from_str(&json).map_err(to_register_error)?)?;
                         let writing =

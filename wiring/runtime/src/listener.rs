@@ -68,6 +68,7 @@ pub async fn serve(
         let document = description::publish(&openapi).map_err(other_error)?;
         (document.to_string(), cors(config)?.with_public_routes(description::public_routes(&document)))
     };
+
     let ServerLayers { readiness, gate, metrics } = layers;
     tokio::spawn(clock::watch_steps(readiness.clone()));
     let operations = OperationsState { readiness: readiness.clone(), metrics, openapi: openapi.into() };
@@ -75,6 +76,7 @@ pub async fn serve(
     let router =
         server::with_middleware(routes.merge(server::operations(operations)), timeout, gate, &origins);
     info!(address = %listener.local_addr()?, "listening");
+
     let Shutdown { leaving, stop } = shutdown;
     let shutdown_readiness = readiness.clone();
     let stopped = stop.clone();
@@ -85,6 +87,7 @@ pub async fn serve(
         }
         shutdown_readiness.begin_shutdown();
     });
+
     let draining = stop.clone().cancelled_owned();
     let serving = server::serve_with_limits(
         open_files::connection_limit(config),

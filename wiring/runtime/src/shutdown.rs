@@ -32,6 +32,7 @@ impl Shutdown {
             terminate: signal(SignalKind::terminate())?,
         };
         let shutdown = Self::default();
+
         let handle = shutdown.clone();
         tokio::spawn(async move {
             let first = signals.next().await;
@@ -39,6 +40,7 @@ impl Shutdown {
             handle.leaving.cancel();
             let delay = if first == SignalKind::terminate() { delay } else { Duration::ZERO };
             info!(signal = signal_name(first), delay_s = delay.as_secs(), "stopping: reporting not ready");
+
             let ending = async {
                 tokio::time::sleep(delay).await;
                 info!("refusing new requests; draining requests in flight");
@@ -49,11 +51,13 @@ impl Shutdown {
                 again = signals.next_distinct(first, received_at) => again,
                 never = ending => never,
             };
+
             finish_logging(move || {
                 warn!(signal = signal_name(again), "stopping immediately: received a second signal");
             });
             std::process::exit(128 + again.as_raw_value());
         });
+
         Ok(shutdown)
     }
 }

@@ -136,6 +136,7 @@ impl SecretRefresher {
                 Err(why) => fault = Some(why),
             }
         }
+
         match (&fault, std::mem::replace(is_failing, fault.is_some())) {
             (Some(why), false) => {
                 warn!(target: LOG_TARGET, why, "failed to refresh a secret; keeping the cached value")
@@ -143,10 +144,12 @@ impl SecretRefresher {
             (None, true) => info!(target: LOG_TARGET, "secret refresh has recovered"),
             _ => {}
         }
+
         if contents_equal(&contents, &self.contents) {
             return false;
         }
         self.contents = contents;
+
         match Config::with_secrets(&self.layers, &self.contents) {
             Ok(config) => {
                 info!(target: LOG_TARGET, "rotated secrets");

@@ -55,6 +55,7 @@ pub(super) async fn refresh_forever(source: TokenSource, security: Security, ref
         TokenSource::Aws(_) => Some(Aws::new().await),
         TokenSource::Provider(..) => None,
     };
+
     let mut failures = 0;
     loop {
         let pause = match source.fetch_token(aws.as_ref()).await {
@@ -76,6 +77,7 @@ pub(super) async fn refresh_forever(source: TokenSource, security: Security, ref
                 RETRY_BACKOFF.delay(failures)
             }
         };
+
         tokio::time::sleep(MIN_REFRESH_INTERVAL).await;
         drop(tokio::time::timeout(pause.saturating_sub(MIN_REFRESH_INTERVAL), refused.notified()).await);
     }

@@ -62,6 +62,7 @@ impl ExampleComposer {
         if let Some(example) = declared {
             return example.clone();
         }
+
         if let Some(name) = referenced_name(schema) {
             return self.compose(field, &self.schemas[name]);
         }
@@ -76,6 +77,7 @@ impl ExampleComposer {
                 .map(|(name, value)| (name.clone(), value.clone()))
                 .collect();
         }
+
         // A nullable type is a list that ends with `null`.
         let json_type = schema["type"].get(0).unwrap_or(&schema["type"]);
         match (json_type.as_str(), schema["format"].as_str()) {
