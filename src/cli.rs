@@ -255,6 +255,7 @@ impl Cli {
         let file = self.config.as_deref();
         let server = Launcher::new(Purpose::Server, file, codes);
         let tool = Launcher::new(Purpose::Tool, file, codes);
+
         match self.role {
             Role::Serve(options) => server.with_pinned_workers().run_role(async |settings, shutdown| {
                 roles::serve::run(settings.config, settings.extra, options, shutdown).await

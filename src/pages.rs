@@ -132,6 +132,7 @@ pub(crate) fn router(settings: &Pages) -> Router {
     let page = |name| configured_file(name, HTML_CONTENT_TYPE, render_page(name, settings));
     let room = page("waiting-room/waiting-room.html");
     let console = page(CONSOLE_PAGE);
+
     // Ignore errors, because settings validation has already checked that the logo is readable.
     let logo = settings.logo().ok().flatten().map_or_else(Router::new, |(content_type, picture)| {
         let etag = etag::weak(&picture);
@@ -145,6 +146,7 @@ pub(crate) fn router(settings: &Pages) -> Router {
     let configured_routes = settings.qr_scripts().into_iter().fold(logo, |router, (name, text)| {
         router.route(&format!("/web/qr/{name}"), configured_file(name, JS_CONTENT_TYPE, text))
     });
+
     configured_routes
         .route("/", page("openings/openings.html"))
         .route("/console", console.clone())

@@ -228,6 +228,7 @@ fn hall_details(hall: &HallPlan) -> Value {
         kinds.insert(format!("{back}{wheelchair}"), json!("wheelchair"));
         kinds.insert(format!("{back}{companion}"), json!("companion"));
     }
+
     let prices = |discount: u32| {
         let won = |amount: u32| json!({"amount": amount - discount, "currency": "KRW"});
         json!({"Front": won(13_000), "Standard": won(15_000), "Prime": won(17_000)})

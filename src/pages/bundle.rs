@@ -80,6 +80,7 @@ impl<'s, 'a> Bundle<'s, 'a> {
         }
         let source =
             (self.load_source)(module).ok_or_else(|| BundleError::Missing { module: module.to_owned() })?;
+
         let folder = module.split('/').next().unwrap_or_default();
         let mut block = vec!["{".to_owned()];
         let mut exports = Vec::new();
@@ -92,6 +93,7 @@ impl<'s, 'a> Bundle<'s, 'a> {
             if line.starts_with("var ") || line.contains("import.meta") {
                 return Err(unsupported());
             }
+
             if let Some(rest) = line.strip_prefix("import ") {
                 let (pattern, imported) = parse_import(rest, folder).ok_or_else(unsupported)?;
                 block.push(self.import(&pattern, &imported)?);
@@ -107,6 +109,7 @@ impl<'s, 'a> Bundle<'s, 'a> {
             }
         }
         self.added_modules.extend(self.import_chain.pop());
+
         let properties: Vec<_> =
             exports.iter().map(|name| if name == "default" { "default: $default" } else { name }).collect();
         block.push(format!("$modules[\"{module}\"] = {{ {} }};\n}}\n", properties.join(", ")));

@@ -21,6 +21,7 @@ fn strip_with(source: &str, push_line: fn(&str, &mut String)) -> String {
     let mut rest = source;
     let mut in_template = false;
     let mut in_continued_string = false;
+
     loop {
         let in_literal = in_template || in_continued_string;
         if !in_literal {
@@ -30,6 +31,7 @@ fn strip_with(source: &str, push_line: fn(&str, &mut String)) -> String {
                 continue;
             }
         }
+
         let Some(line) = rest.split_inclusive('\n').next() else {
             return stripped;
         };
@@ -38,6 +40,7 @@ fn strip_with(source: &str, push_line: fn(&str, &mut String)) -> String {
         } else {
             push_line(line, &mut stripped);
         }
+
         rest = &rest[line.len()..];
         in_template ^= line.matches('`').count() % 2 == 1;
         in_continued_string = line.trim_ascii_end().ends_with('\\');

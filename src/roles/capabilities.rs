@@ -31,6 +31,7 @@ pub(crate) fn log_disabled(service: Service, config: &Config) {
     let lacks_key = |key: &SecretString, kind: KeyKind| {
         key.expose_secret().is_empty() && config.auth.keys.iter().all(|key| key.kind != kind)
     };
+
     report(
         &[Command],
         config.receipt.keys.is_empty(),

@@ -26,6 +26,7 @@ pub(crate) fn generate(kind: KeyKind, plain: bool) -> ExitCode {
             return terminal::print(&format!("{}\n", webhooks::generate_secret().expose_secret()));
         }
     };
+
     let name = kind.name();
     let (key, config) = auth::generate_key(&format!("{name}-1"), kind);
     let key = key.expose_secret();

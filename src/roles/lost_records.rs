@@ -173,6 +173,7 @@ pub(super) async fn list(config: &Config, accept: bool) -> Result<(), RoleError>
         info!(topic = config.kafka.topic, "the log has every record that the booking view has applied");
         return Ok(());
     }
+
     let mut lines = String::new();
     let mut count = 0;
     for &partition in &damaged {
@@ -184,10 +185,12 @@ pub(super) async fn list(config: &Config, accept: bool) -> Result<(), RoleError>
             count += 1;
         }
     }
+
     // Print the lost bookings first: only the booking view still has them, and `--accept` causes it to be rebuilt.
     let mut output = std::io::stdout();
     let printed = output.write_all(lines.as_bytes()).and_then(|()| output.flush());
     printed.map_err(|error| other_error(format!("standard output: {error}")))?;
+
     if accept {
         ProtectedTopic::new(pool, &config.kafka.topic).accept_loss(&damaged).await.map_err(other_error)?;
         info!(partitions = ?damaged, listed = count, "accepted the loss; restart all `command` instances");

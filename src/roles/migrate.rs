@@ -20,6 +20,7 @@ use super::servers;
 pub(crate) async fn run(config: Config, repair: bool, analyst: Option<String>) -> Result<(), RoleError> {
     let kafka = connect::kafka(&config);
     let has_database = !config.postgres.url.expose_secret().is_empty();
+
     match kafka {
         Ok(kafka) => {
             if repair {
@@ -41,12 +42,14 @@ pub(crate) async fn run(config: Config, repair: bool, analyst: Option<String>) -
         Err(missing) if !has_database => return Err(missing),
         Err(_) => info!("kafka.brokers is not set; skipping the topics"),
     }
+
     if has_database {
         let pool = connect::postgres(&config)?;
         servers::refuse_shared_sessions(&pool).await?;
         migrate(&pool).await.map_err(|error| RoleError::Other(format!("the tables: {error}")))?;
         info!("the tables are up to date");
         seed_database(&config, &pool).await?;
+
         if let Some(role) = analyst {
             let writes = grant_analyst_access(&pool, &role).await;
             let writes = writes.map_err(|error| RoleError::Other(error.to_string()))?;
@@ -59,6 +62,7 @@ pub(crate) async fn run(config: Config, repair: bool, analyst: Option<String>) -
                 );
             }
         }
+
         for role in analysts_without_temp_file_limit(&pool).await.map_err(other_error)? {
             warn!(
                 role,

@@ -119,9 +119,11 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let queues = connect::redis_queues(&config)?;
     let keys = key_rings::api_keys(&config, Vec::new())?;
     let staff = StaffRoutes::with_database(Some(stores.database.clone()), "projector", keys, &config)?;
+
     let listener = listener::listen(&config, 8083).await?;
     let metrics = metrics::start()?;
     logging::start_tracing(&config.trace, "projector")?;
+
     let readiness = Readiness::default();
     readiness.set("projections", Err("not reading the log yet".to_owned()));
     servers::watch_store("redis", Arc::clone(&stores.queues), readiness.clone(), stop.clone());
@@ -135,6 +137,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     if !config.export.dir.is_empty() {
         tokio::spawn(schedule::run_periodically(Arc::clone(&config), stop.clone()));
     }
+
     let monitoring = readiness.clone();
     let task_shutdown = shutdown.clone();
     let task_config = Arc::clone(&config);
@@ -154,10 +157,12 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
         task_shutdown.stop.cancel();
         projected
     });
+
     let layers = ServerLayers { readiness, gate: ApiGate::new(true), metrics };
     let (routes, openapi) = staff.router(&config, &layers, &stop).await?;
     capabilities::log_disabled(Service::Projector, &config);
     let served = listener::serve(&config, listener, routes, openapi, layers, shutdown).await;
+
     stop.cancel();
     match tokio::time::timeout(STOP_TIMEOUT, &mut projecting).await {
         Ok(projected) => projected.map_err(|error| RoleError::Other(error.to_string()))??,
@@ -208,6 +213,7 @@ async fn run_projections(
     if !servers::check_partition_count(&*log, kafka.partitions, stop).await? {
         return Ok(());
     }
+
     servers::watch_log(Arc::clone(&log), kafka.partitions, readiness.clone(), stop.clone());
     // Nothing reads `risks` here, because a projector keeps updating the views even if the log is at risk of losing
     // data. The monitors only report the problem.
@@ -216,6 +222,7 @@ async fn run_projections(
     let protected = ProtectedTopic::new(stores.database.clone(), &kafka.topic);
     let monitor = LossMonitor::new(protected, Arc::clone(&log), kafka.partitions, risks, readiness.clone());
     tokio::spawn(stop.clone().run_until_cancelled_owned(monitor.start(stop.clone())));
+
     let stores = stores.into_all_stores();
     let dead_letters: Arc<dyn DeadLetters> =
         Arc::new(DeadLetterTopic(kafka::DeadLetters::new(kafka.clone()).map_err(other)?));
@@ -224,8 +231,10 @@ async fn run_projections(
     let announcer = Announcer::default();
     let publishing = tokio::spawn(redis::publish(queues, announcer.clone()));
     let projections = Projections::start(&log, kafka.partitions, stores.clone(), &dead_letters, &announcer);
+
     let stop_publisher = stop.child_token();
     let publisher = start_publisher(config, kafka, readiness, stop_publisher.clone());
+
     let sharing = async {
         let group = sharing::group_name(config);
         let mut sharing = PartitionSharing::new(kafka, &projections, Arc::clone(&log), stores);
@@ -235,6 +244,7 @@ async fn run_projections(
         stop.cancelled().await;
         Ok(())
     };
+
     let webhook_delivery = async {
         match &webhooks {
             // Start webhooks separately, so that an unavailable outbox does not block the views.
@@ -245,8 +255,10 @@ async fn run_projections(
             _ => Ok(None),
         }
     };
+
     let webhook_delivery =
         tokio::try_join!(webhook_delivery, sharing, report_projection_health(&projections, readiness, stop));
+
     stop_publisher.cancel();
     projections.stop().await;
     if let Some(publisher) = publisher {
@@ -290,10 +302,12 @@ async fn report_projection_health(
                 (None, Some(why)) => readiness.set_degraded("projections", why.clone()),
                 (None, None) => readiness.set("projections", Ok(())),
             }
+
             match projections.deferred().join("; ") {
                 none if none.is_empty() => readiness.set(health::DEFERRED_VIEWS_COMPONENT, Ok(())),
                 deferred => readiness.set_degraded(health::DEFERRED_VIEWS_COMPONENT, deferred),
             }
+
             match &stalled {
                 Some(why) if !was_stalled => warn!(why, "views are stalled"),
                 None if was_stalled => {
@@ -305,6 +319,7 @@ async fn report_projection_health(
             tokio::time::sleep(health::CHECK_INTERVAL).await;
         }
     };
+
     stop.run_until_cancelled(monitoring).await;
     Ok(())
 }
@@ -319,6 +334,7 @@ pub(crate) async fn run_action(
         StoreError::Refused => RoleError::Other("the projection has not stopped there".to_owned()),
         error => RoleError::Other(error.to_string()),
     };
+
     match act {
         ProjectorAction::Inspect => {
             for store in projection_stores(&config)? {

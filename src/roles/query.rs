@@ -28,18 +28,22 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let queues = queues.with_archive(pool.clone());
     let bookings = PostgresBookings::new(pool.clone());
     let keys = key_rings::api_keys(&config, Vec::new())?;
+
     let listener = listener::listen(&config, 8082).await?;
     let metrics = metrics::start()?;
+
     let readiness = Readiness::default();
     servers::watch_store("redis", Arc::new(queues.clone()), readiness.clone(), stop.clone());
     // Postgres is optional for readiness, because the waiting room needs only Redis.
     servers::watch_optional_store("postgres", Arc::new(bookings.clone()), readiness.clone(), stop.clone());
     servers::watch_pooler(pool.clone(), readiness.clone(), stop.clone());
+
     let announcer = Announcer::default();
     let client = connect::redis_client(&config)?;
     let listening = tokio::spawn(redis::listen(client, config.redis.prefix.clone(), announcer.clone()));
     let checking = check_partitions(queues.clone(), config.log.partitions);
     let staff = StaffRoutes::with_database(Some(pool.clone()), "query", keys.clone(), &config)?;
+
     let histories = PostgresHistory::new(pool.clone());
     let till = PostgresTill::new(pool.clone());
     let directory = PostgresDirectory::new(pool.clone());
@@ -50,11 +54,13 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
         progress: Arc::new(StoredProgress { queues: queues.clone(), pool }),
     };
     let state = QueryState::new(readers, announcer, keys, shared::query_config(&config), stop.clone());
+
     state.watch_rebuilds(queues, readiness.clone());
     state.watch_rebuilds(bookings, readiness.clone());
     state.watch_rebuilds(histories, readiness.clone());
     state.watch_rebuilds(till, readiness.clone());
     state.watch_rebuilds(directory, readiness.clone());
+
     let staff = StaffRoutes { views: Some(state.clone()), ..staff };
     let (routes, mut openapi) = usher_query::router(state);
     // Document the command routes too, because a proxy that routes by HTTP method sends requests for the API
@@ -64,6 +70,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let (staff_routes, staff_openapi) = staff.router(&config, &layers, &stop).await?;
     usher_http::openapi::merge(&mut openapi, staff_openapi);
     let routes = routes.merge(staff_routes).merge(crate::pages::router(&config.pages));
+
     capabilities::log_disabled(Service::Query, &config);
     let serving = listener::serve(&config, listener, routes, openapi, layers, shutdown);
     let checking = async {
@@ -74,6 +81,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
         checked
     };
     let (served, checked) = tokio::join!(serving, checking);
+
     listening.abort();
     served.and(checked)?;
     info!("stopped");

@@ -281,11 +281,13 @@ impl Startup {
         while !check_health() {
             tokio::time::sleep(STARTUP_POLL_INTERVAL).await;
         }
+
         if state.writers.owned_partitions().contains(&KeysChanged::PARTITION)
             && let Err(error) = registrar.flush().await
         {
             warn!(%error, "key changes will be logged later");
         }
+
         if sample {
             sample::schedule_sample(state).await.map_err(RoleError::Other)?;
         }
@@ -293,6 +295,7 @@ impl Startup {
             Some(demo) => Some(demo.run(demo.find_or_schedule_opening().await?, &self.welcome)),
             None => None,
         };
+
         self.gate.open();
         self.readiness.set("log", Ok(()));
         info!("ready");
@@ -301,6 +304,7 @@ impl Startup {
             let welcome = self.welcome.for_server();
             tokio::task::spawn_blocking(move || terminal::print(&welcome));
         }
+
         let background_task = async {
             loop {
                 tokio::time::sleep(health::CHECK_INTERVAL).await;
@@ -344,10 +348,12 @@ async fn generated_signing_key(
     if !is_needed && !file.exists() {
         return Ok(None);
     }
+
     let unusable =
         |_| other_error(format!("{} is damaged: restore it, or delete it to get a new key", file.display()));
     let secret = load_or_generate_secret(dir, name)?;
     let public = key_ring::public_key_of(&secret).map_err(unusable)?;
+
     let store = KeyStore::in_directory(dir);
     let mut register = store.read().await.map_err(other_error)?.unwrap_or_default();
     if is_needed && register.has_removed(&public) {

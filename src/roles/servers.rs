@@ -35,6 +35,7 @@ pub(crate) async fn wait_for_topic(
 ) -> Result<Option<TopicInfo>, RoleError> {
     // Reuse one client for all attempts, so that it logs each error only once.
     let client = TopicClient::connect(kafka).map_err(|fault| RoleError::Other(fault.to_string()))?;
+
     let mut last_reason = String::new();
     loop {
         match client.check_at_start().await {
@@ -52,6 +53,7 @@ pub(crate) async fn wait_for_topic(
                 }
             }
         }
+
         tokio::select! {
             () = tokio::time::sleep(CHECK_INTERVAL) => {}
             () = stop.cancelled() => return Ok(None),
@@ -69,6 +71,7 @@ pub(crate) async fn check_partition_count(
     if let Some(gone) = topic::find_truncated_partitions(log, configured).await {
         return Err(RoleError::Other(gone));
     }
+
     let mut has_warned = false;
     loop {
         match writer::check_partition_count(log, configured).await {
@@ -80,6 +83,7 @@ pub(crate) async fn check_partition_count(
             }
             Err(error) => return Err(error.into()),
         }
+
         tokio::select! {
             () = tokio::time::sleep(CHECK_INTERVAL) => {}
             () = stop.cancelled() => return Ok(false),
@@ -158,6 +162,7 @@ where
 {
     let (is_reachable, watcher) = watch::channel(true);
     readiness.set(part, Err("not reached yet".to_owned()));
+
     tokio::spawn(stop.run_until_cancelled_owned(async move {
         let mut was_reachable = None;
         loop {
@@ -171,6 +176,7 @@ where
                 was_reachable = Some(result.is_ok());
                 is_reachable.send_replace(result.is_ok());
             }
+
             match (result, criticality) {
                 (Err(reason), Criticality::Optional) => readiness.set_degraded(part, reason),
                 (result, _) => readiness.set(part, result),
@@ -178,6 +184,7 @@ where
             tokio::time::sleep(CHECK_INTERVAL).await;
         }
     }));
+
     watcher
 }
 

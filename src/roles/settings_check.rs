@@ -45,6 +45,7 @@ pub(crate) async fn check(config: &Config, role: Service) -> Result<(), RoleErro
     check_listen_address(config.http.listen.trim()).await?;
     logging::start_tracing(&config.trace, "settings")?;
     webhooks::receivers(config)?;
+
     match role {
         Service::Serve => {
             // `serve` generates the keys that are not configured.

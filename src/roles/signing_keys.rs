@@ -44,6 +44,7 @@ pub(crate) async fn run_action(config: Config, act: SigningKeysAction) -> Result
     let store = location.key_store(&config)?;
     let absent = || other_error(format!("found no key store in {location}: check data.dir or postgres.url"));
     let mut register = store.read().await.map_err(other_error)?.ok_or_else(absent)?;
+
     let mut keys = Vec::new();
     for (purpose, name, configured, file) in [
         (KeyPurpose::Passes, "pass", &config.pass.keys, PASS_KEY_FILE),
@@ -62,6 +63,7 @@ pub(crate) async fn run_action(config: Config, act: SigningKeysAction) -> Result
             register.verification_keys(purpose).into_iter().map(|key| (name, active.contains(&key), key)),
         );
     }
+
     let SigningKeysAction::Remove { id } = act else {
         for (name, is_active, key) in keys {
             terminal::print(&format!(
@@ -72,6 +74,7 @@ pub(crate) async fn run_action(config: Config, act: SigningKeysAction) -> Result
         }
         return Ok(());
     };
+
     keys.retain(|(_, _, key)| key.id == id);
     let Some((name, ..)) = keys.first() else {
         return Err(other_error(format!("there is no signing key `{id}`; see `usher signing-keys list`")));
@@ -81,6 +84,7 @@ pub(crate) async fn run_action(config: Config, act: SigningKeysAction) -> Result
             "`{id}` is in use: first replace it in {name}.keys on every instance"
         )));
     }
+
     for (_, _, key) in keys.into_iter().filter(|(_, is_active, _)| !is_active) {
         register.record(KeyAction::Removed { id: key.id, public_key: key.x }, "usher signing-keys");
     }

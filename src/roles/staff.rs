@@ -103,6 +103,7 @@ impl StaffRoutes {
         tokio::spawn(
             stop.clone().run_until_cancelled_owned(registrar.poll_forever(layers.readiness.clone())),
         );
+
         let routes = vitals::routes(&self, config, layers, stop)
             .merge(keys::routes(self.registrar))
             .merge(extracts::routes(keys.clone(), self.extract_log, config, stop.clone()))
@@ -110,6 +111,7 @@ impl StaffRoutes {
             .merge(schedule_checks::routes(keys.clone()))
             .merge(rehearsals::routes(keys.clone(), config.data.dir.clone(), stop.clone()))
             .merge(webhooks::routes(self.outbox, self.views, self.command_api, keys));
+
         let (router, mut openapi) = routes.split_for_parts();
         openapi::complete(&mut openapi, &COMMON_PROBLEMS);
         webhooks::openapi::add_webhook_schemas(&mut openapi);

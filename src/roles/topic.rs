@@ -64,6 +64,7 @@ pub(crate) fn spawn_monitor(
     let mut previous = TopicHealth::healthy(facts);
     let partitions = facts.partitions;
     max_record_bytes.store(facts.max_record_bytes(), Ordering::Relaxed);
+
     tokio::spawn(stop.run_until_cancelled_owned(async move {
         let client = log.topic_client();
         loop {
@@ -75,11 +76,13 @@ pub(crate) fn spawn_monitor(
                     if current != previous {
                         log_changes(&current, &previous);
                     }
+
                     match (&current.data_loss_risk, &current.startup_error) {
                         (Some(why), _) => readiness.set("topic", Err(why.clone())),
                         (None, Some(why)) => readiness.set_degraded("topic", why.clone()),
                         (None, None) => readiness.set("topic", Ok(())),
                     }
+
                     let is_at_risk = current.data_loss_risk.is_some();
                     risks.send_if_modified(|risks| {
                         std::mem::replace(&mut risks.may_lose_records, is_at_risk) != is_at_risk
@@ -90,6 +93,7 @@ pub(crate) fn spawn_monitor(
                 // reachable.
                 Err(fault) => debug!(%fault, "cannot inspect the topic now"),
             }
+
             tokio::time::sleep(CHECK_INTERVAL).await;
         }
     }));
@@ -108,6 +112,7 @@ async fn check_topic(
         }
         checked => checked,
     };
+
     let mut current = match checked {
         Ok(facts) => TopicHealth::healthy(&facts),
         Err(TopicAdminError::Missing(topic)) => TopicHealth {
@@ -127,6 +132,7 @@ async fn check_topic(
         },
         Err(fault) => return Err(fault),
     };
+
     if current.data_loss_risk.is_none() {
         current.data_loss_risk = find_truncated_partitions(log, partitions).await;
     }

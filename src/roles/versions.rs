@@ -27,6 +27,7 @@ pub(super) async fn limit_format_to_members(
         );
         format.store(formats::NEWEST, Ordering::Relaxed);
     }
+
     let mut last_reported = None;
     loop {
         let found = members.borrow_and_update().clone();
@@ -47,6 +48,7 @@ pub(super) async fn limit_format_to_members(
             }
             last_reported = why;
         }
+
         if members.changed().await.is_err() {
             return;
         }

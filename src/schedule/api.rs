@@ -84,6 +84,7 @@ impl Api {
                 .header("idempotency-key", Uuid::new_v4().to_string());
         }
         let request = request.body(body.map(Value::to_string).unwrap_or_default().into())?;
+
         match self.fetcher.send(request, MAX_RESPONSE_BYTES, REQUEST_TIMEOUT).await {
             Ok((status, body)) if status.is_success() => Ok(serde_json::from_slice(&body)?),
             Ok((status, body)) => {
@@ -201,6 +202,7 @@ impl Api {
             RequestMethod::Patch => Method::PATCH,
         };
         let path = format!("/openings/{opening}{}", request.path);
+
         let mut body = request.body.clone();
         let mut outcome = Outcome::default();
         loop {

@@ -82,6 +82,7 @@ impl OwnershipTask {
         if !servers::check_partition_count(&**log, kafka.partitions, stop).await? {
             return Ok(());
         }
+
         let is_log_reachable = servers::watch_log(
             Arc::clone(log) as Arc<dyn Log>,
             kafka.partitions,
@@ -92,6 +93,7 @@ impl OwnershipTask {
         let Some(mut risks) = stop.run_until_cancelled(self.watch_risks(&facts, stop)).await else {
             return Ok(());
         };
+
         readiness.set("writer", Err("reading the log".to_owned()));
         let catching_up = async {
             loop {
@@ -105,6 +107,7 @@ impl OwnershipTask {
         if stop.run_until_cancelled(catching_up).await.is_none() {
             return Ok(());
         }
+
         info!(target: LOG_TARGET, "caught up with the log; joining the writers' consumer group");
         let group = OwnerGroup::join(kafka).map_err(|error| RoleError::Other(error.to_string()))?;
         let members = group.members();
@@ -113,6 +116,7 @@ impl OwnershipTask {
         tokio::spawn(stop.clone().run_until_cancelled_owned(async move {
             versions::limit_format_to_members(members, &format, &version_readiness).await;
         }));
+
         let reporting =
             service_health::report(writers.writers(), Some(self.forwarder.clone()), readiness.clone());
         tokio::spawn(stop.clone().run_until_cancelled_owned(reporting));
@@ -143,6 +147,7 @@ impl OwnershipTask {
         let mut all_had_owner = false;
         let mut had_contact = true;
         set_group_contact(&self.writers, had_contact);
+
         loop {
             // Check contact with the group before reading the assignment, and tell the writers after applying it.
             // Otherwise an instance that has just reconnected could take back a partition that it has lost.
@@ -154,6 +159,7 @@ impl OwnershipTask {
                 let known = members.wait_for(|members| members.as_ref().is_some_and(|it| it.count > 0));
                 drop(tokio::time::timeout(MEMBERS_TIMEOUT, known).await);
             }
+
             if writers.damaged_partitions() != damaged {
                 damaged = writers.damaged_partitions();
                 lost_records::report_writer_loss(&damaged, &self.readiness);
@@ -163,18 +169,21 @@ impl OwnershipTask {
                 self.assign(&assigned, *risks.borrow_and_update());
                 applied = Some(assigned);
             }
+
             if std::mem::replace(&mut had_contact, has_contact) != has_contact {
                 set_group_contact(&self.writers, has_contact);
             }
             if !has_contact {
                 self.writers.expect_competition();
             }
+
             let owns = writers.owned_partitions();
             if owns != owned {
                 info!(target: LOG_TARGET, partitions = ?owns, "this instance now owns these partitions");
                 owned = owns;
             }
             self.report_readiness(group, &mut all_had_owner);
+
             tokio::select! {
                 changed = participation.changed() => changed?,
                 Ok(()) = risks.changed() => applied = None,

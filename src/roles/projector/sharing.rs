@@ -115,6 +115,7 @@ impl<'a> PartitionSharing<'a> {
                 );
                 return;
             }
+
             let Ok(assignment) = tokio::time::timeout(health::CHECK_INTERVAL, member.changed()).await else {
                 continue;
             };
@@ -123,6 +124,7 @@ impl<'a> PartitionSharing<'a> {
                 self.assign(partitions);
                 continue;
             }
+
             if assignment == Assignment::Denied && !std::mem::replace(&mut self.has_warned_group_denied, true)
             {
                 warn!(
@@ -150,10 +152,12 @@ impl<'a> PartitionSharing<'a> {
         if self.assigned_partitions.as_ref() == Some(&partitions) {
             return;
         }
+
         info!(?partitions, "this instance projects these partitions now");
         self.projections.assign(&partitions);
         #[allow(clippy::cast_precision_loss, reason = "a partition count fits an f64 exactly")]
         metrics::gauge!("usher_projector_partitions").set(partitions.len() as f64);
+
         // All partitions' end offsets are stored in one write, so the instance with partition 0 does it for
         // all.
         if !partitions.contains(&0) {
@@ -169,6 +173,7 @@ impl<'a> PartitionSharing<'a> {
             ));
             self.end_offset_recorder = Some(stop.drop_guard());
         }
+
         self.assigned_partitions = Some(partitions);
     }
 }

@@ -93,6 +93,7 @@ fn spawn_config_monitor<F, E>(
                     Some(fault) => report(&readiness, part, fault.clone()),
                     None => readiness.set(part, Ok(())),
                 }
+
                 if fault != previous {
                     match &fault {
                         Some(fault) => warn!("{fault}"),
@@ -101,6 +102,7 @@ fn spawn_config_monitor<F, E>(
                     previous = fault;
                 }
             }
+
             tokio::time::sleep(CHECK_INTERVAL).await;
         }
     }));

@@ -112,10 +112,12 @@ async fn download_extract(
     let by = Arc::clone(keys.caller(&headers)?.authorize(Right::Manage, Some(&opening))?);
     let ExtractLog { log, receipts } =
         log.ok_or_else(|| Problem::not_found("only `serve` and `command` make extracts"))?;
+
     let extract_lock = extract_lock
         .try_lock_owned()
         .map_err(|_| Problem::of(ProblemType::ExtractRunning).detail("try again when it has finished"))?;
     info!(%by, %opening, "making an extract");
+
     let disposition = format!("attachment; filename=\"{opening}.usher\"");
     let receipt_keys = receipts.as_deref().map(public_keys).transpose()?.unwrap_or_default();
     let header = Header::new(opening.clone(), partitions, receipt_keys);

@@ -132,6 +132,7 @@ fn record_created_key(
     if all_keys(register, keys).any(|(known, _)| known.name == key.name) {
         return Err(Problem::of(ProblemType::NameTaken));
     }
+
     let created = register.created();
     let revoked = register.revoked();
     let too_many = Problem::of(ProblemType::TooManyKeys);
@@ -142,6 +143,7 @@ fn record_created_key(
     if created.iter().filter(|(key, _)| !revoked.contains_key(&key.sha256)).count() >= MAX_ACTIVE_KEYS {
         return Err(too_many.detail(format!("at most {MAX_ACTIVE_KEYS}: revoke one first")));
     }
+
     let KeyConfig { name, kind, sha256, prefixes, .. } = key;
     register.record(KeyAction::Created { name, role: kind.name().to_owned(), sha256, prefixes }, &by.name);
     Ok(())

@@ -90,6 +90,7 @@ async fn check_plan(
     checks.keys.caller(request.headers())?.authorize(Right::Manage, None)?;
     let check_guard = checks.check_lock.lock_owned().await;
     let body: PlanCheckBody = read_json_body::<_, LARGE_LIMIT_BYTES>(request).await?;
+
     let hints = PriceHints { currency: body.currency, decimal: body.decimal };
     let mapping = TableMapping {
         hall: HallMapping {
@@ -108,6 +109,7 @@ async fn check_plan(
         ignore_columns: body.ignore_columns.unwrap_or_default(),
         unit: body.unit,
     };
+
     let plan = body.plan;
     let prices = body.prices;
     let checking = tokio::task::spawn_blocking(move || {

@@ -102,6 +102,7 @@ async fn rehearse(
     let body: RehearsalBody = read_json_body::<_, LARGE_LIMIT_BYTES>(request).await?;
     let visitors = require_in_range("visitors", body.visitors.unwrap_or(200), 1, MAX_VISITORS)?;
     let seconds = require_in_range("seconds", body.seconds.unwrap_or(60), 5, MAX_TIME_LIMIT_S)?;
+
     let run_guard = run_lock.try_lock_owned().map_err(|_| Problem::of(ProblemType::RehearsalRunning))?;
     let starting = spawn_blocking_in_context(move || {
         let draft =
@@ -118,6 +119,7 @@ async fn rehearse(
     });
     let mut rehearsal = starting.await.map_err(Problem::internal)??;
     info!(%by, visitors, seconds, "starting a rehearsal");
+
     let (sender, mut receiver) = mpsc::channel(16);
     spawn_in_context(async move {
         let failed = |why: &str| json!({"failed": why}).to_string();
@@ -127,12 +129,14 @@ async fn rehearse(
             () = stop.cancelled() => failed("this instance is stopping"),
             () = sender.closed() => String::new(),
         };
+
         // Release the lock before sending the result, so that the client can start the next rehearsal at
         // once.
         rehearsal.kill_and_wait().await;
         drop(run_guard);
         drop(sender.send_timeout(last, KEEPALIVE_INTERVAL).await);
     });
+
     let ended = |line: String| Ok::<_, Infallible>(line + "\n");
     let lines =
         futures::stream::poll_fn(move |context| receiver.poll_recv(context).map(|line| line.map(ended)));
@@ -160,11 +164,13 @@ impl RehearsalProcess {
         let name = "usher-rehearsal-";
         let temp_dir = TempDir::with_prefix(name).or_else(|_| TempDir::with_prefix_in(name, data_dir))?;
         std::fs::write(temp_dir.path().join("draft.json"), draft)?;
+
         // Choose the arrival period and admission rate so that every visitor can be admitted well before the
         // time limit.
         let over = (seconds / 6).min(visitors / 100).max(4);
         let rate = (visitors * 180 / seconds).max(600);
         let figures = [("visitors", visitors), ("at-most-s", seconds), ("over", over), ("rate", rate)];
+
         let child = Command::new(std::env::current_exe()?)
             .args(["rehearse", "--json-lines", "--draft=draft.json", "--visit=1", "--connections=32"])
             .args(figures.map(|(name, figure)| format!("--{name}={figure}")))
@@ -178,6 +184,7 @@ impl RehearsalProcess {
             .process_group(0)
             .spawn()?;
         let rehearsal = Self { child, _temp_dir: temp_dir };
+
         if let Some(group) = rehearsal.process_group() {
             // Make the out-of-memory killer choose the rehearsal's processes rather than the real server.
             let marked = std::fs::write(format!("/proc/{}/oom_score_adj", group.as_raw_nonzero()), "1000");

@@ -165,6 +165,7 @@ pub(super) fn routes(
         store: staff.registrar.store.clone(),
         traffic: Mutex::default(),
     });
+
     let shared_state = Arc::clone(&state);
     let metrics = layers.metrics.clone();
     let rates = staff.join_rates.clone();
@@ -186,6 +187,7 @@ pub(super) fn routes(
             counts.truncate(WINDOW_SAMPLES - 1);
         }
     }));
+
     OpenApiRouter::new().routes(routes!(vitals, vitals_of_commands)).with_state(state)
 }
 
@@ -210,9 +212,11 @@ async fn vitals(
 ) -> Result<Json<VitalsDocument>, Problem> {
     let caller = state.keys.caller(&headers)?;
     caller.authorize_staff_read(None)?;
+
     let mut gate_sites = state.gate.as_ref().map(Gate::sites).unwrap_or_default();
     gate_sites.retain(|site| caller.authorize_staff_read(Some(&site.opening)).is_ok());
     let clock_off_ms = clock_skew_ms(&state.store).await;
+
     Ok(Json(VitalsDocument {
         instance: state.instance,
         role: state.role,

@@ -292,6 +292,7 @@ pub(in crate::roles) fn add_webhook_schemas(openapi: &mut OpenApi) {
             .summary(Some(summary))
             .request_body(Some(body.required(Some(Required::True)).build()))
             .response("2XX", Response::new("Delivered. After any other response, usher retries"));
+
         for (name, description) in [
             ("webhook-id", "The event's `id`"),
             ("webhook-timestamp", "When this attempt was sent, in seconds since the Unix epoch"),
@@ -302,6 +303,7 @@ pub(in crate::roles) fn add_webhook_schemas(openapi: &mut OpenApi) {
             operation =
                 operation.parameter(header.schema(Some(ObjectBuilder::new().schema_type(Type::String))));
         }
+
         webhooks.paths.insert(kind.name().to_owned(), PathItem::new(HttpMethod::Post, operation));
     }
     openapi.webhooks = Some(webhooks);

@@ -70,6 +70,7 @@ impl<'a> Participation<'a> {
         if surroundings.is_clock_wrong() {
             accept_clock_correction();
         }
+
         let trouble = self.give_way.decide(surroundings, Instant::now(), rand::random());
         match (std::mem::replace(&mut self.trouble, trouble), trouble) {
             (None, Some(why)) => {
@@ -83,6 +84,7 @@ impl<'a> Participation<'a> {
             }
             _ => {}
         }
+
         self.report(readiness, surroundings.is_clock_wrong());
         self.assigned.clone()
     }
