@@ -20,6 +20,7 @@ use usher_http::server::{ApiGate, Readiness};
 use usher_keys::{LogWriterContext, Registrar};
 use usher_log::Log;
 use usher_log::kafka::KafkaLog;
+use usher_reach::database::Database;
 use usher_runtime::listener::ServerLayers;
 use usher_runtime::shutdown::Shutdown;
 use usher_runtime::{RoleError, connect, key_rings, listener, metrics, other_error};
@@ -45,10 +46,12 @@ pub(crate) async fn run(
     let stop = shutdown.stop.clone();
     let kafka = connect::kafka(&config)?;
     config.check_timeouts()?;
+
     let draw_keys = key_rings::draw_keys(&config, None)?;
     let passes = key_rings::pass_keys(&config, None)?;
     let receipts = Some(key_rings::receipt_keys(&config, None)?);
     let keys = key_rings::api_keys(&config, Vec::new())?;
+
     let listener = listener::listen(&config, 8081).await?;
     let own_socket_address = own_address::detect(listener.local_addr()?, &config.kafka.brokers);
     let address = shared::validated_advertised_url(&config, own_socket_address)?;
@@ -66,29 +69,22 @@ pub(crate) async fn run(
     // Write only the oldest format until the other instances' versions are known.
     format.store(1, Ordering::Relaxed);
     let writers = Arc::new(WriterThreads::start(writer_config, Arc::clone(&log) as Arc<dyn Log>)?);
+
     let claims = claim_verifier(&config, extra, writers.writers(), stop.clone()).await?;
     let join_rates = shared::join_rate_limits(&config)?;
     shared::report_proxies(&join_rates, readiness.clone());
     let has_database = !config.postgres.url.expose_secret().is_empty();
     let database = has_database.then(|| connect::postgres(&config)).transpose()?;
-    let staff = StaffRoutes::with_database(database.clone(), "command", keys.clone(), &config)?;
     let state =
         CommandState { writers: writers.writers(), keys, draw_keys, passes, receipts, claims, join_rates };
-    let writing =
-        LogWriterContext { state: state.clone(), format: Arc::clone(&format), generated_pass_key: None };
-    let registrar = Registrar::new(state.keys.clone(), database.clone().into(), Some(writing));
-    let extract_log = ExtractLog { log: Arc::clone(&log) as Arc<dyn Log>, receipts: state.receipts.clone() };
-    let staff = StaffRoutes {
-        registrar,
-        join_rates: Some(Arc::clone(&state.join_rates)),
-        extract_log: Some(extract_log),
-        ..staff
-    };
+    let staff = staff_dependencies(&config, &state, database.clone(), &log, &format)?;
+
     shared::spawn_beacon_fetcher(&config, state.clone(), stop.clone())?;
     if sample {
         let adding = add_sample(state.clone(), config.log.partitions, Arc::clone(&format));
         tokio::spawn(stop.clone().run_until_cancelled_owned(adding));
     }
+
     let forward_timeout = Duration::from_millis(config.writer.patience_ms + 2_000);
     let forwarder = Forwarder::new(config.log.partitions, forward_timeout);
     let (routes, mut openapi) = usher_command::http::router(state.clone(), Some(forwarder.clone()));
@@ -109,10 +105,12 @@ pub(crate) async fn run(
         readiness: readiness.clone(),
         api_gate: gate.clone(),
     };
+
     let layers = ServerLayers { readiness, gate, metrics };
     let (staff_routes, staff_openapi) = staff.router(&config, &layers, &stop).await?;
     usher_http::openapi::merge(&mut openapi, staff_openapi);
     let routes = routes.merge(staff_routes);
+
     // Keep serving requests until other instances have taken over the partitions.
     let handed_over = CancellationToken::new();
     let ownership =
@@ -120,8 +118,40 @@ pub(crate) async fn run(
     let closing = Shutdown { stop: handed_over, ..shutdown };
     capabilities::log_disabled(Service::Command, &config);
     let served = listener::serve(&config, listener, routes, openapi, layers, closing).await;
+
     stop.cancel();
     let owned = ownership.await.map_err(|error| RoleError::Other(error.to_string()))?;
+    stop_writers(writers).await;
+
+    owned.and(served)?;
+    info!("stopped: every acknowledged command is in the log");
+    Ok(())
+}
+
+/// Builds the staff routes' dependencies, except for the command API and the gate.
+fn staff_dependencies(
+    config: &Config,
+    state: &CommandState,
+    database: Option<Database>,
+    log: &Arc<KafkaLog>,
+    format: &Arc<AtomicU32>,
+) -> Result<StaffRoutes, RoleError> {
+    let staff = StaffRoutes::with_database(database.clone(), "command", state.keys.clone(), config)?;
+
+    let writing =
+        LogWriterContext { state: state.clone(), format: Arc::clone(format), generated_pass_key: None };
+    let registrar = Registrar::new(state.keys.clone(), database.into(), Some(writing));
+    let extract_log = ExtractLog { log: Arc::clone(log) as Arc<dyn Log>, receipts: state.receipts.clone() };
+    Ok(StaffRoutes {
+        registrar,
+        join_rates: Some(Arc::clone(&state.join_rates)),
+        extract_log: Some(extract_log),
+        ..staff
+    })
+}
+
+/// Stops the writers, waiting at most [`WRITER_STOP_TIMEOUT`] for their in-flight records.
+async fn stop_writers(writers: Arc<WriterThreads>) {
     let ended = tokio::task::spawn_blocking(move || match Arc::try_unwrap(writers) {
         Ok(writers) => writers.stop(),
         Err(_) => warn!("the writers are still in use; other instances will take their partitions over"),
@@ -131,9 +161,6 @@ pub(crate) async fn run(
             "in-flight records were not acknowledged in time; other instances will take the partitions over"
         );
     }
-    owned.and(served)?;
-    info!("stopped: every acknowledged command is in the log");
-    Ok(())
 }
 
 /// Starts owning partitions once the shared snapshot download has finished or failed.

@@ -3,15 +3,21 @@
 mod permissions;
 
 use std::convert::Infallible;
+use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::sync::atomic::AtomicU32;
 use std::time::Duration;
 
 use futures::future::OptionFuture;
 use secrecy::{ExposeSecret, SecretString};
+use tokio::task::JoinHandle;
+use tokio_util::sync::CancellationToken;
 use tracing::{error, info, warn};
 use usher_backup::extract;
 use usher_backup::inventory::{DRAW_KEY_FILE, LOG_FILE, OPERATOR_HASH_FILE, PASS_KEY_FILE, RECEIPT_KEY_FILE};
+use usher_command::claims::{Claims, SubjectKeyStore};
+use usher_command::draw_keys::DrawKeys;
 use usher_command::http::CommandState;
 use usher_command::writer::{self, WriterThreads};
 use usher_config::internal::ExtraSettings;
@@ -19,7 +25,9 @@ use usher_config::{Config, TraceFormat};
 use usher_events::event::{KeyPurpose, KeysChanged};
 use usher_events::ids::Hash;
 use usher_http::auth::{self, KeyConfig, KeyKind, Keys};
-use usher_http::key_ring;
+use usher_http::key_ring::{self, PublicKey};
+use usher_http::pass::PassKeys;
+use usher_http::receipt::ReceiptKeys;
 use usher_http::server::{ApiGate, Readiness};
 use usher_keys::{KeyStore, LogWriterContext, Registrar};
 use usher_log::Log;
@@ -86,108 +94,65 @@ pub(crate) async fn run(
     let stop = shutdown.stop.clone();
     let partitions = config.log.partitions;
     let dir = config.data.dir.clone();
+
     // Validate these first, so that a settings error is reported before any file is touched.
     key_rings::api_keys(&config, Vec::new())?;
     let join_rates = shared::join_rate_limits(&config)?;
+
     let listener = listener::listen(&config, 8080).await?;
     let metrics = metrics::start()?;
     logging::start_tracing(&config.trace, "serve")?;
+
     let file = open_log(&dir, partitions)?;
     let log: Arc<dyn Log> = file.clone();
     writer::check_partition_count(&*log, partitions).await?;
-    // Keep using a generated draw key if there is one, because openings scheduled with it need it for their
-    // draw.
-    let generated = (config.draw.keys.is_empty() || dir.join(DRAW_KEY_FILE).exists())
-        .then(|| load_or_generate_secret(&dir, DRAW_KEY_FILE));
-    let draw_keys = key_rings::draw_keys(&config, generated.transpose()?)?;
-    let generated =
-        generated_signing_key(&dir, PASS_KEY_FILE, KeyPurpose::Passes, config.pass.keys.is_empty()).await?;
-    let generated_pass_key =
-        generated.as_ref().map(key_ring::public_key_of).transpose().map_err(other_error)?;
-    let passes = key_rings::pass_keys(&config, generated)?;
-    let generated =
-        generated_signing_key(&dir, RECEIPT_KEY_FILE, KeyPurpose::Receipts, config.receipt.keys.is_empty())
-            .await?;
-    let receipts = Some(key_rings::receipt_keys(&config, generated)?);
-    let subject_keys = subjects::store_in_directory(&dir);
-    let claims = subjects::claim_verifier(&config, extra, &subject_keys).await?;
-    let (keys, key_source) = api_keys(&config, &dir)?;
+    let keys = load_or_generate_keys(&config, extra, &dir).await?;
     let webhooks = Webhooks::in_directory(&config, &dir)?;
 
     let listening = listener.local_addr()?;
-    let address = shared::advertised_url(&config, listening);
-    let writer_config = shared::writer_config(&config, address, Arc::clone(&draw_keys));
-    let format = Arc::clone(&writer_config.format);
-    let writers = WriterThreads::start(writer_config, Arc::clone(&log))?;
-    writers.set_wanted_partitions(&(0..partitions).collect::<Vec<_>>());
-    let snapshots = dir.join("snapshots");
-    let queues = MemoryQueues::in_directory(partitions, snapshots.clone(), Arc::clone(&log));
-    let bookings = MemoryBookings::in_directory(partitions, snapshots.clone(), Arc::clone(&log));
-    let announcer = Announcer::default();
-    let mut stores: Vec<Arc<dyn Store>> = vec![Arc::new(queues.clone()), Arc::new(bookings.clone())];
-    if let Some(webhooks) = &webhooks {
-        stores.push(webhooks.projection_store());
-        webhooks.register_receivers(&stop).await;
-    }
-    let progress = Arc::new(InProcessProgress { log: Arc::clone(&log), stores: stores.clone() });
-    let dead_letters: Arc<dyn DeadLetters> = Arc::new(LoggingDeadLetters);
-    let projections = Projections::start(&log, partitions, stores, &dead_letters, &announcer);
+    let (writers, format) = start_writers(&config, listening, &keys.draw, &log)?;
+    let views = Views::start(&config, &log, webhooks.as_ref(), &stop).await;
 
     let state = CommandState {
         writers: writers.writers(),
-        keys: keys.clone(),
-        draw_keys,
-        passes,
-        receipts,
-        claims,
+        keys: keys.api.clone(),
+        draw_keys: keys.draw,
+        passes: keys.passes,
+        receipts: Some(keys.receipts),
+        claims: keys.claims,
         join_rates,
     };
-    subjects::spawn_key_expiry(&config, subject_keys, writers.writers(), stop.clone());
+    subjects::spawn_key_expiry(&config, keys.subjects, writers.writers(), stop.clone());
     shared::spawn_beacon_fetcher(&config, state.clone(), stop.clone())?;
-    let names = Arc::new(SeatNames::new(Arc::new(bookings.clone()), partitions));
+    let names = Arc::new(SeatNames::new(Arc::new(views.bookings.clone()), partitions));
     let webhook_tasks = webhooks
         .as_ref()
         .map(|webhooks| webhooks.start_delivery(&names, (&log, partitions), &stop))
         .transpose()?;
-    let outbox = webhooks.as_ref().map(Webhooks::outbox);
-    let join_rates = Some(Arc::clone(&state.join_rates));
-    let writing = LogWriterContext { state: state.clone(), format, generated_pass_key };
-    let registrar = Registrar::new(keys.clone(), KeyStore::in_directory(&dir), Some(writing));
-    let extract_log = Some(ExtractLog { log: Arc::clone(&log), receipts: state.receipts.clone() });
+
+    let writing =
+        LogWriterContext { state: state.clone(), format, generated_pass_key: keys.generated_pass_key };
+    let registrar = Registrar::new(keys.api.clone(), KeyStore::in_directory(&dir), Some(writing));
     let (commands, mut openapi) = usher_command::http::router(state.clone(), None);
     let (commands, site_gate) = shared::with_gate(&config, &state, commands, None, stop.clone());
+
+    let maintenance = views.spawn_maintenance(&stop);
+    let query_state = views.query_state(&config, &log, keys.api, &stop);
     let staff = StaffRoutes {
         role: "serve",
         registrar: Arc::clone(&registrar),
-        outbox,
-        views: None,
+        outbox: webhooks.as_ref().map(Webhooks::outbox),
+        views: Some(query_state.clone()),
         command_api: None,
-        join_rates,
-        extract_log,
+        join_rates: Some(Arc::clone(&state.join_rates)),
+        extract_log: Some(ExtractLog { log: Arc::clone(&log), receipts: state.receipts.clone() }),
         gate: Some(site_gate),
     };
-    let query_config = shared::query_config(&config);
-    let background_task =
-        memory_store::run_maintenance(queues.clone(), bookings.clone(), snapshots, stop.clone());
-    let background_task = tokio::spawn(background_task);
-    let readers = Readers {
-        queues: Arc::new(queues.clone()),
-        bookings: Arc::new(bookings.clone()),
-        histories: Arc::new(LogBackedHistory { queues: queues.clone(), log: Arc::clone(&log) }),
-        progress,
-    };
-    let views = QueryState::new(readers, announcer, keys, query_config, stop.clone());
-    let staff = StaffRoutes { views: Some(views.clone()), ..staff };
-    let (queries, query_openapi) = usher_query::router(views);
+    let (queries, query_openapi) = usher_query::router(query_state);
     openapi.merge(query_openapi);
     let demo = options.demo.then(|| Demo::new(&state, queries.clone()));
 
-    let welcome = Welcome::new(listening, &dir, key_source);
-    let is_read_by_people = config.trace.format == TraceFormat::Text;
-    let start =
-        Startup { readiness: Readiness::default(), gate: ApiGate::new(false), welcome, is_read_by_people };
-    shared::report_proxies(&state.join_rates, start.readiness.clone());
-    start.readiness.set("log", Err("is being read".to_owned()));
+    let start = Startup::begin(&config, &state, Welcome::new(listening, &dir, keys.operator_key_source));
     let layers = ServerLayers { readiness: start.readiness.clone(), gate: start.gate.clone(), metrics };
     let (staff_routes, staff_openapi) = staff.router(&config, &layers, &stop).await?;
     usher_http::openapi::merge(&mut openapi, staff_openapi);
@@ -196,47 +161,152 @@ pub(crate) async fn run(
         Some(demo) => demo.track_activity(routes),
         None => routes,
     };
+
     capabilities::log_disabled(Service::Serve, &config);
     let serving = listener::serve(&config, listener, routes, openapi, layers, shutdown);
-    let supervision = async {
-        let check_health = || {
-            let ownerless = OwnerlessPartitions::from_writers(&writers.writers(), partitions);
-            ownerless.report(&start.readiness, false);
-            match health::stopped_projections(&projections)
-                .or_else(|| health::stalled_projections(&projections))
-            {
-                Some(why) => start.readiness.set_degraded("projections", why),
-                None => start.readiness.set("projections", Ok(())),
-            }
-            !ownerless.has_waiting() && projections.caught_up()
-        };
-        let supervised = tokio::select! {
-            Err(error) = start.finish_and_monitor(check_health, &registrar, &state, options.sample, demo.as_ref()) => Err(error),
-            fault = file.failed() => {
-                // Alerts on the log must see this. The error that ends the process is not a log line.
-                error!(%fault, "the log's storage failed; stopping");
-                Err(other_error(format!("{}: {fault}", dir.join(LOG_FILE).display())))
-            }
-            () = stop.cancelled() => Ok(()),
-        };
-        // A process that cannot write must not appear healthy, so it exits and can be restarted.
-        stop.cancel();
-        supervised
-    };
-    let (served, supervised) = tokio::join!(serving, supervision);
+    let check_health = || report_health(&writers, &views.projections, partitions, &start.readiness);
+    let monitoring =
+        start.finish_and_monitor(check_health, &registrar, &state, options.sample, demo.as_ref());
+    let (served, supervised) = tokio::join!(serving, supervise(monitoring, &file, &dir, &stop));
 
-    projections.stop().await;
-    background_task.await.map_err(|error| RoleError::Other(error.to_string()))?;
-    memory_store::take_final_snapshots(&queues, &bookings).await;
+    views.stop(maintenance).await?;
     if let Some(webhook_tasks) = webhook_tasks {
         webhook_tasks.wait().await;
     }
     tokio::task::spawn_blocking(move || writers.stop())
         .await
         .map_err(|error| RoleError::Other(error.to_string()))?;
+
     served.and(supervised)?;
     info!("stopped: every acknowledged command is in the log");
     Ok(())
+}
+
+/// Starts the writers of all partitions. Also returns the event format that they may write.
+fn start_writers(
+    config: &Config,
+    listening: SocketAddr,
+    draw_keys: &Arc<DrawKeys>,
+    log: &Arc<dyn Log>,
+) -> Result<(WriterThreads, Arc<AtomicU32>), RoleError> {
+    let address = shared::advertised_url(config, listening);
+    let writer_config = shared::writer_config(config, address, Arc::clone(draw_keys));
+    let format = Arc::clone(&writer_config.format);
+
+    let writers = WriterThreads::start(writer_config, Arc::clone(log))?;
+    writers.set_wanted_partitions(&(0..config.log.partitions).collect::<Vec<_>>());
+    Ok((writers, format))
+}
+
+/// The in-memory views and the projections that update them.
+struct Views {
+    projections: Projections,
+    progress: Arc<InProcessProgress>,
+    announcer: Announcer,
+    bookings: MemoryBookings,
+    queues: MemoryQueues,
+    snapshot_dir: PathBuf,
+}
+
+impl Views {
+    /// Starts projecting the log into the views, and into the webhook outbox if there is one.
+    async fn start(
+        config: &Config,
+        log: &Arc<dyn Log>,
+        webhooks: Option<&Webhooks>,
+        stop: &CancellationToken,
+    ) -> Self {
+        let partitions = config.log.partitions;
+        let snapshot_dir = config.data.dir.join("snapshots");
+        let queues = MemoryQueues::in_directory(partitions, snapshot_dir.clone(), Arc::clone(log));
+        let bookings = MemoryBookings::in_directory(partitions, snapshot_dir.clone(), Arc::clone(log));
+        let announcer = Announcer::default();
+
+        let mut stores: Vec<Arc<dyn Store>> = vec![Arc::new(queues.clone()), Arc::new(bookings.clone())];
+        if let Some(webhooks) = webhooks {
+            stores.push(webhooks.projection_store());
+            webhooks.register_receivers(stop).await;
+        }
+
+        let progress = Arc::new(InProcessProgress { log: Arc::clone(log), stores: stores.clone() });
+        let dead_letters: Arc<dyn DeadLetters> = Arc::new(LoggingDeadLetters);
+        let projections = Projections::start(log, partitions, stores, &dead_letters, &announcer);
+        Self { projections, progress, announcer, bookings, queues, snapshot_dir }
+    }
+
+    /// Spawns the task that evicts closed openings and takes snapshots.
+    fn spawn_maintenance(&self, stop: &CancellationToken) -> JoinHandle<()> {
+        tokio::spawn(memory_store::run_maintenance(
+            self.queues.clone(),
+            self.bookings.clone(),
+            self.snapshot_dir.clone(),
+            stop.clone(),
+        ))
+    }
+
+    fn query_state(
+        &self,
+        config: &Config,
+        log: &Arc<dyn Log>,
+        keys: Keys,
+        stop: &CancellationToken,
+    ) -> QueryState {
+        let readers = Readers {
+            queues: Arc::new(self.queues.clone()),
+            bookings: Arc::new(self.bookings.clone()),
+            histories: Arc::new(LogBackedHistory { queues: self.queues.clone(), log: Arc::clone(log) }),
+            progress: self.progress.clone(),
+        };
+        QueryState::new(readers, self.announcer.clone(), keys, shared::query_config(config), stop.clone())
+    }
+
+    /// Stops the projections, waits for the `maintenance` task and takes the final snapshots.
+    async fn stop(self, maintenance: JoinHandle<()>) -> Result<(), RoleError> {
+        self.projections.stop().await;
+        maintenance.await.map_err(|error| RoleError::Other(error.to_string()))?;
+        memory_store::take_final_snapshots(&self.queues, &self.bookings).await;
+        Ok(())
+    }
+}
+
+/// Updates `readiness`, and returns whether the log has been replayed as far as it can be.
+fn report_health(
+    writers: &WriterThreads,
+    projections: &Projections,
+    partitions: u32,
+    readiness: &Readiness,
+) -> bool {
+    let ownerless = OwnerlessPartitions::from_writers(&writers.writers(), partitions);
+    ownerless.report(readiness, false);
+
+    match health::stopped_projections(projections).or_else(|| health::stalled_projections(projections)) {
+        Some(why) => readiness.set_degraded("projections", why),
+        None => readiness.set("projections", Ok(())),
+    }
+
+    !ownerless.has_waiting() && projections.caught_up()
+}
+
+/// Runs `monitoring` until it fails, the log's storage fails or shutdown begins. Then cancels `stop`.
+async fn supervise(
+    monitoring: impl Future<Output = Result<Infallible, RoleError>>,
+    file: &EmbeddedLog,
+    dir: &Path,
+    stop: &CancellationToken,
+) -> Result<(), RoleError> {
+    let supervised = tokio::select! {
+        Err(error) = monitoring => Err(error),
+        fault = file.failed() => {
+            // Alerts on the log must see this. The error that ends the process is not a log line.
+            error!(%fault, "the log's storage failed; stopping");
+            Err(other_error(format!("{}: {fault}", dir.join(LOG_FILE).display())))
+        }
+        () = stop.cancelled() => Ok(()),
+    };
+
+    // A process that cannot write must not appear healthy, so it exits and can be restarted.
+    stop.cancel();
+    supervised
 }
 
 /// Opens the embedded log in `dir`, creating both if necessary.
@@ -268,6 +338,17 @@ struct Startup {
 }
 
 impl Startup {
+    /// Begins with the API closed and the log reported as not ready.
+    fn begin(config: &Config, state: &CommandState, welcome: Welcome) -> Self {
+        let is_read_by_people = config.trace.format == TraceFormat::Text;
+        let start =
+            Self { readiness: Readiness::default(), gate: ApiGate::new(false), welcome, is_read_by_people };
+
+        shared::report_proxies(&state.join_rates, start.readiness.clone());
+        start.readiness.set("log", Err("is being read".to_owned()));
+        start
+    }
+
     /// Waits until `check_health` reports that the log is replayed as far as it can be, adds the sample and
     /// the demo if requested, and opens the API. Then keeps checking health.
     async fn finish_and_monitor(
@@ -317,6 +398,56 @@ impl Startup {
             Some(never) = OptionFuture::from(demo) => Ok(never),
         }
     }
+}
+
+/// The keys from the settings and the data directory.
+struct ServerKeys {
+    api: Keys,
+    operator_key_source: KeySource,
+    claims: Arc<Claims>,
+    subjects: Arc<dyn SubjectKeyStore>,
+    receipts: Arc<ReceiptKeys>,
+    passes: Arc<PassKeys>,
+    generated_pass_key: Option<PublicKey>,
+    draw: Arc<DrawKeys>,
+}
+
+async fn load_or_generate_keys(
+    config: &Config,
+    extra: ExtraSettings,
+    dir: &Path,
+) -> Result<ServerKeys, RoleError> {
+    // Keep using a generated draw key if there is one, because openings scheduled with it need it for their
+    // draw.
+    let generated = (config.draw.keys.is_empty() || dir.join(DRAW_KEY_FILE).exists())
+        .then(|| load_or_generate_secret(dir, DRAW_KEY_FILE));
+    let draw = key_rings::draw_keys(config, generated.transpose()?)?;
+
+    let generated =
+        generated_signing_key(dir, PASS_KEY_FILE, KeyPurpose::Passes, config.pass.keys.is_empty()).await?;
+    let generated_pass_key =
+        generated.as_ref().map(key_ring::public_key_of).transpose().map_err(other_error)?;
+    let passes = key_rings::pass_keys(config, generated)?;
+
+    let generated =
+        generated_signing_key(dir, RECEIPT_KEY_FILE, KeyPurpose::Receipts, config.receipt.keys.is_empty())
+            .await?;
+    let receipts = key_rings::receipt_keys(config, generated)?;
+
+    let subject_keys = subjects::store_in_directory(dir);
+    let claims = subjects::claim_verifier(config, extra, &subject_keys).await?;
+
+    let (api, operator_key_source) = api_keys(config, dir)?;
+    Ok(ServerKeys {
+        api,
+        operator_key_source,
+        claims,
+        subjects: subject_keys,
+        receipts,
+        passes,
+        generated_pass_key,
+        draw,
+    })
 }
 
 /// Reads a secret from the data directory, generating it on the first start.
