@@ -109,12 +109,7 @@ impl HistoryDetails {
 
 /// Calls `visit_ticket` once for each queue ticket that an event concerns, with that ticket's details.
 pub(crate) fn for_each_ticket_detail(event: &Event, mut visit_ticket: impl FnMut(&Ticket, HistoryDetails)) {
-    let mut ledger_details = BTreeMap::<Ticket, HistoryDetails>::new();
-    for entry in ledger::entries(event, None) {
-        if let Some(ticket) = entry.ticket {
-            ledger_details.entry(ticket).or_default().merge_entry(&entry);
-        }
-    }
+    let mut ledger_details = ledger_details_by_ticket(event);
     let mut end_details = |ticket: &Ticket, state| HistoryDetails {
         state: Some(state),
         ..ledger_details.remove(ticket).unwrap_or_default()
@@ -193,6 +188,17 @@ pub(crate) fn for_each_ticket_detail(event: &Event, mut visit_ticket: impl FnMut
         | setup_events!()
         | writer_events!() => {}
     }
+}
+
+/// Merges an event's ledger entries into one set of details per queue ticket.
+fn ledger_details_by_ticket(event: &Event) -> BTreeMap<Ticket, HistoryDetails> {
+    let mut details = BTreeMap::<Ticket, HistoryDetails>::new();
+    for entry in ledger::entries(event, None) {
+        if let Some(ticket) = entry.ticket {
+            details.entry(ticket).or_default().merge_entry(&entry);
+        }
+    }
+    details
 }
 
 /// Read access to visitors' histories and opening funnels.
