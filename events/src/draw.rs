@@ -7,6 +7,7 @@ use sha2::{Digest as _, Sha256};
 
 use crate::background::sort_in_buckets;
 use crate::ids::{Hash, Ticket};
+use crate::merkle::{leaf_hash, parent_hash, parent_level};
 
 /// The tickets in one unit of parallel hashing work. Each unit forms a complete Merkle subtree, so this must
 /// be a power of two.
@@ -148,26 +149,6 @@ pub fn inclusion_proof(tickets: &[Ticket], index: usize) -> Option<Vec<Hash>> {
         index /= 2;
     }
     Some(path)
-}
-
-fn leaf_hash(ticket: &Ticket) -> Hash {
-    Hash(Sha256::new().chain_update([0]).chain_update(ticket.0).finalize().into())
-}
-
-// An unpaired last node moves up a level unchanged. This yields the same tree as RFC 6962, which splits at
-// the largest power of two.
-fn parent_level(level: &[Hash]) -> Vec<Hash> {
-    level
-        .chunks(2)
-        .map(|pair| match pair {
-            [left, right] => parent_hash(left, right),
-            _ => pair[0],
-        })
-        .collect()
-}
-
-fn parent_hash(left: &Hash, right: &Hash) -> Hash {
-    Hash(Sha256::new().chain_update([1]).chain_update(left.0).chain_update(right.0).finalize().into())
 }
 
 /// The SHA-256 of the draw's seed. This hash is published before the draw.

@@ -16,6 +16,7 @@ mod groups;
 mod keys;
 mod limits;
 mod log_throttle;
+mod merkle;
 mod opening;
 mod takings;
 mod tenure_records;
@@ -46,7 +47,9 @@ pub mod internal {
     pub use crate::film::{FilmNames, film_key, film_spelling};
     pub use crate::limits::{MAX_SHOWINGS, MAX_TEXT_CHARS};
     pub use crate::log_throttle::LogThrottle;
+    pub use crate::merkle::{leaf_hash, parent_level};
     pub use crate::takings::{BookingPayment, PaymentPlace, TakingsPart};
     pub use crate::till::{KeyTill, KeyTillLine, SaleFacts, ShowingPayment, Till, TillLine, Venue};
     pub use crate::time::steady::SteadyClock;
+    pub use crate::waiting::TICKET_STATES_BY_CODE;
 }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use hashbrown::HashTable;
 use usher_events::event::TicketState;
+use usher_events::internal::TICKET_STATES_BY_CODE;
 
 /// The number of one-second ticks over which every ticket's heartbeat deadline is checked once.
 const SWEEP_PERIOD_TICKS: u32 = 4;
@@ -13,17 +14,6 @@ const SWEEP_PERIOD_TICKS: u32 = 4;
 const TIMEOUT_REPORT_RETRY_TICKS: u32 = 5;
 /// Ticks after which an away visitor's return is reported to the writer again, if it is not yet logged.
 const RETURN_REPORT_RETRY_TICKS: u32 = 2;
-
-const TICKET_STATES_BY_CODE: [TicketState; 8] = [
-    TicketState::Lobby,
-    TicketState::Waiting,
-    TicketState::Away,
-    TicketState::Admitted,
-    TicketState::Inside,
-    TicketState::Done,
-    TicketState::Left,
-    TicketState::Spent,
-];
 
 /// A ticket's state according to the log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -5,6 +5,7 @@ use serde::de::IgnoredAny;
 use serde::{Deserialize, Deserializer, Serialize};
 
 use super::{Point, Size};
+use crate::policy::deserialize_null_as_default;
 use crate::text;
 
 /// A decorative shape, as exported by the plan editor.
@@ -131,13 +132,6 @@ impl Area {
         text.chain([&self.shape, &self.color, &self.border_color])
             .all(|text| text::validation_error(text).is_none())
     }
-}
-
-/// Deserializes null as the default value.
-fn deserialize_null_as_default<'de, D: Deserializer<'de>, T: Default + Deserialize<'de>>(
-    deserializer: D,
-) -> Result<T, D::Error> {
-    Option::deserialize(deserializer).map(Option::unwrap_or_default)
 }
 
 #[derive(Deserialize)]

@@ -20,9 +20,17 @@ use usher_reach::database::Database;
 use crate::checkpoints::{Checkpoints, to_bigint};
 use crate::store::{Batch, PositionedEvent};
 use crate::tables::{REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
+use crate::till::clear_before_replay;
 
-const OUTCOME_TABLES: [&str; 7] =
-    ["statuses", "refunds", "check_ins", "halls", "withheld", "unpaid_bookings", "venue_payments"];
+const OUTCOME_TABLES: [&str; 7] = [
+    "analytics.statuses",
+    "analytics.refunds",
+    "analytics.check_ins",
+    "analytics.halls",
+    "analytics.withheld",
+    "analytics.unpaid_bookings",
+    "analytics.venue_payments",
+];
 
 /// The analytics tables of visitor statuses, refunds, check-ins, withheld seats and payments at the venue. Cheap to clone.
 #[derive(Debug, Clone)]
@@ -244,13 +252,7 @@ impl Tables for PostgresOutcomes {
         batch: &Batch,
     ) -> Result<(), TableWriteError> {
         let partition = batch.partition.cast_signed();
-        if batch.follows.position == 0 {
-            // The log is being replayed from the start, so delete the partition's existing rows.
-            for table in OUTCOME_TABLES {
-                let delete = format!("DELETE FROM analytics.{table} WHERE partition = $1");
-                sqlx::query(AssertSqlSafe(delete)).bind(partition).execute(&mut *connection).await?;
-            }
-        }
+        clear_before_replay(connection, batch, &OUTCOME_TABLES).await?;
 
         let mut rows = OutcomeRows::default();
         batch.events.iter().for_each(|located| rows.add(partition, located));

@@ -10,10 +10,20 @@ use usher_log::Partition;
 use super::changes::{AnalyticsChanges, RefusalCount, SetupChange, StageTimes, saturating_i32};
 use crate::checkpoints::to_bigint;
 use crate::store::Batch;
+use crate::till::clear_before_replay;
 
 /// The analytics tables that are cleared when a partition is replayed.
-const ANALYTICS_TABLES: [&str; 9] =
-    ["openings", "plans", "showings", "visitors", "holds", "sales", "refusals", "conflicts", "watermarks"];
+const ANALYTICS_TABLES: [&str; 9] = [
+    "analytics.openings",
+    "analytics.plans",
+    "analytics.showings",
+    "analytics.visitors",
+    "analytics.holds",
+    "analytics.sales",
+    "analytics.refusals",
+    "analytics.conflicts",
+    "analytics.watermarks",
+];
 
 type WriteResult = Result<(), sqlx::Error>;
 
@@ -41,14 +51,7 @@ pub(super) async fn write_changes(
     joins: JoinWriteMode,
 ) -> WriteResult {
     let partition = batch.partition;
-    if batch.follows.position == 0 {
-        // The log is being replayed from the start, so delete existing rows to avoid counting events twice.
-        for table in ANALYTICS_TABLES {
-            let delete = format!("DELETE FROM analytics.{table} WHERE partition = $1");
-            let delete = sqlx::query(sqlx::AssertSqlSafe(delete)).bind(partition_column(partition));
-            delete.execute(&mut *connection).await?;
-        }
-    }
+    clear_before_replay(connection, batch, &ANALYTICS_TABLES).await?;
 
     // Write sales first, because a hall change computes its row from the earlier sales rows.
     insert_sales(connection, partition, &changes).await?;

@@ -18,10 +18,11 @@ use crate::checkpoints::{Checkpoints, store_error, to_bigint};
 use crate::progress::EndOffsets;
 use crate::store::{Batch, PositionedEvent, StoreError};
 use crate::tables::{FREQUENT_QUEUE_EVENTS, REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
+use crate::till::clear_before_replay;
 
 /// The row limit of one insert: each value is a bind parameter, and Postgres allows 65,535.
 const MAX_ROWS_PER_INSERT: usize = 4_000;
-const SEAT_EVENT_TABLES: [&str; 3] = ["seat_events", "plan_seats", "changes"];
+const SEAT_EVENT_TABLES: [&str; 3] = ["analytics.seat_events", "analytics.plan_seats", "analytics.changes"];
 
 /// The seat event tables of the `analytics` schema. Cheap to clone.
 #[derive(Debug, Clone)]
@@ -171,14 +172,7 @@ impl Tables for PostgresSeatEvents {
         batch: &Batch,
     ) -> Result<(), TableWriteError> {
         let partition = batch.partition.cast_signed();
-        if batch.follows.position == 0 {
-            // The log is being replayed from the start, so delete existing rows to avoid duplicates.
-            for table in SEAT_EVENT_TABLES {
-                let delete = format!("DELETE FROM analytics.{table} WHERE partition = $1");
-                let delete = sqlx::query(sqlx::AssertSqlSafe(delete)).bind(partition);
-                delete.execute(&mut *connection).await?;
-            }
-        }
+        clear_before_replay(connection, batch, &SEAT_EVENT_TABLES).await?;
 
         for chunk in rows_with_events(batch, seat_events).chunks(MAX_ROWS_PER_INSERT) {
             let mut insert = QueryBuilder::<Postgres>::new(

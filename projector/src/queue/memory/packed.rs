@@ -4,8 +4,8 @@
 use serde::de::Error;
 use serde::ser::SerializeSeq;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use usher_events::event::TicketState;
 use usher_events::ids::Ticket;
+use usher_events::internal::TICKET_STATES_BY_CODE;
 use usher_events::time::Timestamp;
 
 use super::queue::TicketEntry;
@@ -16,18 +16,6 @@ const TICKET_BYTES: usize = 32;
 const TICKETS_PER_BLOCK: usize = 1_024;
 /// Size of a packed ticket with its state, number, deadline and latest history link.
 const TICKET_ENTRY_BYTES: usize = TICKET_BYTES + 1 + 4 + 8 + 8 + 4;
-
-/// A state is encoded as its index in this array.
-const TICKET_STATES_BY_CODE: [TicketState; 8] = [
-    TicketState::Lobby,
-    TicketState::Waiting,
-    TicketState::Away,
-    TicketState::Admitted,
-    TicketState::Inside,
-    TicketState::Done,
-    TicketState::Left,
-    TicketState::Spent,
-];
 
 struct ByteBlock<'a>(&'a [u8]);
 

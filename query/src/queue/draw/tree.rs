@@ -2,6 +2,7 @@
 
 use sha2::{Digest, Sha256};
 use usher_events::ids::{Hash, Ticket};
+use usher_events::internal::{leaf_hash, parent_level};
 
 /// The Merkle tree of RFC 6962, section 2.1, over a sequence of tickets. To save memory, it stores only the root of
 /// each block of 32 tickets and the levels above. A proof rehashes the tickets of one block.
@@ -52,21 +53,6 @@ impl MerkleTree {
         }
         Some(path)
     }
-}
-
-fn leaf_hash(ticket: &Ticket) -> Hash {
-    Hash(Sha256::new().chain_update([0]).chain_update(ticket.0).finalize().into())
-}
-
-/// Hashes a level in pairs. An unpaired last node moves up unchanged.
-fn parent_level(level: &[Hash]) -> Vec<Hash> {
-    let parent = |pair: &[Hash]| match pair {
-        [left, right] => {
-            Hash(Sha256::new().chain_update([1]).chain_update(left.0).chain_update(right.0).finalize().into())
-        }
-        _ => pair[0],
-    };
-    level.chunks(2).map(parent).collect()
 }
 
 #[cfg(test)]
