@@ -119,7 +119,7 @@ fn while_usher_is_down_the_logs_show_the_failures_and_their_cause_but_no_visitor
     for origin in [nginx.http_url(), format!("https://{}", nginx.address())] {
         let opening = format!("{origin}/v1/openings/gala");
         curl(&nginx, &["--request", "PUT", &format!("{opening}/{{tickets,holds,bookings}}/{id}")]);
-        curl(&nginx, &[&opening]);
+        curl(&nginx, &[&format!("{opening}/{{draw?after={id},updates}}")]);
     }
 
     Wait::DEFAULT.until_blocking("the failures and their cause to be logged", || {
