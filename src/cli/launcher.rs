@@ -86,9 +86,12 @@ impl<'a> Launcher<'a> {
         runtime.shutdown_timeout(RUNTIME_SHUTDOWN_TIMEOUT);
 
         let cause = if let Ok(Err(error)) = &outcome { Some(error.to_string()) } else { None };
+        let was_asked_to_stop = matches!((self.purpose, &outcome), (Purpose::Server, Ok(Ok(_))));
         finish_logging(move || {
             if let Some(cause) = cause {
                 log_failure(format, &cause);
+            } else if was_asked_to_stop {
+                tracing::info!(target: "usher::cli", "exiting after SIGINT or SIGTERM");
             }
         });
         outcome.unwrap_or_else(|panic| resume_unwind(panic)).unwrap_or(codes.failure())
