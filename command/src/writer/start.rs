@@ -54,7 +54,7 @@ pub async fn check_partition_count(log: &dyn Log, configured: u32) -> Result<(),
 
 /// The draw key that an opening committed to is missing, or has a different secret.
 #[derive(Debug, thiserror::Error)]
-#[error("draw key `{key_id}` does not match the commitment of opening `{opening}`")]
+#[error("draw key `{key_id}` is missing, or does not match the commitment of opening `{opening}`")]
 pub(super) struct WrongDrawKey {
     key_id: String,
     opening: String,

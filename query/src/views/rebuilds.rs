@@ -67,7 +67,8 @@ impl RebuildTracker {
         let names: Vec<_> =
             running.iter().map(|(view, partition)| format!("{view} of partition {partition}")).collect();
         if !names.is_empty() {
-            readiness.set_degraded("views", format!("being rebuilt: {}", names.join(", ")));
+            let remedy = "if `usher projector rebuild` was killed, run it again";
+            readiness.set_degraded("views", format!("being rebuilt: {}; {remedy}", names.join(", ")));
         } else if were_running {
             readiness.set("views", Ok(()));
         }

@@ -159,7 +159,7 @@ column-who = Who
 
 ## Verdict
 
-as-of = as of { $time } (all times: { $zone })
+as-of = as of { $time } (times: { $zone })
 verdict-held = All { $rules } rules held.
 verdict-unprovable = { $n } things could not be checked.
 verdict-broken = { $broken ->
@@ -194,7 +194,7 @@ notice-omitted = Reasons and messages typed by staff are omitted from this repor
 
 ## Totals of actions, by the kinds in src/history/actions.rs
 
-summary-note = Each record that a key caused is one action, and can be in several rows. The log shows no intent, and a count is no accusation. “Others present” is how often other visitors were waiting or choosing. Seats count once per action, visitors once per row.
+summary-note = Each record that a key caused is one action, and can be in several rows. The log shows no intent, and a count is no accusation. “Others present” is how often other visitors were waiting or had a turn. Seats count once per action, visitors once per row.
 summary-more-keys = { $n ->
     [one] +1 key
    *[other] +{ $n } keys
@@ -525,7 +525,7 @@ wrong-text = A server does this whenever it starts or resumes running a sale, an
 proof-question = How can I verify this report?
 proof-answer = Generate it again from an extract of the log.
 proof-ask = Ask the organiser for an extract of this opening. It contains no private keys and no other openings, and is made with:
-proof-run = With the same version of usher, this command produces an identical report:
+proof-run = With the same version of usher, the command below produces an identical report.
 proof-evidence = (It needs the same checkpoints, witness keys and receipts.)
 proof-log = Log
 proof-positions = Partition { $partition }, positions { $from } to { $to }. Records of this opening: { $records }.
