@@ -196,7 +196,7 @@ async fn a_partition_with_a_missing_draw_key_is_reported_and_others_keep_working
     usher.ready().await;
     let partition = |name: &str| partition_of(&OpeningId::new(name).unwrap(), 4);
     let named = usher.readiness().await.unwrap()["parts"]["writer"].to_string();
-    let expected = format!("partition {}: draw key `local` does not match", partition("journey"));
+    let expected = format!("partition {}: draw key `local` is missing", partition("journey"));
     assert!(named.contains(&expected), "{named}");
     let other = (0..).map(|n| format!("other-{n}")).find(|name| partition(name) != partition("journey"));
     let doors = ApiClient::new(vec![usher.url()], usher.url(), &other.unwrap());

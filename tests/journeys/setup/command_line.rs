@@ -36,6 +36,7 @@ const EXIT_CASES: &[ExitCase] = &[
     ("projector", "", Some(1), 1, "kafka.brokers"),
     ("projector inspect", "", Some(1), 1, "postgres.url"),
     ("projector lost-records", "", Some(1), 1, "postgres.url"),
+    ("projector rebuild", "--projection till", Some(1), 1, "postgres.url"),
     ("projector resume", "--projection a --partition 0 --by b", Some(1), 1, "postgres.url"),
     (
         "projector skip",

@@ -96,7 +96,8 @@ async fn shutdown_finishes_in_flight_requests_and_refuses_new_connections() {
     for line in log.lines() {
         serde_json::from_str::<serde_json::Value>(line).expect("every log line must be JSON");
     }
-    assert!(log.lines().last().unwrap().contains("every acknowledged command is in the log"), "{log}");
+    assert!(log.lines().nth_back(1).unwrap().contains("every acknowledged command is in the log"), "{log}");
+    assert!(log.lines().last().unwrap().contains("SIGTERM"), "{log}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
