@@ -154,7 +154,7 @@ def monitors() -> dict[str, dict[str, Any]]:
 
 
 def test_datadog_monitors_notify_slack_and_have_the_listed_thresholds_and_paging(monitors: dict[str, Any]) -> None:
-    assert len(monitors) == 28 and set(monitors) == set(MONITORS) and monitors["queue stalled"]["notify_no_data"]
+    assert len(monitors) == 31 and set(monitors) == set(MONITORS) and monitors["queue stalled"]["notify_no_data"]
     for name, monitor in monitors.items():
         assert "@slack-example-tickets" in monitor["message"]
         assert monitor["evaluation_delay"] == 900 if ":aws." in monitor["query"] else not monitor["evaluation_delay"]
