@@ -239,3 +239,15 @@ test("a film that is imported or moved onto the concert is noticed, also with a 
   );
   await closeContexts(context);
 });
+
+test("every tab is visible beside the choice of venue, from a tablet to a wide screen", async () => {
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { screen: "find", venue: "Jeju" });
+  await page.waitForSelector("#device-venue select");
+
+  for (const width of [800, 1024, 1280, 1440, 1920]) {
+    await page.setViewportSize({ width, height: 800 });
+    assert.equal(await page.$eval("#screens", (tabs) => tabs.scrollWidth - tabs.clientWidth), 0, `${width} px`);
+  }
+  await closeContexts(context);
+});
