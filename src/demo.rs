@@ -24,7 +24,8 @@ use crate::welcome::Welcome;
 /// The prefix of a demo opening's title, which labels it as simulated and distinguishes it from an operator's
 /// own `demo`. It comes first because narrow screens truncate titles.
 const TITLE_PREFIX: &str = "Simulated sale";
-const SALE_DURATION_S: u32 = 7 * 24 * 3600;
+/// More than a week, because the console warns during the last week of a sale that ends before its showings.
+const SALE_DURATION_S: u32 = 14 * 24 * 3600;
 const MAX_DEMO_OPENINGS: u32 = 1_000;
 const SCHEDULE_RETRY_DELAY: Duration = Duration::from_secs(10);
 
