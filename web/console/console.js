@@ -6,6 +6,7 @@ import { byId, field, form, html } from "./widgets/markup.js";
 import { showNotice } from "./shell/notices.js";
 import { doorSession, theme } from "./shell/saved-settings.js";
 import { Shell } from "./shell/shell.js";
+import { addVenueSlots } from "./shell/venue-chooser.js";
 import { languageButtons } from "../shared/language.js";
 import { messages } from "./shell/messages/shell.messages.js";
 
@@ -60,6 +61,7 @@ function askForKey() {
   key.focus();
 }
 
+addVenueSlots();
 addEventListener("unhandledrejection", (event) => {
   if (!(event.reason instanceof ApiError)) return;
   event.preventDefault();

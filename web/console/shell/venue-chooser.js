@@ -35,6 +35,14 @@ function venueChooser(shell) {
   );
 }
 
+/** Adds the chooser's two places to the header. They are not in the HTML, which may come from an older release during an
+ * upgrade. */
+export function addVenueSlots() {
+  const openingMenu = byId("opening-menu");
+  openingMenu.after(html("span", { class: "device-venue", id: "device-venue" }));
+  openingMenu.parentElement?.append(html("div", { class: "venue-question", id: "venue-question" }));
+}
+
 /** A door or box office at the wrong venue turns guests away, so there the question stands out until it is answered.
  * @param {import("./shell.js").Shell} shell */
 export function renderVenueChooser(shell) {
