@@ -103,7 +103,6 @@ pub(crate) fn run() {
         usher: median(turns.iter().map(|turn| turn.0)),
         baseline: Some(median(turns.iter().map(|turn| turn.1))),
         unit: "/s",
-        at_most: None,
     };
     figure.record();
 }

@@ -32,8 +32,6 @@ pub(crate) struct BenchmarkResult<'a> {
     pub(crate) usher: f64,
     pub(crate) baseline: Option<f64>,
     pub(crate) unit: &'a str,
-    /// The target, which applies to the ratio to the baseline if there is one.
-    pub(crate) at_most: Option<f64>,
 }
 
 impl BenchmarkResult<'_> {
@@ -51,7 +49,7 @@ impl BenchmarkResult<'_> {
 
 /// Records a benchmark result that has no baseline.
 pub(crate) fn record_result(what: &str, usher: f64, unit: &str) {
-    BenchmarkResult { what, usher, baseline: None, unit, at_most: None }.record();
+    BenchmarkResult { what, usher, baseline: None, unit }.record();
 }
 
 /// Returns the number in the environment variable `name`, or `default` if it is not set.

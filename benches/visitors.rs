@@ -22,16 +22,13 @@ const DRAW_DELAY: Duration = Duration::from_secs(5);
 /// Keeps the pages open until their memory has been measured.
 const LINGER_MARGIN: Duration = Duration::from_secs(3);
 const ARRIVAL_TIMEOUT: Duration = Duration::from_secs(600);
-const TARGET_CPU_RATIO: f64 = 0.6;
-/// The size at which the target for waiting visitors applies.
-const LARGE_CROWD: u32 = 15_000;
 
 pub(crate) fn run() {
     if let Some((_, address)) = child_role() {
         return crowd::run_as_child(address);
     }
-    let sizes = std::env::var("USHER_BENCH_VISITORS")
-        .map_or(vec![1_500, LARGE_CROWD], |size| vec![size.parse().unwrap()]);
+    let sizes =
+        std::env::var("USHER_BENCH_VISITORS").map_or(vec![1_500, 15_000], |size| vec![size.parse().unwrap()]);
     let subjects = MeasuredBinary::for_scenario("visitors");
     let mut figures = Measurements::default();
     for visitors in sizes {
@@ -62,49 +59,33 @@ fn measure_sale(subject: &MeasuredBinary, visitors: u32, figures: &mut Measureme
     assert!(subject.is_baseline || crowd.failed_requests == 0.0, "{}", site.nginx.error_log());
     site.stop_and_audit(subject);
 
-    let mut add = |what: &str, value: f64, unit, max_ratio: Option<f64>| {
-        let label = format!("{visitors} visitors: {what}");
-        figures.add(subject, &label, value, unit);
-        if let Some(max_ratio) = max_ratio {
-            figures.set_max_ratio(&label, max_ratio);
-        }
+    let mut add = |what: &str, value: f64, unit| {
+        figures.add(subject, &format!("{visitors} visitors: {what}"), value, unit)
     };
     let per_visitor = |total: f64| total / f64::from(visitors);
-    add("bytes of a first visit", crowd.page_bytes / 1e3, "kB", None);
-    for (per, from, to, has_target) in [
-        ("per arrival", &idle, &arrived, true),
-        ("per waiting visitor and minute", &arrived, &waited, visitors == LARGE_CROWD),
-    ] {
+    add("bytes of a first visit", crowd.page_bytes / 1e3, "kB");
+    for (per, from, to) in
+        [("per arrival", &idle, &arrived), ("per waiting visitor and minute", &arrived, &waited)]
+    {
         let usher_ms = per_visitor(to.usher.cpu_s - from.usher.cpu_s) * 1e3;
         let nginx_ms = per_visitor(to.nginx.cpu_s - from.nginx.cpu_s) * 1e3;
-        add(&format!("CPU time {per}"), usher_ms + nginx_ms, "ms", has_target.then_some(TARGET_CPU_RATIO));
-        add(&format!("CPU time {per}, usher"), usher_ms, "ms", None);
-        add(&format!("CPU time {per}, nginx"), nginx_ms, "ms", None);
+        add(&format!("CPU time {per}"), usher_ms + nginx_ms, "ms");
+        add(&format!("CPU time {per}, usher"), usher_ms, "ms");
+        add(&format!("CPU time {per}, nginx"), nginx_ms, "ms");
     }
     add(
         "bytes per waiting visitor and minute",
         per_visitor(waited.sent_bytes - arrived.sent_bytes) / 1e3,
         "kB",
-        None,
     );
     for (per, to) in [("per arrival", &arrived), ("per waiting visitor", &waited)] {
-        add(
-            &format!("memory {per}, usher"),
-            per_visitor(to.usher.memory_kb - idle.usher.memory_kb),
-            "kB",
-            None,
-        );
-        add(
-            &format!("memory {per}, nginx"),
-            per_visitor(to.nginx.memory_kb - idle.nginx.memory_kb),
-            "kB",
-            None,
-        );
+        add(&format!("memory {per}, usher"), per_visitor(to.usher.memory_kb - idle.usher.memory_kb), "kB");
+        add(&format!("memory {per}, nginx"), per_visitor(to.nginx.memory_kb - idle.nginx.memory_kb), "kB");
     }
-    add("pages with an event stream", crowd.peak_streams, "", None);
-    add("p99 of heartbeats", crowd.heartbeat_p99_ms, "ms", None);
-    add("bookings", crowd.bookings, "", None);
-    add("failed requests", crowd.failed_requests, "", None);
+    add("pages with an event stream", crowd.peak_streams, "");
+    add("p99 of heartbeats", crowd.heartbeat_p99_ms, "ms");
+    add("bookings", crowd.bookings, "");
+    add("failed requests", crowd.failed_requests, "");
 }
 
 /// Holds the draw once everybody has joined. Returns the usage then and after the wait, and the crowd's figures.

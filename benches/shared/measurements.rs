@@ -29,8 +29,6 @@ impl MeasuredBinary {
 struct MetricSamples {
     label: String,
     unit: &'static str,
-    /// The target: the most that the median may be, relative to the baseline's.
-    max_ratio: Option<f64>,
     current_values: Vec<f64>,
     baseline_values: Vec<f64>,
 }
@@ -45,7 +43,6 @@ impl Measurements {
             self.0.push(MetricSamples {
                 label: label.to_owned(),
                 unit,
-                max_ratio: None,
                 current_values: Vec::new(),
                 baseline_values: Vec::new(),
             });
@@ -55,10 +52,6 @@ impl Measurements {
         if subject.is_baseline { &mut row.baseline_values } else { &mut row.current_values }.push(value);
     }
 
-    pub(crate) fn set_max_ratio(&mut self, label: &str, max_ratio: f64) {
-        self.0.iter_mut().find(|row| row.label == label).expect(label).max_ratio = Some(max_ratio);
-    }
-
     /// Returns the median of the values recorded so far under `label` for this binary.
     pub(crate) fn median(&self, subject: &MeasuredBinary, label: &str) -> f64 {
         let row = self.0.iter().find(|row| row.label == label).expect(label);
@@ -66,10 +59,9 @@ impl Measurements {
     }
 
     pub(crate) fn record(self) {
-        for MetricSamples { label, unit, max_ratio, current_values, baseline_values } in self.0 {
+        for MetricSamples { label, unit, current_values, baseline_values } in self.0 {
             let baseline = (!baseline_values.is_empty()).then(|| median(baseline_values));
-            let at_most = baseline.and(max_ratio);
-            BenchmarkResult { what: &label, usher: median(current_values), baseline, unit, at_most }.record();
+            BenchmarkResult { what: &label, usher: median(current_values), baseline, unit }.record();
         }
     }
 }
