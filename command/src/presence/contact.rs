@@ -94,7 +94,8 @@ impl Contact {
         }
     }
 
-    /// From which tick due heartbeats count as missing. A late one that slips through does not account for the others.
+    /// Returns the tick from which overdue heartbeats count as missing. It follows the last request that was on time,
+    /// because one late heartbeat does not show that the other visitors can get through.
     fn missing_since(&self) -> u32 {
         let earliest = self.last_request_tick().saturating_sub(2 * MIN_SILENCE_S);
         self.last_on_time_tick.load(Ordering::Relaxed).max(earliest)
