@@ -2,6 +2,7 @@
 //! refuse them.
 
 mod scan;
+mod seats;
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::{Arc, Weak};

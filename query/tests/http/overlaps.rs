@@ -85,6 +85,34 @@ async fn showings_overlap_until_they_sell_no_seat_in_common() {
 }
 
 #[tokio::test]
+async fn a_redrawn_plan_with_new_seat_ids_is_compared_by_its_labels() {
+    let Event::OpeningScheduled(mut week) = scheduled([film(0)]) else { unreachable!() };
+    let redrawn = json!(week.plans).to_string().replace(r#""seat_guid":"A"#, r#""seat_guid":"new-"#);
+    week.plans = serde_json::from_str(&redrawn).unwrap();
+
+    let app = TestApp::new();
+    app.apply_events("concert", [scheduled([film(0)])]).await;
+    app.apply_events("concert", blocked(&["A2", "A3", "A4", "B1", "B2", "B3"])).await;
+    app.apply_events("week", [Event::OpeningScheduled(week)]).await;
+    assert_eq!(overlaps(&app).await, ["concert week"]);
+
+    app.apply_events("week", blocked(&["new-1"])).await;
+    assert_eq!(overlaps(&app).await, NONE);
+}
+
+#[tokio::test]
+async fn each_of_several_simultaneous_showings_is_compared_by_its_own_seats() {
+    let app = TestApp::new();
+    app.apply_events("concert", [scheduled(["all", "evening"].map(|id| showing_at("Jeju", id, START)))])
+        .await;
+    app.apply_events("concert", blocked(&["A1", "A2", "A3", "A4"])).await;
+    app.apply_events("week", [scheduled([film(0)])]).await;
+    app.apply_events("week", blocked(&["B1", "B2", "B3"])).await;
+
+    assert_eq!(overlaps(&app).await, ["concert concert", "concert week"]);
+}
+
+#[tokio::test]
 async fn a_closed_presale_overlaps_only_with_the_seats_that_it_sold() {
     let app = concert_and("presale", film(0)).await;
     app.apply_events("presale", counter_sale().into_iter().chain([opening_closed()])).await;

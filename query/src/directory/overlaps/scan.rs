@@ -1,19 +1,16 @@
 //! Finds the overlaps at one venue.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 use std::sync::Arc;
 
-use usher_events::ids::SeatId;
-use usher_events::plan::Plan;
-use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
-use usher_halls::internal::{SeatLabels, hall_key, occupied_periods};
+use usher_halls::internal::{hall_key, occupied_periods};
 use usher_http::problem::Problem;
 use usher_projector::internal::{DirectoryEntries, SlotFilter, TimetableSlot};
 
+use super::seats::SeatComparer;
 use crate::directory::timetable::{MARGIN_MS, MAX_SLOTS};
 use crate::state::{QueryState, view_unavailable};
-use crate::views::after::RequiredViews;
 
 const MAX_OVERLAPS_PER_VENUE: usize = 100;
 /// A showing is compared with at most this many that are still running in its hall, because each needs its seats read.
@@ -31,22 +28,6 @@ pub(super) struct VenueScan {
     openings: DirectoryEntries,
     cache_epoch: u64,
     has_compared_seats: bool,
-}
-
-/// The seats that a showing sells or has sold.
-struct OfferedSeats {
-    plan: Plan,
-    seats: HashSet<SeatId>,
-}
-
-impl OfferedSeats {
-    fn intersects(&self, other: &Self) -> bool {
-        let own_labels = SeatLabels::new(&self.plan);
-        let other_labels = SeatLabels::new(&other.plan);
-        let mut in_other =
-            self.seats.iter().filter_map(|seat| other_labels.find(&own_labels.labelled(seat)?));
-        in_other.any(|seat| other.seats.contains(seat))
-    }
 }
 
 impl VenueScan {
@@ -79,6 +60,7 @@ impl VenueScan {
             slots.iter().map(|it| ((&it.opening, hall_key(&it.hall)), it.starts_at, it.ends_at)),
         );
 
+        let mut comparer = SeatComparer::new(state, &scan.openings);
         let mut running_by_hall = HashMap::<_, Vec<(&TimetableSlot, Timestamp)>>::new();
         for (later, period) in slots.iter().zip(periods) {
             if period.end <= now || scan.overlaps.len() >= MAX_OVERLAPS_PER_VENUE {
@@ -88,7 +70,8 @@ impl VenueScan {
             let running = running_by_hall.entry(hall_key(&later.hall)).or_default();
             running.retain(|(_, end)| *end > period.start);
             for &(earlier, end) in running.iter().rev().take(MAX_COMPARISONS) {
-                if scan.share_seats(state, earlier, later).await? {
+                scan.has_compared_seats = true;
+                if comparer.share_seats(earlier, later).await? {
                     let ends_at = end.min(period.end);
                     scan.overlaps.push(Arc::new(Overlap {
                         earlier: earlier.clone(),
@@ -125,42 +108,5 @@ impl VenueScan {
         let mut slots = state.directory()?.slots(&filter).await.map_err(view_unavailable)?;
         slots.sort_by_cached_key(|slot| (slot.starts_at, slot.opening.clone(), slot.showing.clone()));
         Ok(slots)
-    }
-
-    async fn share_seats(
-        &mut self,
-        state: &QueryState,
-        one: &TimetableSlot,
-        other: &TimetableSlot,
-    ) -> Result<bool, Problem> {
-        self.has_compared_seats = true;
-        let both = self.offered_seats(state, one).await?.zip(self.offered_seats(state, other).await?);
-
-        let comparing =
-            tokio::task::spawn_blocking(|| both.is_some_and(|(one, other)| one.intersects(&other)));
-        comparing.await.map_err(Problem::internal)
-    }
-
-    /// Returns `None` for a showing that is newer than its opening's entry. The next scan then has it.
-    async fn offered_seats(
-        &self,
-        state: &QueryState,
-        slot: &TimetableSlot,
-    ) -> Result<Option<OfferedSeats>, Problem> {
-        let TimetableSlot { opening, showing, .. } = slot;
-        let entry = &self.openings[opening];
-        let partition = state.partition_of(opening);
-        state.wait_for_position(partition, entry.seats_changed + 1, RequiredViews::Booking).await?;
-
-        let map = state.bookings.seats(opening, partition, showing).await.map_err(view_unavailable)?;
-        let Some(map) = map.value else { return Ok(None) };
-        let plan = state.bookings.plan(opening, partition, &map.plan).await.map_err(view_unavailable)?;
-
-        let offered = map.seats.into_iter().filter(|seat| match seat.state {
-            SeatState::Held | SeatState::Booked => true,
-            SeatState::Free => !entry.is_closed,
-            SeatState::Blocked => false,
-        });
-        Ok(plan.value.map(|plan| OfferedSeats { plan, seats: offered.map(|seat| seat.seat).collect() }))
     }
 }
