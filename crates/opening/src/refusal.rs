@@ -57,7 +57,7 @@ pub enum Refusal {
     UnknownShowing { showing: ShowingId },
     #[error("the showing is no longer on sale")]
     SaleOver { showing: ShowingId, until: Timestamp },
-    #[error("the showing has no such seats")]
+    #[error("the showing or the booking has no such seats")]
     UnknownSeats { showing: ShowingId, seats: Vec<SeatId> },
     #[error("there is no such ticket in this opening")]
     UnknownTicket,

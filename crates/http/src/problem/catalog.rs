@@ -164,8 +164,8 @@ problem_types! {
 
     // Seats and holds.
     UnknownSeats = UNPROCESSABLE_ENTITY "unknown-seats" "Unknown seats",
-        cause: "The showing's plan has none of the ids in `seats`.",
-        remedy: "Reload the plan, and use each seat's `seat_guid`.",
+        cause: "The showing's plan, or the booking that the request names, has none of the ids in `seats`.",
+        remedy: "Reload the plan or the booking, and use each seat's `seat_guid`.",
         fields: {"showing": "gangnam-1-1900", "seats": ["Z99"]};
     SeatsTaken = CONFLICT "seats-taken" "Some seats are unavailable",
         cause: "Some seats are not free for this visitor. Nothing was held.",
