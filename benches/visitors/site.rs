@@ -87,15 +87,19 @@ impl ProcessUsage {
     }
 }
 
-/// The server block of the binary's manual, after the manual's `sed` command that raises its limit, if it has one.
+/// The server block of the binary's manual, after the manual's `sed` command that raises its limit.
 fn server_block(subject: &MeasuredBinary) -> String {
     let manual = match subject.is_baseline {
         true => output_of(Command::new("git").args(["show", &format!("{BASELINE_COMMIT}:{MANUAL_PAGE}")])),
         false => fs::read_to_string(MANUAL_PAGE).unwrap(),
     };
-    let between = |start, end| Some(manual.split_once(start)?.1.split_once(end)?.0);
-    let block = between("```nginx\n", "```").unwrap();
-    let script = between("sed -i '", "' /etc/nginx/conf.d/usher.conf").unwrap_or_default();
+    let (_, from_block) = manual.split_once("```nginx\n").unwrap();
+    let (block, after_block) = from_block.split_once("```").unwrap();
+    let script = after_block
+        .lines()
+        .find_map(|line| line.strip_prefix("sed -i '")?.strip_suffix("' /etc/nginx/conf.d/usher.conf"))
+        .expect("the manual no longer raises the limit with `sed`");
+
     let file = NamedTempFile::new().unwrap();
     fs::write(&file, block).unwrap();
     output_of(Command::new("sed").args(["-e", script]).arg(file.path()))
