@@ -51,10 +51,12 @@ pub struct Block {
 }
 
 /// Finds a seat in another plan of its hall by its label, because plan editors generate new ids, and else by its id.
+/// Case only counts where it tells seats apart.
 #[derive(Default)]
 pub struct SeatLabels<'a> {
     by_seat: HashMap<&'a SeatId, String>,
     by_label: HashMap<String, Vec<&'a SeatId>>,
+    by_lowercase_label: HashMap<String, Vec<&'a SeatId>>,
 }
 
 impl<'a> SeatLabels<'a> {
@@ -64,6 +66,7 @@ impl<'a> SeatLabels<'a> {
         for (nth, seat) in plan.seating.seats().map(|seat| &seat.seat_guid).enumerate() {
             let label = names.label(nth, seat.clone()).map(|it| it.text()).unwrap_or_default();
             labels.by_label.entry(label.clone()).or_default().push(seat);
+            labels.by_lowercase_label.entry(label.to_lowercase()).or_default().push(seat);
             labels.by_seat.insert(seat, label);
         }
         labels
@@ -74,7 +77,8 @@ impl<'a> SeatLabels<'a> {
     }
 
     pub fn find(&self, other: &BlockedSeat) -> Option<&'a SeatId> {
-        match self.by_label.get(&other.label).map(Vec::as_slice) {
+        let in_any_case = || self.by_lowercase_label.get(&other.label.to_lowercase());
+        match self.by_label.get(&other.label).or_else(in_any_case).map(Vec::as_slice) {
             Some([only]) => Some(only),
             _ => self.by_seat.get_key_value(&other.seat).map(|(seat, _)| *seat),
         }

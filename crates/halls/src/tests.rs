@@ -265,3 +265,22 @@ fn a_seat_that_breaks_again_is_blocked_also_in_a_layout_with_other_ids() {
         (Lasting, "broken again", "f81d")
     );
 }
+
+#[test]
+fn the_case_of_a_label_only_counts_where_it_tells_seats_apart() {
+    let rows = [("A", "upper"), ("a", "lower"), ("B", "back")].map(|(row, seat)| {
+        json!({"row_number": row, "seats": [{"seat_guid": seat, "seat_number": "1", "category": "All"}]})
+    });
+    let seating = json!({"name": "Hall 1", "zones": [{"name": "Stalls", "rows": rows}]});
+    let plan: Plan = from_value(json!({"seating": seating, "details": euros(15)})).unwrap();
+    let labels = SeatLabels::new(&plan);
+    let find = |label: &str| {
+        let other = BlockedSeat { seat: "other-id".parse().unwrap(), label: label.to_owned() };
+        labels.find(&other).map(|seat| seat.as_str())
+    };
+
+    assert_eq!(find("STALLS b1"), Some("back"));
+    assert_eq!(find("Stalls A1"), Some("upper"));
+    assert_eq!(find("Stalls a1"), Some("lower"));
+    assert_eq!(find("Balcony B1"), None);
+}

@@ -18,9 +18,12 @@ export const isSameVenue = (a, b) => venueKey(a) === venueKey(b);
 /** @param {Located} a @param {Located} b */
 export const isSameHall = (a, b) => isSameVenue(a.venue, b.venue) && isSameName(a.hall ?? a.plan, b.hall ?? b.plan);
 
-/** Finds a seat in another plan of its hall by its label, because plan editors generate new ids.
+/** Finds a seat in another plan of its hall by its label, because plan editors generate new ids. Case only counts
+ * where it tells seats apart.
  * @template {{id: string, label: string}} Seat @param {Seat[]} seats @param {Seat} wanted */
 export function sameSeat(seats, wanted) {
-  const labelled = seats.filter(({ label }) => label === wanted.label);
+  const identical = seats.filter(({ label }) => label === wanted.label);
+  const lowercase = wanted.label.toLowerCase();
+  const labelled = identical.length > 0 ? identical : seats.filter(({ label }) => label.toLowerCase() === lowercase);
   return labelled.length === 1 ? labelled[0] : labelled.find(({ id }) => id === wanted.id);
 }

@@ -89,11 +89,11 @@ export function blocksIn(plan, blocks) {
     { id, label },
     { id, label: `${row.zone} ${label}` },
   ]);
-  const byLabel = groupBy(labelled, ({ label }) => label);
+  const byLabel = groupBy(labelled, ({ label }) => label.toLowerCase());
   return blocks.map((block) => ({
     ...block,
     seats: block.seats.flatMap(({ seat, label }) => {
-      const found = sameSeat(byLabel.get(label) ?? [], { id: seat, label }) ?? byId.get(seat);
+      const found = sameSeat(byLabel.get(label.toLowerCase()) ?? [], { id: seat, label }) ?? byId.get(seat);
       return found ? { seat: found.id, label } : [];
     }),
   }));

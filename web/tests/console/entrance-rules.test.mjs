@@ -56,3 +56,13 @@ test("halls and seats are recognised by name, whatever their ids", () => {
   assert.equal(sameSeat(renumbered, { id: "1", label: "G7" })?.id, "2");
   assert.equal(sameSeat(renumbered, { id: "1", label: "G8" }), undefined);
 });
+
+test("the case of a seat's label only counts where it tells seats apart", () => {
+  const seats = ["Stalls A1", "Stalls a1", "Stalls B1"].map((label) => ({ id: label, label }));
+  const find = (label) => sameSeat(seats, { id: "other", label })?.id;
+
+  assert.equal(find("STALLS b1"), "Stalls B1");
+  assert.equal(find("Stalls A1"), "Stalls A1");
+  assert.equal(find("Stalls a1"), "Stalls a1");
+  assert.equal(find("Balcony B1"), undefined);
+});
