@@ -160,6 +160,13 @@ async fn the_next_opening_gets_halls_rules_and_blocked_seats_and_only_strict_sto
     assert_eq!(draft()["policy"]["payment"], "none");
     assert_eq!(draft()["showings"][0]["time_zone"], "Asia/Seoul");
 
+    // Another layout names the blocked seats that it lacks, and still passes `--strict`.
+    cinema.run("sed 's/^A,/AA,/' hall.csv > renamed.csv");
+    let with_layout = |file: &str| cinema.run(&format!("{next} --hall 'Hall 2={file}'"));
+    let output = with_layout("renamed.csv");
+    assert!(output.contains("the new layout lacks: Hall 2, A1: broken"), "{output}");
+    assert!(!with_layout("hall.csv").contains("the new layout lacks"));
+
     let repeated = next.replace("import next.csv", "import schedule.csv");
     let warning = "warning: seats could be sold twice, because the opening `march`";
     assert!(failing(repeated.clone()).contains(warning));

@@ -12,6 +12,7 @@ import {
   blockText,
   blockedSeats,
   blocksIn,
+  filterSeats,
   hallFinder,
   isInOneShowing,
   layoutBlocks,
@@ -22,6 +23,7 @@ import { shortList } from "../widgets/long-lists.js";
 import { button, html } from "../widgets/markup.js";
 import { Fares } from "../../seats/fares.js";
 import { messages } from "./messages/new-opening.messages.js";
+import { messages as planMessages } from "../plans/messages/plans.messages.js";
 
 /**
  * @import { DraftHall } from "./draft.js"
@@ -31,7 +33,7 @@ import { messages } from "./messages/new-opening.messages.js";
  * @typedef {NonNullable<DraftHall["origin"]>} Origin
  * @typedef {object} OriginChange
  * @property {string} text
- * @property {() => void} [adopt] Applies the change to the draft. Missing if the opening could not be read
+ * @property {() => void} [adopt] Applies the change to the draft. Missing if there is nothing to apply
  * @property {() => void} [markSeen]
  */
 
@@ -76,12 +78,6 @@ function priceChanges(hall, origin, { standard }) {
   ];
 }
 
-/** @param {Block[]} blocks @param {(seat: string, block: Block) => boolean} isWanted */
-const filterSeats = (blocks, isWanted) =>
-  blocks
-    .map((block) => ({ ...block, seats: block.seats.filter(({ seat }) => isWanted(seat, block)) }))
-    .filter(({ seats }) => seats.length > 0);
-
 /** @param {Block[]} blocks */
 const active = (blocks) => blocks.filter(({ scope }) => scope !== "released");
 /** @param {Block[]} blocks */
@@ -92,7 +88,7 @@ function blockChanges(hall, { opening, hall: seen }, current) {
   if (!hall.plan || hall.faults.length > 0) return [];
   hall.plan.details = { blocked: {}, ...hall.plan.details };
   const { blocked } = hall.plan.details;
-  const currentBlocks = blocksIn(hall.plan, active(current.blocks));
+  const { matched: currentBlocks, unmatched } = blocksIn(hall.plan, active(current.blocks));
   const seenSeats = blockedSeats(active(seen.blocks));
   const seenLasting = blockedSeats(lasting(seen.blocks));
   const currentSeats = blockedSeats(currentBlocks);
@@ -121,6 +117,7 @@ function blockChanges(hall, { opening, hall: seen }, current) {
         seen.blocks = filterSeats(seen.blocks, (id) => block.seats.every(({ seat }) => seat !== id));
       },
     })),
+    ...unmatched.map((block) => ({ text: `${placeOf(hall)}: ${planMessages.unmatchedBlock(blockText(block))}` })),
   ];
 }
 

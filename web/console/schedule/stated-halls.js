@@ -78,10 +78,17 @@ export function layoutBlocks(plan) {
 export const blockedSeats = (blocks) =>
   Object.fromEntries(blocks.flatMap(({ seats, reason }) => seats.map(({ seat }) => [seat, reason])));
 
-/** Returns the blocks with the seat ids of another layout of their hall, and without the seats that it lacks.
- * @param {{seating: any}} plan @param {Block[]} blocks @returns {Block[]} */
+/** @param {Block[]} blocks @param {(seat: string, block: Block) => boolean} isWanted */
+export const filterSeats = (blocks, isWanted) =>
+  blocks
+    .map((block) => ({ ...block, seats: block.seats.filter(({ seat }) => isWanted(seat, block)) }))
+    .filter(({ seats }) => seats.length > 0);
+
+/** Finds blocked seats in another layout of their hall. `matched` has that layout's ids, and `unmatched` the seats that
+ * it lacks, because they were removed or renamed.
+ * @param {{seating: any}} plan @param {Block[]} blocks @returns {{matched: Block[], unmatched: Block[]}} */
 export function blocksIn(plan, blocks) {
-  if (blocks.length === 0) return [];
+  if (blocks.length === 0) return { matched: [], unmatched: [] };
 
   const { seats, byId } = hallOf(plan);
   // The server's labels always begin with the zone, and the console's only where that tells seats apart.
@@ -90,11 +97,16 @@ export function blocksIn(plan, blocks) {
     { id, label: `${row.zone} ${label}` },
   ]);
   const byLabel = groupBy(labelled, ({ label }) => label.toLowerCase());
-  return blocks.map((block) => ({
+
+  /** @type {Set<string>} */
+  const missing = new Set();
+  const matched = blocks.map((block) => ({
     ...block,
     seats: block.seats.flatMap(({ seat, label }) => {
       const found = sameSeat(byLabel.get(label.toLowerCase()) ?? [], { id: seat, label }) ?? byId.get(seat);
+      if (!found) missing.add(seat);
       return found ? { seat: found.id, label } : [];
     }),
   }));
+  return { matched, unmatched: filterSeats(blocks, (seat) => missing.has(seat)) };
 }

@@ -10,8 +10,10 @@ import { planFileFields } from "../plans/plan-files.js";
 import { confirmDialog } from "../widgets/dialogs.js";
 import { formatDateTime } from "../localization/localization.js";
 import { showingLabel } from "./showing-label.js";
-import { addPlan, keepStandard } from "./replacement-plans.js";
+import { blockText } from "../schedule/stated-halls.js";
+import { addPlan, blocksInNewPlan, keepStandard } from "./replacement-plans.js";
 import { messages } from "./messages/showings.messages.js";
+import { messages as planMessages } from "../plans/messages/plans.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
 /**
@@ -138,9 +140,15 @@ function planReplacement(shell) {
       const [before, after] = [await shell.hall(impact.showing.plan), hallOf(plan)];
       const [oldCount, newCount] = [before, after].map(({ seats }) => units.seats(seats.length));
       const unpriced = after.seats.filter(({ price }) => !price).length;
+      const { unmatched } = await blocksInNewPlan(shell, impact.showing, plan);
+
       const isConfirmed = await confirmDialog({
         title: messages.replacePlanTitle(newCount, oldCount),
-        lines: [messages.newSeatsLegend, unpriced > 0 && `${messages.unpriced} ${units.seats(unpriced)}`],
+        lines: [
+          messages.newSeatsLegend,
+          unpriced > 0 && `${messages.unpriced} ${units.seats(unpriced)}`,
+          ...unmatched.map((block) => planMessages.unmatchedBlock(blockText(block))),
+        ],
         fields: [drawOverview(after, ({ id }) => (before.byId.has(id) ? "booked" : "free")).svg],
         no: messages.goBack,
         yes: messages.replacePlan,

@@ -7,15 +7,23 @@ import { blockedSeats, blocksIn, hallFinder, statedHalls } from "../schedule/sta
 import { uuid } from "../../shared/digest.js";
 import { messages } from "./messages/showings.messages.js";
 
+/** @import { Plan } from "../plans/plan-files.js" */
 /** @import { Shell, Showing } from "../shell/shell.js" */
+
+/** Finds a showing's blocked seats in its new plan. @param {Shell} shell @param {Showing} showing @param {Plan} plan */
+export async function blocksInNewPlan(shell, showing, { seating }) {
+  const { blocks = [] } = hallFinder(await statedHalls(shell.selected))(showing) ?? {};
+  const own = blocks.filter(({ scope, showing: only }) => scope !== "released" && (!only || only === showing.showing));
+  return blocksIn({ seating }, own);
+}
 
 /** Uploads a plan under a new name, since plans are immutable, and returns the name. An unsold showing's seats are
  * reset to its new plan, so that gets the blocks.
- * @param {Shell} shell @param {Showing} showing @param {import("../plans/plan-files.js").Plan} plan */
-export async function addPlan(shell, showing, { seating, details }) {
-  const { blocks = [] } = hallFinder(await statedHalls(shell.selected))(showing) ?? {};
-  const own = blocks.filter(({ scope, showing: only }) => scope !== "released" && (!only || only === showing.showing));
-  const blocked = { ...details.blocked, ...blockedSeats(blocksIn({ seating }, own)) };
+ * @param {Shell} shell @param {Showing} showing @param {Plan} plan */
+export async function addPlan(shell, showing, plan) {
+  const { seating, details } = plan;
+  const { matched } = await blocksInNewPlan(shell, showing, plan);
+  const blocked = { ...details.blocked, ...blockedSeats(matched) };
   const later = Object.entries(details.opens_at ?? {}).filter(([seat]) => !Object.hasOwn(blocked, seat));
 
   const name = `${showing.showing.slice(0, 50)}-${uuid().slice(0, 8)}`;

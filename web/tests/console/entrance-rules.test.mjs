@@ -59,7 +59,7 @@ test("halls and seats are recognised by name, whatever their ids", () => {
 
 test("the case of a seat's label only counts where it tells seats apart", () => {
   const seats = ["Stalls A1", "Stalls a1", "Stalls B1"].map((label) => ({ id: label, label }));
-  const find = (label) => sameSeat(seats, { id: "other", label })?.id;
+  const find = (/** @type {string} */ label) => sameSeat(seats, { id: "other", label })?.id;
 
   assert.equal(find("STALLS b1"), "Stalls B1");
   assert.equal(find("Stalls A1"), "Stalls A1");

@@ -390,3 +390,32 @@ test("a draft's hall that gets another layout is asked about its blocked seat ag
   await waitForText(page, ".sale-summary", /₩17,000.*G8 \(broken\)/);
   await closeContexts(context);
 });
+
+test("staff are told of a blocked seat that a new layout lacks, in a showing and in a draft", async () => {
+  const opening = await publishWeek("Cygnus", [10, 11]);
+  const renamed = csvFile("renamed.csv", [
+    ["Row", "Seat", "Category"],
+    ["GG", "8", "All"],
+  ]);
+  const notice = /lacks these blocked seats: .*G8 \(broken\)/;
+  const context = await newContext(browser, DESKTOP);
+
+  const page = await openConsole(context, service, { opening });
+  await startNext(page, "cygnus-2");
+  await chooseSchedule(page, [17]);
+  await applySchedule(page);
+  await blockG8(opening, [10, 11]);
+  await page.click("[name=change-layout]");
+  await page.setInputFiles("[name=layout]", renamed);
+  await page.waitForSelector("[name=layout]", { state: "detached" });
+  await goToStep(page, "publish");
+  await waitForText(page, "[data-warning=origin]", notice);
+
+  const change = await openConsole(context, service, { screen: "change", opening, showing: "day-10" });
+  await change.check("[value=plan]");
+  await change.setInputFiles("[name=seating]", renamed);
+  await change.click("[name=change]");
+  await waitForText(change, "dialog", notice);
+  await assertAccessibleFullPage(change, "replace-plan-unmatched", PHONE_WIDTH);
+  await closeContexts(context);
+});

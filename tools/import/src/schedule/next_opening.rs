@@ -43,6 +43,16 @@ pub(super) fn add_blocks(plan: &mut Plan, blocks: &[Block]) {
     }
 }
 
+/// Returns the blocks with only the seats that `plan` lacks, because they were removed or renamed.
+pub(super) fn unmatched_blocks(plan: &Plan, mut blocks: Vec<Block>) -> Vec<Block> {
+    let labels = SeatLabels::new(plan);
+    blocks.retain_mut(|block| {
+        block.seats.retain(|seat| labels.find(seat).is_none());
+        !block.seats.is_empty()
+    });
+    blocks
+}
+
 impl EarlierOpening {
     /// Fails with a question if seats are blocked and there is no answer. A block in the middle of a programme is
     /// usually meant for that showing, so it only adds to `warnings`.

@@ -10,10 +10,11 @@ use usher_halls::internal::{
     HallHistory, HallRecord, Standard, StatedHall, is_same_list, price_differences, stated_halls,
 };
 
+use super::blocks;
 use super::halls::venue_key;
 use super::inputs::{ImportFiles, SharedPrices, read_hall, set_prices};
 use super::names::{hall_key, hall_slug, name_key, shortened, unique_id};
-use super::next_opening::{EarlierHall, EarlierOpening, add_blocks};
+use super::next_opening::{EarlierHall, EarlierOpening, add_blocks, unmatched_blocks};
 use super::preview::PRICES_REMEDY;
 use super::standards::Standards;
 use super::{
@@ -191,6 +192,14 @@ impl PreparedHalls {
         add_blocks(plan, &kept_blocks);
         if plan.details.blocked.len() > blocked_before {
             self.updated_plans.insert(hall.plan.clone());
+        }
+
+        // Not a warning, because `--strict` would then refuse a layout from which a broken seat was removed.
+        for block in unmatched_blocks(plan, kept_blocks) {
+            let seats = sanitize(&format!("{}, {}", hall.place_name(), blocks::describe(&block)));
+            self.notes += &format!(
+                "blocked seats that the new layout lacks: {seats}\n  if they were renamed, block them again\n"
+            );
         }
     }
 

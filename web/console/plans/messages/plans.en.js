@@ -48,6 +48,9 @@ export const en = {
     type_column: "Ticket types",
     ignore_columns: "Ignore the column",
   },
+  /** @param {string} seats */
+  unmatchedBlock: (seats) =>
+    `The new layout lacks these blocked seats: ${seats}. If they were renamed, block them again.`,
   /** @param {string} bands */
   bandsNotInPlan: (bands) =>
     `The table has price bands (${bands}), but a hall has only standard prices. Bands apply when you import a schedule.`,

@@ -44,6 +44,8 @@ export const ko = {
     type_column: "권종",
     ignore_columns: "이 칸 무시",
   },
+  unmatchedBlock: (seats) =>
+    `판매 중지한 좌석이 새 배치도에 없습니다: ${seats}. 이름이 바뀐 좌석이라면 다시 판매를 중지하세요.`,
   bandsNotInPlan: (bands) =>
     `가격표에 요금대(${bands})가 있지만 상영관에는 기본 요금만 저장됩니다. 요금대는 상영 시간표를 가져올 때 적용됩니다.`,
   useStandardPrices: "기본 요금 쓰기",
