@@ -32,7 +32,7 @@ pub(crate) struct Subjects {
     identified: IndexSet,
 }
 
-/// The serialised subjects. The other fields are rebuilt on loading.
+/// The fields of `Subjects` that a snapshot stores. The others are rebuilt on loading.
 #[derive(Deserialize)]
 struct SubjectsSnapshot {
     newest: NewestTickets,

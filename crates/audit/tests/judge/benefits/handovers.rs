@@ -1,4 +1,4 @@
-//! Seats that a key freed name their next buyer only if more than chance connects the two.
+//! When staff free seats, the audit report names the next buyer only if that purchase is unlikely to be a coincidence.
 
 use serde_json::json;
 use usher_audit::formatting::TimeFormatter;
