@@ -152,7 +152,9 @@ async fn a_projector_needs_under_fifty_threads_and_ten_connections() {
     assert_joins_are_projected(&schedule_opening_per_partition(&roles).await).await;
     until("the projector's threads and broker sockets to be within their limits", async || {
         let threads = std::fs::read_dir(format!("/proc/{}/task", roles.projector.id())).unwrap().count();
-        threads < 50 && (1..10).contains(&broker_sockets(&roles.projector, &deployment.brokers).len())
+        let sockets = broker_sockets(&roles.projector, &deployment.brokers).len();
+        let is_within_limits = threads < 50 && (1..10).contains(&sockets);
+        is_within_limits.then_some(()).ok_or(format!("{threads} threads and {sockets} sockets"))
     })
     .await;
 }
