@@ -103,11 +103,11 @@ causes! {
         UnknownName => "the plan has no category and no seat `{}`. Its categories are: {}",
         AmbiguousName => "`{}` can be {} `{}` or {} `{}`: use the exact spelling, under the heading `category` or \
             `seat`",
-        WhichSection => "`{}` can be seat `{}` or `{}`: add a `Section` column",
+        WhichSection => "`{}` can be seat `{}` or `{}`: name its section in a `Section` column, or list seats by id",
     }
     Twice {
         PricedTwice => "{} `{}` is in line {} too",
-        SeatTwice => "seat `{}` is in line {} too: if they are in different sections, list the seats with a \
+        SeatTwice => "seat `{}` is in line {} too: remove or renumber one, or list them with different values in a \
             `Section` column",
     }
     Amount {
@@ -200,7 +200,7 @@ causes! {
         RepeatedTime => "{} occurs twice, because the clocks go back: which one is meant?",
         NoTimeZone => "the time zone is not known: expected one like Asia/Seoul",
         UnknownHall => "the opening has no hall `{}`: add it, or use one of {}",
-        AmbiguousHall => "several halls are called `{}`: add a `Venue` column, or name the plan: {}",
+        AmbiguousHall => "several halls are called `{}`: name the venue in a `Venue` column, or name the plan: {}",
         UnpricedBand => "the band `{}` has no prices. The bands with prices are: {}",
         UnpricedHall => "`{}` has seats without a price: {}",
         ShowingTwice => "line {} has the same hall and start: remove or correct one",

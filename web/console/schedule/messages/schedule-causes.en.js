@@ -36,7 +36,8 @@ export const en = {
     "repeated-time": "{0} occurs twice, because the clocks go back. Which one is meant?",
     "no-time-zone": "this hall’s time zone is not known. Which one are the file’s times in?",
     "unknown-hall": "this opening has no hall “{0}”. Add it below, or use one of these: {1}",
-    "ambiguous-hall": "several halls are called “{0}”. Add a Venue column, or write one of these instead: {1}",
+    "ambiguous-hall":
+      "several halls are called “{0}”. Name the venue in a Venue column, or write one of these instead: {1}",
     "unpriced-band": "a price for the band “{0}” is missing or unclear. Enter it below. Bands with prices: {1}",
     "unpriced-hall": "“{0}” has seats without a price: {1}",
     "showing-twice": "line {0} has the same hall and start. Remove or correct one of them.",
