@@ -103,12 +103,13 @@ causes! {
         UnknownName => "the plan has no category and no seat `{}`. Its categories are: {}",
         AmbiguousName => "`{}` can be {} `{}` or {} `{}`: use the exact spelling, under the heading `category` or \
             `seat`",
-        WhichSection => "`{}` can be seat `{}` or `{}`: name its section in a `Section` column, or list seats by id",
+        WhichSection => "`{}` can be seat `{}` or `{}`: name its section in a `Section` column, or use only a \
+            `Seat` column, with ids",
     }
     Twice {
         PricedTwice => "{} `{}` is in line {} too",
-        SeatTwice => "seat `{}` is in line {} too: remove or renumber one, or list them with different values in a \
-            `Section` column",
+        SeatTwice => "seat `{}` is in line {} too: remove one, or tell them apart in a seat list's `Section`, \
+            `Row`, `Seat` or `Id` column",
     }
     Amount {
         NotAnAmount => "`{}` is not an amount: expected one like 50 or 19.50, and 0 for free",
