@@ -1,5 +1,6 @@
 //! Imports schedules with the documented commands, and through the console's route.
 
+mod new_layouts;
 mod seasons;
 
 use std::path::Path;
@@ -164,7 +165,7 @@ async fn the_next_opening_gets_halls_rules_and_blocked_seats_and_only_strict_sto
     cinema.run("sed 's/^A,/AA,/' hall.csv > renamed.csv");
     let with_layout = |file: &str| cinema.run(&format!("{next} --hall 'Hall 2={file}'"));
     let output = with_layout("renamed.csv");
-    assert!(output.contains("the new layout lacks: Hall 2, A1: broken"), "{output}");
+    assert!(output.contains("the new layout lacks: Star Cinema · Hall 2, A1: broken"), "{output}");
     assert!(!with_layout("hall.csv").contains("the new layout lacks"));
 
     let repeated = next.replace("import next.csv", "import schedule.csv");

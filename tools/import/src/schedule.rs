@@ -418,6 +418,32 @@ impl ScheduleCheck {
         programme: &Programme,
         now: Timestamp,
     ) -> Result<Self, Vec<ImportError>> {
+        let FileEntries { entries, ignored_lines, ignored_columns } =
+            FileEntries::read(file, options, answers, programme)?;
+        let today = times::wall_clock(now, options.time_zone.as_deref());
+        let times = times::local_times(&entries, options, today.year())?;
+        Ok(Self {
+            ignored_lines,
+            ignored_columns,
+            ..Comparison::new(programme, options, answers, &entries, now).run(&entries, &times, now)
+        })
+    }
+}
+
+/// The showings that a schedule lists, before they are compared with the opening.
+struct FileEntries {
+    entries: Vec<rows::Entry>,
+    ignored_lines: Vec<usize>,
+    ignored_columns: Vec<String>,
+}
+
+impl FileEntries {
+    fn read(
+        file: &[u8],
+        options: &ScheduleOptions,
+        answers: &ScheduleAnswers,
+        programme: &Programme,
+    ) -> Result<Self, Vec<ImportError>> {
         let table = read_table(file, options).map_err(|error| vec![error])?;
         let columns = Columns::find(&table, &options.schedule_columns, answers, programme)?;
         let only_date = implied::date(&columns, answers).map_err(|error| vec![error])?;
@@ -425,13 +451,7 @@ impl ScheduleCheck {
         let mut entries = rows::read(&columns, options.empty_cells, only_date, &mut skipped)?;
         let ignored_lines = skipped.finish(entries.is_empty())?;
         implied::fill_halls(&mut entries, &columns, programme, answers).map_err(|error| vec![error])?;
-        let today = times::wall_clock(now, options.time_zone.as_deref());
-        let times = times::local_times(&entries, options, today.year())?;
-        Ok(Self {
-            ignored_lines,
-            ignored_columns: columns.ignored,
-            ..Comparison::new(programme, options, answers, &entries, now).run(&entries, &times, now)
-        })
+        Ok(Self { entries, ignored_lines, ignored_columns: columns.ignored })
     }
 }
 

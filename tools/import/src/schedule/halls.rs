@@ -29,14 +29,31 @@ pub(super) struct Location<'a> {
     pub(super) neighbour: Option<&'a ScheduledShowing>,
 }
 
+/// For each normalised hall name, the normalised venues that a schedule lists it with.
+pub(super) struct VenuesInFile(HashMap<String, HashSet<String>>);
+
+impl VenuesInFile {
+    pub(super) fn new(entries: &[Entry]) -> Self {
+        let mut venues = HashMap::<_, HashSet<_>>::new();
+        for entry in entries {
+            venues.entry(hall_key(&entry.hall)).or_default().insert(venue_key(entry.venue.as_ref()));
+        }
+        Self(venues)
+    }
+
+    /// Returns the venue, if all of the hall's rows name the same one.
+    pub(super) fn only_venue(&self, hall_key: &str) -> Option<&String> {
+        self.0.get(hall_key).filter(|all| all.len() == 1)?.iter().find(|venue| !venue.is_empty())
+    }
+}
+
 pub(super) struct Halls<'a> {
     programme: &'a Programme,
     /// The halls, by their normalised name (`hall_key`).
     by_name: HashMap<String, Vec<&'a Hall>>,
     by_plan: HashMap<&'a str, &'a Hall>,
     showings: HashMap<(&'a str, String), Vec<&'a ScheduledShowing>>,
-    /// For each normalised hall name, the venues that the file lists it with.
-    venues_in_file: HashMap<String, HashSet<String>>,
+    venues_in_file: VenuesInFile,
     plan_names: HashSet<String>,
     pub(super) new: Vec<NewHall>,
 }
@@ -48,7 +65,7 @@ impl<'a> Halls<'a> {
             by_name: HashMap::new(),
             by_plan: programme.halls.iter().map(|hall| (hall.plan.as_str(), hall)).collect(),
             showings: HashMap::new(),
-            venues_in_file: HashMap::new(),
+            venues_in_file: VenuesInFile::new(entries),
             plan_names: programme.halls.iter().map(|hall| hall.plan.clone()).collect(),
             new: Vec::new(),
         };
@@ -63,13 +80,6 @@ impl<'a> Halls<'a> {
                 .or_default()
                 .push(showing);
         }
-        for entry in entries {
-            halls
-                .venues_in_file
-                .entry(hall_key(&entry.hall))
-                .or_default()
-                .insert(venue_key(entry.venue.as_ref()));
-        }
         halls
     }
 
@@ -82,8 +92,7 @@ impl<'a> Halls<'a> {
     fn room(&self, venue: Option<&String>, name: &str) -> Room {
         let venue = venue_key(venue);
         let name = hall_key(name);
-        let only_venue =
-            self.venues_in_file.get(&name).filter(|all| all.len() == 1).and_then(|all| all.iter().next());
+        let only_venue = self.venues_in_file.only_venue(&name);
         (only_venue.filter(|_| venue.is_empty()).cloned().unwrap_or(venue), name)
     }
 

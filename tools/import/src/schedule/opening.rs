@@ -8,12 +8,16 @@ use usher_events::plan::Plan;
 use usher_events::time::Timestamp;
 use usher_halls::internal::StatedHall;
 
+use super::halls::VenuesInFile;
 use super::inputs::{ImportFiles, read_file};
 use super::next_opening::EarlierOpening;
 use super::other_openings::OtherOpening;
 use super::prepared_halls::PreparedHalls;
 use super::requests::{PlannedRequest, patch_body, put_body};
-use super::{Change, ScheduleAnswers, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates, preview};
+use super::{
+    Change, FileEntries, ScheduleAnswers, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates,
+    preview,
+};
 
 /// Why a schedule cannot be imported.
 #[derive(Debug, thiserror::Error)]
@@ -101,7 +105,10 @@ impl ImportContext {
 
         halls.add_files(files)?;
         if let Some(earlier) = self.earlier {
-            halls.add_earlier(earlier, files, answers, now)?;
+            // The check below reports the schedule's errors.
+            let listed = FileEntries::read(&schedule, &files.options, answers, &halls.programme);
+            let venues = VenuesInFile::new(&listed.map(|it| it.entries).unwrap_or_default());
+            halls.add_earlier(earlier, &venues, files, answers, now)?;
         }
         halls.read_table(files, answers, now)?;
 
@@ -157,7 +164,8 @@ impl ReadImport<'_> {
 
         halls.warn_of_outdated_prices(&check);
         let summary = preview::summary(&check, &halls, answers, now);
-        let preview = halls.notes.clone() + &preview::describe(&check, &halls.programme);
+        let preview =
+            halls.describe_files(&check) + &halls.notes + &preview::describe(&check, &halls.programme);
         let mut warnings = std::mem::take(&mut halls.warnings);
         warnings.extend(check.warnings.iter().map(preview::warning));
 

@@ -11,7 +11,7 @@ use usher_halls::internal::{
 };
 
 use super::blocks;
-use super::halls::venue_key;
+use super::halls::{VenuesInFile, venue_key};
 use super::inputs::{ImportFiles, SharedPrices, read_hall, set_prices};
 use super::names::{hall_key, hall_slug, name_key, shortened, unique_id};
 use super::next_opening::{EarlierHall, EarlierOpening, add_blocks, unmatched_blocks};
@@ -32,6 +32,8 @@ pub(super) struct PreparedHalls {
     pub(super) warnings: Vec<String>,
     /// The draft's plans that got more blocked seats.
     updated_plans: BTreeSet<String>,
+    /// The plans from files that replace the layout of an earlier opening's hall.
+    new_layouts: BTreeSet<String>,
     /// The earlier opening's standard for each hall that the draft has already, by index.
     earlier_standards: Vec<(usize, Standard)>,
     /// Why the price table does not fit a plan without showings. That matters only if the schedule uses the plan.
@@ -40,6 +42,10 @@ pub(super) struct PreparedHalls {
 
 fn seat_ids(plan: &Plan) -> impl Iterator<Item = &SeatId> {
     plan.seating.seats().map(|seat| &seat.seat_guid)
+}
+
+fn is_from_file(hall: &Hall) -> bool {
+    hall.is_new && hall.origin.is_none()
 }
 
 /// Returns `None` if an id is invalid, which publishing reports.
@@ -127,8 +133,6 @@ impl PreparedHalls {
                 Some(other) if seat_ids(&self.plans[&other.plan]).eq(seat_ids(&plan)) => {}
                 Some(_) => self.notes += &format!("hall `{name}`: exists with other seats, which it keeps\n"),
                 None => {
-                    self.notes +=
-                        &format!("hall `{name}`: new, with {} seats\n", plan.seating.seats().count());
                     self.add(&hall_slug(venue, &plan.seating.name), plan, venue.map(str::to_owned));
                 }
             }
@@ -140,13 +144,14 @@ impl PreparedHalls {
     pub(super) fn add_earlier(
         &mut self,
         opening: EarlierOpening,
+        venues: &VenuesInFile,
         files: &ImportFiles,
         answers: &ScheduleAnswers,
         now: Timestamp,
     ) -> Result<(), ScheduleError> {
         let id = opening.id.clone();
         let halls = opening.halls(answers.single_blocks, &mut self.warnings, now)?;
-        let existing = Vec::from_iter(halls.iter().map(|it| self.counterpart(&it.stated, &halls)));
+        let existing = Vec::from_iter(halls.iter().map(|it| self.counterpart(&it.stated, &halls, venues)));
 
         for (earlier, existing) in halls.into_iter().zip(existing) {
             if let Some(at) = existing {
@@ -160,11 +165,15 @@ impl PreparedHalls {
         Ok(())
     }
 
-    /// Finds the draft's own version of an earlier hall. One without a venue fits if the name is unambiguous.
-    fn counterpart(&self, earlier: &StatedHall, all: &[EarlierHall]) -> Option<usize> {
-        let is_unique =
-            || all.iter().filter(|it| hall_key(&it.stated.name) == hall_key(&earlier.name)).count() == 1;
-        let without_venue = || self.find(Some(""), &earlier.name).filter(|_| is_unique());
+    /// Finds the draft's own version of an earlier hall. One without a venue is at the venue that the schedule gives it,
+    /// or else fits if the name is unambiguous.
+    fn counterpart(&self, earlier: &StatedHall, all: &[EarlierHall], venues: &VenuesInFile) -> Option<usize> {
+        let name = hall_key(&earlier.name);
+        let fits = || match venues.only_venue(&name) {
+            Some(venue) => *venue == venue_key(earlier.venue.as_ref()),
+            None => all.iter().filter(|it| hall_key(&it.stated.name) == name).count() == 1,
+        };
+        let without_venue = || self.find(Some(""), &earlier.name).filter(|_| fits());
         self.find(earlier.venue.as_deref(), &earlier.name).or_else(without_venue)
     }
 
@@ -181,10 +190,15 @@ impl PreparedHalls {
         Some(format!("{} in `{opening}`: {}", hall.place_name(), doubt?))
     }
 
-    /// Gives the draft's hall `at` the blocks and the time zone that it lacks.
+    /// Gives the draft's hall `at` the blocks and the time zone that it lacks. A new layout also gets the hall's place.
     fn update(&mut self, at: usize, EarlierHall { stated, kept_blocks, .. }: EarlierHall) {
         let hall = &mut self.programme.halls[at];
         hall.time_zone = hall.time_zone().cloned().or(stated.time_zone);
+        if hall.is_new {
+            hall.venue = hall.venue.take().or(stated.venue);
+            hall.region = stated.region;
+            self.new_layouts.insert(hall.plan.clone());
+        }
         self.earlier_standards.push((at, stated.standard));
 
         let Some(plan) = self.plans.get_mut(&hall.plan) else { return };
@@ -246,8 +260,9 @@ impl PreparedHalls {
                 Err(error) => return Err(error),
             }
 
-            let is_from_file = hall.is_new && hall.origin.is_none();
-            if let Some(standard) = hall.bands.get("").filter(|_| is_from_file && !answers.one_off_prices) {
+            if let Some(standard) =
+                hall.bands.get("").filter(|_| is_from_file(hall) && !answers.one_off_prices)
+            {
                 set_prices(plan, standard.clone());
                 Hall { prices: hall.prices, unpriced: hall.unpriced, .. } = Hall::from_plan(&hall.plan, plan);
             }
@@ -261,6 +276,35 @@ impl PreparedHalls {
         self.table_errors
             .retain(|plan, _| fits_none || check.showings.iter().any(|it| it.showing.plan == *plan));
         self.table_errors.pop_first().map_or(Ok(()), |(_, error)| Err(error))
+    }
+
+    /// Returns whether the new `hall` is written. An earlier opening's hall is, even without showings.
+    fn is_added(&self, hall: &Hall, check: &ScheduleCheck) -> bool {
+        hall.origin.is_some()
+            || self.new_layouts.contains(&hall.plan)
+            || check.showings.iter().any(|it| it.is_imported() && it.showing.plan == hall.plan)
+    }
+
+    /// Returns the preview's lines about the halls of `--hall` that the opening lacks.
+    pub(super) fn describe_files(&self, check: &ScheduleCheck) -> String {
+        let describe = |hall: &Hall| {
+            let name = sanitize(&hall.place_name());
+            if self.is_added(hall, check) {
+                return format!(
+                    "hall `{name}`: new, with {} seats\n",
+                    seat_ids(&self.plans[&hall.plan]).count()
+                );
+            }
+
+            let remedy = match hall.venue {
+                Some(_) => "check its spelling",
+                None => {
+                    "check its spelling, and if several venues have such a hall, write --hall VENUE/NAME=FILE"
+                }
+            };
+            format!("hall `{name}`: not added, because no imported showing uses it\n  {remedy}\n")
+        };
+        self.programme.halls.iter().filter(|hall| is_from_file(hall)).map(describe).collect()
     }
 
     /// Returns the plans to write. In a draft, a new hall gets its new standard prices in its plan, so its showings in
@@ -281,7 +325,9 @@ impl PreparedHalls {
                 continue;
             }
 
-            let Some(mut plan) = self.plans.remove(&hall.plan) else { continue };
+            let Some(mut plan) = self.plans.remove(&hall.plan).filter(|_| self.is_added(hall, check)) else {
+                continue;
+            };
             let lines =
                 check.showings.iter_mut().filter(|it| it.is_imported() && it.showing.plan == hall.plan);
             let mut showings = Vec::from_iter(lines.map(|line| &mut line.showing));
@@ -292,10 +338,8 @@ impl PreparedHalls {
                     .iter_mut()
                     .for_each(|it| it.prices = changed.overrides(&it.prices.merged_over(&hall.prices)));
             }
-            if !showings.is_empty() || hall.origin.is_some() {
-                records.extend(hall.place_record().filter(|_| showings.is_empty()));
-                written.insert(hall.plan.clone(), plan);
-            }
+            records.extend(hall.place_record().filter(|_| showings.is_empty()));
+            written.insert(hall.plan.clone(), plan);
         }
 
         for record in records {
