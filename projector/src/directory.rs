@@ -33,7 +33,7 @@ const STAYS_CURRENT_MS: i64 = 7 * 86_400_000;
 /// What the directory knows of an opening.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DirectoryEntry {
-    /// Decided when the opening is published, so that no later title changes it.
+    /// Whether the opening was published as a rehearsal. Renaming the opening does not change this.
     pub is_rehearsal: bool,
     pub is_closed: bool,
     closes_at: Timestamp,

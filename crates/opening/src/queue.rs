@@ -116,7 +116,7 @@ impl From<QueueSnapshot> for Queue {
 }
 
 impl Queue {
-    /// The number of tickets, in any state.
+    /// The number of queue tickets, in any state.
     pub fn len(&self) -> usize {
         self.tickets.len()
     }

@@ -1,6 +1,7 @@
 //! The requests of a waiting visitor, on the same schedule as `web/waiting-room/`.
 //!
-//! The page's files, the hall preview and the receipt keys are in `browser/`: only whole visitors load them.
+//! Visitors that simulate a browser also load the page's files, the hall preview and the receipt keys. Those
+//! requests are in `browser/`.
 
 use usher_events::event::TicketState;
 
