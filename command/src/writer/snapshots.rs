@@ -154,25 +154,33 @@ impl SnapshotScheduler {
     /// Takes a snapshot at the first record of a day, if there are enough new records. Traffic is usually low
     /// then, and copying a million tickets takes about 30 ms.
     pub(super) fn snapshot_if_due(&mut self, partition: PartitionId, state: &PartitionState) {
-        let last_check = self.last_checks.entry(partition).or_default();
-        if state.day <= last_check.day || self.save_sender.is_full() {
+        let LastSnapshotCheck { day, mut position } = self.last_check(partition, state);
+        if state.day <= day || self.save_sender.is_full() {
             return;
         }
-        last_check.day = state.day;
-        if state.position >= last_check.position + self.snapshots.min_new_records {
-            last_check.position = state.position;
-            // If another thread filled the channel first, skip this snapshot until tomorrow.
-            drop(self.save_sender.try_send((partition, state.clone())));
+
+        if state.position >= position + self.snapshots.min_new_records {
+            // Another thread can fill the channel during the copy. The snapshot then stays due.
+            if self.save_sender.try_send((partition, state.clone())).is_err_and(|error| error.is_full()) {
+                return;
+            }
+            position = state.position;
         }
+        self.last_checks.insert(partition, LastSnapshotCheck { day: state.day, position });
     }
 
     /// Takes a final snapshot at shutdown if there are enough new records, so that the next start is fast
     /// even after heavy traffic.
     pub(super) fn snapshot_on_shutdown(&mut self, partition: PartitionId, state: &PartitionState) {
-        let last_check = self.last_checks.entry(partition).or_default();
-        if state.position >= last_check.position + self.snapshots.min_new_records {
+        if state.position >= self.last_check(partition, state).position + self.snapshots.min_new_records {
             drop(self.save_sender.send((partition, state.clone())));
         }
+    }
+
+    /// Ignores a snapshot that is ahead of `state`. It belongs to another log, such as the one before a restore.
+    fn last_check(&self, partition: PartitionId, state: &PartitionState) -> LastSnapshotCheck {
+        let last_check = self.last_checks.get(&partition).copied();
+        last_check.filter(|check| check.position <= state.position).unwrap_or_default()
     }
 }
 
@@ -249,6 +257,45 @@ mod tests {
         {
             scheduler.snapshot_if_due(0, &state_at(position, day));
             assert_eq!(taken.try_recv().is_ok(), takes, "position {position} on day {day}");
+        }
+    }
+
+    #[test]
+    fn every_partition_gets_its_snapshot_when_writer_threads_compete() {
+        const PARTITIONS_PER_THREAD: u32 = 500;
+        let (save_sender, taken) = bounded(1);
+        let snapshots = Snapshots::in_directory(PathBuf::new()).min_new_records(10);
+        let scheduler = SnapshotScheduler { snapshots, save_sender, last_checks: HashMap::new() };
+
+        for (thread, mut scheduler) in (0..).zip(vec![scheduler; 4]) {
+            std::thread::spawn(move || {
+                let state = state_at(50, 1);
+                for partition in thread * PARTITIONS_PER_THREAD..(thread + 1) * PARTITIONS_PER_THREAD {
+                    scheduler.snapshot_if_due(partition, &state);
+                    scheduler.snapshot_on_shutdown(partition, &state);
+                }
+            });
+        }
+
+        let mut partitions: Vec<_> = taken.iter().map(|(partition, _)| partition).collect();
+        partitions.sort_unstable();
+        assert!(partitions.into_iter().eq(0..4 * PARTITIONS_PER_THREAD), "a snapshot was lost or repeated");
+    }
+
+    #[test]
+    fn a_snapshot_of_a_longer_log_does_not_delay_the_next_one() {
+        for take in [SnapshotScheduler::snapshot_if_due, SnapshotScheduler::snapshot_on_shutdown] {
+            let directory = tempfile::tempdir().unwrap();
+            let snapshots = Snapshots::in_directory(directory.path().to_owned()).min_new_records(10);
+            snapshots.save(0, state_at(900, 2)).unwrap();
+            let (mut scheduler, saving) = snapshots.start_saving_thread().unwrap();
+            scheduler.load(0).unwrap();
+
+            take(&mut scheduler, 0, &state_at(50, 2));
+            drop(scheduler);
+            saving.join().unwrap();
+
+            assert_eq!(snapshots.load(0).unwrap().position, 50);
         }
     }
 }
