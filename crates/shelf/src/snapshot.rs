@@ -25,7 +25,7 @@ pub fn write<I: Serialize>(
     fill: impl FnOnce(&SpillFile) -> Result<I, SpillError>,
 ) -> Result<(), SpillError> {
     let unfinished = path.with_extension(std::process::id().to_string());
-    let written = write_to(&unfinished, version, fill).and_then(|()| Ok(fs::rename(&unfinished, path)?));
+    let written = write_to(&unfinished, version, fill).and_then(|_locked| Ok(fs::rename(&unfinished, path)?));
     if written.is_err() {
         // Remove the partial file, in case the disk is full.
         drop(fs::remove_file(&unfinished));
@@ -33,13 +33,17 @@ pub fn write<I: Serialize>(
     written
 }
 
+/// Returns the written file, which stays locked until it is dropped.
 fn write_to<I: Serialize>(
     path: &Path,
     version: &str,
     fill: impl FnOnce(&SpillFile) -> Result<I, SpillError>,
-) -> Result<(), SpillError> {
+) -> Result<SpillFile, SpillError> {
     let file =
         OpenOptions::new().read(true).write(true).create(true).truncate(true).mode(0o600).open(path)?;
+    // The lock only keeps `remove_abandoned_files` away, which deletes nothing on a file system without locks.
+    drop(file.try_lock());
+
     let version = version_line(version);
     file.write_all_at(version.as_bytes(), 0)?;
     let shelf = SpillFile::from_file(file, version.len() as u64);
@@ -49,11 +53,34 @@ fn write_to<I: Serialize>(
     index.extend(blake3::hash(&index).as_bytes());
     shelf.file().write_all_at(&index, at)?;
     // Sync, because values load lazily and a torn one would be discovered only much later.
-    Ok(shelf.file().sync_data()?)
+    shelf.file().sync_data()?;
+    Ok(shelf)
 }
 
-/// Reads a snapshot's index, and opens its values as a spill file.
+/// Deletes the temporary files of processes that were killed while they wrote `snapshot`.
+fn remove_abandoned_files(snapshot: &Path) -> io::Result<()> {
+    let Some(directory) = snapshot.parent() else { return Ok(()) };
+    for entry in fs::read_dir(directory)? {
+        let path = entry?.path();
+        let process_id = path.extension().and_then(|extension| extension.to_str()?.parse::<u32>().ok());
+        if path == snapshot || path.file_stem() != snapshot.file_stem() || process_id.is_none() {
+            continue;
+        }
+
+        // Instances may share the directory. A running writer locks its file before it writes the first byte.
+        let file = File::open(&path)?;
+        if file.metadata()?.len() > 0 && file.try_lock().is_ok() {
+            fs::remove_file(path)?;
+        }
+    }
+    Ok(())
+}
+
+/// Reads a snapshot's index, and opens its values as a spill file. Also deletes what interrupted writes left behind.
 pub fn read<I: DeserializeOwned>(path: &Path, version: &str) -> Result<(I, SpillFile), SpillError> {
+    // The snapshot is usable even if this fails.
+    drop(remove_abandoned_files(path));
+
     let file = File::open(path)?;
     let len = file.metadata()?.len();
     let expected = version_line(version);
@@ -133,5 +160,29 @@ mod tests {
         assert!(failed.is_err());
         assert_eq!(fs::read_dir(directory.path()).unwrap().count(), 1);
         assert!(read::<Vec<Extent>>(&path, "seats 1").is_ok());
+    }
+
+    #[test]
+    fn reading_deletes_only_the_files_of_interrupted_writes() {
+        let directory = tempfile::tempdir().unwrap();
+        let files = ["0.4711", "0.4712", "0.bak", "1.snapshot"].map(|name| directory.path().join(name));
+        for file in &files {
+            fs::write(file, "usher snap").unwrap();
+        }
+
+        assert!(read::<()>(&directory.path().join("0.snapshot"), "seats 1").is_err());
+
+        assert_eq!(files.map(|file| file.exists()), [false, false, true, true]);
+    }
+
+    #[test]
+    fn reading_does_not_disturb_a_write_in_progress() {
+        let directory = tempfile::tempdir().unwrap();
+        let path = directory.path().join("0.snapshot");
+        write(&path, "count 1", |_| Ok(1)).unwrap();
+
+        write(&path, "count 1", |_| Ok(read::<u8>(&path, "count 1")?.0 + 1)).unwrap();
+
+        assert_eq!(read::<u8>(&path, "count 1").unwrap().0, 2);
     }
 }

@@ -2,7 +2,7 @@
 //! if one is unusable, the log is replayed from its start.
 
 use std::io::ErrorKind;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -155,18 +155,6 @@ impl SnapshotStore {
     }
 }
 
-/// Deletes temporary files left by a process that was killed while writing `snapshot`.
-fn remove_unfinished_snapshots(snapshot: &Path) -> std::io::Result<()> {
-    let Some(directory) = snapshot.parent() else { return Ok(()) };
-    for entry in std::fs::read_dir(directory)? {
-        let path = entry?.path();
-        if path != snapshot && path.with_extension("snapshot") == snapshot {
-            std::fs::remove_file(path)?;
-        }
-    }
-    Ok(())
-}
-
 fn unavailable_error(error: impl ToString) -> StoreError {
     StoreError::Unavailable(error.to_string())
 }
@@ -234,7 +222,6 @@ impl<P: OpeningView> MemoryStore<P> {
         let file = snapshots.snapshot_path::<P>(partition);
         let path = file.clone();
         let read = move || -> Result<(SnapshotIndex<P::Summary>, SpillFile, u64), SpillError> {
-            remove_unfinished_snapshots(&path)?;
             let (index, spill_file) = snapshot::read(&path, &snapshot_version_tag::<P>())?;
             Ok((index, spill_file, std::fs::metadata(&path)?.len()))
         };
