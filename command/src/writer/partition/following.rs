@@ -170,6 +170,7 @@ impl<T> Partition<T> {
     fn discard_snapshot(&mut self) {
         warn!(
             target: RESUME, partition = self.id, tenure = self.tenure_id(),
+            what_to_do = "expected after a restore; if it repeats, delete this partition's file in `snapshots`",
             "ignoring a snapshot from a different log"
         );
         self.replay_from_start();
