@@ -1,10 +1,12 @@
 // @ts-check
 // The queue store: the state and commands of a `Visit`, kept consistent across a browser's tabs.
 
-import { currentKey, currentSession, memberOf } from "../../web/shared/member.js";
+import { currentKey, currentSession, guestKey, memberOf } from "../../web/shared/member.js";
+import { Session } from "../../web/shared/session.js";
 import { aheadNow } from "../../web/waiting-room/place.js";
 import { Visit } from "../../web/waiting-room/visit.js";
 import { Store, closedError, reuse, toUsherError } from "./store.js";
+import { isMemberHidden } from "./unchecked-sign-ins.js";
 
 /** @import { QueueOptions, QueueState } from "../browser.js" */
 /** @import { Problem } from "../../web/shared/session.js" */
@@ -55,7 +57,11 @@ export class QueueController {
   /** @param {QueueOptions} options @param {() => void} onStart */
   constructor({ baseUrl, opening, retryForMs = 120_000 }, onStart) {
     if (typeof baseUrl !== "string" || !opening) throw new TypeError("`createQueue` needs `baseUrl` and `opening`.");
-    this.session = currentSession(opening, { baseUrl: baseUrl.replace(/\/+$/, ""), retryForMs });
+
+    const options = { baseUrl: baseUrl.replace(/\/+$/, ""), retryForMs };
+    this.session = isMemberHidden(opening)
+      ? new Session(opening, { ...options, key: guestKey(opening) })
+      : currentSession(opening, options);
     this.#handovers = this.session.recall("handovers");
     /** @type {Store<Omit<QueueState, "isBusy" | "error">>} */
     this.store = new Store({
@@ -91,7 +97,8 @@ export class QueueController {
   /** False once somebody else uses the browser, or a sign-in has handed this member more of what it had stored. */
   get isCurrent() {
     const { session } = this;
-    return session.key === currentKey(session.opening) && session.recall("handovers") === this.#handovers;
+    const key = isMemberHidden(session.opening) ? guestKey(session.opening) : currentKey(session.opening);
+    return session.key === key && session.recall("handovers") === this.#handovers;
   }
 
   /** The latest known fields of the queue ticket, or null. @returns {any} */

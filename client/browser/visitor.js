@@ -3,10 +3,11 @@
 // arrives late cannot reach the next person's state.
 
 import { followMember, memberOf, signOut } from "../../web/shared/member.js";
-import { fetchMemberCodes, memberId, signIn } from "../../web/shared/sign-in.js";
+import { fetchMemberCodes, memberId } from "../../web/shared/sign-in.js";
 import { UsherError } from "../errors.js";
 import { QueueController } from "./queue.js";
 import { closedError, ignoreProblem, signedOutError } from "./store.js";
+import { followUncheckedSignIns, hideMemberAndSignIn, isMemberHidden } from "./unchecked-sign-ins.js";
 
 /** @import { Queue, QueueOptions } from "../browser.js" */
 
@@ -41,6 +42,7 @@ export class Visitor {
     if (this.#isFollowing || this.#closeController.signal.aborted) return;
     this.#isFollowing = true;
     followMember(() => this.#switchIfNeeded(), this.#closeController.signal);
+    followUncheckedSignIns(() => this.#switchIfNeeded(), this.#closeController.signal);
   };
 
   #switchIfNeeded() {
@@ -59,14 +61,24 @@ export class Visitor {
   async #switchTo(claim) {
     const { opening, baseUrl, retryForMs } = this.controller.session;
     if (this.#closeController.signal.aborted) throw closedError();
-    const signingIn = signIn(opening, claim, { baseUrl, retryForMs });
+
+    const signingIn = hideMemberAndSignIn(opening, claim, { baseUrl, retryForMs });
     // The store reports the failure, once it has started.
     signingIn.catch(() => {});
-    await this.controller.store.run(
-      () => signingIn,
-      async () => {},
-    );
-    if (memberOf(opening) !== memberId(claim)) throw signedOutError();
+    const report = () =>
+      this.controller.store.run(
+        () => signingIn,
+        async () => {},
+      );
+
+    const { controller } = this;
+    await report().catch((error) => {
+      // A refusal brings the previous member back with a new store, which must have the error too.
+      if (error.kind === "claim-refused" && this.controller !== controller) return report();
+      throw error;
+    });
+
+    if (memberOf(opening) !== memberId(claim) || isMemberHidden(opening)) throw signedOutError();
     return this.controller;
   }
 

@@ -60,7 +60,9 @@ test("a member's booking is out of reach for the next member, a guest, and an ex
   seats.subscribe((state) => (published = state));
   await queue.join(as("ann"));
   const anns = await book("G6");
-  await queue.join(as("ben"));
+  const joining = queue.join(as("ben"));
+  assert.deepEqual(published.bookings, [], "subscribers must lose the booking before any response");
+  await joining;
   assert.deepEqual(published.bookings, []);
   await assert.rejects(seats.cancel(anns), { kind: "unknown-booking" });
   assert.deepEqual([await book("G7")], await bookingIds());
@@ -74,6 +76,59 @@ test("a member's booking is out of reach for the next member, a guest, and an ex
     published.bookings.map(({ state }) => state),
     ["cancelled"],
   );
+});
+
+/** An app in which Ann has booked a seat. @param {TestContext} t */
+async function openAnnsApp(t) {
+  const opening = await schedule();
+  const app = openApp(t, opening);
+  await app.queue.join(as("ann"));
+  return { ...app, opening, booking: await app.book("G6") };
+}
+
+/** @param {TestContext} t */
+const dropSignIns = (t) =>
+  interceptFetch(t, (request, send) => (request.endsWith("/details") ? Promise.reject(new TypeError("lost")) : send()));
+
+test("after Ben's sign-in gets no response, Ann's bookings are out of reach in every opening until she signs in", async (t) => {
+  const here = await openAnnsApp(t);
+  const elsewhere = await openAnnsApp(t);
+
+  const outage = dropSignIns(t);
+  await assert.rejects(here.queue.signIn(as("ben")), { kind: "no-response" });
+  outage.restore();
+  await assert.rejects(here.queue.signIn(as("ann", -300)), { kind: "claim-refused" });
+
+  for (const { seats, bookingIds, booking } of [here, elsewhere, { ...here, ...openApp(t, here.opening) }]) {
+    assert.deepEqual(await bookingIds(), []);
+    await assert.rejects(seats.cancel(booking), { kind: "unknown-booking" });
+  }
+
+  await here.queue.signIn(as("ann"));
+  for (const { bookingIds, booking } of [here, elsewhere]) assert.deepEqual(await bookingIds(), [booking]);
+});
+
+test("Ann's booking returns when Ben's claim is refused, and the store has the refusal", async (t) => {
+  const { queue, seats, bookingIds, booking } = await openAnnsApp(t);
+
+  const refused = assert.rejects(queue.signIn(as("ben", -300)), { kind: "claim-refused" });
+  assert.deepEqual(seats.getSnapshot().bookings, []);
+  await refused;
+
+  assert.equal(queue.getSnapshot().error?.kind, "claim-refused");
+  assert.deepEqual(await bookingIds(), [booking]);
+});
+
+test("Ann sees her booking throughout the renewal of her claim, even if it gets no response", async (t) => {
+  const { queue, seats } = await openAnnsApp(t);
+  const counts = new Set();
+  seats.subscribe(({ bookings }) => counts.add(bookings.length));
+
+  await queue.signIn(as("ann"));
+  dropSignIns(t);
+  await queue.signIn(as("ann"));
+
+  assert.deepEqual([...counts], [1]);
 });
 
 test("signing out covers every opening, and wins over a sign-in that is under way", async (t) => {
