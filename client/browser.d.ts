@@ -215,7 +215,8 @@ export interface SeatsState extends Activity {
   lostHold: { showing: string; places: Place[]; wasPaying?: boolean } | null;
   /** Upcoming bookings first, starting with the next one, then cancelled ones, then past ones. */
   bookings: Booking[];
-  /** Whether a hold saved on this device is still being fetched. Until then, `holds` and `bookings` may lack it. */
+  /** Whether a hold saved on this device is still being fetched. Until then, `holds` and `bookings` may lack it,
+   * and `seatsAllowed` may be wrong. `queue.enter()` waits for the first attempt to fetch it. */
   isLoadingHolds: boolean;
 }
 

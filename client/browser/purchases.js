@@ -129,8 +129,9 @@ export class Purchases {
   load(asOf) {
     this.holds.adopt(asOf);
     this.#hasLoaded = true;
-    void this.review(false);
+    const reviewed = this.review(false);
     this.#onChange();
+    return reviewed;
   }
 
   /** @param {boolean} isBusy @param {(record: HoldRecord) => boolean} [isSkipped] */

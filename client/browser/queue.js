@@ -41,6 +41,8 @@ export class QueueController {
   onStatus = (/** @type {any} */ _status) => {};
   /** Called when the codes of the member's tickets have been stored. @type {() => Promise<unknown> | void} */
   onCodes = () => {};
+  /** Resolves once the seats store has tried to load this device's holds and bookings. @type {Promise<unknown>} */
+  purchasesLoaded = Promise.resolve();
   /** This queue's store, and its seats store if it has one. @type {Pick<Store<any>, "clearError">[]} */
   stores = [];
   /** The latest `already-served` refusal, until a join succeeds. @type {Problem | null} */
@@ -171,6 +173,13 @@ export class QueueController {
       this.#joining = null;
     });
     return this.#joining;
+  }
+
+  async enter() {
+    const pass = await this.run(() => this.visit.enter(this.onTrouble));
+    // An app offers seats next, and `seatsAllowed` depends on what has become of earlier bookings.
+    await this.purchasesLoaded;
+    return pass;
   }
 
   async leave() {

@@ -172,7 +172,7 @@ class SeatsController {
       this.#onQueueChange();
     });
     purchases.holds.followOtherTabs((/** @type {string} */ asOf) => purchases.load(asOf), queue.closed);
-    purchases.load();
+    queue.purchasesLoaded = purchases.load();
 
     const timer = setInterval(() => this.#tick(), TICK_MS);
     const onVisible = () => document.hidden || purchases.review(store.isBusy);

@@ -162,7 +162,7 @@ export function createQueue(options) {
     signIn: ({ claim }) => visitor.signIn(claim),
     signOut,
     join: ({ claim } = {}) => visitor.join(claim),
-    enter: () => run(({ visit, onTrouble }) => visit.enter(onTrouble)),
+    enter: () => visitor.controller.enter(),
     decline: () => run(({ visit, onTrouble }) => visit.decline(onTrouble)),
     joinWaitlist: () => run(({ visit, onTrouble }) => visit.place.joinWaitlist(onTrouble)),
     leave: () => run((controller) => controller.leave()),

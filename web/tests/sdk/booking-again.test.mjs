@@ -7,7 +7,7 @@ import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 import { createSeats } from "../../../client/browser.js";
 import { inHours, pollOpening, seededRandom, seeds, twoHalls, visitorClient, waitForState } from "../support/index.mjs";
-import { openQueue, phaseIs, startService, stateWhere } from "./sdk-fixtures.mjs";
+import { interceptFetch, openQueue, phaseIs, startService, stateWhere } from "./sdk-fixtures.mjs";
 
 const VISIT_COUNT = 6;
 const MAX_SEATS = 3;
@@ -171,4 +171,32 @@ for (const [who, { policy, names }] of Object.entries(SALES)) {
       }
     });
   }
+}
+
+for (const hasSavedCode of [false, true]) {
+  test(`a member who enters while their booking ${hasSavedCode ? "with" : "without"} a saved code is loading is offered exactly their remaining seats`, async (t) => {
+    const opening = await schedule({ join: "claim", rejoin: true });
+    let isViewSlow = false;
+    interceptFetch(t, async (request, send) => {
+      if (!hasSavedCode && request.endsWith("/code")) throw new TypeError("lost");
+      if (isViewSlow && /^GET .*\/bookings\//.test(request)) await phaseIs(queue, "inside");
+      return send();
+    });
+
+    const { queue, seats, booking } = await bookAsMember(t, opening, 2);
+    if (hasSavedCode) await stateWhere(seats, ({ bookings }) => bookings[0].code);
+    await queue.signIn({ claim: service.frontend.claim("lee") });
+    const path = `/bookings/${booking.id}`;
+    const { as_of: asOf } = await service.operate("DELETE", `${opening}${path}/seats/${booking.places[0].seat}`);
+    await pollOpening(service, opening, `${path}?after=${asOf}`);
+
+    isViewSlow = true;
+    await queue.join({ claim: service.frontend.claim("kim") });
+    await phaseIs(queue, "admitted");
+    await queue.enter();
+
+    assert.equal(seats.getSnapshot().seatsAllowed, MAX_SEATS - 1);
+    await assert.rejects(seats.hold({ showing: "s1", best: { count: MAX_SEATS } }), { kind: "too-many-seats" });
+    await seats.hold({ showing: "s1", best: { count: MAX_SEATS - 1 } });
+  });
 }
