@@ -7,6 +7,7 @@ import { promisify } from "node:util";
 import { goToScreen as goTo, oneFilmInTwoHalls, openConsole as signedIn, waitForText as says } from "./support/index.mjs";
 import { runGateAcceptanceTest as protectSites } from "./gate/acceptance.mjs";
 import { twoHalls } from "./halls.mjs";
+import { assertCommandDecides, openDoors } from "./outages/doors.mjs";
 import { runOutage } from "./outages/outage.mjs";
 import { BINARY, DESKTOP, Service, done, launch, looksWell, open, scene, visitor } from "./service.mjs";
 
@@ -92,3 +93,27 @@ test("without Postgres fans join, get their turn and buy the best seats, and sea
 
 test("without Redis a waiting visitor reloads the page, gets their turn and books", { skip }, (t) =>
   runOutage(t, "Redis", { stages: ["waiting"], isBrief: true }));
+
+test("without Postgres doors refuse used and cancelled tickets, and upload offline check-ins", { skip }, async (t) => {
+  const browser = await launch();
+  const service = await Service.startRoles({ USHER_RECEIPT__KEYS: `[{id = "r", secret = "${"r".repeat(42)}A"}]` });
+  const postgres = (action) => promisify(execFile)(process.env.USHER_STACK, ["service", action, "postgres"]);
+  t.after(async () => {
+    await postgres("start");
+    await browser.close();
+    await service.stop();
+  });
+  const doors = await openDoors(service, browser);
+  const { hall, entrance } = doors;
+
+  await postgres("stop");
+  for (const door of [hall, entrance]) await door.locator(".net", { hasNotText: "saved on this device" }).waitFor();
+  await assertCommandDecides(doors);
+  await says(hall, ".net", "Tickets are still checked online");
+  await looksWell(hall, "door-without-postgres");
+
+  await postgres("start");
+  await says(hall, ".in", "3 of 3");
+  await says(hall, ".net", "saved on this device");
+  await done(hall.context(), entrance.context());
+});

@@ -1,14 +1,16 @@
 // @ts-check
 // A door's check-in registers, one per showing, and their synchronisation with the server.
 
-import { ApiError } from "../shell/api-client.js";
 import { CheckInRegister } from "./check-ins.js";
 import { readCode } from "./door-code.js";
-import { DoorConnection, isRejection } from "./door-connection.js";
+import { DoorConnection, isRejection, isUnavailable } from "./door-connection.js";
 import { offlineCheckIns, offlinePayments, openingsWithRecords } from "./offline-records.js";
-import { problemKind } from "../localization/problems.js";
 
 export class DoorRegisters {
+  /** Whether the latest download of a guest list failed. */
+  areListsStale = false;
+  /** @type {Promise<void> | null} */
+  #reconnecting = null;
   /** @type {Map<string, CheckInRegister>} */
   #registers = new Map();
   #shell;
@@ -59,7 +61,7 @@ export class DoorRegisters {
     const client = this.#shell.list.client(opening);
     const find = () => client.showings.find((candidate) => candidate.showing === showing);
     try {
-      if (!find()) await this.connection.ifOnline(() => client.refresh());
+      if (!find()) await this.connection.tryRead(() => client.refresh());
     } catch (error) {
       if (!isRejection(error)) throw error;
     }
@@ -68,21 +70,55 @@ export class DoorRegisters {
 
   /** Uploads the offline records, and downloads the guest lists of `due`. @param {CheckInRegister[]} due */
   async catchUp(due) {
+    await this.reconnect();
+    if (due.length === 0) return;
+
     const { connection } = this;
-    for (const { list } of this.all) await list.followOtherTabs();
     try {
-      await this.#upload();
-      if (due.length === 0 && !connection.offlineSince) return;
-      // Another role serves the keys. If only that one is down, the door goes offline with current lists.
-      const [keys] = await Promise.allSettled([this.#fetchVerificationKeys()]);
-      for (const register of due) await register.downloadList(keys.status === "fulfilled" ? keys.value : null);
-      if (keys.status === "rejected") throw keys.reason;
-      connection.offlineSince = 0;
+      await this.#download(due);
     } catch (error) {
-      // A `view-behind` error delays only the booking list. The server can still decide check-ins, so stay online.
-      if (error instanceof ApiError && problemKind(error.document) === "view-behind") connection.offlineSince = 0;
-      else connection.goOffline(error);
+      if (!isUnavailable(error)) throw error;
+      // If the network is down, find out now, so that the next guest does not wait for a timeout.
+      if (!connection.offlineSince) await connection.probe().catch((failure) => connection.goOffline(failure));
     }
+  }
+
+  /** Uploads the offline records, and goes online if `command` responds. Concurrent calls share one attempt. */
+  reconnect() {
+    this.#reconnecting ??= this.#uploadAndGoOnline()
+      .catch((error) => this.connection.goOffline(error))
+      .finally(() => {
+        this.#reconnecting = null;
+      });
+    return this.#reconnecting;
+  }
+
+  async #uploadAndGoOnline() {
+    for (const { list } of this.all) await list.followOtherTabs();
+    await this.#upload();
+    if (!this.connection.offlineSince) return;
+
+    await this.connection.probe();
+    // Staff may have scanned more tickets meanwhile.
+    await this.#upload();
+    this.connection.offlineSince = 0;
+  }
+
+  /** @param {CheckInRegister[]} due */
+  async #download(due) {
+    // `command` serves the keys. If only that role is down, the door goes offline with current lists.
+    const [keys] = await Promise.allSettled([this.#fetchVerificationKeys()]);
+
+    try {
+      for (const register of due) await register.downloadList(keys.status === "fulfilled" ? keys.value : null);
+    } catch (error) {
+      this.areListsStale = true;
+      throw error;
+    }
+    this.areListsStale = false;
+    this.connection.resumeReads();
+
+    if (keys.status === "rejected") throw keys.reason;
   }
 
   /** Uploads each record through its showing's register, whose list then has it even if the network fails again. */

@@ -44,7 +44,7 @@ export const latestArrivals = (shell, guests) =>
   );
 
 /** @param {Shell} shell @param {DoorRegisters} registers @param {import("./door.js").DoorMode} mode */
-export function networkStatusText(shell, { connection, records }, { admitting, stored }) {
+export function networkStatusText(shell, { connection, records, areListsStale }, { admitting, stored }) {
   const isSaved = (/** @type {CheckInRegister} */ { list }) => list.listedAt > 0;
   const checkIns = records.flatMap((it) => it.checkIns.unsent).length;
   const payments = records.flatMap((it) => it.payments.unsent).length;
@@ -53,7 +53,8 @@ export function networkStatusText(shell, { connection, records }, { admitting, s
   if (connection.offlineSince) {
     sentences.push(messages.offlineSince(formatTime(connection.offlineSince, shell.zone), checkIns));
     if (!admitting.every(isSaved)) sentences.push(messages.listMissing);
-  } else if (saved > 0)
+  } else if (areListsStale) sentences.push(messages.listStale);
+  else if (saved > 0)
     sentences.push(stored.length > 1 ? messages.listsSaved(saved, stored.length) : messages.listSaved);
   if (payments > 0) sentences.push(messages.paymentsToSync(payments), messages.countsOnUploadDay);
   return sentences.join(" ");

@@ -27,6 +27,7 @@ import { selectedShowing, showingChooser } from "./showing-chooser.js";
 import { typeCounts } from "../prices/fares.js";
 import { drawOverview } from "../hall/hall-drawing.js";
 import { isSameVenue } from "../hall/same-hall.js";
+import { ignoreApiError } from "../shell/api-client.js";
 import { nextOpeningLink } from "../shell/next-opening-link.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { button, form, html, redraw } from "../widgets/markup.js";
@@ -50,6 +51,7 @@ const DOOR_NAME_KEY = "usher-door-name";
 /** The green result fades after this long. Otherwise staff might apply it to the next guest, whose code failed to
  * scan. */
 const RESULT_FADE_MS = 5_000;
+const RECONNECT_EVERY_MS = 2_000;
 
 /** @type {Promise<boolean> | undefined} */
 let workerRegistration;
@@ -319,5 +321,15 @@ function mountScanner(section, shell, registers, mode, panels) {
     show();
   }
 
-  return { refresh, leave: camera.stop };
+  // A refresh waits for reads, so hanging views would keep the door offline long after `command` is back.
+  const reconnectTimer = setInterval(() => {
+    if (isOffline()) void registers.reconnect().then(show, ignoreApiError);
+  }, RECONNECT_EVERY_MS);
+
+  function leave() {
+    clearInterval(reconnectTimer);
+    camera.stop();
+  }
+
+  return { refresh, leave };
 }

@@ -82,15 +82,17 @@ export class SharedEntrance {
       .filter((it) => it.isListDue(admitting.includes(it) ? ADMITTING_LIST_INTERVAL_MS : OTHER_LIST_INTERVAL_MS))
       .sort((a, b) => a.list.listedAt - b.list.listedAt)
       .slice(0, MAX_DOWNLOADS_PER_ROUND);
-    // Only a download shows whether the connection has been lost or is back.
-    const isInDoubt = this.#registers.connection.offlineSince > 0 || this.#shell.watch.unheardSince !== null;
+    // Only a download shows whether an outage has begun or ended.
+    const isInDoubt = this.#registers.areListsStale || this.#shell.watch.unheardSince !== null;
     await this.#registers.catchUp(due.length === 0 && isInDoubt ? this.stored.slice(0, 1) : due);
   }
 
   /** @param {Credential} credential @param {CodeClaims | null} claims @param {string} door @returns {Promise<Verdict>} */
   async check(credential, claims, door) {
     const found = "reference" in credential ? await this.#lookUp(credential.reference) : claims ? [claims] : [];
-    if (found.length === 0) return { outcome: this.#registers.connection.offlineSince ? "unlisted" : "unknown" };
+    if (!found) return { outcome: "unlisted" };
+    if (found.length === 0) return { outcome: "unknown" };
+
     const choices = [];
     for (const key of found) {
       const booked = await this.#registers.showingOf(key);
@@ -105,10 +107,11 @@ export class SharedEntrance {
     return objection ? { outcome: objection, booked, choices } : admit();
   }
 
-  /** The showings that have a booking with this reference, which is unique only within an opening.
-   * @param {string} reference @returns {Promise<ShowingKey[]>} */
+  /** The showings that have a booking with this reference, which is unique only within an opening. Null if the stored
+   * lists lack it and the server cannot be asked.
+   * @param {string} reference @returns {Promise<ShowingKey[] | null>} */
   async #lookUp(reference) {
-    const onServer = await this.#registers.connection.ifOnline(() => this.#lookUpOnServer(reference));
+    const onServer = await this.#registers.connection.tryRead(() => this.#lookUpOnServer(reference));
     const onDevice = [];
     for (const { list, client, showing } of this.#registers.all.filter((it) => this.openings.includes(it.client))) {
       await list.followOtherTabs();
@@ -117,7 +120,8 @@ export class SharedEntrance {
 
     const here = [...new Map([...onDevice, ...(onServer ?? [])].map((key) => [key.opening, key])).values()];
     if (here.length > 0) return here;
-    return (await this.#registers.connection.ifOnline(() => this.#lookUpElsewhere(reference))) ?? [];
+    if (!onServer) return null;
+    return (await this.#registers.connection.tryRead(() => this.#lookUpElsewhere(reference))) ?? [];
   }
 
   /** Lets staff tell a guest which venue their ticket is for. @param {string} reference */
@@ -132,7 +136,9 @@ export class SharedEntrance {
     await this.#loadOpenings().catch(ignoreApiError);
     const lookups = this.openings.map(async (client) => {
       try {
-        const { showing } = await client.read(`/bookings/${encodeURIComponent(reference)}`);
+        const url = `/v1/openings/${client.opening}/bookings/${encodeURIComponent(reference)}`;
+        // With the usual timeout, hanging lookups could occupy all of the browser's connections and block the check-in.
+        const { showing } = await this.#registers.connection.send("GET", url);
         return showing ? [{ opening: client.opening, showing }] : [];
       } catch (error) {
         if (isRejection(error)) return [];

@@ -12,7 +12,7 @@ export async function showingDoor(shell, registers, { showing, venue }) {
     venue: venue ?? "",
     admitting: [register],
     stored: [register],
-    catchUp: () => registers.catchUp(register.isListDue() || registers.connection.offlineSince ? [register] : []),
+    catchUp: () => registers.catchUp(register.isListDue() || registers.areListsStale ? [register] : []),
     async check(credential, claims, door) {
       if (!claims || claims.opening === opening) return register.scan(credential, claims, door);
       const booked = await registers.showingOf(claims);

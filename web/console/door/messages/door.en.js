@@ -105,6 +105,7 @@ export const en = {
   listSaved: "The guest list is saved on this device.",
   /** @param {number} saved @param {number} total */
   listsSaved: (saved, total) => `Guest lists saved on this device: ${saved} of ${total}.`,
+  listStale: "The guest list and counts are not updating. Tickets are still checked online.",
   listMissing: "A showing’s guest list is missing on this device. Use a printed one.",
   /** @param {string} since @param {number} unsent */
   offlineSince: (since, unsent) => `Offline since ${since}. Keep scanning. Check-ins waiting to sync: ${unsent}.`,

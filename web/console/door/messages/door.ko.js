@@ -90,6 +90,7 @@ export const ko = {
 
   listSaved: "명단이 이 기기에도 저장되어 있습니다.",
   listsSaved: (saved, total) => `명단 ${total}개 중 ${saved}개가 이 기기에 저장되어 있습니다.`,
+  listStale: "명단과 인원수가 갱신되지 않고 있습니다. 티켓은 계속 온라인으로 확인합니다.",
   listMissing: "이 기기에 명단이 없는 회차가 있습니다. 인쇄한 명단을 쓰세요.",
   offlineSince: (since, unsent) => `${since}부터 오프라인입니다. 계속 스캔하세요. 동기화 대기 ${unsent}건.`,
   markResolved: "처리 완료",
