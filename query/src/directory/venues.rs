@@ -71,7 +71,12 @@ async fn list_venues(
     Query(params): Query<VenuesParams>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let current = state.recent_openings(&AfterParam::new(params.after)).await?;
+    let after = AfterParam::new(params.after);
+    // A door decides from this list whether to ask for its venue, so staff must not get an outdated one.
+    let is_staff = state.api_keys.caller(&headers).is_ok_and(|caller| caller.staff().is_ok());
+    let current =
+        if is_staff { state.current_openings(&after).await? } else { state.recent_openings(&after).await? };
+
     let openings = current.value.entries.iter().filter(|(opening, entry)| {
         !entry.is_rehearsal
             && params.prefix.matches(opening)

@@ -17,6 +17,8 @@ export class DeviceVenue {
   /** Null until staff have chosen. @type {string | null} */
   #choice = savedVenue.read();
   #nextReadAt = 0;
+  /** The showings that the venues were last compared with. @type {Located[]} */
+  #comparedShowings = [];
   /** @type {Promise<unknown>} */
   #pendingRead = Promise.resolve();
   #shell;
@@ -54,9 +56,26 @@ export class DeviceVenue {
     return this.#pendingRead;
   }
 
-  async #read() {
+  /** Reloads the venues at once if an opening has a new one. Otherwise a door would not ask where it is until the next
+   * poll, and would start at another venue's showing.
+   * @param {import("./opening-client.js").OpeningClient} opening */
+  async follow({ showings, status }) {
+    if (showings === this.#comparedShowings) return;
+    this.#comparedShowings = showings;
+
+    await this.#pendingRead;
+    const names = [...new Set(showings.map(({ venue }) => venue))];
+    if (names.every((name) => !name || this.all?.some(({ venue }) => isSameVenue(venue, name)))) return;
+
+    this.#pendingRead = this.#read(status.as_of);
+    await this.#pendingRead;
+  }
+
+  /** @param {string} [after] */
+  async #read(after) {
     const { desk, me } = this.#shell;
-    const response = await desk.read(`/v1/venues${queryString({ prefix: me.prefixes.join() })}`).catch(ignoreApiError);
+    const query = queryString({ prefix: me.prefixes.join(), after });
+    const response = await desk.read(`/v1/venues${query}`).catch(ignoreApiError);
     if (!response) {
       this.#nextReadAt = 0;
       return;

@@ -217,6 +217,7 @@ export class Shell {
     const { watch: monitor } = this;
     try {
       await this.selected.refresh();
+      if (this.isFrontOfHouse) await this.venue.follow(this.selected);
       if (monitor !== this.watch) return;
       this.isLoaded = true;
       const { status, showings, venue } = this;
