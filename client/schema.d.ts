@@ -8031,6 +8031,8 @@ export interface operations {
                 current?: boolean;
                 /** @description Only openings with a showing at this venue, and those that name none */
                 venue?: string;
+                /** @description `true`: only openings that name several venues, or none. Implies `current` */
+                across_venues?: boolean;
                 /** @description Only openings whose id starts with one of these comma-separated prefixes */
                 prefix?: string;
                 /** @description Page size, at most 100 */

@@ -1,6 +1,6 @@
 // @ts-check
 // The start page: the tickets saved on this device, and the openings that are on sale or coming up at the
-// visitor's cinema.
+// visitor's cinema, or across cinemas until one is chosen.
 
 import { MemberLookup } from "./member-lookup.js";
 import { storedTickets } from "./stored-tickets.js";
@@ -21,6 +21,7 @@ import { called as titleInLanguage, localMoment as formatLocalDateTime, sentence
 
 /** Sales can close before the showings, so a member's tickets are also sought in this many closed openings. */
 const CLOSED_OPENINGS_SEARCHED = 5;
+const MAX_OPENINGS_BEFORE_CHOICE = 20;
 const $ = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const openingPath = (/** @type {string} */ opening) => `/openings/${encodeURIComponent(opening)}`;
 
@@ -157,14 +158,26 @@ function renderStartPage() {
 /** Reads a list of openings, at the chosen cinema if there is one. @param {string} url */
 const readAtVenue = (url) => api.read(chooser.venue ? `${url}&venue=${encodeURIComponent(chooser.venue)}` : url);
 
-async function fetchOpenings() {
-  if (chooser.needsChoice) return [];
+async function fetchAcrossVenues() {
+  const query = { closed: false, limit: MAX_OPENINGS_BEFORE_CHOICE };
+  const found = await fetchPage((url) => api.read(`${url}&across_venues=true`), query).catch((problem) => {
+    if (problem.status === 0) throw problem;
+    // The filter needs Postgres, and releases before 0.8.0 refuse it.
+    return fetchPage((url) => api.read(url), query);
+  });
+  return found.openings;
+}
 
-  const found = await fetchCurrentOpenings(readAtVenue).catch((problem) => {
+function fetchAtVenue() {
+  return fetchCurrentOpenings(readAtVenue).catch((problem) => {
     if (!chooser.venue || problem.status === 0) throw problem;
     // The whole list needs neither Postgres nor an instance of this release.
     return fetchCurrentOpenings((url) => api.read(url));
   });
+}
+
+async function fetchOpenings() {
+  const found = await (chooser.needsChoice ? fetchAcrossVenues() : fetchAtVenue());
   return found.sort((a, b) => Number(isOver(a)) - Number(isOver(b)) || Date.parse(a.opens_at) - Date.parse(b.opens_at));
 }
 

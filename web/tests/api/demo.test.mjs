@@ -10,15 +10,23 @@ import { promisify } from "node:util";
 import {
   BINARY,
   OPERATOR_KEY,
+  PHONE,
   Subprocess,
   TIMEOUT_MS,
+  assertAccessible,
+  closeContexts,
   enterAndHold,
   inHours,
   joinQueue,
+  launchBrowser,
+  newContext,
+  openPage,
   pollOpening,
   serviceAt,
   tempDir,
+  waitForScene,
 } from "../support/index.mjs";
+import { confirmHold } from "../visitors/phone-fixtures.mjs";
 
 /** @typedef {import("../support/index.mjs").Service} Service */
 
@@ -145,3 +153,37 @@ test(
     await secondRun.interrupt();
   },
 );
+
+test("the demo's first screen leads to its sale, where a visitor books seats", async (t) => {
+  const browser = await launchBrowser();
+  t.after(() => browser.close());
+  const { service } = await startDemo(t, tempDir()).nextInstructions();
+  // The visitor is admitted together with the crowd, and has no deadline to miss.
+  const policy = { capacity: 1_000, admissions_per_minute: null, enter_within_s: 3_600, stay_for_s: 3_600 };
+  await service.operate("PATCH", "demo/policy", policy);
+  await pollOpening(service, "demo", "/showings");
+
+  const context = await newContext(browser, { ...PHONE, locale: "en-US" });
+  const page = await openPage(context, service.base);
+  const sale = page.locator("#list a", { hasText: "Simulated" });
+  await sale.waitFor();
+  await assertAccessible(page, "demo-start-phone");
+
+  await service.openNow("demo").catch((error) => assert.match(error.message, /lobby-closed/));
+  await pollOpening(service, "demo", "", ({ state }) => state === "open");
+  // Otherwise the crowd's timing would decide whether the visitor queues or enters directly.
+  await service.operate("POST", "demo/pause");
+  await pollOpening(service, "demo", "", ({ state }) => state === "paused");
+
+  await sale.click();
+  await page.click("#programme [name=showing]:visible");
+  await page.click("[data-does=join]");
+  await waitForScene(page, "paused");
+  await service.operate("POST", "demo/resume");
+  await page.click("[data-does=enter]");
+  await waitForScene(page, "inside");
+
+  await page.click("#best-take");
+  await confirmHold(page);
+  await closeContexts(context);
+});

@@ -91,7 +91,7 @@ test("in a chain, the chosen cinema is remembered, starts a national programme, 
   const page = await openPage(context, `${service.base}/#claim=${service.frontend.claim("ann")}`);
   await page.selectOption("#region", "Seoul");
   assert.deepEqual(await page.locator("#venue option").allTextContents(), ["Choose a venue", "Gangnam", "Hongdae"]);
-  await expectTitles(page, "#list", []);
+  await expectTitles(page, "#list", ["Concert"]);
   await page.selectOption("#venue", "Gangnam");
   await expectTitles(page, "#list", ["Concert", "Week 1", "Week 2"]);
   await expectTitles(page, "#tickets", ["Week 1", "Week 2"]);
@@ -124,5 +124,27 @@ test("the start page lists all openings while it cannot get the cinemas, or one 
     await page.goto(`${service.base}/?venue=Jeju`);
     await expectTitles(page, "#list", ["Concert", "Island week", "Week 1", "Week 2"]);
   }
+  await closeContexts(context);
+});
+
+test("before a cinema is chosen, an instance of an older release still lists openings", async () => {
+  const context = await newContext(browser, SMALL_PHONE);
+  await context.route(/across_venues/, (/** @type {import("playwright-core").Route} */ route) =>
+    route.fulfill({ status: 400 }),
+  );
+
+  await expectTitles(await openPage(context, service.base), "#list", ["Concert", "Island week", "Week 1", "Week 2"]);
+  await closeContexts(context);
+});
+
+test("before a cinema is chosen, openings without a venue are listed too, and at most 20 in all", async () => {
+  for (let count = 0; count < 21; count += 1) await service.schedule();
+  const url = `${service.base}/v1/openings?closed=false&compact=true&limit=20&across_venues=true`;
+  await waitUntil("the list has a second page", async () => (await (await fetch(url)).json()).next);
+
+  const context = await newContext(browser, SMALL_PHONE);
+  const page = await openPage(context, service.base);
+  await page.waitForSelector("#list li");
+  assert.equal(await page.locator("#list li").count(), 20);
   await closeContexts(context);
 });
