@@ -1,5 +1,7 @@
 # WAF rules against known attacks and request floods. Per-address join limits are left to usher, which can allow for
 # shared addresses such as a school's.
+#
+# Sampling is off everywhere, because a sample keeps the `Authorization` header. Redaction applies only to the log.
 
 locals {
   # AWS managed rule groups. Rules in `only_counted` count instead of block, because legitimate requests match them.
@@ -48,7 +50,7 @@ resource "aws_wafv2_web_acl" "this" {
     visibility_config {
       cloudwatch_metrics_enabled = true
       metric_name                = "floods"
-      sampled_requests_enabled   = true
+      sampled_requests_enabled   = false
     }
   }
 
@@ -78,7 +80,7 @@ resource "aws_wafv2_web_acl" "this" {
       visibility_config {
         cloudwatch_metrics_enabled = true
         metric_name                = rule.key
-        sampled_requests_enabled   = true
+        sampled_requests_enabled   = false
       }
     }
   }
@@ -86,7 +88,7 @@ resource "aws_wafv2_web_acl" "this" {
   visibility_config {
     cloudwatch_metrics_enabled = true
     metric_name                = var.name
-    sampled_requests_enabled   = true
+    sampled_requests_enabled   = false
   }
 }
 

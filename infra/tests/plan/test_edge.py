@@ -101,6 +101,12 @@ def test_the_firewall_logs_only_blocked_requests_and_no_credentials() -> None:
     assert logging["logging_filter"][0]["default_behavior"] == "DROP"
 
 
+def test_the_firewall_keeps_no_request_samples_because_they_hold_api_keys() -> None:
+    firewall = root("prod").one("aws_wafv2_web_acl")
+    sampling = {it["visibility_config"][0]["sampled_requests_enabled"] for it in [firewall, *firewall["rule"]]}
+    assert sampling == {False}
+
+
 def test_usher_learns_the_viewers_address_and_trusts_only_its_own_network() -> None:
     assert [it["event_type"] for it in behaviour("/v1/openings")["function_association"]] == ["viewer-request"]
     assert not behaviour("/gate/shop/check")["function_association"], (
