@@ -116,7 +116,7 @@ impl Database {
         &self,
     ) -> Result<C, Error> {
         if self.pool.num_idle() > 0 || self.pool.size() >= self.pool.options().get_max_connections() {
-            return self.pool.acquire().await.map(C::from);
+            return acquire_boxed(&self.pool).await.map(C::from);
         }
         let throttled = async {
             let turn = Arc::clone(&self.connect_permits).acquire_owned().await;
@@ -125,7 +125,7 @@ impl Database {
             // out after a long wait. Otherwise a queue of such callers would cancel every connection attempt.
             let login = tokio::spawn(async move {
                 let _turn = turn;
-                pool.acquire().await.map(C::from)
+                acquire_boxed(&pool).await.map(C::from)
             });
             login.await.unwrap_or(Err(Error::WorkerCrashed))
         };
@@ -137,6 +137,13 @@ impl Database {
     pub async fn begin(&self) -> Result<Transaction<'static, Postgres>, Error> {
         Transaction::begin(self.acquire().await?, None).await
     }
+}
+
+/// Boxing compiles sqlx's login once, in this crate, which even debug builds optimise. Otherwise each calling crate
+/// gets its own copy, and an unoptimised SCRAM login takes a tenth of a second.
+#[inline(never)]
+fn acquire_boxed(pool: &PgPool) -> BoxFuture<'static, Result<PoolConnection<Postgres>, Error>> {
+    Box::pin(pool.acquire())
 }
 
 /// Builds the connection options for `url`. A non-empty `username` or `password` overrides the URL's, and may
