@@ -27,7 +27,7 @@ missing_packages() {
   postgres_bin >/dev/null || echo postgresql
   command -v curl >/dev/null || echo curl
   # The tests pause and kill processes.
-  type -P kill >/dev/null || echo procps
+  { type -P kill && command -v pgrep; } >/dev/null || echo procps
   command -v caddy >/dev/null || echo caddy
   [[ -x /usr/sbin/nginx ]] || command -v nginx >/dev/null || echo nginx
   [[ -x /usr/sbin/pgbouncer ]] || command -v pgbouncer >/dev/null || echo pgbouncer

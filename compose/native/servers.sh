@@ -20,17 +20,12 @@ is_running() {
   [[ $boot == "$(boot_id)" && $start_time == "$(process_start_time "$PID")" ]]
 }
 
+# Prints the descendants of a comma-separated list of processes.
 descendants() {
-  local stat pid
-  for stat in /proc/[0-9]*/stat; do
-    { read -r stat <"$stat"; } 2>/dev/null || continue
-    pid=${stat%% *}
-    read -ra stat <<<"${stat##*) }"
-    if [[ ${stat[1]} == "$1" ]]; then
-      echo "$pid"
-      descendants "$pid"
-    fi
-  done
+  local children
+  children=$(pgrep --parent "$1") || return 0
+  echo "$children"
+  descendants "${children//$'\n'/,}"
 }
 
 # Starts a server in its own session, so that Ctrl-C reaches only this script, which then stops the servers in order.
@@ -138,7 +133,7 @@ PROPERTIES
     grep -vE '^(listeners|listener\.security\.protocol\.map)=' "$DIR/kafka.properties" >>"$home/server.properties"
   # KAFKA_OPTS is split into words on purpose, as in Kafka's own scripts.
   # shellcheck disable=SC2206
-  local java=(java "${KAFKA_JVM[@]}" ${KAFKA_OPTS:-} -Djava.io.tmpdir="$home/tmp"
+  local java=(java "${KAFKA_JVM[@]}" "$(broker_class_option "$name")" ${KAFKA_OPTS:-} -Djava.io.tmpdir="$home/tmp"
     -Dorg.slf4j.simpleLogger.showDateTime=true
     -Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS -cp "$KAFKA_LIBS/*")
   # A firewall rule can match a broker's outgoing connections only by its group id.
@@ -186,7 +181,7 @@ start_postgres() {
   local script='cd "$1" || exit
     if [[ ! -d data ]]; then
       rm -rf data.part
-      "$2/initdb" -D data.part -U usher --auth="$5" --pwfile=<(echo "$PGPASSWORD") \
+      "$2/initdb" -D data.part -U usher --auth=scram-sha-256 --pwfile=<(echo "$PGPASSWORD") \
         --encoding=UTF8 --locale=C.UTF-8 --no-sync >initdb.log 2>&1 || { cat initdb.log; exit 1; }
       "$2/postgres" --single -D data.part postgres <<<"create database usher" || exit
       mv data.part data
@@ -194,10 +189,10 @@ start_postgres() {
     unset PGPASSWORD
     exec "$2/postgres" -D "$1/data" -c listen_addresses=127.0.0.1 -c port="$3" \
       -c unix_socket_directories= -c dynamic_shared_memory_type=mmap -c max_connections=400 \
-      -c fsync="$4" -c autovacuum="$6"'
+      -c fsync="$4" -c autovacuum="$5"'
   PGPASSWORD=$POSTGRES_PASSWORD spawn postgres "$POSTGRES_HOME" \
     "${run_as[@]}" bash -c "$script" postgres "$POSTGRES_HOME" "$bin" "$POSTGRES_PORT" "${POSTGRES_FSYNC:-on}" \
-    "${POSTGRES_AUTH:-scram-sha-256}" "${POSTGRES_AUTOVACUUM:-on}"
+    "${POSTGRES_AUTOVACUUM:-on}"
 }
 
 postgres_is_ready() {
