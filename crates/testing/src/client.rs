@@ -15,7 +15,10 @@ use crate::{OPERATOR_KEY, Wait, api_description, halls, read_validated};
 
 /// How long a request is retried.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(120);
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
+/// Longer than usher's own request timeout, so that only a hung process gives no response.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
+/// How long a command waits for one instance, which may be paused, if there is another to try.
+const FAILOVER_TIMEOUT: Duration = Duration::from_secs(15);
 /// A lobby duration, in seconds, that outlasts any test. [`ApiClient::open_now`] ends the lobby early.
 pub const LONG_LOBBY_S: i64 = 1_800;
 
@@ -98,6 +101,9 @@ impl ApiClient {
     ) -> Option<ApiResponse> {
         let mut request =
             self.client.request(method.clone(), format!("{base}/v1/openings/{}{path}", self.opening));
+        if method != Method::GET && self.commands.len() > 1 {
+            request = request.timeout(FAILOVER_TIMEOUT);
+        }
         if !bearer.is_empty() {
             request = request.bearer_auth(bearer);
         }

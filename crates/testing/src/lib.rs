@@ -2,8 +2,8 @@
 //!
 //! Start with `wait.rs`, which polls for a condition, and `process.rs`, which starts child processes. `usher.rs`
 //! runs the binary and `client.rs` calls its API, whose responses `description.rs` validates. `stack.rs`,
-//! `servers.rs`, `nginx.rs` and `postgres_replica.rs` provide real servers, and `tcp_proxy.rs` injects network faults.
-//! `router.rs` calls a router without a socket. `events.rs`, `halls.rs`, `simulated_sale.rs` and
+//! `servers.rs`, `databases.rs`, `nginx.rs` and `postgres_replica.rs` provide real servers, and `tcp_proxy.rs` injects
+//! network faults. `router.rs` calls a router without a socket. `events.rs`, `halls.rs`, `simulated_sale.rs` and
 //! `small_sale.rs` are fixtures.
 //!
 //! Helpers panic on failure, which fails the calling test.
@@ -12,6 +12,8 @@
 
 #[cfg(feature = "client")]
 mod client;
+#[cfg(feature = "servers")]
+mod databases;
 #[cfg(feature = "client")]
 mod description;
 pub mod events;
@@ -40,5 +42,5 @@ mod wait;
 #[cfg(feature = "client")]
 pub use self::{client::*, description::*, usher::*};
 #[cfg(feature = "servers")]
-pub use self::{nginx::*, postgres_replica::*, servers::*, tcp_proxy::*};
+pub use self::{databases::*, nginx::*, postgres_replica::*, servers::*, tcp_proxy::*};
 pub use self::{process::*, seeds::*, stack::*, wait::*};

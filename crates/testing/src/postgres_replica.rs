@@ -3,7 +3,6 @@
 use std::os::unix::fs::MetadataExt;
 use std::path::PathBuf;
 use std::process::Command;
-use std::time::Duration;
 
 use sqlx::{Connection, PgConnection};
 use tempfile::TempDir;
@@ -73,7 +72,7 @@ impl Drop for PostgresReplica {
         // SIGKILL would leave the server's child processes and shared memory behind.
         if self.process.is_running() {
             self.process.signal("QUIT");
-            let wait = Wait::up_to(Duration::from_secs(30)).every_ms(10);
+            let wait = Wait::DEFAULT.every_ms(10);
             wait.until_blocking("the replica to stop", || !self.process.is_running());
         }
     }

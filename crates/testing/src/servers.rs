@@ -1,23 +1,13 @@
-//! A Postgres database, Redis server or PgBouncer for one test.
+//! A Redis server or PgBouncer for one test.
 
 use std::os::unix::fs::{MetadataExt, PermissionsExt};
 use std::process::Command;
-use std::time::Duration;
 
-use sqlx::{AssertSqlSafe, Connection, Executor, PgConnection};
 use tempfile::TempDir;
 
 use crate::{Process, Wait, free_port, stack_env};
 
-const STARTUP_WAIT: Wait = Wait::up_to(Duration::from_secs(30)).every_ms(10);
-
-/// Creates an empty database on the server of `url`, and returns the new database's URL.
-pub async fn create_database(url: &str, name: &str) -> String {
-    let mut server = PgConnection::connect(url).await.expect("Postgres must be reachable");
-    server.execute(AssertSqlSafe(format!("CREATE DATABASE {name}"))).await.unwrap();
-    server.close().await.unwrap();
-    format!("{}/{name}", url.rsplit_once('/').unwrap().0)
-}
+const STARTUP_WAIT: Wait = Wait::DEFAULT.every_ms(10);
 
 /// A private, empty Redis server, for tests that would disturb the shared one.
 pub struct RedisServer {

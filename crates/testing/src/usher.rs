@@ -71,7 +71,10 @@ impl Process {
 
     /// Waits until `/health/ready` succeeds.
     pub async fn ready(&self) {
-        let is_ready = async || self.readiness().await.is_some_and(|body| body["ready"] == true);
+        let is_ready = async || match self.readiness().await {
+            Some(body) if body["ready"] == true => Ok(()),
+            other => Err(other),
+        };
         until(&format!("{} to be ready", self.url()), is_ready).await;
     }
 

@@ -2,6 +2,7 @@
 //! run concurrently.
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Instant;
 
 use tokio::sync::Notify;
 
@@ -27,12 +28,18 @@ fn running_tests() -> MutexGuard<'static, Vec<CpuDemand>> {
 }
 
 /// Permission for a test to run, released on drop.
-pub(crate) struct TestPermit(CpuDemand);
+pub(crate) struct TestPermit {
+    demand: CpuDemand,
+    acquired_at: Instant,
+}
 
 impl Drop for TestPermit {
     fn drop(&mut self) {
+        // The test harness's own figure includes the wait for the permit. `--show-output` prints this one.
+        println!("ran for {:.1} s", self.acquired_at.elapsed().as_secs_f64());
+
         let mut running = running_tests();
-        if let Some(index) = running.iter().position(|demand| *demand == self.0) {
+        if let Some(index) = running.iter().position(|demand| *demand == self.demand) {
             running.swap_remove(index);
         }
         PERMIT_RELEASED.notify_waiters();
@@ -57,7 +64,7 @@ async fn acquire_permit(demand: CpuDemand) -> TestPermit {
             let mut running = running_tests();
             if can_start(&running, demand) {
                 running.push(demand);
-                return TestPermit(demand);
+                return TestPermit { demand, acquired_at: Instant::now() };
             }
         }
         released.await;

@@ -22,6 +22,7 @@ pub(crate) struct RoleProcesses {
     pub(crate) projector: Process,
     pub(crate) query: Process,
     pub(crate) log: KafkaLog,
+    partitions: u32,
     /// Whether a process runs an older release at some point in the test.
     pub(crate) includes_older_release: bool,
 }
@@ -51,6 +52,7 @@ impl RoleProcesses {
             projector,
             query,
             log: KafkaLog::new(config).unwrap(),
+            partitions: deployment.partitions(),
             includes_older_release: binary != usher_testing::binary(),
         }
     }
@@ -63,7 +65,7 @@ impl RoleProcesses {
 
     /// Returns the index of the `command` instance that last took over the opening's partition.
     pub(crate) async fn owner_index(&self, opening: &str) -> usize {
-        let partition = partition_of(&OpeningId::new(opening).unwrap(), PARTITIONS);
+        let partition = partition_of(&OpeningId::new(opening).unwrap(), self.partitions);
         let end = self.log.end(partition).await.unwrap();
         let (mut reader, mut offset, mut owner) = (self.log.read(partition, 0), 0, None);
         while offset < end {
@@ -79,7 +81,7 @@ impl RoleProcesses {
 
     /// Asserts that every acknowledged command is in the log and in the queue or booking view.
     pub(crate) async fn assert_nothing_lost(&self, api: &ApiClient, acknowledged: &[AcknowledgedCommand]) {
-        let events = log::valid_events(&log::read_all(&self.log, PARTITIONS).await);
+        let events = log::valid_events(&log::read_all(&self.log, self.partitions).await);
         log::assert_nothing_lost(&events, acknowledged);
         let last = Visitor::new().join(api).await.as_of();
         let lag = api.caught_up(&last).await;

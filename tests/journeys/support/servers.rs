@@ -3,7 +3,10 @@
 
 use std::sync::{Arc, Mutex, OnceLock, Weak};
 
-use usher_testing::{ADDRESS_VARIABLES, OPERATOR_KEY, TcpProxy, create_database, stack_env};
+use usher_projector::checkpoints::MIGRATIONS;
+use usher_testing::{
+    ADDRESS_VARIABLES, OPERATOR_KEY, TcpProxy, create_database, create_migrated_database, stack_env,
+};
 use uuid::Uuid;
 
 use crate::support::events::TOPIC_SETTING;
@@ -17,31 +20,51 @@ pub(crate) struct Deployment {
 }
 
 impl Deployment {
-    /// Creates a deployment with unique topics, Redis prefix and database on the shared test servers.
+    /// Creates a deployment with unique topics, Redis prefix and database on the shared test servers. The database
+    /// has its tables already, but the topics need `usher migrate`.
     pub(crate) async fn new() -> Self {
+        let [brokers, redis, postgres] = ADDRESS_VARIABLES.map(stack_env);
+        let database = create_migrated_database(&postgres, &unique_database_name(), &MIGRATIONS).await;
+        Self::with_database(&brokers, &redis, database)
+    }
+
+    /// Like [`Self::new`], for tests of installing, restoring or an older release.
+    pub(crate) async fn with_empty_database() -> Self {
         Self::on_servers(&ADDRESS_VARIABLES.map(stack_env)).await
     }
 
-    /// Creates an isolated deployment on the servers at the given addresses.
+    /// Creates an isolated deployment with an empty database on the servers at the given addresses.
     pub(crate) async fn on_servers([brokers, redis, postgres]: &[String; 3]) -> Self {
+        Self::with_database(brokers, redis, create_database(postgres, &unique_database_name()).await)
+    }
+
+    fn with_database(brokers: &str, redis: &str, database: String) -> Self {
         let unique = Uuid::new_v4().simple().to_string();
-        let database = create_database(postgres, &format!("journey_{unique}")).await;
         let topic = format!("journey-log-{unique}");
         let environment = [
-            ("USHER_KAFKA__BROKERS", brokers.clone()),
+            ("USHER_KAFKA__BROKERS", brokers.to_owned()),
             ("USHER_KAFKA__TOPIC", topic.clone()),
             ("USHER_KAFKA__DEAD_LETTER_TOPIC", format!("journey-dead-letters-{unique}")),
             ("USHER_KAFKA__GROUP", format!("journey-{unique}")),
-            ("USHER_REDIS__URL", redis.clone()),
+            ("USHER_REDIS__URL", redis.to_owned()),
             ("USHER_REDIS__PREFIX", format!("journey-{unique}")),
             ("USHER_POSTGRES__URL", database),
             ("USHER_LOG__PARTITIONS", "4".to_owned()),
+            // On a busy machine, the views can take longer than the default of five seconds.
+            ("USHER_QUERY__AFTER_TIMEOUT_MS", "25000".to_owned()),
             ("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY.to_owned()),
             ("USHER_PASS__KEYS", format!("[{{id = \"a\", secret = \"{}A\"}}]", "p".repeat(42))),
             ("USHER_DRAW__KEYS", format!("[{{id = \"a\", secret = \"{}\"}}]", "k".repeat(40))),
         ];
         let environment = environment.map(|(name, value)| (name.to_owned(), value)).to_vec();
-        Self { environment, brokers: brokers.clone(), topic }
+        Self { environment, brokers: brokers.to_owned(), topic }
+    }
+
+    /// For long tests with a single opening. Each view polls for each partition, so idle ones would cost most of
+    /// their CPU time.
+    pub(crate) fn with_one_partition(mut self) -> Self {
+        self.configure(&[("USHER_LOG__PARTITIONS", "1".to_owned())]);
+        self
     }
 
     /// Adds a key for signing receipts and door codes.
@@ -89,6 +112,10 @@ impl Deployment {
         url.replace_range(begin..end, &proxy.address);
         proxy
     }
+}
+
+fn unique_database_name() -> String {
+    format!("journey_{}", Uuid::new_v4().simple())
 }
 
 /// An expensive fixture that concurrent tests share. The first test that needs it creates it, and

@@ -17,7 +17,7 @@ use crate::support::fixtures::*;
 use crate::support::history::{LogEntry, records};
 use crate::support::queries::{QuerySet, assert_same_results};
 use crate::support::random_history::{hall, showing, visitor};
-use crate::support::servers::{PostgresFixture, RedisFixture};
+use crate::support::servers::{PostgresDatabase, RedisFixture};
 
 /// Returns a history with every type of event, and the ticket that most of them concern.
 pub(crate) fn every_event() -> (Vec<LogEntry>, Ticket) {
@@ -220,7 +220,7 @@ async fn redis_and_postgres_match_memory_for_every_event_type_and_batch_size() {
         LogBackedHistory { queues: views.queues.clone(), log: log_with_records(&records(&facts)).await };
     let history = questions.query_history(&history).await;
     for size in [1, 2, 3, 5, 8, 100] {
-        let (redis, postgres) = (RedisFixture::new(), PostgresFixture::new().await);
+        let (redis, postgres) = (RedisFixture::new(), PostgresDatabase::new().await);
         apply_history(&redis.queues(), &facts, size).await;
         assert_same_results("Redis", &questions.query_queue_view(&redis.queues()).await, &queue);
         let bookings = PostgresBookings::new(postgres.pool.clone());

@@ -14,14 +14,14 @@ use crate::support::fixtures::*;
 use crate::support::history::{PARTITION, records, split_into_batches};
 use crate::support::queries::assert_seat_counts_match_map;
 use crate::support::random_history::{Choice, generate_history};
-use crate::support::servers::PostgresFixture;
+use crate::support::servers::PostgresDatabase;
 
 #[test]
 fn seat_counts_are_correct_in_both_stores_after_every_batch() {
     let runtime = runtime();
     let case = |(choices, sizes): (Vec<Choice>, Vec<usize>)| {
         runtime.block_on(async {
-            let fixture = PostgresFixture::new().await;
+            let fixture = PostgresDatabase::new().await;
             let (memory, postgres) = (MemoryBookings::new(1), PostgresBookings::new(fixture.pool.clone()));
             for batch in split_into_batches(&records(&generate_history(&choices)), &sizes) {
                 memory.apply(&batch).await.unwrap();
@@ -41,7 +41,7 @@ fn seat_counts_are_correct_in_both_stores_after_every_batch() {
 
 #[tokio::test]
 async fn unchanged_seats_have_no_row_in_postgres() {
-    let fixture = PostgresFixture::new().await;
+    let fixture = PostgresDatabase::new().await;
     let store = PostgresBookings::new(fixture.pool.clone());
     let rows = async || -> Vec<String> {
         let query = sqlx::query_scalar("SELECT seat FROM changed_seats ORDER BY seat");

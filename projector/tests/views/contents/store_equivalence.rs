@@ -21,7 +21,7 @@ use crate::support::fixtures::*;
 use crate::support::history::{LogEntry, PARTITION, records, split_into_batches};
 use crate::support::queries::{QuerySet, assert_same_results};
 use crate::support::random_history::{Choice, generate_history, visitor};
-use crate::support::servers::{PostgresFixture, RedisFixture};
+use crate::support::servers::{PostgresDatabase, RedisFixture};
 
 pub(crate) fn choices(max_len: usize) -> impl Strategy<Value = Vec<Choice>> {
     prop::collection::vec(any::<Choice>(), 0..max_len)
@@ -250,7 +250,7 @@ fn postgres_booking_view_matches_memory_for_random_histories() {
     let runtime = runtime();
     let case = |(choices, sizes): (Vec<Choice>, Vec<usize>)| {
         runtime.block_on(async {
-            let fixture = PostgresFixture::new().await;
+            let fixture = PostgresDatabase::new().await;
             let facts = generate_history(&choices);
             let (memory, postgres) = (MemoryBookings::new(1), PostgresBookings::new(fixture.pool.clone()));
             apply_in_batches(&memory, &facts, &[7, 1]).await;
@@ -267,7 +267,7 @@ fn postgres_booking_view_matches_memory_for_random_histories() {
 
 #[tokio::test]
 async fn ticket_history_lists_its_own_events_and_opening_wide_events() {
-    let fixture = PostgresFixture::new().await;
+    let fixture = PostgresDatabase::new().await;
     let history = PostgresHistory::new(fixture.pool.clone());
     let (facts, ticket) = crate::contents::every_event::every_event();
     apply_in_batches(&history, &facts, &[5]).await;

@@ -18,7 +18,7 @@ use crate::support::harness::{
 use crate::support::history::{LogEntry, PARTITION, records, split_into_batches};
 use crate::support::queries::{QuerySet, assert_same_results};
 use crate::support::random_history::{Choice, generate_history};
-use crate::support::servers::{PostgresFixture, RedisFixture};
+use crate::support::servers::{PostgresDatabase, RedisFixture};
 
 /// The query results of in-memory views built without any faults.
 struct ExpectedResults {
@@ -40,7 +40,7 @@ impl ExpectedResults {
         Self { queries, queue_results, booking_results }
     }
 
-    async fn assert_matches(&self, redis: &RedisFixture, postgres: &PostgresFixture) {
+    async fn assert_matches(&self, redis: &RedisFixture, postgres: &PostgresDatabase) {
         assert_same_results(
             "Redis",
             &self.queries.query_queue_view(&redis.queues()).await,
@@ -63,7 +63,7 @@ pub(super) async fn throttled_log(facts: &[LogEntry], records_per_read: usize) -
 
 fn faulty_stores(
     redis: &RedisFixture,
-    postgres: &PostgresFixture,
+    postgres: &PostgresDatabase,
     fates: &[CallOutcome],
 ) -> Vec<Arc<dyn Store>> {
     vec![
@@ -76,7 +76,7 @@ fn faulty_stores(
 struct ProjectorProcess(tokio::runtime::Runtime);
 
 impl ProjectorProcess {
-    fn start(log: &Arc<dyn Log>, redis: &RedisFixture, postgres: &PostgresFixture) -> Self {
+    fn start(log: &Arc<dyn Log>, redis: &RedisFixture, postgres: &PostgresDatabase) -> Self {
         let process = runtime();
         let entered = process.enter();
         let stores: Vec<Arc<dyn Store>> =
@@ -110,7 +110,7 @@ fn views_are_correct_after_a_projector_is_killed_and_restarted() {
     let runtime = runtime();
     let case = |(choices, records_per_read, kills): (Vec<Choice>, usize, Vec<u64>)| {
         runtime.block_on(async {
-            let (redis, postgres) = (RedisFixture::new(), PostgresFixture::new().await);
+            let (redis, postgres) = (RedisFixture::new(), PostgresDatabase::new().await);
             let facts = generate_history(&choices);
             let log = throttled_log(&facts, records_per_read).await;
             let end = log.end(PARTITION).await.unwrap();
@@ -143,7 +143,7 @@ fn views_are_correct_with_two_projectors_that_lose_requests_and_responses() {
     let runtime = runtime();
     let case = |(choices, first, second): (Vec<Choice>, FaultProfile, FaultProfile)| {
         runtime.block_on(async {
-            let (redis, postgres) = (RedisFixture::new(), PostgresFixture::new().await);
+            let (redis, postgres) = (RedisFixture::new(), PostgresDatabase::new().await);
             let facts = generate_history(&choices);
             let slow = throttled_log(&facts, first.0).await;
             let other: Arc<dyn Log> =

@@ -22,7 +22,7 @@ use crate::support::fixtures::opening;
 use crate::support::harness::{RecordedDeadLetters, WAIT, start_projections, wait_until_caught_up};
 use crate::support::history::{LogEntry, PARTITION, records, split_into_batches};
 use crate::support::queries::{QuerySet, assert_same_results};
-use crate::support::servers::{PostgresDatabase, PostgresFixture, RedisFixture};
+use crate::support::servers::{PostgresDatabase, RedisFixture};
 
 /// The index in the history at which the poison record (one that cannot be applied) is inserted.
 const POISON_INDEX: usize = 20;
@@ -146,7 +146,7 @@ async fn results_without_poison(facts: &[LogEntry]) -> (QuerySet, Vec<String>, V
 async fn undecodable_record_halts_every_projection_until_it_is_skipped() {
     let facts = &history_with_garbage();
     let check = |records_per_read| async move {
-        let (redis, postgres) = (RedisFixture::new(), PostgresFixture::new().await);
+        let (redis, postgres) = (RedisFixture::new(), PostgresDatabase::new().await);
         let bookings = || Arc::new(PostgresBookings::new(postgres.pool.clone()));
         let history = || Arc::new(PostgresHistory::new(postgres.pool.clone()));
         let memory = Arc::new(MemoryQueues::new(1));
@@ -264,7 +264,7 @@ async fn inconsistent_event_halts_the_affected_projection() {
         assert_same_results("Redis", &questions.query_queue_view(&redis.queues()).await, &expected);
 
         for facts in [unknown_hold, unknown_seat] {
-            let postgres = PostgresFixture::new().await;
+            let postgres = PostgresDatabase::new().await;
             let memory = Arc::new(MemoryBookings::new(1));
             assert_halt_resume_and_skip(facts, records_per_read, memory.clone(), memory.clone()).await;
             let bookings = || Arc::new(PostgresBookings::new(postgres.pool.clone()));

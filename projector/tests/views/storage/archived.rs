@@ -22,7 +22,7 @@ use crate::support::fixtures::*;
 use crate::support::harness::{WAIT, start_projections, wait_until_caught_up};
 use crate::support::history::{LogEntry, PARTITION, records};
 use crate::support::queries::{QuerySet, assert_same_results};
-use crate::support::servers::{PostgresFixture, RedisFixture};
+use crate::support::servers::{PostgresDatabase, RedisFixture};
 
 fn shift_timestamps(value: &mut Value, by_ms: i64) {
     match value {
@@ -107,7 +107,7 @@ impl Log for LogWithoutPrefix {
 struct Deployment {
     history: Vec<LogEntry>,
     redis: RedisFixture,
-    postgres: PostgresFixture,
+    postgres: PostgresDatabase,
 }
 
 impl Deployment {
@@ -121,7 +121,8 @@ impl Deployment {
             sale_history("just-closed", -HOUR_S, vec![closed()]),
         ]
         .concat();
-        let deployment = Self { history, redis: RedisFixture::new(), postgres: PostgresFixture::new().await };
+        let deployment =
+            Self { history, redis: RedisFixture::new(), postgres: PostgresDatabase::new().await };
         apply_remaining(&deployment.redis.queues(), &deployment.history).await;
         assert!(deployment.has_tickets_in_redis("premiere"));
         deployment.archive_and_verify().await;
@@ -208,7 +209,7 @@ async fn a_queue_leaves_redis_once_its_opening_has_been_closed_for_a_while_and_n
 
 #[tokio::test]
 async fn a_full_redis_still_gives_up_closed_queues_and_can_be_cleared() {
-    let (server, postgres) = (RedisServer::start(), PostgresFixture::new().await);
+    let (server, postgres) = (RedisServer::start(), PostgresDatabase::new().await);
     let history = sale_history("premiere", HOUR_S, vec![closed()]);
     let deployment =
         Deployment { history, redis: RedisFixture::on(&format!("redis://{}", server.address)), postgres };
@@ -287,7 +288,7 @@ async fn a_requested_rebuild_does_not_restore_the_summary_of_a_corrupt_archived_
 #[tokio::test]
 async fn a_lost_archive_is_unavailable_until_it_is_rebuilt_from_the_log() {
     let mut deployment = Deployment::with_archived_opening().await;
-    std::mem::replace(&mut deployment.postgres, PostgresFixture::new().await).remove().await;
+    std::mem::replace(&mut deployment.postgres, PostgresDatabase::new().await).remove().await;
     let error = deployment.queues().ticket(&opening(), PARTITION, &ANN).await.unwrap_err();
     assert_eq!(error.reason, "it is being rebuilt from the log");
     deployment.archive_and_verify().await;
@@ -321,7 +322,7 @@ async fn leaving_an_archived_queue_does_not_stall_the_view_while_postgres_is_dow
 async fn a_visitor_who_leaves_while_the_archive_is_written_is_not_lost() {
     let history = sale_history("premiere", HOUR_S, vec![closed()]);
     let mut deployment =
-        Deployment { history, redis: RedisFixture::new(), postgres: PostgresFixture::new().await };
+        Deployment { history, redis: RedisFixture::new(), postgres: PostgresDatabase::new().await };
     apply_remaining(&deployment.redis.queues(), &deployment.history).await;
     let mut lock = deployment.postgres.pool.begin().await.unwrap();
     sqlx::query("LOCK archived_queues").execute(&mut *lock).await.unwrap();

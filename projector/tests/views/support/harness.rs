@@ -2,7 +2,6 @@
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
-use std::time::Duration;
 
 use async_trait::async_trait;
 use tempfile::TempDir;
@@ -17,7 +16,7 @@ use usher_testing::Wait;
 use crate::support::history::PARTITION;
 
 /// How long a test waits for a condition before it fails.
-pub(crate) const WAIT: Wait = Wait::up_to(Duration::from_secs(30)).every_ms(5);
+pub(crate) const WAIT: Wait = Wait::DEFAULT.every_ms(5);
 
 /// An embedded log in a temporary directory.
 pub(crate) struct TempLog {

@@ -5,7 +5,7 @@ use sqlx::postgres::PgPool;
 use usher_projector::checkpoints;
 use usher_projector::queue::redis::{self, RedisQueues};
 use usher_reach::database::Database;
-use usher_testing::stack_env;
+use usher_testing::{create_database, create_migrated_database, drop_database, stack_env};
 use uuid::Uuid;
 
 /// A unique Redis key prefix for one test. Its keys are deleted on drop.
@@ -52,7 +52,16 @@ impl Drop for RedisFixture {
     }
 }
 
-/// A Postgres schema for one test, dropped by [`PostgresFixture::remove`].
+fn server_url() -> String {
+    stack_env("USHER_POSTGRES__URL")
+}
+
+fn unique_name() -> String {
+    format!("test_{}", Uuid::new_v4().simple())
+}
+
+/// A Postgres schema other than `public`, dropped by [`PostgresFixture::remove`]. Each is migrated from scratch, one
+/// at a time, so most tests use the cheaper [`PostgresDatabase`].
 pub(crate) struct PostgresFixture {
     pub(crate) schema: String,
     url: String,
@@ -69,8 +78,8 @@ impl PostgresFixture {
 
     /// Creates a schema without tables.
     pub(crate) async fn empty() -> Self {
-        let schema = format!("test_{}", Uuid::new_v4().simple());
-        let url = stack_env("USHER_POSTGRES__URL");
+        let schema = unique_name();
+        let url = server_url();
         let admin_pool = checkpoints::pool(&url, 1).unwrap();
         sqlx::query(sqlx::AssertSqlSafe(format!("CREATE SCHEMA {schema}")))
             .execute(&admin_pool)
@@ -98,31 +107,34 @@ impl PostgresFixture {
     }
 }
 
-/// A whole database for one test, for tests that use fixed schema names. Dropped by
-/// [`PostgresDatabase::remove`].
+/// A database for one test, dropped by [`PostgresDatabase::remove`].
 pub(crate) struct PostgresDatabase {
     pub(crate) name: String,
-    admin_pool: Database,
+    url: String,
     pub(crate) pool: Database,
 }
 
 impl PostgresDatabase {
     /// Creates a migrated database.
     pub(crate) async fn new() -> Self {
-        let database = Self::empty().await;
-        checkpoints::migrate(&database.pool).await.unwrap();
-        database
+        let name = unique_name();
+        let url = create_migrated_database(&server_url(), &name, &checkpoints::MIGRATIONS).await;
+        Self::open(name, url)
     }
 
     pub(crate) async fn empty() -> Self {
-        let url = stack_env("USHER_POSTGRES__URL");
-        let name = format!("test_{}", Uuid::new_v4().simple());
-        let admin_pool = checkpoints::pool(&url, 1).unwrap();
-        let create = format!("CREATE DATABASE {name}");
-        sqlx::query(sqlx::AssertSqlSafe(create)).execute(&admin_pool).await.unwrap();
-        let (base, _) = url.rsplit_once('/').unwrap();
-        let pool = checkpoints::pool(&format!("{base}/{name}"), 4).unwrap();
-        Self { name, admin_pool, pool }
+        let name = unique_name();
+        let url = create_database(&server_url(), &name).await;
+        Self::open(name, url)
+    }
+
+    fn open(name: String, url: String) -> Self {
+        Self { name, pool: checkpoints::pool(&url, 4).unwrap(), url }
+    }
+
+    /// Returns a separate pool, as another process would have.
+    pub(crate) fn other_pool(&self) -> Database {
+        checkpoints::pool(&self.url, 2).unwrap()
     }
 
     /// Returns every row of every table, as text and in a stable order.
@@ -152,8 +164,6 @@ impl PostgresDatabase {
 
     pub(crate) async fn remove(self) {
         self.pool.close().await;
-        let drop = format!("DROP DATABASE {} WITH (FORCE)", self.name);
-        sqlx::query(sqlx::AssertSqlSafe(drop)).execute(&self.admin_pool).await.unwrap();
-        self.admin_pool.close().await;
+        drop_database(&server_url(), &self.name).await;
     }
 }

@@ -20,7 +20,8 @@ use crate::webhooks::outbox::{OutboxFixture, receivers};
 
 fn fast_retry_policy() -> RetryPolicy {
     RetryPolicy {
-        timeout: Duration::from_millis(300),
+        // A timeout repeats the delivery, and most of these tests count deliveries.
+        timeout: Duration::from_mins(2),
         back_off: (Duration::from_millis(10), Duration::from_secs(2)),
         refusals: 3,
         // The fixtures' events have fixed times, which must not count as too old.
@@ -138,7 +139,8 @@ async fn failed_webhooks_are_retried_in_order_with_the_same_id() {
 #[tokio::test]
 async fn timed_out_webhooks_are_retried_in_order() {
     let slow = |nth, _: &str| if nth % 2 == 0 { MockResponse::Hang } else { MockResponse::Status(200) };
-    for shop in deliver_via_each_outbox(|| MockReceiver::new(slow), fast_retry_policy()).await {
+    let policy = RetryPolicy { timeout: Duration::from_millis(300), ..fast_retry_policy() };
+    for shop in deliver_via_each_outbox(|| MockReceiver::new(slow), policy).await {
         assert_eq!(group_ids_by_opening(&shop.received()), expected_ids());
         assert_eq!(group_ids_by_opening(&shop.accepted()), expected_ids());
     }
