@@ -29,6 +29,7 @@ use usher_projector::projection::{self, Announcer, Projections};
 use usher_projector::queue::redis;
 use usher_projector::store::{Store, StoreError};
 use usher_reach::database::Database;
+use usher_reach::internal::SplitPool;
 use usher_runtime::listener::ServerLayers;
 use usher_runtime::shutdown::Shutdown;
 use usher_runtime::{RoleError, connect, key_rings, listener, metrics};
@@ -70,16 +71,19 @@ struct Stores {
     bookings: Arc<dyn Store>,
     /// The Postgres database that holds every view except the queue view.
     database: Database,
+    /// The health check's own connection. Stalled views can hold all others while Postgres is reachable.
+    health_database: Database,
 }
 
 impl Stores {
     fn new(config: &Config) -> Result<Self, RoleError> {
-        let pool = connect::postgres(config)?;
+        let SplitPool { shared: pool, reserved } = SplitPool::new(connect::postgres(config)?);
         let topic = ProtectedTopic::new(pool.clone(), &config.kafka.topic);
         Ok(Self {
             queues: Arc::new(connect::redis_queues(config)?.with_archive(pool.clone())),
             bookings: Arc::new(PostgresBookings::new(pool.clone()).protecting(topic)),
             database: pool,
+            health_database: reserved,
         })
     }
 
@@ -127,7 +131,8 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let readiness = Readiness::default();
     readiness.set("projections", Err("not reading the log yet".to_owned()));
     servers::watch_store("redis", Arc::clone(&stores.queues), readiness.clone(), stop.clone());
-    servers::watch_store("postgres", Arc::clone(&stores.bookings), readiness.clone(), stop.clone());
+    let health_store = Arc::new(PostgresBookings::new(stores.health_database.clone()));
+    servers::watch_store("postgres", health_store, readiness.clone(), stop.clone());
     servers::watch_redis(queues.clone(), readiness.clone(), stop.clone());
     servers::watch_pooler(stores.database.clone(), readiness.clone(), stop.clone());
     if let Some(webhooks) = &webhooks {

@@ -20,6 +20,8 @@ pub mod trust;
 pub mod internal {
     #[cfg(feature = "servers")]
     pub use crate::database::pooled_connection::PooledConnection;
+    #[cfg(feature = "servers")]
+    pub use crate::database::reservation::SplitPool;
 }
 
 #[allow(deprecated)]

@@ -8,6 +8,7 @@ use usher_testing::{ApiClient, Process, TcpProxy, Visitor, Wait, succeeds};
 use crate::failures::outages::wait_for_component_health;
 use crate::support::machine;
 use crate::support::roles::RoleProcesses;
+use crate::support::sale::opening_per_partition;
 use crate::support::servers::Deployment;
 
 const POSTGRES_VIEW_COUNT: usize = 7;
@@ -36,7 +37,7 @@ async fn roles_with_stalled_database(
 #[tokio::test]
 async fn view_update_on_a_stalled_database_connection_times_out_and_is_retried() {
     let _permit = machine::light_permit().await;
-    let mut deployment = Deployment::new().await;
+    let mut deployment = Deployment::new().await.with_one_partition();
     let database = PgPool::connect(deployment.setting("USHER_POSTGRES__URL")).await.unwrap();
     let proxy = deployment.route_through_proxy("USHER_POSTGRES__URL");
     let (_roles, (partition, position)) = roles_with_stalled_database(&deployment, &proxy).await;
@@ -54,7 +55,7 @@ async fn view_update_on_a_stalled_database_connection_times_out_and_is_retried()
 #[tokio::test]
 async fn projector_exits_on_sigterm_while_its_database_is_stalled() {
     let _permit = machine::light_permit().await;
-    let mut deployment = Deployment::new().await;
+    let mut deployment = Deployment::new().await.with_one_partition();
     let proxy = deployment.route_through_proxy("USHER_POSTGRES__URL");
     let (mut roles, _) = roles_with_stalled_database(&deployment, &proxy).await;
     roles.projector.signal("TERM");
@@ -65,7 +66,7 @@ async fn projector_exits_on_sigterm_while_its_database_is_stalled() {
 #[tokio::test]
 async fn stalled_views_are_reported_with_their_lag() {
     let _permit = machine::light_permit().await;
-    let mut deployment = Deployment::new().await;
+    let mut deployment = Deployment::new().await.with_one_partition();
     let proxy = deployment.route_through_proxy("USHER_POSTGRES__URL");
     let (roles, (partition, _)) = roles_with_stalled_database(&deployment, &proxy).await;
     let reported = async || {
@@ -79,7 +80,7 @@ async fn stalled_views_are_reported_with_their_lag() {
     };
     let (message, ready) = Wait::DEFAULT.every_ms(200).until("the stall to be reported", reported).await;
     assert!(message.contains(" behind the log and has not moved for "), "{message}");
-    assert_eq!(ready["ready"], true, "a stalled view must not make the projector unready");
+    assert_eq!(ready["ready"], true, "a stalled view must not make the projector unready: {ready}");
     let metrics = reqwest::get(format!("{}/metrics", roles.projector.url())).await.unwrap();
     let metrics = metrics.text().await.unwrap();
     let gauge = format!("usher_projection_lag{{projection=\"history\",partition=\"{partition}\"}} ");
@@ -88,12 +89,33 @@ async fn stalled_views_are_reported_with_their_lag() {
 }
 
 #[tokio::test]
+async fn projector_stays_ready_while_stalled_views_hold_all_their_connections() {
+    let _permit = machine::light_permit().await;
+    let mut deployment = Deployment::new().await;
+    let proxy = deployment.route_through_proxy("USHER_POSTGRES__URL");
+    let roles = RoleProcesses::start(&deployment, 1).await;
+
+    // The views of four partitions need more connections than the default pool has.
+    proxy.stall_on(Some("COMMIT"));
+    for client in opening_per_partition(&roles, &deployment, "journey") {
+        client.schedule(4, 4).await;
+    }
+
+    let reported = async || {
+        let ready = roles.projector.readiness().await.unwrap();
+        assert_eq!(ready["ready"], true, "{ready}");
+        let message = ready["parts"]["projections"].to_string();
+        if message.contains(" has not moved for ") { Ok(()) } else { Err(ready) }
+    };
+    Wait::DEFAULT.every_ms(200).until("the stall to be reported", reported).await;
+    roles.projector.logged("pool timed out").await;
+}
+
+#[tokio::test]
 async fn projector_with_empty_views_is_not_ready_until_they_catch_up() {
     let _permit = machine::light_permit().await;
     let mut deployment = Deployment::new().await;
     let proxy = deployment.route_through_proxy("USHER_POSTGRES__URL");
-    // Each view of each partition holds a stalled connection, and the health check needs another.
-    deployment.configure(&[("USHER_POSTGRES__MAX_CONNECTIONS", "32".to_owned())]);
     succeeds(&["migrate"], &deployment.environment).await;
     let command = Process::start(&["command"], &deployment.environment);
     command.ready().await;
