@@ -29,7 +29,7 @@ pub(crate) mod internal {
     pub use super::give_way::{GiveWay, Surroundings, Trouble};
     pub use super::partition::{ClockCheck, PartitionHealth, Signal};
     pub use super::stalls::{PartitionReport, partition_health, partition_reports};
-    pub use super::threads::set_group_contact;
+    pub use super::threads::{set_group_contact, tick_presence_clock};
 }
 
 #[allow(deprecated)]

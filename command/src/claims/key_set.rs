@@ -425,7 +425,7 @@ mod tests {
         keys.start().await.unwrap();
         std::fs::write(&file, key_set_json(&[ed25519_jwk("b")])).unwrap();
         let forgotten = async || keys.state.lock().find(Some("a")).is_none();
-        let wait = usher_testing::Wait::up_to(Duration::from_secs(20)).every_ms(5);
+        let wait = usher_testing::Wait::DEFAULT.every_ms(5);
         wait.until("the revoked key to be dropped", forgotten).await;
     }
 

@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::thread::JoinHandle;
 
 use crossbeam_channel::{RecvTimeoutError, Sender, bounded};
+use parking_lot::Mutex;
 use tokio::sync::Semaphore;
 use tracing::error;
 use usher_log::Partition as PartitionId;
@@ -24,6 +25,7 @@ const MAX_PENDING_NOTICES: usize = 8;
 pub(super) struct PresenceThread {
     stop: Sender<()>,
     join_handle: JoinHandle<()>,
+    notifier: Arc<Mutex<Notifier>>,
 }
 
 impl PresenceThread {
@@ -35,17 +37,25 @@ impl PresenceThread {
         let (stop, stopped) = bounded::<()>(0);
         let poll_interval = config.presence_second / POLLS_PER_SECOND;
         let writer = |inbox| WriterInbox { inbox, permits: Arc::new(Semaphore::new(MAX_PENDING_NOTICES)) };
-        let inboxes: Vec<WriterInbox> = inboxes.into_iter().map(writer).collect();
+        let inboxes = inboxes.into_iter().map(writer).collect();
+        let notifier = Arc::new(Mutex::new(Notifier { presence, inboxes }));
+
+        let thread_notifier = Arc::clone(&notifier);
         let builder = std::thread::Builder::new().name("usher-presence".to_owned());
         let thread = builder.spawn(move || {
             for poll_index in (0..POLLS_PER_SECOND).cycle() {
                 if stopped.recv_timeout(poll_interval) != Err(RecvTimeoutError::Timeout) {
                     return;
                 }
-                send_notices(&presence, &inboxes, poll_index == 0);
+                thread_notifier.lock().send_notices(poll_index == 0);
             }
         })?;
-        Ok(Self { stop, join_handle: thread })
+        Ok(Self { stop, join_handle: thread, notifier })
+    }
+
+    /// Runs an extra tick on the caller's thread.
+    pub(super) fn tick(&self) {
+        self.notifier.lock().send_notices(true);
     }
 
     /// Stops the thread and waits for it to exit.
@@ -58,6 +68,7 @@ impl PresenceThread {
 }
 
 /// One partition's inbox, with a limit on pending notices.
+#[derive(Debug)]
 struct WriterInbox {
     inbox: inbox::Sender,
     permits: Arc<Semaphore>,
@@ -75,7 +86,7 @@ impl WriterInbox {
         notice: PresenceNotice,
         command: impl Fn(Vec<u32>) -> Command,
     ) {
-        // Acquiring a permit cannot fail: only this thread takes permits, and it has checked how many are
+        // Acquiring a permit cannot fail: only the notifier takes permits, and it has checked how many are
         // available.
         let Ok(permit) = Arc::clone(&self.permits).try_acquire_owned() else { return };
         let opening = notice.opening;
@@ -89,24 +100,34 @@ impl WriterInbox {
     }
 }
 
-fn send_notices(presence: &Presence, inboxes: &[WriterInbox], is_new_tick: bool) {
-    let mut signal = None;
-    if is_new_tick {
-        presence.advance_tick();
-        presence.sample_attendance();
-        signal = presence.check_contact();
-    }
+/// Passes presence changes to the partitions' writers.
+#[derive(Debug)]
+struct Notifier {
+    presence: Arc<Presence>,
+    inboxes: Vec<WriterInbox>,
+}
 
-    for (partition, writer) in (0..).zip(inboxes) {
-        for notice in presence.take_returned(partition, writer.available_permits()) {
-            writer.send_notice(partition, notice, |indexes| Command::Return { indexes });
-        }
+impl Notifier {
+    fn send_notices(&self, is_new_tick: bool) {
+        let Self { presence, inboxes } = self;
+        let mut signal = None;
         if is_new_tick {
-            if let Some(signal) = signal {
-                drop(writer.inbox.send(WriterInput::Signal(partition, signal)));
+            presence.advance_tick();
+            presence.sample_attendance();
+            signal = presence.check_contact();
+        }
+
+        for (partition, writer) in (0..).zip(inboxes) {
+            for notice in presence.take_returned(partition, writer.available_permits()) {
+                writer.send_notice(partition, notice, |indexes| Command::Return { indexes });
             }
-            for notice in presence.take_timed_out(partition, writer.available_permits()) {
-                writer.send_notice(partition, notice, |indexes| Command::GoAway { indexes });
+            if is_new_tick {
+                if let Some(signal) = signal {
+                    drop(writer.inbox.send(WriterInput::Signal(partition, signal)));
+                }
+                for notice in presence.take_timed_out(partition, writer.available_permits()) {
+                    writer.send_notice(partition, notice, |indexes| Command::GoAway { indexes });
+                }
             }
         }
     }

@@ -179,3 +179,9 @@ pub fn set_group_contact(threads: &WriterThreads, has_contact: bool) {
         drop(inbox.send(WriterInput::Signal(partition, Signal::GroupContact(has_contact))));
     }
 }
+
+/// Advances the presence clock by one second, for tests that have stopped it with a long
+/// [`WriterConfig::presence_second`]. The writers get the resulting notices before any later command.
+pub fn tick_presence_clock(threads: &WriterThreads) {
+    threads.presence_thread.tick();
+}

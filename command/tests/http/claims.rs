@@ -1,7 +1,6 @@
 //! Tests of joining with entry claims, which give each person one place.
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use jsonwebtoken::jwk::Jwk;
 use jsonwebtoken::{Algorithm, EncodingKey, Header};
@@ -15,7 +14,8 @@ use usher_events::time::Timestamp;
 use crate::http::fixtures::{
     CONCERT_PATH, admit, confirm_hold, enter, hold, join, leave, leave_window, opening, schedule,
 };
-use crate::http::instance::Instance;
+use crate::http::instance::{Instance, stop_presence_clock};
+use crate::http::presence::{AWAY_AFTER_S, LONG_SILENCE_S};
 use crate::http::requests::{OPERATOR_KEY, TestRequest, Visitor, patch, put, test_id, visitor};
 
 /// The bytes that precede an Ed25519 seed in PKCS #8.
@@ -288,16 +288,16 @@ async fn a_transferred_place_cannot_be_left_or_used_with_the_old_secret() {
 
 #[tokio::test]
 async fn joining_with_another_visitors_ticket_does_not_count_as_their_heartbeat() {
-    let shop = ClaimsFixture::with_config(|config| config.presence_second = Duration::from_millis(10)).await;
+    let shop = ClaimsFixture::with_config(stop_presence_clock).await;
     let mut body = with_claims_required(opening(-1));
-    body["policy"]["away_after_s"] = json!(10);
+    body["policy"]["away_after_s"] = json!(AWAY_AFTER_S);
     shop.instance.open_with(body).await;
     shop.instance.send(&join_as('a', "kim")).await.expect_status(201);
-    shop.instance.wait_for_event().await;
+    shop.instance.pass_seconds(LONG_SILENCE_S);
+    assert_eq!(shop.instance.send(&join(&visitor('a'))).await.expect_status(200)["state"], "away");
+
     // Tickets are public, so Lee can send Kim's ticket with a valid claim of their own.
-    for _ in 0..10 {
-        shop.instance.send(&join_as('a', "lee")).await;
-        tokio::time::sleep(Duration::from_millis(10)).await;
-    }
+    shop.instance.send(&join_as('a', "lee")).await;
+    shop.instance.pass_seconds(1);
     assert_eq!(shop.instance.send(&join_as('a', "kim")).await.expect_status(200)["state"], "away");
 }

@@ -23,7 +23,7 @@ use crate::http::instance::{Instance, PARTITION_COUNT, POLLING_WAIT, writer_conf
 use crate::http::requests::{OPERATOR_KEY, TestRequest, post, visitor};
 
 /// How long a forwarder waits in these tests.
-pub(crate) const FORWARD_TIMEOUT: Duration = Duration::from_secs(10);
+pub(crate) const FORWARD_TIMEOUT: Duration = Duration::from_secs(60);
 /// A forwarder timeout that outlasts any test.
 const LONG_FORWARD_TIMEOUT: Duration = Duration::from_secs(3_600);
 /// How long a test waits for a response before it fails.

@@ -90,7 +90,7 @@ async fn a_seat_with_a_later_release_time_is_blocked_until_then() {
     let [a] = instance.join_and_enter(['a']).await;
     instance.send_expecting_refusal(hold(1, &a, &["G3"])).await.expect_problem(409, "seats-taken");
     let held = async || instance.send(&hold(2, &a, &["G2"])).await.status == 201;
-    Wait::up_to(std::time::Duration::from_secs(30)).until("G2 to go on sale", held).await;
+    Wait::DEFAULT.until("G2 to go on sale", held).await;
 }
 
 #[tokio::test]

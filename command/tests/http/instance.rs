@@ -11,6 +11,7 @@ use tower::ServiceExt;
 use usher_command::claims::Claims;
 use usher_command::draw_keys::DrawKeys;
 use usher_command::http::{CommandState, Forwarder, JoinRateLimits, router};
+use usher_command::internal::tick_presence_clock;
 use usher_command::writer::{WriterConfig, WriterThreads, Writers};
 use usher_http::auth::{KeyConfig, KeyKind, Keys};
 use usher_http::cors::Cors;
@@ -26,6 +27,8 @@ use crate::http::openapi::assert_matches_spec;
 use crate::http::requests::{MERCHANT_KEY, OPERATOR_KEY, RESTRICTED_OPERATOR_KEY, TestRequest, TestResponse};
 
 pub(crate) const PARTITION_COUNT: u32 = 4;
+/// Far above the default, which a burst of commands can exceed on a busy machine.
+const COMMAND_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A test instance with routes, writers and a log. Dropping it stops the writers.
 pub(crate) struct Instance {
@@ -111,7 +114,7 @@ impl Instance {
         };
         let (routes, openapi) = router(state, forwarder);
         Self {
-            router: with_middleware(routes, Duration::from_secs(30), ApiGate::new(true), &Cors::default()),
+            router: with_middleware(routes, 2 * COMMAND_TIMEOUT, ApiGate::new(true), &Cors::default()),
             api_spec: ApiSpec::new(&openapi),
             log,
             writers: Some(writers),
@@ -141,6 +144,13 @@ impl Instance {
     /// Simulates the consumer group assigning `partitions` to this instance.
     pub(crate) fn assign(&self, partitions: &[u32]) {
         self.threads().assign(partitions);
+    }
+
+    /// Lets `seconds` pass on the presence clock. The next command sees who went away or returned.
+    pub(crate) fn pass_seconds(&self, seconds: u32) {
+        for _ in 0..seconds {
+            tick_presence_clock(self.threads());
+        }
     }
 
     /// Gives up all partitions.
@@ -217,7 +227,15 @@ fn embedded_log(directory: &Path) -> Arc<dyn Log> {
 pub(crate) fn writer_config(address: &str) -> WriterConfig {
     let key = SecretString::from("a-draw-key-of-at-least-32-characters");
     let draw_keys = Arc::new(DrawKeys::new(vec![("test".to_owned(), key)]).unwrap());
-    WriterConfig::new(PARTITION_COUNT, address.to_owned(), draw_keys)
+    WriterConfig {
+        patience: COMMAND_TIMEOUT,
+        ..WriterConfig::new(PARTITION_COUNT, address.to_owned(), draw_keys)
+    }
+}
+
+/// Leaves the presence clock to [`Instance::pass_seconds`].
+pub(crate) fn stop_presence_clock(config: &mut WriterConfig) {
+    config.presence_second = Duration::from_hours(240);
 }
 
 /// Returns the pass signing keys for `issuer`, derived from a seed that repeats `letter`.

@@ -10,76 +10,84 @@ use futures::future::join_all;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 use usher_log::simulated::SimulatedLog;
-use usher_testing::Wait;
 
 use crate::http::fixtures::{CONCERT_PATH, admit, enter, heartbeat_request, join, leave, opening};
 use crate::http::forwarding::{FORWARD_TIMEOUT, instance_at, refusing_address, start_owner_and_non_owner};
-use crate::http::instance::{Instance, PARTITION_COUNT};
+use crate::http::instance::{Instance, PARTITION_COUNT, POLLING_WAIT, stop_presence_clock};
 use crate::http::requests::{OPERATOR_KEY, TestRequest, Visitor, post, visitor};
 
-/// Starts an instance whose presence tick is 10 ms, with an opening whose visitors are away after ten ticks.
-async fn fast_clock_instance() -> Instance {
-    let instance = Instance::with_config(|config| config.presence_second = Duration::from_millis(10)).await;
+pub(crate) const AWAY_AFTER_S: u32 = 10;
+/// Enough silence to be marked away, because all queue tickets are scanned once in four seconds.
+pub(crate) const LONG_SILENCE_S: u32 = AWAY_AFTER_S + 5;
+
+async fn stopped_clock_instance() -> Instance {
+    let instance = Instance::with_config(stop_presence_clock).await;
     let mut body = opening(-1);
-    body["policy"]["away_after_s"] = json!(10);
+    body["policy"]["away_after_s"] = json!(AWAY_AFTER_S);
     instance.open_with(body).await;
     instance
 }
 
-const POLLING_WAIT: Wait = Wait::up_to(Duration::from_secs(20)).every_ms(5);
+/// Reads a visitor's state by repeating their join, which does not count as a heartbeat.
+async fn state_of(instance: &Instance, visitor: &Visitor) -> Value {
+    instance.send(&join(visitor)).await.expect_status(200)["state"].take()
+}
 
-impl Instance {
-    /// Sends heartbeats until the visitor's ticket is in `state`.
-    async fn heartbeat_until(&self, visitor: &Visitor, state: &str) {
-        POLLING_WAIT
-            .until(state, async || {
-                self.send(&heartbeat_request(visitor)).await.expect_status(200)["state"] == state
-            })
-            .await;
-    }
+#[tokio::test]
+async fn a_running_clock_marks_a_silent_visitor_away_and_reports_their_return() {
+    let instance = Instance::with_config(|config| config.presence_second = Duration::from_millis(10)).await;
+    instance.open().await;
+    let a = visitor('a');
+    instance.send(&join(&a)).await.expect_status(201);
+    POLLING_WAIT.until("the visitor to be away", async || state_of(&instance, &a).await == "away").await;
 
-    /// Waits until another event is appended to the log.
-    pub(crate) async fn wait_for_event(&self) {
-        let before = self.event_count().await;
-        POLLING_WAIT.until("a new record", async || self.event_count().await != before).await;
-    }
+    // The visitor is soon away again, but the event of the return stays.
+    let events = instance.event_count().await;
+    instance.send(&heartbeat_request(&a)).await.expect_status(200);
+    POLLING_WAIT.until("the return to be logged", async || instance.event_count().await > events).await;
 }
 
 #[tokio::test]
 async fn an_away_visitor_is_skipped_and_regains_their_place_after_a_heartbeat() {
-    let instance = fast_clock_instance().await;
+    let instance = stopped_clock_instance().await;
     let [a, b] = ['a', 'b'].map(visitor);
     instance.send(&join(&a)).await.expect_status(201);
-    instance.wait_for_event().await;
+    instance.pass_seconds(LONG_SILENCE_S);
+
     // A new visitor queues behind the away visitor.
     instance.send(&join(&b)).await.expect_status(201);
     instance.send(&admit(1, 1)).await.expect_status(201);
     instance.send(&enter(&b)).await.expect_status(201);
-    // A repeated join reads the state without counting as a heartbeat, which an attempt to enter does.
-    assert_eq!(instance.send(&join(&a)).await.expect_status(200)["state"], "away");
+    assert_eq!(state_of(&instance, &a).await, "away");
+
     assert_eq!(instance.send(&enter(&a)).await.expect_problem(403, "not-your-turn")["number"], 1);
-    instance.heartbeat_until(&a, "waiting").await;
+    instance.send(&heartbeat_request(&a)).await.expect_status(200);
+    instance.pass_seconds(1);
+    assert_eq!(state_of(&instance, &a).await, "waiting");
+    assert_eq!(instance.send(&heartbeat_request(&a)).await.expect_status(200)["state"], "waiting");
+
     instance.send(&admit(2, 1)).await.expect_status(201);
     instance.send(&enter(&a)).await.expect_status(201);
 }
 
 #[tokio::test]
 async fn admitted_and_inside_visitors_need_no_heartbeats() {
-    let instance = fast_clock_instance().await;
+    let instance = stopped_clock_instance().await;
     let [a] = instance.join_and_enter(['a']).await;
     let b = visitor('b');
     instance.send(&join(&b)).await.expect_status(201);
     instance.send(&admit(1, 1)).await.expect_status(201);
     // Only the waiting visitor times out.
     instance.send(&join(&visitor('c'))).await.expect_status(201);
-    instance.wait_for_event().await;
+    instance.pass_seconds(LONG_SILENCE_S);
+    assert_eq!(state_of(&instance, &visitor('c')).await, "away");
     assert_eq!(instance.send(&heartbeat_request(&a)).await.expect_status(200)["state"], "inside");
     assert_eq!(instance.send(&heartbeat_request(&b)).await.expect_status(200)["state"], "admitted");
 }
 
 #[tokio::test]
 async fn a_heartbeat_with_another_visitors_secret_is_refused() {
-    let instance = fast_clock_instance().await;
+    let instance = stopped_clock_instance().await;
     let [a, b] = ['a', 'b'].map(visitor);
     instance.send(&join(&a)).await.expect_status(201);
     let of_a = format!("{CONCERT_PATH}/tickets/{}/presence", a.ticket);
@@ -90,18 +98,24 @@ async fn a_heartbeat_with_another_visitors_secret_is_refused() {
 
 #[tokio::test]
 async fn a_heartbeat_in_a_closed_opening_succeeds_and_changes_nothing() {
-    let instance = fast_clock_instance().await;
+    let instance = stopped_clock_instance().await;
     let a = visitor('a');
     instance.send(&join(&a)).await.expect_status(201);
-    instance.wait_for_event().await;
+    instance.pass_seconds(LONG_SILENCE_S);
+
     instance
         .send(&post(format!("{CONCERT_PATH}/close")).bearer(OPERATOR_KEY).idempotency_key(1))
         .await
         .expect_status(200);
-    for _ in 0..10 {
-        assert_eq!(instance.send(&heartbeat_request(&a)).await.expect_status(200)["state"], "away");
-        tokio::time::sleep(Duration::from_millis(5)).await;
-    }
+    let events = instance.event_count().await;
+
+    assert_eq!(instance.send(&heartbeat_request(&a)).await.expect_status(200)["state"], "away");
+    instance.pass_seconds(1);
+
+    // The writer decides this join after any notice of a return.
+    instance.send_expecting_refusal(join(&visitor('b'))).await;
+    assert_eq!(instance.event_count().await, events);
+    assert_eq!(instance.send(&heartbeat_request(&a)).await.expect_status(200)["state"], "away");
 }
 
 // Tests of heartbeats that are forwarded to the owner.
@@ -224,7 +238,7 @@ fn heartbeat_batch(secrets: &[&str]) -> TestRequest {
 
 #[tokio::test]
 async fn each_heartbeat_in_a_batch_is_authenticated_by_its_own_secret() {
-    let instance = fast_clock_instance().await;
+    let instance = stopped_clock_instance().await;
     let [a, b, c] = ['a', 'b', 'c'].map(visitor);
     instance.send(&join(&a)).await.expect_status(201);
     instance.send(&join(&b)).await.expect_status(201);
@@ -250,7 +264,7 @@ async fn a_non_owner_does_not_forward_a_heartbeat_batch() {
 
 #[tokio::test]
 async fn a_batch_of_more_than_256_heartbeats_is_refused() {
-    let instance = fast_clock_instance().await;
+    let instance = stopped_clock_instance().await;
     let secret = visitor('a').secret;
     instance.send(&heartbeat_batch(&vec![secret.as_str(); 256])).await.expect_status(200);
     instance.send(&heartbeat_batch(&vec![secret.as_str(); 257])).await.expect_problem(422, "invalid");
@@ -259,16 +273,17 @@ async fn a_batch_of_more_than_256_heartbeats_is_refused() {
 
 #[tokio::test]
 async fn after_nobody_could_reach_the_owner_the_lowest_number_goes_first() {
-    let instance = Instance::with_config(|config| config.presence_second = Duration::from_millis(50)).await;
+    let instance = Instance::with_config(stop_presence_clock).await;
     instance.open_with(opening(-1)).await;
     let fans: Vec<_> = ('a'..='l').map(visitor).collect();
     for fan in &fans {
         instance.send(&join(fan)).await.expect_status(201);
+        assert_eq!(instance.send(&heartbeat_request(fan)).await.expect_status(200)["state"], "waiting");
     }
-    join_all(fans.iter().map(|fan| instance.heartbeat_until(fan, "waiting"))).await;
 
-    // The outage: sixty ticks, or twice the time after which a silent visitor is away.
-    tokio::time::sleep(Duration::from_secs(3)).await;
+    // The outage lasts twice the time after which a silent visitor is away.
+    instance.pass_seconds(60);
+    assert_eq!(state_of(&instance, &fans[11]).await, "waiting");
     assert_eq!(instance.send(&heartbeat_request(&fans[11])).await.expect_status(200)["state"], "waiting");
     instance.send(&admit(1, 1)).await.expect_status(201);
     instance.send(&enter(&fans[0])).await.expect_status(201);

@@ -30,7 +30,7 @@ const SEEDS_PER_LONG_RUN: u64 = 9;
 /// The number of steps that a long run takes after each half-year jump of the clock.
 const STEPS_PER_HALF_YEAR: usize = 300;
 /// The maximum number of fault-free steps until every caller must have a reply.
-const MAX_SETTLING_STEPS: usize = 20_000;
+const MAX_SETTLING_STEPS: usize = 2_000;
 
 /// The seconds after which an ended opening is archived.
 pub(crate) const HALF_A_YEAR_S: u32 = 180 * 24 * 3_600;

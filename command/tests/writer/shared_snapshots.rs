@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use std::time::Duration;
 
 use futures::future::{join_all, try_join_all};
 use sqlx::{AssertSqlSafe, PgPool};
@@ -312,7 +311,7 @@ async fn a_running_instance_uploads_the_snapshots_of_its_writers() {
     tokio::spawn(instance.shared_snapshots.clone().keep_uploading());
     let fixture = fixture.restart(Some(instance.local_snapshots.clone())).await;
     let uploaded = async || fixture.download(&database).await.is_some();
-    Wait::up_to(Duration::from_secs(60)).every_ms(100).until("the upload", uploaded).await;
+    Wait::DEFAULT.every_ms(100).until("the upload", uploaded).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -25,7 +25,8 @@ use crate::writer::commands::{
 const PARTITION_COUNT: u32 = 4;
 
 fn config(address: &str) -> WriterConfig {
-    WriterConfig::new(PARTITION_COUNT, address.to_owned(), draw_keys("k"))
+    let defaults = WriterConfig::new(PARTITION_COUNT, address.to_owned(), draw_keys("k"));
+    WriterConfig { patience: Duration::from_secs(60), ..defaults }
 }
 
 fn start_writers(config: WriterConfig, log: &Arc<dyn Log>) -> WriterThreads {
