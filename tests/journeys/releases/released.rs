@@ -10,6 +10,7 @@
 
 mod format_3;
 mod format_4;
+mod hall_records;
 mod staff;
 mod till;
 
@@ -53,6 +54,23 @@ pub(crate) struct RecordedState {
     format_3: Option<format_3::RecordedFormat3>,
     /// The recorded scenario of event format 4; `None` for earlier releases.
     format_4: Option<format_4::RecordedFormat4>,
+    /// `None` for releases before 0.7.0.
+    halls: Option<hall_records::RecordedHalls>,
+}
+
+impl RecordedState {
+    /// Checks the scenarios that only some releases have recorded.
+    async fn assert_later_formats_valid(&self, at: impl Fn(&str) -> ApiClient) {
+        if let Some(issued) = &self.format_3 {
+            issued.assert_still_valid(&at(format_3::OPENING_ID)).await;
+        }
+        if let Some(issued) = &self.format_4 {
+            issued.assert_still_valid(&at(format_4::OPENING_ID)).await;
+        }
+        if let Some(stated) = &self.halls {
+            stated.assert_still_valid(&at(hall_records::OPENING_ID)).await;
+        }
+    }
 }
 
 pub(crate) fn released_dir() -> PathBuf {
@@ -145,6 +163,7 @@ pub(crate) async fn record_scenario(at: impl Fn(&str) -> ApiClient) -> RecordedS
         staff: None,
         format_3: None,
         format_4: None,
+        halls: None,
         ann: ann.ticket.to_string(),
         lobby: five.iter().map(|visitor| visitor.ticket.to_string()).collect(),
         waiting: vec![
@@ -190,9 +209,7 @@ pub(crate) async fn assert_scenario_continues(
     at("claims").caught_up(&moved.as_of()).await;
     let left = at("claims").query(&format!("/tickets/{}", recorded.ann), "").await;
     assert_eq!(left.body["moved_to"], json!(again.ticket), "{left:?}");
-    let soon = (jiff::Timestamp::now() + jiff::SignedDuration::from_secs(1)).to_string();
-    let sooner = at("lobby").patch("", OPERATOR_KEY, json!({ "opens_at": soon })).await;
-    assert_eq!(sooner.status, 200, "{sooner:?}");
+    at("lobby").open_now().await;
     let drawn = async || {
         let mut numbers = Vec::new();
         for ticket in &recorded.lobby {
@@ -244,10 +261,11 @@ async fn record_serve_fixtures(folder: &Path, binary: &str) {
     let staff = Some(staff::record_scenario(&at(staff::OPENING_ID), || back_up(&["--to", &full])).await);
     let format_3 = Some(format_3::record_scenario(&at(format_3::OPENING_ID)).await);
     let format_4 = Some(format_4::record_scenario(&at(format_4::OPENING_ID)).await);
+    let halls = Some(hall_records::record_scenario(&at(hall_records::OPENING_ID), binary).await);
     write_recorded(
         folder,
         "serve.json",
-        &RecordedState { staff, format_3, format_4, ..record_scenario(at).await },
+        &RecordedState { staff, format_3, format_4, halls, ..record_scenario(at).await },
     );
     usher.stop().await;
     let extract = folder.join(format_3::EXTRACT_FILE).display().to_string();
@@ -286,12 +304,7 @@ pub(crate) async fn check_released_data_directory(folder: &Path, data: &Path) {
     let recorded = read_recorded(folder, "serve.json");
     let at = |opening: &str| ApiClient::new(vec![usher.url()], usher.url(), opening);
     assert_scenario_continues(&recorded, at, &shop).await;
-    if let Some(issued) = &recorded.format_3 {
-        issued.assert_still_valid(&at(format_3::OPENING_ID)).await;
-    }
-    if let Some(issued) = &recorded.format_4 {
-        issued.assert_still_valid(&at(format_4::OPENING_ID)).await;
-    }
+    recorded.assert_later_formats_valid(at).await;
     till::assert_matches_log(&recorded, at, data.to_str().unwrap(), &settings).await;
     if let Some(issued) = &recorded.staff {
         issued.assert_still_valid(&at(staff::OPENING_ID), data.to_str().unwrap(), &settings).await;
@@ -319,7 +332,7 @@ async fn topics_and_databases_of_earlier_releases_open_intact_and_keep_working()
     let dir = tempfile::tempdir().unwrap();
     let deployment = async || {
         let (mut deployment, shop) =
-            (Deployment::new().await.with_receipt_key(), WebhookReceiver::start().await);
+            (Deployment::with_empty_database().await.with_receipt_key(), WebhookReceiver::start().await);
         deployment.environment.extend([
             shop.receiver_setting(),
             claim_issuer_setting(dir.path()),
@@ -348,7 +361,8 @@ async fn topics_and_databases_of_earlier_releases_open_intact_and_keep_working()
         let staff = Some(staff::record_scenario(&at(staff::OPENING_ID), || ()).await);
         let format_3 = Some(format_3::record_scenario(&at(format_3::OPENING_ID)).await);
         let format_4 = Some(format_4::record_scenario(&at(format_4::OPENING_ID)).await);
-        let recorded = RecordedState { staff, format_3, format_4, ..record_scenario(at).await };
+        let halls = Some(hall_records::record_scenario(&at(hall_records::OPENING_ID), &binary).await);
+        let recorded = RecordedState { staff, format_3, format_4, halls, ..record_scenario(at).await };
         for role in &mut roles {
             role.stop().await;
         }
@@ -382,12 +396,7 @@ async fn topics_and_databases_of_earlier_releases_open_intact_and_keep_working()
         at("evening").caught_up(recorded.answers[0].1["as_of"].as_str().unwrap()).await;
         at("claims").caught_up(recorded.answers[3].1["as_of"].as_str().unwrap()).await;
         assert_scenario_continues(&recorded, at, &shop).await;
-        if let Some(issued) = &recorded.format_3 {
-            issued.assert_still_valid(&at(format_3::OPENING_ID)).await;
-        }
-        if let Some(issued) = &recorded.format_4 {
-            issued.assert_still_valid(&at(format_4::OPENING_ID)).await;
-        }
+        recorded.assert_later_formats_valid(at).await;
         till::assert_matches_log(&recorded, at, "kafka", &deployment.environment).await;
         if let Some(issued) = &recorded.staff {
             issued.assert_still_valid(&at(staff::OPENING_ID), "kafka", &deployment.environment).await;

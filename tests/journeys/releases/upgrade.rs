@@ -52,7 +52,7 @@ async fn try_start_payment(doors: &ApiClient) -> (u16, String) {
 async fn command_instances_upgrade_from_a9d1706_and_roll_back_during_a_sale() {
     let _permit = machine::exclusive_permit().await;
     let old = released_binary(&["a9d1706"]);
-    let deployment = Deployment::new().await;
+    let deployment = Deployment::with_empty_database().await;
     // Following CHANGELOG.md, upgrade the tables and projector first, while everything else is old.
     let mut roles = RoleProcesses::start(&deployment, 0).await;
     let start = |role: &str| Process::start_other(&old, &[role], &deployment.environment);
@@ -103,7 +103,7 @@ async fn command_instances_upgrade_from_a9d1706_and_roll_back_during_a_sale() {
 async fn new_event_types_are_refused_while_an_instance_of_release_a9d1706_runs() {
     let _permit = machine::exclusive_permit().await;
     let old = released_binary(&["a9d1706"]);
-    let deployment = Deployment::new().await;
+    let deployment = Deployment::with_empty_database().await;
     let mut roles = RoleProcesses::start(&deployment, 1).await;
     let mut older = Process::start_other(&old, &["command"], &deployment.environment);
     older.ready().await;
@@ -131,7 +131,7 @@ async fn new_event_types_are_refused_while_an_instance_of_release_a9d1706_runs()
 async fn rolling_upgrade_from_release_128acf0_during_a_sale_loses_no_command() {
     let _permit = machine::exclusive_permit().await;
     let old = released_binary(&["128acf0"]);
-    let deployment = Deployment::new().await;
+    let deployment = Deployment::with_empty_database().await;
     let mut roles = RoleProcesses::start_binary(&old, &deployment, 2).await;
     let mut second_projector = Process::start_other(&old, &["projector"], &deployment.environment);
     second_projector.ready().await;
@@ -193,12 +193,19 @@ async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_df24ca8a(
 #[ignore = "trial: needs the binary of release d76d8a15"]
 async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_d76d8a15() {
     let _permit = machine::exclusive_permit().await;
-    upgrade_and_roll_back_during_a_sale(&released_binary(&["d76d8a15", "release"]), "0.6.0").await;
+    upgrade_and_roll_back_during_a_sale(&released_binary(&["d76d8a15"]), "0.6.0").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "trial: needs the binary of release bf73471c"]
+async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_bf73471c() {
+    let _permit = machine::exclusive_permit().await;
+    upgrade_and_roll_back_during_a_sale(&released_binary(&["bf73471c", "release"]), "0.7.0").await;
 }
 
 /// With a sale in every partition, old and new instances forward every kind of visitor command to each other.
 async fn upgrade_and_roll_back_during_a_sale(old: &str, old_version: &str) {
-    let deployment = Deployment::new().await.with_receipt_key();
+    let deployment = Deployment::with_empty_database().await.with_receipt_key();
     let mut roles = RoleProcesses::start_binary(old, &deployment, 2).await;
     // Fill the lobbies, because release 0.3.0 lets visitors pause their heartbeats in a lobby of 500 or more.
     let lobbies = fill_lobbies(&roles, &deployment, 510).await;
