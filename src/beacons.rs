@@ -215,7 +215,7 @@ mod tests {
         (threads, state)
     }
 
-    const WAIT: Wait = Wait::up_to(Duration::from_secs(20)).every_ms(2);
+    const WAIT: Wait = Wait::DEFAULT.every_ms(2);
 
     #[tokio::test]
     async fn the_relay_is_retried_until_it_returns_a_valid_round() {

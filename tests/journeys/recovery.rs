@@ -47,7 +47,7 @@ const CACHE_TABLES: &str = "
 #[tokio::test]
 async fn every_database_table_is_backed_up_or_listed_as_rebuildable() {
     let _permit = machine::light_permit().await;
-    let mut site = OperatorShell::for_deployment(&Deployment::new().await);
+    let mut site = OperatorShell::for_deployment(&Deployment::with_empty_database().await);
     site.run("usher migrate");
     let tables =
         site.run(r#"psql "$USHER_POSTGRES__URL" -Atc 'SELECT relid::regclass FROM pg_stat_user_tables'"#);
@@ -204,7 +204,7 @@ async fn server_starts_from_a_standby_copy_and_from_a_salvaged_torn_log() {
 async fn tickets_and_keys_move_from_serve_to_kafka_and_back() {
     let _permit = machine::heavy_permit().await;
     let [bulk, rest, back] = shell_blocks(MOVING_DOC, "Moving from `serve` to Kafka");
-    let (mut site, deployment) = (OperatorShell::new(), Deployment::new().await);
+    let (mut site, deployment) = (OperatorShell::new(), Deployment::with_empty_database().await);
     let usher = site.start_serve().await;
     site.use_servers(&deployment);
     site.run(&bulk);
@@ -225,7 +225,7 @@ async fn tickets_and_keys_move_from_serve_to_kafka_and_back() {
 async fn deleted_topic_is_restored_onto_existing_views_or_empty_servers() {
     let _permit = machine::heavy_permit().await;
     let [back_up, restore] = shell_blocks(BACKUP_DOC, "Backing up Kafka");
-    let deployment = Deployment::new().await;
+    let deployment = Deployment::with_empty_database().await;
     let mut site = OperatorShell::for_deployment(&deployment);
     site.run("usher migrate");
     let roles = site.start_roles().await;
@@ -244,7 +244,7 @@ async fn deleted_topic_is_restored_onto_existing_views_or_empty_servers() {
 
     site.run(&back_up);
     roles.stop().await;
-    site.use_servers(&Deployment::new().await);
+    site.use_servers(&Deployment::with_empty_database().await);
     site.assert_refuses("usher log copy --from backup/usher.usher --to kafka", "usher migrate");
     site.assert_refuses(
         "USHER_POSTGRES__URL= usher log copy --from backup/usher.usher --to kafka",
@@ -258,7 +258,7 @@ async fn deleted_topic_is_restored_onto_existing_views_or_empty_servers() {
 #[tokio::test]
 async fn the_roles_recover_from_a_misconfigured_topic_and_lost_views() {
     let _permit = machine::heavy_permit().await;
-    let deployment = Deployment::new().await;
+    let deployment = Deployment::with_empty_database().await;
     let mut site = OperatorShell::for_deployment(&deployment);
     site.run("usher migrate");
     let roles = site.start_roles().await;

@@ -10,7 +10,7 @@ use crate::fixtures::*;
 use crate::requests::get;
 use crate::test_app::{PREMIERE_PATH, TestApp, config, partition};
 
-const WAIT: Wait = Wait::up_to(std::time::Duration::from_secs(20)).every_ms(2);
+const WAIT: Wait = Wait::DEFAULT.every_ms(2);
 
 fn next_position(as_of: &str) -> String {
     let (partition, position) = as_of.split_once('.').unwrap();

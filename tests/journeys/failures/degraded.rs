@@ -118,14 +118,14 @@ async fn the_waiting_room_works_while_postgres_refuses_connections() {
     let _permit = machine::light_permit().await;
     let stack = Stack::postgres();
     let postgres = |action| stack.call(&["service", action, "postgres"]);
-    let deployment = Deployment::on_servers(&stack.addresses()).await;
+    let deployment = Deployment::on_servers(&stack.addresses()).await.with_one_partition();
     assert_waiting_room_survives_outage(&deployment, || postgres("stop"), || postgres("start")).await;
 }
 
 #[tokio::test]
 async fn the_waiting_room_works_while_postgres_hangs() {
     let _permit = machine::light_permit().await;
-    let mut deployment = Deployment::new().await;
+    let mut deployment = Deployment::new().await.with_one_partition();
     let proxy = deployment.route_through_proxy("USHER_POSTGRES__URL");
     let recover = || {
         proxy.stall_on(None);
@@ -138,7 +138,7 @@ async fn the_waiting_room_works_while_postgres_hangs() {
 #[tokio::test]
 async fn each_role_warns_of_its_own_disabled_capabilities_and_names_the_setting() {
     let _permit = machine::light_permit().await;
-    let mut deployment = Deployment::new().await;
+    let mut deployment = Deployment::new().await.with_one_partition();
     deployment.environment.retain(|(name, _)| name != "USHER_RECEIPT__KEYS");
     let roles = RoleProcesses::start(&deployment, 1).await;
     roles.commands[0].logged("receipt.keys").await;

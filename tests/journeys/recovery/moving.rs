@@ -38,7 +38,7 @@ async fn an_opening_continues_after_migrating_from_serve_to_kafka() {
     let (shop, dir) = (WebhookReceiver::start().await, tempfile::tempdir().unwrap());
     shop.refuse();
     let data = dir.path().join("data").display().to_string();
-    let mut deployment = Deployment::new().await;
+    let mut deployment = Deployment::with_empty_database().await;
     deployment.environment.extend([
         shop.receiver_setting(),
         claim_issuer_setting(dir.path()),

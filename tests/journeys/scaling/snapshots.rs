@@ -97,7 +97,7 @@ async fn while_postgres_hangs_an_instance_stays_responsive_and_then_replays_the_
 
     assert_has_joined_visitors(&command, &visitors).await;
     for expected in ["ignoring a shared snapshot", "Postgres timed out", REPLAY_LOG_LINE] {
-        assert!(command.output().contains(expected), "{expected}");
+        command.logged(expected).await;
     }
 }
 
@@ -112,7 +112,7 @@ async fn without_postgres_an_instance_replays_the_log_and_building_snapshots_fai
     let [(mut builder, _disk), (command, _other_disk)] =
         ["snapshot", "command"].map(|it| start_on_empty_disk(&deployment, it));
     assert_has_joined_visitors(&command, &visitors).await;
-    assert!(command.output().contains("ignoring the shared snapshots"));
+    command.logged("ignoring the shared snapshots").await;
     assert_eq!(builder.exited().await, Some(1));
     assert!(builder.output().contains("check `postgres.url`"));
 }

@@ -7,9 +7,9 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 use sqlx::{AssertSqlSafe, Executor};
-use usher_testing::{ApiClient, Process, RedisServer, Stack, Wait, free_port, stack_command};
+use usher_testing::{ApiClient, Process, RedisServer, Stack, Wait, free_port, stack_command, until};
 
-use crate::security::tls::{BROKERS, Brokers};
+use crate::security::tls::{BROKERS, Brokers, KAFKA_LOGIN_LIFETIME};
 use crate::support::crowd::VisitorLoad;
 use crate::support::machine;
 use crate::support::roles::RoleProcesses;
@@ -57,6 +57,11 @@ impl MockSecretsManager {
         self.call_api("PutSecretValue", json!({"SecretId": name, "SecretString": secret.to_string()})).await;
     }
 
+    /// Counts the API calls in moto's access log.
+    fn request_count(&self) -> usize {
+        self.process.output().matches("POST / ").count()
+    }
+
     /// The environment that makes usher contact only this mock.
     fn environment(&self) -> Vec<(&'static str, String)> {
         vec![
@@ -85,7 +90,7 @@ impl<'a> PasswordProtectedServers<'a> {
         Self { brokers, redis: RedisServer::start(), database, postgres }
     }
 
-    /// Changes the Kafka password. Connected clients must log in again within three seconds.
+    /// Changes the Kafka password. Connected clients must log in again within [`KAFKA_LOGIN_LIFETIME`].
     fn set_kafka_password(&self, password: &str) {
         let password = format!("SCRAM-SHA-256=[password={password}]");
         let tool = ["kafka", "kafka.admin.ConfigCommand", "--alter", "--entity-type", "users"];
@@ -162,7 +167,7 @@ async fn rotating_server_passwords_under_load_loses_no_acknowledged_command() {
 
     let mut addresses = servers.postgres.addresses();
     addresses[0].clone_from(&brokers.stack.addresses()[0]);
-    let mut deployment = Deployment::on_servers(&addresses).await;
+    let mut deployment = Deployment::on_servers(&addresses).await.with_one_partition();
     let part = |key: &str| format!("{{aws_secret = \"usher/servers\", key = \"{key}\"}}");
     deployment.configure(&aws.environment());
     deployment.configure(&[
@@ -183,14 +188,22 @@ async fn rotating_server_passwords_under_load_loses_no_acknowledged_command() {
     let load = VisitorLoad::paced(&doors, 2, 3_000, Duration::from_millis(500));
     load.wait_for_progress(20, WAIT_TIMEOUT).await;
     let watcher = QueryPoller::start(&doors);
+    let processes: Vec<_> = roles.commands.iter().chain([&roles.projector, &roles.query]).collect();
     for n in 1..=2 {
+        let earlier_requests = aws.request_count();
         servers.set_kafka_password(&format!("kafka-{n}"));
         servers.set_redis_password(&format!("redis-{n}"));
         servers.set_postgres_password(&format!("postgres-{n}")).await;
-        tokio::time::sleep(Duration::from_secs(1)).await;
+        until("a role to fetch the outdated secret", async || aws.request_count() > earlier_requests).await;
+
         aws.update_secret("usher/servers", &secret(n)).await;
-        // Every connection must log in again within this time.
-        tokio::time::sleep(Duration::from_secs(5)).await;
+        for process in &processes {
+            let has_rotated = async || process.output().matches("rotated secrets").count() == n as usize;
+            until("the role to apply the new secret", has_rotated).await;
+        }
+
+        // The later commands must be written over connections that have logged in again.
+        tokio::time::sleep(KAFKA_LOGIN_LIFETIME).await;
         load.wait_for_progress(20, WAIT_TIMEOUT).await;
     }
     let (total, failed) = watcher.stop().await;
@@ -200,9 +213,8 @@ async fn rotating_server_passwords_under_load_loses_no_acknowledged_command() {
         "three passwords were changed twice: {} acknowledged, none lost; {failed} of {total} queries were told to come again",
         acknowledged.len()
     );
-    for process in roles.commands.iter().chain([&roles.projector, &roles.query]) {
+    for process in processes {
         let log = process.output();
-        assert!(log.contains("rotated secrets"), "{log}");
         assert!(!["kafka-", "redis-", "postgres-"].iter().any(|secret| log.contains(secret)), "{log}");
     }
 }

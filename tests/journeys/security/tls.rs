@@ -18,6 +18,9 @@ const DIAGNOSIS_TIMEOUT: Duration = Duration::from_secs(120);
 /// A password with characters that are special in URLs, shells and SQL.
 const PASSWORD: &str = r#"p@ss:/?#[ ]%25&='"\é"#;
 
+/// How often the clients of [`Brokers::rotation_port`] must log in again.
+pub(crate) const KAFKA_LOGIN_LIFETIME: Duration = Duration::from_secs(3);
+
 /// One broker shared by all authentication tests.
 pub(crate) static BROKERS: SharedFixture<Brokers> = SharedFixture::new();
 
@@ -27,7 +30,7 @@ pub(crate) struct Brokers {
     authority: CertificateAuthority,
     identity_provider: IdentityProvider,
     listener_ports: [u16; 5],
-    /// The port of a SCRAM listener without TLS, whose clients must log in again every three seconds.
+    /// The port of a SCRAM listener without TLS, for tests of password rotation.
     pub(crate) rotation_port: u16,
 }
 
@@ -46,6 +49,7 @@ impl Brokers {
         let escaped = PASSWORD.replace('\\', r"\\").replace('"', "\\\"").replace('\\', r"\\");
         let escaped = escaped.replace('é', r"\u00e9");
         let provided = &identity_provider.address;
+        let login_lifetime_ms = KAFKA_LOGIN_LIFETIME.as_millis();
         let settings = format!(
             "listeners=TLS://127.0.0.1:{tls},MUTUAL://127.0.0.1:{mutual},PASSWORD://127.0.0.1:{password},\
              SCRAM://127.0.0.1:{scram},TOKEN://127.0.0.1:{token},ROTATION://127.0.0.1:{rotation_port}\n\
@@ -67,7 +71,7 @@ impl Brokers {
              listener.name.token.connections.max.reauth.ms=5000\n\
              listener.name.rotation.sasl.enabled.mechanisms=SCRAM-SHA-256\n\
              listener.name.rotation.scram-sha-256.sasl.jaas.config={module}.scram.ScramLoginModule required;\n\
-             listener.name.rotation.connections.max.reauth.ms=3000\n\
+             listener.name.rotation.connections.max.reauth.ms={login_lifetime_ms}\n\
              group.min.session.timeout.ms=6000\n"
         );
         let stack = Stack::with_kafka(&settings, &format!("{provided}/keys"));
@@ -118,7 +122,7 @@ impl Brokers {
 
 /// A deployment with additional `settings`.
 async fn deployment_with(stack: &Stack, settings: &EnvironmentSettings) -> Deployment {
-    let mut deployment = Deployment::on_servers(&stack.addresses()).await;
+    let mut deployment = Deployment::on_servers(&stack.addresses()).await.with_one_partition();
     deployment.configure(settings);
     deployment
 }
@@ -199,7 +203,9 @@ async fn wrong_kafka_security_settings_are_explained_in_the_readiness_check() {
 async fn an_instance_with_a_session_timeout_that_kafka_rejects_is_unready_and_says_why() {
     let shared = BROKERS.handle();
     let _permit = machine::light_permit().await;
-    let mut deployment = Deployment::on_servers(&shared.get_or_init(Brokers::start).stack.addresses()).await;
+    let mut deployment = Deployment::on_servers(&shared.get_or_init(Brokers::start).stack.addresses())
+        .await
+        .with_one_partition();
     let _roles = RoleProcesses::start(&deployment, 1).await;
     deployment.configure(&[("USHER_KAFKA__SESSION_TIMEOUT_MS", "1500".to_owned())]);
     let refused = Process::start(&["command"], &deployment.environment);
@@ -264,8 +270,7 @@ async fn secure_postgres(url: &str, authority: &CertificateAuthority) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_full_purchase_works_with_tls_to_kafka_redis_and_postgres() {
     let shared = BROKERS.handle();
-    // Unoptimised, a login with TLS and SCRAM needs so much CPU time that beside other tests it exceeds its timeout.
-    let _permit = machine::exclusive_permit().await;
+    let _permit = machine::light_permit().await;
     let brokers = shared.get_or_init(Brokers::start);
     let authority = &brokers.authority;
     for server in ["redis", "postgres"] {

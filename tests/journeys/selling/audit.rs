@@ -202,7 +202,7 @@ async fn audit_watch_reports_a_rule_violation_in_metrics_logs_and_exit_code() {
         counted.then_some(()).ok_or(printed)
     })
     .await;
-    assert!(watching.output().contains("A RULE WAS BROKEN"), "{}", watching.output());
+    watching.logged("A RULE WAS BROKEN").await;
     let printed = metrics(honest.url()).await.unwrap();
     assert_eq!(broken(&printed, "seats"), Some(0), "a valid log must have no violations: {printed}");
     for (watching, code) in [(&mut watching, 1), (&mut honest, 0)] {

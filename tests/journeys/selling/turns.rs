@@ -16,9 +16,13 @@ async fn start_sale(policy: Value) -> (TempDir, Process, ApiClient) {
     usher.ready().await;
     let client = ApiClient::new(vec![usher.url()], usher.url(), "gala");
     client.schedule_in(0, 2, 10).await;
-    let changed = client.patch("/policy", OPERATOR_KEY, policy).await;
-    assert_eq!(changed.status, 200, "{changed:?}");
+    change_policy(&client, policy).await;
     (data, usher, client)
+}
+
+async fn change_policy(client: &ApiClient, changes: Value) {
+    let changed = client.patch("/policy", OPERATOR_KEY, changes).await;
+    assert_eq!(changed.status, 200, "{changed:?}");
 }
 
 async fn viewed_ticket(client: &ApiClient, visitor: &Visitor, as_of: &str) -> Value {
@@ -60,13 +64,17 @@ async fn a_visitor_who_declines_is_first_for_the_next_returned_seat_even_after_a
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_abandoned_ticket_is_replaced_by_the_next_join_from_its_address() {
-    let policy = json!({"max_per_source": 1, "away_after_s": 10, "enter_within_s": 5});
+    let policy = json!({"max_per_source": 1, "away_after_s": 600, "enter_within_s": 5});
     let (data, _usher, client) = start_sale(policy).await;
     let (home, gone, newcomer) = (client.behind_proxy("198.51.100.7"), Visitor::new(), Visitor::new());
     assert_eq!(gone.join(&home).await.status, 201);
     assert_eq!(newcomer.join(&home).await.body["type"], "urn:usher:problem:source-limit");
 
+    // The limit is short only during this wait, so the refusals before and after it have no deadline to meet.
+    change_policy(&client, json!({"away_after_s": 10})).await;
     until("the ticket to count as abandoned", async || newcomer.join(&home).await.status == 201).await;
+    change_policy(&client, json!({"away_after_s": 600})).await;
+
     let as_of = newcomer.join(&home).await.as_of();
     assert_eq!(viewed_ticket(&client, &gone, &as_of).await["state"], "spent");
     assert_eq!(Visitor::new().join(&home).await.status, 409, "the per-source limit must still apply");
@@ -83,5 +91,6 @@ async fn a_proxy_without_x_forwarded_for_locks_nobody_out_and_is_reported() {
     let is_reported = async || readiness().await.text().await.unwrap().contains("X-Forwarded-For");
     until("readiness to name the header", is_reported).await;
     assert_eq!(readiness().await.status(), 200);
+    usher.logged("`max_per_source` does not apply").await;
     assert_eq!(usher.output().matches("`max_per_source` does not apply").count(), 1, "{}", usher.output());
 }

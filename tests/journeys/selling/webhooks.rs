@@ -106,7 +106,7 @@ async fn operator_can_list_and_redrive_dead_letters() {
     let dead = Wait::up_to(DELIVERY_TIMEOUT).until("two dead letters", dead).await;
     assert_eq!((&dead[0]["type"], &dead[1]["type"]), (&json!("seats.held"), &json!("booking.confirmed")));
     assert_eq!(dead[0]["fault"], "answered 400 Bad Request");
-    assert!(roles.projector.output().contains("dead-lettered a webhook"), "{}", roles.projector.output());
+    roles.projector.logged("dead-lettered a webhook").await;
 
     shop.response_status.store(200, Ordering::Relaxed);
     let post = reqwest::Method::POST;

@@ -69,8 +69,11 @@ fn one_service_builds_the_image_and_the_others_do_not_pull_it() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn compose_roles_sell_the_sample_and_pass_the_smoke_test_behind_the_proxy() {
     let _permit = machine::light_permit().await;
-    let (services, deployment, data) =
-        (compose_services(), Deployment::new().await.with_events_topic(), tempfile::tempdir().unwrap());
+    let (services, deployment, data) = (
+        compose_services(),
+        Deployment::with_empty_database().await.with_events_topic(),
+        tempfile::tempdir().unwrap(),
+    );
     let smoke = SmokeTest::new();
     let settings = |name: &str| {
         [service_environment(&services[name], &deployment, data.path()), vec![smoke.receiver_setting()]]

@@ -25,7 +25,7 @@ async fn redis_eviction_policy_is_reported_with_a_remedy_until_it_is_fixed() {
         message.contains("allkeys-lru") && message.contains("`CONFIG SET maxmemory-policy noeviction`"),
         "{message}"
     );
-    assert!(projector.output().contains(&message), "{}", projector.output());
+    projector.logged(&message).await;
     projector.ready().await;
     redis.execute(&["CONFIG", "SET", "maxmemory-policy", "noeviction"]);
     wait_for_component_health(&projector, "redis-memory", true).await;
@@ -43,13 +43,14 @@ async fn sharded_redis_cluster_is_reported_with_a_remedy() {
         message.contains("a cluster of 2 shards") && message.contains("set redis.url to a server"),
         "{message}"
     );
-    assert!(projector.output().contains(&message), "{}", projector.output());
+    projector.logged(&message).await;
 }
 
 #[tokio::test]
 async fn transaction_pooler_fails_migration_and_makes_running_roles_unready() {
     let _permit = machine::light_permit().await;
-    let (mut deployment, mut pooler) = (Deployment::new().await, PgBouncer::start("transaction"));
+    let (mut deployment, mut pooler) =
+        (Deployment::with_empty_database().await, PgBouncer::start("transaction"));
     let database = deployment.setting("USHER_POSTGRES__URL").rsplit_once('/').unwrap().1.to_owned();
     deployment.configure(&[("USHER_POSTGRES__URL", pooler.url(&database))]);
     let mut migrate = Process::start(&["migrate"], &deployment.environment);
@@ -67,7 +68,7 @@ async fn transaction_pooler_fails_migration_and_makes_running_roles_unready() {
         let message = wait_for_component_error(role, "postgres-pooler").await;
         assert!(message.contains("`pool_mode = session`"), "{message}");
         assert_eq!(role.readiness().await.unwrap()["ready"], false, "{message}");
-        assert!(role.output().contains(&message), "{}", role.output());
+        role.logged(&message).await;
     }
     pooler.change_mode("transaction", "session");
     for role in &roles {

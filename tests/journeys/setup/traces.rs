@@ -111,7 +111,7 @@ async fn a_join_is_traced_from_the_request_through_the_writer_to_each_view() {
     );
 
     let line = format!("trace_id={}", command.simple());
-    assert!(roles.commands[0].output().contains(&line), "log lines must include the trace id");
+    roles.commands[0].logged(&line).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

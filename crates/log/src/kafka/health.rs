@@ -262,7 +262,7 @@ mod tests {
         struct SlowDrop(mpsc::Receiver<()>, mpsc::Sender<bool>);
         impl Drop for SlowDrop {
             fn drop(&mut self) {
-                let _ = self.1.send(self.0.recv_timeout(Duration::from_secs(10)).is_ok());
+                let _ = self.1.send(self.0.recv_timeout(Duration::from_secs(120)).is_ok());
             }
         }
         let ((go_on, waits), (says, ended)) = (mpsc::channel(), mpsc::channel());

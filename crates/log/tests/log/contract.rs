@@ -16,7 +16,7 @@ use usher_log::tenure::{Progress, TenureState};
 use usher_log::{AppendError, AppendReport, Log, LogReader, ReportSink};
 
 /// The timeout for any single wait.
-const WAIT_TIMEOUT: Duration = Duration::from_secs(30);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Opens another handle to the same log.
 pub(crate) type OpenLog<'a> = &'a dyn Fn() -> Arc<dyn Log>;

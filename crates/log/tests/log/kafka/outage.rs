@@ -17,7 +17,8 @@ use super::test_topics::{ReportCollector, TIMEOUT, read_at_least, record};
 #[tokio::test(flavor = "multi_thread")]
 async fn writer_and_reader_recover_after_an_outage_of_all_brokers() {
     let cluster = Cluster::with_single_broker().await;
-    let config = KafkaConfig { message_timeout: Duration::from_secs(2), ..cluster.config(1) };
+    // The test waits for this timeout once, but a newly started broker must also store the first records within it.
+    let config = KafkaConfig { message_timeout: Duration::from_secs(15), ..cluster.config(1) };
     ensure_topics(&config).await.unwrap();
     let (log, mut reports) = (KafkaLog::new(config).unwrap(), ReportCollector::new());
     let mut reader = log.read(0, 0);
