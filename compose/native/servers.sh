@@ -128,6 +128,8 @@ group.initial.rebalance.delay.ms=0
 group.min.session.timeout.ms=1000
 
 log.cleaner.dedupe.buffer.size=16777216
+# An idle controller would otherwise write two empty records a second.
+metadata.max.idle.interval.ms=0
 PROPERTIES
   [[ ! -f $DIR/kafka.properties ]] ||
     grep -vE '^(listeners|listener\.security\.protocol\.map)=' "$DIR/kafka.properties" >>"$home/server.properties"

@@ -403,20 +403,3 @@ impl GroupListener {
         });
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use std::net::TcpListener;
-
-    use usher_testing::Wait;
-
-    use super::*;
-
-    #[test]
-    fn a_silent_coordinator_is_noticed_before_a_rebalance_has_finished() {
-        let silent_broker = TcpListener::bind("127.0.0.1:0").unwrap();
-        let group =
-            OwnerGroup::join(&KafkaConfig::new(&silent_broker.local_addr().unwrap().to_string())).unwrap();
-        Wait::DEFAULT.until_blocking("the loss of contact", || group.is_out_of_contact());
-    }
-}

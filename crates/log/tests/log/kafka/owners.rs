@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::io::{BufRead, BufReader, Write};
+use std::net::TcpListener;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
@@ -9,7 +10,7 @@ use tokio::sync::watch;
 use usher_events::formats;
 use usher_log::Partition;
 use usher_log::kafka::{KafkaConfig, Members, OwnerGroup};
-use usher_testing::ChildGuard;
+use usher_testing::{ChildGuard, Wait};
 
 use super::test_topics::{ReportCollector, TIMEOUT, TestTopics, record};
 
@@ -220,4 +221,12 @@ async fn a_member_in_another_process() {
     writeln!(std::io::stdout(), "this member is suggested 3").unwrap();
     // Block until this process is killed or its parent exits.
     tokio::task::spawn_blocking(|| std::io::stdin().lines().count()).await.unwrap();
+}
+
+#[test]
+fn a_silent_coordinator_is_noticed_before_a_rebalance_has_finished() {
+    let silent_broker = TcpListener::bind("127.0.0.1:0").unwrap();
+    let config = KafkaConfig::new(&silent_broker.local_addr().unwrap().to_string());
+    let group = OwnerGroup::join(&config).unwrap();
+    Wait::DEFAULT.until_blocking("the loss of contact", || group.is_out_of_contact());
 }
