@@ -111,17 +111,27 @@ export class SharedEntrance {
    * lists lack it and the server cannot be asked.
    * @param {string} reference @returns {Promise<ShowingKey[] | null>} */
   async #lookUp(reference) {
-    const onServer = await this.#registers.connection.tryRead(() => this.#lookUpOnServer(reference));
-    const onDevice = [];
-    for (const { list, client, showing } of this.#registers.all.filter((it) => this.openings.includes(it.client))) {
-      await list.followOtherTabs();
-      if (list.find(reference) || list.isReplaced(reference)) onDevice.push({ opening: client.opening, showing });
-    }
+    const onDevice = await this.#lookUpOnDevice(reference);
+    // While downloads fail, a lookup would only keep the guest waiting for its timeout.
+    if (onDevice.length > 0 && this.#registers.areListsStale) return onDevice;
 
+    const onServer = await this.#registers.connection.tryRead(() => this.#lookUpOnServer(reference));
     const here = [...new Map([...onDevice, ...(onServer ?? [])].map((key) => [key.opening, key])).values()];
     if (here.length > 0) return here;
     if (!onServer) return null;
     return (await this.#registers.connection.tryRead(() => this.#lookUpElsewhere(reference))) ?? [];
+  }
+
+  /** @param {string} reference @returns {Promise<ShowingKey[]>} */
+  async #lookUpOnDevice(reference) {
+    /** @type {Map<string, ShowingKey>} */
+    const found = new Map();
+    for (const { list, client, showing } of this.#registers.all.filter((it) => this.openings.includes(it.client))) {
+      await list.followOtherTabs();
+      const { opening } = client;
+      if (list.find(reference) || list.isReplaced(reference)) found.set(opening, { opening, showing });
+    }
+    return [...found.values()];
   }
 
   /** Lets staff tell a guest which venue their ticket is for. @param {string} reference */
