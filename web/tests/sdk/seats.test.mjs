@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeats } from "../../../client/browser.js";
 import { HoldSchedule } from "../../seats/hold-schedule.js";
-import { hallsWithTicketTypes, inHours, joinAndHold, krw, pollOpening } from "../support/index.mjs";
+import { SAFE_DEADLINE_S, hallsWithTicketTypes, inHours, joinAndHold, krw, pollOpening } from "../support/index.mjs";
 import { enterSeatWindow, interceptFetch, openQueue, phaseIs, startService, stateWhere } from "./sdk-fixtures.mjs";
 
 /** @import { Place, SeatsState, Showing } from "../../../client/browser.js" */
@@ -202,7 +202,7 @@ test("a refused hold's error is cleared by selecting another showing, and by a c
 
 for (const isReloaded of [false, true]) {
   test(`a late payment replaces the lost hold ${isReloaded ? "after a reload" : "before the next review"}`, async (t) => {
-    const sale = await newSale({ payment: "merchant", hold_for_s: 5 });
+    const sale = await newSale({ payment: "merchant", hold_for_s: SAFE_DEADLINE_S, max_extensions: 0 });
     const first = await enterSeatWindow(t, sale);
     const { id } = await first.seats.hold({ seats: ["G7"] });
     await first.seats.startPayment(id);

@@ -7,6 +7,7 @@ import {
   DESKTOP,
   MERCHANT_KEY,
   PHONE,
+  SAFE_DEADLINE_S,
   assertAccessible,
   closeContexts,
   eventually,
@@ -18,6 +19,7 @@ import {
   tempDir,
   twoHalls,
   waitForScene,
+  waitUntil,
 } from "../support/index.mjs";
 import { Relay, webhookReceiversSetting, startShop } from "./shop-fixtures.mjs";
 
@@ -53,10 +55,11 @@ const waitForOrder = (opening, state) =>
 
 /**
  * Keeps a short hold from expiring while a slow browser navigates to the shop, by starting a payment that is hidden
- * from the page. Returns a function that ends the payment.
+ * from the page. Returns a function that ends the payment, and returns the hold's original deadline.
  */
 async function startPlaceholderPayment(context, opening) {
   let payment;
+  let expiresAt;
   await context.route(/\/holds\/[^/?]+(\?|$)/, async (route) => {
     const response = await route.fetch();
     if (!payment) {
@@ -64,12 +67,14 @@ async function startPlaceholderPayment(context, opening) {
       await service.operate("PUT", payment, {}, MERCHANT_KEY);
       // The hold keeps its original short deadline. The longer `hold_for_s` applies only when the hold is extended.
       await service.operate("PATCH", `${opening}/policy`, { hold_for_s: 300 });
+      expiresAt = Date.parse((await response.json()).expires_at);
     }
     await route.fulfill({ response, json: { ...(await response.json()), paying: false } });
   });
   return async () => {
     await context.unrouteAll({ behavior: "ignoreErrors" });
     await service.operate("DELETE", payment, undefined, MERCHANT_KEY);
+    return expiresAt;
   };
 }
 
@@ -193,15 +198,16 @@ test("after a declined card, the visitor keeps the hold and can pay with another
 
 test("a payment that completes after the hold's original deadline still books the seats", async () => {
   const { opening, context, page, endPlaceholderPayment } = await holdTwoSeats(DESKTOP, {
-    hold_for_s: 5,
+    hold_for_s: SAFE_DEADLINE_S,
     late_payment_grace_s: 0,
   });
   await goToPaymentPage(page);
-  await endPlaceholderPayment();
+  const originalDeadline = await endPlaceholderPayment();
   // The card takes eight seconds, so a slow browser could return to a page that already shows the booking.
   const releaseBookings = delayBookings(opening);
   await page.click("[value=slow]");
   await page.locator("h1", { hasText: /Waiting for your payment|Your payment has arrived/ }).waitFor();
+  await waitUntil("the original deadline has passed", () => Date.now() > originalDeadline);
   releaseBookings();
   await waitForBooking(page);
   const { seats } = await waitForOrder(opening, "booked");

@@ -3,6 +3,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { PATIENCE_MS as TIMEOUT_MS } from "../service.mjs";
 
+/** The shortest server-side deadline for a test that must take one step before it, and then waits for it to pass. */
+export const SAFE_DEADLINE_S = 30;
+
 /**
  * Polls until `probe` returns a truthy value, and returns that value. An error from `probe` ends the wait.
  * @template T

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   HOUR_S,
+  SAFE_DEADLINE_S,
   assertAccessible,
   closeContexts,
   joinAndHold,
@@ -38,7 +39,7 @@ test("a time leads to its seats, Back and a later visit to the programme, and an
   await page.click("#confirm-go");
   await waitForScene(page, "left");
 
-  await service.operate("PATCH", `${opening}/policy`, { stay_for_s: 10 });
+  await service.operate("PATCH", `${opening}/policy`, { stay_for_s: SAFE_DEADLINE_S });
   await page.reload();
   await tapTime(page, "ferry");
   await waitForScene(page, "inside");
