@@ -167,7 +167,7 @@ async fn rotating_server_passwords_under_load_loses_no_acknowledged_command() {
 
     let mut addresses = servers.postgres.addresses();
     addresses[0].clone_from(&brokers.stack.addresses()[0]);
-    let mut deployment = Deployment::on_servers(&addresses).await.with_one_partition();
+    let mut deployment = Deployment::on_servers(&addresses).await;
     let part = |key: &str| format!("{{aws_secret = \"usher/servers\", key = \"{key}\"}}");
     deployment.configure(&aws.environment());
     deployment.configure(&[
