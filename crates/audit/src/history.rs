@@ -164,7 +164,7 @@ pub struct History {
     pub last: (EventTime, Hash),
     /// Number of joins that had neither an identity claim nor a source while a per-source limit applied.
     pub joins_without_source: u64,
-    /// Who ended a visit, by the record's offset, for visits that staff, a shop or the gate ended.
+    /// The staff member, shop or gate that ended a visit, keyed by the offset of that event's record.
     pub(crate) visits_ended_by: HashMap<Offset, Box<str>>,
     pub(crate) concessions: concessions::Concessions,
     pub(crate) till: Till,

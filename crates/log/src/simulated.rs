@@ -25,7 +25,7 @@ pub type Node = usize;
 pub struct FaultRates {
     /// The record is stored, but its outcome is reported as unknown.
     pub lost_acknowledgement: f64,
-    /// The record is never stored, although later ones may be.
+    /// The probability that a record is never stored, although later ones may be.
     pub dropped: f64,
     /// The record's outcome is reported as unknown, and it is stored later.
     pub late: f64,

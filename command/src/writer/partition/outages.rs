@@ -16,7 +16,7 @@ pub(super) use self::silence::LogSilence;
 use super::Partition;
 use super::log_target::OWNERSHIP;
 
-/// A longer time without service is an outage.
+/// A period without service counts as an outage if it lasts longer than this.
 const OUTAGE_THRESHOLD_MS: i64 = 10_000;
 
 fn is_outage(since: Timestamp, now: Timestamp) -> bool {

@@ -62,7 +62,7 @@ impl<T> Partition<T> {
         }
     }
 
-    /// Reports that another instance may take over in the next seconds, without notice.
+    /// Tells this writer that another instance may take the partition over within seconds, without a handover.
     pub fn expect_competition(&mut self, now: Timestamp) {
         self.takeover_state.expect_competition(now);
     }

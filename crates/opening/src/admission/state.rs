@@ -21,7 +21,7 @@ const MINUTE_MS: i64 = 60_000;
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Admissions {
     serving_number: u32,
-    /// When the rate allows the next admission.
+    /// The earliest time at which the admission rate limit allows the next admission.
     next_at: Timestamp,
     last_automatic_at: Option<Timestamp>,
     /// How many visitors each manual admission admitted.
