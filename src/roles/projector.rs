@@ -131,8 +131,9 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let readiness = Readiness::default();
     readiness.set("projections", Err("not reading the log yet".to_owned()));
     servers::watch_store("redis", Arc::clone(&stores.queues), readiness.clone(), stop.clone());
-    let health_store = Arc::new(PostgresBookings::new(stores.health_database.clone()));
-    servers::watch_store("postgres", health_store, readiness.clone(), stop.clone());
+    let reserved = Arc::new(PostgresBookings::new(stores.health_database.clone()));
+    let shared = Arc::clone(&stores.bookings);
+    servers::watch_store_with_reserve("postgres", reserved, shared, readiness.clone(), stop.clone());
     servers::watch_redis(queues.clone(), readiness.clone(), stop.clone());
     servers::watch_pooler(stores.database.clone(), readiness.clone(), stop.clone());
     if let Some(webhooks) = &webhooks {

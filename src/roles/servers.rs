@@ -2,10 +2,11 @@
 
 mod modes;
 
+use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures::future::join_all;
+use futures::future::{FutureExt, join_all, select_ok};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 use tracing::{debug, info, warn};
@@ -23,6 +24,8 @@ use crate::roles::topic;
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 /// The time after which a server that has not responded counts as unreachable.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(10);
+/// How long a check waits for its reserved connection before it also tries the shared pool.
+const FALLBACK_DELAY: Duration = Duration::from_secs(1);
 
 /// Waits until the Kafka topic exists and is configured safely. Returns `None` if `stop` is cancelled first.
 ///
@@ -126,6 +129,33 @@ pub(crate) fn watch_store(
     });
 }
 
+/// Like `watch_store`, for a store with a reserved connection. The store is reachable if either that connection or
+/// the shared pool responds: stalled views can hold the whole pool, and a server or pooler at its connection limit
+/// can refuse the reserved connection while the pool's work.
+pub(crate) fn watch_store_with_reserve(
+    part: &'static str,
+    reserved: Arc<dyn Store>,
+    shared: Arc<dyn Store>,
+    readiness: Readiness,
+    stop: CancellationToken,
+) {
+    spawn_reachability_monitor(part, Criticality::Required, readiness, stop, move || {
+        with_fallback(
+            check_store_reachable(Arc::clone(&reserved)),
+            check_store_reachable(Arc::clone(&shared)),
+        )
+    });
+}
+
+/// Succeeds as soon as either check does. `fallback` starts only if `check` has not succeeded by `FALLBACK_DELAY`.
+async fn with_fallback(
+    check: impl Future<Output = Result<(), String>> + Send,
+    fallback: impl Future<Output = Result<(), String>> + Send,
+) -> Result<(), String> {
+    let delayed = tokio::time::sleep(FALLBACK_DELAY).then(|()| fallback);
+    select_ok([check.boxed(), delayed.boxed()]).await.map(drop)
+}
+
 /// Like `watch_store`, for a store that the role can do without: an outage is reported, but the role stays
 /// ready.
 pub(crate) fn watch_optional_store(
@@ -166,8 +196,7 @@ where
     tokio::spawn(stop.run_until_cancelled_owned(async move {
         let mut was_reachable = None;
         loop {
-            let result = tokio::time::timeout(CHECK_TIMEOUT, check()).await;
-            let result = result.unwrap_or_else(|_| Err(format!("no response within {CHECK_TIMEOUT:?}")));
+            let result = run_check(check()).await;
             if was_reachable != Some(result.is_ok()) {
                 match &result {
                     Ok(()) => info!(part, "the server is reachable"),
@@ -188,8 +217,20 @@ where
     watcher
 }
 
+/// Turns a timeout or a panic into a failed check. sqlx can panic on a row of another client's statement, which a
+/// transaction-mode pooler may deliver, and readiness would then keep its last result forever.
+async fn run_check(check: impl Future<Output = Result<(), String>>) -> Result<(), String> {
+    match tokio::time::timeout(CHECK_TIMEOUT, AssertUnwindSafe(check).catch_unwind()).await {
+        Ok(Ok(result)) => result,
+        Ok(Err(_)) => Err("the check panicked; the log has the cause".to_owned()),
+        Err(_) => Err(format!("no response within {CHECK_TIMEOUT:?}")),
+    }
+}
+
 #[cfg(test)]
 mod tests {
+    use std::future::{pending, ready};
+
     use usher_log::simulated::SimulatedLog;
 
     use super::*;
@@ -200,5 +241,26 @@ mod tests {
         assert_eq!(check_log_reachable(&log, 3).await, Ok(()));
         let error_text = check_log_reachable(&log, 5).await.unwrap_err();
         assert!(error_text.starts_with("partition 3: "), "{error_text}");
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_store_is_reachable_if_either_its_reserved_connection_or_its_pool_responds() {
+        let refused = || ready(Err("too many connections".to_owned()));
+        assert_eq!(with_fallback(ready(Ok(())), pending()).await, Ok(()));
+        assert_eq!(with_fallback(pending(), ready(Ok(()))).await, Ok(()));
+        assert_eq!(with_fallback(refused(), ready(Ok(()))).await, Ok(()));
+        assert_eq!(with_fallback(refused(), refused()).await, refused().await);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn the_pool_is_not_used_while_the_reserved_connection_responds() {
+        let reserved = tokio::time::sleep(FALLBACK_DELAY / 2).map(Ok);
+        assert_eq!(with_fallback(reserved, async { panic!("the pool was used") }).await, Ok(()));
+    }
+
+    #[tokio::test]
+    async fn a_check_that_panics_fails() {
+        let error_text = run_check(async { panic!("a row of another statement") }).await.unwrap_err();
+        assert!(error_text.contains("panicked"), "{error_text}");
     }
 }
