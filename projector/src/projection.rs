@@ -5,10 +5,12 @@ mod verify;
 
 use std::collections::BTreeSet;
 use std::fmt::Display;
+use std::panic::{AssertUnwindSafe, resume_unwind};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
+use futures::FutureExt;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::{AbortOnDropHandle, TaskTracker};
 use tracing::{debug, error, info, warn};
@@ -301,9 +303,14 @@ impl Projection {
 
     /// Reads the checkpoint, then applies batches until an error or cancellation.
     async fn run_until_interrupted(&self, outage: &mut Outage) -> Interruption {
-        match self.follow_log(outage).await {
-            Ok(never) => match never {},
-            Err(interruption) => interruption,
+        match AssertUnwindSafe(self.follow_log(outage)).catch_unwind().await {
+            Ok(Ok(never)) => match never {},
+            Ok(Err(interruption)) => interruption,
+            // sqlx can panic on a row of another client's statement, which a transaction-mode pooler may deliver.
+            Err(_) if self.store.is_transactional() => {
+                Interruption::Unavailable("the projection panicked; the log has the cause".to_owned())
+            }
+            Err(panic) => resume_unwind(panic),
         }
     }
 

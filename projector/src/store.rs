@@ -231,6 +231,12 @@ pub trait Store: Send + Sync + 'static {
         false
     }
 
+    /// Whether a call that panics leaves the view unchanged, so that its projection can retry.
+    #[doc(hidden)]
+    fn is_transactional(&self) -> bool {
+        false
+    }
+
     /// Notifies the view's readers that updates of `partition` are paused during a burst of writes. The
     /// notice expires unless it is renewed every second.
     async fn note_deferred(&self, _: Partition) -> Result<(), StoreError> {

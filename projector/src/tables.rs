@@ -166,6 +166,10 @@ impl<T: Tables> Store for T {
         T::IS_DEFERRABLE
     }
 
+    fn is_transactional(&self) -> bool {
+        true
+    }
+
     async fn note_deferred(&self, partition: Partition) -> Result<(), StoreError> {
         self.checkpoints().note_deferred(partition).await
     }

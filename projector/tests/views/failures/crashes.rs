@@ -169,6 +169,25 @@ fn views_are_correct_with_two_projectors_that_lose_requests_and_responses() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_postgres_view_continues_after_its_client_panics() {
+    let (facts, _) = crate::contents::every_event::every_event();
+    let log = throttled_log(&facts, 4).await;
+    let postgres = PostgresDatabase::new().await;
+    let bookings = PostgresBookings::new(postgres.pool.clone());
+    let outcomes = vec![CallOutcome::Success, CallOutcome::Panic];
+    let stores: Vec<Arc<dyn Store>> = vec![Arc::new(FaultyStore::new(bookings.clone(), outcomes))];
+
+    let projections = start_projections(&log, stores.clone(), &Arc::default());
+    wait_until_caught_up(&log, &stores).await;
+    projections.stop().await;
+
+    let expected = ExpectedResults::from_history(&facts).await;
+    let results = expected.queries.query_booking_view(&bookings).await;
+    assert_same_results("Postgres", &results, &expected.booking_results);
+    postgres.remove().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn in_memory_views_are_rebuilt_from_the_log_and_report_catching_up() {
     let (facts, _) = crate::contents::every_event::every_event();
     let log = throttled_log(&facts, 4).await;

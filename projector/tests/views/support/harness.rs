@@ -112,6 +112,8 @@ pub(crate) enum CallOutcome {
     RequestLost,
     /// The store applies the batch, but the response is lost.
     ResponseLost,
+    /// The store's client panics.
+    Panic,
 }
 
 /// Wraps a store so that its first `apply` calls have the given outcomes; later calls succeed.
@@ -133,6 +135,10 @@ impl<S: Store> Store for FaultyStore<S> {
         self.store.projection()
     }
 
+    fn is_transactional(&self) -> bool {
+        self.store.is_transactional()
+    }
+
     async fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
         self.store.checkpoint(partition).await
     }
@@ -151,6 +157,7 @@ impl<S: Store> Store for FaultyStore<S> {
         match outcome {
             CallOutcome::Success => self.store.apply(batch).await,
             CallOutcome::RequestLost => lost,
+            CallOutcome::Panic => panic!("a row of another statement"),
             CallOutcome::ResponseLost => {
                 self.store.apply(batch).await?;
                 lost
