@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { PHONE, forward, listen, startBrowserAndService } from "../support/index.mjs";
+import { PHONE, forward, listen, newContext, startBrowserAndService } from "../support/index.mjs";
 
 const { service, browser } = await startBrowserAndService();
 
@@ -12,7 +12,7 @@ test("under a path, every page says that usher needs its own hostname, and does 
     if (url.startsWith("/tickets/")) forward(response, service.base + url.slice("/tickets".length));
     else response.writeHead(404).end();
   });
-  const context = await browser.newContext(PHONE);
+  const context = await newContext(browser, PHONE);
   t.after(async () => {
     await context.close();
     proxy.close();
