@@ -1,8 +1,11 @@
 //! Child processes and their ports.
 
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 use std::fs::File;
 use std::net::{TcpListener, TcpStream};
 use std::process::{Child, ChildStderr, Command, Stdio};
+use std::sync::Mutex;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
@@ -10,17 +13,32 @@ use tempfile::NamedTempFile;
 
 use crate::Wait;
 
-/// Returns an unused port that no other test of this process gets. It is below the ports of `compose/stack` and
-/// the ephemeral range, so nothing takes it before it is used, or during a restart.
+const PORT_BLOCK_SIZE: u16 = 100;
+
+/// Returns an unused port that no other test gets, even in another process. It is below the ports of `compose/stack`
+/// and the ephemeral range, so nothing takes it before it is used, or during a restart.
 pub fn free_port() -> u16 {
     static TRIED_PORT_COUNT: AtomicU32 = AtomicU32::new(0);
     const PORT_RANGE_SIZE: u32 = 5_000;
-    let first = std::process::id() % 50 * 100;
+    let first = std::process::id() % 50 * u32::from(PORT_BLOCK_SIZE);
     let next = |_| {
         u16::try_from(11_000 + (first + TRIED_PORT_COUNT.fetch_add(1, Ordering::Relaxed)) % PORT_RANGE_SIZE)
             .unwrap()
     };
-    (0..PORT_RANGE_SIZE).map(next).find(|port| TcpListener::bind(("127.0.0.1", *port)).is_ok()).unwrap()
+
+    let is_free = |port: &u16| claim_block_of(*port) && TcpListener::bind(("127.0.0.1", *port)).is_ok();
+    (0..PORT_RANGE_SIZE).map(next).find(is_free).unwrap()
+}
+
+/// Returns whether this process has the port's block to itself. It claims a block by listening on its first port.
+fn claim_block_of(port: u16) -> bool {
+    static CLAIMS: Mutex<BTreeMap<u16, TcpListener>> = Mutex::new(BTreeMap::new());
+    let first = port - port % PORT_BLOCK_SIZE;
+
+    match CLAIMS.lock().unwrap().entry(first) {
+        Entry::Occupied(_) => true,
+        Entry::Vacant(claim) => TcpListener::bind(("127.0.0.1", first)).map(|it| claim.insert(it)).is_ok(),
+    }
 }
 
 /// Sends a signal, such as `TERM`, to a process that the test has started.
