@@ -97,11 +97,18 @@ class Openings:
         return request(method, url, body, OPERATOR, {"Idempotency-Key": str(uuid.uuid4())}).json()
 
     def all_listed(self, after: str = "0.0") -> dict[str, Any]:
-        """The status of each opening that is not closed, once the view has reached `after`."""
-        url = f"{self.url}?closed=false&compact=true&rehearsals=true&after={after}"
+        """The status of each opening that is not closed, once the view has reached `after`.
+
+        It reads the same pages as the `ahead` function. usher caches each query for a second, so the function could
+        otherwise still get an older list.
+        """
+        url = f"{self.url}?closed=false&compact=true&rehearsals=true&limit=100&after={after}"
         until(lambda: b"view-behind" not in request("GET", url).body, f"the view to reach {after}")
-        found = request("GET", url).json()
-        return {f"{self.url}/{it['opening']}": it for it in found["openings"]}
+
+        pages = [request("GET", url).json()]
+        while cursor := pages[-1].get("next"):
+            pages.append(request("GET", f"{url}&cursor={cursor}").json())
+        return {f"{self.url}/{it['opening']}": it for page in pages for it in page["openings"]}
 
     def listed(self, opening: str) -> Any:
         return self.all_listed()[opening]
