@@ -4,8 +4,11 @@ allow_writes_when_full(status)
 
 -- 'begin' records the checkpoint from which the archive is built. step.lua records later departures separately.
 -- ARGV[2]: the stored form of the closed state.
--- Returns the checkpoint, or nil unless the opening is closed and nobody is admitted or inside.
+-- Returns the checkpoint, or nil unless the opening is closed, not archived yet, and nobody is admitted or inside.
 if step == 'begin' then
+  -- Another projector may have finished since this one listed the opening. A second archive from a later checkpoint
+  -- would include the recorded departures, which queries would then subtract again.
+  if redis.call('HEXISTS', status, 'archived') == 1 then return false end
   local state, place, admitted, inside = unpack(redis.call('HMGET', status, 'state', 'place', 'n:N', 'n:I'))
   if state ~= ARGV[2] or (admitted or '0') ~= '0' or (inside or '0') ~= '0' then return false end
   redis.call('HSETNX', status, 'archiving', place)

@@ -6,6 +6,7 @@ use async_trait::async_trait;
 use serde_json::Value;
 use usher_events::event::{Event, OpeningClosed, TicketMoved, TicketState, VisitorLeft, VisitorsWentAway};
 use usher_events::ids::{OpeningId, Ticket};
+use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 use usher_log::record::{Offset, Record};
 use usher_log::{Log, LogReader, Partition, ReadError, ReportSink};
@@ -328,7 +329,9 @@ async fn a_visitor_who_leaves_while_the_archive_is_written_is_not_lost() {
     sqlx::query("LOCK archived_queues").execute(&mut *lock).await.unwrap();
     let projections =
         start_projections(&deployment.log().await, vec![Arc::new(deployment.queues())], &Arc::default());
-    let waits = "SELECT FROM pg_locks WHERE relation = 'archived_queues'::regclass AND NOT granted";
+    // The tests' databases are copies of one template, so their tables have the same ids.
+    let waits = "SELECT FROM pg_locks JOIN pg_database ON database = pg_database.oid
+                 WHERE datname = current_database() AND relation = 'archived_queues'::regclass AND NOT granted";
     let is_blocked =
         async || sqlx::query(waits).fetch_optional(&deployment.postgres.pool).await.unwrap().is_some();
     WAIT.until("the archiver to block on the table lock", is_blocked).await;
@@ -338,6 +341,25 @@ async fn a_visitor_who_leaves_while_the_archive_is_written_is_not_lost() {
     apply_remaining(&deployment.redis.queues(), &deployment.history).await;
     deployment.archive_and_verify().await;
     assert!(deployment.redis_keys("premiere").contains(&"departures".to_owned()));
+    deployment.postgres.remove().await;
+}
+
+#[tokio::test]
+async fn a_projector_that_listed_a_queue_before_another_archived_it_does_not_archive_it_again() {
+    let deployment = Deployment::with_archived_opening().await;
+    let mut connection = deployment.redis.client().get_connection().unwrap();
+    let keys = deployment.redis.keys(&mut connection);
+    let status = keys.iter().find(|key| key.ends_with(b"{premiere}:status")).unwrap();
+
+    // This is the slower projector's next step. No test can pause a projector just before it.
+    let script = redis::Script::new(concat!(
+        include_str!("../../../src/queue/redis/full.lua"),
+        include_str!("../../../src/queue/redis/archive.lua")
+    ));
+    let closed = serde_json::to_string(&OpeningState::Closed).unwrap();
+    let source: Option<String> = script.key(status).arg("begin").arg(closed).invoke(&mut connection).unwrap();
+
+    assert_eq!(source, None);
     deployment.postgres.remove().await;
 }
 
