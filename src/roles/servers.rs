@@ -131,7 +131,7 @@ pub(crate) fn watch_store(
 
 /// Like `watch_store`, for a store with a reserved connection. The store is reachable if either that connection or
 /// the shared pool responds: stalled views can hold the whole pool, and a server or pooler at its connection limit
-/// can refuse the reserved connection while the pool's work.
+/// can refuse the reserved connection although the pool's open connections still work.
 pub(crate) fn watch_store_with_reserve(
     part: &'static str,
     reserved: Arc<dyn Store>,

@@ -116,7 +116,7 @@ struct OpeningKeys {
 }
 
 impl OpeningKeys {
-    /// The keys that grow with the number of visitors.
+    /// The Redis keys whose values grow with the number of visitors. Archiving deletes them.
     fn per_visitor_keys(&self) -> [&str; 11] {
         [
             &self.tickets,

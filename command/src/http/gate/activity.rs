@@ -24,7 +24,7 @@ use crate::writer::Owner;
 /// The path of the activity report route between instances. It is safe to expose, because a report grants
 /// nothing that its cookies do not.
 pub(super) const REPORT_PATH: &str = "/gate/activity";
-/// The maximum number of session cookies in one report, chosen to fit the request body limit.
+/// The most session cookies that one report of visitor activity lists, so that it fits the request body limit.
 const MAX_COOKIES_PER_REPORT: usize = 200;
 const MAX_CONCURRENT_REPORTS: usize = 16;
 const REPORT_TIMEOUT: Duration = Duration::from_secs(3);

@@ -140,7 +140,7 @@ pub struct ExtractSource {
     extract: Extract,
     /// The omitted records for which placeholders have yet to be produced.
     pending_omitted_run: OmittedRun,
-    /// The log offset after the last record or omitted run read from the extract.
+    /// The log offset that the extract has reached. Records that the extract leaves out count too.
     next_offset: Offset,
     has_ended: bool,
 }

@@ -112,7 +112,7 @@ impl<'a> SkippedLines<'a> {
             || self.repeats_headings(row)
             || next.is_some_and(|next| self.is_title_of(&text, next))
         {
-            // Totals, repeated headings and titles describe no showing, so they are skipped without asking.
+            // Totals, repeated headings and titles are not showings, so skip them without asking the user.
         } else if is_lone && !columns.has_dates() && implied::date_in(&text).is_some() {
             self.questions.push(ImportError::new(Cause::DateBetweenRows, &[&text]).at_line(row.line));
         } else if is_lone || text.starts_with(['※', '*', '†']) || self.has_no_times(row) {
