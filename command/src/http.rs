@@ -180,16 +180,27 @@ impl CommandState {
         command: Command,
         decision: Option<CustomDecision>,
     ) -> Result<impl Future<Output = Result<Reply, Overloaded>> + Send + use<>, Problem> {
-        let digest = command.digest(opening);
-        let id = id.or_else(|| command.own_id(&digest));
-        let Some(id) = id else { return Err(Problem::malformed("an `Idempotency-Key` is required")) };
-
         // Anyone may join with any ticket. Every other visitor command proves the secret, so it counts as a
         // heartbeat.
         let joins = matches!(command, Command::Join { .. } | Command::JoinWith { .. });
         if let (Actor::Visitor(ticket), false) = (&actor, joins) {
             self.writers.record_activity(opening, ticket);
         }
+
+        self.submit_without_heartbeat(opening, id, actor, command, decision)
+    }
+
+    fn submit_without_heartbeat(
+        &self,
+        opening: &OpeningId,
+        id: Option<CommandId>,
+        actor: Actor,
+        command: Command,
+        decision: Option<CustomDecision>,
+    ) -> Result<impl Future<Output = Result<Reply, Overloaded>> + Send + use<>, Problem> {
+        let digest = command.digest(opening);
+        let id = id.or_else(|| command.own_id(&digest));
+        let Some(id) = id else { return Err(Problem::malformed("an `Idempotency-Key` is required")) };
 
         let step = Step::request(id, command.name(), !matches!(actor, Actor::Visitor(_)));
         let request = Request { id, digest, actor, now: Timestamp::default(), command };

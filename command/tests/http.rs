@@ -31,3 +31,4 @@ mod showings;
 mod speed_up;
 mod staff;
 mod venue_payments;
+mod wide_sale;

@@ -22,6 +22,7 @@ mod state_codes;
 mod takings;
 mod tenure_records;
 mod till;
+mod venues;
 mod waiting;
 
 pub mod background;
@@ -53,4 +54,5 @@ pub mod internal {
     pub use crate::takings::{BookingPayment, PaymentPlace, TakingsPart};
     pub use crate::till::{KeyTill, KeyTillLine, SaleFacts, ShowingPayment, Till, TillLine, Venue};
     pub use crate::time::steady::SteadyClock;
+    pub use crate::venues::{is_wide_sale, name_key};
 }

@@ -5,7 +5,7 @@ use axum::response::{ErrorResponse, IntoResponse, Response};
 use secrecy::{ExposeSecret, SecretString};
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{OpeningId, Ticket};
-use usher_events::time::Timestamp;
+use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
 use usher_http::body::{Json, Path};
 use usher_opening::{Opening, internal};
@@ -34,7 +34,7 @@ struct TicketDetailsBody {
     claim: Option<SecretString>,
 }
 
-/// A queue ticket's missed turns and owner.
+/// A queue ticket's missed turns, owner and last moment to hold.
 #[derive(Serialize, ToSchema)]
 struct TicketDetails {
     /// The turns that the visitor has missed while keeping this place, on any device. Once it reaches the policy's
@@ -45,11 +45,16 @@ struct TicketDetails {
     /// ticket has no pseudonym.
     #[schema(required = true, example = true)]
     same_person: Option<bool>,
+    /// Only while inside: the time from which no new hold is accepted. A hold postpones `leave_by`, but not
+    /// this. An outage postpones both.
+    #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = DateTime, required = false, example = "2026-03-01T11:14:32Z")]
+    hold_by: Option<Timestamp>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
 }
 
-/// Get a queue ticket's missed turns, and check whose it is.
+/// Get a queue ticket's missed turns and last moment to hold, and check whose it is.
 ///
 /// A device may have slept through a turn, or have stored another member's secret. The request changes nothing, is not
 /// a heartbeat, and works in every state. It is a POST because the opening's writer answers it.
@@ -85,8 +90,10 @@ async fn get_ticket_details(
     };
     let read = move |opening: &Opening| {
         let same_person = subject.and_then(|subject| internal::is_ticket_of(opening, &ticket, &subject));
-        internal::missed_turns(opening, &ticket).map(|missed| (missed, same_person))
+        let missed = internal::missed_turns(opening, &ticket)?;
+        let hold_by = internal::hold_by(opening, &ticket);
+        Ok(TicketDetails { missed, same_person, hold_by, as_of: AsOf::default() })
     };
-    let ((missed, same_person), as_of) = state.read(&opening, Priority::Low, read).await?;
-    Ok(no_store_response(&TicketDetails { missed, same_person, as_of })?)
+    let (details, as_of) = state.read(&opening, Priority::Low, read).await?;
+    Ok(no_store_response(&TicketDetails { as_of, ..details })?)
 }

@@ -10,7 +10,7 @@ use usher_events::ids::{Actor, OpeningId, ShowingId, Ticket};
 use usher_events::time::Timestamp;
 use usher_http::body::{Json, Path, Query};
 use usher_http::problem::Problem;
-use usher_opening::{Command, CommandResult, Refusal};
+use usher_opening::{Command, CommandResult, Refusal, internal};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -20,7 +20,7 @@ use super::heartbeats::{self, HeartbeatParams};
 use super::openapi::{EntryResponse, PresenceResponse, ShowingListResponse, TicketResponse};
 use super::rate_limit::JoinClient;
 use super::{CommandState, SharedState, joining, problems, response, sources};
-use crate::writer::Reply;
+use crate::writer::{CustomDecision, Reply};
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
@@ -153,6 +153,9 @@ async fn leave_queue(
 /// While no seat is left, a waiting visitor can stay in the queue without heartbeats. When their turn comes, the
 /// webhook `visitor.admitted` is sent, and they have the policy's `waitlist_enter_within_s` to enter. A visitor who
 /// is admitted or inside and finds no seats returns to their place on the waitlist.
+///
+/// While the sale is `wide` (see `GET .../venues`), the waitlist takes at most a tenth of `capacity`. Decline with
+/// `away=true` instead.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/tickets/{ticket}/waitlist", tag = "queue",
     security(("visitor" = [])),
@@ -176,15 +179,27 @@ async fn join_waitlist(
     state.decide(opening, None, actor, Command::JoinWaitlist { ticket }).await
 }
 
+/// Parameters of a decline.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct DeclineParams {
+    /// `true`: in a wide sale, also mark the visitor away until their next heartbeat
+    away: Option<bool>,
+}
+
 /// Decline an admission, and keep the place in the queue.
 ///
 /// Under `only_while_seats_last`, a visitor who is admitted or inside and has held no seats can wait for other ones.
 /// They keep their number and their place on the waitlist, and no miss is counted. Admissions skip them until a seat
 /// is free that was not free when they declined.
+///
+/// While the sale is `wide` (see `GET .../venues`), that seat is probably at another venue. With `away=true`, the visitor
+/// is then also marked away, unless they are on the waitlist. If the response says `away`, stop the heartbeats until
+/// their venue has seats. This request does not count as a heartbeat, so a retry leaves them away.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/tickets/{ticket}/admission", tag = "queue",
     security(("visitor" = [])),
-    params(("opening" = String, Path), ("ticket" = String, Path)),
+    params(("opening" = String, Path), ("ticket" = String, Path), DeclineParams),
     responses(
         (status = 200, description = "Declined, now or earlier; returns the current ticket", body = TicketResponse),
         (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`"),
@@ -197,8 +212,16 @@ async fn decline_admission(
     State(state): State<SharedState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
     TicketOwner(actor): TicketOwner,
+    Query(DeclineParams { away }): Query<DeclineParams>,
 ) -> Result<Response, Problem> {
-    response::created_as_ok(state.decide(opening, None, actor, Command::Decline { ticket }).await)
+    let command = Command::Decline { ticket };
+    if away != Some(true) {
+        return response::created_as_ok(state.decide(opening, None, actor, command).await);
+    }
+
+    let decision = CustomDecision::new(internal::decide_to_go_away).followed_by(internal::command_to_go_away);
+    let reply = state.submit_without_heartbeat(&opening, None, actor, command, Some(decision))?.await;
+    response::created_as_ok(response::respond(&opening, state.writers.partition_of(&opening), reply))
 }
 
 /// Send a heartbeat.
@@ -208,9 +231,8 @@ async fn decline_admission(
 /// skipped for admission, but keeping their place. An away visitor returns to that place shortly after a heartbeat,
 /// whose response still says `away` and gives a short interval.
 ///
-/// Joining, and every command with the visitor's secret except a request for a receipt, also count as
-/// heartbeats. A heartbeat is not a command: it
-/// needs no idempotency key and is safe to repeat.
+/// Joining, and every command with the visitor's secret except a request for a receipt or to go away, also count as
+/// heartbeats. A heartbeat is not a command: it needs no idempotency key and is safe to repeat.
 #[utoipa::path(
     post, path = "/v1/openings/{opening}/tickets/{ticket}/presence", operation_id = "presence", tag = "queue",
     security(("visitor" = [])),

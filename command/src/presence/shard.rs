@@ -35,7 +35,7 @@ pub(super) struct PackedTicket {
     deadline_tick: u32,
     /// When the next heartbeat was asked for, if the last one was sent from the queue.
     heartbeat_due_tick: Option<NonZeroU32>,
-    /// The ticket's number in the low 24 bits, then its state, then three flags.
+    /// The ticket's number in the low 24 bits, then its state, then four flags.
     packed_bits: u32,
 }
 
@@ -48,6 +48,8 @@ const INTERVAL_SENT_FLAG: u32 = 1 << 27;
 const WRITER_NOTIFIED_FLAG: u32 = 1 << 28;
 /// Flag: the ticket is on the waitlist, so it stays present without heartbeats.
 const WAITLISTED_FLAG: u32 = 1 << 29;
+/// Flag: a waiting visitor has been active since the writer was notified of their missed deadline.
+const ACTIVE_AGAIN_FLAG: u32 = 1 << 30;
 
 fn is_waiting(state: TicketState) -> bool {
     matches!(state, TicketState::Lobby | TicketState::Waiting)
@@ -95,7 +97,10 @@ impl PackedTicket {
             due
         };
         self.set_flag(INTERVAL_SENT_FLAG, is_heartbeat || self.has_flag(INTERVAL_SENT_FLAG));
-        self.set_flag(WRITER_NOTIFIED_FLAG, false);
+        if self.has_flag(WRITER_NOTIFIED_FLAG) {
+            self.set_flag(ACTIVE_AGAIN_FLAG, true);
+            self.set_flag(WRITER_NOTIFIED_FLAG, false);
+        }
     }
 
     /// Sets when the next heartbeat is due, and returns when this one was.
@@ -138,7 +143,16 @@ impl PackedTicket {
             self.deadline_tick = if has_returned { self.deadline_tick } else { grace };
             self.set_flag(INTERVAL_SENT_FLAG, has_returned);
         }
-        let is_back = is_waiting(before) && logged.state == TicketState::Away && !writer_notified;
+
+        let is_away_before_timeout =
+            is_waiting(before) && logged.state == TicketState::Away && !writer_notified;
+        let is_back = is_away_before_timeout && self.has_flag(ACTIVE_AGAIN_FLAG);
+        if is_away_before_timeout && !is_back {
+            // The visitor has asked to go away, so their silence is no sign of an outage.
+            self.heartbeat_due_tick = None;
+        }
+
+        self.set_flag(ACTIVE_AGAIN_FLAG, false);
         self.set_flag(WRITER_NOTIFIED_FLAG, is_back);
         is_back
     }

@@ -16,16 +16,30 @@ use super::{Overloaded, Priority, Reply, Writers};
 /// How a partition decides a request from the caller `T`.
 pub(super) type Decider<T> = fn(&T, &Opening, &Request) -> Result<Decision, Refusal>;
 
+/// How a partition finds the timer command that follows an accepted or repeated request from the caller `T`.
+pub(super) type FollowUpFinder<T> = fn(&T, &Opening, &Request) -> Option<Command>;
+
+type FollowUp = fn(&Opening, &Request) -> Option<Command>;
+
 type Decide = dyn Fn(&Opening, &Request) -> Result<Decision, Refusal> + Send + Sync;
 
 /// Replaces [`Opening::decide`] for one request. It runs again if the tenure ends before the reply.
-pub(crate) struct CustomDecision(Box<Decide>);
+pub(crate) struct CustomDecision {
+    decide: Box<Decide>,
+    follow_up: Option<FollowUp>,
+}
 
 impl CustomDecision {
     pub(crate) fn new(
         decide: impl Fn(&Opening, &Request) -> Result<Decision, Refusal> + Send + Sync + 'static,
     ) -> Self {
-        Self(Box::new(decide))
+        Self { decide: Box::new(decide), follow_up: None }
+    }
+
+    /// Adds a timer command that runs after the request, before any other. The reply reflects both. They are separate
+    /// records, so `follow_up` also runs after a retry, in case only the first was stored.
+    pub(crate) fn followed_by(self, follow_up: FollowUp) -> Self {
+        Self { follow_up: Some(follow_up), ..self }
     }
 }
 
@@ -38,9 +52,13 @@ impl fmt::Debug for CustomDecision {
 impl ReplyTo {
     pub(super) fn decide(&self, opening: &Opening, request: &Request) -> Result<Decision, Refusal> {
         match &self.custom_decision {
-            Some(CustomDecision(decide)) => decide(opening, request),
+            Some(CustomDecision { decide, .. }) => decide(opening, request),
             None => opening.decide(request),
         }
+    }
+
+    pub(super) fn follow_up(&self, opening: &Opening, request: &Request) -> Option<Command> {
+        self.custom_decision.as_ref()?.follow_up?(opening, request)
     }
 }
 

@@ -87,7 +87,7 @@ impl WriterThread {
             .step_by(thread_count)
             .map(|id| {
                 let mut partition = Partition::new(id, Arc::clone(config))
-                    .with_decider(ReplyTo::decide)
+                    .with_decider(ReplyTo::decide, ReplyTo::follow_up)
                     .with_log_context(|reply_to| reply_to.log_context.clone());
                 // Block takeovers until the follower reports the log's end offset.
                 partition.catch_up_to(Offset::MAX);

@@ -40,7 +40,7 @@ use self::outputs::Outputs;
 use self::ownership::{Rivals, TakeoverState};
 pub use self::signals::{PartitionHealth, Signal};
 use super::config::WriterConfig;
-use super::custom_decision::Decider;
+use super::custom_decision::{Decider, FollowUpFinder};
 use super::mailbox::Reply;
 use super::start;
 use super::state::PartitionState;
@@ -96,6 +96,7 @@ pub struct Partition<T> {
     eviction_queue: EvictionQueue,
     outputs: Outputs<T>,
     decider: Decider<T>,
+    follow_up_of: FollowUpFinder<T>,
     /// Returns the log context of a command's caller.
     log_context_of: fn(&T) -> LogContext,
 }
@@ -127,12 +128,13 @@ impl<T> Partition<T> {
             eviction_queue: EvictionQueue::default(),
             outputs: Outputs::new(),
             decider: |_, opening, request| opening.decide(request),
+            follow_up_of: |_, _, _| None,
             log_context_of: |_| LogContext::default(),
         }
     }
 
-    pub(super) fn with_decider(self, decider: Decider<T>) -> Self {
-        Self { decider, ..self }
+    pub(super) fn with_decider(self, decider: Decider<T>, follow_up_of: FollowUpFinder<T>) -> Self {
+        Self { decider, follow_up_of, ..self }
     }
 
     pub(super) fn with_log_context(self, log_context_of: fn(&T) -> LogContext) -> Self {

@@ -1,6 +1,7 @@
 //! Compares the names of halls and venues.
 
 use usher_events::ids::PlanName;
+pub use usher_events::internal::name_key;
 use usher_events::plan::Plan;
 use usher_events::text;
 
@@ -12,11 +13,6 @@ pub fn tidy(text: &str) -> String {
     let mut text = text.split_whitespace().collect::<Vec<_>>().join(" ");
     text::normalize(&mut text);
     text
-}
-
-/// Returns the form in which names are compared: without case, spaces and punctuation.
-pub fn name_key(name: &str) -> String {
-    tidy(name).to_lowercase().chars().filter(|c| c.is_alphanumeric() || *c == '+').collect()
 }
 
 /// Like `name_key`, but gives the same key to all spellings of a numbered hall, such as `Screen 1` and `1관`.

@@ -4,6 +4,7 @@ mod requeue;
 mod seat_window;
 mod state;
 mod visits;
+mod wide_sale;
 
 use usher_events::event::{AdmissionsExpired, VisitorsAdmitted};
 use usher_events::ids::AdmissionId;

@@ -31,6 +31,11 @@ pub fn missed_turns(opening: &Opening, ticket: &Ticket) -> Result<u32, Refusal> 
     Ok(opening.queue.require(ticket)?.missed_admissions.into())
 }
 
+/// The time from which the visitor may start no hold. `None` unless they are inside.
+pub fn hold_by(opening: &Opening, ticket: &Ticket) -> Option<Timestamp> {
+    opening.visits.ends_at(ticket)
+}
+
 /// The admission ticket of the booking that now has this reference.
 pub fn admission_ticket(opening: &Opening, reference: &str) -> Result<AdmissionTicket, Refusal> {
     let booking = opening.bookings.find_by_reference(reference)?;
@@ -66,4 +71,23 @@ pub fn decide_if_unsold(opening: &Opening, request: &Request) -> Result<Decision
         opening.inventory.check_no_seat_taken(opening.inventory.require(showing)?)?;
     }
     Ok(decision)
+}
+
+/// Like [`Opening::decide`], for a decline that [`command_to_go_away`] follows. It is a retry if the visitor is away.
+pub fn decide_to_go_away(opening: &Opening, request: &Request) -> Result<Decision, Refusal> {
+    match (opening.decide(request), &request.command) {
+        (Err(Refusal::CannotDecline { .. }), Command::Decline { ticket })
+            if opening.has_gone_away(ticket) =>
+        {
+            Ok(Decision::Repeated)
+        }
+        (decision, _) => decision,
+    }
+}
+
+/// The timer command that marks a visitor away after their decline `request`, if the sale is wide. That command is not
+/// due for a visitor who is away already, or on the waitlist.
+pub fn command_to_go_away(opening: &Opening, request: &Request) -> Option<Command> {
+    let Command::Decline { ticket } = &request.command else { return None };
+    opening.command_to_go_away(request.now, ticket)
 }

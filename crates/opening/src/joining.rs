@@ -110,6 +110,7 @@ impl Opening {
             TicketState::Waiting if self.has_spare_seat(now) && !self.is_skipped(at, now) => {
                 refused("seats-left")
             }
+            TicketState::Waiting if self.is_waitlist_full(now) => refused("seats-left"),
             TicketState::Waiting => Ok(Decision::Accepted(VisitorWaitlisted { at: now, ticket }.into())),
             TicketState::Admitted | TicketState::Inside if self.finds_no_seats(now, &ticket) => {
                 let waiting = Vec::new();

@@ -243,6 +243,11 @@ impl Queue {
         self.waitlist.len() > 0 && self.find(ticket).is_some_and(|at| self.is_waitlisted_at(at))
     }
 
+    /// The number of visitors on the waitlist, including those who are having their turn.
+    pub(crate) fn waitlist_len(&self) -> u32 {
+        self.waitlist.len()
+    }
+
     /// The number of present visitors ahead of `number`, plus one.
     pub(crate) fn position(&self, number: u32) -> u32 {
         self.present.below(number) + 1

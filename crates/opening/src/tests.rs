@@ -33,6 +33,7 @@ mod swapping;
 mod timers;
 mod venue_payments;
 mod visits;
+mod wide_sale;
 
 use fixtures::{OPENS_AT, command_for_event, just_before};
 use usher_events::event::Event;

@@ -225,3 +225,19 @@ fn silence_outlasts_a_lost_tenure_unless_another_instance_has_owned_the_partitio
         assert_eq!(queue.silence(16).signals.is_empty(), has_moved);
     }
 }
+
+#[test]
+fn visitors_who_asked_to_go_away_are_neither_returned_nor_missed() {
+    for is_anyone_else_there in [false, true] {
+        let queue = QueueFixture::with_crowd(50, DEFAULT_RULES);
+        queue.set_ticket(FAN, FAN, TicketState::Inside);
+        for state in [TicketState::Admitted, TicketState::Waiting, TicketState::Away] {
+            (0..50).for_each(|visitor| queue.set_ticket(visitor, visitor + 1, state));
+        }
+
+        let period = queue.run(60, 5, |_| queue.heartbeats(FAN..FAN + u32::from(is_anyone_else_there)));
+        assert_eq!(period, protected(&[]));
+        assert_eq!(queue.0.mass_absences(0), []);
+        assert_eq!(queue.take_returned(), super::NO_VISITORS);
+    }
+}

@@ -92,6 +92,15 @@ impl<T> Partition<T> {
         }
     }
 
+    /// Runs the timer command that follows `submitted`, if there is one. Returns whether it appended an event.
+    fn try_follow_up(&mut self, submitted: &SubmittedCommand<T>, now: Timestamp) -> bool {
+        let SubmittedCommand { opening, request, reply_to, .. } = submitted;
+        let follow_up_of = self.follow_up_of;
+
+        follow_up_of(reply_to, &self.working_copy(opening).opening, request)
+            .is_some_and(|command| self.try_timer_command(opening, command, now))
+    }
+
     /// Decides commands from the backlog while the in-flight limits allow.
     pub(super) fn decide_backlog(&mut self, now: Timestamp) {
         while self.is_deciding() && self.has_capacity() {
@@ -153,7 +162,8 @@ impl<T> Partition<T> {
                     if priority == Priority::Low {
                         self.linger.add_join(now, self.pipeline.len() > 1);
                     }
-                    (sent + 1, sent + 1, self.success_outcome(&submitted, true))
+                    let last = sent + 1 + u64::from(self.try_follow_up(&submitted, now));
+                    (last, last, self.success_outcome(&submitted, true))
                 }
                 Err(AppendFailure::TooLarge { max_bytes }) => {
                     (sent, sent, refused(Refusal::TooLarge { max_bytes }))
@@ -164,7 +174,10 @@ impl<T> Partition<T> {
                 }
             },
             // A retry: the original command's record is either confirmed or in flight.
-            Ok(Decision::Repeated) => (sent, sent, self.success_outcome(&submitted, false)),
+            Ok(Decision::Repeated) => {
+                let last = sent + u64::from(self.try_follow_up(&submitted, now));
+                (last, last, self.success_outcome(&submitted, false))
+            }
             // The state is current only if this writer still owns the partition, so wait for one more record
             // to prove it.
             Ok(Decision::Already) => (sent + 1, sent, self.success_outcome(&submitted, false)),

@@ -36,6 +36,11 @@ impl Visits {
         self.0.get(ticket).is_some_and(|visit| visit.choices > 0)
     }
 
+    /// The visit's own time limit, if `ticket` is inside.
+    pub(crate) fn ends_at(&self, ticket: &Ticket) -> Option<Timestamp> {
+        self.0.get(ticket).map(|visit| visit.ends_at)
+    }
+
     /// Whether `ticket` is inside and within the visit's own time limit.
     pub(crate) fn has_time_left(&self, now: Timestamp, ticket: &Ticket) -> bool {
         self.0.get(ticket).is_some_and(|visit| visit.ends_at > now)

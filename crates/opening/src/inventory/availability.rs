@@ -5,6 +5,7 @@
 use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
+use usher_events::plan::Showing;
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
@@ -76,6 +77,11 @@ impl Inventory {
     pub(crate) fn is_on_sale(&self, at: ShowingIndex, now: Timestamp, policy: &Policy) -> bool {
         let showing = self.showing(at);
         !showing.cancelled && now < policy.sold_until(showing.starts_at)
+    }
+
+    pub(crate) fn showings_on_sale(&self, now: Timestamp, policy: &Policy) -> impl Iterator<Item = &Showing> {
+        let showings = (0..self.showings.len()).map(ShowingIndex::new);
+        showings.filter(move |at| self.is_on_sale(*at, now, policy)).map(|at| self.showing(at))
     }
 
     /// The number of seats in a showing that any visitor may hold.

@@ -8,6 +8,7 @@ mod faults;
 mod greedy;
 mod members;
 mod mixed_sales;
+mod national;
 mod plans;
 mod policies;
 mod simulation;
