@@ -1047,6 +1047,10 @@ export interface paths {
          * @description Under `only_while_seats_last`, a visitor who is admitted or inside and has held no seats can wait for other ones.
          *     They keep their number and their place on the waitlist, and no miss is counted. Admissions skip them until a seat
          *     is free that was not free when they declined.
+         *
+         *     While the sale is `wide` (see `GET .../venues`), that seat is probably at another venue. With `away=true`, the visitor
+         *     is then also marked away, unless they are on the waitlist. If the response says `away`, stop the heartbeats until
+         *     their venue has seats. This request does not count as a heartbeat, so a retry leaves them away.
          */
         delete: operations["decline_admission"];
         options?: never;
@@ -1064,7 +1068,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Get a queue ticket's missed turns, and check whose it is.
+         * Get a queue ticket's missed turns and last moment to hold, and check whose it is.
          * @description A device may have slept through a turn, or have stored another member's secret. The request changes nothing, is not
          *     a heartbeat, and works in every state. It is a POST because the opening's writer answers it.
          */
@@ -1144,9 +1148,8 @@ export interface paths {
          *     skipped for admission, but keeping their place. An away visitor returns to that place shortly after a heartbeat,
          *     whose response still says `away` and gives a short interval.
          *
-         *     Joining, and every command with the visitor's secret except a request for a receipt, also count as
-         *     heartbeats. A heartbeat is not a command: it
-         *     needs no idempotency key and is safe to repeat.
+         *     Joining, and every command with the visitor's secret except a request for a receipt or to go away, also count as
+         *     heartbeats. A heartbeat is not a command: it needs no idempotency key and is safe to repeat.
          */
         post: operations["presence"];
         delete?: never;
@@ -1229,6 +1232,9 @@ export interface paths {
          * @description While no seat is left, a waiting visitor can stay in the queue without heartbeats. When their turn comes, the
          *     webhook `visitor.admitted` is sent, and they have the policy's `waitlist_enter_within_s` to enter. A visitor who
          *     is admitted or inside and finds no seats returns to their place on the waitlist.
+         *
+         *     While the sale is `wide` (see `GET .../venues`), the waitlist takes at most a tenth of `capacity`. Decline with
+         *     `away=true` instead.
          */
         put: operations["join_waitlist"];
         post?: never;
@@ -1260,6 +1266,27 @@ export interface paths {
          *     A stream opened while the booking view is down has no `seats` events. It ends when the view is back: reconnect.
          */
         get: operations["updates"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/openings/{opening}/venues": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the seats left at each venue of an opening.
+         * @description The counts are at most a second old, and identical for all callers, so a CDN can cache them. Names that differ only
+         *     in case, spaces or punctuation are one venue. Showings that are not on sale, or name no venue, are left out.
+         */
+        get: operations["venue_seats"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2873,6 +2900,24 @@ export interface components {
             time_zone?: string | null;
             /** @example Lumen Gangnam */
             venue?: string | null;
+        };
+        /** @description The seats left in one hall, over all its showings. */
+        HallSeats: {
+            /**
+             * Format: int64
+             * @example 204
+             */
+            available: number;
+            /**
+             * @description The hall's name, or else that of its plan.
+             * @example Hall 1
+             */
+            hall: string;
+            /**
+             * Format: int64
+             * @example 212
+             */
+            seats_left: number;
         };
         /** @description What a showing without a price band costs. */
         HallStandard: {
@@ -6575,6 +6620,16 @@ export interface components {
             /** @example 3.1042 */
             as_of: string;
             /**
+             * @description Only with `seats_left=true`: the seats left that anybody may hold, without those that are reserved for
+             *     wheelchair users.
+             * @example {
+             *       "gangnam-1-1900": 208
+             *     }
+             */
+            available?: {
+                [key: string]: number;
+            };
+            /**
              * @description Only with `seats_left=true`: the free seats of each showing, without unreleased `house` seats. 0 for a
              *     showing that is cancelled, has ended or is no longer sold.
              * @example {
@@ -6781,6 +6836,12 @@ export interface components {
              */
             ended?: boolean;
             estimate: components["schemas"]["Estimate"] | null;
+            /**
+             * @description True if visitors wait while the seat window is full, mostly of visitors who were admitted over 30 seconds ago
+             *     and have not entered; otherwise omitted. `estimate` is then null.
+             * @example false
+             */
+            held_up?: boolean;
             /**
              * Format: int32
              * @example 188
@@ -6989,10 +7050,17 @@ export interface components {
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
         };
-        /** @description A queue ticket's missed turns and owner. */
+        /** @description A queue ticket's missed turns, owner and last moment to hold. */
         TicketDetails: {
             /** @example 3.1042 */
             as_of: string;
+            /**
+             * Format: date-time
+             * @description Only while inside: the time from which no new hold is accepted. A hold postpones `leave_by`, but not
+             *     this. An outage postpones both.
+             * @example 2026-03-01T11:14:32Z
+             */
+            hold_by?: string | null;
             /**
              * Format: int32
              * @description The turns that the visitor has missed while keeping this place, on any device. Once it reaches the policy's
@@ -7261,6 +7329,38 @@ export interface components {
         VenuePaymentBody: {
             /** @description The amount collected. It must equal the booking's `due`. */
             amount: components["schemas"]["Price"];
+        };
+        /** @description The seats left at one venue, over all its showings. */
+        VenueSeats: {
+            /**
+             * Format: int64
+             * @description The seats left that anybody may hold, without those that are reserved for wheelchair users.
+             * @example 396
+             */
+            available: number;
+            /** @description Only with `venue`. */
+            halls?: components["schemas"]["HallSeats"][];
+            /** @example Seoul */
+            region: string | null;
+            /**
+             * Format: int64
+             * @description Free seats, without unreleased `house` seats.
+             * @example 412
+             */
+            seats_left: number;
+            /** @example Lumen Gangnam */
+            venue: string;
+        };
+        /** @description The venues that have a showing on sale, ordered by name. */
+        VenueSeatsDocument: {
+            /** @example 3.1042 */
+            as_of: string;
+            venues: components["schemas"]["VenueSeats"][];
+            /**
+             * @description Whether the sale is wide: it sells at several venues, and has more available seats than its `capacity`.
+             * @example true
+             */
+            wide: boolean;
         };
         /** @description The venues, ordered by name. */
         VenuesDocument: {
@@ -14800,7 +14900,10 @@ export interface operations {
     };
     decline_admission: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description `true`: in a wide sale, also mark the visitor away until their next heartbeat */
+                away?: boolean;
+            };
             header?: never;
             path: {
                 opening: string;
@@ -15926,6 +16029,76 @@ export interface operations {
                 };
             };
             /** @description Problem `too-many-listeners`: fall back to polling. Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    venue_seats: {
+        parameters: {
+            query?: {
+                /** @description Only this venue, with its halls */
+                venue?: string;
+                /** @description An `as_of` token: wait until the view reaches it */
+                after?: string;
+            };
+            header?: never;
+            path: {
+                opening: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The current state */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VenueSeatsDocument"];
+                };
+            };
+            /** @description Not modified */
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Problem `malformed` identifies the parameter */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `not-found`: no such opening at `as_of` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;

@@ -44,6 +44,7 @@ pub fn router(state: QueryState) -> (Router, utoipa::openapi::OpenApi) {
         // The routes below report an unknown opening themselves, so they do not need the layer above.
         .merge(openings::routes())
         .merge(openings::policy::routes())
+        .merge(status::availability::venues::routes())
         .merge(directory::routes())
         .merge(updates::routes())
         .with_state(state)

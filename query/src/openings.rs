@@ -71,23 +71,41 @@ pub(crate) struct ShowingsDocument<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = std::collections::BTreeMap<String, u64>, required = false, example = json!({"gangnam-1-1900": 212}))]
     seats_left: Option<&'a BTreeMap<&'a ShowingId, u64>>,
+    /// Only with `seats_left=true`: the seats left that anybody may hold, without those that are reserved for
+    /// wheelchair users.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = std::collections::BTreeMap<String, u64>, required = false, example = json!({"gangnam-1-1900": 208}))]
+    available: Option<&'a BTreeMap<&'a ShowingId, u64>>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
+}
+
+/// The counts that `seats_left=true` adds to a list of showings.
+#[derive(Serialize)]
+pub(crate) struct SeatsByShowing<'a> {
+    pub(crate) left: BTreeMap<&'a ShowingId, u64>,
+    pub(crate) available: BTreeMap<&'a ShowingId, u64>,
 }
 
 impl ShowingsDocument<'_> {
     pub(crate) fn prepare(
         list: &ShowingList,
         only: &ShowingFilter,
-        seats_left: Option<&BTreeMap<&ShowingId, u64>>,
+        seats: Option<&SeatsByShowing<'_>>,
         as_of: AsOf,
     ) -> Result<PreparedResponse, Problem> {
         let selected = (!only.includes_all()).then(|| list.select(only));
         let selected = selected.transpose()?;
         let showings = selected.as_ref().unwrap_or(&list.json);
         let version = &list.version;
-        let document = ShowingsDocument { showings, showings_version: version, seats_left, as_of };
-        PreparedResponse::with_weak_etag(&document, &(version, seats_left))
+        let document = ShowingsDocument {
+            showings,
+            showings_version: version,
+            seats_left: seats.map(|seats| &seats.left),
+            available: seats.map(|seats| &seats.available),
+            as_of,
+        };
+        PreparedResponse::with_weak_etag(&document, &(version, seats))
     }
 }
 

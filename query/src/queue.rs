@@ -4,4 +4,5 @@ pub(crate) mod admission_rate;
 pub(crate) mod chance;
 pub(crate) mod draw;
 pub(crate) mod history;
+pub(crate) mod hold_up;
 pub(crate) mod tickets;

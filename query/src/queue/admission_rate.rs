@@ -33,6 +33,8 @@ use usher_events::time::{Timestamp, rfc3339};
 use usher_projector::queue::{BUCKET_MS, BUCKETS, OpeningStatus};
 use utoipa::ToSchema;
 
+use super::hold_up::is_held_up;
+
 /// The z-score for which nine in ten admissions fall within the bounds.
 const Z_SCORE: f64 = 1.64;
 /// The minimum number of time buckets for a reliable variance. With fewer, the variance is taken to be at
@@ -103,9 +105,9 @@ struct MeasuredRate {
 }
 
 impl AdmissionRate {
-    /// Computes an opening's admission rate; `None` unless it is open or draining.
+    /// Computes an opening's admission rate; `None` unless it is open or draining, and not held up.
     pub(crate) fn from_status(status: &OpeningStatus, now: Timestamp) -> Option<Self> {
-        if !matches!(status.state, OpeningState::Open | OpeningState::Draining) {
+        if !matches!(status.state, OpeningState::Open | OpeningState::Draining) || is_held_up(status, now) {
             return None;
         }
         let rate_source = MeasuredRate::from_status(status, now)

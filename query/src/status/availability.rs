@@ -1,22 +1,26 @@
 //! The list of showings with the seats left in each. These counts are omitted from the ordinary list of
 //! showings, because they change with every hold, and every waiting page reloads that list when it changes.
 
-use std::collections::{BTreeMap, HashMap};
+mod free_seats;
+pub(crate) mod venues;
+
+use std::collections::HashMap;
 use std::sync::{Arc, OnceLock};
 
 use axum::http::HeaderMap;
 use axum::response::Response;
 use parking_lot::Mutex;
-use usher_events::ids::{OpeningId, SeatId, ShowingId};
-use usher_events::plan::{SeatKind, Showing};
-use usher_events::states::SeatState;
+use usher_events::ids::{OpeningId, ShowingId};
+use usher_events::internal::is_wide_sale;
 use usher_events::time::Timestamp;
 use usher_http::as_of::AsOf;
 use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
 
-use crate::openings::ShowingsDocument;
+use self::free_seats::{FreeSeats, SeatCount};
+use self::venues::Venues;
+use crate::openings::{SeatsByShowing, ShowingsDocument};
 use crate::response::{PreparedResponse, get_or_try_init};
 use crate::seats::only::ShowingFilter;
 use crate::state::QueryState;
@@ -31,21 +35,16 @@ const MAX_FILTERED_RESPONSES: usize = 128;
 #[derive(Debug)]
 pub(crate) struct Availability {
     showings: Arc<ShowingList>,
-    /// The seats left in each showing, in the order of `showings`.
-    seats_left: Vec<u64>,
+    /// The seats left in each showing, in the order of `showings`; `None` if it is not on sale.
+    counts: Vec<Option<SeatCount>>,
+    is_wide: bool,
     as_of: AsOf,
     unfiltered_response: OnceLock<PreparedResponse>,
     /// Responses by the indices of their showings. A crowd's pages request the same few selections.
     filtered_responses: Mutex<HashMap<Vec<usize>, Arc<PreparedResponse>>>,
-    /// Free seat counts of the showings that have house seats, cached because they require reading a seat
-    /// map.
-    counts_without_house_seats: BTreeMap<ShowingId, SeatsLeft>,
-}
-
-#[derive(Debug, Clone, Copy)]
-struct SeatsLeft {
-    count: u64,
-    position: Offset,
+    venues: OnceLock<Venues>,
+    /// The free seats of the showings that have reserved seats, cached because they require reading a seat map.
+    free_seats: HashMap<ShowingId, FreeSeats>,
 }
 
 impl Availability {
@@ -75,9 +74,22 @@ impl Availability {
     }
 
     fn prepare(&self, only: &ShowingFilter) -> Result<PreparedResponse, Problem> {
-        let entry = |index: usize| (&self.showings.showings[index].showing, self.seats_left[index]);
-        let left = self.showings.indices(only).into_iter().map(entry).collect();
-        ShowingsDocument::prepare(&self.showings, only, Some(&left), self.as_of.clone())
+        let indices = self.showings.indices(only);
+        let by_showing = |pick: fn(SeatCount) -> u64| {
+            let entry =
+                |index: &usize| (&self.showings.showings[*index].showing, pick(self.count_at(*index)));
+            indices.iter().map(entry).collect()
+        };
+
+        let seats = SeatsByShowing {
+            left: by_showing(|count| count.left),
+            available: by_showing(|count| count.available),
+        };
+        ShowingsDocument::prepare(&self.showings, only, Some(&seats), self.as_of.clone())
+    }
+
+    fn count_at(&self, index: usize) -> SeatCount {
+        self.counts[index].unwrap_or_default()
     }
 }
 
@@ -111,62 +123,42 @@ impl QueryState {
         let hall_changes = self.hall_change_log(opening, partition, Freshness::at_least(position)).await?;
 
         let showings = Arc::clone(&halls.showings.value);
-        let mut left = Vec::new();
-        let mut counted = BTreeMap::new();
         let policy = &status.queue_status.policy;
         let now = Timestamp::now();
-        for showing in &showings.showings {
+        let mut counts = vec![None; showings.showings.len()];
+        let mut free_seats = HashMap::new();
+
+        let on_sale = || showings.showings.iter().enumerate().filter(|(_, it)| is_on_sale(it, policy, now));
+        for (index, showing) in on_sale() {
             let id = &showing.showing;
-            let free = if is_on_sale(showing, policy, now) { halls.free_seats_in_showing(id) } else { 0 };
-            let previous_count =
-                previous.and_then(|previous| previous.counts_without_house_seats.get(id)).copied();
-            let count = match previous_count.filter(|previous_count| {
-                hall_changes.value.are_seats_unchanged_since(id, previous_count.position)
-            }) {
+            let free = halls.free_seats_in_showing(id);
+            let unchanged = previous
+                .and_then(|previous| previous.free_seats.get(id).copied())
+                .filter(|seats| hall_changes.value.are_seats_unchanged_since(id, seats.position));
+
+            let by_kind = match unchanged {
                 _ if free == 0 => None,
-                Some(previous_count) => Some(previous_count),
-                None => self.count_without_house_seats(opening, partition, showing, position).await?,
+                Some(seats) => Some(seats),
+                None => self.free_seats_by_kind(opening, partition, showing, policy, position).await?,
             };
-            left.push(count.map_or(free, |count| count.count));
-            counted.extend(count.map(|count| (id.clone(), count)));
+            let unreserved = SeatCount { left: free, available: free };
+            counts[index] = Some(by_kind.map_or(unreserved, |seats| seats.count(policy, showing, now)));
+            free_seats.extend(by_kind.map(|seats| (id.clone(), seats)));
         }
 
-        let as_of = AsOf::one(partition, position);
-        Ok((
-            Availability {
-                showings,
-                seats_left: left,
-                as_of,
-                unfiltered_response: OnceLock::new(),
-                filtered_responses: Mutex::default(),
-                counts_without_house_seats: counted,
-            },
-            position,
-        ))
-    }
+        let available = counts.iter().flatten().map(|count| count.available).sum();
+        let is_wide = is_wide_sale(on_sale().map(|(_, showing)| showing), available, policy.capacity);
 
-    /// Counts a showing's free seats without unreleased house seats, which the booking view counts as free.
-    /// Returns `None` if the showing has no such seats.
-    async fn count_without_house_seats(
-        &self,
-        opening: &OpeningId,
-        partition: Partition,
-        showing: &Showing,
-        position: Offset,
-    ) -> Result<Option<SeatsLeft>, Problem> {
-        let plan =
-            self.booking_view_breaker.guard(self.plan_summary(opening, partition, &showing.plan)).await?;
-        let reserved = &plan.reserved_seats;
-        let is_house =
-            |seat: &SeatId| reserved.get(seat) == Some(&SeatKind::House) && !showing.released.contains(seat);
-        if !reserved.keys().any(is_house) {
-            return Ok(None);
-        }
-        let seat_map =
-            self.seats(opening, partition, &showing.showing, Freshness::at_least(position)).await?;
-        let seats = seat_map.value.iter().flat_map(|seat_map| &seat_map.map.seats);
-        let left = seats.filter(|seat| seat.state == SeatState::Free && !is_house(&seat.seat)).count() as u64;
-        // Use the older position, because the seat map may be newer than `showing.released`.
-        Ok(Some(SeatsLeft { count: left, position: seat_map.position.min(position) }))
+        let availability = Availability {
+            showings,
+            counts,
+            is_wide,
+            as_of: AsOf::one(partition, position),
+            unfiltered_response: OnceLock::new(),
+            filtered_responses: Mutex::default(),
+            venues: OnceLock::new(),
+            free_seats,
+        };
+        Ok((availability, position))
     }
 }

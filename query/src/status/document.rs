@@ -17,6 +17,7 @@ use super::inventory::Inventory;
 use super::polling::{POLL_JITTER, poll_after_ms, poll_within_ms};
 use super::showings::ShowingDocument;
 use crate::queue::admission_rate::AdmissionRate;
+use crate::queue::hold_up::is_held_up;
 use crate::status::sold_out::SeatsLeft;
 
 /// Seat counts across all showings. The seats of a showing that is cancelled or past are not free.
@@ -212,6 +213,11 @@ pub(crate) struct StatusDocument<'a> {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false, example = false)]
     only_wheelchair_spaces: bool,
+    /// True if visitors wait while the seat window is full, mostly of visitors who were admitted over 30 seconds ago
+    /// and have not entered; otherwise omitted. `estimate` is then null.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false, example = false)]
+    held_up: bool,
     /// True if every showing is cancelled; otherwise omitted.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false, example = false)]
@@ -323,6 +329,7 @@ pub(super) fn status_document<'a>(
         seats_unknown: halls.is_none(),
         sold_out,
         only_wheelchair_spaces: inventory.seats_left == SeatsLeft::WheelchairSpaces,
+        held_up: is_held_up(status, now),
         cancelled,
         ended: inventory.seats_left == SeatsLeft::NoShowings && !cancelled,
         last_showing_at: halls

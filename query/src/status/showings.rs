@@ -92,7 +92,7 @@ impl ShowingDocument {
             starts_at: showing.starts_at,
             time_zone: showing.time_zone.clone(),
             plan: showing.plan.to_string(),
-            hall: hall_names.get(&showing.plan).filter(|name| !name.trim().is_empty()).cloned(),
+            hall: hall_name(hall_names, &showing.plan).map(str::to_owned),
             cancelled: showing.cancelled,
             released: showing.released.clone(),
             ends_at: showing.ends_at,
@@ -102,6 +102,10 @@ impl ShowingDocument {
             prices: showing.prices.clone(),
         }
     }
+}
+
+fn hall_name<'a>(hall_names: &'a HashMap<PlanName, String>, plan: &PlanName) -> Option<&'a str> {
+    hall_names.get(plan).map(String::as_str).filter(|name| !name.trim().is_empty())
 }
 
 fn serialise<'a>(
@@ -144,6 +148,11 @@ impl ShowingList {
 
     pub(crate) fn document(&self, showing: &Showing) -> ShowingDocument {
         ShowingDocument::new(showing, &self.hall_names)
+    }
+
+    /// The name of a plan's hall, unless it is blank.
+    pub(super) fn hall_name(&self, plan: &PlanName) -> Option<&str> {
+        hall_name(&self.hall_names, plan)
     }
 
     /// The indices in `showings` that `only` selects, in ascending order. Unknown ids are ignored.

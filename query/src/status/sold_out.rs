@@ -20,7 +20,7 @@ use crate::status::showings::is_on_sale;
 use crate::views::cache::Freshness;
 
 /// Whether a seat of this kind is currently unavailable to ordinary visitors.
-fn is_reserved(kind: SeatKind, policy: &Policy, showing: &Showing, now: Timestamp) -> bool {
+pub(super) fn is_reserved(kind: SeatKind, policy: &Policy, showing: &Showing, now: Timestamp) -> bool {
     let until = policy.wheelchair_until(showing.starts_at);
     match kind {
         SeatKind::House => true,

@@ -80,6 +80,7 @@ async fn malformed_parameter_returns_400_naming_the_parameter() {
         (format!("{PREMIERE_PATH}/flow?minutes=9"), "minutes"),
         (format!("{PREMIERE_PATH}/halls?venue=star"), "venue"),
         (format!("{PREMIERE_PATH}/policy?after=x"), "after"),
+        (format!("{PREMIERE_PATH}/venues?region=Seoul"), "region"),
         ("/v1/venues?region=Seoul".to_owned(), "region"),
         ("/v1/showings?from=friday".to_owned(), "from"),
         ("/v1/overlaps?after=x".to_owned(), "after"),

@@ -29,3 +29,4 @@ mod tickets;
 mod till;
 mod updates;
 mod venue_payments;
+mod venues;

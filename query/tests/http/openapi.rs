@@ -21,6 +21,7 @@ async fn openapi_lists_exactly_the_expected_get_routes() {
         "/v1/openings/{opening}/showings",
         "/v1/openings/{opening}/showings/{showing}",
         "/v1/openings/{opening}/showings/{showing}/seats",
+        "/v1/openings/{opening}/venues",
         "/v1/openings/{opening}/plans/{plan}",
         "/v1/openings/{opening}/holds/{hold}",
         "/v1/openings/{opening}/bookings",

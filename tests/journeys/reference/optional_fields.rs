@@ -26,6 +26,7 @@ const ONE_SIDED: &[(&str, &str)] = &[
     ("Rules.presale", "needs entry claims"),
     ("ShowingDocument.hall", "only a plan with a blank name lacks it"),
     ("StatusDocument.ended", "needs showings that are all past"),
+    ("StatusDocument.held_up", "needs a seat window that stays full for 30 seconds"),
     ("StatusDocument.only_wheelchair_spaces", "needs a sale that is otherwise sold out"),
     ("StatusDocument.rehearsal", "needs a rehearsal"),
     ("StatusDocument.seats_stale", "needs an outage of Postgres"),
