@@ -3,6 +3,8 @@
 
 #[path = "src/pages/bundle.rs"]
 mod bundle;
+#[path = "src/pages/private_names.rs"]
+mod private_names;
 #[path = "src/pages/strip.rs"]
 mod strip;
 #[path = "src/pages/urls.rs"]
@@ -16,10 +18,17 @@ use std::{env, fs, io};
 use brotli::enc::BrotliEncoderParams;
 
 /// The folders of `web/`, except its tests.
-const FOLDERS: [&str; 7] = ["console", "languages", "openings", "qr", "seats", "shared", "waiting-room"];
+const FOLDERS: [&str; 8] =
+    ["console", "languages", "openings", "qr", "seats", "shared", "venues", "waiting-room"];
 /// The scripts that the pages start with or import on demand.
-const ENTRY_SCRIPTS: [&str; 4] =
-    ["console/console.js", "openings/openings.js", "waiting-room/waiting-room.js", "seats/saved-tickets.js"];
+const ENTRY_SCRIPTS: [&str; 6] = [
+    "console/console.js",
+    "openings/openings.js",
+    "waiting-room/waiting-room.js",
+    "waiting-room/story.js",
+    "seats/saved-tickets.js",
+    "venues/venue-room.js",
+];
 const BROTLI_QUALITY: i32 = 11;
 
 /// The text of each file by its name. The order is fixed, so that equal sources get the same version hash.
@@ -38,9 +47,12 @@ fn main() -> Result<(), Box<dyn Error>> {
             println!("cargo::error=web/{path} has the same URL as another file; rename one of them");
         }
     }
+
+    let modules: Files =
+        files.iter().map(|(name, text)| (name.clone(), private_names::shorten(text))).collect();
     let mut bundles = Files::new();
     for entry in ENTRY_SCRIPTS {
-        match bundle::bundle(entry, &|name| files.get(name).map(String::as_str)) {
+        match bundle::bundle(entry, &|name| modules.get(name).map(String::as_str)) {
             Ok(text) => _ = bundles.insert(entry.to_owned(), strip::compact_script(&text)),
             Err(error) => println!("cargo::error={error}"),
         }
@@ -48,6 +60,10 @@ fn main() -> Result<(), Box<dyn Error>> {
 
     // Only the files that a crowd downloads are worth the build time. The server compresses the others.
     let is_for_visitors = |name: &str| !name.starts_with("console/");
+    for (_, text) in files.iter_mut().filter(|(name, _)| name.starts_with("languages/")) {
+        *text = strip::compact_script(text);
+    }
+
     let out_dir = PathBuf::from(env::var("OUT_DIR")?);
     write_table(&out_dir.join("bundles"), &bundles, is_for_visitors)?;
     write_table(&out_dir.join("files"), &files, |name| {

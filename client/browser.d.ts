@@ -37,7 +37,8 @@ export interface QueueOptions {
   /** How long a command is retried while usher is unavailable. The default is two minutes. */
   retryForMs?: number;
   /** Gets a fresh entry claim from your site. `join()` calls it if it has none, and a member is signed in or the opening
-   * needs one. If that gives no valid claim, `join()` continues without, and the booking is on this device only. */
+   * needs one. If that gives no valid claim, `join()` continues without, and the booking is on this device only. If the
+   * opening needs none, it waits for at most five seconds. */
   getClaim?: () => Promise<string | null | undefined> | string | null | undefined;
 }
 
@@ -65,6 +66,11 @@ export interface QueueState extends Activity {
   isWaitlisted: boolean;
   /** Whether the visitor has declined the free seats and waits for others. */
   hasDeclined: boolean;
+  /** What the visitor is waiting for after `waitForVenue`, while the phase is `away`. The SDK always sets it. */
+  awaitedVenue?: { venue: string; hall: string | null } | null;
+  /** Whether a member's place was taken without their claim, so that its booking will be on this device only. The SDK
+   * always sets it. */
+  isDeviceOnly?: boolean;
   /** Whether the phase is `left` because the member took their place to another device. */
   hasMoved: boolean;
   /** While admitted or away, how many turns the visitor has missed; null until usher has said so. Once it reaches
@@ -98,9 +104,27 @@ export interface Queue extends Store<QueueState> {
   close(): void;
 }
 
+export interface VenueRequest {
+  /** The `venue` of a showing. */
+  venue: string;
+  /** The `hall` of a showing. If the venue's other halls have seats, only this one is watched. */
+  hall?: string | null;
+  /** Whether reserved wheelchair spaces count. */
+  wheelchair?: boolean;
+}
+
+/** Waiting for one venue, in a sale at several. */
+export interface VenueWaiting {
+  /** Like `decline`, but in a wide sale the visitor is not admitted for other venues' seats. The SDK watches the venue,
+   * and returns the visitor to the queue with their number when it has more seats. The page must stay open. */
+  waitForVenue(request: VenueRequest): Promise<void>;
+  /** Returns the visitor to the queue without waiting for the venue any longer. */
+  resume(): Promise<void>;
+}
+
 /** Creates a visitor's queue store. It sends no request before the first subscription or command. Without a DOM, a
  * subscription that ends at once, as in a server-side render, starts nothing either. */
-export function createQueue(options: QueueOptions): Queue;
+export function createQueue(options: QueueOptions): Queue & VenueWaiting;
 
 /** Hides the member's places, holds and bookings in all openings and tabs of this origin, until they sign in again. */
 export function signOut(): void;
@@ -208,6 +232,9 @@ export interface SeatsState extends Activity {
   /** Whether to offer `queue.join`. False while the visitor has a place, when the sale takes no more visitors, and for
    * a person with an entry claim who has had their turn or their seats. */
   canJoin: boolean;
+  /** While inside, the last moment to start a hold. Count down to this while the visitor chooses: a hold postpones the
+   * queue's `deadline`, but not this. The SDK always sets it. */
+  holdBy?: string | null;
   /** The visitor's live holds. A hold leaves the list when it expires, is released or is booked. */
   holds: Hold[];
   /** The visitor's last hold, if it expired or was released other than by calling `release`. The next hold clears it.

@@ -6,6 +6,8 @@ mod embedded;
 #[cfg(test)]
 mod bundle;
 #[cfg(test)]
+mod private_names;
+#[cfg(test)]
 mod strip;
 #[cfg(test)]
 mod urls;

@@ -3,12 +3,15 @@
 
 import { currentKey, currentSession, guestKey, memberOf } from "../../web/shared/member.js";
 import { Session } from "../../web/shared/session.js";
+import { nameKey } from "../../web/venues/venue-name.js";
+import { VenueWatcher } from "../../web/venues/venue-watcher.js";
 import { aheadNow } from "../../web/waiting-room/place.js";
 import { Visit } from "../../web/waiting-room/visit.js";
+import { UsherError } from "../errors.js";
 import { Store, closedError, reuse, toUsherError } from "./store.js";
 import { isMemberHidden } from "./unchecked-sign-ins.js";
 
-/** @import { QueueOptions, QueueState } from "../browser.js" */
+/** @import { QueueOptions, QueueState, VenueRequest } from "../browser.js" */
 /** @import { Problem } from "../../web/shared/session.js" */
 
 /** @type {Omit<QueueState, "isBusy" | "error">} */
@@ -24,6 +27,8 @@ const INITIAL_STATE = {
   deadline: null,
   isWaitlisted: false,
   hasDeclined: false,
+  awaitedVenue: null,
+  isDeviceOnly: false,
   hasMoved: false,
   missedTurns: null,
   isSaved: true,
@@ -55,6 +60,8 @@ export class QueueController {
   #joining = null;
   #hasStarted = false;
   #handovers;
+  /** @type {VenueWatcher} */
+  #watcher;
 
   /** @param {QueueOptions} options @param {() => void} onStart */
   constructor({ baseUrl, opening, retryForMs = 120_000 }, onStart) {
@@ -79,9 +86,13 @@ export class QueueController {
     });
     this.stores.push(this.store);
     const { publish } = this.store;
+    const onChange = () => {
+      this.#watcher.follow();
+      publish();
+    };
     const announce = (/** @type {any} */ status) => {
       this.onStatus(status);
-      publish();
+      onChange();
     };
     this.visit = new Visit(this.session, {
       onStatus: (status) => {
@@ -89,11 +100,12 @@ export class QueueController {
         announce(status);
       },
       onStoredStatus: announce,
-      onTicket: publish,
+      onTicket: onChange,
       onHeartbeat: publish,
       onViewHealth: publish,
       onTrouble: this.onTrouble,
     });
+    this.#watcher = new VenueWatcher(this.visit, publish, this.closed);
   }
 
   /** False once somebody else uses the browser, or a sign-in has handed this member more of what it had stored. */
@@ -182,6 +194,19 @@ export class QueueController {
     return pass;
   }
 
+  /** @param {VenueRequest} request */
+  async waitForVenue({ venue, hall = null, wheelchair = false }) {
+    const counts = await this.#watcher.read(venue ?? "");
+    const found = counts?.venues[0];
+    const isKnown = found && (!hall || found.halls.some((each) => nameKey(each.hall) === nameKey(hall)));
+    if (counts?.wide && !isKnown) {
+      const detail = "No showing is on sale there. Pass the `venue` and `hall` of one of the opening's showings.";
+      throw new UsherError(422, { type: "urn:usher:problem:invalid", field: found ? "hall" : "venue", detail });
+    }
+
+    await this.#watcher.start({ venue, hall, wheelchair }, counts, this.onTrouble);
+  }
+
   async leave() {
     const { session, onTrouble } = this;
     const isInside = this.ticket?.state === "inside";
@@ -209,12 +234,13 @@ export class QueueController {
       secretLoaded.then(() => visit.refreshTicket(session.recall("ticket-as-of"))),
     );
     await secretLoaded;
+    this.#watcher.listen();
     await visit.start();
     this.#hasStarted = true;
     this.store.publish();
   }
 
-  /** @param {Pick<QueueState, "eta">} [previous] */
+  /** @param {Pick<QueueState, "eta" | "awaitedVenue">} [previous] */
   #read(previous) {
     const { ticket } = this;
     const { status, place } = this.visit;
@@ -224,18 +250,22 @@ export class QueueController {
     const isQueued = phase === "waiting" || phase === "away";
     const deadline = phase === "admitted" ? ticket.enter_by : phase === "inside" ? ticket.leave_by : null;
     const hasPosition = isQueued && typeof ticket.ahead === "number";
+    const awaited = isQueued && place.isWatching ? place.awaited : null;
+    const member = memberOf(this.session.opening);
     return {
       phase,
       status,
-      member: memberOf(this.session.opening),
+      member,
       ticket: ticket ? (this.session.ticket ?? null) : null,
       number: ticket?.number ?? null,
       estimatedNumber: ticket?.number ? null : place.estimatedNumber,
       ahead: hasPosition ? aheadNow(ticket, place.served, status.serving_number) : null,
-      eta: reuse(previous?.eta, (isQueued && !place.views.isDown && ticket.eta) || null),
+      eta: reuse(previous?.eta, (isQueued && !place.views.isDown && !status.held_up && ticket.eta) || null),
       deadline: deadline ?? null,
       isWaitlisted: isQueued && place.isWaitlisted,
       hasDeclined: isQueued && place.hasDeclined,
+      awaitedVenue: reuse(previous?.awaitedVenue, awaited && { venue: awaited.venue, hall: awaited.hall }),
+      isDeviceOnly: Boolean(member) && place.isLive && this.session.person === null,
       hasMoved: phase === "left" && Boolean(ticket.moved_to),
       missedTurns: this.visit.missedTurns.count,
       isSaved: this.session.isSaved,

@@ -3,6 +3,7 @@
 
 import { Allowance, takesJoins } from "../../web/seats/allowance.js";
 import { Auditorium } from "../../web/seats/auditorium.js";
+import { HoldDeadline } from "../../web/seats/hold-deadline.js";
 import { pause } from "../../web/shared/session.js";
 import { UsherError } from "../errors.js";
 import { Purchases } from "./purchases.js";
@@ -29,6 +30,7 @@ const INITIAL_STATE = {
   seats: [],
   seatsAllowed: 0,
   canJoin: false,
+  holdBy: null,
   holds: [],
   lostHold: null,
   bookings: [],
@@ -76,6 +78,7 @@ class SeatsController {
     });
     /** @type {Purchases} */
     this.purchases = new Purchases(queue, this.auditorium, publish);
+    this.holdDeadline = new HoldDeadline(queue.session, publish);
     this.allowance = new Allowance(queue.session, this.purchases.holds, this.auditorium);
     queue.onCodes = () => this.store.start().then(() => this.purchases.reviewMemberTickets());
   }
@@ -189,6 +192,7 @@ class SeatsController {
     this.#wasInside = this.#isInside;
     this.auditorium.hurries = this.#isInside;
     if (hasLeft) this.purchases.load(this.queue.ticket?.as_of);
+    this.holdDeadline.follow(this.queue.ticket, this.purchases.holds.live.length);
     this.store.publish();
   }
 
@@ -214,6 +218,7 @@ class SeatsController {
     if (this.#wasStreaming && !feed.live) auditorium.hurries = false;
     this.#wasStreaming = feed.live;
     auditorium.hurries = this.#isInside;
+    this.holdDeadline.follow(this.queue.ticket, purchases.holds.live.length);
     if (["admitted", "inside"].includes(this.queue.ticket?.state)) auditorium.ensureShowings();
     if (purchases.schedule.isReviewDue(status))
       void purchases.review(store.isBusy, (record) => record.booking && purchases.isPast(record));
@@ -247,6 +252,7 @@ class SeatsController {
       seats: this.#seatList.seats,
       seatsAllowed,
       canJoin: this.#canJoin,
+      holdBy: this.#isInside ? this.holdDeadline.at : null,
       holds: reuse(previous?.holds, holds),
       lostHold: reuse(
         previous?.lostHold,

@@ -3,6 +3,7 @@
 // arrives late cannot reach the next person's state.
 
 import { followMember, memberOf, signOut } from "../../web/shared/member.js";
+import { pause } from "../../web/shared/session.js";
 import { fetchMemberCodes, memberId } from "../../web/shared/sign-in.js";
 import { UsherError } from "../errors.js";
 import { QueueController } from "./queue.js";
@@ -10,6 +11,9 @@ import { closedError, ignoreProblem, signedOutError } from "./store.js";
 import { followUncheckedSignIns, hideMemberAndSignIn, isMemberHidden } from "./unchecked-sign-ins.js";
 
 /** @import { Queue, QueueOptions } from "../browser.js" */
+
+/** How long a join that needs no claim waits for one. */
+const OPTIONAL_CLAIM_TIMEOUT_MS = 5_000;
 
 /** @type {WeakMap<Queue, Visitor>} Lets `createSeats` reach the protocol objects behind a queue. */
 export const visitors = new WeakMap();
@@ -102,8 +106,15 @@ export class Visitor {
     const { session, visit, store } = controller;
     const request = async () => {
       session.dropExpiredClaim();
-      const isWanted = memberOf(session.opening) || visit.status?.rules.claim_needed;
-      return isWanted && !session.hasClaim && !visit.place.isLive ? this.#options.getClaim?.() : null;
+      const isNeeded = visit.status?.rules.claim_needed;
+      if (!(isNeeded || memberOf(session.opening)) || session.hasClaim || visit.place.isLive) return null;
+
+      const claim = this.#options.getClaim?.();
+      if (isNeeded || !visit.status) return claim;
+
+      const settled = new AbortController();
+      const timeout = pause(OPTIONAL_CLAIM_TIMEOUT_MS, settled.signal).then(() => null);
+      return Promise.race([claim, timeout]).finally(() => settled.abort());
     };
 
     const claim = await store.run(
@@ -154,7 +165,7 @@ export function createQueue(options) {
     const { controller } = visitor;
     return controller.run(() => command(controller));
   };
-  /** @type {Queue} */
+  /** @type {ReturnType<typeof import("../browser.js").createQueue>} */
   const queue = {
     subscribe: (listener) => visitor.controller.store.subscribe(listener),
     getSnapshot: () => visitor.controller.store.getSnapshot(),
@@ -164,6 +175,8 @@ export function createQueue(options) {
     join: ({ claim } = {}) => visitor.join(claim),
     enter: () => visitor.controller.enter(),
     decline: () => run(({ visit, onTrouble }) => visit.decline(onTrouble)),
+    waitForVenue: (request) => run((controller) => controller.waitForVenue(request)),
+    resume: () => run(async ({ visit }) => visit.resume()),
     joinWaitlist: () => run(({ visit, onTrouble }) => visit.place.joinWaitlist(onTrouble)),
     leave: () => run((controller) => controller.leave()),
     now: () => visitor.controller.session.now(),

@@ -1,6 +1,6 @@
 //! Joins an ES module and everything it imports into one module, so that a page loads one script.
 //!
-//! Each module becomes a block, in the order in which a browser would run them. This is not a JavaScript parser. It
+//! Each module becomes a block, numbered in the order in which a browser would run them. This is not a JavaScript parser. It
 //! reads lines that start with `import` or `export`, and refuses all but these forms. A list of names may span lines.
 //!
 //! ```js
@@ -44,11 +44,13 @@ pub(super) fn bundle<'a>(
 ) -> Result<String, BundleError> {
     let mut bundle = Bundle::new(source);
     let exports = bundle.add(entry)?;
+    let index = bundle.added_modules.len() - 1;
+
     // Bind the entry's exports to `$`-prefixed aliases, so that other modules cannot see their names.
     let each = |form: fn(&str) -> String| exports.iter().map(|name| form(name)).collect::<String>();
     let locals = each(|name| format!("{name}: ${name}, "));
     let aliases = each(|name| format!("${name} as {name}, "));
-    Ok(format!("{}const {{ {locals}}} = $modules[\"{entry}\"];\nexport {{ {aliases}}};\n", bundle.text))
+    Ok(format!("{}const {{ {locals}}} = $modules[{index}];\nexport {{ {aliases}}};\n", bundle.text))
 }
 
 struct Bundle<'s, 'a> {
@@ -61,16 +63,17 @@ struct Bundle<'s, 'a> {
 
 impl<'s, 'a> Bundle<'s, 'a> {
     fn new(load_source: &'s dyn Fn(&str) -> Option<&'a str>) -> Self {
-        let text = "const $modules = {};\n".to_owned();
+        let text = "const $modules = [];\n".to_owned();
         Self { load_source, text, import_chain: Vec::new(), added_modules: Vec::new() }
     }
 
     /// Makes `module` available in the bundle, and returns the statement that binds its exports to `pattern`.
     fn import(&mut self, pattern: &str, module: &str) -> Result<String, BundleError> {
-        if !self.added_modules.iter().any(|added| added == module) {
-            self.add(module)?;
-        }
-        Ok(format!("const {pattern} = $modules[\"{module}\"];"))
+        let index = match self.added_modules.iter().position(|added| added == module) {
+            Some(index) => index,
+            None => self.add(module).map(|_| self.added_modules.len() - 1)?,
+        };
+        Ok(format!("const {pattern} = $modules[{index}];"))
     }
 
     /// Appends `module` after its imports, and returns the names that it exports.
@@ -108,11 +111,12 @@ impl<'s, 'a> Bundle<'s, 'a> {
                 block.push(line.to_owned());
             }
         }
+        let index = self.added_modules.len();
         self.added_modules.extend(self.import_chain.pop());
 
         let properties: Vec<_> =
             exports.iter().map(|name| if name == "default" { "default: $default" } else { name }).collect();
-        block.push(format!("$modules[\"{module}\"] = {{ {} }};\n}}\n", properties.join(", ")));
+        block.push(format!("$modules[{index}] = {{ {} }};\n}}\n", properties.join(", ")));
         // Rewrite dynamic imports, because in the bundle they are relative to the entry's folder.
         self.text += &block.join("\n").replace("import(\"./", &format!("import(\"../{folder}/"));
         Ok(exports)
@@ -186,24 +190,24 @@ mod tests {
     fn modules_appear_once_after_their_imports_and_the_entry_keeps_its_exports() {
         let entry =
             "import { x as y } from \"./one.js\";\nimport { later } from \"../b/two.js\";\nexport class Z {}";
-        let expected = r#"const $modules = {};
+        let expected = r#"const $modules = [];
 {
 const later = () => import("../b/lazy.js");
-$modules["b/two.js"] = { later };
+$modules[0] = { later };
 }
 {
-const two = $modules["b/two.js"];
+const two = $modules[0];
 const x = two.later;
 
-$modules["a/one.js"] = { x };
+$modules[1] = { x };
 }
 {
-const { x: y } = $modules["a/one.js"];
-const { later } = $modules["b/two.js"];
+const { x: y } = $modules[1];
+const { later } = $modules[0];
 class Z {}
-$modules["a/entry.js"] = { Z };
+$modules[2] = { Z };
 }
-const { Z: $Z, } = $modules["a/entry.js"];
+const { Z: $Z, } = $modules[2];
 export { $Z as Z, };
 "#;
         assert_eq!(bundle_with_entry(entry).unwrap(), expected);
@@ -216,11 +220,8 @@ export { $Z as Z, };
             _ => Some("export default {\n};"),
         };
         let text = bundle("a/entry.js", &source).unwrap();
-        assert!(
-            text.contains("const $default = {\n};\n$modules[\"a/en.js\"] = { default: $default };"),
-            "{text}"
-        );
-        assert!(text.contains("const { default: texts } = $modules[\"a/en.js\"];"), "{text}");
+        assert!(text.contains("const $default = {\n};\n$modules[0] = { default: $default };"), "{text}");
+        assert!(text.contains("const { default: texts } = $modules[0];"), "{text}");
     }
 
     #[test]

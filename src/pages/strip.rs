@@ -49,7 +49,7 @@ fn strip_with(source: &str, push_line: fn(&str, &mut String)) -> String {
 
 /// Compacts `line` up to the first token that only a parser could find the end of, and copies the rest.
 fn push_compact_line(line: &str, output: &mut String) {
-    let is_punctuation = |letter| "{}()<>;,:=?&|".contains(letter);
+    let is_punctuation = |letter| "{}()<>;,:=?&|!*+".contains(letter);
     let mut letters = line.chars();
     let mut in_string = false;
 
@@ -61,6 +61,10 @@ fn push_compact_line(line: &str, output: &mut String) {
         match (letter, after_type) {
             _ if in_string && letter != '\\' => output.push(letter),
             ('/', Some((_, after))) if after.starts_with(' ') => letters = after.chars(),
+            ('`', _) if let Some((template, after)) = split_flat_template(rest) => {
+                output.extend(["`", template, "`"]);
+                letters = after.chars();
+            }
             ('\\' | '\'' | '`' | '/', _) => {
                 output.push(letter);
                 return output.push_str(rest);
@@ -68,9 +72,19 @@ fn push_compact_line(line: &str, output: &mut String) {
             (' ', _) if output.ends_with(is_punctuation) || rest.starts_with(is_punctuation) => {}
             // No semicolon is inserted after these.
             ('\n', _) if output.ends_with([';', ',', '{', '(', '[']) => {}
+            ('}', _) if output.ends_with([';', ',']) => {
+                output.pop();
+                output.push(letter);
+            }
             _ => output.push(letter),
         }
     }
+}
+
+/// Splits the text after a backtick at the end of its template literal, unless that may contain another one.
+fn split_flat_template(text: &str) -> Option<(&str, &str)> {
+    let (template, after) = text.split_once('`')?;
+    (template.matches('{').count() == template.matches('}').count()).then_some((template, after))
 }
 
 /// The text after the comment at the start of `text`, unless code follows on the comment's last line.
@@ -101,7 +115,7 @@ mod tests {
     #[test]
     fn a_compact_script_loses_types_and_the_whitespace_around_punctuation() {
         let source = "const f = (/** @type {A} */ a) => {\n  return\n  a - -1;\n};";
-        assert_eq!(compact_script(source), "const f=(a)=>{return\na - -1;};");
+        assert_eq!(compact_script(source), "const f=(a)=>{return\na - -1};");
     }
 
     #[test]
@@ -109,6 +123,12 @@ mod tests {
         for text in [r#""a, /** @b */ c""#, r#""a\", b""#, "'a, b'", "/a, b/", "`a,\n b, c`", "// a,\nb"] {
             assert_eq!(compact_script(&format!("x = {text}")), format!("x={text}"));
         }
+    }
+
+    #[test]
+    fn compacting_continues_after_a_template_literal_unless_it_contains_another() {
+        assert_eq!(compact_script("f(`a, ${b}`, c)"), "f(`a, ${b}`,c)");
+        assert_eq!(compact_script("f(`${a && `b, c`}, d`, e)"), "f(`${a && `b, c`}, d`, e)");
     }
 
     #[test]

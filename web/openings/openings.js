@@ -4,7 +4,7 @@
 
 import { MemberLookup } from "./member-lookup.js";
 import { storedTickets } from "./stored-tickets.js";
-import { VenueChooser } from "./venue-chooser.js";
+import { VenueChoice } from "./venue-choice.js";
 import { button, element, say as setText } from "../seats/element.js";
 import { beginning as formatStart } from "../seats/showings.js";
 import { hasEnded } from "../seats/ticket-order.js";
@@ -36,7 +36,7 @@ let latestLoad = 0;
 let lookup;
 
 const api = new Session("");
-const chooser = new VenueChooser(loadOpenings);
+const choice = new VenueChoice(loadOpenings);
 const signInNotice = element("p", { id: "sign-in-notice", class: "message", role: "status", hidden: true });
 const signOutButton = button("sign-out", "", signOut, { class: "link", hidden: true });
 
@@ -139,7 +139,7 @@ function renderStartPage() {
   for (const [id, text] of Object.entries(texts)) setText($(id), text);
   setText(signInNotice, signInText());
   setText(signOutButton, currentSignIns()?.id ? messages.page.signOut : null);
-  chooser.render(languageTag, messages);
+  choice.render(languageTag);
 
   const listed = Array.isArray(openings) ? openings : [];
   setText(
@@ -148,7 +148,7 @@ function renderStartPage() {
       ? messages.page.loading
       : openings === "failed"
         ? words.failed
-        : listed.length === 0 && !chooser.needsChoice
+        : listed.length === 0 && !choice.needsChoice
           ? words.none
           : null,
   );
@@ -156,7 +156,7 @@ function renderStartPage() {
 }
 
 /** Reads a list of openings, at the chosen cinema if there is one. @param {string} url */
-const readAtVenue = (url) => api.read(chooser.venue ? `${url}&venue=${encodeURIComponent(chooser.venue)}` : url);
+const readAtVenue = (url) => api.read(choice.venue ? `${url}&venue=${encodeURIComponent(choice.venue)}` : url);
 
 async function fetchAcrossVenues() {
   const query = { closed: false, limit: MAX_OPENINGS_BEFORE_CHOICE };
@@ -170,14 +170,14 @@ async function fetchAcrossVenues() {
 
 function fetchAtVenue() {
   return fetchCurrentOpenings(readAtVenue).catch((problem) => {
-    if (!chooser.venue || problem.status === 0) throw problem;
+    if (!choice.venue || problem.status === 0) throw problem;
     // The whole list needs neither Postgres nor an instance of this release.
     return fetchCurrentOpenings((url) => api.read(url));
   });
 }
 
 async function fetchOpenings() {
-  const found = await (chooser.needsChoice ? fetchAcrossVenues() : fetchAtVenue());
+  const found = await (choice.needsChoice ? fetchAcrossVenues() : fetchAtVenue());
   return found.sort((a, b) => Number(isOver(a)) - Number(isOver(b)) || Date.parse(a.opens_at) - Date.parse(b.opens_at));
 }
 
@@ -186,7 +186,7 @@ async function findMemberTickets() {
 
   const listed = Array.isArray(openings) ? openings : [];
   // Until a cinema is chosen, any opening can check the claim.
-  const query = chooser.needsChoice ? { closed: false, limit: 2 } : { closed: true, limit: CLOSED_OPENINGS_SEARCHED };
+  const query = choice.needsChoice ? { closed: false, limit: 2 } : { closed: true, limit: CLOSED_OPENINGS_SEARCHED };
   const more = await fetchPage(readAtVenue, query).catch(() => ({ openings: [] }));
   await lookup?.search([...listed, ...more.openings], { tag: languageTag, words: messages.seats }, renderStartPage);
 }
@@ -207,7 +207,7 @@ async function loadOpenings() {
 async function loadVenuesAndOpenings() {
   // Without the cinemas, the page lists all openings.
   const { venues } = await api.read("/v1/venues?closed=false").catch(() => ({ venues: [] }));
-  chooser.offer(venues);
+  choice.offer(venues);
   await loadOpenings();
 }
 

@@ -21,7 +21,7 @@ export class Auditorium {
   #needsHall = true;
   #isStopped = false;
   showing = null;
-  /** The selected showing's hall; null until its seat states have loaded. */
+  /** The selected showing's hall; null until its seat states have loaded. @type {any} */
   hall = null;
   /** Whether the visitor is choosing seats, and so needs seat changes without delay. */
   #isChoosingSeats = false;
@@ -128,19 +128,25 @@ export class Auditorium {
     return onSale.find(({ venue }) => venue && isSameName(venue, home)) ?? onSale[0] ?? this.showings[0];
   }
 
-  /** The number of free seats by showing, for `showingIds`.
+  /** The free seats of each of `showingIds`. Releases before 0.8.0 do not say how many of them are available to anybody.
    * @param {string[]} showingIds
-   * @returns {Promise<Record<string, number>>} */
+   * @returns {Promise<[string, {seats_left: number, available: number}][]>} */
   async seatsLeft(showingIds) {
-    const url = `${this.session.base}/showings?seats_left=true`;
-    if (showingIds.length === this.showings.length) return (await this.session.request("GET", url)).seats_left;
-    const left = {};
-    for (let first = 0; first < showingIds.length; first += MAX_SHOWINGS_PER_REQUEST) {
-      const only = showingIds.slice(first, first + MAX_SHOWINGS_PER_REQUEST).join(",");
-      Object.assign(left, (await this.session.request("GET", `${url}&only=${only}`)).seats_left);
+    const isAll = showingIds.length === this.showings.length;
+    const step = isAll ? Infinity : MAX_SHOWINGS_PER_REQUEST;
+    const counts = [];
+
+    for (let first = 0; first < showingIds.length; first += step) {
+      const only = isAll ? "" : `&only=${showingIds.slice(first, first + step).join(",")}`;
+      const { seats_left: left, available = left } = await this.session.request(
+        "GET",
+        `${this.session.base}/showings?seats_left=true${only}`,
+      );
+      for (const id of Object.keys(left)) counts.push([id, { seats_left: left[id], available: available[id] }]);
     }
-    return left;
+    return counts;
   }
+
   /** The shortest polling interval that the server allows a waiting page. */
   get pollAfterMs() {
     return this.#status.poll_after_ms;

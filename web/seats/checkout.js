@@ -168,11 +168,12 @@ export class Checkout {
 
   async release(holdRecord) {
     const { words } = this.page;
-    if (
-      holdRecord.payBy &&
-      !(await this.page.sure(words.release, `${words.cancelText} ${words.payingLate}`, words.stay, words.release))
-    )
-      return;
+    // The language files of 0.7.0 lack `releaseLate`.
+    const warning = holdRecord.payBy
+      ? `${words.cancelText} ${words.payingLate}`
+      : this.page.holdDeadline.isNear && (words.releaseLate ?? words.tooLate);
+    if (warning && !(await this.page.sure(words.release, warning, words.stay, words.release))) return;
+
     return this.doing(async () => {
       const asOf = await this.holds.release(holdRecord);
       this.holds.forgetLost();

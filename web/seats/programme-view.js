@@ -1,12 +1,11 @@
 // @ts-check
 // The programme on the visitor's page. It stands in for the hall until the visitor has chosen a showing.
 
-import { element, fill as renderIfChanged, say as setText } from "./element.js";
+import { fill as renderIfChanged, say as setText } from "./element.js";
 import { dayButton, filmCard } from "./programme-cards.js";
-import { films, programme, search } from "./programme.js";
-import { chosenVenue } from "../shared/chosen-venue.js";
+import { films, programme } from "./programme.js";
+import { search } from "../shared/search.js";
 import { Problem, pause, pollIn } from "../shared/session.js";
-import { isSameName } from "../shared/showing-name.js";
 import { number } from "../shared/words.js";
 
 /**
@@ -30,6 +29,9 @@ const EXPIRY_CHECK_MS = 5_000;
 const $ = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ (document.getElementById(id));
 
 export class ProgrammeView {
+  /** Set in a sale at several venues, once its script has loaded.
+   * @type {import("../venues/venue-programme.js").VenueProgramme | null} */
+  venues = null;
   /** @type {Page} */
   #page = { words: null, tag: "en", status: null, isShown: false, view: "" };
   /** Whether the visitor has asked for the programme, although a showing is selected. */
@@ -56,7 +58,7 @@ export class ProgrammeView {
   });
   /** The showings of the latest poll; empty while polling is stopped. @type {string[]} */
   #polledShowings = [];
-  /** @type {Map<string, number>} */
+  /** @type {Map<string, {seats_left: number, available: number}>} */
   #seatsLeft = new Map();
   #pollController = new AbortController();
 
@@ -76,7 +78,9 @@ export class ProgrammeView {
     document.addEventListener("visibilitychange", () => this.#pollIfUncovered());
     $("showing").addEventListener("click", () => this.#open());
     $("programme-close").addEventListener("click", () => this.#close());
-    for (const id of ["programme-search", "programme-venue"]) $(id).addEventListener("input", () => this.#show());
+    $("programme-search").addEventListener("input", () => this.#show());
+    // The HTML has this menu only for the script of 0.7.0, during a rolling release.
+    $("programme-venue").remove();
     $("programme-more").addEventListener("click", () => {
       const firstAdded = this.#limit;
       this.#show(this.#day, firstAdded + PAGE_SIZE);
@@ -96,6 +100,11 @@ export class ProgrammeView {
 
   get isOpen() {
     return this.needsChoice || (this.#isRequested && this.#current.offered.length > 0);
+  }
+
+  /** Shows the programme instead of the selected showing, without moving the focus. */
+  request() {
+    this.#isRequested = true;
   }
 
   /** Prepares for a new visit. */
@@ -181,16 +190,21 @@ export class ProgrammeView {
     // Only the opening has a poster, and it cannot stand for one film of several.
     const poster = (filmCount === 1 && status.poster) || null;
     setText($("programme-close"), this.needsChoice ? null : words.close);
-    const sources = [offered, tag, query, $("programme-venue").value, this.#day, this.#limit, current, poster];
+    const venues = this.venues?.render(offered, query);
+    setText($("programme-title"), venues?.title ?? words.changeShowing);
+    const sources = [offered, tag, query, venues?.entries, this.#day, this.#limit, current, poster];
     if (sources.every((source, index) => source === this.#renderedFrom[index])) return;
     this.#renderedFrom = sources;
 
-    const venue = this.#renderFilters(offered, query);
-    const matches = search(venue ? offered.filter((entry) => entry.venue === venue) : offered, query);
+    const field = $("programme-search");
+    field.hidden = offered.length <= FEW_SHOWINGS && !query;
+    field.placeholder = words.search;
+    field.setAttribute("aria-label", words.search);
+
+    const matches = search(venues?.entries ?? offered, query);
     const day = this.#renderDays([...new Set(matches.map((entry) => entry.day))].sort());
     const ofDay = matches.filter((entry) => entry.day === day);
-    const listed = films(ofDay, tag, this.#limit);
-    setText($("programme-title"), words.changeShowing);
+    const listed = films(ofDay, tag, this.#limit, venues?.rankOf);
     setText($("programme-none"), listed.length === 0 ? words.noShowings : null);
     setText($("programme-more"), ofDay.length > this.#limit ? words.showMore : null);
     const onPick = (/** @type {string} */ showing) => this.#pick(showing);
@@ -202,31 +216,6 @@ export class ProgrammeView {
     this.#observer.disconnect();
     this.#isInView.clear();
     for (const choice of $("programme-films").querySelectorAll("button")) this.#observer.observe(choice);
-  }
-
-  /** Returns the chosen venue, or an empty string for all. @param {Entry[]} offered @param {string} query */
-  #renderFilters(offered, query) {
-    const { words, tag } = this.#page;
-    const [menu, field] = [$("programme-venue"), $("programme-search")];
-    const { compare } = new Intl.Collator(tag, { numeric: true });
-    const venues = [...new Set(offered.map(({ venue }) => venue))].filter(Boolean).sort(compare);
-    const hasFilters = offered.length > FEW_SHOWINGS;
-    menu.hidden = !hasFilters || venues.length < 2;
-    // The menu starts at the visitor's cinema, and from then on keeps what they select.
-    const home = chosenVenue();
-    const wanted = menu.firstChild
-      ? menu.value
-      : (offered.find(({ showing }) => showing.venue && isSameName(showing.venue, home))?.venue ?? "");
-    const chosen = !menu.hidden && venues.includes(wanted) ? wanted : "";
-    renderIfChanged(menu, [tag, venues], () =>
-      ["", ...venues].map((value) => element("option", { value, textContent: value || words.allVenues })),
-    );
-    menu.value = chosen;
-    menu.setAttribute("aria-label", words.steps.venue);
-    field.hidden = !hasFilters && !query;
-    field.placeholder = words.search;
-    field.setAttribute("aria-label", words.search);
-    return chosen;
   }
 
   /** Returns the day to list: the chosen one if it has showings, otherwise the first. @param {string[]} days */
@@ -249,8 +238,10 @@ export class ProgrammeView {
   #renderSeatCounts() {
     const { words, tag } = this.#page;
     for (const choice of $("programme-films").querySelectorAll("button")) {
-      const left = this.#seatsLeft.get(choice.value);
-      const text = left === undefined ? "" : left > 0 ? words.left(number(tag, left)) : words.soldOut;
+      const seats = this.#seatsLeft.get(choice.value);
+      const left = seats && (this.venues?.seats.usable(seats) ?? seats.seats_left);
+      const none = seats?.seats_left ? words.kinds.wheelchair : words.soldOut;
+      const text = left === undefined ? "" : left > 0 ? words.left(number(tag, left)) : none;
       const count = /** @type {Element} */ (choice.lastElementChild);
       if (count.textContent !== text) count.textContent = text;
       choice.classList.toggle("sold-out", left === 0);
@@ -296,7 +287,7 @@ export class ProgrammeView {
     });
     if (signal.aborted) return;
     // Earlier counts stay, so that scrolling back shows them until they are reloaded. A failure clears all counts.
-    this.#seatsLeft = new Map(left && [...this.#seatsLeft, ...Object.entries(left)]);
+    this.#seatsLeft = new Map(left && [...this.#seatsLeft, ...left]);
     this.#renderSeatCounts();
   }
 }

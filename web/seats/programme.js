@@ -2,6 +2,7 @@
 // Arranges an opening's showings as a cinema lists them: by day, then by film, then by venue and hall.
 
 import { zoneOf } from "./showings.js";
+import { normalizeForSearch } from "../shared/search.js";
 import { namesFilms } from "../shared/showing-name.js";
 import { businessDay } from "../shared/venue-calendar.js";
 
@@ -18,20 +19,6 @@ import { businessDay } from "../shared/venue-calendar.js";
  *
  * @typedef {{film: string, places: Entry[][]}} Film Each place is one hall's showings, in order of time.
  */
-
-/** How people type the letters that Unicode does not split into a base letter and an accent.
- * @type {Record<string, string>} */
-const PLAIN_LETTERS = { ß: "ss", æ: "ae", œ: "oe", ø: "o", ł: "l", đ: "d", ı: "i" };
-
-/** Ignores case, width and accents. In other scripts a mark makes another letter, and Hangul syllables must stay whole.
- * @param {string} text */
-const normalizeForSearch = (text) =>
-  text
-    .normalize("NFKD")
-    .toLowerCase()
-    .replace(/([\p{Script=Latin}\p{Script=Greek}])\p{M}+/gu, "$1")
-    .replace(/\P{ASCII}/gu, (letter) => PLAIN_LETTERS[letter] ?? letter)
-    .normalize("NFC");
 
 /** Creating a format is slow, so each time zone has one. @type {Map<string | undefined, Intl.DateTimeFormat>} */
 const wallClocks = new Map();
@@ -73,24 +60,9 @@ export function programme(showings) {
       const days = daysByStart.get(`${at} ${zone}`) ?? daysOf(showing);
       daysByStart.set(`${at} ${zone}`, days);
       const venue = [region, showing.venue].filter(Boolean).join(" · ");
-      const text = normalizeForSearch([title, ...Object.values(titles), venue, hall].join(" "));
+      const text = normalizeForSearch([title, ...Object.values(titles), region, showing.venue, hall].join(" "));
       return { showing, film: hasFilms ? title : "", venue, text, ...days };
     });
-}
-
-/**
- * The entries that contain every word of `query`. Digits match only at the start of a number, so that "9" does not find
- * "29".
- * @param {Entry[]} entries
- * @param {string} query
- */
-export function search(entries, query) {
-  const words = normalizeForSearch(query).split(/\s+/);
-  const matchers = words.map((word) => {
-    const number = /^\d+$/.test(word) && new RegExp(`(^|\\D)0*${word}`);
-    return (/** @type {string} */ text) => (number ? number.test(text) : text.includes(word));
-  });
-  return entries.filter(({ text }) => matchers.every((matches) => matches(text)));
 }
 
 /** @param {Entry[]} entries @param {(entry: Entry) => string} keyOf */
@@ -110,14 +82,17 @@ function groups(entries, keyOf) {
  * @param {Entry[]} entries
  * @param {string} tag
  * @param {number} limit
+ * @param {(entry: Entry) => number} rankOf Halls with a lower rank come first, whatever their names.
  * @returns {Film[]}
  */
-export function films(entries, tag, limit) {
+export function films(entries, tag, limit, rankOf = () => 0) {
   const { compare } = new Intl.Collator(tag, { numeric: true });
   const placeOf = (/** @type {Entry} */ { venue, showing }) => [venue, showing.hall ?? showing.plan].join("\n");
   const listed = groups(entries, ({ film }) => film)
     .sort((a, b) => b.length - a.length || compare(a[0].film, b[0].film))
-    .flatMap((ofFilm) => groups(ofFilm, placeOf).sort((a, b) => compare(placeOf(a[0]), placeOf(b[0]))))
+    .flatMap((ofFilm) =>
+      groups(ofFilm, placeOf).sort(([a], [b]) => rankOf(a) - rankOf(b) || compare(placeOf(a), placeOf(b))),
+    )
     .flat()
     .slice(0, limit);
   return groups(listed, ({ film }) => film).map((ofFilm) => ({

@@ -9,6 +9,7 @@ import { alternative, isReserved, orphans } from "./choice.js";
 import { say } from "./element.js";
 import { nearest } from "./hall.js";
 import { showHeld } from "./held-panel.js";
+import { HoldDeadline } from "./hold-deadline.js";
 import { showNotice } from "./notice.js";
 import { PaymentReturn } from "./payment-return.js";
 import { Prices } from "./prices.js";
@@ -59,6 +60,7 @@ export class SeatWindow {
   constructor({ session, auditorium, changes, programme, onTrouble, onTicket, onChange, sure }) {
     Object.assign(this, { session, auditorium, changes, programme, onTrouble, onTicket, onChange, sure });
     this.checkout = new Checkout(session, this);
+    this.holdDeadline = new HoldDeadline(session, onChange);
     this.allowance = new Allowance(session, this.#holds, auditorium);
     this.wallet = new Wallet(session, this.#holds, auditorium);
     this.#holds.followOtherTabs((asOf) => this.checkout.followOtherTab(asOf));
@@ -164,7 +166,7 @@ export class SeatWindow {
   get view() {
     if (this.scene === "paying") return { name: "mine", ...this.#holdScreen(this.#holds.slow.at(-1)) };
     if (this.scene !== "inside") return { name: "" };
-    const isOpen = this.status.state !== "closed" && !this.status.ended;
+    const isOpen = this.status.state !== "closed" && !this.status.ended && !this.holdDeadline.isOver;
     const chooses = (this.#chooses && isOpen) || !this.own;
     const next = chooses ? this.own && this.words.mySeats : isOpen && this.room > 0 && this.words.chooseMore;
     const second = next ? { second: { does: "turnOver", text: next } } : {};
@@ -210,7 +212,7 @@ export class SeatWindow {
     const isMap = this.view.name === "map" && !auditorium.isOff;
     $("seat-window").hidden = !isMap;
     $("seat-window").classList.toggle("no-map", !hall);
-    $("choosing").hidden = !isMap || !(hall || auditorium.isMapUnavailable);
+    $("choosing").hidden = !isMap || !(hall || auditorium.isMapUnavailable) || Boolean(hall && this.programme.venues && auditorium.free === 0);
     $("legend").hidden = !isMap || !hall;
     if (!isMap) return;
     say($("map-loading"), hall ? null : auditorium.isMapUnavailable ? words.noMap : words.loading);

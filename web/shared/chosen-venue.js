@@ -1,5 +1,5 @@
 // @ts-check
-// The cinema that the visitor has chosen on the start page.
+// The cinema that the visitor has chosen, on the start page or in a waiting room.
 
 import { store, stored } from "./session.js";
 

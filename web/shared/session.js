@@ -138,8 +138,8 @@ export class Session {
   /** Whether a response has shown its `Date`. Another origin sees it only if CORS exposes it. */
   #hasSeenDate = false;
   #largestOffsetMs = -Infinity;
-  /** The URLs that have had no response in time. They get the full timeout, in case they are only slow. */
-  #slowUrls = new Set();
+  /** Whether the last response came late. The server is then slow, and a second request would only add to its load. */
+  #isSlow = false;
 
   /** `baseUrl` is usher's, for a page of another origin. A command is retried for at most `retryForMs`.
    * `key` is where this person's state is stored: see member.js. */
@@ -235,9 +235,7 @@ export class Session {
    * has is asked about again each time: then it may be old, but is still true. */
   async request(method, url, { mine = false, secret = this.secret, key, body, fresh = false, onDate = () => {} } = {}) {
     if (this.#stopped.signal.aborted) throw new Problem(0);
-    const timeout = new AbortController();
-    within(TIMEOUT_MS).onabort = () => timeout.abort();
-    const options = { method, headers: {}, signal: timeout.signal, credentials: "omit" };
+    const options = { method, headers: {}, credentials: "omit" };
     options.cache = fresh ? "no-store" : "no-cache";
     if (mine) options.headers.authorization = `Bearer ${secret}`;
     if (key) options.headers["idempotency-key"] = key;
@@ -245,18 +243,7 @@ export class Session {
       options.headers["content-type"] = "application/json";
       options.body = JSON.stringify(body);
     }
-    const lostTimer = setTimeout(() => {
-      if (!this.#slowUrls.has(url)) timeout.abort();
-      this.#slowUrls.add(url);
-    }, LOST_AFTER_MS);
-    let answer;
-    try {
-      answer = await fetch(url, options);
-    } catch {
-      throw new Problem(0);
-    } finally {
-      clearTimeout(lostTimer);
-    }
+    const answer = await this.#fetch(url, options);
     const date = Date.parse(answer.headers.get("date") ?? "");
     if (!Number.isNaN(date)) {
       this.#hasSeenDate = true;
@@ -270,6 +257,32 @@ export class Session {
     // The connection broke, or timed out, while the body was being read.
     if (document === null && answer.status !== 204) throw new Problem(0);
     return document;
+  }
+
+  /** Repeats a request whose response may be lost, without giving up on it, because it may only be slow. */
+  #fetch(url, options) {
+    const first = new AbortController();
+    const second = new AbortController();
+    within(TIMEOUT_MS).onabort = () => [first, second].forEach((attempt) => attempt.abort());
+    const lostAt = Date.now() + LOST_AFTER_MS;
+
+    return new Promise((resolve, reject) => {
+      const win = (response, winner, loser) => {
+        if (winner.signal.aborted) return;
+        this.#isSlow = winner === first && Date.now() >= lostAt;
+        resolve(response);
+        loser.abort();
+      };
+
+      // With its cache, a browser would hold the second request back until the first has ended.
+      const repeat = () => this.#isSlow || fetch(url, { ...options, cache: "no-store", signal: second.signal })
+        .then((response) => new Problem(response.status).passing || win(response, second, first), () => {});
+      const timer = setTimeout(repeat, LOST_AFTER_MS);
+
+      fetch(url, { ...options, signal: first.signal })
+        .then((response) => win(response, first, second), () => reject(new Problem(0)))
+        .finally(() => clearTimeout(timer));
+    });
   }
 
   // `Date` and `Age` have whole seconds: only what is off by more than that
@@ -354,7 +367,7 @@ export class Session {
   leave(onTrouble) { return this.command("DELETE", "", { onTrouble }); }
   enter(onTrouble) { return this.command("PUT", "/entry", { onTrouble }); }
   leaveWindow(onTrouble) { return this.command("DELETE", "/entry", { onTrouble }); }
-  decline(onTrouble) { return this.command("DELETE", "/admission", { onTrouble }); }
+  decline(onTrouble, goesAway) { return this.command("DELETE", goesAway ? "/admission?away=true" : "/admission", { onTrouble }); }
   heartbeat() { return this.request("POST", `${this.place}/presence`, { mine: true }); }
   joinWaitlist(onTrouble) { return this.command("PUT", "/waitlist", { onTrouble }); }
   history(after) { return this.request("GET", `${this.place}/history${after ? `?after=${encodeURIComponent(after)}` : ""}`, { mine: true, fresh: true }); }

@@ -24,7 +24,19 @@ const SHOWING_NAMES = ["showing", "picked", "picked-at"];
 /** These follow a guest who signs in, but never go from one member to another. */
 const WISH_NAMES = ["wish", "wheelchair"];
 /** What is stored about the current queue ticket, besides its secret. */
-const PLACE_NAMES = ["place", "person", "waitlisted", "declined", "held", "slow-payment", "receipt", "draw", "lobby"];
+const PLACE_NAMES = [
+  "place",
+  "person",
+  "waitlisted",
+  "declined",
+  "awaited",
+  "hold-by",
+  "held",
+  "slow-payment",
+  "receipt",
+  "draw",
+  "lobby",
+];
 /** The server checks the claim before it gives one of these refusals. */
 const AFTER_VALID_CLAIM = ["unknown-ticket", "subjects-destroyed", "archived"];
 

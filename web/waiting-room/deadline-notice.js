@@ -15,7 +15,7 @@ const find = (/** @type {string} */ selector) => /** @type {HTMLElement | null} 
  * @param {any} shown The scene. @param {any} ticket @param {any[]} holds @param {any} words
  * @returns {Deadline[]}
  */
-function deadlinesOf({ name, figure, label, action }, ticket, holds, words) {
+function deadlinesOf({ name, figure, label, action, deadline }, ticket, holds, words) {
   if (name === "turn" && figure) return [{ at: ticket.enter_by, advice: label, control: find("#main-action") }];
   if (name !== "inside") return [];
   if (action.does === "onward") return [{ at: ticket.leave_by, control: find("#main-action") }];
@@ -28,7 +28,7 @@ function deadlinesOf({ name, figure, label, action }, ticket, holds, words) {
   if (document.body.dataset.view === "mine") return ofHolds;
 
   const control = find("#choosing:not([hidden]) > :not([hidden]) > .main");
-  return [...ofHolds, { at: ticket.leave_by, advice: words.toHold, control }];
+  return [...ofHolds, { at: deadline, advice: words.toHold, control }];
 }
 
 export class DeadlineNotice {

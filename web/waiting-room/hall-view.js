@@ -28,6 +28,8 @@ const SCENES_WITHOUT_HALL = [
   "source-blocked",
   "deferred",
   "removed",
+  "watching",
+  "too-late",
 ];
 
 export class HallView {

@@ -23,8 +23,10 @@ export class Heartbeat {
   #nextHeartbeatAt = Infinity;
   #isFirstHeartbeat = true;
   #isStopped = false;
-  /** The last heartbeat's outcome; null without a live queue ticket. @type {HeartbeatOutcome} */
+  /** The last heartbeat's outcome; null while none are sent. @type {HeartbeatOutcome} */
   outcome = null;
+  /** The latest heartbeat's request. @type {Promise<any> | undefined} */
+  request;
 
   /**
    * @param {Pick<import("../shared/session.js").Session, "heartbeat" | "now">} session
@@ -72,7 +74,7 @@ export class Heartbeat {
   }
 
   #maxGapForDeadlineMs() {
-    const { state, enter_by: enterBy, leave_by: leaveBy } = /** @type {any} */ (this.place.ticket) ?? {};
+    const { state, enter_by: enterBy, leave_by: leaveBy } = this.place.ticket ?? {};
     const deadline = state === "admitted" ? enterBy : state === "inside" && leaveBy;
     if (!deadline) return Infinity;
     return Math.max(Date.parse(deadline) - NEAR_DEADLINE_MS - this.session.now(), NEAR_DEADLINE_GAP_MS);
@@ -88,12 +90,13 @@ export class Heartbeat {
   /** Sends one heartbeat, and returns the milliseconds until the next. */
   async #send() {
     const { place } = this;
-    if (!place.isLive) {
+    if (!place.isLive || place.isSilent) {
       this.#report(null);
       return RETRY_DELAY_MS;
     }
     try {
-      const response = await this.session.heartbeat();
+      this.request = this.session.heartbeat();
+      const response = await this.request;
       const { state, next_in_s: nextInS, as_of: asOf } = response;
       this.#report(response.interrupted ? "failed" : "answered");
       place.views.noteHeartbeat(response);

@@ -21,6 +21,8 @@ import { isMemberHidden, isOtherMember, settleClaim, takeClaim } from "../shared
 const MAX_WAIT_MS = 3_000;
 /** Long enough to repeat a request whose response was lost. */
 const RETRY_SIGN_IN_FOR_MS = 10_000;
+/** If the sign-in page has not loaded by then, the member may continue without it. */
+const SIGN_IN_HANGS_AFTER_MS = 4_000;
 /** A member who is back from the sign-in page within this time is not sent there again. */
 const RENEWAL_LASTS_MS = 600_000;
 
@@ -31,6 +33,7 @@ export class Membership {
   #claim = null;
   #links = element("span", { class: "links" });
   #isLeaving = false;
+  #isSignInHanging = false;
   /** The join to continue, now that its claim has arrived. @type {Join | undefined} */
   pendingJoin;
   isLoading = false;
@@ -129,11 +132,30 @@ export class Membership {
     shown.second = join;
   }
 
-  /** Leaves for the organiser's sign-in page. @param {string} language @param {Join} [join] */
-  requestClaim(language, join) {
+  /** Whether a member's place was taken without their claim, so that its ticket will be on this device only. */
+  get hasGuestsPlace() {
+    return Boolean(memberOf(this.session.opening)) && this.session.person === null;
+  }
+
+  /** Leaves for the organiser's sign-in page. Calls `onHang` if this page is still there after a few seconds.
+   * @param {string} language @param {() => void} onHang @param {Join} [join] */
+  requestClaim(language, onHang, join) {
     this.#isLeaving = true;
     this.session.remember("renewal", { at: Date.now(), join });
     location.assign(organiserUrl("sign-in", { opening: this.session.opening, language }) ?? "");
+
+    setTimeout(() => {
+      if (!this.#isLeaving) return;
+      this.#isLeaving = false;
+      this.#isSignInHanging = true;
+      onHang();
+    }, SIGN_IN_HANGS_AFTER_MS);
+  }
+
+  /** Cancels the way to a sign-in page that hangs. It could otherwise replace this page at any time. */
+  stopLeaving() {
+    if (this.#isSignInHanging) stop();
+    this.#isSignInHanging = false;
   }
 
   /** Follows a link to the page that is already open. Returns whether it brought the same member a new claim. */

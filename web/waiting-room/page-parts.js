@@ -2,6 +2,12 @@
 // The parts of the waiting room that only display what they are given.
 
 import { element, fill as renderIfChanged, say as setText } from "../seats/element.js";
+import { sentences } from "../shared/words.js";
+
+/** The live region announces the position at most this often. */
+const SPEAK_EVERY_MS = 60_000;
+
+let spoken = { name: "", at: 0 };
 
 const $ = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
@@ -11,6 +17,31 @@ export function renderAccess(access) {
   renderIfChanged($("access"), access ?? null, () =>
     access ? [element("b", { textContent: access[0] }), ` ${access[1]}`] : [],
   );
+}
+
+/** @param {HTMLElement} button @param {{does: string, text: string} | null} action @param {boolean} isBusy */
+export function renderAction(button, action, isBusy) {
+  button.hidden = !action;
+  if (!action) return;
+
+  if (button.textContent !== action.text) button.textContent = action.text;
+  // Pressing Enter once too often must not trigger the button's next action.
+  if (button.dataset.does && button.dataset.does !== action.does && document.activeElement === button)
+    $("headline").focus();
+  button.dataset.does = action.does;
+  button.setAttribute("aria-disabled", String(isBusy));
+}
+
+/** Announces a change of the scene, its `news` or the language, and now and then the position.
+ * @param {any} shown The scene. @param {string} tag */
+export function speak(shown, tag) {
+  const name = `${tag} ${shown.name} ${shown.name === "done" ? shown.headline : ""} ${shown.news ?? ""} ${shown.access ?? ""}`;
+  const isDue = shown.spoken && Date.now() - spoken.at > SPEAK_EVERY_MS;
+  if (shown.name === "loading" || (name === spoken.name && !isDue)) return;
+
+  spoken = { name, at: Date.now() };
+  $("live").textContent =
+    shown.spoken ?? sentences([shown.headline, ...(shown.access ?? []), shown.text ?? shown.news]);
 }
 
 /** A poster that does not load leaves the neutral artwork. @param {string | null} address */

@@ -30,7 +30,7 @@ export function aheadNow({ ahead, number }, served, servedNow) {
 }
 
 export class Place {
-  /** As far as it is known; null: there is none. */
+  /** As far as it is known; null: there is none. @type {any} */
   ticket = null;
   /** The serving number when the ticket was asked for; null: not known yet. */
   served = null;
@@ -97,9 +97,21 @@ export class Place {
   /** Whether the visitor has passed up the free seats since their last admission. */
   get hasDeclined() { return this.session.recall("declined") === true; }
 
+  /** The visitor's wait for one venue, if any. All tabs share it.
+   * @returns {import("../venues/venue-watcher.js").Wait | null} */
+  get awaited() {
+    const wait = this.session.recall("awaited");
+    return wait?.ticket === this.session.ticket && this.isLive ? wait : null;
+  }
+
+  get isWatching() { return this.awaited?.phase === "watching"; }
+
+  /** Whether heartbeats must stop, because one would return a visitor who waits for a venue to the queue. */
+  get isSilent() { return this.awaited?.silentFrom <= this.session.now(); }
+
   /** Gives the turn back and keeps the number. Resolves to the response's `as_of`. */
-  async decline(onTrouble) {
-    const declined = await this.session.decline(onTrouble);
+  async decline(onTrouble, goesAway = false) {
+    const declined = await this.session.decline(onTrouble, goesAway);
     this.session.remember("declined", true);
     this.told({ ...NO_DETAILS, ...declined });
     return declined.as_of;
@@ -200,6 +212,7 @@ export class Place {
   }
 
   #pollWaitMs({ state, number, poll_after_ms: pollAfterMs }) {
+    if (this.isWatching) return longestPollIn(this.#status);
     const wait = pollIn(pollAfterMs, this.#status?.poll_jitter);
     // The serving number passed this visitor while they were away, so the status will not announce their turn.
     const isPassed = QUEUED.includes(state) && number <= this.#status?.serving_number;

@@ -1,5 +1,5 @@
 // @ts-check
-// Finds out whether an operator removed the queue ticket, and why. Only the ticket's history has this, so it is read
+// Finds out whether an operator or the address's limit removed the queue ticket. Only the ticket's history has this, so it is read
 // once after the ticket has ended, and the result is stored.
 
 import { Problem, pause, spread as withJitter } from "../shared/session.js";
@@ -22,7 +22,7 @@ export class Removal {
     this.onChange = onChange;
   }
 
-  /** @returns {{reason: string | null} | null} */
+  /** @returns {{reason: string | null, isAbandoned?: boolean} | null} */
   get #storedRemoval() {
     const stored = this.session.recall("removal");
     return stored && stored.ticket === this.session.ticket ? stored : null;
@@ -31,6 +31,11 @@ export class Removal {
   /** The operator's reason; null if the ticket was not removed. */
   get reason() {
     return this.#storedRemoval?.reason ?? null;
+  }
+
+  /** Whether the place went to a newcomer from the same address while the visitor was away. */
+  get isAbandoned() {
+    return Boolean(this.#storedRemoval?.isAbandoned);
   }
 
   /** Looks up the removal reason once the queue ticket has ended, retrying with backoff.
@@ -61,6 +66,7 @@ export class Removal {
       this.session.remember("removal", {
         ticket,
         reason: events.find(({ event }) => event === "TicketsRemoved")?.reason ?? null,
+        isAbandoned: events.some(({ event }) => event === "TicketsAbandoned"),
       });
       return true;
     } catch (problem) {

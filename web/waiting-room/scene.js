@@ -27,7 +27,7 @@ const BY_CLAIM = ["claim-needed", "claim-refused", "sign-in-failed", "not-in-gro
 /** What the screen's light tells from afar: a poster, wait, your move; else it stands still. */
 const LIGHT = {
   before: "poster", lobby: "poster", drawing: "poster", estimated: "poster", drawn: "poster", done: "poster",
-  loading: "calm", waiting: "calm", queued: "calm", away: "calm", paying: "calm", deferred: "calm", waitlisted: "calm",
+  loading: "calm", waiting: "calm", queued: "calm", away: "calm", paying: "calm", deferred: "calm", waitlisted: "calm", watching: "calm",
   open: "move", entering: "move", turn: "move", inside: "move",
 };
 /** A late bound that is more than this many times the expected wait says nothing. */
@@ -52,9 +52,11 @@ export function sceneName(model) {
     }
     if (isCalledOff) return "called-off";
     // After closing, holds can still be booked, but no new ones taken.
+    if (ticket.state === "inside" && model.isTooLate && !hasHolds && !booked) return "too-late";
     if (ticket.state === "inside") return !isClosed || hasHolds || onward ? "inside" : booked ? "done" : "closed";
     if (isClosed) return "closed";
     if (ticket.state === "admitted") return model.isEntering ? "entering" : "turn";
+    if (model.isWatching) return "watching";
     if (ticket.state === "away") return "away";
     if (model.areViewsDown && ticket.state === "waiting" && !ticket.position && !model.estimatedNumber) return "queued";
     if (BEFORE.includes(status.state)) return "lobby";
@@ -90,9 +92,9 @@ function estimate(words, language, eta, closesAt, now) {
 }
 
 /** How likely a seat is left, once the service can tell. It counts the seats of all showings together, which says
- * nothing about one that has none. */
-function chance(words, known, { hasOtherShowings, isShowingGone }) {
-  if (typeof known !== "number" || isShowingGone) return [];
+ * nothing about one that has none, or about one venue of several. */
+function chance(words, known, { hasOtherShowings, isShowingGone, hasVenue }) {
+  if (typeof known !== "number" || isShowingGone || hasVenue) return [];
   return [[hasOtherShowings ? words.chanceAny : words.chance, words.chances(Math.round(known * 10))]];
 }
 
@@ -156,7 +158,7 @@ function ending(name, model, words, language) {
   if (name === "done") return { headline, text: (model.hasOnlyPastTickets && why) || text, access, second: model.isAsking ? null : again, ...removal };
   // This visitor left to pay, and did not give up.
   if (model.hadSlowPayment) return { headline: words.releasedTitle, text: again && words.leftText, access, action: again };
-  return { headline, text: why ?? text, access, action: again };
+  return { headline, text: model.abandonedText || (why ?? text), access, action: again };
 }
 
 /** The headline and text for a visitor who waits because no seat suits them. */
@@ -216,7 +218,7 @@ export function scene(model, words, language, now) {
       if (!ticket) return { ...shown, headline, text, access: deviceOnly(model, words), action: { ...join, text: busy ? words.joining : words.joinSoldOut } };
       const ahead = aheadNow(ticket, model.served, status.serving_number);
       const facts = [[words.ahead, words.people(said(ahead))], yours()];
-      if (!status.rules.waitlist || !model.hasWaitlistPage) return { ...shown, headline, text, facts, waits: true };
+      if (!status.rules.waitlist || !model.hasWaitlistPage || model.isWide) return { ...shown, headline, text, facts, waits: true };
       const offer = model.isWaitlistRefused ? words.waitlistRefused : words.waitlistOffer;
       return { ...shown, headline, text: `${offer} ${text}`, news: offer, facts, action: { does: "waitlist", text: words.waitlist }, waits: true };
     }
@@ -249,7 +251,8 @@ export function scene(model, words, language, now) {
     case "paused": {
       const waits = name === "waiting";
       const ahead = aheadNow(ticket, model.served, status.serving_number);
-      const until = waits ? estimate(words, language, !model.areViewsDown && ticket.eta, status.closes_at, now) : words.pausedText;
+      // The language files of 0.7.0 lack the text.
+      const until = status.held_up ? words.heldUp ?? words.noEstimate : waits ? estimate(words, language, !model.areViewsDown && ticket.eta, status.closes_at, now) : words.pausedText;
       return {
         ...shown,
         headline: waits ? words.ahead : words.pausedTitle,
@@ -262,6 +265,11 @@ export function scene(model, words, language, now) {
         waits: true,
       };
     }
+    case "watching":
+      // The script for several venues replaces these texts.
+      return { ...shown, headline: words.declinedTitle, facts: [yours()], action: { does: "resume", text: words.chooseSeats }, waits: true };
+    case "too-late":
+      return { ...shown, headline: words.spentTitle, text: words.spentText, action: { does: "endVisit", text: words.leaveWindow } };
     case "away":
       if (model.missed > 0) {
         const isLast = model.missed >= status.rules.misses;
@@ -293,7 +301,8 @@ export function scene(model, words, language, now) {
       };
     }
     case "inside": {
-      const time = ticket.leave_by ? left(ticket.leave_by) : null;
+      const deadline = (!model.isTooLate && model.holdBy) || ticket.leave_by;
+      const time = deadline ? left(deadline) : null;
       // Who chooses elsewhere goes on there, and comes back here to go again.
       if (model.onward) {
         return { ...shown, headline: words.onwardTitle, figure: time, label: words.toChooseElsewhere, text: words.onwardText, action: { does: "onward", text: words.onward } };
@@ -304,6 +313,8 @@ export function scene(model, words, language, now) {
         ...shown,
         headline: model.hasNoShowings ? words.onwardTitle : isGone ? words.seatsTakenTitle : words.insideTitle,
         figure: time,
+        deadline,
+        mayDecline,
         label: words.timeLeft,
         text: isGone ? words.seatsTakenText : null,
         action: { does: "leaveWindow", text: words.leaveWindow },

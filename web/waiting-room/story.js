@@ -66,7 +66,12 @@ export function describeHistory(history, language, words, timeZone, seatNames = 
   const deadline = (/** @type {number} */ until, /** @type {number} */ at) =>
     `${day.format(until) === day.format(at) ? "" : `${day.format(until)} `}${time.format(until)}`;
   const formatNumber = (/** @type {number | undefined} */ value) => number(language, value ?? 0);
-  const sentences = history.events.flatMap((entry) => {
+  const sentences = history.events.flatMap((entry, index) => {
+    // A visitor who waits for one venue is marked away with the decline, although their page is open.
+    const previous = history.events[index - 1];
+    if (entry.event === "VisitorsWentAway" && previous?.event === "VisitorsRequeued" && previous.at === entry.at)
+      return [];
+
     const text = words.events[entry.event]?.({
       number: entry.number === undefined ? null : formatNumber(entry.number),
       of: formatNumber(history.drawn ?? 0),
@@ -130,7 +135,6 @@ export class HistoryDialog {
   render(language, words) {
     [this.#language, this.#messages] = [language, words];
     for (const [id, text] of Object.entries({
-      why: words.why,
       "story-title": words.title,
       "story-close": words.close,
       "receipt-save": words.save,

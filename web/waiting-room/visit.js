@@ -122,6 +122,15 @@ export class Visit {
     await this.refreshTicket(await this.place.decline(onRetry));
   }
 
+  /** Returns a visitor who is watching a venue to the queue. @param {boolean} [hasSeats] Whether its count has risen. */
+  resume(hasSeats) {
+    if (!this.place.isWatching) return;
+
+    this.session.remember("awaited", { ...this.place.awaited, phase: "resumed", silentFrom: undefined, hasSeats });
+    this.heartbeat.beat();
+    this.#listeners.onTicket();
+  }
+
   /** @param {any} status */
   #onStatus(status) {
     this.status = status;

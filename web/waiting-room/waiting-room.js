@@ -9,13 +9,13 @@ import { Gate } from "./gate.js";
 import { HallView } from "./hall-view.js";
 import { LastVisit } from "./last-visit.js";
 import { Membership } from "./membership.js";
-import { askToConfirm, keepFocusInSight, renderAccess, renderFacts, renderOnSaleLink, renderPoster } from "./page-parts.js";
+import { askToConfirm, keepFocusInSight, renderAccess, renderAction, renderFacts, renderOnSaleLink, renderPoster, speak } from "./page-parts.js";
 import { ReceiptKeeper } from "./receipt.js";
 import { Refusal } from "./refusal.js";
 import { Removal } from "./removal.js";
 import { REFUSED, scene } from "./scene.js";
-import { StoryDialog } from "./story.js";
 import { troubleNotice } from "./trouble.js";
+import { VenueLoader } from "./venue-loader.js";
 import { Visit } from "./visit.js";
 import { WakeLock, isNearFront } from "./wake-lock.js";
 import { takesJoins } from "../seats/allowance.js";
@@ -27,14 +27,13 @@ import { ProgrammeView } from "../seats/programme-view.js";
 import { SeatWindow } from "../seats/seats.js";
 import { Wishes } from "../seats/wishes.js";
 import { languageMenu } from "../shared/language.js";
+import { importWithRetry } from "../shared/lazy-import.js";
 import { signOut } from "../shared/member.js";
 import { goOn, onward, ticketCode } from "../shared/onward.js";
 import { dress } from "../shared/organiser.js";
 import { Problem } from "../shared/session.js";
-import { called, sentences } from "../shared/words.js";
+import { called } from "../shared/words.js";
 
-/** The live region speaks of the position at most so often. */
-const SPEAK_EVERY_MS = 60_000;
 const DOUBLE_MS = 1_000;
 /** For so long a number that was just drawn stands alone. */
 const DRAWN_MS = 15_000;
@@ -57,7 +56,6 @@ const refusal = new Refusal(session, () => doing(join));
 const removal = new Removal(session, render);
 const drawCheck = new DrawCheck(session, sayDraw);
 const receipts = new ReceiptKeeper(session);
-const storyDialog = new StoryDialog(session, receipts, (showing) => auditorium.hallOf(showing));
 const auditorium = new Auditorium(session, feed, {
   onHall: () => { seatWindow.onShowing(); render(); }, onShowings: () => { seatWindow.review(); render(); }, onSeats, onTrouble: seatTrouble,
 });
@@ -66,6 +64,7 @@ const programme = new ProgrammeView(auditorium, render, () => entersOnPick && ac
 const hallView = new HallView(auditorium, changes, programme);
 const wishes = new Wishes(session, render);
 const seatWindow = new SeatWindow({ session, auditorium, changes, programme, onTrouble: trouble, onTicket: (asOf) => visit.refreshTicket(asOf), onChange: render, sure });
+const venueLoader = new VenueLoader({ visit, auditorium, programme, onChange: render });
 const model = { get status() { return visit.status; }, missing: false, busy: false, isDrawn: false, isEntering: false, onward: gate !== null || onward("continue") !== null };
 const offers = { canSignIn: onward("sign-in") !== null, hasWaitlistPage: onward("waitlist") !== null };
 const $ = (id) => document.getElementById(id);
@@ -74,7 +73,6 @@ let tag = "en";
 /** All that the page says, by its parts. */
 let said = null;
 let words = null;
-let spoken = { name: "", at: 0 };
 /** What did not work the last time, and what hinders the act under way. */
 let lastProblem = null;
 let hindrance = null;
@@ -113,7 +111,7 @@ function mayRejoin() {
   return !state || !model.status || seatWindow.allowance.mayRejoin(model.status.rules, state);
 }
 
-const hasOnlyBrowsed = () => lastVisit.isOld(place.ticket, Date.now()) && !model.onward && !removal.isLoading && !removal.reason && seatWindow.isEmpty;
+const hasOnlyBrowsed = () => lastVisit.isOld(place.ticket, Date.now()) && !model.onward && !removal.isLoading && !removal.reason && !removal.isAbandoned && seatWindow.isEmpty;
 
 /** A regular whose showings are all over, or who booked nothing, is received like a new visitor. */
 const isReturning = () => place.isOver && (seatWindow.hasOnlyPastTickets || hasOnlyBrowsed()) && mayRejoin();
@@ -234,7 +232,7 @@ async function enter() {
 const mostWished = () => Math.max(seatWindow.room, 1);
 
 function currentWish() {
-  const wish = model.onward || !auditorium.showing || auditorium.isOff || programme.needsChoice || seatWindow.wheelchair.lacksSpace ? null : wishes.of(auditorium.hall);
+  const wish = model.onward || !auditorium.showing || auditorium.isOff || programme.needsChoice || seatWindow.wheelchair.lacksSpace || venueLoader.room?.isShowingSoldOut ? null : wishes.of(auditorium.hall);
   return wish && { ...wish, count: Math.min(wish.count, mostWished()) };
 }
 
@@ -243,7 +241,8 @@ const needsRenewal = () => !gate && membership.withoutClaim() === "renew";
 
 const acts = {
   join: (hasSeenWish = !$("wishes").hidden) => {
-    if (needsRenewal()) return membership.requestClaim(tag, { holdsWish: hasSeenWish });
+    if (needsRenewal()) return membership.requestClaim(tag, render, { holdsWish: hasSeenWish });
+    membership.stopLeaving();
     holdsWishAtOnce = hasSeenWish;
     return doing(async () => {
       if (place.isOver) await beginAnew();
@@ -255,7 +254,7 @@ const acts = {
     refusal.follow(model.status);
     render();
   },
-  signIn: () => membership.requestClaim(tag),
+  signIn: () => membership.requestClaim(tag, render),
   signOut,
   waitlist: () => doing(async () => {
     await place.joinWaitlist(hindered);
@@ -271,7 +270,8 @@ const acts = {
   },
   turnOver: () => seatWindow.turnOver(),
   again: () => {
-    if (needsRenewal()) return membership.requestClaim(tag, { holdsWish: false });
+    if (needsRenewal()) return membership.requestClaim(tag, render, { holdsWish: false });
+    membership.stopLeaving();
     return doing(async () => {
       await beginAnew();
       holdsWishAtOnce = false;
@@ -290,7 +290,10 @@ const acts = {
     const isNothingLeft = model.status.sold_out && !model.status.only_wheelchair_spaces;
     if (isNothingLeft || await sure(words.declineSure, words.seatsTakenText, said.seats.stay, words.decline)) doing(() => visit.decline(hindered));
   },
+  waitForVenue: () => venueLoader.room.confirmWait(sure, (start) => doing(() => start(hindered))),
+  resume: () => visit.resume(),
   leaveWindow,
+  endVisit,
 };
 
 /** Asks before something that cannot be taken back. */
@@ -306,8 +309,21 @@ async function leave() {
 async function leaveWindow() {
   const { seats } = said;
   const [title, text] = seatWindow.holding ? [seats.leaveSure, seats.leaveText] : [words.leaveWindowSure, seatWindow.awaitsPayment ? seats.payByText : words.leaveWindowText];
-  if (!await sure(title, text, seats.stay)) return;
+  if (await sure(title, text, seats.stay)) endVisit();
+}
+
+function endVisit() {
   doing(async () => place.told(await session.leaveWindow(hindered)));
+}
+
+/** Few visitors open their history, so the crowd does not download its script. */
+async function openStory() {
+  const { StoryDialog } = await importWithRetry((attempt) => (attempt ? import(`../waiting-room/story.js?retry=${attempt}`) : import("./story.js")));
+  if ($("story").open) return;
+
+  const dialog = new StoryDialog(session, receipts, (showing) => auditorium.hallOf(showing));
+  dialog.render(tag, gate ? { ...said.story, events: { ...said.story.events, ...said.gate.events } } : said.story);
+  await dialog.open();
 }
 
 function sayDraw(key) {
@@ -331,6 +347,9 @@ function render() {
   const ticket = isReturning() ? null : place.ticket;
   if (status && needsHall !== (!place.isOver || !ticket)) followHall(status);
   if (directEntry.isDue({ ticket, status, isVisible: document.visibilityState === "visible", now: Date.now() })) model.isEntering = isEntryPending = true;
+  const { holdDeadline } = seatWindow;
+  if (!model.onward) holdDeadline.follow(place.ticket, seatWindow.checkout.holds.live.length);
+  const venues = model.onward ? null : venueLoader.follow();
   const isDeviceOnly = !model.onward && status && membership.continuesWithoutClaim(status.rules);
   // A member who has not come to buy may be at the door with what they booked as a guest.
   const showsGuestsTicket = session.guest && !session.hasClaim && !place.isLive && seatWindow.booked.length > 0;
@@ -339,6 +358,7 @@ function render() {
   const access = {
     ...offers, isDeviceOnly, renewsClaim: needsRenewal(), refused: refusal.kind, mayDefer: refusal.mayDefer, isDeferred: refusal.isDeferred, wasSignedIn: session.wasSignedIn,
     removedFor: removal.reason, isWaitlisted: place.isWaitlisted, isWaitlistRefused: place.isWaitlistRefused, hasDeclined: place.hasDeclined, mayRejoin: mayRejoin(), isReturning: ticket !== place.ticket,
+    isWatching: place.isWatching, abandonedText: removal.isAbandoned && said.story.events.TicketsAbandoned(), holdBy: holdDeadline.at, isTooLate: holdDeadline.isOver,
   };
   const { allCancelled: cancelled, awaitsPayment, hadSlowPayment, hasHolds, hasHeldSeats, hasOnlyPastTickets, isAsking, savedTicket } = seatWindow;
   const hasNoShowings = Boolean(status) && !status.seats_unknown && auditorium.showings.length === 0 && Object.values(status.seats).every((count) => count === 0);
@@ -351,12 +371,17 @@ function render() {
     hasCancelledShowing: auditorium.showings.some((showing) => showing.cancelled),
     hasOtherShowings: auditorium.showings.length > 1,
     hasNoShowings,
+    isWide: venues?.isWide,
+    hasVenue: Boolean(venues?.venue),
     hasProgramme: programme.isOpen,
     isHallEmpty: ticket?.state === "inside" && (programme.isOpen || auditorium.isEmpty),
     isShowingGone: !programme.needsChoice && (auditorium.isOff || (Boolean(auditorium.hall) && auditorium.free === 0)),
   };
   const shown = scene({ ...model, ...known, ...access, ...kept, ...found, ...showings }, words, tag, session.now());
   if (!gate) membership.offerSignOut(shown, words);
+  // The language files of 0.7.0 lack the text.
+  if (!model.onward && place.isLive && membership.hasGuestsPlace && words.guestsPlace) shown.access = ["", words.guestsPlace];
+  venues?.render(shown, tag, words);
   if (document.body.dataset.scene !== shown.name) {
     changedAt = Date.now();
     // The visitor may be far down in the programme or a ticket.
@@ -390,14 +415,14 @@ function render() {
   renderTrouble(shown);
   renderFacts(shown.facts);
   const asks = shown.name === "lobby" && attention.mayAskToNotify ? { does: "notify", text: words.notify } : null;
-  renderAction($("main-action"), shown.action ?? asks);
-  renderAction($("second-action"), shown.second);
+  renderAction($("main-action"), shown.action ?? asks, model.busy);
+  renderAction($("second-action"), shown.second, model.busy);
   const isSaleOver = !gate && status && !shown.waits && shown.name !== "inside" && (!takesJoins(status) || showings.isCalledOff);
   const ownShowing = auditorium.showingOf(seatWindow.own?.showing ?? session.recall("picked"));
-  const venues = (ownShowing ? [ownShowing] : auditorium.showings).map(({ venue }) => venue);
+  const venueNames = (ownShowing ? [ownShowing] : auditorium.showings).map(({ venue }) => venue);
   // A visitor who leaves the page while they have a place can miss their turn.
   const mayBrowse = isSaleOver || (status && !model.onward && !place.isLive);
-  renderOnSaleLink(mayBrowse ? words.onSale : null, { venues, isSaleOver, isMain: !shown.action && !isAtTicket });
+  renderOnSaleLink(mayBrowse ? words.onSale : null, { venues: venueNames, isSaleOver, isMain: !shown.action && !isAtTicket });
   $("bar").hidden = !shown.action && !asks && !shown.second && !isSaleOver;
   const offersSignIn = offers.canSignIn && !place.isLive && !kept.booked && ![shown.action?.does, shown.second?.does].includes("signIn");
   if (status && !gate) membership.render(words, offersSignIn ? acts.signIn : null);
@@ -410,7 +435,8 @@ function render() {
   attention.title(`${shown.tab ?? shown.headline} · ${title}`);
   if (shown.call) attention.call(words.turnTab, title);
   else attention.calm();
-  speak(shown);
+  // A finished visit is known before its booking, which may turn out to be cancelled.
+  if (shown.name !== "done" || !isAsking) speak(shown, tag);
   deadlineNotice.render({ shown, ticket, holds: seatWindow.checkout.holds.live, words: said.seats, now: session.now() });
   if (model.busy) return;
   if (membership.pendingJoin && shown.name !== "loading" && !(shown.name === "done" && isAsking)) return continueJoin(shown);
@@ -433,35 +459,13 @@ function renderWishes(name) {
   if (!$("wishes").hidden) wishes.render({ words: said.seats, tag, hall, left: auditorium.left, most: mostWished() });
 }
 
-function renderAction(button, action) {
-  button.hidden = !action;
-  if (!action) return;
-  if (button.textContent !== action.text) button.textContent = action.text;
-  // Who presses Enter once more than needed presses no other button with it.
-  if (button.dataset.does && button.dataset.does !== action.does && document.activeElement === button) $("headline").focus();
-  button.dataset.does = action.does;
-  button.setAttribute("aria-disabled", String(model.busy));
-}
-
-/** Speaks when the scene, its `news` or the language change, and of the position now and then. */
-function speak(shown) {
-  // A finished visit is known before its booking, which may turn out to be cancelled.
-  if (shown.name === "done" && seatWindow.isAsking) return;
-  const name = `${tag} ${shown.name} ${shown.name === "done" ? shown.headline : ""} ${shown.news ?? ""}`;
-  const changed = name !== spoken.name;
-  const due = Date.now() - spoken.at > SPEAK_EVERY_MS;
-  if (shown.name === "loading" || !(changed || (shown.spoken && due))) return;
-  spoken = { name, at: Date.now() };
-  $("live").textContent = shown.spoken ?? sentences([shown.headline, ...(shown.access ?? []), shown.text ?? shown.news]);
-}
-
 function renderWords() {
   say("message-title", words.message);
   say("sound", attention.soundOn ? words.soundOn : words.soundOff);
   $("sound").setAttribute("aria-pressed", String(attention.soundOn));
   say("notify", words.notify);
   say("leave", words.leave);
-  storyDialog.render(tag, gate ? { ...said.story, events: { ...said.story.events, ...said.gate.events } } : said.story);
+  $("why").textContent = said.story.why;
   sayDraw(drawVerdict);
 }
 
@@ -487,7 +491,7 @@ async function start() {
     event.stopPropagation();
   }, { capture: true });
   $("leave").addEventListener("click", leave);
-  $("why").addEventListener("click", () => storyDialog.open());
+  $("why").addEventListener("click", openStory);
   $("sound").addEventListener("click", async () => {
     await attention.toggleSound();
     renderWords();

@@ -14,7 +14,8 @@ const NEAR_MS = 600_000;
  * @param {number} now
  */
 export function isNearFront(scene, { ticket, served }, status, now) {
-  if (!["waiting", "drawn", "paused"].includes(scene)) return ["turn", "away", "drawing", "queued"].includes(scene);
+  if (!["waiting", "drawn", "paused"].includes(scene))
+    return ["turn", "away", "returning", "drawing", "queued"].includes(scene);
   return aheadNow(ticket, served, status.serving_number) <= NEAR_AHEAD || Date.parse(ticket.eta?.early) - now < NEAR_MS;
 }
 

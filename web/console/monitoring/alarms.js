@@ -97,6 +97,24 @@ const noAddressesAlarm = (sale) =>
   Boolean(sale.watch.policy?.max_per_source) &&
   isReported(sale, "sources") && { name: "no-addresses", says: messages.noAddresses, more: messages.noAddressesDetail };
 
+/** @param {SaleContext["watch"]} monitor */
+const hasNoRecentAdmissions = ({ flowing: flowDocument }) =>
+  flowDocument?.buckets
+    .slice(-NO_ADMISSIONS_ALARM_S / flowDocument.bucket_s - 1)
+    .every(({ admitted }) => admitted === 0);
+
+/** The banner for a seat window that is full of visitors who have not come in. @type {Alarm} */
+export const heldUpBanner = ({ status }) =>
+  status.held_up && {
+    name: "held-up",
+    says: messages.heldUp,
+    more: messages.heldUpDetail(formatPeople(status.admitted), formatPeople(status.waiting)),
+  };
+
+/** Missed turns normally free the seat window within two minutes. @type {Alarm} */
+const heldUpAlarm = (sale) =>
+  hasNoRecentAdmissions(sale.watch) && viewAgeMs(sale.watch) <= STALE_AFTER_MS && heldUpBanner(sale);
+
 /** @type {Alarm} */
 function admissionsStuckAlarm(sale) {
   const { status, watch: monitor } = sale;
@@ -113,9 +131,7 @@ function admissionsStuckAlarm(sale) {
   if (status.sold_out || (policy?.only_while_seats_last && occupied > 0)) return null;
   const free = number(status.rate.capacity - occupied);
   return (
-    flowDocument.buckets
-      .slice(-NO_ADMISSIONS_ALARM_S / flowDocument.bucket_s - 1)
-      .every(({ admitted }) => admitted === 0) && {
+    hasNoRecentAdmissions(monitor) && {
       name: "stuck",
       says: messages.stalled,
       more: messages.stalledDetail(formatPeople(status.waiting), free),
@@ -227,6 +243,7 @@ export function activeAlarm(sale) {
     bypassAlarm,
     untrustedProxyAlarm,
     admissionsStuckAlarm,
+    heldUpAlarm,
     clockStepAlarm,
     serverClockAlarm,
     receiverFailingAlarm,

@@ -2,6 +2,7 @@
 // Sets the seats of a draft's halls from a form, a file, an earlier opening or another hall. A hall that was created by
 // a schedule import has no seats until then.
 
+import { nameKey as storedNameKey } from "../../venues/venue-name.js";
 import { hallName, placeOf } from "./draft-names.js";
 import { slug, editablePrices, uniqueId } from "./draft.js";
 import { base64, selectInput, fileInput } from "../widgets/draft-fields.js";
@@ -29,13 +30,8 @@ import { units } from "../localization/messages/units.messages.js";
 /** @param {DraftHall} hall */
 export const lacksLayout = ({ plan, layout, source }) => !plan && !layout && !source;
 
-/** The form in which names of halls and venues are compared: without case, spaces and punctuation.
- * @param {string} name */
-const nameKey = (name) =>
-  name
-    .normalize("NFKC")
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N}+]/gu, "");
+/** Typed names can have full-width characters. @param {string} name */
+const nameKey = (name) => storedNameKey(name.normalize("NFKC"));
 
 /** Normalises a hall's name as the schedule import does, so that `Hall 1`, `screen-01` and `1` are equal.
  * @param {string} name */

@@ -2,7 +2,7 @@
 // The status banner at the top of the console. It shows either that all is well, or the most urgent alarm with a button
 // to act on it.
 
-import { activeAlarm, currentPause } from "../monitoring/alarms.js";
+import { activeAlarm, currentPause, heldUpBanner } from "../monitoring/alarms.js";
 import { seatsLeft } from "../hall/seats-left.js";
 import { hasShop } from "./links.js";
 import { button, byId, html, redraw } from "../widgets/markup.js";
@@ -57,6 +57,9 @@ function normalBanner(shell) {
       more: messages.pausedDetail,
     };
   }
+  const heldUp = heldUpBanner(shell);
+  if (heldUp) return heldUp;
+
   const isDegraded =
     !monitor.receivers ||
     monitor.instances.length === 0 ||
@@ -74,7 +77,7 @@ function normalBanner(shell) {
   return { name: "calm", says: messages.healthy, more: progressText(shell) };
 }
 
-/** The cause of an alarm that only an administrator can resolve, and what staff should ask the administrator to do.
+/** The cause of an alarm that has no button to resolve it, and what staff or their administrator should do.
  * @param {string} name @param {Shell} shell */
 function troubleshootingLines(name, { watch: { instances } }) {
   if (name === "proxy") {
@@ -83,6 +86,9 @@ function troubleshootingLines(name, { watch: { instances } }) {
   }
   if (name === "no-addresses") {
     return [messages.noAddressesCause, messages.noAddressesRemedy];
+  }
+  if (name === "held-up") {
+    return [messages.heldUpCause, messages.heldUpRemedy];
   }
   if (name === "clock") {
     return [messages.clockRemedy];
@@ -106,6 +112,7 @@ function bannerAction(name, shell) {
     case "proxy":
     case "no-addresses":
     case "clock":
+    case "held-up":
     case "unheard":
     case "unwell":
     case "lagging":

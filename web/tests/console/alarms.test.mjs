@@ -122,3 +122,10 @@ test("an instance that reports cut-off visitors or a wrong clock raises an alarm
   assert.deepEqual(["visitors", "clock", "log-time", "versions"].map(alarmFor), ["cut-off", "clock", "clock", null]);
   assert.equal(alarmFor("absence"), "cut-off");
 });
+
+test("a queue that is held up raises an alarm once nobody has been admitted for two minutes", () => {
+  const heldUp = { held_up: true, admitted: 40, inside: 0 };
+  const alarmAfter = (seconds) => alarmName({ ...lastAdmissionAgo(seconds), roomSince: null }, heldUp);
+
+  assert.deepEqual([alarmAfter(120), alarmAfter(130)], [null, "held-up"]);
+});

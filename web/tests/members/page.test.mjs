@@ -23,8 +23,10 @@ const JOIN = ":is([data-does=join], [data-does=again]):visible";
 /** Who is signed in to the cinema's own site. @type {string | null} */
 let customer = null;
 let signInVisits = 0;
+let isSiteHanging = false;
 const site = await listen(({ url }, response) => {
   signInVisits += 1;
+  if (isSiteHanging) return;
   response
     .writeHead(302, { location: `${service.base}/openings${url}${customer ? `#claim=${claimOf(customer)}` : ""}` })
     .end();
@@ -193,5 +195,51 @@ test("a visitor whose claim has expired can continue as a guest", async () => {
   assert.ok(await page.isVisible("[name=sign-in]"));
 
   assert.ok(await book(page));
+  await closeContexts(context);
+});
+
+test("while the sign-in site hangs, a member is offered to continue without it", async (t) => {
+  const context = await newContext(browser, SMALL_PHONE);
+  const page = await openPage(context, `${urlOf(await openWeek(service))}#claim=${claimOf("cinema/ann")}`);
+  await waitForScene(page, "open");
+  await page.reload();
+  isSiteHanging = true;
+  t.after(() => (isSiteHanging = false));
+
+  // Playwright sends nothing to a page that is leaving, so the page taps for itself.
+  await page.waitForSelector(JOIN);
+  await page.evaluate(() => {
+    const join = /** @type {HTMLElement} */ (document.getElementById("main-action"));
+    const access = /** @type {HTMLElement} */ (document.getElementById("access"));
+    const onOffer = new MutationObserver(() => {
+      if (!access.textContent?.includes("You can continue")) return;
+      onOffer.disconnect();
+      join.click();
+    });
+    onOffer.observe(access, { childList: true });
+    setTimeout(() => join.click());
+  });
+
+  await waitForScene(page, "inside");
+  await closeContexts(context);
+});
+
+test("a guest who signs in during her visit is told that its ticket will be on this device only", async () => {
+  const url = urlOf(await openWeek(service));
+  const context = await newContext(browser, SMALL_PHONE);
+  const page = await openPage(context, url);
+  await page.click(JOIN);
+  await waitForScene(page, "inside");
+  assert.ok(await page.isHidden("#access"));
+
+  await page.goto(`${url}#claim=${claimOf("cinema/ann")}`);
+  await waitForText(page, "#access", "on this device only");
+  await assertAccessible(page, "guests-place-phone");
+  await page.click("#best-take");
+  await confirmHold(page);
+
+  await page.click(JOIN);
+  await waitForScene(page, "inside");
+  assert.ok(await page.isHidden("#access"), "the next visit has her claim");
   await closeContexts(context);
 });

@@ -109,3 +109,13 @@ test("a claim that usher is too busy to check lets a newcomer join, but reveals 
   await assert.rejects(earlier.queue.signIn({ claim: claimOf(ANN) }), { status: 503 });
   assert.deepEqual(await earlier.bookings(), []);
 });
+
+test("a member joins without a claim if the app's request for one hangs, and the state says so", async (t) => {
+  const opening = await openWeek(service);
+  await openApp(t, await openWeek(service)).queue.signIn({ claim: claimOf("cinema/ann") });
+  const queue = openQueue(t, { baseUrl: service.base, opening, getClaim: () => new Promise(() => {}) });
+  await phaseIs(queue, "outside");
+
+  await queue.join();
+  assert.equal((await phaseIs(queue, "admitted")).isDeviceOnly, true);
+});

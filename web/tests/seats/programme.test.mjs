@@ -3,7 +3,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { films, programme, search } from "../../seats/programme.js";
+import { films, programme } from "../../seats/programme.js";
+import { search } from "../../shared/search.js";
 import { showingName, showingPlace } from "../../shared/showing-name.js";
 
 test("a showing's name has its title, venue and hall, and repeats none of them", () => {
@@ -104,4 +105,11 @@ test("a search ignores accents, and keeps Korean syllables and Japanese voiced s
       query,
     );
   }
+});
+
+test("a search finds a cinema with or without its spaces", () => {
+  const entries = programme(showingsOf({ venues: ["별빛 호수", "안개호수", "Old Mill"], halls: ["1"] }));
+  const venues = (/** @type {string} */ query) => search(entries, query).map(({ venue }) => venue);
+
+  assert.deepEqual(["별빛호수", "안개 호수", "oldmill"].map(venues), [["별빛 호수"], ["안개호수"], ["Old Mill"]]);
 });

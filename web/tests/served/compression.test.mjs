@@ -10,7 +10,7 @@ import { Service } from "../support/index.mjs";
 const QR_READER = fileURLToPath(new URL("../node_modules/qr", import.meta.url));
 const PAGE = "/openings/concert";
 /** TLS, headers and the API's responses add about 12 kB to a first visit. */
-const MAX_FIRST_VISIT_BYTES = 85_000;
+const MAX_FIRST_VISIT_BYTES = 83_000;
 
 /** @type {Service} */
 let service;

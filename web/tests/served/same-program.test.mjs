@@ -62,16 +62,29 @@ function sourceStatements(url) {
   });
 }
 
-/** The expression that holds a module's exports in a bundle. @param {string} url */
-const exportsOf = (url) => `$modules["${posix.relative("/web", url)}"]`;
+/** The expression that holds a module's exports in a bundle. It is added last, unless `blocks` has it.
+ * @param {string} url @param {Map<string, object>} blocks */
+const exportsOf = (url, blocks) => `$modules[${[...blocks.keys(), url].indexOf(url)}]`;
 
-/** The declaration that replaces an import in a bundle. @param {any} statement */
-function bundledImport({ specifiers, source }) {
+/** Renames the private class members in a module's block by their first occurrence, because bundles shorten them.
+ * @param {object} block */
+function withNumberedPrivateNames(block) {
+  const numbers = new Map();
+  const json = JSON.stringify(block, (_, node) => {
+    if (node?.type !== "PrivateIdentifier") return node;
+    if (!numbers.has(node.name)) numbers.set(node.name, numbers.size);
+    return { privateName: numbers.get(node.name) };
+  });
+  return JSON.parse(json);
+}
+
+/** The declaration that replaces an import in a bundle. @param {any} statement @param {Map<string, object>} blocks */
+function bundledImport({ specifiers, source }, blocks) {
   const bindings = specifiers.map(
     (/** @type {any} */ { imported, local }) => `${imported?.name ?? "default"}: ${local.name}`,
   );
   const pattern = specifiers[0].type === "ImportNamespaceSpecifier" ? specifiers[0].local.name : `{ ${bindings} }`;
-  return statementsOf(`const ${pattern} = ${exportsOf(source.path)};`);
+  return statementsOf(`const ${pattern} = ${exportsOf(source.path, blocks)};`);
 }
 
 /** Adds the block of the module at `url` after those of its imports, and returns the names that it exports.
@@ -83,7 +96,7 @@ function addModule(url, blocks) {
     const { type, declaration, specifiers, source } = statement;
     if (type === "ImportDeclaration") {
       if (!blocks.has(source.path)) addModule(source.path, blocks);
-      body.push(...bundledImport(statement));
+      body.push(...bundledImport(statement, blocks));
     } else if (type === "ExportDefaultDeclaration") {
       const [constant] = statementsOf("const $default = null;");
       constant.declarations[0].init = declaration;
@@ -99,7 +112,7 @@ function addModule(url, blocks) {
     }
   }
   const properties = names.map((name) => (name === "default" ? "default: $default" : name));
-  body.push(...statementsOf(`${exportsOf(url)} = { ${properties} };`));
+  body.push(...statementsOf(`${exportsOf(url, blocks)} = { ${properties} };`));
   blocks.set(url, { type: "BlockStatement", body });
   return names;
 }
@@ -108,9 +121,9 @@ function addModule(url, blocks) {
 function bundleStatements(entry) {
   const blocks = new Map();
   const names = addModule(entry, blocks);
-  const footer = `const { ${names.map((name) => `${name}: $${name}`)} } = ${exportsOf(entry)};
+  const footer = `const { ${names.map((name) => `${name}: $${name}`)} } = ${exportsOf(entry, blocks)};
     export { ${names.map((name) => `$${name} as ${name}`)} };`;
-  return [...statementsOf("const $modules = {};"), ...blocks.values(), ...statementsOf(footer)];
+  return [...statementsOf("const $modules = [];"), ...blocks.values(), ...statementsOf(footer)];
 }
 
 /** Compares one statement at a time, so that a failure prints that statement instead of a whole bundle.
@@ -137,7 +150,9 @@ for (const { url } of SOURCES.filter((file) => SERVED_SCRIPT_PATTERN.test(file.u
     // An entry script is bundled if its URL has a version.
     for (const text of new Set([await download(url), await download(url.replace("/web/", "/web/v-any/"))])) {
       const served = statementsOf(text, (reference) => posix.resolve(posix.dirname(url), reference));
-      assertSameStatements(served, text.startsWith("const $modules") ? bundleStatements(url) : sourceStatements(url));
+      if (!text.startsWith("const $modules")) assertSameStatements(served, sourceStatements(url));
+      else
+        assertSameStatements(served.map(withNumberedPrivateNames), bundleStatements(url).map(withNumberedPrivateNames));
     }
   });
 }

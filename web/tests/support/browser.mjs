@@ -47,6 +47,14 @@ export async function findShowing(page, showing) {
   return time;
 }
 
+/** Chooses a cinema on the start page or in the programme.
+ * @param {Page} page @param {string} venue @param {string} [region] */
+export async function chooseCinema(page, venue, region) {
+  await page.click("#venue-toggle");
+  if (region) await page.click(`[name=region][value="${region}"]`);
+  await page.click(`[name=venue][value="${venue}"]`);
+}
+
 /** Serves a plain image at the poster's URL. @param {import("playwright-core").BrowserContext} context */
 export const stubPoster = (context) =>
   context.route(POSTER_URL, (route) =>

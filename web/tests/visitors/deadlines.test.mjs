@@ -4,11 +4,15 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   DESKTOP,
+  HOUR_S,
+  SAFE_DEADLINE_S,
   assertAccessible,
   closeContexts,
   hallsWithTicketTypes,
+  joinAndEnter,
   joinAndHold,
   newContext,
+  oneSmallHall,
   openPage,
   startBrowserAndService,
   waitForScene,
@@ -68,5 +72,36 @@ test("a notice precedes the end of a turn, visit, hold and extended hold, and it
   await page.click("#deadline button");
   await waitForScene(page, "done");
   assert.ok(await page.isHidden("#deadline"));
+  await closeContexts(context);
+});
+
+test("a hold does not prolong the time to choose, and a release after that time is confirmed first", async () => {
+  const policy = { stay_for_s: SAFE_DEADLINE_S, hold_for_s: HOUR_S };
+  const opening = await service.schedule({ opensInS: 0, halls: oneSmallHall(), policy });
+  const context = await newContext(browser, SMALL_PHONE);
+  const page = await openPage(context, `${service.base}/openings/${opening}`);
+  await joinAndEnter(page);
+  await page.click("#best-take");
+  await waitForText(page, "#figure", /^(59|60):\d\d$|^1:00:00$/);
+
+  // The reloaded page knows only the prolonged visit, as on another device.
+  await page.evaluate(() =>
+    Object.keys(localStorage).forEach((key) => key.endsWith(":hold-by") && localStorage.removeItem(key)),
+  );
+  await page.reload();
+  await page.click("[data-does=turnOver]");
+  await waitForText(page, "#figure", /^0:[0-3]\d$/);
+
+  await waitForText(page, "#headline", "These seats are held for you");
+  assert.ok(await page.isHidden("[data-does=turnOver]"));
+  await page.click("#held [name^=release]");
+  await waitForText(page, "#confirm-text", "you may not be able to hold others");
+  await page.click("#confirm-go");
+
+  await waitForScene(page, "too-late");
+  assert.ok(await page.isHidden("#best-take"));
+  await assertAccessible(page, "too-late-phone");
+  await page.click("[data-does=endVisit]");
+  await waitForScene(page, "left");
   await closeContexts(context);
 });

@@ -7,6 +7,7 @@ import {
   DESKTOP,
   POSTER_URL,
   assertAccessible,
+  chooseCinema,
   closeContexts,
   joinAndEnter,
   newContext,
@@ -147,7 +148,7 @@ test("with 5,000 showings, a waiting page lists a hundred at a time and makes on
 
   await page.click("#programme-more");
   assert.equal(await times.count(), 200);
-  await page.selectOption("#programme-venue", "Star Cinema 25");
+  await chooseCinema(page, "Star Cinema 25");
   assert.equal(await times.count(), 40);
   await page.fill("#programme-search", "no such film");
   await waitForText(page, "#programme-none", "No showing matches");

@@ -89,10 +89,14 @@ test("in a chain, the chosen cinema is remembered, starts a national programme, 
   await schedule("Concert", ["Hongdae", "Gangnam", "Jeju"]);
   const context = await newContext(browser, SMALL_PHONE);
   const page = await openPage(context, `${service.base}/#claim=${service.frontend.claim("ann")}`);
-  await page.selectOption("#region", "Seoul");
-  assert.deepEqual(await page.locator("#venue option").allTextContents(), ["Choose a venue", "Gangnam", "Hongdae"]);
+  await page.click("#venue-toggle");
+  await page.click("[name=region][value=Islands]");
+  await expectTitles(page, "#venues", ["Jeju"]);
+  await page.click("[name=region][value=Seoul]");
+  await expectTitles(page, "#venues", ["Gangnam", "Hongdae"]);
+  await assertAccessible(page, "start-chooser-phone");
   await expectTitles(page, "#list", ["Concert"]);
-  await page.selectOption("#venue", "Gangnam");
+  await page.click("[name=venue][value=Gangnam]");
   await expectTitles(page, "#list", ["Concert", "Week 1", "Week 2"]);
   await expectTitles(page, "#tickets", ["Week 1", "Week 2"]);
   await assertAccessible(page, "start-chain-phone");
@@ -104,7 +108,8 @@ test("in a chain, the chosen cinema is remembered, starts a national programme, 
   await expectTitles(page, "#tickets", ["Week 1", "Week 2"]);
   await page.getByText("Concert").click();
   await page.waitForSelector("#programme [value=jeju-24]");
-  assert.equal(await page.inputValue("#programme-venue"), "Islands · Jeju");
+  await waitForText(page, "#venue-toggle", /Jeju\s+Islands/);
+  assert.equal(await page.locator("#programme [name=showing]:not([value^=jeju])").count(), 0);
   await assertAccessible(page, "national-phone");
 
   await page.goto(`${service.base}/openings/${weeks[0]}`);

@@ -21,6 +21,10 @@ export const en = {
   /** @param {string} people @param {string} room */
   stalledDetail: (people, room) =>
     `${people} in the queue, room for ${room}. After a sudden speed-up, admissions can take up to 9 minutes while waiting pages reconnect.`,
+  heldUp: "The queue is held up.",
+  /** @param {string} called @param {string} waiting */
+  heldUpDetail: (called, waiting) =>
+    `The seat window is full: ${called} called but not in yet, and ${waiting} in the queue.`,
   /** @param {string} seconds */
   serverClock: (seconds) => `A server's clock is ${seconds} seconds off.`,
   serverClockDetail: "Turns and holds may end too early.",

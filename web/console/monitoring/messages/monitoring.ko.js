@@ -20,6 +20,8 @@ export const ko = {
   stalled: "2분째 아무도 입장하지 못하고 있습니다.",
   stalledDetail: (people, room) =>
     `${people}이 기다리고, 안에는 ${room}자리가 비어 있습니다. 입장 속도를 갑자기 높이면 대기 화면이 다시 접속할 때까지 최대 9분 동안 입장이 늦어질 수 있습니다.`,
+  heldUp: "대기열이 멈춰 있습니다.",
+  heldUpDetail: (called, waiting) => `정원이 찼습니다. 호출 후 입장하지 않은 인원 ${called}, 대기 인원 ${waiting}.`,
   serverClock: (seconds) => `서버 시계가 ${seconds}초 어긋나 있습니다.`,
   serverClockDetail: "입장 순서와 선점이 일찍 끝날 수 있습니다.",
   receiverDown: (receiver, since) => `“${receiver}”에서 ${since}부터 응답이 없습니다.`,

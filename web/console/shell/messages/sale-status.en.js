@@ -108,6 +108,9 @@ export const en = {
   networkRemedy: "First check this device's network connection.",
   laggingCause: "The service that updates these figures (the projector) is down or slow.",
   healthRemedy: "Ask your administrator to look at each server's readiness check, which names the failing part.",
+  heldUpCause:
+    "Visitors who were called take up room until their time to enter is over. The waitlist has much more time.",
+  heldUpRemedy: "To keep the queue moving meanwhile, raise Capacity in Rules.",
   howToFix: "How to fix it",
   /** @param {number} count */
   admitNow: (count) => `Admit ${count} now`,

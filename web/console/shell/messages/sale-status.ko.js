@@ -88,6 +88,8 @@ export const ko = {
   networkRemedy: "먼저 이 기기의 네트워크를 확인하세요.",
   laggingCause: "현황을 갱신하는 서비스(프로젝터)가 멈췄거나 느립니다.",
   healthRemedy: "관리자에게 각 서버의 상태 점검 결과를 확인하도록 요청하세요. 문제가 있는 부분이 표시됩니다.",
+  heldUpCause: "호출된 관객은 입장 시간이 끝날 때까지 정원을 차지합니다. 취소표 대기자는 입장 시간이 훨씬 깁니다.",
+  heldUpRemedy: "그동안 대기열을 움직이려면 규칙에서 동시 입장 인원을 늘리세요.",
   howToFix: "해결 방법",
   admitNow: (count) => `${count}명 입장시키기`,
   announceSoldOut: "공지하기…",

@@ -1,0 +1,85 @@
+// @ts-check
+// A national onsale in which Riverside in Seoul is sold out, except for a reserved wheelchair space.
+
+import { randomUUID } from "node:crypto";
+import { HOUR_S, inHours, joinQueue, oneSmallHall, pollOpening, waitForState } from "../support/index.mjs";
+
+const VENUES = {
+  Riverside: "Seoul",
+  "Ginkgo Square": "Seoul",
+  "North Gate": "Seoul",
+  "별빛 호수": "Gyeonggi",
+  Jeju: "Islands",
+};
+const SEATS = ["A1", "A2", "A3"];
+const TINY_HALL = {
+  name: "Hall 1",
+  categories: [{ name: "All" }],
+  zones: [{ rows: [{ row_number: "A", seats: SEATS.map((guid) => ({ seat_guid: guid, category: "All" })) }] }],
+};
+
+/** @param {string} showing @param {string} venue @param {number} hours */
+export const showingAt = (showing, venue, hours) => ({
+  showing,
+  title: "Northern Lights",
+  venue,
+  region: Reflect.get(VENUES, venue),
+  plan: venue === "Riverside" ? "tiny" : "small",
+  starts_at: inHours(hours),
+});
+
+/** Sells seats at the box office, and returns the booking's id.
+ * @param {any} service @param {string} opening @param {string} showing @param {string[]} seats */
+export async function sellAtCounter(service, opening, showing, seats) {
+  const hold = randomUUID();
+  const booking = randomUUID();
+  await service.operate("PUT", `${opening}/holds/${hold}`, { showing, seats });
+  await service.operate("PUT", `${opening}/bookings/${booking}`, { hold, payment_reference: "cash" });
+  return booking;
+}
+
+/** Returns the opening, and the booking that has sold Riverside out. @param {any} service @param {object} [policy] */
+export async function nationalSale(service, policy = {}) {
+  const { plans, details } = oneSmallHall();
+  const others = Object.keys(VENUES).slice(1);
+  const showings = [
+    showingAt("riverside", "Riverside", 48),
+    ...others.flatMap((venue, index) =>
+      [0, 1, 2].map((nth) => showingAt(`venue-${index}-${nth}`, venue, 48 + nth / 60)),
+    ),
+  ];
+
+  const opening = await service.schedule({
+    opensInS: 0,
+    policy: {
+      only_while_seats_last: true,
+      wheelchair_until_s: HOUR_S,
+      enter_within_s: HOUR_S,
+      away_after_s: HOUR_S,
+      waitlist_enter_within_s: HOUR_S,
+      ...policy,
+    },
+    halls: {
+      plans: { ...plans, tiny: TINY_HALL },
+      details: { ...details, tiny: { kinds: { A3: "wheelchair" } } },
+      showings,
+    },
+  });
+  const booking = await sellAtCounter(service, opening, "riverside", ["A1", "A2"]);
+  await pollOpening(service, opening, "/venues?venue=Riverside", ({ venues }) => venues[0].available === 0);
+  return { opening, booking };
+}
+
+/** Joins as a fan without a page, and waits for their turn. @param {any} service @param {string} opening */
+export async function admittedFan(service, opening) {
+  const fan = await joinQueue(service, opening);
+  await waitForState(service, opening, `/tickets/${fan.ticket}`, "admitted");
+  return fan;
+}
+
+/** Holds and releases a seat in Jeju. @param {any} service @param {string} opening */
+export async function releaseInJeju(service, opening) {
+  const path = `${opening}/holds/${randomUUID()}`;
+  await service.operate("PUT", path, { showing: "venue-3-0", seats: ["A1"] });
+  return service.operate("DELETE", path);
+}

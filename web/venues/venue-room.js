@@ -1,0 +1,199 @@
+// @ts-check
+// What the waiting room adds in a sale at several venues: the state of the visitor's cinema, and waiting for it. This
+// script is bundled on its own, so it shares no module state or class with the page.
+
+import { roomMessages } from "./room-messages.js";
+import { VenueProgramme } from "./venue-programme.js";
+import { VenueSeats } from "./venue-seats.js";
+import { VenueWatcher } from "./venue-watcher.js";
+import { isReserved } from "../seats/choice.js";
+import { element, fill as renderIfChanged } from "../seats/element.js";
+import { number } from "../shared/words.js";
+
+/**
+ * @typedef {object} Page
+ * @property {import("../waiting-room/visit.js").Visit} visit
+ * @property {import("../seats/auditorium.js").Auditorium} auditorium
+ * @property {import("../seats/programme-view.js").ProgrammeView} programme
+ * @property {() => void} onChange
+ *
+ * @typedef {import("./venue-chooser.js").Venue} Venue
+ * @typedef {import("../waiting-room/visit.js").OnRetry} OnRetry
+ */
+
+/** The scenes of a visitor who still has to find seats, while they are on sale. */
+const SCENES_WITH_SEATS = ["open", "waiting", "queued", "estimated", "paused", "sold-out", "turn", "inside"];
+const $ = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
+
+export class VenueRoom {
+  #page;
+  #seats;
+  #programme;
+  #watcher;
+  #news = element("div", { id: "venue-news", class: "message", role: "status", hidden: true });
+  #tag = "en";
+  /** @type {string | undefined} */
+  #ticketState;
+  /** The cinema whose alternatives have been shown. The visitor can then go back to its halls. */
+  #knownSoldOut = "";
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.#page = page;
+    this.#seats = new VenueSeats(page);
+    this.#programme = new VenueProgramme(page, this.#seats);
+    this.#watcher = new VenueWatcher(page.visit, page.onChange);
+
+    page.programme.venues = this.#programme;
+    this.#watcher.listen();
+  }
+
+  get isWide() {
+    return this.#seats.isWide;
+  }
+
+  /** The cinema that the page is about: that of the hall on the screen, or else the visitor's own. */
+  get venue() {
+    const { auditorium, programme } = this.#page;
+    return programme.isOpen ? this.#programme.home : this.#seats.find(auditorium.showingOf(auditorium.showing)?.venue);
+  }
+
+  /** Whether the selected showing has no seat that this visitor may hold. */
+  get isShowingSoldOut() {
+    const { auditorium, visit } = this.#page;
+    const { hall, isFree } = auditorium;
+    const showing = auditorium.showingOf(auditorium.showing);
+    if (!hall || !showing) return false;
+
+    const releasedAt = Date.parse(showing.starts_at) - visit.status.rules.wheelchair_until_s * 1_000;
+    const lacksSpaces = !this.#seats.wheelchair && visit.session.now() < releasedAt;
+    return !hall.seats.some((/** @type {any} */ seat) => isFree(seat) && !(lacksSpaces && isReserved(seat)));
+  }
+
+  /** Call it before the page computes its scene. */
+  follow() {
+    const { auditorium, programme, visit } = this.#page;
+    this.#watcher.follow();
+
+    // A waiting page's counts can be a minute old.
+    const state = visit.place.ticket?.state;
+    if (state === "admitted" && this.#ticketState !== state) {
+      this.#seats.reload();
+      void auditorium.refresh(visit.place.ticket.as_of);
+      if (visit.place.awaited) programme.request();
+    }
+    this.#ticketState = state;
+
+    // A visitor who is inside keeps the seat map that they are looking at.
+    const { venue } = this;
+    if (venue && this.#isSoldOut(venue) && venue.venue !== this.#knownSoldOut && state !== "inside") {
+      this.#knownSoldOut = venue.venue;
+      programme.request();
+    }
+  }
+
+  /** Adds to the page's scene, and renders the news about the visitor's cinema.
+   * @param {any} shown @param {string} tag @param {any} pageWords */
+  render(shown, tag, pageWords) {
+    this.#tag = tag;
+    this.#programme.tag = tag;
+    const wait = this.#page.visit.place.awaited;
+
+    if (wait && shown.name === "watching") this.#showWatching(shown, wait, pageWords);
+    else if (wait?.phase === "resumed" && shown.waits && !shown.call) this.#showReturning(shown, wait);
+    else if (SCENES_WITH_SEATS.includes(shown.name)) this.#showVenue(shown);
+
+    const venue = shown.name === "watching" ? this.#seats.find(wait?.venue) : this.venue;
+    const isAboutSeats = shown.name === "watching" || SCENES_WITH_SEATS.includes(shown.name);
+    this.#renderNews(isAboutSeats && document.body.dataset.view !== "mine" ? venue : undefined, shown.name);
+  }
+
+  /**
+   * Asks whether to give up the turn and wait for the cinema on the screen.
+   * @param {(title: string, text: string, stay: string, go: string) => Promise<boolean>} confirm
+   * @param {(start: (onRetry: OnRetry) => Promise<void>) => void} run
+   */
+  async confirmWait(confirm, run) {
+    const { auditorium, programme } = this.#page;
+    const words = roomMessages[this.#tag];
+    const { venue = "" } = this.venue ?? {};
+    const showing = programme.isOpen ? undefined : auditorium.showingOf(auditorium.showing);
+    const target = { venue, hall: showing?.hall ?? showing?.plan ?? null, wheelchair: this.#seats.wheelchair };
+
+    if (!(await confirm(words.waitSure, words.watchingText, words.keepTurn, words.waitFor(venue)))) return;
+    run(async (onRetry) => this.#watcher.start(target, await this.#watcher.read(venue), onRetry));
+  }
+
+  /** @param {Venue} venue */
+  #isSoldOut(venue) {
+    return this.#seats.counter()?.(venue) === 0;
+  }
+
+  /** @param {any} shown @param {Venue} [venue] */
+  #showSeatsLeft(shown, venue) {
+    const seats = venue && this.#seats.counter()?.(venue);
+    if (seats) shown.facts.unshift([roomMessages[this.#tag].leftAt(venue.venue), number(this.#tag, seats)]);
+  }
+
+  /** @param {any} shown */
+  #showVenue(shown) {
+    const { venue } = this;
+    const { status } = this.#page.visit;
+    const words = roomMessages[this.#tag];
+    if (!venue) return;
+
+    if (shown.facts.length > 0) this.#showSeatsLeft(shown, venue);
+
+    const mayDecline = shown.name === "turn" ? status.rules.decline : shown.mayDecline;
+    if (this.isWide && mayDecline && (shown.second?.does === "decline" || (this.#isSoldOut(venue) && !shown.second))) {
+      shown.second = { does: "waitForVenue", text: words.waitForSeats };
+    }
+  }
+
+  /** @param {any} shown @param {import("./venue-watcher.js").Wait} wait @param {any} pageWords */
+  #showWatching(shown, { venue, hall }, pageWords) {
+    const { missedTurns, status } = this.#page.visit;
+    const words = roomMessages[this.#tag];
+    const missed = missedTurns.count ?? 0;
+    const isLastChance = missed > 0 && missed >= status.rules.misses;
+
+    shown.headline = words.watchingTitle([venue, hall].filter(Boolean).join(" · "));
+    shown.label = words.watchingText;
+    shown.news = words.watchingText;
+    shown.text = isLastChance ? `${pageWords.missedTitle}. ${pageWords.missedLast}` : null;
+    shown.action = { does: "resume", text: words.resume };
+    this.#showSeatsLeft(shown, this.#seats.find(venue));
+  }
+
+  /** @param {any} shown @param {import("./venue-watcher.js").Wait} wait */
+  #showReturning(shown, { venue, hasSeats }) {
+    if (!["away", "sold-out"].includes(shown.name)) return;
+    const words = roomMessages[this.#tag];
+
+    shown.name = "returning";
+    shown.light = "calm";
+    shown.headline = hasSeats ? words.seatsBack(venue) : words.backInLine;
+    shown.text = words.returningText;
+  }
+
+  /** @param {Venue | undefined} venue @param {string} scene */
+  #renderNews(venue, scene) {
+    const { programme, visit } = this.#page;
+    const words = roomMessages[this.#tag];
+    const isShown = Boolean(venue && this.#isSoldOut(venue) && !visit.status.sold_out);
+    const isAboveProgramme = programme.isOpen && scene !== "watching";
+
+    this.#news.hidden = !isShown;
+    document.body.classList.toggle("shows-alternatives", isShown && isAboveProgramme);
+    const parent = isAboveProgramme ? $("programme") : $("explanation").parentElement;
+    if (this.#news.parentElement !== parent) parent?.prepend(this.#news);
+    if (!venue || !isShown) return;
+
+    const { venues, region } = this.#seats.alternativesTo(venue);
+    const count = number(this.#tag, venues.length);
+    const title = this.#seats.hasSpaces(venue) ? words.onlySpaces(venue.venue) : words.soldOut(venue.venue);
+    const others = region ? words.othersIn(count, region) : words.others(count);
+    const text = [!["open", "inside"].includes(scene) && words.placeCounts, others].filter(Boolean).join(" ");
+    renderIfChanged(this.#news, [title, text], () => [element("b", {}, title), element("p", {}, text)]);
+  }
+}
