@@ -79,7 +79,9 @@ pub(super) async fn issue_receipt(
 ) -> Result<Response, Problem> {
     let keys = receipt_keys_or_not_found(state)?;
     let partition = state.writers.partition_of(opening);
-    let reply = state.submit(opening, None, Actor::Visitor(ticket), Command::AskReceipt { ticket })?.await;
+    // A page asks for its receipt by itself, which must not return a visitor who has chosen to be away.
+    let command = Command::AskReceipt { ticket };
+    let reply = state.submit_without_heartbeat(opening, None, Actor::Visitor(ticket), command, None)?.await;
     if let Ok(Reply::Elsewhere(writer::Owner::Other(address))) = &reply
         && state.has_forwarding()
     {

@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 
 use crate::http::fixtures::{CONCERT_PATH, admit, enter, heartbeat_request, hold, join, opening};
 use crate::http::instance::{Instance, stop_presence_clock};
+use crate::http::receipts::receipt_request;
 use crate::http::requests::{TestRequest, Visitor, delete, post, visitor};
 
 /// A paused sale with one showing at each of `venues`, in which `fan` is admitted.
@@ -43,6 +44,7 @@ async fn a_visitor_who_declines_and_goes_away_stays_away_through_retries_until_a
         let ticket = instance.send(&decline(&fan, "?away=true")).await.expect_status(200);
         assert_eq!((&ticket["state"], &ticket["number"]), (&json!("away"), &json!(1)));
         assert_eq!(details(&instance, &fan).await["missed"], 0);
+        instance.send(&receipt_request(&fan.ticket).bearer(&fan.secret)).await.expect_status(200);
 
         instance.pass_seconds(5);
         assert_eq!(instance.send(&join(&fan)).await.expect_status(200)["state"], "away");
