@@ -8,7 +8,7 @@ import { VenueSeats } from "./venue-seats.js";
 import { VenueWatcher } from "./venue-watcher.js";
 import { isReserved } from "../seats/choice.js";
 import { element, fill as renderIfChanged } from "../seats/element.js";
-import { number } from "../shared/words.js";
+import { number, sentences } from "../shared/words.js";
 
 /**
  * @typedef {object} Page
@@ -23,6 +23,7 @@ import { number } from "../shared/words.js";
 
 /** The scenes of a visitor who still has to find seats, while they are on sale. */
 const SCENES_WITH_SEATS = ["open", "waiting", "queued", "estimated", "paused", "sold-out", "turn", "inside"];
+const MAX_NAMED_VENUES = 5;
 const $ = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
 export class VenueRoom {
@@ -103,7 +104,10 @@ export class VenueRoom {
     else if (wait?.phase === "resumed" && shown.waits && !shown.call) this.#showReturning(shown, wait);
     else if (SCENES_WITH_SEATS.includes(shown.name)) this.#showVenue(shown);
 
-    const venue = shown.name === "watching" ? this.#seats.find(wait?.venue) : this.venue;
+    // A cinema whose showings are all cancelled is no longer one of the sale's.
+    const awaited = wait ? (this.#seats.find(wait.venue) ?? { venue: wait.venue, region: null }) : undefined;
+    const venue = shown.name === "watching" ? awaited : this.venue;
+    document.body.classList.toggle("showing-sold-out", this.isShowingSoldOut);
     const isAboutSeats = shown.name === "watching" || SCENES_WITH_SEATS.includes(shown.name);
     this.#renderNews(isAboutSeats && document.body.dataset.view !== "mine" ? venue : undefined, shown.name);
   }
@@ -120,7 +124,15 @@ export class VenueRoom {
     const showing = programme.isOpen ? undefined : auditorium.showingOf(auditorium.showing);
     const target = { venue, hall: showing?.hall ?? showing?.plan ?? null, wheelchair: this.#seats.wheelchair };
 
-    if (!(await confirm(words.waitSure, words.watchingText, words.keepTurn, words.waitFor(venue)))) return;
+    if (
+      !(await confirm(
+        words.waitSure,
+        `${words.watchingText} ${words.resumeText}`,
+        words.keepTurn,
+        words.waitFor(venue),
+      ))
+    )
+      return;
     run(async (onRetry) => this.#watcher.start(target, await this.#watcher.read(venue), onRetry));
   }
 
@@ -146,7 +158,7 @@ export class VenueRoom {
 
     const mayDecline = shown.name === "turn" ? status.rules.decline : shown.mayDecline;
     if (this.isWide && mayDecline && (shown.second?.does === "decline" || (this.#isSoldOut(venue) && !shown.second))) {
-      shown.second = { does: "waitForVenue", text: words.waitForSeats };
+      shown.second = { does: "waitForVenue", text: words.waitFor(venue.venue) };
     }
   }
 
@@ -160,7 +172,11 @@ export class VenueRoom {
     shown.headline = words.watchingTitle([venue, hall].filter(Boolean).join(" · "));
     shown.label = words.watchingText;
     shown.news = words.watchingText;
-    shown.text = isLastChance ? `${pageWords.missedTitle}. ${pageWords.missedLast}` : null;
+    shown.text = sentences([
+      status.state === "paused" && pageWords.pausedTitle,
+      isLastChance && `${pageWords.missedTitle}. ${pageWords.missedLast}`,
+      words.resumeText,
+    ]);
     shown.action = { does: "resume", text: words.resume };
     this.#showSeatsLeft(shown, this.#seats.find(venue));
   }
@@ -191,9 +207,16 @@ export class VenueRoom {
 
     const { venues, region } = this.#seats.alternativesTo(venue);
     const count = number(this.#tag, venues.length);
-    const title = this.#seats.hasSpaces(venue) ? words.onlySpaces(venue.venue) : words.soldOut(venue.venue);
+    const soldOut = this.#seats.hasSpaces(venue) ? words.onlySpaces : words.soldOut;
+    const title = (this.#seats.find(venue.venue) ? soldOut : words.cancelled)(venue.venue);
     const others = region ? words.othersIn(count, region) : words.others(count);
     const text = [!["open", "inside"].includes(scene) && words.placeCounts, others].filter(Boolean).join(" ");
-    renderIfChanged(this.#news, [title, text], () => [element("b", {}, title), element("p", {}, text)]);
+    // While the visitor waits for their cinema, no programme names the others.
+    const named = scene === "watching" ? venues.slice(0, MAX_NAMED_VENUES).map((other) => other.venue) : [];
+    const names = named.sort().join(" · ");
+    renderIfChanged(this.#news, [title, text, names], () => [
+      element("b", {}, title),
+      ...[text, names].filter(Boolean).map((line) => element("p", {}, line)),
+    ]);
   }
 }

@@ -189,6 +189,20 @@ test("a fan who misses the call for her cinema goes back to watching, until she 
   await closeContexts(context);
 });
 
+test("a fan who waits for her cinema sees its neighbours, and is told when its showings are cancelled", async () => {
+  const { opening } = await nationalSale(service);
+  const { context, page } = await joinForRiverside(opening);
+  await page.click("[value=riverside]");
+  await page.waitForSelector("#best-wheelchair:visible");
+  await page.waitForSelector("#best-take", { state: "hidden" });
+
+  await waitForRiverside(page);
+  await waitForText(page, "#venue-news", "Ginkgo Square · North Gate");
+  await service.operate("DELETE", `${opening}/showings/riverside`);
+  await waitForText(page, "#venue-news", "All showings at Riverside are cancelled");
+  await closeContexts(context);
+});
+
 test("a fan is offered the waitlist only once the sale is no longer wide, which also ends her watching", async () => {
   const { opening } = await nationalSale(service);
   const { context, page, ticket } = await joinForRiverside(opening);

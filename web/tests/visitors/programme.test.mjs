@@ -153,6 +153,8 @@ test("with 5,000 showings, a waiting page lists a hundred at a time and makes on
   await page.fill("#programme-search", "no such film");
   await waitForText(page, "#programme-none", "No showing matches");
   await page.fill("#programme-search", "겨울");
+  assert.equal(await times.count(), 100, "a search must cover all cinemas");
+  await page.fill("#programme-search", "겨울 cinema25");
   await times.first().scrollIntoViewIfNeeded();
   await page.waitForSelector("#programme [value^=d1-] .seats-left:has-text('24 left')");
   await assertAccessible(page, "programme-chain-phone");
