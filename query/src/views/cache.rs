@@ -57,6 +57,14 @@ impl Freshness {
     }
 }
 
+/// When a request asked for a value. Freshness is judged as of then, so that all who wait behind a slow read share it or
+/// the next one.
+#[derive(Debug, Clone, Copy)]
+struct Arrival {
+    at: Instant,
+    change_count: u64,
+}
+
 /// Holds one cached value, and ensures that only one request at a time refreshes it.
 #[derive(Debug)]
 pub(crate) struct CacheSlot<V> {
@@ -86,10 +94,19 @@ impl<V> CacheSlot<V> {
 
     /// Returns the cached value if it is fresh enough.
     pub(crate) fn fresh_entry(&self, freshness: Freshness) -> Option<Arc<Cached<V>>> {
+        self.entry_fresh_at(self.arrival(), freshness)
+    }
+
+    fn arrival(&self) -> Arrival {
+        Arrival { at: Instant::now(), change_count: self.change_count.load(Ordering::Relaxed) }
+    }
+
+    fn entry_fresh_at(&self, arrival: Arrival, freshness: Freshness) -> Option<Arc<Cached<V>>> {
         let cached = self.entry()?;
-        let age = cached.read_at.elapsed();
-        let fresh = age < freshness.max_staleness
-            || (age < CACHE_TTL && cached.change_count == self.change_count.load(Ordering::Relaxed));
+        let age = arrival.at.saturating_duration_since(cached.read_at);
+        let fresh =
+            age < freshness.max_staleness || (age < CACHE_TTL && cached.change_count >= arrival.change_count);
+
         (fresh && cached.position >= freshness.at_least).then_some(cached)
     }
 
@@ -103,14 +120,15 @@ impl<V> CacheSlot<V> {
     where
         F: Future<Output = Result<(V, Offset), E>>,
     {
-        if let Some(cached) = self.fresh_entry(freshness) {
+        let arrival = self.arrival();
+        if let Some(cached) = self.entry_fresh_at(arrival, freshness) {
             return Ok(cached);
         }
 
         // Box the future, so that the many requests that hit the cache do not carry its large state.
         Box::pin(async {
             let _reading = self.read_lock.lock().await;
-            if let Some(cached) = self.fresh_entry(freshness) {
+            if let Some(cached) = self.entry_fresh_at(arrival, freshness) {
                 return Ok(cached);
             }
 
@@ -226,6 +244,35 @@ mod tests {
         let values =
             futures::future::join_all((0..100).map(|_| read(&cache, &reads, Freshness::at_least(0)))).await;
         assert!(values.into_iter().all(|value| value == 1));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn requests_behind_a_slow_read_share_the_first_one_that_is_fresh_enough() {
+        let slot = CacheSlot::default();
+        let reads = AtomicU64::new(0);
+        let request = async |arrives_after_ms, invalidates: bool, at_least| {
+            tokio::time::sleep(Duration::from_millis(arrives_after_ms)).await;
+            if invalidates {
+                slot.invalidate();
+            }
+
+            let read = |_| async {
+                let count = reads.fetch_add(1, Ordering::Relaxed) + 1;
+                tokio::time::sleep(5 * CACHE_TTL).await;
+                Ok::<_, ()>((count, count))
+            };
+            slot.get(Freshness::latest(at_least), read).await.unwrap().value
+        };
+
+        let values = futures::future::join_all([
+            request(0, false, 0),
+            request(100, false, 0),
+            request(200, true, 0),
+            request(3_000, false, 0),
+            request(4_000, true, 0),
+            request(4_500, false, 3),
+        ]);
+        assert_eq!(values.await, [1, 1, 2, 2, 2, 3]);
     }
 
     #[tokio::test(start_paused = true)]
