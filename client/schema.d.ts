@@ -61,6 +61,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/films": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the films that are on.
+         * @description A film is on while an opening that has not closed has an upcoming showing of it. Titles are one film if they differ
+         *     only in case, spaces or a final bracket of format words, such as `(3D)`. Rehearsals and cancelled showings are left out.
+         */
+        get: operations["films"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/heartbeats": {
         parameters: {
             query?: never;
@@ -113,6 +134,27 @@ export interface paths {
         post?: never;
         /** Permanently revoke an API key, including one from the settings. Safe to retry. */
         delete: operations["withdraw_key"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/onsales": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the onsales that lead a start page.
+         * @description These are the openings that span venues or name none, or else the only opening. Closed openings and rehearsals are left
+         *     out.
+         */
+        get: operations["onsales"];
+        put?: never;
+        post?: never;
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -1534,6 +1576,28 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/timetable": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List a day's showings, with the seats left in each.
+         * @description The showings are those of all openings that have not closed, except rehearsals. A showing is left out if it is
+         *     cancelled, has ended or is no longer sold. Names are compared without case, spaces and punctuation, and an unknown
+         *     one matches nothing. The counts can be a few seconds old.
+         */
+        get: operations["public_timetable"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/venues": {
         parameters: {
             query?: never;
@@ -2410,6 +2474,33 @@ export interface components {
              */
             day: string | null;
         };
+        /** @description One day's showings. */
+        DayDocument: {
+            /** @example 3.1042_7.12 */
+            as_of: string;
+            /**
+             * Format: date
+             * @description Null if no day was asked for, and none has a matching showing.
+             * @example 2026-03-02
+             */
+            day: string | null;
+            /**
+             * @description The first 366 days that have a matching showing.
+             * @example [
+             *       "2026-03-02",
+             *       "2026-03-03"
+             *     ]
+             */
+            days: string[];
+            /**
+             * @description The `cursor` of the next page; null on the last page.
+             * @example null
+             */
+            next: string | null;
+            openings: components["schemas"]["SellingOpening"][];
+            /** @description At most 250, by venue and then by start. */
+            showings: components["schemas"]["ListedShowing"][];
+        };
         /** @description The booked seats of the showings that start on one day. */
         DaySales: components["schemas"]["TicketTotals"] & {
             /**
@@ -2681,6 +2772,51 @@ export interface components {
          * @enum {string}
          */
         FileFaultKind: "plan" | "encoding" | "table" | "name" | "twice" | "amount" | "currency" | "ambiguous" | "column" | "unit" | "sheet" | "schedule";
+        /** @description A film in all its formats, or an event whose showings are named after their halls. */
+        Film: {
+            /**
+             * @description Identifies the film in the timetable.
+             * @example papermoons
+             */
+            film: string;
+            /**
+             * Format: date
+             * @example 2026-03-02
+             */
+            first_day: string;
+            /**
+             * Format: date
+             * @example 2026-03-15
+             */
+            last_day: string;
+            /**
+             * @description The regions that show it.
+             * @example [
+             *       "Busan",
+             *       "Seoul"
+             *     ]
+             */
+            regions: string[];
+            /**
+             * @description How many of its showings have not ended.
+             * @example 420
+             */
+            showings: number;
+            /**
+             * @description The title without its format.
+             * @example Paper Moons
+             */
+            title: string;
+            /**
+             * @description Translations of the title, if any.
+             * @example {
+             *       "ko": "종이 달"
+             *     }
+             */
+            titles?: {
+                [key: string]: string;
+            };
+        };
         /** @description The booked seats of all showings that have the same title. */
         FilmSales: components["schemas"]["TicketTotals"] & {
             /** @description The film's booked seats by the business day of their showing, earliest first. */
@@ -2699,6 +2835,18 @@ export interface components {
             titles?: {
                 [key: string]: string;
             };
+        };
+        /** @description The films that are on, ordered by `film`. */
+        FilmsDocument: {
+            /** @example 3.1042_7.12 */
+            as_of: string;
+            /** @description At most 200. */
+            films: components["schemas"]["Film"][];
+            /**
+             * @description The `cursor` of the next page; null on the last page.
+             * @example null
+             */
+            next: string | null;
         };
         /** @description An opening's visitor flow statistics. */
         FlowDocument: {
@@ -3711,6 +3859,48 @@ export interface components {
          * @example {}
          */
         Nothing: Record<string, unknown>;
+        /** @description An opening that spans venues, names no venue, or is the only one. */
+        Onsale: {
+            programme?: components["schemas"]["OnsaleProgramme"] | null;
+            /**
+             * @description The venues with no seat that anybody may hold. Only the first onsale has them, if it spans venues.
+             * @example [
+             *       "Lumen Gangnam"
+             *     ]
+             */
+            sold_out_venues?: string[] | null;
+            /** @description The compact status. */
+            status: components["schemas"]["StatusDocument"];
+        };
+        /** @description A summary of an opening's showings that have not ended. */
+        OnsaleProgramme: {
+            /** @example 1 */
+            films: number;
+            /**
+             * Format: date
+             * @example 2026-03-14
+             */
+            first_day: string;
+            /**
+             * Format: date
+             * @example 2026-03-15
+             */
+            last_day: string;
+            /** @example 190 */
+            venues: number;
+        };
+        /** @description The onsales. */
+        OnsalesDocument: {
+            /** @example 3.1042_7.12 */
+            as_of: string;
+            /** @description At most 20. Those with upcoming showings come first, and among them the one that opens or opened nearest to now. */
+            onsales: components["schemas"]["Onsale"][];
+            /**
+             * @description How many there are. `GET /v1/openings` lists all openings.
+             * @example 1
+             */
+            total: number;
+        };
         /** @description An opening's current state. */
         OpeningAnswer: {
             /** @example 3.1042 */
@@ -6269,6 +6459,39 @@ export interface components {
         SeatsHeldEvent: components["schemas"]["WebhookEvent"] & {
             data: components["schemas"]["SeatsHeldData"];
         };
+        /** @description An opening that sells a listed showing. */
+        SellingOpening: {
+            /** @example gangnam-week-10 */
+            opening: string;
+            /**
+             * Format: date-time
+             * @example 2026-02-25T02:00:00Z
+             */
+            opens_at: string;
+            /**
+             * @description True if only some visitors can join for now; otherwise omitted.
+             * @example false
+             */
+            presale?: boolean;
+            /**
+             * @description An opening's lifecycle state.
+             *
+             *     Known values: `scheduled`, `drawing`, `open`, `paused`, `draining`, `closed`.
+             * @example open
+             */
+            state: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | (string & {});
+            /** @example Gangnam, week 10 */
+            title: string;
+            /**
+             * @description Translations of the title, if any.
+             * @example {
+             *       "ko": "강남 10주차"
+             *     }
+             */
+            titles?: {
+                [key: string]: string;
+            };
+        };
         /** @description A showing's current state. */
         ShowingAnswer: {
             /** @example 3.1042 */
@@ -7765,6 +7988,65 @@ export interface operations {
             };
         };
     };
+    films: {
+        parameters: {
+            query?: {
+                /** @description The previous page's `next` */
+                cursor?: string;
+                /** @description An `as_of` token: wait until the view reaches it */
+                after?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The current state */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FilmsDocument"];
+                };
+            };
+            /** @description Not modified */
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Problem `malformed` identifies the parameter */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     hear_together: {
         parameters: {
             query?: {
@@ -8118,6 +8400,63 @@ export interface operations {
             };
         };
     };
+    onsales: {
+        parameters: {
+            query?: {
+                /** @description An `as_of` token: wait until the view reaches it */
+                after?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The current state */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OnsalesDocument"];
+                };
+            };
+            /** @description Not modified */
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Problem `malformed` identifies the parameter */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     openings: {
         parameters: {
             query?: {
@@ -8131,8 +8470,6 @@ export interface operations {
                 current?: boolean;
                 /** @description Only openings with a showing at this venue, and those that name none */
                 venue?: string;
-                /** @description `true`: only openings that name several venues, or none. Implies `current` */
-                across_venues?: boolean;
                 /** @description Only openings whose id starts with one of these comma-separated prefixes */
                 prefix?: string;
                 /** @description Page size, at most 100 */
@@ -17242,6 +17579,73 @@ export interface operations {
                 };
             };
             /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_timetable: {
+        parameters: {
+            query?: {
+                /** @description Only the showings at this venue */
+                venue?: string;
+                /** @description Only the showings at the venues of this region */
+                region?: string;
+                /** @description Only the showings of this film: its `film`, or its title */
+                film?: string;
+                /** @description The business day, which begins at 05:00 at each venue. By default, the first of `days` */
+                day?: string;
+                /** @description The previous page's `next`. Also pass that page's `day` */
+                cursor?: string;
+                /** @description An `as_of` token: wait until the view reaches it */
+                after?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The current state */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DayDocument"];
+                };
+            };
+            /** @description Not modified */
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Problem `malformed` identifies the parameter */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;

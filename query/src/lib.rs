@@ -15,6 +15,7 @@ mod seats;
 mod staff;
 mod state;
 mod status;
+mod timetable;
 mod updates;
 mod views;
 
@@ -46,6 +47,7 @@ pub fn router(state: QueryState) -> (Router, utoipa::openapi::OpenApi) {
         .merge(openings::policy::routes())
         .merge(status::availability::venues::routes())
         .merge(directory::routes())
+        .merge(timetable::routes())
         .merge(updates::routes())
         .with_state(state)
         .split_for_parts();

@@ -123,7 +123,6 @@ impl ShowingsDocument<'_> {
         ("rehearsals" = Option<bool>, Query, description = "`true`: include rehearsals"),
         ("current" = Option<bool>, Query, description = "`true`: omit closed openings whose sale and showings are over a week past"),
         ("venue" = Option<String>, Query, description = "Only openings with a showing at this venue, and those that name none"),
-        ("across_venues" = Option<bool>, Query, description = "`true`: only openings that name several venues, or none. Implies `current`"),
         ("prefix" = Option<String>, Query, description = "Only openings whose id starts with one of these comma-separated prefixes"),
         ("limit" = Option<usize>, Query, description = "Page size, at most 100"),
         ("cursor" = Option<String>, Query, description = "`next` from the previous page"),

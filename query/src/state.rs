@@ -32,6 +32,7 @@ use crate::status::availability::Availability;
 use crate::status::halls::HallChangeLog;
 use crate::status::plans::PlanSummary;
 use crate::status::{CachedStatus, QueueStatus};
+use crate::timetable::TimetableState;
 use crate::updates::StreamHub;
 use crate::views::breaker::{self, CircuitBreaker};
 use crate::views::cache::Cache;
@@ -107,6 +108,7 @@ pub struct QueryServices {
     pub(crate) opening_lists: OpeningListCache,
     pub(crate) directory_cache: DirectoryCache,
     pub(crate) overlap_cache: OverlapCache,
+    pub(crate) timetable: TimetableState,
     pub(crate) cohorts: CohortCache,
     pub(crate) update_streams: StreamHub,
 }
@@ -158,6 +160,7 @@ impl QueryState {
             opening_lists: OpeningListCache::default(),
             directory_cache: DirectoryCache::default(),
             overlap_cache: OverlapCache::default(),
+            timetable: TimetableState::default(),
             cohorts: CohortCache::default(),
             update_streams: StreamHub::new(config.updates_connections, stop),
             announcer: announcer.clone(),

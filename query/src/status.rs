@@ -23,8 +23,8 @@ use usher_log::Partition;
 use usher_log::record::Offset;
 use usher_projector::queue::OpeningStatus;
 
-pub(crate) use self::document::StatusDocument;
 use self::document::{SeatCountsDocument, is_admitting, status_document};
+pub(crate) use self::document::{StatusDocument, is_presale};
 use self::inventory::Inventory;
 use crate::queue::admission_rate::AdmissionRate;
 use crate::queue::chance;
@@ -159,6 +159,10 @@ impl CachedStatus {
             return None;
         }
         chance::seat_probability(ahead, free, held + booked, entered, max_seats)
+    }
+
+    pub(crate) fn queue(&self) -> &OpeningStatus {
+        &self.queue_status
     }
 
     pub(crate) fn is_closed(&self) -> bool {

@@ -14,6 +14,7 @@ mod standard;
 mod stated;
 #[cfg(test)]
 mod tests;
+mod titles;
 
 /// Items for the workspace's other crates. Any release may change them.
 #[doc(hidden)]
@@ -26,4 +27,5 @@ pub mod internal {
     pub use crate::record::{HallPlace, HallRecord};
     pub use crate::standard::{Standard, StandardSource, is_same_list};
     pub use crate::stated::{StatedHall, stated_halls};
+    pub use crate::titles::{FORMAT_WORDS, names_hall, without_format};
 }

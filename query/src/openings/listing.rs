@@ -52,8 +52,6 @@ pub(crate) struct ListQuery {
     current: bool,
     venue: Option<VenueKey>,
     #[serde(default)]
-    across_venues: bool,
-    #[serde(default)]
     prefix: Prefixes,
     limit: Option<usize>,
     cursor: Option<OpeningId>,
@@ -138,7 +136,6 @@ impl ListQuery {
             self.closed.is_none_or(|closed| closed == entry.is_closed)
                 && (self.rehearsals || !entry.is_rehearsal)
                 && self.venue.as_ref().is_none_or(|venue| entry.is_listed_at(&venue.0))
-                && (!self.across_venues || entry.venues.keys().filter(|key| !key.is_empty()).count() != 1)
         });
         matching.map(|(opening, _)| opening.clone()).collect()
     }
@@ -153,8 +150,6 @@ impl ListQuery {
         if self.cursor.is_some() {
             self.limit.get_or_insert(MAX_PAGE_SIZE);
         }
-        // The directory can select past openings only by venue.
-        self.current |= self.across_venues;
         Ok((self, after))
     }
 }

@@ -1,7 +1,7 @@
 //! The list of showings with the seats left in each. These counts are omitted from the ordinary list of
 //! showings, because they change with every hold, and every waiting page reloads that list when it changes.
 
-mod free_seats;
+pub(crate) mod free_seats;
 pub(crate) mod venues;
 
 use std::collections::HashMap;
@@ -10,7 +10,7 @@ use std::sync::{Arc, OnceLock};
 use axum::http::HeaderMap;
 use axum::response::Response;
 use parking_lot::Mutex;
-use usher_events::ids::{OpeningId, ShowingId};
+use usher_events::ids::OpeningId;
 use usher_events::internal::is_wide_sale;
 use usher_events::time::Timestamp;
 use usher_http::as_of::AsOf;
@@ -18,20 +18,19 @@ use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
 
-use self::free_seats::{FreeSeats, SeatCount};
+use self::free_seats::{SeatCount, SeatCounter};
 use self::venues::Venues;
 use crate::openings::{SeatsByShowing, ShowingsDocument};
 use crate::response::{PreparedResponse, get_or_try_init};
 use crate::seats::only::ShowingFilter;
 use crate::state::QueryState;
 use crate::status::showings::{ShowingList, is_on_sale};
-use crate::views::breaker;
 use crate::views::cache::{CACHE_TTL, Cached, Freshness};
 
 /// Limits the memory for cached responses, because callers choose the filters. Further ones are built per request.
 const MAX_FILTERED_RESPONSES: usize = 128;
 
-/// The seats left in each showing, with counts that the next refresh can reuse.
+/// The seats left in each showing, with the responses about them.
 #[derive(Debug)]
 pub(crate) struct Availability {
     showings: Arc<ShowingList>,
@@ -43,8 +42,6 @@ pub(crate) struct Availability {
     /// Responses by the indices of their showings. A crowd's pages request the same few selections.
     filtered_responses: Mutex<HashMap<Vec<usize>, Arc<PreparedResponse>>>,
     venues: OnceLock<Venues>,
-    /// The free seats of the showings that have reserved seats, cached because they require reading a seat map.
-    free_seats: HashMap<ShowingId, FreeSeats>,
 }
 
 impl Availability {
@@ -101,10 +98,7 @@ impl QueryState {
         partition: Partition,
         at_least: Offset,
     ) -> Result<Arc<Cached<Availability>>, Problem> {
-        let read = |previous: Option<Arc<Cached<Availability>>>| async move {
-            let previous = previous.as_ref().map(|previous| &previous.value);
-            self.read_availability(opening, partition, at_least, previous).await
-        };
+        let read = |_| self.read_availability(opening, partition, at_least);
         self.availability.get(opening, (), Freshness { at_least, max_staleness: CACHE_TTL }, read).await
     }
 
@@ -113,37 +107,17 @@ impl QueryState {
         opening: &OpeningId,
         partition: Partition,
         at_least: Offset,
-        previous: Option<&Availability>,
     ) -> Result<(Availability, Offset), Problem> {
-        let cached = self.status(opening, partition, Freshness::at_least(at_least)).await?;
-        let position = cached.position;
-        let status =
-            cached.value.as_ref().ok_or_else(|| self.not_found_as_of("opening", partition, position))?;
-        let halls = status.current_halls().ok_or_else(breaker::booking_view_unavailable)?;
-        let hall_changes = self.hall_change_log(opening, partition, Freshness::at_least(position)).await?;
-
-        let showings = Arc::clone(&halls.showings.value);
-        let policy = &status.queue_status.policy;
+        let counter = SeatCounter::new(self, opening, Freshness::at_least(at_least)).await?;
+        let position = counter.position;
+        let showings = Arc::clone(&counter.halls.showings.value);
+        let policy = &counter.status.policy;
         let now = Timestamp::now();
-        let mut counts = vec![None; showings.showings.len()];
-        let mut free_seats = HashMap::new();
 
+        let mut counts = vec![None; showings.showings.len()];
         let on_sale = || showings.showings.iter().enumerate().filter(|(_, it)| is_on_sale(it, policy, now));
         for (index, showing) in on_sale() {
-            let id = &showing.showing;
-            let free = halls.free_seats_in_showing(id);
-            let unchanged = previous
-                .and_then(|previous| previous.free_seats.get(id).copied())
-                .filter(|seats| hall_changes.value.are_seats_unchanged_since(id, seats.position));
-
-            let by_kind = match unchanged {
-                _ if free == 0 => None,
-                Some(seats) => Some(seats),
-                None => self.free_seats_by_kind(opening, partition, showing, policy, position).await?,
-            };
-            let unreserved = SeatCount { left: free, available: free };
-            counts[index] = Some(by_kind.map_or(unreserved, |seats| seats.count(policy, showing, now)));
-            free_seats.extend(by_kind.map(|seats| (id.clone(), seats)));
+            counts[index] = Some(counter.count(showing, position).await?.0);
         }
 
         let available = counts.iter().flatten().map(|count| count.available).sum();
@@ -157,7 +131,6 @@ impl QueryState {
             unfiltered_response: OnceLock::new(),
             filtered_responses: Mutex::default(),
             venues: OnceLock::new(),
-            free_seats,
         };
         Ok((availability, position))
     }

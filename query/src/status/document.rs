@@ -285,7 +285,7 @@ pub(super) fn is_admitting(status: &OpeningStatus, sold_out: bool) -> bool {
     !sold_out || !status.policy.only_while_seats_last
 }
 
-fn is_presale(policy: &Policy) -> bool {
+pub(crate) fn is_presale(policy: &Policy) -> bool {
     let opens_to_anyone = policy.phases.iter().any(|phase| phase.join == Join::Anyone);
     !policy.groups.is_empty() || (policy.join == Join::Claim && opens_to_anyone)
 }

@@ -10,6 +10,7 @@ use usher_log::record::Offset;
 use usher_projector::internal::OpeningSelection;
 
 use crate::state::QueryState;
+use crate::status::availability::free_seats::FreeSeatCache;
 use crate::status::halls::HallSummary;
 use crate::status::sold_out::{OnlyReservedCache, SeatsLeft};
 use crate::views::after::RequiredViews;
@@ -23,6 +24,7 @@ pub(super) struct Inventory {
     /// `None` until the directory has told.
     is_rehearsal: Option<bool>,
     only_reserved_cache: OnlyReservedCache,
+    pub(super) free_seats: FreeSeatCache,
     /// The queue view's position at the last failed read. The booking view lags after an outage, so it counts
     /// as stale until it reaches this position.
     stale_until_position: Option<Offset>,

@@ -16,14 +16,16 @@ use crate::views::cache::{Cached, Freshness};
 pub(crate) struct PlanSummary {
     /// `None` if the booking view does not have the plan.
     pub(crate) hall_name: Option<String>,
+    pub(crate) seat_count: usize,
     /// The house, wheelchair and companion seats.
     pub(crate) reserved_seats: BTreeMap<SeatId, SeatKind>,
 }
 
 impl From<Plan> for PlanSummary {
     fn from(plan: Plan) -> Self {
+        let seat_count = plan.seating.seats().count();
         let kinds = plan.details.kinds.into_iter().filter(|(_, kind)| *kind != SeatKind::RestrictedView);
-        Self { hall_name: Some(plan.seating.name), reserved_seats: kinds.collect() }
+        Self { hall_name: Some(plan.seating.name), seat_count, reserved_seats: kinds.collect() }
     }
 }
 

@@ -146,12 +146,16 @@ impl ShowingList {
             && showings.iter().all(|showing| self.hall_names.contains_key(&showing.plan))
     }
 
+    pub(crate) fn get(&self, id: &ShowingId) -> Option<&Showing> {
+        self.showings.get(*self.index_by_id.get(id)?)
+    }
+
     pub(crate) fn document(&self, showing: &Showing) -> ShowingDocument {
         ShowingDocument::new(showing, &self.hall_names)
     }
 
     /// The name of a plan's hall, unless it is blank.
-    pub(super) fn hall_name(&self, plan: &PlanName) -> Option<&str> {
+    pub(crate) fn hall_name(&self, plan: &PlanName) -> Option<&str> {
         hall_name(&self.hall_names, plan)
     }
 

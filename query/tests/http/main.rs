@@ -27,6 +27,7 @@ mod staff;
 mod test_app;
 mod tickets;
 mod till;
+mod timetable;
 mod updates;
 mod venue_payments;
 mod venues;

@@ -95,8 +95,8 @@ impl View {
                 "incomplete: the SQL views till_v1, refunds_v2 and booked_seats_v3",
             ],
             Self::Directory => &[
-                "unavailable: GET /v1/venues, /v1/showings, /v1/search and /v1/overlaps, and the till by key",
-                "unavailable: GET /v1/openings with `venue` or `current`, and the start page's choice of venue",
+                "unavailable: the public timetable, GET /v1/venues, /v1/showings, /v1/search and /v1/overlaps, and the till by key",
+                "unavailable: GET /v1/openings with `venue` or `current`, and the start page's times",
                 "incomplete: the SQL view till_by_key_v1",
             ],
         }

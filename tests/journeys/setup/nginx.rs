@@ -200,7 +200,7 @@ async fn a_rehearsal_that_exhausts_the_proxys_connections_reports_that_usher_did
 }
 
 #[tokio::test]
-async fn a_crowd_that_polls_the_seats_left_per_venue_is_served_from_the_cache() {
+async fn a_crowd_that_reads_the_timetable_and_the_seats_left_per_venue_is_served_from_the_cache() {
     let _permit = machine::light_permit().await;
     let data_dir = tempfile::tempdir().unwrap();
     let usher = serve(data_dir.path()).await;
@@ -208,11 +208,19 @@ async fn a_crowd_that_polls_the_seats_left_per_venue_is_served_from_the_cache() 
     api.caught_up(&api.schedule(4, 1).await.as_of()).await;
 
     let nginx = Nginx::start(ONE_WORKER, NGINX_SERVER_BLOCK, &usher.address());
-    let url = format!("https://{}/v1/openings/gala/venues?venue=Seoul", nginx.address());
-    let started_at = Instant::now();
-    let responses = curl(&nginx, &[url.as_str(); 100]);
+    for (route, path) in [
+        ("/v1/openings/{opening}/venues", "/v1/openings/gala/venues?venue=Seoul"),
+        ("/v1/onsales", "/v1/onsales"),
+        ("/v1/venues", "/v1/venues?closed=false"),
+        ("/v1/films", "/v1/films"),
+        ("/v1/timetable", "/v1/timetable?venue=Seoul"),
+    ] {
+        let url = format!("https://{}{path}", nginx.address());
+        let started_at = Instant::now();
+        let responses = curl(&nginx, &[url.as_str(); 100]);
 
-    let forwarded = response_count(&usher, "/v1/openings/{opening}/venues", 200).await;
-    assert_eq!(responses.matches("HTTP/2 200").count(), 100);
-    assert!((1..=2 * (started_at.elapsed().as_secs() + 1)).contains(&forwarded), "{forwarded} reached usher");
+        let forwarded = response_count(&usher, route, 200).await;
+        assert_eq!(responses.matches("HTTP/2 200").count(), 100);
+        assert!((1..=2 * (started_at.elapsed().as_secs() + 1)).contains(&forwarded), "{forwarded} of {path}");
+    }
 }

@@ -1,7 +1,12 @@
 //! Counts a showing's free seats by who may hold them. The booking view counts reserved seats as free, so a showing with
 //! such seats needs its seat map.
 
-use usher_events::ids::OpeningId;
+use std::collections::HashMap;
+use std::sync::Arc;
+
+use parking_lot::Mutex;
+use tokio::time::Instant;
+use usher_events::ids::{OpeningId, ShowingId};
 use usher_events::plan::{SeatKind, Showing};
 use usher_events::policy::Policy;
 use usher_events::states::SeatState;
@@ -9,18 +14,21 @@ use usher_events::time::Timestamp;
 use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
+use usher_projector::queue::OpeningStatus;
 
 use crate::state::QueryState;
+use crate::status::halls::{HallChangeLog, HallSummary};
 use crate::status::sold_out::is_reserved;
-use crate::views::cache::Freshness;
+use crate::views::breaker;
+use crate::views::cache::{CACHE_TTL, Cached, Freshness};
 
 /// The seats that are left in a showing, a hall or a venue.
 #[derive(Debug, Clone, Copy, Default)]
-pub(super) struct SeatCount {
+pub(crate) struct SeatCount {
     /// Without unreleased house seats.
-    pub(super) left: u64,
+    pub(crate) left: u64,
     /// Also without the seats that are reserved for wheelchair users.
-    pub(super) available: u64,
+    pub(crate) available: u64,
 }
 
 impl std::ops::AddAssign for SeatCount {
@@ -30,18 +38,35 @@ impl std::ops::AddAssign for SeatCount {
     }
 }
 
-/// The free seats of a seat map. They are kept by kind, because reservations end with time and with the policy.
-#[derive(Debug, Clone, Copy, Default)]
-pub(super) struct FreeSeats {
+/// A showing's free seats. They are kept by kind, because reservations end with time and with the policy.
+#[derive(Debug, Clone, Copy)]
+struct FreeSeats {
     ordinary: u64,
     wheelchair: u64,
     companion: u64,
     /// The log position at which they were counted.
-    pub(super) position: Offset,
+    position: Offset,
+    counted_at: Instant,
 }
 
 impl FreeSeats {
-    pub(super) fn count(&self, policy: &Policy, showing: &Showing, now: Timestamp) -> SeatCount {
+    fn new(kinds: impl Iterator<Item = Option<SeatKind>>, position: Offset) -> Self {
+        let mut free =
+            Self { ordinary: 0, wheelchair: 0, companion: 0, position, counted_at: Instant::now() };
+
+        for kind in kinds {
+            match kind {
+                Some(SeatKind::House) => {}
+                Some(SeatKind::Wheelchair) => free.wheelchair += 1,
+                Some(SeatKind::Companion) => free.companion += 1,
+                Some(SeatKind::RestrictedView) | None => free.ordinary += 1,
+            }
+        }
+        free
+    }
+
+    fn count(&self, policy: &Policy, showing: &Showing) -> SeatCount {
+        let now = Timestamp::now();
         let unless_reserved = |kind, count| if is_reserved(kind, policy, showing, now) { 0 } else { count };
 
         SeatCount {
@@ -53,40 +78,104 @@ impl FreeSeats {
     }
 }
 
-impl QueryState {
-    /// Returns `None` if none of the showing's seats is reserved, so that the booking view's count is right.
-    pub(super) async fn free_seats_by_kind(
+/// The last count of each showing that has reserved seats. An opening's status passes it on to the next.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct FreeSeatCache(Arc<Mutex<HashMap<ShowingId, FreeSeats>>>);
+
+/// Counts the seats left in the showings of one opening.
+pub(crate) struct SeatCounter<'a> {
+    pub(crate) opening: &'a OpeningId,
+    pub(crate) partition: Partition,
+    pub(crate) position: Offset,
+    pub(crate) status: Arc<OpeningStatus>,
+    pub(crate) halls: HallSummary,
+    state: &'a QueryState,
+    changes: Arc<Cached<HallChangeLog>>,
+    cache: FreeSeatCache,
+}
+
+impl<'a> SeatCounter<'a> {
+    /// Fails with 404 if the queue view does not have the opening.
+    pub(crate) async fn new(
+        state: &'a QueryState,
+        opening: &'a OpeningId,
+        freshness: Freshness,
+    ) -> Result<Self, Problem> {
+        let partition = state.partition_of(opening);
+        let cached = state.status(opening, partition, freshness).await?;
+        let position = cached.position;
+        let status =
+            cached.value.as_ref().ok_or_else(|| state.not_found_as_of("opening", partition, position))?;
+
+        Ok(Self {
+            opening,
+            partition,
+            position,
+            status: Arc::clone(&status.queue_status),
+            halls: status.current_halls().ok_or_else(breaker::booking_view_unavailable)?.clone(),
+            state,
+            changes: state.hall_change_log(opening, partition, Freshness::at_least(position)).await?,
+            cache: status.inventory.free_seats.clone(),
+        })
+    }
+
+    /// Returns the seats left, and the position at which that was true. A count of the last second is reused despite
+    /// changes, if it has reached `at_least`.
+    pub(crate) async fn count(
         &self,
-        opening: &OpeningId,
-        partition: Partition,
         showing: &Showing,
-        policy: &Policy,
-        position: Offset,
-    ) -> Result<Option<FreeSeats>, Problem> {
+        at_least: Offset,
+    ) -> Result<(SeatCount, Offset), Problem> {
+        let id = &showing.showing;
+        let policy = &self.status.policy;
+        let free = self.halls.free_seats_in_showing(id);
+        if free == 0 {
+            return Ok((SeatCount::default(), self.position));
+        }
+
+        let known = self.cache.0.lock().get(id).copied();
+        if let Some(seats) = known {
+            if self.changes.value.are_seats_unchanged_since(id, seats.position) {
+                return Ok((seats.count(policy, showing), self.position));
+            }
+            if seats.position >= at_least && seats.counted_at.elapsed() < CACHE_TTL {
+                return Ok((seats.count(policy, showing), seats.position));
+            }
+        }
+
+        let Some(seats) = self.free_seats_by_kind(showing, free).await? else {
+            return Ok((SeatCount { left: free, available: free }, self.position));
+        };
+        self.cache.0.lock().insert(id.clone(), seats);
+        Ok((seats.count(policy, showing), self.position))
+    }
+
+    /// Returns `None` if none of the showing's seats is reserved, so that the booking view's count, `free`, is right.
+    async fn free_seats_by_kind(&self, showing: &Showing, free: u64) -> Result<Option<FreeSeats>, Problem> {
+        let Self { state, opening, partition, position, .. } = *self;
         let plan =
-            self.booking_view_breaker.guard(self.plan_summary(opening, partition, &showing.plan)).await?;
-        let kind_of = |seat| plan.reserved_seats.get(seat).filter(|_| !showing.released.contains(seat));
+            state.booking_view_breaker.guard(state.plan_summary(opening, partition, &showing.plan)).await?;
+        let kind_of =
+            |seat| plan.reserved_seats.get(seat).copied().filter(|_| !showing.released.contains(seat));
 
         let now = Timestamp::now();
-        let mut kinds = plan.reserved_seats.keys().filter_map(kind_of);
-        if !kinds.any(|kind| is_reserved(*kind, policy, showing, now)) {
+        let kinds = plan.reserved_seats.keys().map(kind_of);
+        if !kinds.clone().flatten().any(|kind| is_reserved(kind, &self.status.policy, showing, now)) {
             return Ok(None);
         }
 
+        // Most of a chain's showings have sold nothing yet, and need no seat map.
+        if free == plan.seat_count as u64 {
+            let all_kinds = kinds.chain(std::iter::repeat(None)).take(plan.seat_count);
+            return Ok(Some(FreeSeats::new(all_kinds, position)));
+        }
+
         let seat_map =
-            self.seats(opening, partition, &showing.showing, Freshness::at_least(position)).await?;
+            state.seats(opening, partition, &showing.showing, Freshness::at_least(position)).await?;
         let seats = seat_map.value.iter().flat_map(|seat_map| &seat_map.map.seats);
+        let kinds = seats.filter(|seat| seat.state == SeatState::Free).map(|seat| kind_of(&seat.seat));
 
         // Use the older position, because the seat map may be newer than `showing.released`.
-        let mut free = FreeSeats { position: seat_map.position.min(position), ..FreeSeats::default() };
-        for seat in seats.filter(|seat| seat.state == SeatState::Free) {
-            match kind_of(&seat.seat) {
-                Some(SeatKind::House) => {}
-                Some(SeatKind::Wheelchair) => free.wheelchair += 1,
-                Some(SeatKind::Companion) => free.companion += 1,
-                Some(SeatKind::RestrictedView) | None => free.ordinary += 1,
-            }
-        }
-        Ok(Some(free))
+        Ok(Some(FreeSeats::new(kinds, seat_map.position.min(position))))
     }
 }

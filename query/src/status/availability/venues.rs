@@ -116,6 +116,13 @@ impl Availability {
         venues
     }
 
+    /// The names of the venues with no seat that anybody may hold.
+    pub(crate) fn sold_out_venues(&self) -> Vec<String> {
+        let venues = self.venues.get_or_init(|| self.group_by_venue()).by_key.values();
+
+        venues.filter(|venue| self.venue_seats(venue).available == 0).map(|it| it.name.clone()).collect()
+    }
+
     fn venues_response(&self, only: Option<&str>) -> Result<&PreparedResponse, Problem> {
         let venues = self.venues.get_or_init(|| self.group_by_venue());
 

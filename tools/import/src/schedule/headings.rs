@@ -2,6 +2,8 @@
 
 use std::ops::Range;
 
+use usher_halls::internal::FORMAT_WORDS;
+
 use super::cells;
 use super::names::name_key;
 use super::times::DAY_START_MINUTES;
@@ -104,8 +106,6 @@ pub(super) const ROLES: [(Role, &str, &str); 14] = [
 const NUMBERED_START_WORDS: &str = "show shows showing showings showtime screening screenings session sessions time start \
     회 회차 상영 회상영 시간";
 const DAYPART_WORDS: &str = "morning matinee matinée afternoon evening night late 조조 오전 오후 저녁 심야";
-const FORMAT_WORDS: &str = "2d 3d 4d 4dx imax screenx dolby atmos 35mm 70mm digital sub subs subbed subtitled dub dubbed \
-    ov omu 자막 더빙 디지털 한글자막 영어자막 우리말 아이맥스";
 
 pub(super) fn heading_role(cell: &str) -> Option<Role> {
     let find = |text: &str| {

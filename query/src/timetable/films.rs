@@ -1,0 +1,167 @@
+//! The route that lists the films that are on.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use axum::extract::State;
+use axum::http::HeaderMap;
+use axum::response::Response;
+use serde::{Deserialize, Serialize};
+use usher_events::internal::BusinessDay;
+use usher_events::plan::Titles;
+use usher_events::time::Timestamp;
+use usher_halls::internal::without_format;
+use usher_http::as_of::AsOf;
+use usher_http::body::Query;
+use usher_http::problem::Problem;
+use utoipa::{IntoParams, ToSchema};
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
+
+use super::cacheable;
+use super::index::{Index, Run};
+use crate::response::PreparedResponse;
+use crate::state::QueryState;
+use crate::views::after::AfterParam;
+use crate::views::cache::Freshness;
+
+const PAGE_SIZE: usize = 200;
+/// A change to the showings makes a new index. Otherwise the list changes only as showings end.
+const FRESHNESS: Freshness = Freshness { at_least: 0, max_staleness: Duration::from_secs(60) };
+
+pub(super) fn routes() -> OpenApiRouter<QueryState> {
+    OpenApiRouter::new().routes(routes!(list_films))
+}
+
+#[derive(Debug, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+struct FilmsParams {
+    /// The previous page's `next`
+    cursor: Option<String>,
+    /// An `as_of` token: wait until the view reaches it
+    #[param(value_type = Option<String>)]
+    after: Option<AsOf>,
+}
+
+/// A film in all its formats, or an event whose showings are named after their halls.
+#[derive(Debug, Serialize, ToSchema)]
+pub(super) struct Film {
+    /// Identifies the film in the timetable.
+    #[schema(example = "papermoons")]
+    film: String,
+    /// The title without its format.
+    #[schema(example = "Paper Moons")]
+    title: String,
+    /// Translations of the title, if any.
+    #[serde(skip_serializing_if = "Titles::is_empty")]
+    #[schema(value_type = BTreeMap<String, String>, required = false, example = json!({"ko": "종이 달"}))]
+    titles: Titles,
+    /// How many of its showings have not ended.
+    #[schema(example = 420)]
+    showings: usize,
+    /// The regions that show it.
+    #[schema(value_type = Vec<String>, example = json!(["Busan", "Seoul"]))]
+    regions: BTreeSet<String>,
+    #[schema(value_type = String, format = Date, example = "2026-03-02")]
+    first_day: BusinessDay,
+    #[schema(value_type = String, format = Date, example = "2026-03-15")]
+    last_day: BusinessDay,
+}
+
+/// The films that are on, ordered by `film`.
+#[derive(Serialize, ToSchema)]
+struct FilmsDocument<'a> {
+    /// At most 200.
+    #[schema(value_type = Vec<Film>)]
+    films: &'a [Film],
+    /// The `cursor` of the next page; null on the last page.
+    #[schema(required = true, example = json!(null))]
+    next: Option<&'a str>,
+    #[schema(value_type = String, example = "3.1042_7.12")]
+    as_of: AsOf,
+}
+
+impl QueryState {
+    async fn read_films(&self, index: &Index) -> Result<Vec<Film>, Problem> {
+        let now = Timestamp::now();
+        let mut runs_by_film = BTreeMap::<_, Vec<&Run>>::new();
+        for run in index.venues.values().flat_map(|venue| &venue.runs) {
+            if run.upcoming(now).next().is_some() {
+                runs_by_film.entry(&run.film).or_default().push(run);
+            }
+        }
+
+        let mut films = Vec::new();
+        for (film, runs) in runs_by_film {
+            let days = runs.iter().flat_map(|run| run.upcoming(now)).map(|screening| screening.day);
+            let regions = runs.iter().filter_map(|run| index.venues[&run.venue_key].region.clone());
+            let Some(longest) = runs.iter().min_by_key(|run| std::cmp::Reverse(run.upcoming(now).count()))
+            else {
+                continue;
+            };
+            let (title, titles) = self.film_titles(longest, now).await?;
+
+            films.push(Film {
+                film: film.0.clone(),
+                title,
+                titles,
+                showings: days.clone().count(),
+                regions: regions.collect(),
+                first_day: days.clone().min().unwrap_or_default(),
+                last_day: days.max().unwrap_or_default(),
+            });
+        }
+        Ok(films)
+    }
+
+    /// Returns the title of a run's film, with its translations.
+    async fn film_titles(&self, run: &Run, now: Timestamp) -> Result<(String, Titles), Problem> {
+        let partition = self.partition_of(&run.opening);
+        self.wait_for_status(partition, run.position).await?;
+        let cached = self.status(&run.opening, partition, Freshness::at_least(run.position)).await?;
+        let Some(status) = &cached.value else {
+            return Ok((run.title.clone().unwrap_or_default(), Titles::default()));
+        };
+
+        let Some(title) = &run.title else {
+            return Ok((status.queue().title.clone(), status.queue().titles.clone()));
+        };
+
+        let showings = run.upcoming(now).filter_map(|it| status.showings()?.value.get(&it.showing));
+        let translations = showings.flat_map(|showing| &showing.titles);
+        let titles =
+            translations.map(|(language, title)| (language.clone(), without_format(title).to_owned()));
+        Ok((title.clone(), titles.collect()))
+    }
+}
+
+/// List the films that are on.
+///
+/// A film is on while an opening that has not closed has an upcoming showing of it. Titles are one film if they differ
+/// only in case, spaces or a final bracket of format words, such as `(3D)`. Rehearsals and cancelled showings are left out.
+#[utoipa::path(
+    get, path = "/v1/films", operation_id = "films", tag = "openings",
+    params(FilmsParams),
+    responses(
+        (status = 200, description = "The current state", body = FilmsDocument<'static>),
+        (status = 304, description = "Not modified")
+    )
+)]
+async fn list_films(
+    State(state): State<QueryState>,
+    Query(FilmsParams { cursor, after }): Query<FilmsParams>,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
+    let (index, current) = state.timetable_index(&AfterParam::new(after)).await?;
+    let read = |_| async { Ok::<_, Problem>((state.read_films(&index).await?, 0)) };
+    let all = index.films.get(FRESHNESS, read).await?;
+
+    let start = cursor.map_or(0, |cursor| all.value.partition_point(|film| film.film <= cursor));
+    let rest = &all.value[start..];
+    let films = &rest[..rest.len().min(PAGE_SIZE)];
+    let next = films.last().filter(|_| rest.len() > PAGE_SIZE).map(|film| film.film.as_str());
+
+    let document = FilmsDocument { films, next, as_of: current.value.as_of.clone() };
+    cacheable(&PreparedResponse::with_weak_etag(&document, &(films, next))?, &headers)
+}
