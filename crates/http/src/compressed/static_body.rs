@@ -21,6 +21,9 @@ use crate::problem::Problem;
 const MIN_COMPRESSED_BYTES: usize = 256;
 /// A request waits for the result. The best quality would save a tenth, but takes 40 times as long.
 const BROTLI_QUALITY: i32 = 5;
+/// Up to this size, which covers the pages' HTML, that is still only milliseconds.
+const MAX_BYTES_FOR_BEST_QUALITY: usize = 10_000;
+const BEST_BROTLI_QUALITY: i32 = 11;
 
 /// A compression that the first request starts and all requests share, even if the first is cancelled.
 type SharedCompression = Shared<BoxFuture<'static, Result<Bytes, Arc<io::Error>>>>;
@@ -96,8 +99,9 @@ fn compress_on_demand(
 }
 
 fn brotli(mut plain: &[u8]) -> io::Result<Bytes> {
-    let parameters =
-        BrotliEncoderParams { quality: BROTLI_QUALITY, size_hint: plain.len(), ..Default::default() };
+    let quality =
+        if plain.len() <= MAX_BYTES_FOR_BEST_QUALITY { BEST_BROTLI_QUALITY } else { BROTLI_QUALITY };
+    let parameters = BrotliEncoderParams { quality, size_hint: plain.len(), ..Default::default() };
     let mut compressed = Vec::new();
     brotli::BrotliCompress(&mut plain, &mut compressed, &parameters)?;
     Ok(compressed.into())
