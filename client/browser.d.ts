@@ -257,7 +257,8 @@ export interface Payment {
 }
 
 export interface Seats extends Store<SeatsState> {
-  /** Switches the seat map to one of `showings`. */
+  /** Switches the seat map to one of `showings`. Before they have loaded, it makes the store start at that showing. If the
+   * opening then lacks it, `showing` stays null, and `hold` fails with `unknown-showing`. */
   select(showing: string): void;
   /** Holds the request's `seats`, or the best available ones with `best`. `showing` defaults to the selected one. */
   hold(request: Partial<Schemas["HoldBody"]>): Promise<Hold>;
@@ -278,3 +279,32 @@ export interface Seats extends Store<SeatsState> {
 
 /** Returns the store of the visitor's seats, holds and bookings. Each queue has only one seats store. */
 export function createSeats(queue: Queue): Seats;
+
+export type Film = Schemas["Film"];
+export type Onsale = Schemas["Onsale"];
+export type TimetableDay = Schemas["DayDocument"];
+
+/** Names are compared without case, spaces and punctuation. */
+export interface TimetableQuery {
+  venue?: string;
+  region?: string;
+  /** A film's `film`, or its title. */
+  film?: string;
+  /** One of `days`, such as `2026-03-02`. The default is the first. */
+  day?: string | null;
+  /** The previous page's `next`. Also pass that page's `day`. */
+  cursor?: string | null;
+}
+
+/** What is on sale across all openings. It needs no key, and its methods reject with an `UsherError`. */
+export interface Timetable {
+  /** Up to 20 sales that span venues or name none, or else the only sale. */
+  onsales(): Promise<Onsale[]>;
+  venues(): Promise<{ venue: string; region: string | null }[]>;
+  /** All films that are on, those with the most showings first. */
+  films(): Promise<Film[]>;
+  /** A page of one day's showings, each with its seats left and the opening that sells it. */
+  showings(query?: TimetableQuery): Promise<TimetableDay>;
+}
+
+export function createTimetable(options: Pick<QueueOptions, "baseUrl">): Timetable;

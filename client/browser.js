@@ -3,6 +3,7 @@
 
 export { createQueue } from "./browser/visitor.js";
 export { createSeats } from "./browser/seats.js";
+export { createTimetable } from "./browser/timetable.js";
 export { UsherError } from "./errors.js";
 export { signOut } from "../web/shared/member.js";
 export { memberId } from "../web/shared/sign-in.js";

@@ -49,6 +49,9 @@ class SeatsController {
   /** What the visitor was allowed at each refused join. @type {WeakMap<Problem, string>} */
   #allowanceAtRefusal = new WeakMap();
 
+  /** A showing that was selected before the list had it. No other is shown or held meanwhile. @type {string | null} */
+  awaitedShowing = null;
+
   /** @param {import("./queue.js").QueueController} queue */
   constructor(queue) {
     this.queue = queue;
@@ -67,6 +70,7 @@ class SeatsController {
     this.auditorium = new Auditorium(queue.session, queue.visit.feed, {
       onHall: publish,
       onShowings: () => {
+        if (this.auditorium.showingOf(this.awaitedShowing)) this.select(/** @type {string} */ (this.awaitedShowing));
         this.#showingsLoaded.abort();
         publish();
         // Cancelling a showing ends its holds and bookings.
@@ -153,12 +157,29 @@ class SeatsController {
     });
   }
 
+  /** @param {string} showing */
+  select(showing) {
+    const { auditorium, queue } = this;
+    const isListed = Boolean(auditorium.showingOf(showing));
+    if (!isListed && auditorium.showings.length > 0) {
+      throw new RangeError(`No showing ${showing}. Use an id from \`showings\`.`);
+    }
+
+    const wasAwaited = this.awaitedShowing !== null;
+    this.awaitedShowing = isListed ? null : showing;
+    if (isListed) auditorium.select(showing);
+    if ((wasAwaited || !isListed) && queue.visit.status) queue.onStatus(queue.visit.status);
+  }
+
   /** Returns the selected showing's id. If none is selected yet, first waits for the list of showings to load. */
   async selectedShowing() {
     const { auditorium, queue } = this;
     if (!auditorium.showing) await pause(SHOWINGS_TIMEOUT_MS, this.#showingsLoaded.signal);
     if (auditorium.showing) return auditorium.showing;
-    const problem = { type: "urn:usher:problem:unknown-showing", detail: "No showing is selected. Pass `showing`." };
+    const detail = this.awaitedShowing
+      ? `No showing ${this.awaitedShowing}.`
+      : "No showing is selected. Pass `showing`.";
+    const problem = { type: "urn:usher:problem:unknown-showing", detail };
     throw queue.store.getSnapshot().connectionError ?? new UsherError(404, problem);
   }
 
@@ -166,7 +187,7 @@ class SeatsController {
     const { queue, auditorium, purchases, store } = this;
     await queue.store.start();
     if (queue.closed.aborted) return;
-    queue.onStatus = (status) => auditorium.follow(status, !queue.visit.place.isOver);
+    queue.onStatus = (status) => auditorium.follow(status, !queue.visit.place.isOver && !this.awaitedShowing);
     if (queue.visit.status) queue.onStatus(queue.visit.status);
     let queueState = queue.store.getSnapshot();
     queue.store.subscribe((next) => {
@@ -283,8 +304,9 @@ function seatsOf(visitor) {
   const current = () => {
     const queue = visitor.controller;
     if (controller.queue !== queue) {
-      const previous = controller.store;
+      const { store: previous, awaitedShowing } = controller;
       controller = new SeatsController(queue);
+      controller.awaitedShowing = awaitedShowing;
       controller.store.takeOver(previous);
     }
     return controller;
@@ -309,7 +331,7 @@ function seatsOf(visitor) {
 
 /** @param {SeatsController} controller @returns {Omit<Seats, keyof import("../browser.js").Store<State>>} */
 function commandsOf(controller) {
-  const { auditorium, queue } = controller;
+  const { queue } = controller;
   const { holds, describeHold, describeBooking } = controller.purchases;
   const take = async (/** @type {{showing?: string}} */ request) => {
     const record = await holds.take({ ...request, showing: request.showing ?? (await controller.selectedShowing()) });
@@ -317,10 +339,7 @@ function commandsOf(controller) {
     return record;
   };
   return {
-    select(showing) {
-      if (!auditorium.showingOf(showing)) throw new RangeError(`No showing ${showing}. Use an id from \`showings\`.`);
-      auditorium.select(showing);
-    },
+    select: (showing) => controller.select(showing),
     hold: (request) => controller.run(() => take(request)).then(describeHold),
     swap: (id, request) => controller.change("hold", id, (record) => holds.swap(record, request)).then(describeHold),
     extend: (id) => controller.change("hold", id, (record) => holds.extend(record)).then(describeHold),

@@ -433,7 +433,8 @@ const historyMessages = {
     OpeningResumed: () => "Es ging weiter.",
     OpeningDrained: () => "Die Schlange wurde für Neue geschlossen.",
     OpeningClosed: () => "Der Vorverkauf endete.",
-    VisitorsWentAway: () => "Von dieser Seite kam zu lange nichts. Sie wurden übersprungen, Ihr Platz blieb.",
+    VisitorsWentAway: () =>
+      "Sie haben auf Ihr Kino gewartet, oder von dieser Seite kam zu lange nichts. Ihr Platz blieb.",
     VisitorsReturned: () => "Sie waren zurück an Ihrem alten Platz.",
     VisitorsAdmitted: ({ until }) =>
       `Sie waren an der Reihe und konnten bis ${until} eintreten. Wer mit einer kleineren Nummer da war, war vorher dran.`,

@@ -197,9 +197,9 @@ const startPageMessages = {
   failed: "The list could not be loaded.",
   retry: "Try again",
   mine: "Tickets on this device",
-  // Only the pages of 0.7.0 use these three and `allVenues`, during a rolling release.
-  region: "Region",
   allRegions: "All regions",
+  // Only the pages of 0.7.0 use `title`, `none`, these two and `allVenues`, during a rolling release.
+  region: "Region",
   chooseVenue: "Choose a venue",
   mineNote: "Open a ticket to see whether anything has changed.",
   opens: (at) => `Opens ${at}`,
@@ -428,7 +428,8 @@ const historyMessages = {
     OpeningResumed: () => "It went on.",
     OpeningDrained: () => "The line was closed to new visitors.",
     OpeningClosed: () => "The sale ended.",
-    VisitorsWentAway: () => "This page had not been heard of for too long. You were skipped, and your place was kept.",
+    VisitorsWentAway: () =>
+      "You were waiting for your cinema, or this page had not been heard of for too long. Your place was kept.",
     VisitorsReturned: () => "You were back in your old place.",
     VisitorsAdmitted: ({ until }) =>
       `It was your turn, with time to enter until ${until}. Everybody with a smaller number who was there had been called before.`,

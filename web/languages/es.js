@@ -430,7 +430,7 @@ const historyMessages = {
     OpeningResumed: () => "Siguió.",
     OpeningDrained: () => "La cola se cerró para los que llegaban.",
     OpeningClosed: () => "Terminó la venta.",
-    VisitorsWentAway: () => "Esta página llevaba demasiado sin dar señales. Pasamos tu turno y guardamos tu sitio.",
+    VisitorsWentAway: () => "Esperabas a tu cine, o esta página llevaba demasiado sin dar señales. Guardamos tu sitio.",
     VisitorsReturned: () => "Volviste a tu sitio de antes.",
     VisitorsAdmitted: ({ until }) =>
       `Te tocó, con tiempo para entrar hasta ${until}. Todos los presentes con un número menor habían pasado antes.`,

@@ -417,7 +417,8 @@ const historyMessages = {
     OpeningResumed: () => "再開しました。",
     OpeningDrained: () => "列の受付が終わりました。",
     OpeningClosed: () => "販売が終わりました。",
-    VisitorsWentAway: () => "このページから長く応答がなかったため、順番を飛ばしました。場所は残しました。",
+    VisitorsWentAway: () =>
+      "劇場の空席を待っていたか、このページから長く応答がなかったため、順番を飛ばしました。場所は残しました。",
     VisitorsReturned: () => "元の順番に戻りました。",
     VisitorsAdmitted: ({ until }) =>
       `あなたの番になり、${until}まで入場できました。前の番号で待っていた方は、先に呼ばれています。`,

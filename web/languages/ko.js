@@ -413,7 +413,8 @@ const historyMessages = {
     OpeningResumed: () => "입장이 재개되었습니다.",
     OpeningDrained: () => "대기열이 마감되었습니다.",
     OpeningClosed: () => "예매가 종료되었습니다.",
-    VisitorsWentAway: () => "이 페이지에서 오랫동안 응답이 없어 순서를 건너뛰었습니다. 순서는 유지되었습니다.",
+    VisitorsWentAway: () =>
+      "극장 좌석을 기다리는 중이었거나 이 페이지에서 오랫동안 응답이 없어 순서를 건너뛰었습니다. 순서는 유지되었습니다.",
     VisitorsReturned: () => "원래 순서로 돌아왔습니다.",
     VisitorsAdmitted: ({ until }) =>
       `차례가 되어 ${until}까지 입장할 수 있었습니다. 앞 번호에서 기다리던 분들은 모두 먼저 호출되었습니다.`,

@@ -1,214 +1,114 @@
 // @ts-check
-// The start page: the tickets saved on this device, and the openings that are on sale or coming up at the
-// visitor's cinema, or across cinemas until one is chosen.
+// The start page: the tickets saved on this device, the onsales, and a day's times by cinema or by film.
 
 import { MemberLookup } from "./member-lookup.js";
+import { fetchOpenings, readerAt } from "./opening-list.js";
+import { ShowtimesView } from "./showtimes-view.js";
+import { Showtimes } from "./showtimes.js";
+import { StartView } from "./start-view.js";
 import { storedTickets } from "./stored-tickets.js";
 import { VenueChoice } from "./venue-choice.js";
-import { button, element, say as setText } from "../seats/element.js";
-import { beginning as formatStart } from "../seats/showings.js";
-import { hasEnded } from "../seats/ticket-order.js";
-import { current as fetchCurrentOpenings, page as fetchPage } from "../shared/listing.js";
+import { page as fetchPage } from "../shared/listing.js";
 import { languageMenu } from "../shared/language.js";
-import { currentSignIns, followMember, signOut, takeSignOut } from "../shared/member.js";
-import { applyBranding, organiser } from "../shared/organiser.js";
-import { Session } from "../shared/session.js";
-import { filmTitle, showingName, showingPlace } from "../shared/showing-name.js";
+import { currentSignIns, followMember, takeSignOut } from "../shared/member.js";
+import { applyBranding } from "../shared/organiser.js";
+import { Problem, Session, pause, pollIn } from "../shared/session.js";
 import { isMemberHidden, isOtherMember, takeClaim } from "../shared/tab-claim.js";
-import { called as titleInLanguage, localMoment as formatLocalDateTime, sentences } from "../shared/words.js";
-
-/** @typedef {import("../shared/listing.js").Listed} Listed */
+import { Timetable } from "../shared/timetable.js";
+import { sentences } from "../shared/words.js";
 
 /** Sales can close before the showings, so a member's tickets are also sought in this many closed openings. */
 const CLOSED_OPENINGS_SEARCHED = 5;
-const MAX_OPENINGS_BEFORE_CHOICE = 20;
-const $ = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
-const openingPath = (/** @type {string} */ opening) => `/openings/${encodeURIComponent(opening)}`;
+const MIN_ONSALES_POLL_MS = 10_000;
+const TIMES_POLL_MS = 60_000;
 
-let languageTag = "en";
-/** @type {typeof import("../languages/en.js").default} */
-let messages;
-/** @type {Listed[] | "loading" | "failed"} */
-let openings = "loading";
-/** Numbers the requests for the list, so that a slow response cannot replace that for another cinema. */
+/** @type {import("./start-messages.js").Language | undefined} */
+let language;
+/** @type {import("./start-view.js").Listing} */
+const listing = { state: "loading", onsales: { onsales: [], total: 0 }, plainList: null };
+/** Numbers the loads, so that a slow response cannot replace that for another choice. */
 let latestLoad = 0;
 /** Set once the page has been given a claim. @type {MemberLookup | undefined} */
 let lookup;
 
 const api = new Session("");
-const choice = new VenueChoice(loadOpenings);
-const signInNotice = element("p", { id: "sign-in-notice", class: "message", role: "status", hidden: true });
-const signOutButton = button("sign-out", "", signOut, { class: "link", hidden: true });
+const timetable = new Timetable((path) => api.read(path));
+const choice = new VenueChoice(() => {
+  showtimes.choose({});
+  void loadChoice().then(findMemberTickets);
+});
+const showtimes = new Showtimes(timetable, choice);
+const view = new StartView(showtimes, new ShowtimesView(showtimes, choice, loadChoice), choice);
 
-/** @param {Listed & {only_wheelchair_spaces?: boolean}} opening @returns {keyof typeof messages.list.states} */
-function displayedState({ state, cancelled, ended, sold_out: isSoldOut, only_wheelchair_spaces: hasWheelchairSpaces }) {
-  if (cancelled) return "cancelled";
-  if (ended) return "ended";
-  if (state === "scheduled" || state === "draining") return state;
-  if (isSoldOut) return hasWheelchairSpaces ? "wheelchairOnly" : "soldOut";
-  return state === "paused" ? state : "open";
+/** @param {unknown} error @returns {Problem} */
+function asProblem(error) {
+  if (error instanceof Problem) return error;
+  throw error;
 }
 
-const isOver = (/** @type {Listed} */ { cancelled, ended }) => Boolean(cancelled || ended);
+function render() {
+  if (!language) return;
+  const { loading, signInFailed, otherMember } = language.messages.page;
+  const isChecking = lookup?.state === "checking";
 
-/** @param {Listed} opening */
-function openingRow(opening) {
-  const [words, state] = [messages.list, displayedState(opening)];
-  const formatTime = (/** @type {string} */ time) => formatLocalDateTime(languageTag, Date.parse(time));
-  const timeText =
-    state === "scheduled" ? words.opens(formatTime(opening.opens_at)) : words.closes(formatTime(opening.closes_at));
-  const isPresale = opening.rules?.presale && (state === "scheduled" || state === "open");
-  const stateText = isPresale ? `${words.states[state]} · ${words.presale}` : words.states[state];
-  // If the poster fails to load, remove it to reveal the default artwork.
-  const poster = opening.poster
-    ? element("img", {
-        alt: "",
-        loading: "lazy",
-        src: opening.poster,
-        onerror: (/** @type {any} */ { target }) => target.remove(),
-      })
-    : null;
-  return element(
-    "li",
-    {},
-    element(
-      "a",
-      { href: openingPath(opening.opening) },
-      element("span", { class: "artwork" }, poster),
-      element(
-        "span",
-        { class: "lines" },
-        element("b", { textContent: titleInLanguage(languageTag, opening) }),
-        element("span", { class: "state", "data-state": state, textContent: stateText }),
-        isOver(opening) ? null : element("span", { class: "soft", textContent: timeText }),
-      ),
-    ),
-  );
-}
-
-/** @param {import("../seats/saved-tickets.js").SavedTicket} ticket */
-function ticketRow(ticket) {
-  const { opening, link, showing, seats, reference, payment, isCancelled } = ticket;
-  const film = ticket.film ?? filmTitle(languageTag, showing, ticket);
-  const details = [
-    showing && formatStart(languageTag, showing),
-    showing &&
-      (film === titleInLanguage(languageTag, showing) ? showingPlace(showing) : showingName(languageTag, showing)),
-    [seats, reference].filter(Boolean).join(" · "),
-    ticket.used,
-    payment?.isDue && hasEnded(showing, Date.now()) ? null : payment?.text,
-  ];
-  return element(
-    "li",
-    {},
-    element(
-      "a",
-      { href: `${openingPath(opening)}${link ? `#ticket=${link}` : ""}` },
-      element(
-        "span",
-        { class: "lines" },
-        element("b", { textContent: film }),
-        isCancelled ? element("span", { class: "state", textContent: messages.seats.cancelled }) : null,
-        ...details.filter(Boolean).map((text) => element("span", { textContent: text })),
-      ),
-    ),
-  );
-}
-
-function signInText() {
-  const { loading, signInFailed, otherMember } = messages.page;
-  if (lookup?.state === "checking") return loading;
-
-  return sentences([lookup?.state === "failed" && signInFailed, isOtherMember() && otherMember]) || null;
-}
-
-function renderStartPage() {
-  const words = messages.list;
-  document.title = [words.title, organiser].filter(Boolean).join(" · ");
-  const tickets = lookup?.state === "checking" || isMemberHidden() ? [] : storedTickets(Date.now());
-  $("mine").hidden = tickets.length === 0;
-  $("list-title").classList.toggle("unseen", tickets.length === 0);
-  $("tickets").replaceChildren(...tickets.map(ticketRow));
-  const texts = {
-    title: words.title,
-    "mine-title": words.mine,
-    "mine-note": words.mineNote,
-    "list-title": words.current,
-    retry: openings === "failed" ? words.retry : null,
-  };
-  for (const [id, text] of Object.entries(texts)) setText($(id), text);
-  setText(signInNotice, signInText());
-  setText(signOutButton, currentSignIns()?.id ? messages.page.signOut : null);
-  choice.render(languageTag);
-
-  const listed = Array.isArray(openings) ? openings : [];
-  setText(
-    $("none"),
-    openings === "loading"
-      ? messages.page.loading
-      : openings === "failed"
-        ? words.failed
-        : listed.length === 0 && !choice.needsChoice
-          ? words.none
-          : null,
-  );
-  $("list").replaceChildren(...listed.map(openingRow));
-}
-
-/** Reads a list of openings, at the chosen cinema if there is one. @param {string} url */
-const readAtVenue = (url) => api.read(choice.venue ? `${url}&venue=${encodeURIComponent(choice.venue)}` : url);
-
-async function fetchAcrossVenues() {
-  const query = { closed: false, limit: MAX_OPENINGS_BEFORE_CHOICE };
-  const found = await fetchPage((url) => api.read(`${url}&across_venues=true`), query).catch((problem) => {
-    if (problem.status === 0) throw problem;
-    // The filter needs Postgres, and releases before 0.8.0 refuse it.
-    return fetchPage((url) => api.read(url), query);
+  const trouble = sentences([lookup?.state === "failed" && signInFailed, isOtherMember() && otherMember]);
+  const tickets = isChecking || isMemberHidden() ? [] : storedTickets(Date.now());
+  view.renderOwn(language, tickets, {
+    notice: isChecking ? loading : trouble,
+    isSignedIn: Boolean(currentSignIns()?.id),
   });
-  return found.openings;
+  view.render(language, listing, api.now());
 }
 
-function fetchAtVenue() {
-  return fetchCurrentOpenings(readAtVenue).catch((problem) => {
-    if (!choice.venue || problem.status === 0) throw problem;
-    // The whole list needs neither Postgres nor an instance of this release.
-    return fetchCurrentOpenings((url) => api.read(url));
-  });
-}
-
-async function fetchOpenings() {
-  const found = await (choice.needsChoice ? fetchAcrossVenues() : fetchAtVenue());
-  return found.sort((a, b) => Number(isOver(a)) - Number(isOver(b)) || Date.parse(a.opens_at) - Date.parse(b.opens_at));
-}
-
-async function findMemberTickets() {
-  if (!lookup || openings === "loading") return;
-
-  const listed = Array.isArray(openings) ? openings : [];
-  // Until a cinema is chosen, any opening can check the claim.
-  const query = choice.needsChoice ? { closed: false, limit: 2 } : { closed: true, limit: CLOSED_OPENINGS_SEARCHED };
-  const more = await fetchPage(readAtVenue, query).catch(() => ({ openings: [] }));
-  await lookup?.search([...listed, ...more.openings], { tag: languageTag, words: messages.seats }, renderStartPage);
-}
-
-async function loadOpenings() {
+/** Loads the times for the visitor's choices, or the plain list if usher has no timetable to give. */
+async function loadChoice() {
   const load = ++latestLoad;
-  openings = "loading";
-  renderStartPage();
+  render();
 
-  const found = await fetchOpenings().catch(() => null);
+  let problem = listing.plainList ? undefined : await showtimes.load().catch(asProblem);
+  if (listing.plainList || (problem && problem.status !== 0)) {
+    const found = await fetchOpenings(api, choice).catch(asProblem);
+    problem = found instanceof Problem ? found : undefined;
+    if (load === latestLoad) listing.plainList = found instanceof Problem ? [] : found;
+  }
   if (load !== latestLoad) return;
-  openings = found ?? "failed";
-  renderStartPage();
 
+  listing.state = problem ? "failed" : "ready";
+  render();
+}
+
+const onsaleStatuses = () => listing.onsales.onsales.map(({ status }) => status);
+
+async function loadPage() {
+  latestLoad += 1;
+  listing.state = "loading";
+  render();
+
+  const [venues, onsales] = await Promise.all([
+    timetable.venues().catch(asProblem),
+    timetable.onsales().catch(asProblem),
+  ]);
+  const isWanted = !new URLSearchParams(location.search).has("list");
+  const hasTimetable = isWanted && !(venues instanceof Problem) && !(onsales instanceof Problem);
+  listing.onsales = hasTimetable ? onsales : { onsales: [], total: 0 };
+  listing.plainList = hasTimetable ? null : [];
+  // Without the cinemas, the page lists all openings.
+  choice.offer(venues instanceof Problem || !isWanted ? [] : venues);
+
+  await loadChoice();
   await findMemberTickets();
 }
 
-async function loadVenuesAndOpenings() {
-  // Without the cinemas, the page lists all openings.
-  const { venues } = await api.read("/v1/venues?closed=false").catch(() => ({ venues: [] }));
-  choice.offer(venues);
-  await loadOpenings();
+async function findMemberTickets() {
+  if (!lookup || !language || listing.state === "loading") return;
+  const { venue, needsChoice } = choice;
+
+  const listed =
+    listing.plainList ?? (needsChoice ? onsaleStatuses() : await fetchOpenings(api, choice).catch(() => []));
+  // Until a cinema is chosen, any opening can check the claim.
+  const query = needsChoice ? { closed: false, limit: 2 } : { closed: true, limit: CLOSED_OPENINGS_SEARCHED };
+  const more = await fetchPage(readerAt(api, venue), query).catch(() => ({ openings: [] }));
+  await lookup.search([...listed, ...more.openings], { tag: language.tag, words: language.messages.seats }, render);
 }
 
 /** Signs in or out as the page's address says. */
@@ -218,31 +118,50 @@ function followAddress() {
   if (!record) return;
 
   lookup = new MemberLookup(record);
-  if (messages) renderStartPage();
+  render();
   void findMemberTickets();
+}
+
+/** Runs `read` unless nobody sees its result. After a failure, the page keeps what it has. @param {() => Promise<void>} read */
+async function refresh(read) {
+  if (document.hidden || listing.state !== "ready" || listing.plainList) return;
+
+  await read().catch(asProblem);
+  render();
+}
+
+const refreshOnsales = () => refresh(async () => void (listing.onsales = await timetable.onsales()));
+const refreshTimes = () => refresh(async () => (showtimes.isLoading ? undefined : showtimes.load()));
+
+/** @param {() => number} intervalMs @param {() => Promise<void>} task */
+async function poll(intervalMs, task) {
+  for (;;) {
+    await pause(pollIn(intervalMs()));
+    await task();
+  }
 }
 
 followAddress();
 addEventListener("hashchange", followAddress);
-followMember(() => {
-  if (messages) renderStartPage();
-});
+followMember(render);
 
 applyBranding();
-$("title").after(signInNotice);
-$("title").parentElement?.append(signOutButton);
-await languageMenu((newTag, newMessages) => {
-  languageTag = newTag;
-  messages = newMessages;
-  renderStartPage();
+await languageMenu((tag, messages) => {
+  language = { tag, messages };
+  render();
 });
 
-$("retry").addEventListener("click", loadVenuesAndOpenings);
-// Reload the list when the back button restores this page from the browser's cache, since it may predate a booking.
+document.getElementById("retry")?.addEventListener("click", loadPage);
+// Reload when the back button restores this page from the browser's cache, since it may predate a booking.
 addEventListener("pageshow", ({ persisted }) => {
   if (!persisted) return;
 
   followAddress();
-  void loadVenuesAndOpenings();
+  void loadPage();
 });
-await loadVenuesAndOpenings();
+document.addEventListener("visibilitychange", () => Promise.all([refreshOnsales(), refreshTimes()]));
+
+setInterval(() => language && view.renderTop(language, listing, api.now()), 1_000);
+void poll(() => Math.max(MIN_ONSALES_POLL_MS, onsaleStatuses()[0]?.poll_after_ms ?? 0), refreshOnsales);
+void poll(() => TIMES_POLL_MS, refreshTimes);
+await loadPage();

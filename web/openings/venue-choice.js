@@ -1,5 +1,5 @@
 // @ts-check
-// The cinema whose openings the start page lists. With fewer than two cinemas there is nothing to choose.
+// The cinema whose times the start page lists. One or two cinemas fit on the page, and need no choice.
 
 import { chooseVenue, chosenVenue } from "../shared/chosen-venue.js";
 import { VenueChooser } from "../venues/venue-chooser.js";
@@ -7,9 +7,11 @@ import { findVenue } from "../venues/venue-name.js";
 
 /** @typedef {import("../venues/venue-chooser.js").Venue} Venue */
 
+const MAX_VENUES_WITHOUT_CHOICE = 2;
+
 export class VenueChoice {
   /** @type {Venue[]} */
-  #venues = [];
+  venues = [];
   /** @type {Venue | undefined} */
   #chosen;
   #chooser;
@@ -24,28 +26,37 @@ export class VenueChoice {
       history.replaceState(null, "", url);
       onChange();
     });
+    this.area = this.#chooser.area;
+  }
 
-    document.getElementById("list-title")?.after(this.#chooser.area);
+  get isOffered() {
+    return this.venues.length > MAX_VENUES_WITHOUT_CHOICE;
   }
 
   /** Empty if there is none. */
   get venue() {
-    return this.#chosen?.venue ?? "";
+    return (this.isOffered && this.#chosen?.venue) || "";
+  }
+
+  get region() {
+    return this.#chosen?.region;
   }
 
   get needsChoice() {
-    return this.#venues.length > 0 && !this.#chosen;
+    return this.isOffered && !this.#chosen;
   }
 
   /** Starts at the cinema in the page's address, or else at the remembered one. @param {Venue[]} venues */
   offer(venues) {
-    this.#venues = venues.length > 1 ? venues : [];
-    this.#choose(findVenue(this.#venues, new URLSearchParams(location.search).get("venue") || chosenVenue()));
+    this.venues = venues;
+    this.#choose(findVenue(venues, new URLSearchParams(location.search).get("venue") || chosenVenue()));
+    this.#chooser.isOpen = this.needsChoice;
   }
 
-  /** @param {string} tag */
-  render(tag) {
-    this.#chooser.render({ tag, venues: this.#venues, chosen: this.#chosen });
+  /** @param {string} tag @param {boolean} isShown */
+  render(tag, isShown) {
+    this.#chooser.render({ tag, venues: isShown && this.isOffered ? this.venues : [], chosen: this.#chosen });
+    this.area.classList.toggle("unchosen", this.needsChoice);
   }
 
   /** @param {Venue} [venue] */

@@ -57,8 +57,8 @@ export class SeatWindow {
 
   /** `onTicket` hears that the ticket may be something else, as of when; `onChange`
    * that the page shows something else; `sure` asks before what cannot be taken back. */
-  constructor({ session, auditorium, changes, programme, onTrouble, onTicket, onChange, sure }) {
-    Object.assign(this, { session, auditorium, changes, programme, onTrouble, onTicket, onChange, sure });
+  constructor({ session, auditorium, changes, programme, onTrouble, onTicket, onChange, sure, linkedShowing }) {
+    Object.assign(this, { session, auditorium, changes, programme, onTrouble, onTicket, onChange, sure, linkedShowing });
     this.checkout = new Checkout(session, this);
     this.holdDeadline = new HoldDeadline(session, onChange);
     this.allowance = new Allowance(session, this.#holds, auditorium);
@@ -156,6 +156,7 @@ export class SeatWindow {
     }
     this.wallet.rules = status.rules;
     if (hasLeft) this.review();
+    if (hasLeft && !this.hasHeldSeats) this.notice(null);
     if (!this.#begun && this.auditorium.showings.length > 0) this.#begin();
     this.auditorium.hurries = scene === "inside";
     if (scene !== "inside" || this.auditorium.isOff) this.#forget();
@@ -359,7 +360,8 @@ export class SeatWindow {
     await Promise.all(this.#holds.all.map((kept) => this.checkout.look(kept)));
     this.checkout.hideOwnLink();
     if (this.#holds.live.length > 0) {
-      this.#chooses = false;
+      // A link to another showing must not lead to the button that books this one.
+      this.#chooses = Boolean(this.linkedShowing) && !this.#holds.live.some(({ showing }) => showing === this.linkedShowing);
       // A screen reader has only been told to choose seats so far.
       if (!this.#news.announced) this.say(this.words.heldNow(new Purchase(this, this.#holds.live.at(-1), this.auditorium).names));
     }

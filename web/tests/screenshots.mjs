@@ -47,6 +47,16 @@ async function saveScreenshot(page, name) {
   console.log(path);
 }
 
+/** @param {BrowserContext} context @param {Service} service */
+async function captureStartPage(context, service) {
+  await pollOpening(service, OPENING, "", ({ lobby }) => lobby > 0);
+  const page = await openPage(context, service.base);
+  await page.waitForSelector("#times a");
+  await page.waitForSelector(".counts-down .lights");
+  await saveScreenshot(page, "start-page");
+  await page.close();
+}
+
 /** Opens the console during the sale, because its queue chart starts when the page opens.
  * @param {BrowserContext} context @param {Service} service */
 async function captureConsole(context, service) {
@@ -107,6 +117,7 @@ async function captureDemo(browser) {
       timezoneId: TIME_ZONE,
       reducedMotion: "reduce",
     });
+    await captureStartPage(context, service);
     await pollOpening(service, OPENING, "", ({ state }) => state === "open");
     await captureConsole(context, service);
     // Capture the audit report first, so that it does not list the policy change that `captureWaitingRoom` makes.

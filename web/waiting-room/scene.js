@@ -2,6 +2,7 @@
 // status, the own ticket, and whether a request is under way.
 
 import { isWindowFull } from "./direct-entry.js";
+import { hasOneTurn } from "./entry-link.js";
 import { aheadNow } from "./place.js";
 import { BY_PHASE } from "./refusal.js";
 import { takesJoins } from "../seats/allowance.js";
@@ -205,8 +206,7 @@ export function scene(model, words, language, now) {
       const isFree = status.state === "open" && status.waiting === 0 && !isWindowFull(status) && !model.onward && !status.rules.presale;
       const action = isFree && !busy ? { ...join, text: words.chooseSeats } : join;
       const entry = admission(model, words, language, action);
-      // A look at the seats must not cost a member their only turn.
-      const isOnlyTurn = hasClaim && status.rules.claim_needed && !status.rules.rejoin;
+      const isOnlyTurn = hasClaim && hasOneTurn(status.rules);
       const entersOnPick = isFree && entry.action === action && !entry.access && !isOnlyTurn;
       const text = !isFree ? words.openText : model.hasProgramme ? null : words.noLine;
       return { ...shown, headline: words.openTitle, text, entersOnPick, ...entry };

@@ -5,6 +5,7 @@ import { Attention } from "./attention.js";
 import { DeadlineNotice } from "./deadline-notice.js";
 import { DirectEntry } from "./direct-entry.js";
 import { DrawCheck } from "./draw-check.js";
+import { EntryLink } from "./entry-link.js";
 import { Gate } from "./gate.js";
 import { HallView } from "./hall-view.js";
 import { LastVisit } from "./last-visit.js";
@@ -45,6 +46,7 @@ const gate = Gate.of(opening);
 document.getElementById("late").remove();
 const membership = await Membership.start(opening);
 const { session } = membership;
+const entryLink = new EntryLink(session);
 const lastVisit = new LastVisit(session);
 const wakeLock = new WakeLock();
 const directEntry = new DirectEntry();
@@ -63,7 +65,7 @@ const changes = new Changes(session, auditorium);
 const programme = new ProgrammeView(auditorium, render, () => entersOnPick && acts.join(false));
 const hallView = new HallView(auditorium, changes, programme);
 const wishes = new Wishes(session, render);
-const seatWindow = new SeatWindow({ session, auditorium, changes, programme, onTrouble: trouble, onTicket: (asOf) => visit.refreshTicket(asOf), onChange: render, sure });
+const seatWindow = new SeatWindow({ session, auditorium, changes, programme, onTrouble: trouble, onTicket: (asOf) => visit.refreshTicket(asOf), onChange: render, sure, linkedShowing: entryLink.showing });
 const venueLoader = new VenueLoader({ visit, auditorium, programme, onChange: render });
 const model = { get status() { return visit.status; }, missing: false, busy: false, isDrawn: false, isEntering: false, onward: gate !== null || onward("continue") !== null };
 const offers = { canSignIn: onward("sign-in") !== null, hasWaitlistPage: onward("waitlist") !== null };
@@ -439,19 +441,23 @@ function render() {
   if (shown.name !== "done" || !isAsking) speak(shown, tag);
   deadlineNotice.render({ shown, ticket, holds: seatWindow.checkout.holds.live, words: said.seats, now: session.now() });
   if (model.busy) return;
-  if (membership.pendingJoin && shown.name !== "loading" && !(shown.name === "done" && isAsking)) return continueJoin(shown);
+  const isSettled = shown.name !== "loading" && !(shown.name === "done" && isAsking);
+  if (isSettled && membership.pendingJoin) return continueJoin(shown);
+  // A visitor must see a warning before they join.
+  if (isSettled && entryLink.isDue(auditorium, status) && !shown.access) return acts[joinOffer(shown)]?.(false);
   if (!isEntryPending) return void acts[gate?.next(shown.name, status?.state)]?.();
   isEntryPending = false;
   enterDirectly();
 }
 
 /** Joins without a second tap when the member is back with a claim, if that is still on offer. */
-function continueJoin({ action, second }) {
+function continueJoin(shown) {
   const { holdsWish } = membership.pendingJoin;
   membership.pendingJoin = undefined;
-  const offer = [action, second].find((each) => ["join", "again"].includes(each?.does));
-  if (offer && session.hasClaim) acts[offer.does](holdsWish);
+  if (session.hasClaim) acts[joinOffer(shown)]?.(holdsWish);
 }
+
+const joinOffer = ({ action, second }) => [action?.does, second?.does].find((does) => ["join", "again"].includes(does));
 
 function renderWishes(name) {
   const { hall } = auditorium;

@@ -165,8 +165,9 @@ test("the demo's first screen leads to its sale, where a visitor books seats", a
 
   const context = await newContext(browser, { ...PHONE, locale: "en-US" });
   const page = await openPage(context, service.base);
-  const sale = page.locator("#list a", { hasText: "Simulated" });
-  await sale.waitFor();
+  const time = page.locator("#times a").first();
+  await time.waitFor();
+  assert.match(await page.innerText("#title"), /^Simulated/);
   await assertAccessible(page, "demo-start-phone");
 
   await service.openNow("demo").catch((error) => assert.match(error.message, /lobby-closed/));
@@ -175,9 +176,7 @@ test("the demo's first screen leads to its sale, where a visitor books seats", a
   await service.operate("POST", "demo/pause");
   await pollOpening(service, "demo", "", ({ state }) => state === "paused");
 
-  await sale.click();
-  await page.click("#programme [name=showing]:visible");
-  await page.click("[data-does=join]");
+  await time.click();
   await waitForScene(page, "paused");
   await service.operate("POST", "demo/resume");
   await page.click("[data-does=enter]");

@@ -50,7 +50,8 @@ export async function findShowing(page, showing) {
 /** Chooses a cinema on the start page or in the programme.
  * @param {Page} page @param {string} venue @param {string} [region] */
 export async function chooseCinema(page, venue, region) {
-  await page.click("#venue-toggle");
+  await page.waitForSelector("#venue-chooser");
+  if (await page.isHidden("#venue-panel")) await page.click("#venue-toggle");
   if (region) await page.click(`[name=region][value="${region}"]`);
   await page.click(`[name=venue][value="${venue}"]`);
 }

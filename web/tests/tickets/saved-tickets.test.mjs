@@ -135,14 +135,14 @@ test("a saved ticket is listed at /, works offline after an upgrade, and is void
   await closeContexts(context);
 });
 
-test("the start page lists unclosed openings with state, time and poster, or says why it is empty", async () => {
+test("the plain list has unclosed openings with state, time and poster, or says why it is empty", async () => {
   const context = await newContext(browser, { ...DESKTOP, timezoneId: "Asia/Seoul" });
   await stubPoster(context);
   const page = await context.newPage();
   const isListRequest = (/** @type {URL} */ { pathname }) => pathname === "/v1/openings";
   await page.route(isListRequest, (/** @type {any} */ route) => route.fulfill({ json: { openings: [], next: null } }));
-  await page.goto(`${service.base}/`);
-  await waitForText(page, "#none", "There are no ticket openings now.");
+  await page.goto(`${service.base}/?list=true`);
+  await waitForText(page, "#none", "Nothing is on sale now.");
   await page.route(isListRequest, (/** @type {any} */ route) => route.fulfill({ status: 503 }));
   await page.reload();
   await waitForText(page, "#none", "could not be loaded");

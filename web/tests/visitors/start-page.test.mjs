@@ -3,153 +3,310 @@
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import { before, test } from "node:test";
+import { test } from "node:test";
 import {
+  DESKTOP,
+  POSTER_URL,
   assertAccessible,
+  chooseCinema,
   closeContexts,
   enterAndHold,
   eventually,
-  inHours,
   joinQueue,
   newContext,
-  oneSmallHall,
   openPage,
+  pollOpening,
+  selectLanguage,
   startBrowserAndService,
+  stubPoster,
+  waitForScene,
   waitForText,
-  waitUntil,
 } from "../support/index.mjs";
-import { SMALL_PHONE } from "./phone-fixtures.mjs";
+import { dateIn, publish, showingOf } from "./chain-programme.mjs";
+import { SMALL_PHONE, confirmHold } from "./phone-fixtures.mjs";
 
+/** @import { Page, Route } from "playwright-core" */
+
+const { service, browser } = await startBrowserAndService({
+  USHER_CLAIMS__MEMBER_TICKETS: "true",
+  USHER_PAGES__ORGANISER: "Lumen Cinemas",
+});
+const PHONE = { ...SMALL_PHONE, timezoneId: "Asia/Seoul" };
 /** @type {Record<string, string>} */
-const REGIONS = { Gangnam: "Seoul", Hongdae: "Seoul", Jeju: "Islands" };
-const { service, browser } = await startBrowserAndService({ USHER_CLAIMS__MEMBER_TICKETS: "true" });
+const openings = {};
 
-/** Schedules three showings at each of `venues`, and waits until the lists have them.
- * @param {string} title @param {string[]} venues */
-async function schedule(title, venues) {
-  const showings = venues.flatMap((venue) =>
-    [24, 27, 30].map((hours) => ({
-      showing: `${venue.toLowerCase()}-${hours}`,
-      title,
-      venue,
-      region: REGIONS[venue],
-      plan: "small",
-      starts_at: inHours(hours),
-    })),
-  );
-  const opening = await service.schedule({
-    opensInS: 0,
-    title,
-    policy: { rejoin: true },
-    halls: { ...oneSmallHall(), showings },
-  });
-  const lists = async (/** @type {string} */ path, /** @type {string} */ name) =>
-    (await (await fetch(service.base + path)).text()).includes(name);
-  await waitUntil("the opening is listed", () => lists("/v1/openings?closed=false&compact=true&limit=100", opening));
-  await waitUntil("its venue is listed", () => lists("/v1/venues?closed=false", venues[0]));
-  return opening;
+/** @param {Page} page @param {string} selector @param {string[]} texts */
+const expectTexts = (page, selector, texts) =>
+  eventually(async () => assert.deepEqual((await page.locator(selector).allTextContents()).sort(), texts));
+
+/** Checks a phone in English and the light theme, and a desktop in Korean and the dark one.
+ * @param {Page} page @param {string} name */
+async function assertAccessibleEverywhere(page, name) {
+  await assertAccessible(page, `start-${name}-phone`);
+  await page.setViewportSize(DESKTOP.viewport);
+  await page.emulateMedia({ colorScheme: "dark" });
+  await selectLanguage(page, "ko");
+  await assertAccessible(page, `start-${name}-desktop`);
+
+  await page.setViewportSize(PHONE.viewport);
+  await page.emulateMedia({ colorScheme: "light" });
+  await selectLanguage(page, "en");
 }
 
-/** @param {import("playwright-core").Page} page @param {string} list @param {string[]} titles */
-const expectTitles = (page, list, titles) =>
-  eventually(async () => assert.deepEqual((await page.locator(`${list} b`).allTextContents()).sort(), titles));
+test("one event fills the page with its countdown, and one tap gets a fan into its lobby", async () => {
+  const context = await newContext(browser, PHONE);
+  const page = await openPage(context, service.base);
+  await waitForText(page, "#none", "Nothing is on sale now.");
 
-/** @type {string[]} */
-const weeks = [];
-before(async () => {
-  weeks.push(await schedule("Week 1", ["Gangnam"]), await schedule("Week 2", ["Gangnam"]));
-  for (const opening of weeks) {
-    const client = await joinQueue(service, opening, { claim: service.frontend.claim("ann") });
-    const hold = await enterAndHold(service, opening, client, { showing: "gangnam-24", seats: ["A1"] });
-    await client.send("PUT", `bookings/${randomUUID()}`, { hold, payment_reference: "none" });
-  }
+  const showings = [showingOf("Gangnam", "A Winter Orchard", 5, 19)];
+  const opening = await publish(service, "A Winter Orchard: opening night", showings, { opensInS: 590 });
+  await page.reload();
+  await waitForText(page, "#onsale-summary", /7:00.PM–8:50.PM/);
+  await waitForText(page, "#onsale-state", /Tickets open in \d:\d\d/);
+  assert.ok(await page.isHidden("#showtimes"));
+  await assertAccessibleEverywhere(page, "single");
+
+  await page.click("#onsale-action");
+  await waitForScene(page, "lobby");
+  assert.equal(page.url(), `${service.base}/openings/${opening}`);
+  await service.operate("POST", `${opening}/close`);
+  await pollOpening(service, opening, "", ({ state }) => state === "closed");
+  await closeContexts(context);
 });
 
 test("one cinema has no chooser, and its start page finds a member's tickets from other devices", async () => {
-  const context = await newContext(browser, SMALL_PHONE);
+  for (const [name, days] of Object.entries({ first: 2, second: 9 })) {
+    const showings = [
+      { ...showingOf("Gangnam", "Paper Moons (2D)", days, 13), titles: { ko: "종이 달 (2D)" } },
+      showingOf("Gangnam", "Paper Moons (3D)", days, 16),
+      showingOf("Gangnam", "The Last Tram", days, 19),
+    ];
+    openings[name] = await publish(service, `Week of day ${days}`, showings);
+
+    const client = await joinQueue(service, openings[name], { claim: service.frontend.claim("ann") });
+    const hold = await enterAndHold(service, openings[name], client, { showing: `gangnam-${days}-19`, seats: ["A1"] });
+    await client.send("PUT", `bookings/${randomUUID()}`, { hold, payment_reference: "none" });
+  }
+
+  const context = await newContext(browser, PHONE);
   const page = await openPage(context, `${service.base}/#claim=${service.frontend.claim("ann")}`);
-  await expectTitles(page, "#tickets", ["Week 1", "Week 2"]);
+  const tickets = ["The Last Tram", "The Last Tram"];
+  await expectTexts(page, "#tickets b", tickets);
+  await expectTexts(page, "#times h3", ["Paper Moons (2D)", "Paper Moons (3D)", "The Last Tram"]);
   assert.ok(await page.isHidden("#venue-chooser"));
+  assert.doesNotMatch(await page.innerText("main"), /Week of/);
   assert.equal(page.url(), `${service.base}/`);
 
   await page.click("#tickets a");
   await page.locator("#bookings").getByText("All my tickets").click();
-  await expectTitles(page, "#tickets", ["Week 1", "Week 2"]);
+  await expectTexts(page, "#tickets b", tickets);
 
   await page.goto(`${service.base}/#claim=${service.frontend.claim("ben", { expiresInS: -300 })}`);
   await waitForText(page, "#sign-in-notice", "Signing in did not work");
-  await expectTitles(page, "#tickets", ["Week 1", "Week 2"]);
+  await expectTexts(page, "#tickets b", tickets);
   await page.click("[name=sign-out]");
-  await expectTitles(page, "#tickets", []);
+  await expectTexts(page, "#tickets b", []);
   await closeContexts(context);
 });
 
-test("in a chain, the chosen cinema is remembered, starts a national programme, and hides no ticket", async () => {
-  await schedule("Island week", ["Jeju"]);
-  await schedule("Concert", ["Hongdae", "Gangnam", "Jeju"]);
-  const context = await newContext(browser, SMALL_PHONE);
-  const page = await openPage(context, `${service.base}/#claim=${service.frontend.claim("ann")}`);
-  await page.click("#venue-toggle");
-  await page.click("[name=region][value=Islands]");
-  await expectTitles(page, "#venues", ["Jeju"]);
-  await page.click("[name=region][value=Seoul]");
-  await expectTitles(page, "#venues", ["Gangnam", "Hongdae"]);
-  await assertAccessible(page, "start-chooser-phone");
-  await expectTitles(page, "#list", ["Concert"]);
-  await page.click("[name=venue][value=Gangnam]");
-  await expectTitles(page, "#list", ["Concert", "Week 1", "Week 2"]);
-  await expectTitles(page, "#tickets", ["Week 1", "Week 2"]);
-  await assertAccessible(page, "start-chain-phone");
+test("a time leads straight to its seats, also for a fan who has already booked in that opening", async () => {
+  const context = await newContext(browser, PHONE);
 
-  await page.goto(`${service.base}/?venue=jeju`);
-  await expectTitles(page, "#list", ["Concert", "Island week"]);
+  for (const [hour, title] of Object.entries({ 16: "Paper Moons (3D)", 13: "Paper Moons (2D)" })) {
+    const page = await openPage(context, service.base);
+    await page.click(`[name=day][value="${dateIn(9)}"]`);
+    await page.click(`#times [href$=gangnam-9-${hour}]`);
+    await waitForScene(page, "inside");
+    await waitForText(page, "#showing", title);
+
+    await page.click("#best-take");
+    await confirmHold(page);
+    await waitForScene(page, "done");
+    await page.reload();
+    await waitForScene(page, "done");
+    await page.close();
+  }
+  await closeContexts(context);
+});
+
+test("a link to a showing leads into a queue with it selected, and a link to an unknown one joins nothing", async () => {
+  await service.operate("POST", `${openings.first}/pause`);
+  await pollOpening(service, openings.first, "", ({ state }) => state === "paused");
+  const context = await newContext(browser, PHONE);
+  const url = `${service.base}/openings/${openings.first}`;
+
+  const page = await openPage(context, `${url}?showing=typo`);
+  await page.waitForSelector("#programme [name=showing]");
+  await page.waitForSelector("[data-does=join]:enabled");
+
+  await page.goto(`${url}?showing=gangnam-2-16`);
+  await waitForScene(page, "paused");
+  await service.operate("POST", `${openings.first}/resume`);
+  await page.click("[data-does=enter]");
+  await waitForText(page, "#showing", "Paper Moons (3D)");
+  await closeContexts(context);
+});
+
+test("a link to another showing leads to its seats, and not to the hold that the fan already has", async () => {
+  const context = await newContext(browser, PHONE);
+  const url = `${service.base}/openings/${openings.second}`;
+  const page = await openPage(context, `${url}?showing=gangnam-9-13`);
+  await page.click("#best-take");
+  await page.waitForSelector("[data-view=mine]");
+
+  await page.goto(`${url}?showing=gangnam-9-19`);
+  await page.waitForSelector("[data-does=turnOver]");
+  await page.waitForSelector("[data-view=map]");
+  await waitForText(page, "#showing", "The Last Tram");
+
+  await page.goto(`${url}?showing=gangnam-9-13`);
+  await page.waitForSelector("[data-view=mine]");
+  await closeContexts(context);
+});
+
+test("two cinemas are listed side by side", async () => {
+  await publish(service, "Hongdae's week", [showingOf("Hongdae", "The Last Tram", 2, 20)]);
+  const context = await newContext(browser, PHONE);
+  const page = await openPage(context, service.base);
+
+  await expectTexts(page, "article:has-text('The Last Tram') .pair p", ["Gangnam", "Hongdae"]);
+  assert.ok(await page.isHidden("#venue-chooser"));
+  await assertAccessibleEverywhere(page, "pair");
+  await closeContexts(context);
+});
+
+test("a fan goes by film to its times in her region, by keyboard and with four requests", async () => {
+  await publish(service, "Island week", [showingOf("Jeju", "Paper Moons", 3, 18)]);
+  const context = await newContext(browser, PHONE);
+  const page = await context.newPage();
+  /** @type {string[]} */
+  const requests = [];
+  page.on("request", (/** @type {any} */ request) => request.url().includes("/v1/") && requests.push(request.url()));
+
   await page.goto(service.base);
-  await expectTitles(page, "#list", ["Concert", "Island week"]);
-  await expectTitles(page, "#tickets", ["Week 1", "Week 2"]);
-  await page.getByText("Concert").click();
-  await page.waitForSelector("#programme [value=jeju-24]");
+  await page.waitForSelector("#venues button");
+  await page.press("[name=by-film]", "Enter");
+  await expectTexts(page, "#times h3", ["Gangnam"]);
+  await expectTexts(page, "#film option", ["Paper Moons", "The Last Tram"]);
+  await expectTexts(page, "#times a span", ["2D", "3D"]);
+  assert.equal(new Set(requests).size, 4, requests.join());
+  await assertAccessibleEverywhere(page, "film");
+
+  await page.selectOption("#region", "Islands");
+  await expectTexts(page, "#times h3", ["Jeju"]);
+  await page.reload();
+  await expectTexts(page, "#times h3", ["Jeju"]);
+
+  await page.focus("[name=day]");
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  await waitForScene(page, "inside");
+  await page.goBack();
+  await expectTexts(page, "#times h3", ["Jeju"]);
+
+  await page.goto(`${service.base}/?film=Paper+Moons+(3D)&region=seoul&day=${dateIn(9)}`);
+  await page.waitForSelector("#times [href$=gangnam-9-13]");
+  assert.equal(await page.inputValue("#film"), "papermoons");
+  await page.goto(`${service.base}/?film=종이달&day=2027-02-30`);
+  await page.waitForSelector("#times [href$=gangnam-2-13]");
+  await closeContexts(context);
+});
+
+test("a national onsale leads, and the chosen cinema is remembered, starts its programme and hides no ticket", async () => {
+  const venues = ["Hongdae", "Gangnam", "Jeju", ...Array.from({ length: 21 }, (_, index) => `Town ${index}`)];
+  const showings = venues.map((venue) => showingOf(venue, "Concert", 12, 19));
+  const concert = await publish(service, "Concert", showings);
+  await publish(
+    service,
+    "Tin Heron: live",
+    [showingOf("Jeju", "Tin Heron", 20, 19), showingOf("Hongdae", "Tin Heron", 20, 19)],
+    { opensInS: 3_000 },
+  );
+
+  const { seats } = await pollOpening(service, concert, "/showings/gangnam-12-19/seats");
+  for (const { seat } of seats) {
+    await service.operate("PUT", `${concert}/holds/${randomUUID()}`, { showing: "gangnam-12-19", seats: [seat] });
+  }
+  await pollOpening(service, concert, "/venues?venue=Gangnam", ({ venues: [gangnam] }) => gangnam.available === 0);
+
+  const context = await newContext(browser, PHONE);
+  const page = await openPage(context, `${service.base}/#claim=${service.frontend.claim("ann")}`);
+  await waitForText(page, "#title", "Concert");
+  await waitForText(page, "#onsale-summary", "24 cinemas");
+  await waitForText(page, "#list .next", /Tin Heron: live\s+Opens/);
+  await page.click("[name=region][value=Seoul]");
+  await expectTexts(page, "#venues b", ["Gangnam", "Hongdae"]);
+  await assertAccessibleEverywhere(page, "first");
+
+  await chooseCinema(page, "Gangnam");
+  await waitForText(page, "#onsale-state", "Gangnam is sold out. 23 cinemas have seats.");
+  await expectTexts(page, "#tickets b", ["The Last Tram", "The Last Tram"]);
+  await assertAccessibleEverywhere(page, "cinema");
+  await page.click(`[name=day][value="${dateIn(12)}"]`);
+  await waitForText(page, `#times [href*="${concert}"][href$="join=false"]`, "Sold out");
+
+  await page.goto(`${service.base}/?venue=jeju&day=${dateIn(9)}`);
+  await expectTexts(page, "#times h3", ["Paper Moons"]);
+  await page.goto(service.base);
+  await expectTexts(page, "#times h3", ["Paper Moons"]);
+  await expectTexts(page, "#tickets b", ["The Last Tram", "The Last Tram"]);
+
+  await page.click("#onsale-action");
+  await page.waitForSelector("#programme [value=jeju-12-19]");
   await waitForText(page, "#venue-toggle", /Jeju\s+Islands/);
   assert.equal(await page.locator("#programme [name=showing]:not([value^=jeju])").count(), 0);
   await assertAccessible(page, "national-phone");
 
-  await page.goto(`${service.base}/openings/${weeks[0]}`);
+  await page.goto(`${service.base}/openings/${openings.first}`);
   await page.click("#on-sale[href$=Gangnam]");
-  await expectTitles(page, "#list", ["Concert", "Week 1", "Week 2"]);
+  await waitForText(page, "#venue-toggle", "Gangnam");
   await closeContexts(context);
 });
 
-test("the start page lists all openings while it cannot get the cinemas, or one cinema's openings", async () => {
-  const context = await newContext(browser, SMALL_PHONE);
-  for (const [url, status] of /** @type {const} */ ([
-    [/\/v1\/venues/, 404],
-    [/&venue=/, 503],
+test("the plain list stands in while the directory is down, or an instance is of an older release", async () => {
+  const context = await newContext(browser, PHONE);
+  const atJeju = ["Concert", "Island week", "Tin Heron: live"];
+  const all = [...atJeju, "Hongdae's week", "Week of day 2", "Week of day 9"].sort();
+
+  for (const [url, status, expected] of /** @type {[RegExp, number, string[]][]} */ ([
+    [/\/v1\/(onsales|films|timetable)/, 404, atJeju],
+    [/\/v1\/timetable/, 404, atJeju],
+    [/\/v1\/(onsales|venues|timetable)/, 503, all],
+    [/\/v1\/.*[?&]venue=/, 503, all],
   ])) {
     const page = await context.newPage();
-    await page.route(url, (/** @type {import("playwright-core").Route} */ route) => route.fulfill({ status }));
+    await page.route(url, (/** @type {Route} */ route) => route.fulfill({ status }));
     await page.goto(`${service.base}/?venue=Jeju`);
-    await expectTitles(page, "#list", ["Concert", "Island week", "Week 1", "Week 2"]);
+    await expectTexts(page, "#list .lines b", expected);
+    await assertAccessible(page, "start-list-phone");
+    await page.close();
   }
   await closeContexts(context);
 });
 
 test("before a cinema is chosen, an instance of an older release still lists openings", async () => {
-  const context = await newContext(browser, SMALL_PHONE);
-  await context.route(/across_venues/, (/** @type {import("playwright-core").Route} */ route) =>
-    route.fulfill({ status: 400 }),
-  );
+  const context = await newContext(browser, PHONE);
+  await context.route(/\/v1\/onsales/, (/** @type {Route} */ route) => route.fulfill({ status: 404 }));
 
-  await expectTitles(await openPage(context, service.base), "#list", ["Concert", "Island week", "Week 1", "Week 2"]);
+  const page = await openPage(context, service.base);
+  await eventually(async () => assert.equal(await page.locator("#list .lines").count(), 6));
   await closeContexts(context);
 });
 
-test("before a cinema is chosen, openings without a venue are listed too, and at most 20 in all", async () => {
-  for (let count = 0; count < 21; count += 1) await service.schedule();
-  const url = `${service.base}/v1/openings?closed=false&compact=true&limit=20&across_venues=true`;
-  await waitUntil("the list has a second page", async () => (await (await fetch(url)).json()).next);
+test("a poster replaces the aurora, and beyond 20 onsales a link leads to all, with those that have no showings", async () => {
+  const tour = [showingOf("Jeju", "Tour", 30, 19), showingOf("Hongdae", "Tour", 30, 19)];
+  for (let count = 0; count < 20; count += 1)
+    await service.schedule({ title: "Site", halls: { plans: {}, showings: [] } });
+  await publish(service, "Tour", tour, { poster: POSTER_URL });
 
-  const context = await newContext(browser, SMALL_PHONE);
+  const context = await newContext(browser, PHONE);
+  await stubPoster(context);
   const page = await openPage(context, service.base);
-  await page.waitForSelector("#list li");
-  assert.equal(await page.locator("#list li").count(), 20);
+  await page.waitForSelector(".has-poster img");
+  assert.equal(await page.locator("#list > li").count(), 21);
+  await assertAccessible(page, "start-poster-phone");
+
+  await page.getByText("Everything on sale").click();
+  await eventually(async () => assert.equal(await page.locator("#list .lines").count(), 27));
   await closeContexts(context);
 });

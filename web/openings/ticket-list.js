@@ -1,0 +1,39 @@
+// @ts-check
+// The tickets saved on this device, as the start page lists them.
+
+import { openingPath } from "./opening-list.js";
+import { element } from "../seats/element.js";
+import { beginning as formatStart } from "../seats/showings.js";
+import { hasEnded } from "../seats/ticket-order.js";
+import { filmTitle, showingName, showingPlace } from "../shared/showing-name.js";
+import { called as titleInLanguage } from "../shared/words.js";
+
+/** @param {import("./start-messages.js").Language} language
+ * @param {import("../seats/saved-tickets.js").SavedTicket} ticket */
+export function ticketRow({ tag, messages }, ticket) {
+  const { opening, link, showing, seats, reference, payment, isCancelled } = ticket;
+  const film = ticket.film ?? filmTitle(tag, showing, ticket);
+  const details = [
+    showing && formatStart(tag, showing),
+    showing && (film === titleInLanguage(tag, showing) ? showingPlace(showing) : showingName(tag, showing)),
+    [seats, reference].filter(Boolean).join(" · "),
+    ticket.used,
+    payment?.isDue && hasEnded(showing, Date.now()) ? null : payment?.text,
+  ];
+
+  return element(
+    "li",
+    {},
+    element(
+      "a",
+      { href: `${openingPath(opening)}${link ? `#ticket=${link}` : ""}` },
+      element(
+        "span",
+        { class: "lines" },
+        element("b", { textContent: film }),
+        isCancelled ? element("span", { class: "state", textContent: messages.seats.cancelled }) : null,
+        ...details.filter(Boolean).map((text) => element("span", { textContent: text })),
+      ),
+    ),
+  );
+}
