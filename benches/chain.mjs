@@ -5,30 +5,18 @@
 //     PAGES_BINARY=target/release/usher compose/stack run -- node benches/chain.mjs roles
 
 import assert from "node:assert/strict";
-import { appendFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { launchBrowser } from "../web/tests/support/index.mjs";
+import { ROUNDS, median, record } from "./chain/figures.mjs";
 import { Installation, databaseMegabytes, range, venueName } from "./chain/installation.mjs";
 import { joinsPerSecond, recordDoor, startDoors } from "./chain/onsale.mjs";
 import { SCREENS } from "./chain/screens.mjs";
 
 const HAS_ROLES = process.argv[2] === "roles";
-const ROUNDS = Number(process.env.USHER_BENCH_ROUNDS ?? 3);
 const SMALL = 19;
 const LARGE = 190;
 /** Long enough for every door to have asked for each of its lists once. */
 const DOORS_WARM_UP_MS = 15_000;
-
-/** @param {number[]} values */
-const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
-
-/** @param {string} what @param {number} usher @param {string} unit
- * @param {{baseline?: number, at_most?: number, at_least?: number}} [comparison] */
-function record(what, usher, unit, comparison) {
-  const line = JSON.stringify({ what, usher, unit, ...comparison });
-  console.log(line);
-  if (process.env.USHER_BENCH_RESULTS) appendFileSync(process.env.USHER_BENCH_RESULTS, `${line}\n`);
-}
 
 const browser = await launchBrowser();
 /** @type {Installation[]} */

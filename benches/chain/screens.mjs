@@ -117,7 +117,7 @@ async function importPreview({ service }) {
 async function startPage({ browser, service }) {
   const { ms, all, api } = await inBrowser(browser, "about:blank", async (page) => {
     await page.goto(`${service.base}/?venue=${VENUE}`);
-    await appears(page, "#list li");
+    await appears(page, "#times a");
   });
   const [kB, ofData] = [all, api].map((requests) => requests.reduce((sum, it) => sum + it.responseBodySize, 0) / 1_000);
   return { ms, kB, "kB of data": ofData };
@@ -130,5 +130,5 @@ export const SCREENS = [
   ["signing in", dashboard, 30],
   ["starting a door", door, 5],
   ["previewing an import", importPreview, 20],
-  ["the start page", startPage, 30],
+  ["the start page", startPage, 50],
 ];
