@@ -319,8 +319,7 @@ const seatWindowMessages = {
   confirming: "Wird gebucht…",
   extend: "Mehr Zeit",
   release: "Plätze freigeben",
-  releaseLate:
-    "Ihre Zeit zum Wählen ist um oder fast um. Wenn Sie diese Plätze freigeben, können Sie vielleicht keine anderen sichern.",
+  releaseLate: "Ihre Zeit ist um oder fast um. Nach der Freigabe können Sie vielleicht keine anderen Plätze sichern.",
   released: "Sie haben die Plätze freigegeben.",
   holdLost: (seats) => `Ihre Reservierung für ${seats} wurde aufgehoben.`,
   expired: (seats) => `Die Zeit für ${seats} ist um; die Plätze sind frei für andere.`,
@@ -425,16 +424,14 @@ const historyMessages = {
       number
         ? `Sie haben sich mit der Nummer ${number} angestellt.`
         : "Sie kamen in die Lobby. Früher zu kommen bringt dort nichts.",
-    TicketMoved: ({ state }) =>
-      state === "left" ? null : "Sie machten mit einem anderen Gerät weiter, am selben Platz.",
+    TicketMoved: ({ state }) => (state === "left" ? null : "Sie wechselten das Gerät und behielten Ihren Platz."),
     DrawHeld: ({ number, of }) => number && `Das Los gab Ihnen die Nummer ${number} von ${of}.`,
     OpeningOpened: () => "Der Vorverkauf begann.",
     OpeningPaused: () => "Der Veranstalter machte eine Pause: Niemand wurde aufgerufen.",
     OpeningResumed: () => "Es ging weiter.",
     OpeningDrained: () => "Die Schlange wurde für Neue geschlossen.",
     OpeningClosed: () => "Der Vorverkauf endete.",
-    VisitorsWentAway: () =>
-      "Sie haben auf Ihr Kino gewartet, oder von dieser Seite kam zu lange nichts. Ihr Platz blieb.",
+    VisitorsWentAway: () => "Sie warteten auf Ihr Kino, oder von dieser Seite kam zu lange nichts. Ihr Platz blieb.",
     VisitorsReturned: () => "Sie waren zurück an Ihrem alten Platz.",
     VisitorsAdmitted: ({ until }) =>
       `Sie waren an der Reihe und konnten bis ${until} eintreten. Wer mit einer kleineren Nummer da war, war vorher dran.`,
@@ -445,8 +442,7 @@ const historyMessages = {
     VisitorEntered: ({ until }) => `Sie traten ein, um bis ${until} Plätze zu wählen.`,
     VisitsEnded: ({ state }) => (state === "done" ? "Ihr Besuch endete." : "Ihre Zeit zum Wählen endete."),
     VisitorsRequeued: () => "Sie kehrten an Ihre Stelle in der Schlange zurück, um auf andere Plätze zu warten.",
-    TicketsAbandoned: () =>
-      "Ihr Platz endete nach langer Abwesenheit, damit jemand aus Ihrem Netz sich anstellen konnte.",
+    TicketsAbandoned: () => "Nach langer Abwesenheit endete Ihr Platz, damit jemand aus Ihrem Netz anstehen konnte.",
     VisitorWaitlisted: () => "Sie kamen auf die Warteliste.",
     TicketsRemoved: ({ reason }) => `Der Veranstalter hat Sie aus der Schlange entfernt. Grund: ${reason}`,
     VisitorLeft: () => "Sie gaben Ihren Platz auf.",
