@@ -20,6 +20,7 @@ fn onsale(waiting_share: f64) -> Outcome {
 }
 
 #[test]
+#[allow(clippy::print_stdout, reason = "the trials report these figures")]
 fn fans_who_wait_for_a_sold_out_cinema_neither_hold_up_other_towns_nor_lose_their_place() {
     let without = onsale(0.0);
     let with = onsale(0.6);
