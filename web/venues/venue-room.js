@@ -85,9 +85,12 @@ export class VenueRoom {
     }
     this.#ticketState = state;
 
-    // A visitor who is inside keeps the seat map that they are looking at.
+    // A visitor who is inside keeps the seat map that they are looking at, and so does one whose showing is cancelled,
+    // because its notice is there. The counts can tell of a cancellation before the list of showings does.
     const { venue } = this;
-    if (venue && this.#isSoldOut(venue) && venue.venue !== this.#knownSoldOut && state !== "inside") {
+    const isSoldOut = venue && this.#isSoldOut(venue) && this.#seats.isSelling(venue);
+    const keepsShowing = !programme.isOpen && auditorium.isOff;
+    if (isSoldOut && !keepsShowing && venue.venue !== this.#knownSoldOut && state !== "inside") {
       this.#knownSoldOut = venue.venue;
       programme.request();
     }

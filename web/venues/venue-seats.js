@@ -71,6 +71,11 @@ export class VenueSeats {
     return counts && ((/** @type {Venue} */ { venue }) => usableSeats(counts.get(nameKey(venue)), wheelchair));
   }
 
+  /** Whether a venue has a showing on sale, by the latest counts. @param {Venue} venue */
+  isSelling({ venue }) {
+    return Boolean(this.#counts?.has(nameKey(venue)));
+  }
+
   /** Whether a venue has reserved wheelchair spaces left. @param {Venue} venue */
   hasSpaces({ venue }) {
     const seats = this.#counts?.get(nameKey(venue));

@@ -188,7 +188,7 @@ test("an opening whose showings are all past is shown as ended, not as sold out"
   await page.waitForSelector("#showing-notice");
   assert.doesNotMatch(await page.innerText("main"), /sold out|\d left|get in line/i);
   await assertAccessible(page, "cinema-ended-phone");
-  await page.goto(`${service.base}/?venue=Star Cinema Gangnam`);
+  await page.goto(`${service.base}/?list=true`);
   assert.equal(await page.locator("li", { hasText: title }).locator(".state").textContent(), "Sales ended");
   await closeContexts(context);
 });

@@ -198,7 +198,7 @@ test("a fan who waits for her cinema sees its neighbours, and is told when its s
 
   await waitForRiverside(page);
   await waitForText(page, "#venue-news", "Ginkgo Square · North Gate");
-  await service.operate("DELETE", `${opening}/showings/riverside`);
+  await service.operate("PATCH", `${opening}/showings/riverside`, { cancelled: true });
   await waitForText(page, "#venue-news", "All showings at Riverside are cancelled");
   await closeContexts(context);
 });
