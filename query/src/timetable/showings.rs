@@ -80,7 +80,7 @@ impl DayParams {
 
 /// A showing that is on sale, or will be when its opening opens.
 #[derive(Serialize, ToSchema)]
-struct ListedShowing<'a> {
+struct DayShowing<'a> {
     /// The opening that sells it.
     #[schema(value_type = String, example = "gangnam-week-10")]
     opening: &'a OpeningId,
@@ -149,7 +149,7 @@ struct DayDocument<'a> {
     #[schema(value_type = Vec<String>, example = json!(["2026-03-02", "2026-03-03"]))]
     days: Vec<BusinessDay>,
     /// At most 250, by venue and then by start.
-    showings: Vec<ListedShowing<'a>>,
+    showings: Vec<DayShowing<'a>>,
     openings: Vec<SellingOpening<'a>>,
     /// The `cursor` of the next page; null on the last page.
     #[schema(required = true, example = json!(null))]
@@ -234,7 +234,7 @@ impl<'a> OpeningReader<'a> {
     }
 }
 
-impl<'a> ListedShowing<'a> {
+impl<'a> DayShowing<'a> {
     fn new(run: &'a Run, counter: &'a SeatCounter<'_>, showing: &'a Showing, seats: SeatCount) -> Self {
         Self {
             opening: &run.opening,
@@ -292,7 +292,7 @@ async fn prepare_day(state: &QueryState, mut params: DayParams) -> Result<Prepar
         let Some((counter, showing)) = reader.on_sale(candidate) else { continue };
         let (seats, position) = counter.count(showing, after.position(counter.partition)).await?;
 
-        showings.push(ListedShowing::new(candidate.run, counter, showing, seats));
+        showings.push(DayShowing::new(candidate.run, counter, showing, seats));
         openings.entry(counter.opening).or_insert_with(|| SellingOpening::from(counter));
         positions.include(counter.partition, position);
     }
