@@ -1,12 +1,14 @@
 //! Embeds the SQL files of `migrations/` in the binary, and applies them. It does not use `sqlx::migrate!`, because
 //! Cargo would then build sqlx a second time, as a dependency of that macro.
 
+mod indexes;
+
 use std::sync::LazyLock;
 use std::time::Duration;
 
 use include_dir::{Dir, File, include_dir};
 use sqlx::migrate::{Migrate, MigrateError, Migration, MigrationType, Migrator};
-use sqlx::{Connection, Executor, PgPool, SqlSafeStr};
+use sqlx::{Connection, Executor, PgConnection, PgPool, SqlSafeStr};
 use tracing::warn;
 use usher_reach::backoff::Backoff;
 
@@ -16,6 +18,11 @@ use crate::pool::Session;
 const NO_TIMEOUTS_SQL: &str = "SET statement_timeout = 0; SET lock_timeout = 0";
 /// The lock timeout of migrations that set none. A migration that waits for a table blocks all its other users.
 const LOCK_TIMEOUT_SQL: &str = "SET lock_timeout = '30s'";
+
+/// Lets one call at a time migrate. sqlx's own lock is not enough: a session that waits for it holds a snapshot, an index
+/// build waits for that snapshot, and the two would deadlock.
+const TRY_LOCK_SQL: &str = "SELECT pg_try_advisory_lock(hashtext('usher migrate'))";
+const LOCK_POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 const DEADLOCK_SQLSTATE: &str = "40P01";
 const MAX_DEADLOCK_RETRIES: u32 = 8;
@@ -54,15 +61,55 @@ async fn apply_pending(pool: &PgPool) -> Result<(), MigrateError> {
     let mut connection = pool.acquire().await?.detach();
     let session = Session::of(&mut connection).await?;
     let migrating = async {
-        connection.execute(NO_TIMEOUTS_SQL).await?;
-        // Take the migration lock before the lock timeout applies, to wait for another call however long it takes.
-        connection.lock().await?;
-        connection.execute(LOCK_TIMEOUT_SQL).await?;
-        MIGRATIONS.run_direct(None, &mut connection, false).await
+        while !sqlx::query_scalar::<_, bool>(TRY_LOCK_SQL).fetch_one(&mut connection).await? {
+            tokio::time::sleep(LOCK_POLL_INTERVAL).await;
+        }
+
+        for migration in pending_on_existing_tables(&mut connection).await? {
+            if indexes::are_concurrent(migration) {
+                run(&mut connection, Step::ApplyUpTo(migration.version - 1)).await?;
+                indexes::build(&mut connection, migration).await?;
+                run(&mut connection, Step::Record(migration.version)).await?;
+            }
+        }
+        run(&mut connection, Step::ApplyUpTo(i64::MAX)).await
     };
     let result = session.watch(pool, migrating).await?;
     drop(connection.close().await);
     result
+}
+
+/// Returns the migrations that have not been applied, or none if the database is new.
+async fn pending_on_existing_tables(
+    connection: &mut PgConnection,
+) -> Result<Vec<&'static Migration>, MigrateError> {
+    let exists = sqlx::query_scalar::<_, bool>("SELECT to_regclass($1) IS NOT NULL");
+    if !exists.bind(&*MIGRATIONS.table_name).fetch_one(&mut *connection).await? {
+        return Ok(Vec::new());
+    }
+
+    let applied = connection.list_applied_migrations(&MIGRATIONS.table_name).await?;
+    Ok(MIGRATIONS.iter().filter(|it| applied.iter().all(|done| done.version != it.version)).collect())
+}
+
+#[derive(Debug, Clone, Copy)]
+enum Step {
+    ApplyUpTo(i64),
+    /// Marks a migration as applied, without running it.
+    Record(i64),
+}
+
+async fn run(connection: &mut PgConnection, step: Step) -> Result<(), MigrateError> {
+    // Take sqlx's lock before the lock timeout applies, to wait for an earlier release's call however long it takes.
+    connection.execute(NO_TIMEOUTS_SQL).await?;
+    connection.lock().await?;
+    connection.execute(LOCK_TIMEOUT_SQL).await?;
+
+    match step {
+        Step::ApplyUpTo(version) => MIGRATIONS.run_direct(Some(version), &mut *connection, false).await?,
+        Step::Record(version) => MIGRATIONS.run_direct(Some(version), &mut *connection, true).await?,
+    }
+    connection.unlock().await
 }
 
 fn is_deadlock(error: &sqlx::Error) -> bool {
@@ -74,15 +121,7 @@ fn parse_migration(file: &'static File<'static>) -> Option<Migration> {
     let (version, description) = file.path().to_str()?.strip_suffix(".sql")?.split_once('_')?;
     let description = description.replace('_', " ").into();
     let sql = file.contents_utf8()?;
-    // `CREATE INDEX CONCURRENTLY` cannot run in a transaction.
-    let no_transaction = sql.starts_with("-- no-transaction");
-    Some(Migration::new(
-        version.parse().ok()?,
-        description,
-        MigrationType::Simple,
-        sql.into_sql_str(),
-        no_transaction,
-    ))
+    Some(Migration::new(version.parse().ok()?, description, MigrationType::Simple, sql.into_sql_str(), false))
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 pub(crate) mod archived;
 pub(crate) mod eviction;
+pub(crate) mod indexes;
 pub(crate) mod migrated;
 pub(crate) mod modes;
 pub(crate) mod passwords;

@@ -87,7 +87,7 @@ pub(super) async fn read(
     opening: &OpeningId,
     partition: Partition,
 ) -> Result<AsOf<HallHistory>, ViewError> {
-    // The patterns skip the sales without parsing them.
+    // Only a step by staff can be a statement. The patterns skip their sales without parsing them.
     let patterns =
         Vec::from_iter(RELEASE_EVENTS.iter().chain(&["blocked"]).map(|word| format!("%\"{word}\"%")));
     let query = with_checkpoint!(
@@ -95,7 +95,7 @@ pub(super) async fn read(
              (SELECT json_agg(plan ORDER BY plan COLLATE "C")::text FROM plans WHERE opening = $2) AS plans,
              (SELECT json_agg(step ORDER BY at_offset)::text FROM hall_steps WHERE opening = $2) AS steps,
              (SELECT json_agg(json_build_array(showing, seats, step::json) ORDER BY showing COLLATE "C", at_offset, nth)::text
-              FROM seat_steps WHERE opening = $2 AND step LIKE ANY($3)) AS entries"#
+              FROM seat_steps WHERE opening = $2 AND step LIKE '%"by":%' AND step LIKE ANY($3)) AS entries"#
     );
     let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(patterns);
 
