@@ -117,6 +117,44 @@ async fn a_query_for_one_booking_reads_no_more_rows_when_there_are_more_bookings
 }
 
 #[tokio::test]
+async fn a_query_for_one_day_or_showing_does_not_read_the_other_showings_bookings() {
+    let (database, role, analyst) = database_with_analyst().await;
+    let add_showings = "
+        INSERT INTO analytics.changes (opening, partition, at_offset, nth, at, what, body)
+        SELECT opening, partition, at_offset, 100 + n, at, what,
+               body || jsonb_build_object('showing', 'later-' || n, 'starts_at', 4e12::bigint + n * 86400000::bigint)
+        FROM analytics.changes, generate_series(1, 20) n WHERE what = 'Showing' AND body ->> 'showing' = 'evening'";
+    let add_bookings = |first: u32, last: u32| {
+        format!(
+            "INSERT INTO analytics.seat_events (opening, partition, at_offset, nth, at, what, hold, booking, ticket, showing, seats)
+             SELECT opening, partition, at_offset + 1000 * n, nth, at, what, gen_random_uuid(), gen_random_uuid(), ticket,
+                    'later-' || n % 20 + 1, seats
+             FROM analytics.seat_events, generate_series({first}, {last}) n WHERE what = 'booked' AND showing = 'evening'"
+        )
+    };
+    execute_all(&database.pool, &[add_showings.to_owned(), add_bookings(1, 20), "ANALYZE".to_owned()]).await;
+
+    let day = "SELECT business_day::text FROM showings_v2 WHERE opening = 'copy-1' AND showing = 'evening'";
+    let day: String = sqlx::query_scalar(day).fetch_one(&analyst).await.unwrap();
+    let mut queries =
+        vec!["SELECT * FROM bookings_v1 WHERE opening = 'copy-1' AND showing = 'evening'".to_owned()];
+    for view in ["booked_seats_v3", "showings_v2"] {
+        queries.push(format!("SELECT * FROM {view} WHERE business_day = '{day}'"));
+        queries.push(format!("SELECT * FROM {view} WHERE opening = 'copy-1' AND showing = 'evening'"));
+    }
+
+    let before = rows_read_by_each(&analyst, &queries).await;
+    execute_all(&database.pool, &[add_bookings(21, 400), "ANALYZE".to_owned()]).await;
+    // With 20 times the bookings, Postgres may choose another way to the showings.
+    for (query, rows) in rows_read_by_each(&analyst, &queries).await {
+        assert!(2 * rows <= 3 * before[&query], "{query}: rows read grew from {} to {rows}", before[&query]);
+    }
+    analyst.close().await;
+    drop_role(&database, &role).await;
+    database.remove().await;
+}
+
+#[tokio::test]
 async fn estimates_read_each_visitor_once_however_long_the_sale_lasts() {
     const VISITORS: i64 = 3_000;
     let database = PostgresDatabase::new().await;

@@ -118,3 +118,35 @@ async fn only_a_generated_id_marks_a_rehearsal_without_its_title() {
     }
     database.remove().await;
 }
+
+#[tokio::test]
+async fn the_documented_query_counts_a_films_formats_as_one_film() {
+    let mut sale = sale_with_every_kind_of_payment();
+    reschedule(&mut sale, "2099-03-01T19:00:00+09:00", "Asia/Seoul");
+
+    for (title, film) in [("Dune (IMAX 3D)", "Dune"), ("듄 [2D·자막]", "듄"), ("Dune (1984)", "Dune (1984)")]
+    {
+        let patch = ShowingPatch { title: Some(title.to_owned()), ..ShowingPatch::default() };
+        sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+
+        let database = database_with(&sale).await;
+        let found =
+            run_documented_query(&database, "over all its formats?", &["all_formats", "revenue"]).await;
+        assert_eq!(found, json!([[film, 55_000]]));
+        database.remove().await;
+    }
+}
+
+#[tokio::test]
+async fn the_documented_query_finds_the_sell_out_of_a_hall_whose_house_seats_stay_free() {
+    let mut sale = ScriptedSale::new(json!({}));
+    sale.advance_to(130);
+    let hold = sale.hold(Ticket::HOUSE, "A1");
+    sale.pay(hold, "cash");
+
+    // One of the five seats is sold, and the query allows for four house seats.
+    let database = database_with(&sale).await;
+    let found = run_documented_query(&database, "apart from its house seats?", &["showing", "minutes"]).await;
+    assert_eq!(found, json!([["evening", 2]]));
+    database.remove().await;
+}

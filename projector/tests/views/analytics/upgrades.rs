@@ -24,6 +24,7 @@ const LAST_MIGRATION_BEFORE_REFUND_CAUSES: i64 = 26;
 const LAST_MIGRATION_BEFORE_BOOKED_SEATS: i64 = 27;
 const VENUE_PAYMENTS_MIGRATION: i64 = 30;
 const PAYMENT_TIMES_MIGRATION: i64 = 34;
+pub(crate) const LAST_MIGRATION_BEFORE_INDEXES: i64 = 42;
 
 /// Applies only the migrations that add the tables of venue payments, so that the current projections can write to a database with an older
 /// schema.
@@ -37,7 +38,7 @@ pub(crate) async fn add_venue_payment_tables(database: &PostgresDatabase) {
     }
 }
 
-async fn database_migrated_to(version: i64) -> PostgresDatabase {
+pub(crate) async fn database_migrated_to(version: i64) -> PostgresDatabase {
     let database = PostgresDatabase::empty().await;
     MIGRATIONS.run_to(version, &*database.pool).await.unwrap();
     database
@@ -60,6 +61,23 @@ async fn rewritten_views_return_the_same_rows_as_before() {
     }
     // Only `channels_v1` is empty, because these histories have no sales channel. `booked_seats.rs` covers it.
     assert_eq!(views.iter().filter(|view| !filled.contains(view)).collect::<Vec<_>>(), ["channels_v1"]);
+    before.remove().await;
+    after.remove().await;
+}
+
+#[tokio::test]
+async fn views_that_start_from_the_showings_return_the_same_rows_as_before() {
+    let before = database_migrated_to(LAST_MIGRATION_BEFORE_INDEXES).await;
+    let after = PostgresDatabase::new().await;
+
+    let logs = [random_log(5), random_log(11), random_log(23), pay_at_venue_sale().0.log];
+    for log in logs.into_iter().chain([sale_with_a_reinstated_showing().log]) {
+        replace_analytics(&before, &log, 1_000).await;
+        replace_analytics(&after, &log, 1_000).await;
+        for view in ["booked_seats_v1", "booked_seats_v2", "booked_seats_v3", "showings_v1", "showings_v2"] {
+            assert_eq!(view_rows(&after.pool, view).await, view_rows(&before.pool, view).await, "{view}");
+        }
+    }
     before.remove().await;
     after.remove().await;
 }
@@ -91,8 +109,10 @@ async fn migrations_of_views_do_not_wait_for_writers_and_update_existing_analyst
     // The venue payments migration adds columns and must wait for writers, so run it while no table is locked.
     MIGRATIONS.run_to(VENUE_PAYMENTS_MIGRATION, &*database.pool).await.unwrap();
     let writer = start_writing().await;
-    migrate(&database.pool).await.unwrap();
+    MIGRATIONS.run_to(LAST_MIGRATION_BEFORE_INDEXES, &*database.pool).await.unwrap();
     writer.commit().await.unwrap();
+    // An index build waits for open transactions. `storage/indexes.rs` tests that it blocks none.
+    migrate(&database.pool).await.unwrap();
     let analyst = database.connect_as_role(&role).await;
     for (view, rows) in
         [("booked_seats_v1", 5), ("booked_seats_v2", 5), ("booked_seats_v3", 5), ("showings_v2", 1)]
