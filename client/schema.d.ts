@@ -847,7 +847,11 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get an opening's report: sales by film, day and ticket type, funnel, sell-through, no-shows and refusals. */
+        /**
+         * Get an opening's report: sales by film, day and ticket type, funnel, sell-through, no-shows and refusals.
+         * @description A large opening's funnel, sell-through, refusals and refunds can be up to ten seconds old, unless `after` requires newer
+         *     data.
+         */
         get: operations["report"];
         put?: never;
         post?: never;
@@ -2499,7 +2503,7 @@ export interface components {
             next: string | null;
             openings: components["schemas"]["SellingOpening"][];
             /** @description At most 250, by venue and then by start. */
-            showings: components["schemas"]["ListedShowing"][];
+            showings: components["schemas"]["DayShowing"][];
         };
         /** @description The booked seats of the showings that start on one day. */
         DaySales: components["schemas"]["TicketTotals"] & {
@@ -2509,6 +2513,60 @@ export interface components {
              * @example 2026-03-02
              */
             day: string;
+        };
+        /** @description A showing that is on sale, or will be when its opening opens. */
+        DayShowing: {
+            /**
+             * Format: int64
+             * @description The seats left that anybody may hold, without those that are reserved for wheelchair users.
+             * @example 204
+             */
+            available: number;
+            /**
+             * Format: date-time
+             * @example 2026-03-02T12:00:00Z
+             */
+            ends_at?: string | null;
+            /** @example papermoons */
+            film: string;
+            /** @example Hall 1 */
+            hall?: string | null;
+            /**
+             * @description The opening that sells it.
+             * @example gangnam-week-10
+             */
+            opening: string;
+            /**
+             * Format: int64
+             * @description Free seats, without unreleased `house` seats.
+             * @example 212
+             */
+            seats_left: number;
+            /** @example gangnam-1-1900 */
+            showing: string;
+            /**
+             * Format: date-time
+             * @example 2026-03-02T10:00:00Z
+             */
+            starts_at: string;
+            /** @example Asia/Seoul */
+            time_zone?: string | null;
+            /**
+             * @description The showing's own title, with its format.
+             * @example Paper Moons (3D)
+             */
+            title: string;
+            /**
+             * @description Translations of the title, if any.
+             * @example {
+             *       "ko": "종이 달 (3D)"
+             *     }
+             */
+            titles?: {
+                [key: string]: string;
+            };
+            /** @example Lumen Gangnam */
+            venue?: string | null;
         };
         /**
          * @description Decimal separator.
@@ -6819,6 +6877,12 @@ export interface components {
             cancelled: boolean;
             /** @description The showing's seat figures per price category, ordered by category name. */
             categories: components["schemas"]["CategoryFigures"][];
+            /**
+             * Format: int64
+             * @description Changes whenever one of the showing's seats does, so a client need not reload a seat map before then.
+             * @example 1040
+             */
+            seats_changed?: number;
             /** @example gangnam-1-1900 */
             showing: string;
             /** @description The booked seats by ticket type, ordered by name. */

@@ -314,8 +314,20 @@ pub trait BookingReader: Send + Sync + 'static {
         partition: Partition,
     ) -> Result<AsOf<BTreeMap<ShowingId, GuestCounts>>, ViewError>;
 
-    /// Returns the active bookings of `showings`, in arbitrary order. Each call scans the opening's bookings, so ask
-    /// for many showings at once. The default implementation reads them through [`Self::bookings`].
+    /// Like [`Self::guests`], for the showings in which a booking changed at the log offset `from` or later. It includes
+    /// those that have no active booking left. `None` if this view cannot tell. Any release may change this method.
+    #[doc(hidden)]
+    async fn changed_guests(
+        &self,
+        _opening: &OpeningId,
+        _partition: Partition,
+        _from: Offset,
+    ) -> Result<Option<AsOf<BTreeMap<ShowingId, GuestCounts>>>, ViewError> {
+        Ok(None)
+    }
+
+    /// Returns the active bookings of `showings`, in arbitrary order. The default implementation reads all of the
+    /// opening's through [`Self::bookings`].
     async fn booking_sales(
         &self,
         opening: &OpeningId,
@@ -382,6 +394,16 @@ pub trait BookingReader: Send + Sync + 'static {
         _partition: Partition,
         _days: &RangeInclusive<BusinessDay>,
     ) -> Result<AsOf<Vec<(OpeningId, TillLine)>>, ViewError> {
+        Err(ViewError { view: "till", reason: "this booking view has no till".to_owned() })
+    }
+
+    /// Returns the openings of `partition` whose till has a line on `days`. Any release may change this method.
+    #[doc(hidden)]
+    async fn till_openings(
+        &self,
+        _partition: Partition,
+        _days: &RangeInclusive<BusinessDay>,
+    ) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
         Err(ViewError { view: "till", reason: "this booking view has no till".to_owned() })
     }
 

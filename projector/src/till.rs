@@ -177,6 +177,27 @@ pub(crate) async fn read(
     decode_rows(fetch_rows(pool, query).await?, |rows| rows.iter().map(line_from_row).collect())
 }
 
+/// See [`BookingReader::till_openings`](crate::booking::BookingReader::till_openings).
+pub(crate) async fn read_openings(
+    pool: &Database,
+    partition: Partition,
+    days: &RangeInclusive<BusinessDay>,
+) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
+    /// Postgres cannot parse an earlier day in this notation.
+    const FIRST_DAY: BusinessDay = BusinessDay::constant(1, 1, 1);
+
+    let query = with_checkpoint!(
+        "till",
+        "SELECT DISTINCT true AS found, opening FROM analytics.till
+         WHERE partition = $1 AND day BETWEEN $2::date AND $3::date"
+    );
+    let [first, last] = [*days.start(), *days.end()].map(|day| day.max(FIRST_DAY).to_string());
+    let rows = fetch_rows(pool, query.bind(partition.cast_signed()).bind(first).bind(last)).await?;
+    decode_rows(rows, |rows| {
+        rows.iter().map(|row| decode_id(OpeningId::new(row.try_get("opening")?))).collect()
+    })
+}
+
 fn line_from_row(row: &PgRow) -> Result<(OpeningId, TillLine), sqlx::Error> {
     Ok((decode_id(OpeningId::new(row.try_get("opening")?))?, decode_json(row.try_get("line")?)?))
 }

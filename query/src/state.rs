@@ -27,6 +27,7 @@ use crate::openings::listing::OpeningListCache;
 use crate::queue::draw::CohortCache;
 use crate::response::PreparedResponse;
 use crate::seats::CachedSeatMap;
+use crate::staff::report::counts::ReportCounts;
 use crate::staff::sales::Sales;
 use crate::status::availability::Availability;
 use crate::status::halls::HallChangeLog;
@@ -104,6 +105,7 @@ pub struct QueryServices {
     pub(crate) plan_summaries: Cache<PlanName, Arc<PlanSummary>>,
     pub(crate) availability: Cache<(), Availability>,
     pub(crate) sales: Cache<(), Sales>,
+    pub(crate) reports: Cache<(), ReportCounts>,
     pub(crate) seat_names: SeatNames,
     pub(crate) opening_lists: OpeningListCache,
     pub(crate) directory_cache: DirectoryCache,
@@ -156,6 +158,7 @@ impl QueryState {
             plan_summaries: Cache::default(),
             availability: Cache::default(),
             sales: Cache::default(),
+            reports: Cache::default(),
             seat_names: names,
             opening_lists: OpeningListCache::default(),
             directory_cache: DirectoryCache::default(),
@@ -201,6 +204,7 @@ async fn invalidate_on_changes(services: Weak<QueryServices>, mut changes: Recei
             services.seat_maps.invalidate(opening);
             services.statuses.invalidate(opening);
             services.documents.invalidate(opening);
+            services.reports.invalidate(opening);
             services.update_streams.notify_changed(opening);
         }
     }

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use tracing::info;
 use usher_config::Config;
 use usher_http::server::{ApiGate, Readiness};
+use usher_projector::analytics::PostgresAnalytics;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::history::postgres::PostgresHistory;
 use usher_projector::internal::{PostgresDirectory, PostgresTill};
@@ -45,6 +46,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let staff = StaffRoutes::with_database(Some(pool.clone()), "query", keys.clone(), &config)?;
 
     let histories = PostgresHistory::new(pool.clone());
+    let analytics = PostgresAnalytics::new(pool.clone());
     let till = PostgresTill::new(pool.clone());
     let directory = PostgresDirectory::new(pool.clone());
     let readers = Readers {
@@ -58,6 +60,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     state.watch_rebuilds(queues, readiness.clone());
     state.watch_rebuilds(bookings, readiness.clone());
     state.watch_rebuilds(histories, readiness.clone());
+    state.watch_rebuilds(analytics, readiness.clone());
     state.watch_rebuilds(till, readiness.clone());
     state.watch_rebuilds(directory, readiness.clone());
 

@@ -5,6 +5,7 @@ mod bad_record;
 mod incremental;
 mod keys;
 mod lost_records;
+mod missing_views;
 pub(crate) mod moving;
 mod rebuild;
 mod refusals;

@@ -2,6 +2,7 @@
 //! are tested.
 
 mod bookings;
+mod by_showing;
 mod directory;
 mod lists;
 mod seats;
@@ -22,6 +23,7 @@ use usher_events::internal::{BusinessDay, TillLine};
 use usher_events::plan::{Plan, Showing};
 use usher_events::reference::BookingReference;
 use usher_halls::internal::HallHistory;
+use usher_log::record::Offset;
 use usher_log::{Log, Partition};
 use usher_shelf::{SpillError, SpillFile};
 
@@ -286,7 +288,8 @@ impl BookingReader for MemoryBookings {
         paging: Paging<BookingId>,
     ) -> Result<AsOf<Page<BookingView>>, ViewError> {
         let read = |all: Option<&Bookings>| {
-            let all = all.into_iter().flat_map(|all| all.bookings.iter()).map(|(_, booking)| booking);
+            let from = paging.changed_from.unwrap_or(0);
+            let all = all.into_iter().flat_map(|all| all.candidates(filter.about.showing.as_ref(), from));
             paging
                 .select_changing(all.filter(|booking| filter.matches(booking)), |it| (it.changed, it.booking))
                 .cloned()
@@ -329,9 +332,21 @@ impl BookingReader for MemoryBookings {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<BTreeMap<ShowingId, GuestCounts>>, ViewError> {
-        self.store
-            .read_opening(opening, partition, |all| all.map(Bookings::guest_counts).unwrap_or_default())
-            .await
+        let read = |all: Option<&Bookings>| {
+            let counted = all.into_iter().flat_map(|all| all.guest_counts(0));
+            counted.filter(|(_, guests)| guests.bookings > 0).collect()
+        };
+        self.store.read_opening(opening, partition, read).await
+    }
+
+    async fn changed_guests(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        from: Offset,
+    ) -> Result<Option<AsOf<BTreeMap<ShowingId, GuestCounts>>>, ViewError> {
+        let read = |all: Option<&Bookings>| all.map(|all| all.guest_counts(from)).unwrap_or_default();
+        self.store.read_opening(opening, partition, read).await.map(Some)
     }
 
     async fn booking_sales(
@@ -406,6 +421,17 @@ impl BookingReader for MemoryBookings {
             })?;
         }
         Ok(AsOf { position, takeover, value: lines })
+    }
+
+    async fn till_openings(
+        &self,
+        partition: Partition,
+        days: &RangeInclusive<BusinessDay>,
+    ) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
+        self.store.openings_where(partition, |summary| {
+            let latest_first = summary.till.lines().iter().rev();
+            latest_first.take_while(|line| line.day >= *days.start()).any(|line| line.day <= *days.end())
+        })
     }
 
     async fn hall_history(

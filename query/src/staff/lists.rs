@@ -219,6 +219,22 @@ pub(crate) async fn first_row<L: StaffList>(
     Ok(list.read_page(state, opening, Paging::first(1)).await.map_err(view_unavailable)?.value.rows.pop())
 }
 
+/// Reads a file's next page. A view that was cleared meanwhile is an error, because the file would end early.
+async fn next_file_page<L: StaffList>(
+    list: &L,
+    state: &QueryState,
+    opening: &OpeningId,
+    paging: Paging<L::Id>,
+) -> Result<Page<L::Row>, ViewError> {
+    let page = list.read_page(state, opening, paging).await?.value;
+
+    let views = [L::REQUIRED_VIEWS.projections(), &[L::PROJECTION]].concat();
+    match state.rebuild_tracker.ensure_not_rebuilding(state.partition_of(opening), &views) {
+        Ok(()) => Ok(page),
+        Err(_) => Err(ViewError { view: "list", reason: "its view is being rebuilt".to_owned() }),
+    }
+}
+
 /// Streams all rows as CSV, page by page. An error aborts the response, so that a partial file is not
 /// mistaken for a complete one.
 fn csv_response<L: StaffList>(
@@ -238,7 +254,7 @@ fn csv_response<L: StaffList>(
     let from = (list, state, opening, cursor::next::<L>(first, paging));
     let rest = stream::try_unfold(from, move |(list, state, opening, next)| async move {
         let Some(paging) = next else { return Ok::<_, ViewError>(None) };
-        let page = list.read_page(&state, &opening, paging).await?.value;
+        let page = next_file_page(&list, &state, &opening, paging).await?;
         Ok(Some((encode_page(&page), (list, state, opening, cursor::next::<L>(&page, paging)))))
     });
     spreadsheet::csv_attachment(L::FILE_STEM, Body::from_stream(stream::iter([Ok(begin)]).chain(rest)))

@@ -1,5 +1,6 @@
 //! The route for an opening's report, with the same figures as the analytics views.
 
+pub(crate) mod counts;
 mod download;
 mod totals;
 
@@ -15,9 +16,7 @@ use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
-use usher_projector::booking::{RefundFilter, RefundState};
 use usher_projector::history::OpeningFunnel;
-use usher_projector::page::Paging;
 use utoipa::{IntoParams, ToSchema};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -29,7 +28,7 @@ use crate::seats::only::ShowingFilter;
 use crate::staff::sales::tickets::{ChannelSales, Subtotal, TicketTotals, TicketTypeSales};
 use crate::staff::sales::{SalesTotal, ShowingSales};
 use crate::staff::spreadsheet::{DecimalSeparator, ResponseFormat};
-use crate::state::{QueryState, view_unavailable};
+use crate::state::QueryState;
 use crate::views::after::{AfterParam, RequiredViews};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
@@ -154,6 +153,9 @@ struct ReportParams {
 }
 
 /// Get an opening's report: sales by film, day and ticket type, funnel, sell-through, no-shows and refusals.
+///
+/// A large opening's funnel, sell-through, refusals and refunds can be up to ten seconds old, unless `after` requires newer
+/// data.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/report", operation_id = "report", tag = "seats",
     security(("operator" = [])),
@@ -197,21 +199,21 @@ async fn get_report(
         ResponseFormat::Json => {}
     }
 
-    let funnel_report = state
-        .poll_until_position("history", partition, at_least, || state.histories.course(&opening, partition))
-        .await?;
-    let OpeningFunnel { funnel: [joined, admitted, entered, held, booked], refusals, minutes } =
-        funnel_report.value;
+    let counts = state.report_counts(&opening, at_least).await?;
+    let OpeningFunnel { funnel, refusals, minutes } = &counts.value.course;
+    let [joined, admitted, entered, held, booked] = *funnel;
 
-    let mut refusals: Vec<_> =
-        refusals.into_iter().map(|(reason, count)| RefusalCount { reason, count }).collect();
+    let mut refusals: Vec<_> = refusals
+        .iter()
+        .map(|(reason, count)| RefusalCount { reason: reason.clone(), count: *count })
+        .collect();
     refusals.sort_by_key(|refused| Reverse(refused.count));
 
     let mut sell_through: Vec<SoldMinute> = Vec::with_capacity(minutes.len());
-    for ((showing, minute), (booked, cancelled)) in minutes {
-        let before = sell_through.last().filter(|last| last.showing == showing).map_or(0, |last| last.sold);
+    for ((showing, minute), &(booked, cancelled)) in minutes {
+        let before = sell_through.last().filter(|last| last.showing == *showing).map_or(0, |last| last.sold);
         let sold = (before + booked).saturating_sub(cancelled);
-        sell_through.push(SoldMinute { showing, minute, booked, cancelled, sold });
+        sell_through.push(SoldMinute { showing: showing.clone(), minute: *minute, booked, cancelled, sold });
     }
 
     let till = state.opening_till(&opening, sales.position).await.ok();
@@ -231,20 +233,7 @@ async fn get_report(
         funnel: Funnel { joined, admitted, entered, held, booked },
         refusals,
         sell_through,
-        refunds: RefundCounts {
-            due: count_refunds(&state, &opening, RefundState::Due).await?,
-            paid: count_refunds(&state, &opening, RefundState::Paid).await?,
-        },
-        as_of: AsOf::one(partition, sales.position.min(funnel_report.position)),
+        refunds: RefundCounts { due: counts.value.refunds_due, paid: counts.value.refunds_paid },
+        as_of: AsOf::one(partition, sales.position.min(counts.position)),
     })
-}
-
-async fn count_refunds(
-    state: &QueryState,
-    opening: &OpeningId,
-    refund_state: RefundState,
-) -> Result<u64, Problem> {
-    let filter = RefundFilter { state: Some(refund_state), ..RefundFilter::default() };
-    let found = state.bookings.refunds(opening, state.partition_of(opening), &filter, Paging::first(1)).await;
-    Ok(found.map_err(view_unavailable)?.value.total.unwrap_or(0))
 }

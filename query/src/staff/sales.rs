@@ -6,7 +6,7 @@ mod figures;
 pub(crate) mod takings;
 pub(crate) mod tickets;
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use axum::extract::State;
@@ -68,30 +68,34 @@ pub(crate) struct ShowingSales {
     unpaid: Subtotal,
     /// The booked seats by ticket type, ordered by name.
     ticket_types: Vec<TicketTypeSales>,
+    /// Changes whenever one of the showing's seats does, so a client need not reload a seat map before then.
+    #[schema(required = false, example = 1040)]
+    seats_changed: u64,
     #[serde(skip)]
     pub(crate) info: Arc<Showing>,
     #[serde(skip)]
     count: Arc<ShowingCount>,
     #[serde(skip)]
-    unpaid_bookings: u64,
+    guests: GuestCounts,
 }
 
 impl ShowingSales {
-    fn new(info: Showing, count: Arc<ShowingCount>, guests: &GuestCounts) -> Self {
+    fn new(info: Showing, count: Arc<ShowingCount>, guests: GuestCounts, seats_changed: Offset) -> Self {
         let figures =
             count.categories.iter().fold(Figures::default(), |sum, one| sum.add_figures(&one.figures));
         let tickets = TicketTotals::of([&count.tickets]);
         Self {
             showing: info.showing.clone(),
             cancelled: info.cancelled,
-            total: SalesTotal { figures, door: DoorFigures::default().add_guest_counts(guests) },
+            total: SalesTotal { figures, door: DoorFigures::default().add_guest_counts(&guests) },
             categories: count.categories.clone(),
             box_office: tickets.figures.box_office,
             unpaid: tickets.figures.unpaid,
             ticket_types: tickets.ticket_types,
             info: Arc::new(info),
             count,
-            unpaid_bookings: guests.unpaid,
+            seats_changed,
+            guests,
         }
     }
 
@@ -182,7 +186,7 @@ impl QueryState {
     ) -> Result<(Sales, Offset), Problem> {
         // Read the showings first, so that their log position is a lower bound for all later reads.
         let listed = self.bookings.showings(opening, partition).await.map_err(view_unavailable)?;
-        let guests = self.bookings.guests(opening, partition).await.map_err(view_unavailable)?.value;
+        let mut guests = self.read_guests(opening, partition, previous.as_deref()).await?;
         let hall_changes =
             self.hall_change_log(opening, partition, Freshness::latest(listed.position)).await?;
         let now = Timestamp::now();
@@ -193,7 +197,7 @@ impl QueryState {
             // payment at the venue changes the figures without changing a seat.
             let same = previous.value.showings.iter().filter(|old| {
                 hall_changes.value.are_seats_unchanged_since(&old.showing, previous.position)
-                    && guests.get(&old.showing).map_or(0, |guests| guests.unpaid) == old.unpaid_bookings
+                    && guests.get(&old.showing).map_or(0, |guests| guests.unpaid) == old.guests.unpaid
             });
             unchanged.extend(same.map(|old| (&old.showing, old)));
         }
@@ -211,21 +215,46 @@ impl QueryState {
             unchanged.into_values().map(|old| (old.showing.clone(), Arc::clone(&old.count))).collect();
         counts.extend(self.count_showings(opening, &stale, &guests).await?);
 
-        let no_guests = GuestCounts::default();
         let showing_sales = |info: Showing| {
-            let count = counts.remove(&info.showing);
-            let guests = guests.get(&info.showing);
-            ShowingSales::new(info, count.unwrap_or_default(), guests.unwrap_or(&no_guests))
+            let count = counts.remove(&info.showing).unwrap_or_default();
+            let guests = guests.remove(&info.showing).unwrap_or_default();
+            // A change counts only once both views have it, or a client would reload the seat map too early.
+            let seats_changed = Some(&hall_changes)
+                .filter(|changes| changes.position >= listed.position)
+                .and_then(|changes| changes.value.last_seat_change(&info.showing))
+                .map_or(listed.position, |at| at.min(listed.position));
+            ShowingSales::new(info, count, guests, seats_changed)
         };
         let showings: Vec<_> = listed.value.into_iter().map(showing_sales).collect();
 
         let total = SalesTotal {
             figures: showings.iter().fold(Figures::default(), |sum, one| sum.add_figures(&one.total.figures)),
-            door: guests.values().fold(DoorFigures::default(), DoorFigures::add_guest_counts),
+            door: showings.iter().fold(DoorFigures::default(), |sum, one| sum.add_guest_counts(&one.guests)),
         };
         let remaining = showings.iter().filter(|sales| !sales.count.has_ended);
         let seats_left = remaining.map(|sales| sales.total.figures.free).sum();
         let as_of = AsOf::one(partition, listed.position);
         Ok((Sales { total, seats_left, showings, as_of }, listed.position))
+    }
+
+    /// Returns each showing's guests. Only those whose bookings have changed since `previous` are counted again.
+    async fn read_guests(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        previous: Option<&Cached<Sales>>,
+    ) -> Result<BTreeMap<ShowingId, GuestCounts>, Problem> {
+        if let Some(previous) = previous {
+            let changed = self.bookings.changed_guests(opening, partition, previous.position).await;
+            // A view that has lost its latest writes does not list the changes that it lost.
+            if let Some(changed) =
+                changed.map_err(view_unavailable)?.filter(|it| it.position >= previous.position)
+            {
+                let known =
+                    previous.value.showings.iter().map(|old| (old.showing.clone(), old.guests.clone()));
+                return Ok(known.chain(changed.value).collect());
+            }
+        }
+        Ok(self.bookings.guests(opening, partition).await.map_err(view_unavailable)?.value)
     }
 }

@@ -128,13 +128,11 @@ async fn get_staff_seat(
     let seat_state = map.seats.iter().find(|view| view.seat == seat).map(|view| view.state);
     let (seat_state, place) = seat_state.zip(hall.label(&seat)).ok_or_else(|| not_found("seat"))?;
 
-    let showings = state.bookings.showings(&opening, partition).await.map_err(view_unavailable)?.value;
-    let showing_info = showings
-        .iter()
-        .find(|showing_info| showing_info.showing == showing)
-        .ok_or_else(|| not_found("showing"))?;
+    let showing_info =
+        state.bookings.showing(&opening, partition, &showing).await.map_err(view_unavailable)?;
+    let showing_info = showing_info.value.ok_or_else(|| not_found("showing"))?;
     let is_released = showing_info.released.contains(&seat);
-    let place = hall.with_current_price(showing_info, place);
+    let place = hall.with_current_price(&showing_info, place);
 
     let entries = state
         .bookings

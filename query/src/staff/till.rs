@@ -1,6 +1,6 @@
 //! The route for the till of all openings. One drawer serves them all, and may refund a ticket of one that closed long ago.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use axum::extract::State;
@@ -122,20 +122,19 @@ async fn get_till(
         state.wait_for_position(partition, after.position(partition), RequiredViews::Both).await?;
     }
 
-    let mut by_partition = BTreeMap::<_, Vec<_>>::new();
-    for opening in state.queues.openings().await.map_err(view_unavailable)? {
-        if caller.authorize_staff_read(Some(&opening)).is_ok() {
-            by_partition.entry(state.partition_of(&opening)).or_default().push(opening);
-        }
-    }
-
     let mut lines = Vec::new();
     let mut positions = Vec::new();
-    for (partition, openings) in by_partition {
+    for partition in 0..state.config.partitions {
         let booked = state.bookings.reached(partition).await.map_err(view_unavailable)?;
-        let found = state.till_lines(&openings, partition, &days, booked.position).await?;
-        positions.push((partition, found.position));
-        lines.extend(found.value);
+        let read = || state.bookings.till_openings(partition, &days);
+        let store::AsOf { position, value: mut openings, .. } =
+            state.poll_until_position("till", partition, booked.position, read).await?;
+        positions.push((partition, position));
+
+        openings.retain(|opening| caller.authorize_staff_read(Some(opening)).is_ok());
+        if !openings.is_empty() {
+            lines.extend(state.till_lines(&openings, partition, &days, position).await?.value);
+        }
     }
 
     let has_directory = state.wait_for_directory(&after).await.is_ok();

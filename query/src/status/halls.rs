@@ -163,6 +163,12 @@ impl HallChangeLog {
             && self.seat_changes.read().by_showing.get(showing).is_none_or(|at| *at <= position)
     }
 
+    /// The position after the latest change to the seats of `showing`, or to the list. `None` if changes are not tracked.
+    pub(crate) fn last_seat_change(&self, showing: &ShowingId) -> Option<Offset> {
+        let own = self.seat_changes.read().by_showing.get(showing).copied().unwrap_or(0);
+        self.is_tracked.then(|| own.max(self.list_changed_at))
+    }
+
     /// The showings whose seats changed after `position`.
     fn showings_changed_since(&self, position: Offset) -> Vec<ShowingId> {
         let seats = self.seat_changes.read();

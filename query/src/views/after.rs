@@ -144,6 +144,8 @@ impl QueryState {
         loop {
             self.rebuild_tracker.ensure_not_rebuilding(partition, &[projection])?;
             let found = read().await.map_err(view_unavailable)?;
+            // A slow read may have run after the view was cleared.
+            self.rebuild_tracker.ensure_not_rebuilding(partition, &[projection])?;
             if found.position >= at_least {
                 return Ok(found);
             }

@@ -67,7 +67,7 @@ impl RebuildTracker {
         let names: Vec<_> =
             running.iter().map(|(view, partition)| format!("{view} of partition {partition}")).collect();
         if !names.is_empty() {
-            let remedy = "if `usher projector rebuild` was killed, run it again";
+            let remedy = "if `usher projector rebuild` was killed, run it again with --follow";
             readiness.set_degraded("views", format!("being rebuilt: {}; {remedy}", names.join(", ")));
         } else if were_running {
             readiness.set("views", Ok(()));
@@ -117,6 +117,7 @@ async fn poll_for_rebuilds(services: Weak<QueryServices>, store: impl Store, rea
                     }
                 }
                 if previous != generations {
+                    state.reports.remove_openings(|_| true);
                     state.rebuild_tracker.generation_changes.fetch_add(1, Ordering::Release);
                 }
                 previous = generations;

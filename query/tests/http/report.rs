@@ -370,3 +370,39 @@ async fn download_has_a_row_per_film_day_and_ticket_type_or_per_showing() {
         ]
     );
 }
+
+#[tokio::test]
+async fn sales_follow_each_change_and_name_the_showings_whose_seats_changed() {
+    let showings = vec![in_seoul("early", "Film", "02T10:00"), in_seoul("late", "Film", "02T20:00")];
+    let world = TestApp::with_events([OpeningScheduled { showings, ..opening_scheduled() }.into()]).await;
+    let figures_after = async |events: Vec<Event>| {
+        let after = world.apply_events("premiere", events).await;
+        let sales = get_as_operator(&world, &format!("sales?after={after}")).await;
+        (
+            select_fields(&sales["showings"], &["bookings", "checked_in"]),
+            select_fields(&sales["showings"], &["seats_changed"]),
+        )
+    };
+    let seat = [("A1", "Adult", 9_000)];
+
+    let both = [sale(1, Ticket::HOUSE, "early", &seat), sale(2, Ticket::HOUSE, "late", &seat)].concat();
+    let (guests, when_sold) = figures_after(both).await;
+    assert_eq!(guests, json!([[1, 0], [1, 0]]));
+
+    let check_in = CheckedIn {
+        at: at(130),
+        check_in: usher_events::ids::CheckInId(uuid::Uuid::from_u128(1)),
+        booking: booking_id(1),
+        ticket: Ticket::HOUSE,
+        showing: ShowingId::new("early").unwrap(),
+        door: "North".to_owned(),
+        entered_at: at(130),
+        seats: Vec::new(),
+    };
+    assert_eq!(figures_after(vec![check_in.into()]).await, (json!([[1, 1], [1, 0]]), when_sold.clone()));
+
+    let (guests, when_cancelled) =
+        figures_after(vec![cancellation(2, Ticket::HOUSE, "late", &seat, &[])]).await;
+    assert_eq!(guests, json!([[1, 1], [0, 0]]));
+    assert_eq!([0, 1].map(|showing| when_cancelled[showing] == when_sold[showing]), [true, false]);
+}

@@ -19,6 +19,7 @@ use super::super::{
     BookingEdit, BookingView, Change, HoldView, MAX_STAFF_ACTIONS, Refund, SeatHistoryEntry, SettlementView,
     StaffAction,
 };
+use super::by_showing::ShowingIndex;
 use super::directory::DirectoryPart;
 use super::seats::ShowingSeats;
 use super::shared_plans::{PlanCache, SharedPlan};
@@ -72,6 +73,9 @@ pub(crate) struct Bookings {
     seats: Vec<Arc<ShowingSeats>>,
     pub(super) holds: CowMap<HoldId, HoldView>,
     pub(super) bookings: CowMap<BookingId, BookingView>,
+    /// Built on first use, so that snapshots need not store it.
+    #[serde(skip)]
+    by_showing: OnceLock<ShowingIndex>,
     pub(super) references: CowMap<String, BookingId>,
     pub(super) settlements: CowMap<(HoldId, PaymentReference), SettlementView>,
     pub(super) payment_references: CowMap<PaymentReference, ()>,
@@ -228,6 +232,9 @@ impl Bookings {
                 if let Some(reference) = &booking.reference {
                     self.references.insert(reference.clone(), booking.booking);
                 }
+                if let Some(index) = self.by_showing.get_mut() {
+                    index.add(&booking);
+                }
                 self.bookings.insert(booking.booking, booking);
             }
             Change::BookingEdit(booking, edit) => {
@@ -238,6 +245,9 @@ impl Bookings {
                 if let Some(existing) = self.bookings.get_mut(&booking) {
                     existing.edit(edit);
                     existing.changed = offset;
+                    if let Some(index) = self.by_showing.get_mut() {
+                        index.record_change(existing);
+                    }
                 }
             }
             Change::Refund(due) => {
@@ -336,6 +346,10 @@ impl Bookings {
             steps: BTreeMap::from_iter(self.hall_steps.iter()).into_values().cloned().collect(),
             statements: statements.collect(),
         }
+    }
+
+    pub(super) fn by_showing(&self) -> &ShowingIndex {
+        self.by_showing.get_or_init(|| self.bookings.iter().map(|(_, booking)| booking).collect())
     }
 
     /// The booking whose current reference is `reference`.

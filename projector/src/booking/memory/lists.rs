@@ -1,11 +1,12 @@
-//! Queries that scan all of an opening's in-memory bookings.
+//! Queries that list or count an opening's in-memory bookings.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use usher_events::ids::{RefundId, ShowingId, Ticket};
 use usher_events::ledger;
+use usher_log::record::Offset;
 
-use super::super::{BookingSale, GuestCounts, HoldView, Refund, RefundView, booked_seats};
+use super::super::{BookingSale, BookingView, GuestCounts, HoldView, Refund, RefundView, booked_seats};
 use super::bookings::Bookings;
 
 impl Bookings {
@@ -45,24 +46,48 @@ impl Bookings {
         })
     }
 
-    pub(super) fn booking_sales(&self, showings: &[ShowingId]) -> Vec<BookingSale> {
-        booked_seats::select(self.bookings.iter().map(|(_, booking)| booking), showings)
+    /// Returns a showing's bookings, or none unless one of them changed at `from` or later.
+    fn of_showing(&self, showing: &ShowingId, from: Offset) -> impl Iterator<Item = &BookingView> + use<'_> {
+        self.by_showing().bookings_if_changed(showing, from).iter().filter_map(|id| self.bookings.get(id))
     }
 
-    pub(super) fn guest_counts(&self) -> BTreeMap<ShowingId, GuestCounts> {
-        let mut all = BTreeMap::<_, GuestCounts>::new();
-        for (_, booking) in self.bookings.iter().filter(|(_, booking)| !booking.seats.is_empty()) {
-            let guests = all.entry(booking.showing.clone()).or_default();
-            guests.bookings += 1;
-            guests.seats += booking.seats.len() as u64;
-            guests.checked_in += u64::from(booking.max_check_ins() > 0);
-            guests.seats_in += booking.checked_in_seats() as u64;
-            guests.twice += u64::from(booking.max_check_ins() > 1);
-            guests.unpaid += u64::from(booking.unpaid);
-            if booking.ticket == Ticket::HOUSE {
-                guests.of_house.extend(booking.seats.iter().cloned());
-            }
+    /// Returns at least those bookings that are of `showing` and changed at `from` or later, in arbitrary order.
+    pub(super) fn candidates<'a>(
+        &'a self,
+        showing: Option<&ShowingId>,
+        from: Offset,
+    ) -> Box<dyn Iterator<Item = &'a BookingView> + 'a> {
+        match showing {
+            Some(showing) => Box::new(self.of_showing(showing, from)),
+            None if from == 0 => Box::new(self.bookings.iter().map(|(_, booking)| booking)),
+            None => Box::new(self.by_showing().changed_showings(from).flat_map(|it| self.of_showing(it, 0))),
         }
-        all
     }
+
+    pub(super) fn booking_sales(&self, showings: &[ShowingId]) -> Vec<BookingSale> {
+        let distinct = BTreeSet::from_iter(showings);
+        booked_seats::select(distinct.into_iter().flat_map(|showing| self.of_showing(showing, 0)), showings)
+    }
+
+    /// Counts the guests of each showing in which a booking changed at `from` or later.
+    pub(super) fn guest_counts(&self, from: Offset) -> BTreeMap<ShowingId, GuestCounts> {
+        let changed = self.by_showing().changed_showings(from);
+        changed.map(|showing| (showing.clone(), count_guests(self.of_showing(showing, 0)))).collect()
+    }
+}
+
+fn count_guests<'a>(bookings: impl Iterator<Item = &'a BookingView>) -> GuestCounts {
+    let mut guests = GuestCounts::default();
+    for booking in bookings.filter(|booking| !booking.seats.is_empty()) {
+        guests.bookings += 1;
+        guests.seats += booking.seats.len() as u64;
+        guests.checked_in += u64::from(booking.max_check_ins() > 0);
+        guests.seats_in += booking.checked_in_seats() as u64;
+        guests.twice += u64::from(booking.max_check_ins() > 1);
+        guests.unpaid += u64::from(booking.unpaid);
+        if booking.ticket == Ticket::HOUSE {
+            guests.of_house.extend(booking.seats.iter().cloned());
+        }
+    }
+    guests
 }

@@ -1,4 +1,4 @@
-//! SQL queries that scan all of an opening's bookings, holds or refunds.
+//! SQL queries that list or count an opening's bookings, holds or refunds.
 
 use sqlx::Row;
 use sqlx::postgres::PgRow;
@@ -9,6 +9,7 @@ use usher_events::ledger;
 use usher_events::states::BookingState;
 use usher_events::time::Timestamp;
 use usher_log::Partition;
+use usher_log::record::Offset;
 use uuid::Uuid;
 
 use super::super::{
@@ -29,6 +30,18 @@ macro_rules! paged_by_id_or_change {
             None => paged!("booking", $id > $id_behind, $all),
             Some(_) => paged!("booking", $change > $change_behind, $all),
         }
+    };
+}
+
+/// The aggregates of [`GuestCounts`] over active bookings. `$3` is the house's queue ticket.
+macro_rules! guest_columns {
+    () => {
+        "count(*) AS bookings, COALESCE(sum(jsonb_array_length(seats)), 0) AS seats,
+         count(*) FILTER (WHERE COALESCE(scans, jsonb_array_length(check_ins)) > 0) AS checked_in,
+         COALESCE(sum(COALESCE(seats_in, jsonb_array_length(seats))) FILTER (WHERE check_ins <> '[]'), 0) AS seats_in,
+         count(*) FILTER (WHERE COALESCE(scans, jsonb_array_length(check_ins)) > 1) AS twice,
+         count(*) FILTER (WHERE is_unpaid(bookings)) AS unpaid,
+         jsonb_path_query_array(COALESCE(jsonb_agg(seats) FILTER (WHERE ticket = $3), '[]'), '$[*][*]')::text AS of_house"
     };
 }
 
@@ -155,17 +168,30 @@ impl<'a> ListQueries<'a> {
 
     pub(super) fn guest_counts(self) -> Query<'a> {
         let query = with_checkpoint!(
-            "SELECT true AS found, showing, count(*) AS bookings, sum(jsonb_array_length(seats)) AS seats,
-                    count(*) FILTER (WHERE COALESCE(scans, jsonb_array_length(check_ins)) > 0) AS checked_in,
-                    COALESCE(sum(COALESCE(seats_in, jsonb_array_length(seats))) FILTER (WHERE check_ins <> '[]'), 0)
-                        AS seats_in,
-                    count(*) FILTER (WHERE COALESCE(scans, jsonb_array_length(check_ins)) > 1) AS twice,
-                    count(*) FILTER (WHERE is_unpaid(bookings)) AS unpaid,
-                    jsonb_path_query_array(COALESCE(jsonb_agg(seats) FILTER (WHERE ticket = $3), '[]'),
-                                           '$[*][*]')::text AS of_house
-             FROM bookings WHERE opening = $2 AND NOT cancelled GROUP BY showing"
+            "booking",
+            concat!(
+                "SELECT true AS found, showing, ",
+                guest_columns!(),
+                " FROM bookings WHERE opening = $2 AND NOT cancelled GROUP BY showing"
+            )
         );
         query.bind(self.1.cast_signed()).bind(self.0.as_str()).bind(Ticket::HOUSE.0)
+    }
+
+    pub(super) fn changed_guest_counts(self, from: Offset) -> Query<'a> {
+        let query = with_checkpoint!(
+            "booking",
+            concat!(
+                "SELECT true AS found, showing, guests.*
+                 FROM (SELECT DISTINCT showing FROM bookings WHERE opening = $2 AND changed >= $4) AS touched,
+                 LATERAL (SELECT ",
+                guest_columns!(),
+                " FROM bookings WHERE opening = $2 AND showing = touched.showing AND NOT cancelled) AS guests"
+            )
+        );
+        // A generic plan would expect a third of the bookings to have changed, and scan them all.
+        let query = query.bind(self.1.cast_signed()).bind(self.0.as_str()).bind(Ticket::HOUSE.0);
+        query.bind(to_bigint(from)).persistent(false)
     }
 }
 

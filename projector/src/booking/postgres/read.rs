@@ -18,6 +18,7 @@ use usher_events::states::{BookingState, HoldState, SeatState};
 use usher_events::time::Timestamp;
 use usher_halls::internal::HallHistory;
 use usher_log::Partition;
+use usher_log::record::Offset;
 use uuid::Uuid;
 
 use super::super::counts::SeatStateCounts;
@@ -364,6 +365,16 @@ impl BookingReader for PostgresBookings {
         decode_rows(rows, |rows| rows.iter().map(guest_counts_from_row).collect())
     }
 
+    async fn changed_guests(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        from: Offset,
+    ) -> Result<Option<AsOf<BTreeMap<ShowingId, GuestCounts>>>, ViewError> {
+        let rows = self.fetch(ListQueries(opening, partition).changed_guest_counts(from)).await?;
+        decode_rows(rows, |rows| rows.iter().map(guest_counts_from_row).collect()).map(Some)
+    }
+
     async fn booking_sales(
         &self,
         opening: &OpeningId,
@@ -464,6 +475,14 @@ impl BookingReader for PostgresBookings {
         days: &RangeInclusive<BusinessDay>,
     ) -> Result<AsOf<Vec<(OpeningId, TillLine)>>, ViewError> {
         crate::till::read(&self.checkpoints.pool, openings, partition, days).await
+    }
+
+    async fn till_openings(
+        &self,
+        partition: Partition,
+        days: &RangeInclusive<BusinessDay>,
+    ) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
+        crate::till::read_openings(&self.checkpoints.pool, partition, days).await
     }
 
     async fn confirmed_by_visitors(

@@ -43,7 +43,19 @@ pub(crate) async fn catch_up(store: &dyn Store, log: &[StoredRecord]) {
 }
 
 async fn till_in_view(view: &dyn BookingReader, opening: OpeningId) -> Value {
-    let found = view.till(&[opening], 0, &(BusinessDay::MIN..=BusinessDay::MAX)).await.unwrap();
+    let all_days = BusinessDay::MIN..=BusinessDay::MAX;
+    let found = view.till(&[opening], 0, &all_days).await.unwrap();
+    for (opening, line) in &found.value {
+        assert_eq!(
+            view.till_openings(0, &(line.day..=line.day)).await.unwrap().value,
+            std::slice::from_ref(opening)
+        );
+    }
+    if let Some(last_day) = found.value.iter().map(|(_, line)| line.day).max() {
+        let later = last_day.tomorrow().unwrap()..=BusinessDay::MAX;
+        assert_eq!(view.till_openings(0, &later).await.unwrap().value, []);
+    }
+
     json!(found.value.into_iter().map(|(_, line)| line).collect::<Till>())
 }
 

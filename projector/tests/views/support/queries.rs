@@ -132,6 +132,10 @@ impl QuerySet {
             let Some(last) = page.value.rows.get(1) else { break };
             paging.behind = Some(last.booking);
         }
+        let end = view.reached(PARTITION).await.unwrap().position;
+        for from in [0, end] {
+            lines.push(format!("{opening} guests {:?}", view.changed_guests(opening, PARTITION, from).await));
+        }
         for state in [BookingState::Booked, BookingState::Cancelled] {
             let filter = BookingFilter { state: Some(state), ..BookingFilter::default() };
             lines.push(format!(

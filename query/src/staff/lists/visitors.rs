@@ -45,7 +45,7 @@ impl StaffList for VisitorList {
     type Row = ListedVisitor;
     const FILE_STEM: &'static str = "visitors";
     const REQUIRED_VIEWS: RequiredViews = RequiredViews::Queue;
-    const PROJECTION: &'static str = "history";
+    const PROJECTION: &'static str = "analytics";
     const COLUMNS: &'static [Column<ListedVisitor>] = &[
         ("number", |row, _| format_cell(&row.number)),
         ("state", |row, _| format_cell(&row.state)),

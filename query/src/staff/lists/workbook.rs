@@ -5,7 +5,7 @@ use usher_events::ids::OpeningId;
 use usher_http::problem::Problem;
 use usher_projector::page::{Page, Paging};
 
-use super::{StaffList, cursor};
+use super::{StaffList, cursor, next_file_page};
 use crate::staff::spreadsheet::{DecimalSeparator, Table, check_xlsx_size};
 use crate::state::{QueryState, view_unavailable};
 
@@ -27,7 +27,7 @@ pub(super) async fn xlsx_response<L: StaffList>(
         rows.extend(page.rows.iter().map(cells));
         let Some(next) = cursor::next::<L>(&page, paging) else { break };
         paging = next;
-        page = list.read_page(&state, &opening, paging).await.map_err(view_unavailable)?.value;
+        page = next_file_page(&list, &state, &opening, paging).await.map_err(view_unavailable)?;
     }
     let columns = L::COLUMNS.iter().map(|(name, _)| *name).collect();
     Table { name: L::FILE_STEM, columns, numeric_columns: &NUMERIC_COLUMNS, rows }.into_xlsx().await
