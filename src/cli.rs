@@ -198,7 +198,7 @@ pub(crate) enum ProjectorAction {
     /// Rebuild one view from the log, while the others keep serving.
     ///
     /// Prints what will be unavailable, clears the view, and shows progress while the running projectors replay the
-    /// log. Run it again to continue an interrupted rebuild. No webhook is sent again.
+    /// log. No webhook is sent again.
     Rebuild {
         /// Projection name.
         #[arg(long)]
@@ -206,6 +206,9 @@ pub(crate) enum ProjectorAction {
         /// Rebuild `queue` or `booking` even though that interrupts a sale.
         #[arg(long)]
         yes: bool,
+        /// Continue and follow a rebuild that is in progress, but never start one.
+        #[arg(long)]
+        follow: bool,
     },
     /// Retry the event that stopped a projection.
     Resume {

@@ -361,8 +361,10 @@ pub(crate) async fn run_action(
             Ok(())
         }
         ProjectorAction::LostRecords { accept } => lost_records::list(&config, accept).await,
-        ProjectorAction::Rebuild { projection, yes } => {
-            rebuild::run(&config, projection, yes, &interrupt).await
+        ProjectorAction::Rebuild { projection, yes, follow } => {
+            let start =
+                if follow { rebuild::Start::Never } else { rebuild::Start::IfIdle { is_confirmed: yes } };
+            rebuild::run(&config, projection, start, &interrupt).await
         }
         ProjectorAction::Resume { projection, partition, by } => {
             let store = find_store(&config, &projection)?;

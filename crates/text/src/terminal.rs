@@ -27,9 +27,9 @@ pub fn is_output_lost() -> bool {
 }
 
 /// Prints a message to standard error. For use before logging is set up.
-#[allow(clippy::print_stderr, reason = "logging is not set up yet")]
 pub fn note(text: &str) {
-    eprintln!("usher: {text}");
+    // `eprintln!` would panic once the terminal has closed.
+    drop(writeln!(std::io::stderr(), "usher: {text}"));
 }
 
 /// Prints an error like [`note`], and returns the failure exit code.

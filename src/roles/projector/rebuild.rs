@@ -3,10 +3,11 @@
 use std::time::{Duration, Instant};
 
 use secrecy::ExposeSecret;
+use tokio::signal::unix::{SignalKind, signal};
 use tokio_util::sync::CancellationToken;
 use usher_command::writer;
 use usher_config::Config;
-use usher_projector::internal::{RebuildProgress, ViewRebuild};
+use usher_projector::internal::{RebuildError, RebuildProgress, ViewRebuild};
 use usher_projector::progress::StoredProgress;
 use usher_projector::repair::POLL_INTERVAL;
 use usher_runtime::{RoleError, connect, other_error};
@@ -22,6 +23,13 @@ const CHECK_TIMEOUT: Duration = Duration::from_mins(2);
 /// How long the replay may make no progress. The largest draw is one record, and takes minutes.
 const STALL_TIMEOUT: Duration = Duration::from_mins(5);
 const REPORT_INTERVAL: Duration = Duration::from_secs(5);
+
+/// Whether the command may start a rebuild. It always continues one that is in progress.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Start {
+    Never,
+    IfIdle { is_confirmed: bool },
+}
 
 /// Why the command ended before the view was rebuilt.
 #[derive(Debug, thiserror::Error)]
@@ -41,18 +49,29 @@ enum Unfinished {
     Unconfirmed,
     #[error("interrupted. Nothing was changed")]
     Cancelled,
-    #[error("interrupted. The projectors continue the rebuild: run this command again to follow it")]
+    #[error("interrupted. The projectors continue the rebuild: to follow it, run this command with --follow")]
     Detached,
     #[error(
-        "the rebuild is not advancing: check the projectors' /health/ready, or restart them. Then run this command again \
-         to follow it"
+        "the rebuild is not advancing: check the projectors' /health/ready, or restart them. Then run this command with \
+         --follow"
     )]
     Stalled,
+    #[error("{0}. The rebuild may be unfinished: run this command with --follow")]
+    LostContact(String),
 }
 
 impl From<Unfinished> for RoleError {
     fn from(reason: Unfinished) -> Self {
         other_error(reason)
+    }
+}
+
+/// The usual advice is to run the command again. Once a rebuild has begun, that could clear the view a second time.
+fn error_during_rebuild(error: RebuildError) -> RoleError {
+    match error {
+        RebuildError::Store(cause) => Unfinished::LostContact(cause.to_string()).into(),
+        RebuildError::View(cause) => Unfinished::LostContact(cause.to_string()).into(),
+        other => other_error(other),
     }
 }
 
@@ -84,12 +103,14 @@ impl View {
                 "visitors cannot choose seats, and may lose their turn",
             ],
             Self::History => &[
-                "unavailable: visitors' histories, the list of visitors, reports, and search by queue ticket",
+                "unavailable: visitors' histories, and search by queue ticket",
                 "unavailable, also for a while afterwards: queue tickets and draws of closed openings",
             ],
-            Self::Analytics | Self::SeatEvents | Self::Outcomes => {
-                &["incomplete: the SQL views in the schema analytics"]
-            }
+            Self::Analytics => &[
+                "unavailable: reports, and the list of visitors",
+                "incomplete: the SQL views in the schema analytics",
+            ],
+            Self::SeatEvents | Self::Outcomes => &["incomplete: the SQL views in the schema analytics"],
             Self::Till => &[
                 "unavailable: GET /v1/till, and the till in reports",
                 "incomplete: the SQL views till_v1, refunds_v2 and booked_seats_v3",
@@ -106,7 +127,7 @@ impl View {
 pub(super) async fn run(
     config: &Config,
     view: View,
-    is_confirmed: bool,
+    start: Start,
     interrupt: &CancellationToken,
 ) -> Result<(), RoleError> {
     if config.postgres.url.expose_secret().is_empty() {
@@ -120,16 +141,24 @@ pub(super) async fn run(
     let checked = interrupt.run_until_cancelled(checks).await.ok_or(Unfinished::Cancelled)?;
     let rebuild = checked.map_err(|_| Unfinished::CheckTimedOut)??;
 
+    // The projectors can finish a rebuild only once the view is cleared. So an interrupt waits for that, and a closed
+    // terminal, as after a dropped SSH connection, does not end the command.
+    let _hangups = signal(SignalKind::hangup()).map_err(other_error)?;
+
     if rebuild.is_in_progress().await.map_err(other_error)? {
         print("Continuing the rebuild that is in progress.\n");
-    } else if is_confirmed || !view.is_needed_by_visitors() || rebuild.are_all_openings_closed().await {
+    } else {
+        let Start::IfIdle { is_confirmed } = start else {
+            print(&format!("No rebuild of the {name} view is in progress.\n"));
+            return Ok(());
+        };
+        if !is_confirmed && view.is_needed_by_visitors() && !rebuild.are_all_openings_closed().await {
+            return Err(Unfinished::Unconfirmed.into());
+        }
         rebuild.request().await.map_err(other_error)?;
         print("Clearing the view.\n");
-    } else {
-        return Err(Unfinished::Unconfirmed.into());
     }
-    // An interrupt waits for this step, because the projectors can finish the rebuild only after it.
-    rebuild.clear().await.map_err(other_error)?;
+    rebuild.clear().await.map_err(error_during_rebuild)?;
 
     interrupt.run_until_cancelled(follow(&rebuild)).await.ok_or(Unfinished::Detached)??;
     print(&format!("The {name} view is rebuilt.\n"));
@@ -155,7 +184,7 @@ async fn follow(rebuild: &ViewRebuild) -> Result<(), RoleError> {
     let mut previous = 0;
     loop {
         let RebuildProgress { applied_records, total_records, is_complete } =
-            rebuild.progress().await.map_err(other_error)?;
+            rebuild.progress().await.map_err(error_during_rebuild)?;
         if is_complete || Instant::now() >= report_at {
             let percent = (applied_records * 100).checked_div(total_records).unwrap_or(100);
             print(&format!("Replayed {applied_records} of {total_records} records ({percent}%).\n"));
