@@ -12,6 +12,7 @@ mod evicted;
 mod follow;
 mod give_way;
 mod halls;
+mod hangs;
 mod inbox;
 mod keys;
 mod mailbox;

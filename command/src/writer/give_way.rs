@@ -1,7 +1,7 @@
 //! Decides when an instance that cannot serve leaves the writers' consumer group, and when it joins again.
 //!
-//! It leaves only for trouble that another instance may not have: its clock or its connections. In case all have that
-//! too, the last member never leaves, and the others wait for a sign that the trouble is over.
+//! It leaves only for trouble that another instance may not have: its clock, its connections or a hanging writer. In case all
+//! have that too, the last member never leaves, and the others wait for a sign that the trouble is over.
 
 use std::time::{Duration, Instant};
 
@@ -32,6 +32,9 @@ pub enum Trouble {
         "it could not serve partition {0}: see its earlier messages, and check its connection to each broker"
     )]
     Partition(usize),
+    /// The thread that writes this partition hangs.
+    #[error("the writer of partition {0} hangs: check this instance's disk, and restart it")]
+    Hang(usize),
 }
 
 /// What an instance knows at one moment.
@@ -108,8 +111,8 @@ impl GiveWay {
         let has_peers = member_count.is_some_and(|count| count > 1);
         self.interrupted_since.resize(partitions.len(), None);
         for (since, health) in self.interrupted_since.iter_mut().zip(partitions) {
-            *since =
-                (has_peers && health.is_interrupted && !health.lacks_draw_key).then(|| since.unwrap_or(now));
+            let is_troubled = health.is_writer_hung || health.is_interrupted && !health.lacks_draw_key;
+            *since = (has_peers && is_troubled).then(|| since.unwrap_or(now));
         }
 
         if self.stay_until.is_some_and(|until| now < until) {
@@ -118,6 +121,9 @@ impl GiveWay {
 
         self.interrupted_since.iter().enumerate().find_map(|(partition, since)| {
             let duration = now - (*since)?;
+            if partitions[partition].is_writer_hung {
+                return (duration >= MAX_INTERRUPTION).then_some((partition, Trouble::Hang(partition)));
+            }
             if partitions[partition].clock == ClockCheck::Failed {
                 return (!is_clock_confirmed).then_some((partition, Trouble::Clock));
             }
@@ -132,6 +138,7 @@ impl Absence {
         let has_improved = surroundings.partitions[self.partition].clock != ClockCheck::Failed;
         surroundings.is_log_reachable
             && !surroundings.is_clock_wrong()
+            && !surroundings.partitions.iter().any(|health| health.is_writer_hung)
             && now - self.since >= if has_improved { self.backoff } else { MAX_BACKOFF }
     }
 }
@@ -163,6 +170,22 @@ mod tests {
         let disconnected = Surroundings { is_log_reachable: false, ..HEALTHY };
         assert_eq!(decision(PartitionHealth::default(), disconnected), Some(Trouble::Partition(0)));
         assert_eq!(decision(PartitionHealth::default(), HEALTHY), None);
+    }
+
+    #[test]
+    fn an_instance_whose_writer_hangs_gives_way_until_it_works_again_unless_it_is_the_last() {
+        let hung = [PartitionHealth { is_writer_hung: true, ..PartitionHealth::default() }];
+        assert_eq!(decision(hung[0].clone(), Surroundings { member_count: Some(1), ..HEALTHY }), None);
+
+        let start = Instant::now();
+        let mut give_way = GiveWay::default();
+        let mut decide = |partitions: &[PartitionHealth], minutes| {
+            give_way.decide(Surroundings { partitions, ..HEALTHY }, start + Duration::from_mins(minutes), 0.0)
+        };
+        assert_eq!(decide(&hung, 0), None);
+        assert_eq!(decide(&hung, 1), Some(Trouble::Hang(0)));
+        assert_eq!(decide(&hung, 60), Some(Trouble::Hang(0)));
+        assert_eq!(decide(&[PartitionHealth::default()], 61), None);
     }
 
     #[test]

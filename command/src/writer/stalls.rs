@@ -3,6 +3,7 @@
 //! A partition is stalled while it has no working owner, or while its commands fail and none succeeds. A growing log
 //! proves nothing, because an owner that nobody can reach still writes its timers' records.
 
+use std::sync::OnceLock;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
@@ -10,6 +11,7 @@ use parking_lot::Mutex;
 use usher_events::ids::OpeningId;
 use usher_log::Partition as PartitionId;
 
+use super::hangs::{Silence, WatchedThread};
 use super::partition::PartitionHealth;
 use super::{Owner, WriterThreads, Writers};
 
@@ -23,7 +25,16 @@ const MAX_HEALTH_AGE: Duration = Duration::from_secs(3);
 pub(super) struct Progress {
     success_count: AtomicU64,
     failure_count: AtomicU64,
-    health: Mutex<(PartitionHealth, Option<Instant>)>,
+    report: Mutex<Option<HealthReport>>,
+    writer_thread: OnceLock<WatchedThread>,
+}
+
+#[derive(Debug)]
+struct HealthReport {
+    health: PartitionHealth,
+    at: Instant,
+    /// Set once the next report is overdue.
+    silence: Option<Silence>,
 }
 
 impl Progress {
@@ -35,16 +46,31 @@ impl Progress {
         self.failure_count.fetch_add(1, Ordering::Relaxed);
     }
 
+    /// Call this on the writer's thread.
     pub(super) fn set_health(&self, health: PartitionHealth) {
-        *self.health.lock() = (health, Some(Instant::now()));
+        self.writer_thread.get_or_init(WatchedThread::current);
+        let report = HealthReport { health, at: Instant::now(), silence: None };
+        *self.report.lock() = Some(report);
+    }
+
+    /// Returns the latest report, corrected if the next one is overdue.
+    fn health(&self, owner: &Owner) -> PartitionHealth {
+        let mut report = self.report.lock();
+        let Some(report) = report.as_mut() else { return PartitionHealth::default() };
+        let mut health = report.health.clone();
+
+        let now = Instant::now();
+        if now - report.at > MAX_HEALTH_AGE {
+            let cpu_ticks = self.writer_thread.get().and_then(WatchedThread::cpu_ticks);
+            health.is_writer_hung = report.silence.get_or_insert(Silence::new(now)).is_hang(cpu_ticks, now);
+            health.is_interrupted |= *owner == Owner::Me || health.is_writer_hung;
+            health.is_log_silent |= *owner == Owner::Me;
+        }
+        health
     }
 
     pub(super) fn sample(&self, owner: &Owner) -> (PartitionHealth, ProgressSample) {
-        let (mut health, reported_at) = self.health.lock().clone();
-        if *owner == Owner::Me && reported_at.is_some_and(|at| at.elapsed() > MAX_HEALTH_AGE) {
-            health.is_interrupted = true;
-            health.is_log_silent = true;
-        }
+        let health = self.health(owner);
         let sample = ProgressSample {
             has_owner: *owner != Owner::Nobody && !health.is_interrupted,
             success_count: self.success_count.load(Ordering::Relaxed),

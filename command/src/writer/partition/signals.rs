@@ -31,6 +31,8 @@ pub struct PartitionHealth {
     pub is_interrupted: bool,
     /// Whether the writer has been waiting for the log for seconds.
     pub is_log_silent: bool,
+    /// Whether the writer's thread has stopped working. Only another thread can tell.
+    pub is_writer_hung: bool,
     /// How this instance's clock compares with the log's.
     pub clock: ClockCheck,
     /// Whether it is interrupted because an opening needs a draw key that is not configured.
@@ -77,6 +79,7 @@ impl PartitionHealth {
 
         Self {
             is_interrupted,
+            is_writer_hung: false,
             is_log_silent,
             clock: partition.clock_check,
             lacks_draw_key: is_interrupted && check_draw_keys(state, &partition.config.draw_keys).is_err(),

@@ -107,6 +107,10 @@ impl<'a> Participation<'a> {
         match problem {
             // Even an instance that only forwards checks the expiry of claims and passes.
             Some(why) if is_clock_wrong => readiness.set(READINESS_COMPONENT, Err(why)),
+            // A hanging writer never learns of the new owner, so its commands would not be forwarded.
+            Some(why) if matches!(self.trouble, Some(Trouble::Hang(_))) => {
+                readiness.set(READINESS_COMPONENT, Err(why))
+            }
             Some(why) => readiness.set_degraded(READINESS_COMPONENT, why),
             None => readiness.set(READINESS_COMPONENT, Ok(())),
         }
