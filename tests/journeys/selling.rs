@@ -3,6 +3,7 @@
 pub(crate) mod audit;
 pub(crate) mod draw;
 pub(crate) mod embedded;
+pub(crate) mod exports;
 pub(crate) mod ledger;
 pub(crate) mod rehearsal;
 pub(crate) mod roles;

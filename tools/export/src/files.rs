@@ -63,7 +63,7 @@ impl<'a> ExportFiles<'a> {
         let history = opening.history();
         let position = self.positions.entry(history.partition).or_default();
         *position = (history.last.0.offset + 1).max(*position);
-        for (nth, table) in opening.tables().enumerate() {
+        for (nth, table) in self.options.selection.tables(opening).enumerate() {
             if nth == self.partial_files.len() {
                 self.create_table_file(&table)?;
             }

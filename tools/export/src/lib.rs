@@ -12,6 +12,7 @@ mod json_lines;
 #[cfg(feature = "parquet-xlsx")]
 mod parquet;
 pub mod schedule;
+mod selection;
 #[cfg(feature = "parquet-xlsx")]
 mod xlsx;
 
@@ -25,11 +26,14 @@ use usher_config::{Config, ExportFormat as Format};
 use usher_text::terminal;
 
 use self::files::ExportFiles;
+use self::selection::Selection;
 
 #[derive(Debug, Args)]
 pub struct Options {
     #[command(flatten)]
     of: MultiOpeningOptions,
+    #[command(flatten)]
+    selection: Selection,
     #[arg(long, value_enum, default_value = "parquet")]
     format: Format,
     /// Output directory, with one file per table. Existing files of the same names are overwritten.
@@ -37,7 +41,7 @@ pub struct Options {
     out: PathBuf,
 }
 
-/// Writes all tables, and prints a summary of the files.
+/// Writes the selected tables, and prints a summary of the files.
 pub async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
     write_tables(config, &options).await.map(|summary| terminal::print(&summary))
 }
@@ -46,6 +50,8 @@ async fn write_tables(config: &Config, options: &Options) -> Result<String, Audi
     if cfg!(not(feature = "parquet-xlsx")) && matches!(options.format, Format::Parquet | Format::Xlsx) {
         return Err(AuditError::bad_request(NO_PARQUET_XLSX));
     }
+    options.selection.check()?;
+
     let mut files = ExportFiles::new(options);
     options.of.read(config, |opening| files.append(opening)).await?;
     files.finish()

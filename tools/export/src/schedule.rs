@@ -19,6 +19,7 @@ use usher_http::as_of::AsOf;
 
 use super::Options;
 use super::files::file_name;
+use super::selection::Selection;
 pub use crate::deprecated::schedule::*;
 
 /// The file in the export directory that records the log position up to which each opening was exported.
@@ -71,7 +72,7 @@ async fn export_changed_openings(config: &Config) -> Result<usize, AuditError> {
         }
 
         let of = OpeningOptions::before(Location::Kafka(None), ends.clone(), opening.clone()).into();
-        super::write_tables(config, &Options { of, format, out }).await?;
+        super::write_tables(config, &Options { of, selection: Selection::default(), format, out }).await?;
 
         chains.insert(opening.clone(), chain);
         exported.insert(opening, ends);
