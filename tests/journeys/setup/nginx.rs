@@ -224,3 +224,27 @@ async fn a_crowd_that_reads_the_timetable_and_the_seats_left_per_venue_is_served
         assert!((1..=2 * (started_at.elapsed().as_secs() + 1)).contains(&forwarded), "{forwarded} of {path}");
     }
 }
+
+#[tokio::test]
+async fn a_staff_list_is_compressed_and_a_short_response_is_not() {
+    let _permit = machine::light_permit().await;
+    let data_dir = tempfile::tempdir().unwrap();
+    let usher = serve(data_dir.path()).await;
+    let api = ApiClient::new(vec![usher.url()], usher.url(), "gala");
+    api.schedule(30, 1).await;
+    for seat in 0..30 {
+        let path = format!("/holds/{}", uuid::Uuid::new_v4());
+        let hold = json!({"showing": "evening", "seats": [format!("S{seat}")]});
+        api.caught_up(&api.command(reqwest::Method::PUT, &path, OPERATOR_KEY, Some(hold)).await.as_of())
+            .await;
+    }
+
+    let nginx = Nginx::start(ONE_WORKER, NGINX_SERVER_BLOCK, &usher.address());
+    let is_compressed = |limit| {
+        let url = format!("https://{}/v1/openings/gala/holds?limit={limit}", nginx.address());
+        let response = curl(&nginx, &["--compressed", "--oauth2-bearer", OPERATOR_KEY, &url]);
+        assert!(response.contains(r#""holds":[{"#), "{response}");
+        response.contains("content-encoding: gzip")
+    };
+    assert_eq!([30, 1].map(is_compressed), [true, false]);
+}
