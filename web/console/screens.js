@@ -27,6 +27,7 @@ import { ko } from "./shell/messages/shell.ko.js";
  * @property {Mount} mount
  * @property {string} [hides] The parts of the frame to hide: `call` (the status banner) and `dock` (the footer)
  * @property {boolean} [unlisted] Whether the screen is left out of the navigation and reached only by links
+ * @property {boolean} [listsShowings] Whether the screen shows the sales figures of single showings
  * @property {boolean} [anyOpening] Whether the screen also works when no opening is selected
  */
 
@@ -35,8 +36,13 @@ import { ko } from "./shell/messages/shell.ko.js";
 export const SCREENS = new Map(
   Object.entries(
     /** @type {Record<string, Screen>} */ ({
-      tonight: { name: [en.dashboardScreen, ko.dashboardScreen], right: "see", mount: dashboard.mount },
-      hall: { name: [en.hallScreen, ko.hallScreen], right: "see", mount: hall.mount },
+      tonight: {
+        name: [en.dashboardScreen, ko.dashboardScreen],
+        right: "see",
+        mount: dashboard.mount,
+        listsShowings: true,
+      },
+      hall: { name: [en.hallScreen, ko.hallScreen], right: "see", mount: hall.mount, listsShowings: true },
       find: { name: [en.findScreen, ko.findScreen], right: "see", mount: find.mount },
       lists: { name: [en.listsScreen, ko.listsScreen], right: "see", mount: lists.mount },
       door: { name: [en.doorScreen, ko.doorScreen], right: "check-in", mount: door.mount, hides: "call dock" },

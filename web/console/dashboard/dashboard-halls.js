@@ -15,9 +15,7 @@ import { messages } from "./messages/dashboard.messages.js";
 const COMPACT_FROM_HALLS = 7;
 /** The most showings that get a seat map, since each map costs a request per change. The rest show only seat counts. */
 const MAX_DRAWN_HALLS = 42;
-/** A seat map is reloaded this often even if its counts are unchanged, because moving a booking changes only the
- * seats. */
-const FORCED_REFRESH_MS = 10_000;
+const FALLBACK_REFRESH_MS = 10_000;
 
 /** @param {Shell} shell @param {import("../shell/shell.js").Showing} showing @param {boolean} isDrawn */
 function createHallTile(shell, showing, isDrawn) {
@@ -38,21 +36,19 @@ function createHallTile(shell, showing, isDrawn) {
       categories,
     ),
   );
-  const seats = new LiveSeats(shell, showing.showing);
+  const seats = new LiveSeats(shell, showing.showing, FALLBACK_REFRESH_MS);
   /** @type {ReturnType<typeof drawOverview> | null} */
   let drawing = null;
-  let lastDrawn = { figures: "", at: 0 };
 
   async function refresh() {
-    const sales = shell.watch.sales?.showings.find((candidate) => candidate.showing === showing.showing);
+    const { sales } = seats;
     if (showing.cancelled) return redraw(seatsLeft, messages.cancelled);
     if (!sales) return;
     const hasEnded = isOver(shell, showing);
     redraw(seatsLeft, hasEnded ? messages.over : [html("b", {}, number(sales.free)), messages.seatsLeftSuffix]);
-    if (!isDrawn || (JSON.stringify(sales) === lastDrawn.figures && Date.now() - lastDrawn.at < FORCED_REFRESH_MS))
-      return;
-    const [hall] = await Promise.all([shell.hall(showing.plan), seats.read()]);
-    lastDrawn = { figures: JSON.stringify(sales), at: Date.now() };
+    if (!isDrawn) return;
+
+    const [hall, hasChanged] = await Promise.all([shell.hall(showing.plan), seats.read()]);
     redraw(
       categories,
       !hasEnded &&
@@ -72,7 +68,7 @@ function createHallTile(shell, showing, isDrawn) {
           ),
         ),
     );
-    if (drawing) return drawing.show(seats.look);
+    if (drawing) return hasChanged ? drawing.show(seats.look) : undefined;
     drawing = drawOverview(hall, seats.look);
     item.style.setProperty("--units", String(drawing.width));
     item.append(drawing.svg);

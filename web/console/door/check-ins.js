@@ -4,10 +4,10 @@
 
 import { uuid } from "../../shared/digest.js";
 import { checkInsFor, checkedInSeats } from "./arrivals.js";
-import { allBookings } from "./door-list.js";
 import { ApiError, ignoreApiError } from "../shell/api-client.js";
 import { isRejection } from "./door-connection.js";
 import { GuestList, normalizeReference } from "./guest-list.js";
+import { ListFeed } from "./list-feed.js";
 import { offlineCheckIns, offlinePayments } from "./offline-records.js";
 import { problemKind } from "../localization/problems.js";
 
@@ -98,6 +98,7 @@ export class CheckInRegister {
     this.client = client;
     this.showing = showing;
     this.list = new GuestList(client.opening, showing);
+    this.feed = new ListFeed(connection.api, client.opening, showing);
     this.checkIns = offlineCheckIns(client.opening);
     this.payments = offlinePayments(client.opening);
   }
@@ -165,6 +166,7 @@ export class CheckInRegister {
     this.#lastCommandPosition = response.as_of;
     this.#idsUpdatedDuringDownload.add(response.booking);
     if (response.showing === this.showing) this.#storeBooking(response);
+    this.feed.rewindTo(response.as_of);
     return response;
   }
 
@@ -358,29 +360,30 @@ export class CheckInRegister {
     else this.checkIns.forget(record);
   }
 
-  /** Whether to download the list again. Longer lists are downloaded less often: every 20 s for a thousand bookings. */
-  isListDue(minIntervalMs = 0) {
-    const intervalMs = Math.max(minIntervalMs, Math.min(this.list.all.length * 20, 60_000));
+  /** @param {number} intervalMs */
+  isListDue(intervalMs) {
     return Math.abs(this.client.now() - this.list.listedAt) >= intervalMs;
   }
 
-  /** @param {JsonWebKey[] | null} verificationKeys Stored with the list, for offline use */
+  /** Brings the stored list up to date. @param {JsonWebKey[] | null} verificationKeys Stored with it, for offline use */
   async downloadList(verificationKeys) {
+    const { list } = this;
     const requestedAt = Date.now();
     this.#idsUpdatedDuringDownload.clear();
-    const bookings = await allBookings(this.#connection.api, this.client.opening, {
-      showing: this.showing,
-      ...(this.#lastCommandPosition && { after: this.#lastCommandPosition }),
-    });
-    for (const booking of bookings.filter((row) => !this.#idsUpdatedDuringDownload.has(row.booking)))
-      this.#storeBooking(booking, requestedAt);
-    this.list.types = await this.client.ticketTypes({
-      showing: this.showing,
-      places: bookings.flatMap(({ places }) => places),
-    });
-    if (verificationKeys) this.list.verificationKeys = verificationKeys;
-    this.list.listedAt = this.client.now();
-    await this.list.save();
+    const { bookings, isWhole, confirm } = await this.feed.read(this.details?.plan, this.#lastCommandPosition);
+
+    const kept = bookings.filter((row) => !this.#idsUpdatedDuringDownload.has(row.booking));
+    for (const booking of kept) this.#storeBooking(booking, requestedAt);
+    // A discarded row may have a later change than the response that replaced it, so it must be read again.
+    if (kept.length === bookings.length) confirm();
+
+    const stored = JSON.stringify([list.types, list.verificationKeys]);
+    list.types = await this.client.ticketTypes({ showing: this.showing, places: list.all.flatMap((it) => it.places) });
+    if (verificationKeys) list.verificationKeys = verificationKeys;
+    list.listedAt = this.client.now();
+    // A stadium's list is too large to write every few seconds.
+    if (isWhole || kept.length > 0 || stored !== JSON.stringify([list.types, list.verificationKeys])) await list.save();
+
     // Nothing waits for the plan, which is large for a stadium.
     void this.#loadSeatKinds().catch(ignoreApiError);
   }

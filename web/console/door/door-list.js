@@ -11,17 +11,17 @@ import { units } from "../localization/messages/units.messages.js";
 
 /** @typedef {import("../shell/shell.js").Shell} Shell */
 
-/** Fetches all pages of the bookings that match `filters`.
+/** Fetches all pages of the bookings that match `filters`. `asOf` is the position of the last page.
  * @param {Shell["desk"]} api
  * @param {Shell["opening"]} opening
  * @param {Record<string, string>} filters
- * @returns {Promise<any[]>} */
-export async function allBookings(api, opening, filters) {
+ * @returns {Promise<{bookings: any[], asOf: string}>} */
+export async function readBookings(api, opening, filters) {
   const [collected, params] = [/** @type {any[]} */ ([]), new URLSearchParams(filters)];
   for (;;) {
-    const { bookings, next } = await api.read(`/v1/openings/${opening}/bookings?${params}`);
+    const { bookings, next, as_of: asOf } = await api.read(`/v1/openings/${opening}/bookings?${params}`);
     collected.push(...bookings);
-    if (next === null) return collected;
+    if (next === null) return { bookings: collected, asOf };
     params.set("cursor", next);
   }
 }
@@ -42,7 +42,7 @@ export const doorListLinks = (shell, showing) =>
  * @param {any} showing
  * @param {boolean} bySeat */
 export async function doorList(shell, showing, bySeat) {
-  const bookings = await allBookings(shell.desk, shell.opening, { showing: showing.showing, state: "booked" });
+  const { bookings } = await readBookings(shell.desk, shell.opening, { showing: showing.showing, state: "booked" });
   const allPlaces = bookings.flatMap(({ places }) => places);
   const [manyZones, types] = [
     new Set(allPlaces.map(({ zone }) => zone)).size > 1,

@@ -1,10 +1,13 @@
 // @ts-check
 // A door's check-in registers, one per showing, and their synchronisation with the server.
 
+import { Poll } from "../shell/polling.js";
 import { CheckInRegister } from "./check-ins.js";
 import { readCode } from "./door-code.js";
 import { DoorConnection, isRejection, isUnavailable } from "./door-connection.js";
 import { offlineCheckIns, offlinePayments, openingsWithRecords } from "./offline-records.js";
+
+const KEYS_INTERVAL_MS = 10_000;
 
 export class DoorRegisters {
   /** Whether the latest download of a guest list failed. */
@@ -13,11 +16,15 @@ export class DoorRegisters {
   #reconnecting = null;
   /** @type {Map<string, CheckInRegister>} */
   #registers = new Map();
+  /** @type {JsonWebKey[] | null} */
+  #verificationKeys = null;
+  #keysPoll;
   #shell;
 
   /** @param {import("../shell/shell.js").Shell} shell */
   constructor(shell) {
     this.#shell = shell;
+    this.#keysPoll = new Poll(shell.activity, { idleMs: KEYS_INTERVAL_MS });
     this.connection = new DoorConnection(shell);
   }
 
@@ -102,17 +109,24 @@ export class DoorRegisters {
     // Staff may have scanned more tickets meanwhile.
     await this.#upload();
     this.connection.offlineSince = 0;
+    this.#restartLists();
+  }
+
+  /** An outage may have ended with a restore, after which the earlier positions in the log mean nothing. */
+  #restartLists() {
+    for (const { feed } of this.all) feed.restart();
   }
 
   /** @param {CheckInRegister[]} due */
   async #download(due) {
     // `command` serves the keys. If only that role is down, the door goes offline with current lists.
-    const [keys] = await Promise.allSettled([this.#fetchVerificationKeys()]);
+    const [keys] = await Promise.allSettled([this.#keysPoll.run(() => this.#fetchVerificationKeys())]);
 
     try {
-      for (const register of due) await register.downloadList(keys.status === "fulfilled" ? keys.value : null);
+      for (const register of due) await register.downloadList(this.#verificationKeys);
     } catch (error) {
       this.areListsStale = true;
+      this.#restartLists();
       throw error;
     }
     this.areListsStale = false;
@@ -134,13 +148,12 @@ export class DoorRegisters {
     }
   }
 
-  /** @returns {Promise<JsonWebKey[] | null>} Null if the server has no receipt keys, and so issues no codes either */
   async #fetchVerificationKeys() {
     try {
-      return (await this.#shell.desk.read("/.well-known/usher-receipts.json")).keys;
+      this.#verificationKeys = (await this.#shell.desk.read("/.well-known/usher-receipts.json")).keys;
     } catch (error) {
-      if (isRejection(error)) return null;
-      throw error;
+      // A server without receipt keys issues no codes either.
+      if (!isRejection(error)) throw error;
     }
   }
 }

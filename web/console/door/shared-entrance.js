@@ -20,6 +20,8 @@ const ADMITTING_LIST_INTERVAL_MS = 10_000;
 const OTHER_LIST_INTERVAL_MS = 300_000;
 /** Limits each round of downloads, so that uploads and the screen do not wait for a whole day's lists. */
 const MAX_DOWNLOADS_PER_ROUND = 12;
+/** Without the directory, a reference is looked up in every running sale, unless there are more than this. */
+const MAX_OPENINGS_WITHOUT_DIRECTORY = 12;
 
 export class SharedEntrance {
   /** @type {import("../shell/opening-client.js").OpeningClient[]} */
@@ -107,8 +109,8 @@ export class SharedEntrance {
     return objection ? { outcome: objection, booked, choices } : admit();
   }
 
-  /** The showings that have a booking with this reference, which is unique only within an opening. Null if the stored
-   * lists lack it and the server cannot be asked.
+  /** The showings that have a booking with this reference, which is unique only within an opening. Null if it was not
+   * found, but some openings could not be searched.
    * @param {string} reference @returns {Promise<ShowingKey[] | null>} */
   async #lookUp(reference) {
     const onDevice = await this.#lookUpOnDevice(reference);
@@ -119,7 +121,7 @@ export class SharedEntrance {
     const here = [...new Map([...onDevice, ...(onServer ?? [])].map((key) => [key.opening, key])).values()];
     if (here.length > 0) return here;
     if (!onServer) return null;
-    return (await this.#registers.connection.tryRead(() => this.#lookUpElsewhere(reference))) ?? [];
+    return this.#registers.connection.tryRead(() => this.#lookUpElsewhere(reference));
   }
 
   /** @param {string} reference @returns {Promise<ShowingKey[]>} */
@@ -134,17 +136,31 @@ export class SharedEntrance {
     return [...found.values()];
   }
 
-  /** Lets staff tell a guest which venue their ticket is for. @param {string} reference */
+  /** Lets staff tell a guest which venue their ticket is for. Without this search, no ticket is known to be invalid.
+   * @param {string} reference @returns {Promise<ShowingKey[] | null>} */
   async #lookUpElsewhere(reference) {
     /** @type {import("../shell/shell.js").Schemas["SearchDocument"] | null} */
     const found = await this.#shell.desk.read(`/v1/search${queryString({ q: reference })}`).catch(ignoreApiError);
-    return found?.openings.flatMap(({ opening, booking }) => (booking ? [{ opening, showing: booking.showing }] : []));
+    if (!found) return null;
+    return found.openings.flatMap(({ opening, booking }) => (booking ? [{ opening, showing: booking.showing }] : []));
+  }
+
+  /** The venue's openings or, if the directory cannot say which they are, all that may be. */
+  async #openingsToSearch() {
+    try {
+      await this.#loadOpenings();
+      return this.openings;
+    } catch (error) {
+      ignoreApiError(error);
+      const { list, openings } = this.#shell;
+      const running = openings.filter(({ rehearsal }) => !rehearsal).map(({ opening }) => list.client(opening));
+      return [...new Set([...this.openings, ...(running.length > MAX_OPENINGS_WITHOUT_DIRECTORY ? [] : running)])];
+    }
   }
 
   /** @param {string} reference @returns {Promise<ShowingKey[]>} */
   async #lookUpOnServer(reference) {
-    await this.#loadOpenings().catch(ignoreApiError);
-    const lookups = this.openings.map(async (client) => {
+    const lookups = (await this.#openingsToSearch()).map(async (client) => {
       try {
         const url = `/v1/openings/${client.opening}/bookings/${encodeURIComponent(reference)}`;
         // With the usual timeout, hanging lookups could occupy all of the browser's connections and block the check-in.

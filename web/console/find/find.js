@@ -33,6 +33,7 @@ import en from "../../languages/en.js";
 import ko from "../../languages/ko.js";
 import { describeHistory } from "../../waiting-room/story.js";
 import { otherVenueWarning, showingLabel, showingLabelOf } from "../showings/showing-label.js";
+import { polled } from "../shell/polling.js";
 import { messages } from "./messages/find.messages.js";
 
 /**
@@ -293,10 +294,10 @@ export async function mount(section, shell) {
   ]);
   section.append(html("div", { class: "results" }, lists), summary, adviceArea);
   return {
-    async refresh() {
+    refresh: polled(shell, async () => {
       const rendered = renderVisitorRecord(shell, match, await loadVisitorRecord(shell, match));
       redraw(summary, rendered.answer);
       redraw(adviceArea, rendered.advice);
-    },
+    }),
   };
 }

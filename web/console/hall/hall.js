@@ -13,6 +13,7 @@ import { parseSeatList } from "./seat-search.js";
 import { isOver } from "./seats-left.js";
 import { nextOpeningLink } from "../shell/next-opening-link.js";
 import { nextShowing } from "../shell/next-showing.js";
+import { Poll } from "../shell/polling.js";
 import { listedShowings, searchField } from "../showings/showing-search.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { showingLabel } from "../showings/showing-label.js";
@@ -22,6 +23,9 @@ import { messages } from "./messages/hall.messages.js";
  * @typedef {import("./hall-drawing.js").Seat} Seat
  * @typedef {import("../shell/shell.js").Shell} Shell
  */
+
+const FALLBACK_REFRESH_MS = 2_000;
+const IDLE_SEAT_DETAILS_MS = 60_000;
 
 /** @param {Shell} shell @param {string} current */
 function showingLinks(shell, current) {
@@ -80,6 +84,8 @@ class HallScreen {
   /** The server's details of the most recently selected seat. @type {import("./seat-panel.js").SeatDetails | null} */
   #seatDetails = null;
   #latestRequestNumber = 0;
+  #seatDetailsPoll;
+  #shownSales = "";
   /** @type {ReturnType<typeof startMove> | null} */
   #pendingMove = null;
   /** The index of the category to highlight, or null for all. @type {number | null} */
@@ -101,6 +107,7 @@ class HallScreen {
     this.ownPrices = showingPrices;
     this.prices = withOverrides(prices, showingPrices);
     this.live = liveSeats;
+    this.#seatDetailsPoll = new Poll(shell.activity, { idleMs: IDLE_SEAT_DETAILS_MS });
     this.plan = new HallPlan(hall, {
       look: liveSeats.look,
       marks: (seat) => this.#highlightOf(seat),
@@ -171,7 +178,12 @@ class HallScreen {
       this.plan.show();
       this.#renderCounts();
     }
-    await this.#loadSeatDetails();
+
+    // The figures also change with a check-in or a payment.
+    const sales = JSON.stringify(this.live.sales);
+    if (sales !== this.#shownSales) this.#seatDetailsPoll.hurry();
+    this.#shownSales = sales;
+    await this.#seatDetailsPoll.run(() => this.#loadSeatDetails());
   }
 
   /** @param {Seat} seat @returns {string} */
@@ -309,7 +321,7 @@ export async function mount(section, shell) {
     nextShowing(shell.search ? listed : shell.venue.preferred(shell.showings), shell.now()) ??
     shell.showings[0];
   if (!showing) return section.append(html("h2", {}, messages.noShowings));
-  const liveSeats = new LiveSeats(shell, showing.showing);
+  const liveSeats = new LiveSeats(shell, showing.showing, FALLBACK_REFRESH_MS);
   const [plan] = await Promise.all([shell.plan(showing.plan), liveSeats.read()]);
   const screen = new HallScreen(shell, showing, plan, liveSeats);
   screen.fill(section);

@@ -27,13 +27,34 @@ export class LiveSeats {
   #isCancelled = false;
   /** @type {number | null} */
   #seatStatesVersion = null;
+  /** The value of `#changeMark` when the seats were last fetched. */
+  #fetchedMark = "";
   #shell;
   #showing;
+  #fallbackMs;
 
-  /** @param {import("../shell/shell.js").Shell} shell @param {string} showing */
-  constructor(shell, showing) {
+  /** @param {import("../shell/shell.js").Shell} shell @param {string} showing
+   * @param {number} fallbackMs How often to fetch the seats if the sales figures cannot tell whether they have changed */
+  constructor(shell, showing, fallbackMs) {
     this.#shell = shell;
     this.#showing = showing;
+    this.#fallbackMs = fallbackMs;
+  }
+
+  /** The showing's part of the latest sales figures. */
+  get sales() {
+    return this.#shell.watch.sales?.showings.find(({ showing }) => showing === this.#showing);
+  }
+
+  /** A text that differs whenever the seats may have changed, and the log position that has this change. */
+  get #changeMark() {
+    const { watch, selected } = this.#shell;
+    // Releases up to 0.7.0 omit `seats_changed`.
+    const changed = watch.unheardSince === null ? this.sales?.seats_changed : undefined;
+    if (changed !== undefined) return { mark: String(changed), after: watch.sales?.as_of };
+
+    const { after } = selected;
+    return { mark: JSON.stringify([this.sales, after, Math.floor(Date.now() / this.#fallbackMs)]), after };
   }
 
   /** The state to display for a seat, which is also its CSS class. @param {Seat} seat */
@@ -43,21 +64,35 @@ export class LiveSeats {
     return state === "free" && isHouse && !this.#releasedHouseSeats.has(id) ? "house" : state;
   };
 
-  /** Fetches the changes since the last call. Returns whether there were any. */
-  async read() {
+  /** Fetches the changed seats, if there are any. Returns how many it got. */
+  async #fetchChanges() {
+    const { mark, after } = this.#changeMark;
+    if (mark === this.#fetchedMark) return 0;
+
     const fetchSeats = (/** @type {number | null} */ since) =>
-      this.#shell.fresh(`/showings/${this.#showing}/seats`, { since });
+      this.#shell.read(`/showings/${this.#showing}/seats`, { since, after });
     const { seats, version } = await fetchSeats(this.#seatStatesVersion).catch((error) => {
       // A rebuilt view rejects the version of the seat states that this page holds, so reload all seats.
       if (error instanceof ApiError && error.status === 404) return fetchSeats(null);
       throw error;
     });
+
+    for (const { seat, state } of seats) this.#seatStates.set(seat, state);
+    this.#seatStatesVersion = version;
+    this.#fetchedMark = mark;
+    return seats.length;
+  }
+
+  /** Applies the changes since the last call. Returns whether there were any. */
+  async read() {
+    const changedSeats = await this.#fetchChanges();
+
     const current = this.#shell.showings.find(({ showing }) => showing === this.#showing);
     const [released, isCancelled] = [new Set(current?.released), Boolean(current?.cancelled)];
     const changed =
-      seats.length > 0 || released.size !== this.#releasedHouseSeats.size || isCancelled !== this.#isCancelled;
-    for (const { seat, state } of seats) this.#seatStates.set(seat, state);
-    [this.#seatStatesVersion, this.#releasedHouseSeats, this.#isCancelled] = [version, released, isCancelled];
+      changedSeats > 0 || released.size !== this.#releasedHouseSeats.size || isCancelled !== this.#isCancelled;
+    this.#releasedHouseSeats = released;
+    this.#isCancelled = isCancelled;
     return changed;
   }
 }

@@ -6,6 +6,7 @@ import { button, field, form, html, redraw, table } from "../widgets/markup.js";
 import { confirmDialog, showDialog } from "../widgets/dialogs.js";
 import { queryString } from "../shell/opening-client.js";
 import { formatShortTime, number } from "../localization/localization.js";
+import { polled } from "../shell/polling.js";
 import { messages } from "./messages/keys.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
@@ -199,5 +200,5 @@ export function mount(section, shell) {
     redraw(list, keysTable(shell, keys));
     if (shell.isLoaded) redraw(actionLogArea, actionLog(shell));
   }
-  return { refresh };
+  return { refresh: polled(shell, refresh) };
 }

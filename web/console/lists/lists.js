@@ -4,12 +4,12 @@
 import { doorList, doorListLinks } from "../door/door-list.js";
 import { typeCounts } from "../prices/fares.js";
 import { revenueOf } from "../report/revenue.js";
-import { ignoreApiError } from "../shell/api-client.js";
 import { listDefinitions, showingChoices } from "./list-columns.js";
 import { downloadButtons } from "../widgets/download-buttons.js";
 import { button, field, form, html, redraw, table } from "../widgets/markup.js";
 import { formatDateTime, number, showingName, formatTotals } from "../localization/localization.js";
 import { listedShowings, listedShowingsParam, searchField } from "../showings/showing-search.js";
+import { polled } from "../shell/polling.js";
 import { messages } from "./messages/lists.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
@@ -30,8 +30,10 @@ async function listHeadline(shell, name, total, isUnfiltered) {
   }
   if (isUnfiltered && name === "bookings") {
     const { total: sales } = await shell.fresh("/sales", listedShowingsParam(shell));
-    // Ignore errors, because an instance of the previous release rejects the `unpaid` filter.
-    const unpaid = (await shell.fresh("/bookings", { unpaid: true, limit: 1 }).catch(ignoreApiError))?.total ?? 0;
+    // An instance of an earlier release rejects the `unpaid` filter.
+    const { total: unpaid } = await shell
+      .fresh("/bookings", { unpaid: true, limit: 1 })
+      .catch((error) => (error.status === 400 ? { total: 0 } : Promise.reject(error)));
     const parts = [
       messages.listTotals.bookings(units.bookings(sales.bookings)),
       units.seats(sales.booked),
@@ -159,7 +161,7 @@ function mountList(section, heading, shell, name, list) {
     rows,
     pagination,
   );
-  return { refresh };
+  return { refresh: polled(shell, refresh) };
 }
 
 /** @param {HTMLElement} section @param {HTMLElement} heading @param {Shell} shell */

@@ -2,6 +2,8 @@
 // Polls the data that the console needs besides an opening's status, and tracks how long conditions have lasted.
 
 import { ignoreApiError } from "../shell/api-client.js";
+import { Poll } from "../shell/polling.js";
+import { viewAgeMs } from "./alarms.js";
 import { Flow } from "../flow.js";
 import { seatsLeft } from "../hall/seats-left.js";
 import { paceOf, soldOverTime } from "./pace.js";
@@ -14,26 +16,34 @@ import { SourceReport } from "../sources/source-report.js";
  * @typedef {import("../localization/localization.js").Price} Price
  * @typedef {{free: number, kept: number, held: number, booked: number, sold: number, revenue: Price[],
  *   house_booked: number, house_value: Price[]}} SalesFigures
- * @typedef {SalesFigures & {showing: string, bookings: number, guests_in: number, categories: (SalesFigures & {category: string})[]}} ShowingSales
+ * @typedef {SalesFigures & {showing: string, bookings: number, guests_in: number, seats_changed?: number, categories: (SalesFigures & {category: string})[]}} ShowingSales
  * @typedef {{id: string, type: string, since: string, attempts: number, fault: string | null}} Webhook
  * @typedef {{receiver: string, waiting: number, next: Webhook | null, dead_count: number, dead: Webhook[]}} Receiver
  * @typedef {{requests_per_s: number, errors_per_s: number, p99_ms: number | null, clock_off_ms: number | null,
  *   proxy: {address: string, refused: number} | null, unwell: string[], heardAt: number}} InstanceVitals
  */
 
-const SLOW_POLL_MS = 6_000;
-/** The sales report is polled rarely, because it is expensive and changes only once a minute. */
-const REPORT_POLL_MS = 30_000;
+/** Together with the status and the list of openings, an idle console sends fewer than 40 requests a minute. */
+const INTERVALS = {
+  health: { idleMs: 20_000 },
+  flow: { idleMs: 60_000 },
+  sales: { idleMs: 60_000, changeMs: 20_000 },
+  actionsAndPolicy: { busyMs: 6_000, idleMs: 120_000, changeMs: 60_000 },
+  // The report is expensive, and has one row per minute.
+  report: { busyMs: 30_000, idleMs: 60_000 },
+};
+/** Views that are this old are watched closely, so that the alarm is not late. */
+const SUSPECT_VIEW_AGE_MS = 3_000;
 /** A server instance that has not responded for this long is dropped from the list of instances. */
 const INSTANCE_EXPIRY_MS = 30_000;
 const MAX_QUEUE_LENGTH_SAMPLES = 2_000;
 
 export class SaleMonitor {
   flow = new Flow();
-  sources = new SourceReport();
+  sources;
   /** The latest response of `/flow`. @type {Schemas["FlowDocument"] | null} */
   flowing = null;
-  /** @type {{total: SalesFigures & {bookings: number}, seats_left?: number, showings: ShowingSales[]} | null} */
+  /** @type {{total: SalesFigures & {bookings: number}, seats_left?: number, showings: ShowingSales[], as_of: string} | null} */
   sales = null;
   /** @type {Record<string, Schemas["ViewDocument"] & {ageMs: number, end: number, since: number}>} */
   views = {};
@@ -67,12 +77,23 @@ export class SaleMonitor {
   #vitalsByInstance = new Map();
   /** @type {import("./pace.js").SoldMinute[]} */
   #salesByMinute = [];
-  #nextReadAt = { seldom: 0, report: 0 };
+  #hasReport = false;
+  #polls;
   #shell;
 
   /** @param {import("../shell/shell.js").Shell} shell */
   constructor(shell) {
     this.#shell = shell;
+    this.sources = new SourceReport(shell.activity);
+
+    const poll = (/** @type {keyof typeof INTERVALS} */ name) => new Poll(shell.activity, INTERVALS[name]);
+    this.#polls = {
+      health: poll("health"),
+      flow: poll("flow"),
+      sales: poll("sales"),
+      actionsAndPolicy: poll("actionsAndPolicy"),
+      report: poll("report"),
+    };
   }
 
   get instances() {
@@ -87,37 +108,53 @@ export class SaleMonitor {
 
   /** Makes the next refresh reload the staff actions and the policy. Called after a command. */
   hurry() {
-    this.#nextReadAt.seldom = 0;
+    this.#polls.actionsAndPolicy.hurry();
   }
 
   /** Fetches the latest data, and updates the series and timers. @param {Status} status */
   async look(status) {
     const shell = this.#shell;
-    this.#readReport();
-    const [flowDocument, sales] = await Promise.all([
-      shell.fresh("/flow"),
-      shell.fresh("/sales", listedShowingsParam(shell)),
-      this.#readViewLag(),
-      this.#readInstanceVitals().catch(ignoreApiError),
+    void this.#readReport();
+    await Promise.all([
+      this.#polls.flow.run(() => this.#readFlow(status)),
+      this.#polls.sales.run(() => this.#readSales()),
+      this.#polls.health.run(() => this.#readHealth()),
       this.#readActionsAndPolicy(),
-      shell
-        .read("/webhooks")
-        .catch(ignoreApiError)
-        .then((response) => {
-          this.receivers = response?.receivers ?? null;
-        }),
     ]);
     // This request is not awaited, so that a busy writer does not delay the other figures.
     if (shell.watch === this) void this.sources.look(shell);
+
     const now = shell.now();
-    [this.flowing, this.sales] = [flowDocument, sales];
-    this.flow.add(flowDocument, status.serving_number, now);
     this.line.push([now, status.lobby + status.waiting]);
     if (this.line.length > MAX_QUEUE_LENGTH_SAMPLES) this.line = this.line.filter((_, index) => index % 2 === 0);
     const hasRoom =
       ["open", "draining"].includes(status.state) && status.admitted + status.inside < status.rate.capacity;
     this.roomSince = hasRoom && status.waiting > 0 ? (this.roomSince ?? now) : null;
     if (!status.sold_out) this.earlierMessage = status.message;
+  }
+
+  /** @param {Status} status */
+  async #readFlow(status) {
+    this.flowing = await this.#shell.fresh("/flow");
+    this.flow.add(this.flowing, status.serving_number, this.#shell.now());
+  }
+
+  /** The `only` parameter for a request that needs just the totals. It cannot be empty. */
+  get #oneShowing() {
+    return { only: this.#shell.showings[0]?.showing };
+  }
+
+  async #readSales() {
+    const shell = this.#shell;
+    this.sales = await shell.fresh("/sales", shell.listsShowings ? listedShowingsParam(shell) : this.#oneShowing);
+  }
+
+  async #readHealth() {
+    const readReceivers = async () => {
+      this.receivers = (await this.#shell.read("/webhooks").catch(ignoreApiError))?.receivers ?? null;
+    };
+    await Promise.all([this.#readViewLag(), this.#readInstanceVitals().catch(ignoreApiError), readReceivers()]);
+    if (viewAgeMs(this) > SUSPECT_VIEW_AGE_MS) this.#polls.health.hurry();
   }
 
   async #readViewLag() {
@@ -160,21 +197,26 @@ export class SaleMonitor {
     if (!this.policy) await this.#readActionsAndPolicy();
   }
 
-  async #readActionsAndPolicy() {
-    if (Date.now() < this.#nextReadAt.seldom && this.policy) return;
-    this.#nextReadAt.seldom = Date.now() + SLOW_POLL_MS;
-    [{ acts: this.acts }, { policy: this.policy }] = await Promise.all([
-      this.#shell.fresh("/acts"),
-      this.#shell.fresh("/policy"),
-    ]);
+  #readActionsAndPolicy() {
+    if (!this.policy) this.#polls.actionsAndPolicy.hurry();
+    return this.#polls.actionsAndPolicy.run(async () => {
+      [{ acts: this.acts }, { policy: this.policy }] = await Promise.all([
+        this.#shell.fresh("/acts"),
+        this.#shell.fresh("/policy"),
+      ]);
+    });
   }
 
   // Callers do not await this, because the report feeds only a chart and a forecast.
   async #readReport() {
-    if (Date.now() < this.#nextReadAt.report) return;
-    this.#nextReadAt.report = Date.now() + REPORT_POLL_MS;
-    const report = await this.#shell.read("/report", listedShowingsParam(this.#shell)).catch(ignoreApiError);
-    if (report) [this.#salesByMinute, this.sold] = [report.sell_through, soldOverTime(report.sell_through)];
+    const isCurrent = this.#hasReport && (this.sold.at(-1)?.[1] ?? 0) === this.sales?.total.booked;
+    if (isCurrent || !this.#polls.report.take()) return;
+
+    const report = await this.#shell.read("/report", this.#oneShowing).catch(ignoreApiError);
+    if (!report) return;
+    this.#hasReport = true;
+    this.#salesByMinute = report.sell_through;
+    this.sold = soldOverTime(report.sell_through);
   }
 
   get pace() {

@@ -2,7 +2,7 @@
 // The report screen: the ticket sales, visitor funnel, sell-through and refusals of an opening.
 
 import { drawLineChart } from "../widgets/chart.js";
-import { allBookings } from "../door/door-list.js";
+import { readBookings } from "../door/door-list.js";
 import { reportDownloads } from "./report-downloads.js";
 import { extractPanel } from "./extract.js";
 import { filmSalesPanel } from "./film-sales.js";
@@ -22,6 +22,7 @@ import { openingFigures, sumFigures, ticketFigures, ticketTable } from "./ticket
 import { TillPanel } from "./till.js";
 import { groupByVenue } from "./venue-groups.js";
 import { draw as svgElement } from "../../seats/element.js";
+import { polled } from "../shell/polling.js";
 import { messages } from "./messages/report.messages.js";
 import { lookUp } from "../localization/catalogue.js";
 import { messages as problems } from "../localization/messages/problems.messages.js";
@@ -35,6 +36,7 @@ import { units } from "../localization/messages/units.messages.js";
  */
 
 const MINUTE_MS = 60_000;
+const BUSY_TILL_INTERVAL_MS = 6_000;
 
 /** @param {string} reason */
 const refusalLabel = (reason) =>
@@ -184,7 +186,7 @@ function sellThroughCharts({ sell_through: sellThrough }, venues, showingLabel, 
 /** A seat map coloured by booking order, in quartiles.
  * @param {Shell} shell @param {Shell["showings"][number]} showing @param {string} label */
 async function saleOrderMap(shell, showing, label) {
-  const bookings = await allBookings(shell.desk, shell.opening, { showing: showing.showing, state: "booked" });
+  const { bookings } = await readBookings(shell.desk, shell.opening, { showing: showing.showing, state: "booked" });
   bookings.sort((a, b) => (Date.parse(a.booked_at) || 0) - (Date.parse(b.booked_at) || 0));
   const seatClasses = new Map(
     bookings.flatMap(({ seats }, index) =>
@@ -295,5 +297,5 @@ export async function mount(section, shell) {
     ),
     shell.may("manage") ? extractPanel(shell) : "",
   );
-  return { refresh: () => till.refresh() };
+  return { refresh: polled(shell, () => till.refresh(), BUSY_TILL_INTERVAL_MS) };
 }

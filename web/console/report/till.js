@@ -32,7 +32,7 @@ function tillTable(days, title, dayAttribute) {
 export class TillPanel {
   /** Null if the till could not be read. @type {import("./till-days.js").TillLine[] | null} */
   #lines = null;
-  /** @type {(import("./till-days.js").TillLine & {key: string})[]} */
+  /** Null if the drawers could not be read. @type {(import("./till-days.js").TillLine & {key: string})[] | null} */
   #keyLines = [];
   #key;
   #drawer = html("div", { id: "drawer" });
@@ -90,7 +90,8 @@ export class TillPanel {
     if (to !== this.#lastDay.value || venue !== this.#venue) return;
 
     this.#lines = response?.till ?? null;
-    this.#keyLines = response?.by_key ?? [];
+    // An instance of 0.6.0 omits `by_key`.
+    this.#keyLines = response?.by_key === undefined ? [] : response.by_key;
     for (const named of [...(this.#lines ?? []), ...(this.#shell.venue.all ?? [])])
       this.#venues.set(venueKey(named.venue), named.venue ?? "");
     this.#draw();
@@ -105,6 +106,8 @@ export class TillPanel {
 
   /** One key's money, for whichever venue it was. With one key at one venue, that would repeat the till. */
   #drawerContent() {
+    if (!this.#keyLines) return html("p", { class: "alarm" }, messages.drawerUnavailable);
+
     const place = this.#place.value;
     const byKey = groupBy(
       this.#keyLines.filter((line) => line.payment_place === place),

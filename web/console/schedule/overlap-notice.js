@@ -1,8 +1,9 @@
 // @ts-check
 // Shows the upcoming showings that sell the same seats at the same time, however that came about.
 
-import { ignoreApiError } from "../shell/api-client.js";
+import { ApiError } from "../shell/api-client.js";
 import { queryString } from "../shell/opening-client.js";
+import { Poll } from "../shell/polling.js";
 import { showingLabel } from "../showings/showing-label.js";
 import { html, redraw } from "../widgets/markup.js";
 import { number } from "../localization/localization.js";
@@ -10,7 +11,7 @@ import { messages } from "./messages/schedule.messages.js";
 
 /** @import { Schemas, Shell } from "../shell/shell.js" */
 
-const POLL_INTERVAL_MS = 10_000;
+const INTERVALS = { busyMs: 10_000, idleMs: 60_000 };
 const MAX_LISTED_OVERLAPS = 3;
 
 /** @param {Shell} shell @param {Schemas["TimetableShowing"]} listed */
@@ -34,22 +35,25 @@ function noticeContent(shell, { overlaps, total }) {
 /** The notice for this device's venue. @param {Shell} shell */
 export function overlapNotice(shell) {
   const area = html("div", { class: "step overlaps", hidden: true });
-  let nextReadAt = 0;
+  const poll = new Poll(shell.activity, INTERVALS);
 
   async function read() {
     const query = queryString({ venue: shell.venue.name, after: shell.list.after });
-    const found = await shell.desk.read(`/v1/overlaps${query}`).catch(ignoreApiError);
-    if (!found) return;
-
-    redraw(area, found.total > 0 && noticeContent(shell, found));
+    try {
+      const found = await shell.desk.read(`/v1/overlaps${query}`);
+      redraw(area, found.total > 0 && noticeContent(shell, found));
+    } catch (error) {
+      if (!(error instanceof ApiError)) throw error;
+      // Keep overlaps that are already known. Otherwise, no notice would mean that there are none.
+      if (error.status === 503 && !area.hasChildNodes())
+        redraw(area, html("p", { class: "soft" }, messages.overlapsUnchecked));
+    }
     area.hidden = !area.hasChildNodes();
   }
 
   /** The screen does not wait for the response, because its figures matter more during a sale. */
   function refresh() {
-    if (Date.now() < nextReadAt) return;
-    nextReadAt = Date.now() + POLL_INTERVAL_MS;
-    void read();
+    void poll.run(read);
   }
   return { area, refresh };
 }

@@ -120,6 +120,7 @@ export class OpeningClient {
    * @param {string} asOf */
   saw(asOf) {
     this.#lastCommand = { asOf, until: Date.now() + READ_YOUR_WRITES_MS };
+    this.#shell.activity.markChanged();
     this.#shell.watch.hurry();
   }
 

@@ -5,6 +5,7 @@
 import { ApiError, ignoreApiError } from "./api-client.js";
 import { openingOfNextShowing } from "./next-showing.js";
 import { OpeningClient, queryString } from "./opening-client.js";
+import { Poll } from "./polling.js";
 
 /**
  * @import { QueryParams, Status } from "./shell.js"
@@ -12,6 +13,7 @@ import { OpeningClient, queryString } from "./opening-client.js";
  */
 
 const POLL_INTERVAL_MS = 10_000;
+const IDLE_POLL_INTERVAL_MS = 30_000;
 const MAX_PAGE_SIZE = 100;
 /** How many openings a chain's list starts with while no venue is chosen. */
 const CHAIN_LIST_SIZE = 20;
@@ -28,7 +30,7 @@ export class OpeningsList {
   #chainListSize = CHAIN_LIST_SIZE;
   /** @type {string | null} */
   #closedOpeningsCursor = null;
-  #nextReadAt = 0;
+  #poll;
   #pendingRead = Promise.resolve();
   /** @type {{venue?: string, until: number, page: Promise<Page>} | null} */
   #current = null;
@@ -38,6 +40,7 @@ export class OpeningsList {
   /** @param {import("./shell.js").Shell} shell */
   constructor(shell) {
     this.#shell = shell;
+    this.#poll = new Poll(shell.activity, { busyMs: POLL_INTERVAL_MS, idleMs: IDLE_POLL_INTERVAL_MS });
   }
 
   /** @returns {Status[]} */
@@ -118,13 +121,11 @@ export class OpeningsList {
 
   /** Reloads the openings that have not closed, unless they were read recently. */
   look({ reload = false } = {}) {
-    if (!reload && Date.now() < this.#nextReadAt) return this.#pendingRead;
+    if (reload) this.#poll.hurry();
+    if (!this.#poll.take()) return this.#pendingRead;
 
-    this.#nextReadAt = Date.now() + POLL_INTERVAL_MS;
     this.#pendingRead = this.#readUnclosed();
-    this.#pendingRead.catch(() => {
-      this.#nextReadAt = 0;
-    });
+    this.#pendingRead.catch(() => this.#poll.hurry());
     return this.#pendingRead;
   }
 

@@ -9,6 +9,7 @@ import { byId, html, redraw } from "../widgets/markup.js";
 import { showNotice } from "./notices.js";
 import { OpeningClient, queryString } from "./opening-client.js";
 import { OpeningsList } from "./openings-list.js";
+import { Activity, Poll } from "./polling.js";
 import { doorSession, savedVenue } from "./saved-settings.js";
 import { SCREENS } from "../screens.js";
 import { renderHeader } from "./header.js";
@@ -23,6 +24,10 @@ import { messages } from "./messages/shell.messages.js";
  */
 
 const REFRESH_EVERY_MS = 2_000;
+/** Every second turn of the refresh loop, even if its timer is slightly early. */
+const IDLE_REFRESH_EVERY_MS = 2 * REFRESH_EVERY_MS - 100;
+/** A door needs the status only to learn of changed showings and rules. */
+const DOOR_STATUS_EVERY_MS = 10_000;
 
 export class Shell {
   /** The query parameters of the current URL. */
@@ -36,6 +41,7 @@ export class Shell {
   search = "";
   /** The reason to log with the next command that does not supply its own. */
   reason = "";
+  activity = new Activity();
   /** Polls the selected opening's sales figures and health. */
   watch = new SaleMonitor(this);
   list = new OpeningsList(this);
@@ -45,6 +51,7 @@ export class Shell {
   /** The mounted screen. Its refreshes are chained on `looking`, so that an old response never overwrites a newer one.
    * @type {{mounted: import("../screens.js").Mounted | null, looking: Promise<void>}} */
   #activeScreen = { mounted: null, looking: Promise.resolve() };
+  #doorStatus = new Poll(this.activity, { idleMs: DOOR_STATUS_EVERY_MS });
 
   /** @param {import("./api-client.js").ApiClient} api @param {{name: string, role: string, may: string[], prefixes: string[]}} me */
   constructor(api, me) {
@@ -76,6 +83,9 @@ export class Shell {
   get isFrontOfHouse() {
     return ["door", "hall"].includes(this.screen) || this.me.role === "box-office";
   }
+  get listsShowings() {
+    return Boolean(SCREENS.get(this.screen)?.listsShowings);
+  }
   now() {
     return Date.now() + this.watch.serverAheadMs;
   }
@@ -99,9 +109,12 @@ export class Shell {
       if (this.asked.has("wall")) this.go(this.screen);
     });
     await this.mount();
+
+    const loop = new Poll(this.activity, { idleMs: IDLE_REFRESH_EVERY_MS });
     for (;;) {
       await new Promise((resolve) => setTimeout(resolve, REFRESH_EVERY_MS));
-      if (document.visibilityState === "visible") await this.refresh();
+      if (this.watch.unheardSince !== null) loop.hurry();
+      if (document.visibilityState === "visible") await loop.run(() => this.#refresh({ withFigures: true }));
     }
   }
 
@@ -161,6 +174,7 @@ export class Shell {
     this.#selectOpening(this.asked.get("opening") ?? this.opening);
     byId("main").replaceChildren();
     this.#renderFrame();
+    this.activity.markChanged();
     // A guest is waiting for the search, so the sale's figures follow with the next poll.
     return this.#refresh({ withFigures: !(this.screen === "find" && this.asked.has("q")) });
   }
@@ -181,6 +195,7 @@ export class Shell {
 
   /** Reloads all data and renders it. Also retries a screen that failed to mount. */
   refresh() {
+    this.activity.markChanged();
     return this.#refresh({ withFigures: true });
   }
 
@@ -216,7 +231,7 @@ export class Shell {
     if (!this.opening) return;
     const { watch: monitor } = this;
     try {
-      await this.selected.refresh();
+      await this.#refreshStatus();
       if (this.isFrontOfHouse) await this.venue.follow(this.selected);
       if (monitor !== this.watch) return;
       this.isLoaded = true;
@@ -229,6 +244,19 @@ export class Shell {
       monitor.unheardSince ??= this.now();
       throw error;
     }
+  }
+
+  async #refreshStatus() {
+    const { selected, activity } = this;
+    if (this.screen !== "door") {
+      await selected.refresh();
+      return activity.observe(selected.status);
+    }
+
+    if (!this.isLoaded) this.#doorStatus.hurry();
+    const reading = this.#doorStatus.run(() => selected.refresh());
+    activity.ignoreSale();
+    await reading;
   }
 
   async #showScreen() {

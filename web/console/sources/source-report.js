@@ -2,6 +2,7 @@
 // Polls the report of the sources with the most queue tickets, and detects a source with a suspicious share.
 
 import { ignoreApiError } from "../shell/api-client.js";
+import { Poll } from "../shell/polling.js";
 
 /**
  * @typedef {{source: string, tickets: number, signed_in: number, removed: number, rule: "limited" | "exempt" | "blocked", held_seats?: number}} Source
@@ -13,6 +14,7 @@ import { ignoreApiError } from "../shell/api-client.js";
  * hold.
  */
 const POLL_INTERVAL_MS = 10_000;
+const IDLE_POLL_INTERVAL_MS = 60_000;
 /** Bounds on the ticket count that makes a source suspicious. Without a minimum, one household would be a large share
  * of an almost empty queue. */
 const [MIN_TICKET_THRESHOLD, MAX_TICKET_THRESHOLD] = [3, 10];
@@ -40,9 +42,14 @@ export class SourceReport {
   /** The latest report, or null if none is available. @type {Report | null} */
   report = null;
   hasFailed = false;
-  #nextReadAt = 0;
+  #poll;
   /** Incremented on each request and each local change to the report, so that an outdated response is discarded. */
   #latestUpdateNumber = 0;
+
+  /** @param {import("../shell/polling.js").Activity} activity */
+  constructor(activity) {
+    this.#poll = new Poll(activity, { busyMs: POLL_INTERVAL_MS, idleMs: IDLE_POLL_INTERVAL_MS });
+  }
 
   /** Fetches a new report if one is due. @param {import("../shell/shell.js").Shell} shell */
   async look({ desk: api, opening, status, watch: monitor }) {
@@ -51,8 +58,7 @@ export class SourceReport {
       this.report = null;
       return;
     }
-    if (Date.now() < this.#nextReadAt || document.visibilityState !== "visible") return;
-    this.#nextReadAt = Date.now() + POLL_INTERVAL_MS;
+    if (document.visibilityState !== "visible" || !this.#poll.take()) return;
     const version = ++this.#latestUpdateNumber;
     const report = await api
       .request(

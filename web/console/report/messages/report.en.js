@@ -113,6 +113,7 @@ export const en = {
   allKeys: "All keys, by the showing's venue",
   drawerKey: "Key",
   drawerNote: "What this key took and paid out, also for other venues' showings. Count the drawer against this.",
+  drawerUnavailable: "The drawers can't be read right now. The totals below are for all keys.",
   drawerIncomplete:
     "This leaves out the openings that your key does not cover. To count a drawer, sign in with its own key.",
 };

@@ -197,5 +197,6 @@ export const en = {
     `The same seats could be sold twice: another showing of this opening uses the hall during ${showings}.`,
   /** @param {string} count */
   overlapsTitle: (count) => `Showings overlap and sell the same seats (${count}).`,
+  overlapsUnchecked: "Overlapping showings can't be checked right now.",
   overlapsRemedy: "Reschedule or cancel one of each pair.",
 };

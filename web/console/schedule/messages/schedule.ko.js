@@ -159,5 +159,6 @@ export const ko = {
   hallInUse: (showings) =>
     `같은 좌석이 두 번 팔릴 수 있습니다. 이 티켓 오픈의 다른 회차가 ${showings}와 같은 시간에 같은 상영관을 씁니다.`,
   overlapsTitle: (count) => `같은 시간에 같은 좌석을 판매하는 회차가 있습니다(${count}건).`,
+  overlapsUnchecked: "지금은 시간이 겹치는 회차를 확인할 수 없습니다.",
   overlapsRemedy: "둘 중 한 회차의 시간을 바꾸거나 취소하세요.",
 };
