@@ -1,32 +1,35 @@
 // @ts-check
-// Measures a chain of 190 cinemas against one of 19, and its national onsale against an empty installation.
+// Measures a chain of 190 cinemas against one of 19, and then its staff and analysts with a full house.
 //
 //     PAGES_BINARY=target/release/usher node benches/chain.mjs serve
 //     PAGES_BINARY=target/release/usher compose/stack run -- node benches/chain.mjs roles
 
 import assert from "node:assert/strict";
-import { setTimeout as sleep } from "node:timers/promises";
+import { execFileSync } from "node:child_process";
+import { fileURLToPath } from "node:url";
 import { launchBrowser } from "../web/tests/support/index.mjs";
 import { ROUNDS, median, record } from "./chain/figures.mjs";
-import { Installation, databaseMegabytes, range, venueName } from "./chain/installation.mjs";
-import { joinsPerSecond, recordDoor, startDoors } from "./chain/onsale.mjs";
+import { measureJoins, measureOpenScreens, measureRequests, recordScreens } from "./chain/full-house.mjs";
+import { addYear, addYearOfShowings, daysRevenueSeconds, sellOrdinaryDay, tillMs } from "./chain/history.mjs";
+import { Installation, range, venueName } from "./chain/installation.mjs";
+import { sellOut } from "./chain/sale.mjs";
 import { SCREENS } from "./chain/screens.mjs";
+import { preparePostgres, resetStatements, slowestStatements, sql } from "./chain/servers.mjs";
 
 const HAS_ROLES = process.argv[2] === "roles";
 const SMALL = 19;
-const LARGE = 190;
-/** Long enough for every door to have asked for each of its lists once. */
-const DOORS_WARM_UP_MS = 15_000;
+const LARGE = Number(process.env.USHER_BENCH_VENUES ?? 190);
 
+if (HAS_ROLES) preparePostgres();
 const browser = await launchBrowser();
 /** @type {Installation[]} */
 const running = [];
 
-/** @param {number} venueCount */
-async function start(venueCount) {
-  const installation = await Installation.start(HAS_ROLES, venueCount);
+/** @param {number} venueCount @param {string} name */
+async function start(venueCount, name) {
+  const installation = await Installation.start(HAS_ROLES, venueCount, name);
   running.push(installation);
-  await installation.publishNational(venueCount || LARGE);
+  await installation.publishNational(venueCount);
   return installation;
 }
 
@@ -63,46 +66,80 @@ async function measureWholeList(large) {
   record("The whole list of openings: added memory", after.megabytes - before.megabytes, "MB");
 }
 
-/** @param {Installation} large @param {Installation} empty */
-async function compareOnsales(large, empty) {
-  const paths = await recordDoor(browser, large);
-  const stopWarmingUp = startDoors(large, paths);
-  await sleep(DOORS_WARM_UP_MS);
-  await stopWarmingUp();
-  record("A door's requests in half a minute", paths.length, "requests");
-  record(`Memory of \`${large.usage[0].role}\` while all doors poll`, large.usage[0].megabytes, "MB");
+/** @returns {{perSecond: number, cpuMs: Record<string, number>} | null} */
+function sellOutWithRelease() {
+  const binary = process.env.USHER_BENCH_RELEASED;
+  if (!binary) return null;
 
-  const rounds = [];
-  for (const _ of range(ROUNDS)) {
-    const alone = await joinsPerSecond(empty);
-    await empty.catchUp();
-
-    const stopDoors = startDoors(large, paths);
-    rounds.push({ alone, inChain: await joinsPerSecond(large) });
-    await stopDoors();
-    await large.catchUp();
-  }
-
-  const comparison = { baseline: median(rounds.map((it) => it.alone)), at_least: 0.8 };
-  record(
-    `Joins while ${LARGE} doors poll, against an empty installation`,
-    median(rounds.map((it) => it.inChain)),
-    "/s",
-    comparison,
+  const args = [fileURLToPath(new URL("chain/released-sale.mjs", import.meta.url)), process.argv[2], String(LARGE)];
+  const env = { ...process.env, PAGES_BINARY: binary };
+  return JSON.parse(
+    execFileSync(process.execPath, args, { env, encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] }),
   );
 }
 
+/** @param {Installation} large @param {ReturnType<typeof sellOutWithRelease>} released */
+async function measureSale(large, released) {
+  await large.publishConcert();
+  if (HAS_ROLES) resetStatements();
+  const { purchases, perSecond, cpuMs } = await sellOut(large);
+  if (HAS_ROLES) console.log(slowestStatements());
+
+  const total = (/** @type {Record<string, number>} */ parts) => Object.values(parts).reduce((sum, it) => sum + it);
+  record("Purchases until the concert is sold out", perSecond, "/s", { baseline: released?.perSecond });
+  record(
+    "CPU time per purchase",
+    total(cpuMs),
+    "ms",
+    released ? { baseline: total(released.cpuMs), at_most: 0.85 } : {},
+  );
+  for (const [role, ms] of HAS_ROLES ? Object.entries(cpuMs) : [])
+    record(`Share of \`${role}\` in that`, ms, "ms", { baseline: released?.cpuMs[role] });
+  return purchases;
+}
+
+/** @param {Installation} large @param {ReturnType<typeof sellOutWithRelease>} released */
+async function measureFullHouse(large, released) {
+  await sellOrdinaryDay(large);
+  const revenueBefore = HAS_ROLES ? daysRevenueSeconds(large) : 0;
+  const purchases = await measureSale(large, released);
+  if (HAS_ROLES) {
+    const what = "One day's revenue in SQL, with ten times the bookings on other days, against none";
+    record(what, daysRevenueSeconds(large), "s", { baseline: revenueBefore, at_most: 1.5 });
+  }
+
+  await measureRequests(large, purchases);
+  const { dashboard, door, entrance } = await recordScreens(browser, large);
+  await measureOpenScreens(large, [dashboard, door], purchases);
+  const tillBefore = await tillMs(large);
+  await measureJoins(large, entrance);
+
+  await addYear(large);
+  const what = "The till after a year of openings, against the first month";
+  record(what, await tillMs(large), "ms", { baseline: tillBefore, at_most: 1.5 });
+  if (!HAS_ROLES) return;
+
+  addYearOfShowings(large);
+  record("One day's revenue in SQL, with a year of showings", daysRevenueSeconds(large, 1), "s");
+}
+
 try {
-  const small = await start(SMALL);
-  const large = await start(LARGE);
+  const released = sellOutWithRelease();
+  const small = await start(SMALL, "small");
+  const large = await start(LARGE, "large");
   await compareScreens(large, small);
   for (const [at, { role, megabytes }] of large.usage.entries())
     record(`Memory of \`${role}\`, against ${SMALL} venues`, megabytes, "MB", { baseline: small.usage[at].megabytes });
-  if (HAS_ROLES) record("Postgres, for four weeks' programmes", databaseMegabytes(LARGE), "MB");
+  if (HAS_ROLES)
+    record(
+      "Postgres, for four weeks' programmes",
+      Number(sql("postgres", "SELECT pg_database_size('large') / 1e6")),
+      "MB",
+    );
   await small.service.stop();
 
   await measureWholeList(large);
-  await compareOnsales(large, await start(0));
+  await measureFullHouse(large, released);
 } finally {
   await browser.close();
   await Promise.all(running.map(({ service }) => service.stop()));

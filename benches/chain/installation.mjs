@@ -1,7 +1,6 @@
 // @ts-check
 // A running usher with a chain's month: for each venue, two closed and two open weeks of 245 showings in seven halls.
 
-import { execFileSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import {
@@ -13,28 +12,41 @@ import {
   pollOpening,
   waitUntil,
 } from "../../web/tests/support/index.mjs";
+import { cpuSeconds, databaseUrl, serverProcesses, sql } from "./servers.mjs";
 
 const WEEKS = 4;
 const CLOSED_WEEKS = 2;
+export const ROWS = [..."ABCDEFGHIJ"];
+export const SEATS_PER_ROW = 20;
+/** The opening that the benchmark sells out, with a hall of its own at every venue. */
+export const CONCERT = "national-live";
+export const SHOWINGS_PER_VENUE = 4;
 
 export const range = (/** @type {number} */ count) => [...Array(count).keys()];
 /** Names a venue, and begins the ids of its openings. @param {number} index */
 export const venueName = (index) => `cinema${String(index).padStart(3, "0")}`;
 
-/** @param {number} hallCount */
-function halls(hallCount) {
-  const rows = [..."ABCDEFGHIJ"].map((row) => ({
+/** @param {[plan: string, name: string][]} names */
+function namedHalls(names) {
+  const rows = ROWS.map((row) => ({
     row_number: row,
-    seats: range(16).map((at) => ({ seat_guid: `${row}${at + 1}`, seat_number: `${at + 1}`, category: "All" })),
+    seats: range(SEATS_PER_ROW).map((at) => ({
+      seat_guid: `${row}${at + 1}`,
+      seat_number: `${at + 1}`,
+      category: "All",
+    })),
   }));
-  const byPlan = (/** @type {(hall: number) => object} */ value) =>
-    Object.fromEntries(range(hallCount).map((hall) => [`hall-${hall + 1}`, value(hall + 1)]));
+  const byPlan = (/** @type {(name: string) => object} */ value) =>
+    Object.fromEntries(names.map(([plan, name]) => [plan, value(name)]));
 
   return {
-    plans: byPlan((hall) => ({ name: `Hall ${hall}`, categories: [{ name: "All" }], zones: [{ rows }] })),
+    plans: byPlan((name) => ({ name, categories: [{ name: "All" }], zones: [{ rows }] })),
     details: byPlan(() => ({ category_prices: { All: krw(14_000) } })),
   };
 }
+
+const halls = (/** @type {number} */ count) =>
+  namedHalls(range(count).map((at) => [`hall-${at + 1}`, `Hall ${at + 1}`]));
 
 /** @param {string} id @param {number} venue @param {number} hall @param {number} hours */
 const showing = (id, venue, hall, hours) => ({
@@ -66,12 +78,10 @@ function weekOf(venue, week) {
 /** Installations on the roles share the servers, so each needs its own database, topics and keys in Redis.
  * @param {string} name */
 function ownStores(name) {
-  const url = new URL(process.env.USHER_POSTGRES__URL ?? "");
-  execFileSync("psql", [url.href, "--command", `CREATE DATABASE ${name}`]);
-  url.pathname = name;
+  sql("postgres", `CREATE DATABASE ${name}`);
 
   return {
-    USHER_POSTGRES__URL: url.href,
+    USHER_POSTGRES__URL: databaseUrl(name),
     USHER_KAFKA__TOPIC: name,
     USHER_KAFKA__DEAD_LETTER_TOPIC: `${name}-dead`,
     USHER_KAFKA__GROUP: name,
@@ -81,25 +91,22 @@ function ownStores(name) {
   };
 }
 
-/** @param {number} venueCount */
-export function databaseMegabytes(venueCount) {
-  const query = `SELECT pg_database_size('chain${venueCount}') / 1e6`;
-  return Number(execFileSync("psql", [process.env.USHER_POSTGRES__URL ?? "", "-Atc", query], { encoding: "utf8" }));
-}
-
 export class Installation {
-  /** @type {string[]} */
-  doorKeys = [];
+  /** Each venue's keys, by role. @type {Record<"door" | "box-office", string[]>} */
+  keys = { door: [], "box-office": [] };
 
-  /** @param {Service} service */
-  constructor(service) {
+  /** @param {Service} service @param {boolean} hasRoles @param {number} venueCount @param {string} name Of its database */
+  constructor(service, hasRoles, venueCount, name) {
     this.service = service;
+    this.hasRoles = hasRoles;
+    this.venueCount = venueCount;
+    this.name = name;
   }
 
   /** @param {boolean} hasRoles @param {number} venueCount */
-  static async start(hasRoles, venueCount) {
-    const service = await (hasRoles ? Service.startRoles(ownStores(`chain${venueCount}`)) : Service.start());
-    const installation = new Installation(service);
+  static async start(hasRoles, venueCount, name = `chain${venueCount}`) {
+    const service = await (hasRoles ? Service.startRoles(ownStores(name)) : Service.start());
+    const installation = new Installation(service, hasRoles, venueCount, name);
 
     for (const venue of range(venueCount)) await installation.#addVenue(venue);
     await installation.catchUp();
@@ -119,8 +126,8 @@ export class Installation {
     const createKey = (/** @type {string} */ role) =>
       createApiKey(this.service, `${name}-${role}`, role, [`${name}-`, "national"]);
     await createKey("operator");
-    await createKey("box-office");
-    this.doorKeys.push(await createKey("door"));
+    this.keys["box-office"].push(await createKey("box-office"));
+    this.keys.door.push(await createKey("door"));
     if (venue % 10 === 9) await this.catchUp();
   }
 
@@ -135,6 +142,26 @@ export class Installation {
       showings,
     });
     await pollOpening(this.service, "national", "/showings");
+  }
+
+  /** Publishes a concert that is on sale, and whose first showings begin within the hour. */
+  async publishConcert() {
+    const venues = range(this.venueCount);
+    const showings = range(SHOWINGS_PER_VENUE).flatMap((slot) =>
+      venues.map((venue) => ({
+        ...showing(`${venueName(venue)}-${slot}`, venue, 8, 0.9 + 3 * slot),
+        plan: venueName(venue),
+      })),
+    );
+    await this.service.operate("PUT", CONCERT, {
+      title: "Concert tonight",
+      opens_at: inHours(0),
+      closes_at: inHours(24),
+      policy: { capacity: 5_000, admissions_per_minute: null },
+      ...namedHalls(venues.map((venue) => [venueName(venue), "Hall 8"])),
+      showings,
+    });
+    await this.catchUp();
   }
 
   /** Sells a seat, and returns the booking's reference. @param {string} opening @param {string} id The showing's
@@ -171,12 +198,18 @@ export class Installation {
     );
   }
 
+  /** Returns a function that tells how many seconds of CPU time each process and server has used since. */
+  startCpuMeter() {
+    const processes = [...this.service.processes, ...(this.hasRoles ? serverProcesses() : [])];
+    const before = processes.map(({ pid }) => cpuSeconds(pid));
+    return () => Object.fromEntries(processes.map(({ role, pid }, at) => [role, cpuSeconds(pid) - before[at]]));
+  }
+
   /** Each process's resident memory, and its CPU time so far. */
   get usage() {
     return this.service.processes.map(({ role, pid }) => {
-      const [user, system] = readFileSync(`/proc/${pid}/stat`, "utf8").split(" ").slice(13, 15).map(Number);
       const kB = Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1]);
-      return { role, megabytes: kB / 1_000, cpuSeconds: (user + system) / 100 };
+      return { role, megabytes: kB / 1_000, cpuSeconds: cpuSeconds(pid) };
     });
   }
 }

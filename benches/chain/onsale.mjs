@@ -1,64 +1,14 @@
 // @ts-check
-// Measures joins to the national onsale, while every venue's door polls.
+// Measures joins to the national onsale.
 
-import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import { once } from "node:events";
-import { Agent, get } from "node:http";
 import { connect } from "node:net";
-import { setTimeout as sleep } from "node:timers/promises";
-import { signIn, waitForText } from "../../web/tests/support/index.mjs";
-import { range, venueName } from "./installation.mjs";
-import { VENUE, doorUrl, inBrowser } from "./screens.mjs";
+import { range } from "./installation.mjs";
 
 /** @import { Installation } from "./installation.mjs" */
 
 const CONNECTIONS = 256;
 const ROUND_MS = 5_000;
-const RECORDED_MS = 30_000;
-
-/** Returns the paths that a real door requests in half a minute, once it has its guest lists.
- * @param {import("playwright-core").Browser} browser @param {Installation} chain */
-export async function recordDoor(browser, { service, doorKeys }) {
-  const prepare = async (/** @type {import("playwright-core").Page} */ page) => {
-    await signIn(page, doorKeys[range(doorKeys.length).map(venueName).indexOf(VENUE)]);
-    await waitForText(page, ".net", /\b(\d\d) of \1\b/);
-  };
-  const { all } = await inBrowser(browser, doorUrl(service), () => sleep(RECORDED_MS), prepare);
-  return all.map(({ url }) => url.slice(service.base.length));
-}
-
-/** Repeats the recorded requests for every venue, on schedule however slow the responses are. Returns a function that
- * stops them, and fails if one did.
- * @param {Installation} chain @param {string[]} paths */
-export function startDoors({ service, doorKeys }, paths) {
-  const agent = new Agent({ keepAlive: true });
-  /** @param {number} nth */
-  async function send(nth) {
-    const venue = nth % doorKeys.length;
-    const path = paths[(venue + Math.floor(nth / doorKeys.length)) % paths.length].replaceAll(VENUE, venueName(venue));
-    const base = path.startsWith("/v1/") ? service.processes[0].base : service.commands[0];
-    const headers = { authorization: `Bearer ${doorKeys[venue]}`, "accept-encoding": "gzip" };
-
-    const [response] = await once(get(base + path, { agent, headers }), "response");
-    await once(response.resume(), "end");
-    return response.statusCode === 200 ? [] : [`${response.statusCode} ${path}`];
-  }
-
-  /** @type {Promise<string[]>[]} */
-  const sent = [];
-  const startedAt = performance.now();
-  const timer = setInterval(() => {
-    const due = ((performance.now() - startedAt) / RECORDED_MS) * paths.length * doorKeys.length;
-    while (sent.length < due) sent.push(send(sent.length));
-  }, 10);
-
-  return async () => {
-    clearInterval(timer);
-    assert.deepEqual((await Promise.all(sent)).flat(), []);
-    agent.destroy();
-  };
-}
 
 /** Writes to the socket itself, because `node:http` costs more CPU time per join than usher does.
  * @param {URL} url @param {number} until @returns {Promise<number>} */

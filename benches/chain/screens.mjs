@@ -26,7 +26,8 @@ import { venueName } from "./installation.mjs";
  * @typedef {Record<string, number>} Costs By unit
  */
 
-export const VENUE = venueName(7);
+export const VENUE_INDEX = 7;
+export const VENUE = venueName(VENUE_INDEX);
 
 /** Runs `action` in a new browser, after `prepare`. Returns its time and its requests.
  * @param {Browser} browser @param {string} url @param {(page: Page) => Promise<unknown>} action
@@ -43,7 +44,9 @@ export async function inBrowser(browser, url, action, prepare) {
   await action(page);
   const ms = performance.now() - startedAt;
 
-  const all = await Promise.all(started.map(async (request) => ({ url: request.url(), ...(await request.sizes()) })));
+  const all = await Promise.all(
+    started.map(async (request) => ({ method: request.method(), url: request.url(), ...(await request.sizes()) })),
+  );
   await closeContexts(context);
   return { ms, all, api: all.filter((request) => request.url.includes("/v1/")) };
 }
@@ -80,8 +83,7 @@ async function dashboard({ browser, service }) {
   return { ms, requests: api.length, "requests without seat maps": api.length - forMaps.length };
 }
 
-export const doorUrl = (/** @type {{base: string}} */ { base }) =>
-  `${base}/console?screen=door&entrance=1&venue=${VENUE}`;
+const doorUrl = (/** @type {{base: string}} */ { base }) => `${base}/console?screen=door&entrance=1&venue=${VENUE}`;
 
 /** @param {Subject} subject */
 async function door({ browser, service }) {
