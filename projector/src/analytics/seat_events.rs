@@ -176,21 +176,7 @@ impl Tables for PostgresSeatEvents {
         clear_before_replay(connection, batch, &SEAT_EVENT_TABLES).await?;
 
         for chunk in rows_with_events(batch, seat_events).chunks(MAX_ROWS_PER_INSERT) {
-            let mut insert = QueryBuilder::<Postgres>::new(
-                "INSERT INTO analytics.seat_events (opening, partition, at_offset, nth, at, what, hold, booking, \
-                 ticket, showing, seats, reason, times, fares) ",
-            );
-            insert.push_values(chunk, |mut row, (located, nth, event)| {
-                row.push_bind(located.opening.as_str()).push_bind(partition);
-                row.push_bind(to_bigint(located.offset)).push_bind(nth).push_bind(located.event.at().0);
-                row.push_bind(event.kind).push_bind(event.hold).push_bind(event.booking);
-                row.push_bind(event.ticket.map(|ticket| ticket.0.to_vec())).push_bind(&event.showing);
-                row.push_bind(&event.seats)
-                    .push_bind(&event.reason)
-                    .push_bind(event.occurrence_count)
-                    .push_bind(&event.fares);
-            });
-            insert.push(" ON CONFLICT DO NOTHING").build().execute(&mut *connection).await?;
+            insert_seat_events(connection, partition, chunk).await?;
         }
 
         for chunk in rows_with_events(batch, opening_changes).chunks(MAX_ROWS_PER_INSERT) {
@@ -228,6 +214,40 @@ impl Tables for PostgresSeatEvents {
         let noted = sqlx::query(note).bind(&offsets[..]).execute(&self.checkpoints.pool).await;
         noted.map(drop).map_err(store_error)
     }
+}
+
+/// Binds one array per column, so that Postgres parses and plans the statement once, instead of for each batch size.
+async fn insert_seat_events(
+    connection: &mut PgConnection,
+    partition: i32,
+    rows: &[(&PositionedEvent, i32, SeatEvent)],
+) -> Result<(), sqlx::Error> {
+    let insert = sqlx::query(
+        "INSERT INTO analytics.seat_events
+             (partition, opening, at_offset, nth, at, what, hold, booking, ticket, showing, seats, reason, times, fares)
+         SELECT $1, * FROM UNNEST($2::text[], $3::bigint[], $4::integer[], $5::bigint[], $6::text[], $7::uuid[], $8::uuid[],
+                                  $9::bytea[], $10::text[], $11::jsonb[], $12::text[], $13::bigint[], $14::jsonb[])
+         ON CONFLICT DO NOTHING",
+    );
+    let records = || rows.iter().map(|(located, ..)| *located);
+    let events = || rows.iter().map(|(.., event)| event);
+
+    let insert = insert
+        .bind(partition)
+        .bind(Vec::from_iter(records().map(|it| it.opening.as_str())))
+        .bind(Vec::from_iter(records().map(|it| to_bigint(it.offset))))
+        .bind(Vec::from_iter(rows.iter().map(|(_, nth, _)| *nth)))
+        .bind(Vec::from_iter(records().map(|it| it.event.at().0)))
+        .bind(Vec::from_iter(events().map(|it| it.kind)))
+        .bind(Vec::from_iter(events().map(|it| it.hold)))
+        .bind(Vec::from_iter(events().map(|it| it.booking)))
+        .bind(Vec::from_iter(events().map(|it| it.ticket.map(|ticket| ticket.0.to_vec()))))
+        .bind(Vec::from_iter(events().map(|it| it.showing.as_str())))
+        .bind(Vec::from_iter(events().map(|it| &it.seats)))
+        .bind(Vec::from_iter(events().map(|it| it.reason.as_deref())))
+        .bind(Vec::from_iter(events().map(|it| it.occurrence_count)))
+        .bind(Vec::from_iter(events().map(|it| it.fares.as_ref())));
+    insert.execute(connection).await.map(drop)
 }
 
 async fn insert_plan_seats(
