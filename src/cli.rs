@@ -279,9 +279,9 @@ impl Cli {
                 server.run_role(async |settings, shutdown| roles::query::run(settings.config, shutdown).await)
             }
             #[cfg(feature = "servers")]
-            Role::Migrate { repair, analyst } => {
-                tool.run_role(async |settings, _| roles::migrate::run(settings.config, repair, analyst).await)
-            }
+            Role::Migrate { repair, analyst } => tool.run_role(async |settings, shutdown| {
+                roles::migrate::run(settings.config, repair, analyst, &shutdown.leaving).await
+            }),
             #[cfg(feature = "servers")]
             Role::Snapshot => tool.run_role(async |settings, shutdown| {
                 roles::snapshots::build(settings.config, shutdown.leaving).await

@@ -1,6 +1,7 @@
 //! `usher migrate`: creates the Kafka topics and applies database migrations.
 
 use secrecy::ExposeSecret;
+use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
 use usher_backup::logs::{Location, logged_keys};
 use usher_config::{Config, ConfigError};
@@ -17,7 +18,12 @@ use super::servers;
 
 /// Creates the topics if brokers are configured, migrates the tables if a database is, and sets up the
 /// `analyst` role if requested. With `repair`, also corrects the log topic's settings. Safe to repeat.
-pub(crate) async fn run(config: Config, repair: bool, analyst: Option<String>) -> Result<(), RoleError> {
+pub(crate) async fn run(
+    config: Config,
+    repair: bool,
+    analyst: Option<String>,
+    interrupt: &CancellationToken,
+) -> Result<(), RoleError> {
     let kafka = connect::kafka(&config);
     let has_database = !config.postgres.url.expose_secret().is_empty();
 
@@ -46,7 +52,10 @@ pub(crate) async fn run(config: Config, repair: bool, analyst: Option<String>) -
     if has_database {
         let pool = connect::postgres(&config)?;
         servers::refuse_shared_sessions(&pool).await?;
-        migrate(&pool).await.map_err(|error| RoleError::Other(format!("the tables: {error}")))?;
+        let migrated = interrupt.run_until_cancelled(migrate(&pool)).await;
+        let migrated =
+            migrated.ok_or_else(|| other_error("interrupted: run this command again to continue"))?;
+        migrated.map_err(|error| RoleError::Other(format!("the tables: {error}")))?;
         info!("the tables are up to date");
         seed_database(&config, &pool).await?;
 

@@ -135,7 +135,9 @@ pub(super) async fn run(
     }
     let stores = Stores::new(config)?;
     let name = stores.store(view).projection();
-    print(&format!("While the {name} view is being rebuilt:\n  {}\n", view.effects().join("\n  ")));
+    if !matches!(start, Start::Never) {
+        print(&format!("While the {name} view is being rebuilt:\n  {}\n", view.effects().join("\n  ")));
+    }
 
     let checks = tokio::time::timeout(CHECK_TIMEOUT, prepare(config, &stores, view));
     let checked = interrupt.run_until_cancelled(checks).await.ok_or(Unfinished::Cancelled)?;
