@@ -126,8 +126,9 @@ function showingPanels(shell, showing) {
   const href = shell.link("door", { entrance: 1, venue: showing.venue });
   /** @type {ReturnType<typeof drawOverview> | undefined} */
   let drawing;
+  const chooser = showingChooser(shell, showing);
   return {
-    chooser: showingChooser(shell, showing),
+    chooser: chooser.content,
     links: [
       nextOpeningLink(shell, showing.venue),
       !shell.status.rehearsal && html("p", {}, html("a", { class: "button", href }, messages.sharedEntrance)),
@@ -135,6 +136,7 @@ function showingPanels(shell, showing) {
     ],
     overview,
     show(guests, justAdmitted) {
+      chooser.refresh();
       const seatClasses = new Map(guests.flatMap(seatsOf).map((seat) => [seat, "expected"]));
       for (const guest of guests)
         for (const seat of checkedInSeats(guest.entries, seatsOf(guest))) seatClasses.set(seat, "here");

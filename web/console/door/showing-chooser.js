@@ -48,5 +48,11 @@ export function showingChooser(shell, selected) {
     { "aria-label": messages.showing, onchange: () => shell.go("door", { showing: select.value }) },
     groups(),
   );
-  return [searchField(shell, () => select.replaceChildren(...groups())), select];
+  let { showings } = shell;
+  const fill = () => select.replaceChildren(...groups());
+  function refresh() {
+    if (showings !== shell.showings) fill();
+    ({ showings } = shell);
+  }
+  return { content: [searchField(shell, fill), select], refresh };
 }

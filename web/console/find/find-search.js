@@ -17,8 +17,8 @@ import { messages } from "./messages/find.messages.js";
  * @typedef {import("../shell/shell.js").Shell} Shell
  * @typedef {import("../shell/opening-client.js").OpeningClient} OpeningClient
  * @typedef {import("../bookings/booking-actions.js").Booking} Booking
- * @typedef {{name: string, how: string, ticket: string, channel?: string | null, booking?: string, payment?: string, reference?: string | null}} Match
- *   A search result. `name` is its title and `how` its subtitle.
+ * @typedef {{name: string, how: string, namesSeats?: boolean, ticket: string, channel?: string | null, booking?: string, payment?: string, reference?: string | null}} Match
+ *   A search result. `name` is its title and `how` its subtitle. With `namesSeats`, that lists a booking's seats.
  * @typedef {{client: OpeningClient, named: {title: string, titles?: Record<string, string>}, byId: Match[], others: Match[]}} OpeningMatches
  */
 
@@ -39,8 +39,17 @@ const fetchListRows = async (client, list, filter) =>
  * @param {Booking | import("../shell/shell.js").Schemas["ListedRefund"]} row @returns {Match} */
 const toSearchResult = (
   { reference, ticket, channel, booking, places, payment_reference: payment },
-  description = placeNames(places),
-) => ({ name: reference ?? payment, how: description, ticket, channel, booking, payment, reference });
+  description = "",
+) => ({
+  name: reference ?? payment,
+  how: description || placeNames(places),
+  namesSeats: !description,
+  ticket,
+  channel,
+  booking,
+  payment,
+  reference,
+});
 
 /** @param {OpeningClient} client @param {string} text */
 async function searchByBooking(client, text) {

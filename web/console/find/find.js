@@ -263,8 +263,8 @@ export async function mount(section, shell) {
   const linkTo = (/** @type {(typeof matches)[number]} */ target) =>
     shell.link("find", { opening: target.client.opening, from, q: query, match: matches.indexOf(target) });
   const byOpening = [...groupBy(matches, ({ client }) => client)];
-  result.textContent = resultText(matches.length, byOpening[0]?.[1].length);
-  if (matches.length === 0 && (shell.list.isPartial || (shell.venue.hasSeveral && shell.venue.name)))
+  if (isComplete || matches.length > 0) result.textContent = resultText(matches.length, byOpening[0]?.[1].length);
+  if (isComplete && matches.length === 0 && (shell.list.isPartial || (shell.venue.hasSeveral && shell.venue.name)))
     result.append(" ", messages.seatsOnlyAtVenue);
   if (!isComplete) result.append(" ", html("b", { class: "alarm" }, messages.incomplete));
   const match = matches[Number(shell.asked.get("match"))] ?? matches[0];
@@ -295,7 +295,12 @@ export async function mount(section, shell) {
   section.append(html("div", { class: "results" }, lists), summary, adviceArea);
   return {
     refresh: polled(shell, async () => {
-      const rendered = renderVisitorRecord(shell, match, await loadVisitorRecord(shell, match));
+      const record = await loadVisitorRecord(shell, match);
+      const rendered = renderVisitorRecord(shell, match, record);
+      // The booking may have been moved since the search.
+      const subtitle = section.querySelector(".results [aria-current] span");
+      if (subtitle && match.namesSeats && record.booking?.places.length)
+        subtitle.textContent = placeNames(record.booking.places);
       redraw(summary, rendered.answer);
       redraw(adviceArea, rendered.advice);
     }),

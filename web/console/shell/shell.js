@@ -141,6 +141,9 @@ export class Shell {
     this.homeOpening = "";
 
     if (SCREENS.get(this.screen)?.unlisted) return this.refresh();
+    const linked = this.showings.find(({ showing }) => showing === this.asked.get("showing"));
+    if (venue && linked?.venue && !this.venue.isElsewhere(linked)) return this.mount();
+
     if (venue) this.#selectOpening("");
     return this.go(this.screen, venue && this.asked.has("entrance") ? { entrance: 1, venue } : {});
   }
@@ -207,7 +210,8 @@ export class Shell {
       const results = await Promise.allSettled([this.list.look(), this.#refreshOpening(withFigures)]);
       if (activeScreen !== this.#activeScreen) return;
       this.#renderFrame();
-      results.push(...(await Promise.allSettled([this.#showScreen()])));
+      const isUnavailable = results.some((it) => it.status === "rejected" && ![403, 404].includes(it.reason?.status));
+      results.push(...(await Promise.allSettled([this.#showScreen(isUnavailable)])));
       if (activeScreen === this.#activeScreen)
         this.#reportErrors(results.flatMap((result) => (result.status === "rejected" ? [result.reason] : [])));
     };
@@ -259,10 +263,12 @@ export class Shell {
     await reading;
   }
 
-  async #showScreen() {
+  /** @param {boolean} [isUnavailable] Whether the openings could not be read */
+  async #showScreen(isUnavailable = false) {
     const [activeScreen, screen] = [this.#activeScreen, SCREENS.get(this.screen)];
     if (!screen) return;
-    if (!this.isLoaded && !screen.anyOpening) return this.#showNoOpening();
+    if (!this.isLoaded && !screen.anyOpening)
+      return isUnavailable ? byId("main").replaceChildren() : this.#showNoOpening();
     if (!activeScreen.mounted) {
       const section = html("section", { id: this.screen });
       byId("main").replaceChildren(section);

@@ -6,14 +6,17 @@ import { mock, test } from "node:test";
 import { Activity, Poll } from "../../console/shell/polling.js";
 import {
   DESKTOP,
+  OPERATOR_KEY,
   closeContexts,
   createApiKey,
   hallsWithTicketTypes,
   inSeconds,
   newContext,
   openConsole,
+  openPage,
   pollOpening,
   scanAtDoor,
+  signIn,
   startBrowserAndService,
   waitForText,
   waitUntil,
@@ -198,5 +201,29 @@ test("without the directory, Report and the Dashboard say that the drawers and o
 
   await waitForText(await openConsole(context, service, { opening }), ".overlaps", "can't be checked");
   await waitForText(await openConsole(context, service, { screen: "report", opening }), "#drawer", "can't be read");
+  await closeContexts(context);
+});
+
+test("while the views are rebuilt, the console does not say that there are no openings", async () => {
+  const opening = await scheduleTonight();
+  const context = await newContext(browser, DESKTOP);
+  await context.route("**/v1/openings**", (route) => route.fulfill(VIEW_FILLING));
+  const page = await openPage(context, `${service.base}/console?opening=${opening}`);
+  await signIn(page, OPERATOR_KEY);
+
+  await waitForText(page, "#trouble", "being updated");
+  assert.equal(await page.textContent("#main"), "");
+  await context.unroute("**/v1/openings**");
+  await page.waitForSelector("#tonight");
+  await closeContexts(context);
+});
+
+test("a door's menu follows a change of its showing", async () => {
+  const opening = await scheduleTonight();
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { screen: "door", opening, showing: "evening" });
+
+  await service.operate("PATCH", `${opening}/showings/evening`, { title: "Night Ferry" });
+  await waitForText(page, "#door option", "Night Ferry");
   await closeContexts(context);
 });
