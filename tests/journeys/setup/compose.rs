@@ -68,7 +68,8 @@ fn one_service_builds_the_image_and_the_others_do_not_pull_it() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn compose_roles_sell_the_sample_and_pass_the_smoke_test_behind_the_proxy() {
-    let _permit = machine::light_permit().await;
+    // With the default 16 partitions, the projector starts over a hundred projections at once.
+    let _permit = machine::heavy_permit().await;
     let (services, deployment, data) = (
         compose_services(),
         Deployment::with_empty_database().await.with_events_topic(),

@@ -170,7 +170,8 @@ async fn with_debians_limits_event_streams_leave_connections_for_joins_and_heart
     let visitors = u64::from(DEBIAN_WORKER_CONNECTIONS) / 2 + 16;
     let options = format!("--visitors {visitors} --over 10 --connections 8");
     let mut run = ProxiedRehearsal::start(DEBIAN_WORKER_CONNECTIONS, &options).await;
-    let wait = Wait::up_to(Duration::from_secs(240)).every_ms(500);
+    // The page loads take as long as the machine needs: on a third of two cores, over four minutes.
+    let wait = Wait::up_to(Duration::from_mins(15)).every_ms(500);
     wait.until("all visitors to join and send heartbeats", async || {
         assert!(!run.nginx.error_log().contains("not enough"), "nginx must not run out of connections");
         response_count(&run.usher, "/tickets/{ticket}", 201).await == visitors
