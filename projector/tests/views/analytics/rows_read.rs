@@ -145,9 +145,14 @@ async fn a_query_for_one_day_or_showing_does_not_read_the_other_showings_booking
 
     let before = rows_read_by_each(&analyst, &queries).await;
     execute_all(&database.pool, &[add_bookings(21, 400), "ANALYZE".to_owned()]).await;
-    // With 20 times the bookings, Postgres may choose another way to the showings.
+    // Each of the 20 openings has 380 more bookings. Postgres may now take another way to its 21 showings.
     for (query, rows) in rows_read_by_each(&analyst, &queries).await {
-        assert!(2 * rows <= 3 * before[&query], "{query}: rows read grew from {} to {rows}", before[&query]);
+        let allowance = if query.contains("opening =") { 50 } else { 20 * 50 };
+        assert!(
+            rows < before[&query] + allowance,
+            "{query}: rows read grew from {} to {rows}",
+            before[&query]
+        );
     }
     analyst.close().await;
     drop_role(&database, &role).await;
