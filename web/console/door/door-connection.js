@@ -48,7 +48,9 @@ export class DoorConnection {
     try {
       await this.send("DELETE", `/v1/openings/${this.#shell.opening}/check-ins/${uuid()}`);
     } catch (error) {
-      if (!isRejection(error)) throw error;
+      // A proxy that refuses the method says nothing about `command`, so the next scan must find out.
+      const isMethodRefused = error instanceof ApiError && [405, 501].includes(error.status);
+      if (!isRejection(error) && !isMethodRefused) throw error;
     }
   }
 
