@@ -9,6 +9,7 @@ import {
   DESKTOP,
   SAFE_DEADLINE_S,
   assertAccessible,
+  assertAccessibleFullPage,
   chooseCinema,
   closeContexts,
   eventually,
@@ -122,10 +123,8 @@ test("a waiting fan is shown her region's cinemas with seats, and can search and
   assert.deepEqual(await listedVenues(page), ["North Gate", "Ginkgo Square", "Riverside"]);
   await page.locator("[value=riverside]").scrollIntoViewIfNeeded();
   await waitForText(page, "[value=riverside] .seats-left", "wheelchair space");
-  await assertAccessible(page, "national-sold-out-phone");
-  await page.setViewportSize(DESKTOP.viewport);
-  await assertAccessible(page, "national-sold-out-desktop");
-  await page.setViewportSize(SMALL_PHONE.viewport);
+  await assertAccessibleFullPage(page, "national-sold-out-phone");
+  await assertAccessibleFullPage(page, "national-sold-out-desktop", DESKTOP.viewport);
 
   await sellAtCounter(service, opening, "venue-1-0", ["A1", "A2", "A3", "A4"]);
   await page.locator("[value=venue-1-0]").scrollIntoViewIfNeeded();
@@ -138,7 +137,7 @@ test("a waiting fan is shown her region's cinemas with seats, and can search and
   await page.click("#venue-toggle");
   await waitForText(page, "[name=venue][value=Riverside]", "Yours · Sold out");
   await selectLanguage(page, "ko");
-  await assertAccessible(page, "national-chooser-phone");
+  await assertAccessibleFullPage(page, "national-chooser-phone");
   await selectLanguage(page, "en");
   await page.click("[name=region][value=Islands]");
   await page.click("[name=venue][value=Jeju]");
