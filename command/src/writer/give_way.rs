@@ -1,7 +1,7 @@
 //! Decides when an instance that cannot serve leaves the writers' consumer group, and when it joins again.
 //!
-//! It leaves only for trouble that another instance may not have: its clock, its connections or a hanging writer. In case all
-//! have that too, the last member never leaves, and the others wait for a sign that the trouble is over.
+//! It leaves only for trouble that another instance may not have: its clock, its connections or a hanging writer.
+//! In case all have that too, the last member never leaves, and the others wait for a sign that the trouble is over.
 
 use std::time::{Duration, Instant};
 

@@ -74,7 +74,7 @@ pub struct RefundView {
     pub payment_reference: PaymentReference,
     /// The showing that the seats belong to.
     pub showing: ShowingId,
-    /// The seats that the refund is for: the cancelled ones, or those of a payment that booked nothing.
+    /// The seats that were cancelled. If a payment is refunded because it led to no booking, the seats that it was for.
     pub seats: Vec<SeatId>,
     /// The ticket types and amounts paid for the seats.
     pub fares: Fares,

@@ -18,7 +18,7 @@ use crate::store::{AsOf, ViewError};
 
 /// Reads visitors' histories from a log, using its queue views as the index.
 pub struct LogBackedHistory {
-    /// The views that store each visitor's event offsets.
+    /// The queue views, which record where in the log each visitor's events are.
     pub queues: MemoryQueues,
     /// The log that contains the events.
     pub log: Arc<dyn Log>,

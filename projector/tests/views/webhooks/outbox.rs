@@ -31,7 +31,7 @@ impl OutboxFixture {
         [Self::File(tempfile::tempdir().unwrap()), Self::Database(PostgresDatabase::new().await)]
     }
 
-    /// Opens the outbox with a receiver that was registered before the fixtures' events, whose times are fixed.
+    /// Opens the outbox with the receiver `shop` registered at time 0, so that it gets every test event, however old.
     pub(crate) async fn open(&self, receivers: &Arc<Vec<Receiver>>) -> Arc<dyn Outbox> {
         match self {
             Self::File(dir) if dir.path().join("webhooks.redb").exists() => {}

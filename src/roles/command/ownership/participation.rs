@@ -48,7 +48,8 @@ impl<'a> Participation<'a> {
         changed.map_err(|_| RoleError::Other("the consumer group has stopped".to_owned()))
     }
 
-    /// Leaves or joins the group as needed, and returns the partitions to own.
+    /// Leaves the Kafka consumer group while this instance cannot serve, and rejoins once it can. Returns the
+    /// partitions that this instance should write.
     pub(super) fn update(
         &mut self,
         writers: &Writers,

@@ -35,7 +35,7 @@ pub(super) struct TurnInvariants {
     next_admission_at: Timestamp,
     /// The visitors whom invariant 1 covers and who have held no seats yet, and whether each has joined the waitlist.
     protected: BTreeMap<Ticket, bool>,
-    /// The visitors who found the sale sold out, and ignore the rest of their turn.
+    /// The visitors who saw that no seats were left, and so do nothing more until their turn ends.
     given_up: BTreeSet<Ticket>,
     /// For each requeued visitor, the seats that they did not take and that have stayed on offer since.
     passed_up: BTreeMap<Ticket, BTreeSet<Offer>>,
