@@ -27,6 +27,7 @@ import { ko } from "./shell/messages/shell.ko.js";
  * @property {Mount} mount
  * @property {string} [hides] The parts of the frame to hide: `call` (the status banner) and `dock` (the footer)
  * @property {boolean} [unlisted] Whether the screen is left out of the navigation and reached only by links
+ * @property {boolean} [isBackOffice] Whether the box office's navigation leaves the screen out. Links still open it
  * @property {boolean} [listsShowings] Whether the screen shows the sales figures of single showings
  * @property {boolean} [anyOpening] Whether the screen also works when no opening is selected
  */
@@ -46,12 +47,23 @@ export const SCREENS = new Map(
       find: { name: [en.findScreen, ko.findScreen], right: "see", mount: find.mount },
       lists: { name: [en.listsScreen, ko.listsScreen], right: "see", mount: lists.mount },
       door: { name: [en.doorScreen, ko.doorScreen], right: "check-in", mount: door.mount, hides: "call dock" },
-      webhooks: { name: [en.webhooksScreen, ko.webhooksScreen], right: "see", mount: webhooks.mount },
+      webhooks: {
+        name: [en.webhooksScreen, ko.webhooksScreen],
+        right: "see",
+        mount: webhooks.mount,
+        isBackOffice: true,
+      },
       report: { name: [en.reportScreen, ko.reportScreen], right: "see", mount: report.mount, hides: "dock" },
       programme: { name: [en.programmeScreen, ko.programmeScreen], right: "manage", mount: programme.mount },
       rules: { name: [en.rulesScreen, ko.rulesScreen], right: "manage", mount: rules.mount },
-      keys: { name: [en.keysScreen, ko.keysScreen], right: "see", mount: keys.mount, anyOpening: true },
-      sources: { name: [en.sourcesScreen, ko.sourcesScreen], right: "see", mount: sources.mount },
+      keys: {
+        name: [en.keysScreen, ko.keysScreen],
+        right: "see",
+        mount: keys.mount,
+        anyOpening: true,
+        isBackOffice: true,
+      },
+      sources: { name: [en.sourcesScreen, ko.sourcesScreen], right: "see", mount: sources.mount, isBackOffice: true },
       change: {
         name: [en.editShowingScreen, ko.editShowingScreen],
         right: "manage",

@@ -26,6 +26,10 @@ function stateLabel({ state, opens_at: opensAt, closes_at: closesAt, rehearsal }
   return rehearsal ? `${messages.loadTestNote}; ${label}` : label;
 }
 
+/** @param {Shell} shell @param {import("../screens.js").Screen} screen */
+const isInNavigation = (shell, { right, unlisted, isBackOffice }) =>
+  shell.may(right) && !unlisted && !(isBackOffice && shell.me.role === "box-office");
+
 function signOut() {
   doorSession.forget();
   location.reload();
@@ -74,7 +78,7 @@ export function renderHeader(shell) {
   renderVenueChooser(shell);
 
   const home = { opening: (shell.isLoaded && shell.venue.name && shell.homeOpening) || shell.opening };
-  const navigationScreens = [...SCREENS].filter(([, { right, unlisted }]) => shell.may(right) && !unlisted);
+  const navigationScreens = [...SCREENS].filter(([, screen]) => isInNavigation(shell, screen));
   byId("screens").setAttribute("aria-label", messages.screens);
   redraw(
     byId("screens"),
