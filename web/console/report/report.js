@@ -246,9 +246,20 @@ export async function mount(section, shell) {
     /** @type {string} */ title,
     /** @type {(Node | string)[]} */ ...content
   ) => html("div", { class: className }, html("h3", {}, title), content);
-  const till = new TillPanel(shell, report.as_of);
+  const isCashier = shell.me.role === "box-office";
+  const till = new TillPanel(shell, report.as_of, isCashier);
   await till.refresh();
+
+  const map = fullest && (await saleOrderMap(shell, fullest, showingLabel(fullest.showing)));
+  const funnel = panel("funnel", messages.funnelTitle, visitorFunnel(report));
+  if (isCashier) {
+    // These two have fixed rows in the grid, whose first row now belongs to the drawer.
+    if (map) map.style.gridRow = "2 / 4";
+    funnel.style.gridRow = "3";
+  }
+
   section.append(
+    isCashier ? till.element : "",
     html(
       "header",
       {},
@@ -272,7 +283,7 @@ export async function mount(section, shell) {
     ),
     // During a rolling release, the report may come from the previous release, which does not send `films`.
     report.films ? filmSalesPanel(report, shell) : "",
-    till.element,
+    isCashier ? "" : till.element,
     html(
       "div",
       { class: "money" },
@@ -285,8 +296,8 @@ export async function mount(section, shell) {
       searchField(shell, show),
       revenueArea,
     ),
-    fullest ? await saleOrderMap(shell, fullest, showingLabel(fullest.showing)) : "",
-    panel("funnel", messages.funnelTitle, visitorFunnel(report)),
+    map ?? "",
+    funnel,
     panel("through", messages.paceTitle, sellThroughArea),
     panel(
       "refusals",

@@ -9,6 +9,7 @@ import { venueKey } from "../hall/same-hall.js";
 import { groupBy } from "../widgets/group-by.js";
 import { field, html, redraw, table } from "../widgets/markup.js";
 import { amountLines } from "./ticket-table.js";
+import { TillCoverage } from "./till-coverage.js";
 import { tillDays } from "./till-days.js";
 import { messages } from "./messages/report.messages.js";
 
@@ -41,6 +42,10 @@ export class TillPanel {
   #venues = new Map();
   #venueField = html("span");
   #table = html("div");
+  #title = html("h3");
+  #notices = html("div", { id: "till-coverage" });
+  #coverage;
+  #isCashier;
   #place = selectInput(
     "till-place",
     [
@@ -54,8 +59,11 @@ export class TillPanel {
   #shell;
   #after;
 
-  /** @param {import("../shell/shell.js").Shell} shell @param {string} after The report's position in the log */
-  constructor(shell, after) {
+  /** @param {import("../shell/shell.js").Shell} shell @param {string} after The report's position in the log
+   * @param {boolean} isCashier Whether the panel begins with the signed-in key's drawer, even while that is empty */
+  constructor(shell, after, isCashier) {
+    this.#coverage = new TillCoverage(shell);
+    this.#isCashier = isCashier;
     this.#shell = shell;
     this.#after = after;
     this.#venue = shell.venue.name;
@@ -63,15 +71,18 @@ export class TillPanel {
     this.element = html(
       "section",
       { id: "till" },
-      html("h3", {}, messages.till),
+      isCashier ? html("h2", {}, messages.drawer) : this.#title,
       html(
         "p",
         { class: "filters" },
         field(messages.payments, this.#place),
         field(messages.tillUpTo, this.#lastDay),
-        this.#venueField,
+        !isCashier && this.#venueField,
       ),
       this.#drawer,
+      // The venue limits only the till, so it does not belong under the drawer's heading.
+      isCashier && [this.#title, html("p", { class: "filters" }, this.#venueField)],
+      this.#notices,
       this.#table,
       html("small", {}, messages.tillNote),
     );
@@ -84,27 +95,39 @@ export class TillPanel {
     const read = (only) => this.#shell.desk.read(`/v1/till${queryString({ to, venue: only, after: this.#after })}`);
 
     // An instance of 0.6.0 refuses the filter.
-    const response = await read(venue)
+    const reading = read(venue)
       .catch((error) => (error.status === 400 ? read("") : Promise.reject(error)))
       .catch(ignoreApiError);
+    const [response] = await Promise.all([reading, this.#coverage.load(venue)]);
     if (to !== this.#lastDay.value || venue !== this.#venue) return;
 
     this.#lines = response?.till ?? null;
     // An instance of 0.6.0 omits `by_key`.
-    this.#keyLines = response?.by_key === undefined ? [] : response.by_key;
+    this.#keyLines = response?.by_key ?? null;
     for (const named of [...(this.#lines ?? []), ...(this.#shell.venue.all ?? [])])
       this.#venues.set(venueKey(named.venue), named.venue ?? "");
     this.#draw();
   }
 
   #draw() {
-    redraw(this.#drawer, this.#drawerContent());
-    if (!this.#lines) return redraw(this.#table, html("p", { class: "alarm" }, messages.tillUnavailable));
+    const title = this.#coverage.title(this.#venue);
+    redraw(this.#title, title);
+    if (!this.#lines) {
+      redraw(this.#drawer);
+      redraw(this.#notices);
+      return redraw(this.#table, html("p", { class: "alarm" }, messages.tillUnavailable));
+    }
+
+    const place = this.#place.value;
+    const otherDays = tillDays(this.#lines, place === "venue" ? "online" : "venue", this.#venue);
     redraw(this.#venueField, this.#venueChoice(new Set(this.#venues.values())));
-    redraw(this.#table, tillTable(tillDays(this.#lines, this.#place.value, this.#venue), messages.till, "data-day"));
+    redraw(this.#drawer, this.#drawerContent());
+    redraw(this.#notices, this.#coverage.notices(this.#venue, place, otherDays.length > 0));
+    redraw(this.#table, tillTable(tillDays(this.#lines, place, this.#venue), title, "data-day"));
   }
 
-  /** One key's money, for whichever venue it was. With one key at one venue, that would repeat the till. */
+  /** One key's money, for whichever venue it was. With one key at one venue, that would repeat the till, so only a
+   * cashier gets it then. */
   #drawerContent() {
     if (!this.#keyLines) return html("p", { class: "alarm" }, messages.drawerUnavailable);
 
@@ -113,11 +136,12 @@ export class TillPanel {
       this.#keyLines.filter((line) => line.payment_place === place),
       ({ key }) => key,
     );
-    const keys = [...byKey.keys()].sort();
-    if (keys.length < (this.#venues.size > 1 ? 1 : 2)) return [];
-
     const { me } = this.#shell;
-    const key = byKey.has(this.#key) ? this.#key : keys[0];
+    // A cashier who has taken nothing must not be shown a colleague's drawer instead.
+    const keys = [...new Set([...byKey.keys(), ...(this.#isCashier ? [me.name] : [])])].sort();
+    if (!this.#isCashier && keys.length < (this.#venues.size > 1 ? 1 : 2)) return [];
+
+    const key = [this.#key, me.name].find((name) => keys.includes(name)) ?? keys[0];
     const select = selectInput(
       "till-key",
       keys.map((name) => [name, name]),
@@ -128,13 +152,13 @@ export class TillPanel {
       },
     );
     return [
-      html("h4", {}, messages.drawer),
+      !this.#isCashier && html("h4", {}, messages.drawer),
       html("p", { class: "filters" }, field(messages.drawerKey, select)),
       tillTable(tillDays(byKey.get(key) ?? [], place, ""), `${messages.drawer}: ${key}`, "data-key-day"),
       key === me.name || me.prefixes.length === 0
         ? html("small", {}, messages.drawerNote)
         : html("p", { class: "alarm" }, messages.drawerIncomplete),
-      html("h4", {}, messages.allKeys),
+      !this.#isCashier && html("h4", {}, messages.allKeys),
     ];
   }
 

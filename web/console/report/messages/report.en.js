@@ -65,6 +65,19 @@ export const en = {
   stillDue: "Still due",
   neverCollected: "Never collected",
   till: "Till, for all openings",
+  tillOfSomeOpenings: "Till, only for your key’s openings",
+  /** @param {string} venue */
+  tillOfVenue: (venue) => `Till, only for ${venue}`,
+  /** @param {string} openings */
+  tillLeavesOut: (openings) =>
+    `These totals leave out ${openings}. For all of the money, sign in with a key that covers those too, such as the head office’s.`,
+  /** @param {string} prefixes */
+  tillPrefixes: (prefixes) => `Your key covers only the openings whose short name starts with ${prefixes}.`,
+  /** @param {string} venue */
+  tillWithoutOtherVenues: (venue) =>
+    `Only showings at ${venue} count, and not those at other venues or without a venue.`,
+  tillWithoutOnline: "Money also moved online or at kiosks. To see it, change “Payments”.",
+  tillWithoutVenue: "Money also moved at the venue. To see it, change “Payments”.",
   tillNote:
     "A day runs from 05:00 to 05:00, and never changes afterwards. A refund counts when it is marked as refunded. Cash from an offline door counts on the day of its upload. Rehearsals are left out.",
   tillUpTo: "Two weeks up to",

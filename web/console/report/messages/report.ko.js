@@ -60,6 +60,14 @@ export const ko = {
   stillDue: "결제 예정",
   neverCollected: "미수납",
   till: "일일 정산(전체 판매)",
+  tillOfSomeOpenings: "일일 정산(이 키로 볼 수 있는 오픈만)",
+  tillOfVenue: (venue) => `일일 정산(${venue}만)`,
+  tillLeavesOut: (openings) =>
+    `이 합계에는 다음 오픈이 빠져 있습니다: ${openings}. 전체 금액은 본사 키처럼 해당 오픈에도 권한이 있는 키로 로그인해 확인하세요.`,
+  tillPrefixes: (prefixes) => `지금 접속한 키는 짧은 이름이 다음으로 시작하는 오픈에만 권한이 있습니다: ${prefixes}.`,
+  tillWithoutOtherVenues: (venue) => `${venue} 회차만 집계하며, 다른 극장의 회차와 극장이 없는 회차는 제외합니다.`,
+  tillWithoutOnline: "온라인·키오스크 입출금도 있습니다. “결제 구분”을 바꿔 확인하세요.",
+  tillWithoutVenue: "현장 입출금도 있습니다. “결제 구분”을 바꿔 확인하세요.",
   tillNote:
     "영업일은 05:00부터 다음 날 05:00까지이며, 지난 영업일의 금액은 바뀌지 않습니다. 환불은 환불 완료로 표시한 날에, 오프라인 입구에서 받은 현금은 전송한 날에 집계합니다. 리허설은 제외합니다.",
   tillUpTo: "조회 종료일(2주간)",
