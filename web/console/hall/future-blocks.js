@@ -5,6 +5,7 @@ import { ApiError, errorMessage } from "../shell/api-client.js";
 import { isSameHall, sameSeat } from "./same-hall.js";
 import { idsOf, seatNames } from "./seat-actions.js";
 import { isOver } from "./seats-left.js";
+import { uncoveredOpeningsWarning } from "./uncovered-openings.js";
 import { confirmDialog, showDialog } from "../widgets/dialogs.js";
 import { groupBy } from "../widgets/group-by.js";
 import { loggedField } from "../widgets/logged-field.js";
@@ -38,20 +39,35 @@ async function futureShowings({ shell, showing: id }) {
     .sort((a, b) => Date.parse(a.showing.starts_at) - Date.parse(b.showing.starts_at));
 }
 
-/** Asks for confirmation, and returns the showings to change: none if staff decline.
- * @param {SeatSelection} selection @param {{title: string, yes: string, note: string, fields?: Node[]}} dialog */
-async function confirmShowings(selection, { note, ...dialog }) {
-  const targets = await futureShowings(selection);
+/** @param {SeatSelection} selection @param {"block" | "free"} action */
+function coverageWarning({ shell, showing: id }, action) {
+  const origin = shell.showings.find(({ showing }) => showing === id);
+  return origin && !shell.status.rehearsal ? uncoveredOpeningsWarning(shell, origin, action) : "";
+}
+
+/** Asks for confirmation, and returns the showings to change: none if staff decline. `warning` is about the openings
+ * that the key cannot change.
+ * @param {SeatSelection} selection @param {"block" | "free"} action
+ * @param {{title: string, yes: string, note: string, fields?: Node[]}} dialog */
+async function confirmShowings(selection, action, { note, ...dialog }) {
+  const [targets, warning] = await Promise.all([futureShowings(selection), coverageWarning(selection, action)]);
   if (targets.length === 0) {
-    selection.shell.tell(messages.noFutureShowings, true);
-    return [];
+    selection.shell.tell(warning || messages.noFutureShowings, true);
+    return { targets, warning };
   }
+
   const counts = [...groupBy(targets, ({ client }) => client)].map(
     ([{ status, opening }, { length }]) => `${localizedTitle(status)} (${opening}): ${units.showings(length)}`,
   );
   const subject = [showingPlace(targets[0].showing), otherVenueWarning(selection.shell, selection.showing)];
-  return (await confirmDialog({ ...dialog, subject, lines: [...counts, note], no: messages.cancel })) ? targets : [];
+  const lines = [...counts, warning && html("span", { class: "alarm", "data-warning": "uncovered" }, warning), note];
+  const isConfirmed = await confirmDialog({ ...dialog, subject, lines, no: messages.cancel });
+  return { targets: isConfirmed ? targets : [], warning };
 }
+
+/** Repeats the dialog's warning, because the job is not done while other openings lack the change.
+ * @param {Shell} shell @param {string} result @param {string} warning */
+const tellResult = (shell, result, warning) => shell.tell(`${result} ${warning}`.trim(), warning !== "");
 
 /** Changes one showing after another, and stops at the first failure. Returns whether it reached the end.
  * @param {Shell} shell @param {Target[]} targets @param {(target: Target, planSeats: Seat[]) => Promise<void>} change */
@@ -102,7 +118,7 @@ export async function blockInFutureShowings(selection, knownReason) {
     autocomplete: "off",
     value: knownReason,
   });
-  const targets = await confirmShowings(selection, {
+  const { targets, warning } = await confirmShowings(selection, "block", {
     title: messages.blockFutureTitle(seatNames(seats)),
     note: messages.blockFutureNote,
     fields: [loggedField(messages.reason, reason, "wide")],
@@ -130,7 +146,7 @@ export async function blockInFutureShowings(selection, knownReason) {
     );
   });
   if (!isComplete) return;
-  shell.tell(messages.blockedIn(seatNames(seats), units.showings(targets.length - exceptions.length)));
+  tellResult(shell, messages.blockedIn(seatNames(seats), units.showings(targets.length - exceptions.length)), warning);
   if (exceptions.length === 0) return;
   await showDialog({
     title: messages.notBlockedIn(units.showings(exceptions.length)),
@@ -143,7 +159,7 @@ export async function blockInFutureShowings(selection, knownReason) {
  * @param {SeatSelection} selection @param {string} reason */
 export async function putOnSaleInFutureShowings(selection, reason) {
   const { shell, seats } = selection;
-  const targets = await confirmShowings(selection, {
+  const { targets, warning } = await confirmShowings(selection, "free", {
     title: messages.freeFutureTitle(seatNames(seats)),
     note: messages.freeFutureNote(reason),
     yes: messages.putOnSale,
@@ -160,5 +176,5 @@ export async function putOnSaleInFutureShowings(selection, reason) {
     await client.command("PATCH", path, { free });
     changed += 1;
   });
-  if (isComplete) shell.tell(messages.onSaleIn(seatNames(seats), units.showings(changed)));
+  if (isComplete) tellResult(shell, messages.onSaleIn(seatNames(seats), units.showings(changed)), warning);
 }
