@@ -2,6 +2,7 @@
 // Names a draft's halls and showings, and their time zones.
 
 import { formatDateTime, localize, showingName } from "../localization/localization.js";
+import { nameKey as storedNameKey } from "../../venues/venue-name.js";
 import { showingPlace } from "../../shared/showing-name.js";
 import { toTimestamp } from "../localization/venue-time.js";
 
@@ -18,6 +19,14 @@ export const displayTitle = ({ en, ko }) => localize(en.trim() || ko.trim(), ko.
 export const hallName = ({ plan, name, source }) => String(plan?.seating.name || name || source);
 /** @param {DraftHall} hall */
 export const placeOf = (hall) => showingPlace({ venue: hall.venue, hall: hallName(hall) });
+
+/** Typed names can have full-width characters. @param {string} name */
+export const nameKey = (name) => storedNameKey(name.normalize("NFKC"));
+
+/** Normalises a hall's name as the schedule import does, so that `Hall 1`, `screen-01` and `1` are equal.
+ * @param {string} name */
+export const hallKey = (name) =>
+  nameKey(name).replace(/^(?:hall|screen|auditorium|room|\p{Script=Hangul}?)0*(\d+)\p{Script=Hangul}?$/u, "$1");
 
 /** Returns a function that gives the time zone of a showing's local times. @param {Draft} draft */
 export function showingZones({ halls, zone }) {

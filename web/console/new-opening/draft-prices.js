@@ -6,7 +6,8 @@ import { amountInput, parsePrice, invalidAmountMessage } from "../prices/amounts
 import { bandsEditor } from "./draft-bands.js";
 import { uncertainPricesText } from "./draft-checks.js";
 import { placeOf } from "./draft-names.js";
-import { seatsOf, editablePrices } from "./draft.js";
+import { applyPriceTable } from "./draft-price-table.js";
+import { seatsOf } from "./draft.js";
 import { base64, selectInput, currencies, fileInput } from "../widgets/draft-fields.js";
 import { fileErrorList, ignoredText, priceTemplateHint } from "../plans/file-errors.js";
 import { programmeHalls } from "./hall-prices.js";
@@ -15,7 +16,7 @@ import { groupBy } from "../widgets/group-by.js";
 import { lazyDetails, shortList } from "../widgets/long-lists.js";
 import { button, field, html, table } from "../widgets/markup.js";
 import { money, number, formatTotals } from "../localization/localization.js";
-import { copySheet, respellBands, setBand, sharePrices, sheetOf } from "../prices/price-sheets.js";
+import { copySheet, sharePrices, sheetOf } from "../prices/price-sheets.js";
 import { readPriceTable } from "../prices/price-table.js";
 import { ticketTypesError, typesEditor } from "../prices/ticket-types.js";
 import { messages } from "./messages/new-opening.messages.js";
@@ -37,7 +38,7 @@ const hallsWithSeats = ({ halls }) => halls.filter(({ plan, faults }) => plan &&
  * @param {StepContext} context @param {DraftHall[]} halls @param {import("./draft.js").Upload} upload */
 async function importPriceTable({ draft, shell, again: rerender }, halls, upload) {
   const [sheet, categories] = [sheetOf(halls[0]), categoriesOf(hallsWithSeats(draft))];
-  const { faults, standard, bands, ignored } = await readPriceTable(
+  const { faults, ignored, ...priceTable } = await readPriceTable(
     shell.desk,
     upload,
     sheet,
@@ -47,25 +48,7 @@ async function importPriceTable({ draft, shell, again: rerender }, halls, upload
   sheet.table = faults.length > 0 ? { ...upload, faults } : undefined;
   sheet.ignoredPrices = sheet.table ? [] : ignored.lines;
   sheet.ignoredPriceColumns = sheet.table ? [] : ignored.columns;
-  if (sheet.table) return rerender();
-  const { currency, amounts, seatAmounts, types } = editablePrices(standard, sheet.currency);
-  Object.assign(sheet, { currency, amounts: new Map([...sheet.amounts, ...amounts]) });
-  // Update existing types in place, because bands refer to them.
-  if (types.length > 0)
-    sheet.types = types.map((type) => Object.assign(sheet.types.find(({ name }) => name === type.name) ?? type, type));
-  for (const hall of halls) {
-    hall.priceDoubt = undefined;
-    for (const { id } of seatsOf(hall)) {
-      const amount = seatAmounts.get(id);
-      if (amount) hall.seatAmounts.set(id, amount);
-    }
-  }
-  for (const [name, prices] of Object.entries(bands)) setBand(sheet, name, prices, standard);
-  respellBands(
-    sheet,
-    Object.keys(bands),
-    draft.showings.filter((showing) => halls.some(({ id }) => id === showing.hall)),
-  );
+  if (!sheet.table) await applyPriceTable(draft, halls, priceTable, upload.name);
   rerender();
 }
 

@@ -11,7 +11,7 @@ import { acceptsWarnings, warningElements } from "../schedule/schedule-warnings.
 import { acceptsDuplicates, duplicateWarnings } from "../showings/external-ids.js";
 import { deleteStored } from "../shell/storage.js";
 import { groupBy } from "../widgets/group-by.js";
-import { bandPrices } from "./hall-prices.js";
+import { bandsToRemember } from "./hall-prices.js";
 import { findBand, sheetOf } from "../prices/price-sheets.js";
 import { rememberBands } from "../prices/remembered-bands.js";
 import { hasShop, showFansLink } from "../shell/links.js";
@@ -36,7 +36,8 @@ export async function scheduleOpening(shell, opening, body, draft) {
     shell.tell(error.message, true);
   });
   if (!response) return;
-  if (draft) await Promise.all([deleteStored(DRAFT_KEY_PREFIX + draft.key), rememberBands(opening, bandPrices(draft))]);
+  if (draft)
+    await Promise.all([deleteStored(DRAFT_KEY_PREFIX + draft.key), rememberBands(opening, bandsToRemember(draft))]);
   shell.saw(opening, response.as_of);
   await shell.go("tonight", { opening });
   void showFansLink(opening);

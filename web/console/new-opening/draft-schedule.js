@@ -3,14 +3,14 @@
 
 import { draftId, editableTitles } from "./draft.js";
 import { hallName } from "./draft-names.js";
-import { programmeHalls } from "./hall-prices.js";
+import { pricesOrigin, programmeHalls } from "./hall-prices.js";
 import { lazyDetails } from "../widgets/long-lists.js";
 import { findBand, sheetOf } from "../prices/price-sheets.js";
 import { extensionButton } from "../schedule/sale-end.js";
 import { hasSameAmounts } from "../prices/price-texts.js";
 import { checkProgramme } from "../schedule/programme-checks.js";
 import { saleSummary } from "../schedule/sale-summary.js";
-import { hallFinder, layoutBlocks } from "../schedule/stated-halls.js";
+import { filterSeats, hallFinder, layoutBlocks } from "../schedule/stated-halls.js";
 import { scheduleCopy } from "../schedule/schedule-copy.js";
 import { scheduleImport } from "../schedule/schedule-import.js";
 import { toTimestamp, toLocalTime } from "../localization/venue-time.js";
@@ -49,13 +49,25 @@ export function scheduledShowings({ halls, showings, zone: draftZone }) {
   });
 }
 
+/** The hall's blocks, followed by those of the earlier opening's single showings, whose seats will be on sale.
+ * @param {import("./draft.js").DraftHall} hall */
+function blocksOf({ plan, origin }) {
+  const blocked = plan?.details?.blocked ?? {};
+  const onSale = filterSeats(
+    origin?.hall.blocks ?? [],
+    (seat, { scope }) => scope === "one-showing" && !Object.hasOwn(blocked, seat),
+  );
+  return [...layoutBlocks(plan), ...onSale];
+}
+
 /** @param {Draft} draft @param {import("../schedule/schedule-preview.js").ProgrammeHall[]} described */
 function pricedHalls({ halls }, described) {
   const byId = new Map(halls.map((hall) => [hall.id, hall]));
   return described.map((hall) => {
-    const { plan, origin } = byId.get(hall.plan) ?? {};
+    const own = /** @type {import("./draft.js").DraftHall} */ (byId.get(hall.plan));
+    const origin = pricesOrigin(own);
     const isInherited = origin && hasSameAmounts(origin.hall.standard.prices, hall.prices ?? {});
-    return { ...hall, isDraft: true, blocks: layoutBlocks(plan), origin: isInherited ? origin.opening : undefined };
+    return { ...hall, isDraft: true, blocks: blocksOf(own), origin: isInherited ? origin.opening : undefined };
   });
 }
 
@@ -63,7 +75,7 @@ function pricedHalls({ halls }, described) {
 export function draftSummary(draft) {
   const halls = pricedHalls(draft, programmeHalls(draft.halls));
   const changes = halls.flatMap((hall, index) => {
-    const before = draft.halls[index].origin?.hall.standard.prices;
+    const before = pricesOrigin(draft.halls[index])?.hall.standard.prices;
     return before && !hall.origin ? { ...hall, before, after: hall.prices ?? {} } : [];
   });
 

@@ -49,8 +49,8 @@ export { detailsOf, displayTitle, hallName, seatsOf };
  * @property {Map<string, string>} seatAmounts
  * @property {import("../schedule/schedule-warnings.js").PriceDoubt} [priceDoubt]
  *   Set while prices from an earlier opening need to be confirmed
- * @property {{opening: string, hall: import("../schedule/stated-halls.js").StatedHall}} [origin]
- *   The hall that this one is a copy of, as staff last saw it
+ * @property {{opening: string, hall: import("../schedule/stated-halls.js").StatedHall, withoutPrices?: boolean}} [origin]
+ *   The hall that this one is a copy of, as staff last saw it. A national onsale copies no prices
  * @property {string} [zone] Overrides the draft's time zone
  * @property {string} [venue]
  * @property {string} [region]

@@ -50,6 +50,9 @@ function pricesOf(hall, band) {
 /** @param {DraftHall} hall */
 export const detailsOf = (hall) => ({ ...hall.plan?.details, ...pricesOf(hall) });
 
+/** The earlier opening's hall whose standard prices this one took. @param {DraftHall} hall */
+export const pricesOrigin = ({ origin }) => (origin?.withoutPrices ? undefined : origin);
+
 /** The price overrides of each band, by hall id and band name. @param {Pick<Draft, "halls">} draft */
 export const bandPrices = ({ halls }) =>
   Object.fromEntries(
@@ -62,6 +65,14 @@ export const bandPrices = ({ halls }) =>
       ];
     }),
   );
+
+/** Like `bandPrices`, but without one-off prices. @param {Draft} draft */
+export function bandsToRemember(draft) {
+  const bands = bandPrices(draft);
+  for (const hall of draft.halls)
+    for (const { name, isOneOff } of sheetOf(hall).bands ?? []) if (isOneOff) delete bands[hall.id][name];
+  return bands;
+}
 
 /** Describes halls for `POST /v1/schedule-checks` and `POST /v1/schedule-templates`. @param {DraftHall[]} halls
  * @returns {import("../schedule/schedule-preview.js").ProgrammeHall[]} */

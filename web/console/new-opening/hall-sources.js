@@ -2,17 +2,18 @@
 // Sets the seats of a draft's halls from a form, a file, an earlier opening or another hall. A hall that was created by
 // a schedule import has no seats until then.
 
-import { nameKey as storedNameKey } from "../../venues/venue-name.js";
-import { hallName, placeOf } from "./draft-names.js";
+import { hallKey, hallName, nameKey, placeOf } from "./draft-names.js";
 import { slug, editablePrices, uniqueId } from "./draft.js";
 import { base64, selectInput, fileInput } from "../widgets/draft-fields.js";
 import { rebuildPlan } from "./draft-layout.js";
 import { blankShowing } from "./draft-showings.js";
 import { earlierHalls } from "./earlier-halls.js";
+import { findVenueHalls } from "./venue-halls.js";
 import { needsAnswer } from "../plans/file-errors.js";
 import { hallOf, drawDetailed } from "../hall/hall-drawing.js";
 import { blankLayout } from "../plans/hall-layout.js";
-import { button, field, html } from "../widgets/markup.js";
+import { shortList } from "../widgets/long-lists.js";
+import { button, field, form, html } from "../widgets/markup.js";
 import { localizedTitle } from "../localization/localization.js";
 import { sharePrices, sheetOf } from "../prices/price-sheets.js";
 import { placeName, statedHalls } from "../schedule/stated-halls.js";
@@ -29,14 +30,6 @@ import { units } from "../localization/messages/units.messages.js";
 
 /** @param {DraftHall} hall */
 export const lacksLayout = ({ plan, layout, source }) => !plan && !layout && !source;
-
-/** Typed names can have full-width characters. @param {string} name */
-const nameKey = (name) => storedNameKey(name.normalize("NFKC"));
-
-/** Normalises a hall's name as the schedule import does, so that `Hall 1`, `screen-01` and `1` are equal.
- * @param {string} name */
-const hallKey = (name) =>
-  nameKey(name).replace(/^(?:hall|screen|auditorium|room|\p{Script=Hangul}?)0*(\d+)\p{Script=Hangul}?$/u, "$1");
 
 /** Finds the hall that has no layout and matches one of `names`. Returns an empty array unless exactly one matches.
  * @param {Draft} draft @param {string[]} names */
@@ -195,11 +188,56 @@ export function earlierHallPicker(context) {
   return [field(messages.reuseHall, selectInput("earlier", choices, "", listPlans)), planButtons];
 }
 
+/** Gives the halls their layouts and broken seats from the venues' openings, and names those that it cannot find.
+ * @param {StepContext} context @param {DraftHall[]} waiting @param {string} patterns */
+async function takeVenueHalls({ draft, shell, again: rerender, left }, waiting, patterns) {
+  shell.tell(messages.readingVenues);
+  const { hasOpenings, found, missing, ambiguous } = await findVenueHalls(shell, waiting, patterns);
+  if (left.aborted) return shell.tell("");
+  if (!hasOpenings) return shell.tell(messages.noMatchingOpening(patterns), true);
+
+  for (const { hall, opening, stated, plan } of found.filter((it) => lacksLayout(it.hall))) {
+    // Overlaps and later blocks recognise a hall by its name, so it must be the venue's spelling.
+    Object.assign(hall, { name: stated.name, venue: stated.venue, region: hall.region || stated.region });
+    if (stated.time_zone !== draft.zone) hall.zone = stated.time_zone;
+    const origin = { opening, hall: stated, withoutPrices: true };
+    setSeats([hall], { source: `${opening}/${stated.plan}`, faults: [], plan, origin });
+  }
+  rerender();
+
+  const twice = ambiguous.map(({ hall, openings }) => `${placeOf(hall)} (${openings.join(", ")})`);
+  const results = [
+    found.length > 0 && messages.venueHallsTaken(units.halls(found.length)),
+    missing.length > 0 && messages.venueHallsMissing(shortList(missing.map(placeOf))),
+    twice.length > 0 && messages.venueHallsAmbiguous(shortList(twice)),
+  ];
+  shell.tell(results.filter(Boolean).join(" "), found.length < waiting.length);
+}
+
+/** @param {StepContext} context @param {DraftHall[]} waiting */
+function venueHallsForm(context, waiting) {
+  const patterns = html("input", {
+    name: "halls-from",
+    required: true,
+    placeholder: "*-w11",
+    autocomplete: "off",
+    autocapitalize: "none",
+  });
+  return form(
+    { class: "fields" },
+    () => takeVenueHalls(context, waiting, patterns.value.trim()),
+    field(messages.venueOpenings, patterns),
+    html("button", { name: "take-halls" }, messages.takeVenueHalls),
+    html("small", { class: "wide" }, messages.venueHallsHint),
+  );
+}
+
 /** Asks for the layouts of the halls that have none. @param {StepContext} context */
 export function missingLayouts(context) {
   const { draft, shell, again: rerender } = context;
   const waiting = draft.halls.filter(lacksLayout);
   if (waiting.length === 0) return null;
+  const isChain = shell.venue.hasSeveral || new Set(draft.halls.map(({ venue }) => venue)).size > 1;
   const checkboxes = waiting.map(({ id }) =>
     html("input", { type: "checkbox", name: "needs-layout", value: id, checked: true }),
   );
@@ -246,6 +284,7 @@ export function missingLayouts(context) {
     "fieldset",
     { class: "step missing-layouts", ondrop },
     html("legend", {}, messages.hallsWithoutLayout(units.halls(waiting.length))),
+    isChain && venueHallsForm(context, waiting),
     html("div", { class: "fields" }, field(messages.namedLayoutFiles(hallName(waiting[0])), namedFiles)),
     html("p", {}, messages.oneLayoutForTicked),
     html(

@@ -13,6 +13,8 @@ import { inventorySummary, publishStep, scheduleOpening } from "./draft-publish.
 import { rulesStep } from "./draft-rules.js";
 import { findOriginChanges } from "./origin-changes.js";
 import { scheduledShowings } from "./draft-schedule.js";
+import { readJsonText } from "./json-file.js";
+import { causeText } from "../plans/file-causes.js";
 import { nextOpeningAction } from "./next-opening.js";
 import { checkOverlaps } from "../schedule/programme-checks.js";
 import { acceptsWarnings } from "../schedule/schedule-warnings.js";
@@ -51,7 +53,9 @@ function jsonForm(shell) {
     },
   });
   const send = async () => {
-    const json = (await file.files?.[0]?.text()) ?? text.value;
+    const json = file.files?.[0] ? await readJsonText(file.files[0]) : text.value;
+    if (json === null) return shell.tell(causeText({ cause: "unknown-encoding", problem: "" }), true);
+
     try {
       const opening = id.value.trim();
       const body = JSON.parse(json);

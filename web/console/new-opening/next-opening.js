@@ -9,7 +9,7 @@ import { putStored } from "../shell/storage.js";
 import { confirmDialog } from "../widgets/dialogs.js";
 import { button, html } from "../widgets/markup.js";
 import { localizedTitle } from "../localization/localization.js";
-import { blockText, blockedSeats, isKeptByDefault, placeName } from "../schedule/stated-halls.js";
+import { blockText, blockedSeats, distinctBlocks, isKeptByDefault, placeName } from "../schedule/stated-halls.js";
 import { uuid } from "../../shared/digest.js";
 import { messages } from "./messages/new-opening.messages.js";
 
@@ -22,7 +22,7 @@ import { messages } from "./messages/new-opening.messages.js";
  * @param {EarlierHall[]} halls */
 async function chooseBlockedSeats(halls) {
   const choices = halls.flatMap((hall) =>
-    hall.stated.blocks.map((block) => {
+    distinctBlocks(hall.stated.blocks).map((block) => {
       const checkbox = html("input", { type: "checkbox", name: "keep-blocked", checked: isKeptByDefault(block) });
       const text = `${placeName(hall.stated)}: ${blockText(block)}, ${messages.blockScopes[block.scope]}`;
       return { hall, block, checkbox, label: html("label", { class: "tick" }, checkbox, text) };

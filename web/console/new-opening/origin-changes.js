@@ -15,9 +15,11 @@ import {
   filterSeats,
   hallFinder,
   isInOneShowing,
+  isKeptByDefault,
   layoutBlocks,
   statedHalls,
 } from "../schedule/stated-halls.js";
+import { mapInBatches } from "../widgets/batches.js";
 import { groupBy } from "../widgets/group-by.js";
 import { shortList } from "../widgets/long-lists.js";
 import { button, html } from "../widgets/markup.js";
@@ -67,6 +69,8 @@ function setStandard(hall, prices) {
 
 /** @param {DraftHall} hall @param {Origin} origin @param {StatedHall} current @returns {OriginChange[]} */
 function priceChanges(hall, origin, { standard }) {
+  if (origin.withoutPrices) return [];
+
   const differences = changedAmounts(detailsOf(hall), standard.prices);
   if (differences.length === 0 || hasSameAmounts(origin.hall.standard.prices, standard.prices)) return [];
   return [
@@ -79,28 +83,34 @@ function priceChanges(hall, origin, { standard }) {
 }
 
 /** @param {Block[]} blocks */
-const active = (blocks) => blocks.filter(({ scope }) => scope !== "released");
-/** @param {Block[]} blocks */
-const lasting = (blocks) => active(blocks).filter((block) => !isInOneShowing(block));
+const kept = (blocks) => blocks.filter(isKeptByDefault);
+/** @param {Block} block */
+const staysBehind = ({ scope }) => scope === "one-showing";
 
 /** @param {DraftHall} hall @param {Origin} origin @param {StatedHall} current @returns {OriginChange[]} */
 function blockChanges(hall, { opening, hall: seen }, current) {
   if (!hall.plan || hall.faults.length > 0) return [];
   hall.plan.details = { blocked: {}, ...hall.plan.details };
   const { blocked } = hall.plan.details;
-  const { matched: currentBlocks, unmatched } = blocksIn(hall.plan, active(current.blocks));
-  const seenSeats = blockedSeats(active(seen.blocks));
-  const seenLasting = blockedSeats(lasting(seen.blocks));
+  const { matched: currentBlocks, unmatched } = blocksIn(hall.plan, kept(current.blocks));
+  const seenSeats = blockedSeats(kept(seen.blocks));
+  const seenLasting = blockedSeats(kept(seen.blocks).filter((block) => !isInOneShowing(block)));
   const currentSeats = blockedSeats(currentBlocks);
 
-  // Staff who declined a seat that was blocked in one showing are asked again once it is blocked in several.
+  // Blocks that end before the hall's last showing need no decision. The summary notes that their seats are on sale.
+  seen.blocks = [
+    ...seen.blocks.filter((block) => !staysBehind(block)),
+    ...blocksIn(hall.plan, current.blocks.filter(staysBehind)).matched,
+  ];
+
+  // Staff who declined a seat that was blocked in the last showing are asked again once it is blocked in several.
   const added = filterSeats(
     currentBlocks,
     (seat, block) =>
       !Object.hasOwn(blocked, seat) && !Object.hasOwn(isInOneShowing(block) ? seenSeats : seenLasting, seat),
   );
   const released = filterSeats(
-    lasting(seen.blocks),
+    kept(seen.blocks),
     (seat) => Object.hasOwn(blocked, seat) && !Object.hasOwn(currentSeats, seat),
   );
 
@@ -126,11 +136,15 @@ export async function findOriginChanges(shell, { halls }) {
   for (const hall of halls) hall.origin ??= originFromSource(hall);
   const copies = halls.flatMap((hall) => (hall.origin ? { hall, origin: hall.origin } : []));
 
+  const byOpening = [...groupBy(copies, ({ origin }) => origin.opening)];
+  const listed = await mapInBatches(byOpening, ([opening]) =>
+    statedHalls(shell.list.client(opening)).catch(ignoreApiError),
+  );
+
   /** @type {OriginChange[]} */
   const changes = [];
-  for (const [opening, ofOpening] of groupBy(copies, ({ origin }) => origin.opening)) {
-    const listed = await statedHalls(shell.list.client(opening)).catch(ignoreApiError);
-    const findHall = hallFinder(listed ?? []);
+  for (const [index, [opening, ofOpening]] of byOpening.entries()) {
+    const findHall = hallFinder(listed[index] ?? []);
     const unchecked = [];
     for (const { hall, origin } of ofOpening) {
       const current = findHall(origin.hall);
@@ -143,16 +157,23 @@ export async function findOriginChanges(shell, { halls }) {
   return changes;
 }
 
-/** Lists the changes, each with the buttons that decide it. @param {import("./draft.js").StepContext} context */
-export const originChangeElements = (context) =>
-  context.originChanges.map((change) => {
-    const decide = (/** @type {boolean} */ isAdopted) => {
-      if (isAdopted) change.adopt?.();
-      change.markSeen?.();
-      context.originChanges = context.originChanges.filter((other) => other !== change);
-      context.again();
-    };
-    return html(
+/** @param {import("./draft.js").StepContext} context @param {OriginChange[]} changes @param {boolean} isAdopted */
+function decide(context, changes, isAdopted) {
+  for (const change of changes) {
+    if (isAdopted) change.adopt?.();
+    change.markSeen?.();
+  }
+
+  context.originChanges = context.originChanges.filter((change) => !changes.includes(change));
+  context.again();
+}
+
+/** Lists the changes, each with the buttons that decide it. A national onsale can have one from every venue, so a
+ * button applies them all.
+ * @param {import("./draft.js").StepContext} context */
+export function originChangeElements(context) {
+  const elements = context.originChanges.map((change) =>
+    html(
       "div",
       { "data-warning": "origin" },
       html("p", {}, html("b", {}, change.text)),
@@ -160,8 +181,14 @@ export const originChangeElements = (context) =>
         html(
           "p",
           { class: "acts offer" },
-          button(messages.adoptChange, () => decide(true), { name: "adopt-change" }),
-          button(messages.ignoreChange, () => decide(false), { name: "ignore-change" }),
+          button(messages.adoptChange, () => decide(context, [change], true), { name: "adopt-change" }),
+          button(messages.ignoreChange, () => decide(context, [change], false), { name: "ignore-change" }),
         ),
-    );
-  });
+    ),
+  );
+
+  const adoptable = context.originChanges.filter(({ adopt }) => adopt);
+  if (adoptable.length < 2) return elements;
+  const adoptAll = () => decide(context, adoptable, true);
+  return [...elements, button(messages.adoptAllChanges(adoptable.length), adoptAll, { name: "adopt-all" })];
+}

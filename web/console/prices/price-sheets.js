@@ -18,6 +18,7 @@ import { messages } from "./messages/prices.messages.js";
  *   Keyed by the sheet's ticket type objects, not their names, so that the prices survive renaming a type
  * @property {EditableTicketType[]} [types] Set if a price table gave the band types that the sheet does not have
  * @property {Map<string, string>} [seatAmounts]
+ * @property {boolean} [isOneOff] Set if the band came with one-off prices, which later imports must not reuse
  *
  * @typedef {object} PriceSheet
  * @property {string} currency

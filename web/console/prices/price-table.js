@@ -2,19 +2,47 @@
 // Reads one price table for several halls.
 
 import { base64 } from "../widgets/draft-fields.js";
+import { nameKey } from "../../venues/venue-name.js";
 import { priceListFor } from "./price-sheets.js";
 import { ticketTypesError } from "./ticket-types.js";
 
 /** @typedef {import("./fares.js").Prices} Prices */
 
+/** The amounts of `standard` that none of the table's standard lines states.
+ * @param {Prices} standard @param {{category?: string, ticket_type?: string, band?: string}[]} lines
+ * @param {Record<string, Prices>} bands @returns {Prices} */
+function omittedPrices({ category_prices: prices, ticket_types: types = [] }, lines, bands) {
+  const outsideBands = lines.filter(({ band }) => !band || !Object.hasOwn(bands, band));
+  const stated = outsideBands.length > 0 ? outsideBands : lines;
+  // As on the server, a line is for the default type unless it names another.
+  const typeIndex = (/** @type {string | undefined} */ name) =>
+    Math.max(
+      0,
+      types.findIndex((type) => nameKey(type.name) === nameKey(name)),
+    );
+  /** @type {(amounts: Prices["category_prices"], index: number) => Prices["category_prices"]} */
+  const omitted = (amounts, index) =>
+    Object.fromEntries(
+      Object.entries(amounts ?? {}).filter(
+        ([category]) => !stated.some((line) => line.category === category && typeIndex(line.ticket_type) === index),
+      ),
+    );
+
+  return {
+    category_prices: omitted(prices, 0),
+    ticket_types: types.map((type, index) => ({ ...type, category_prices: omitted(type.category_prices, index) })),
+  };
+}
+
 /**
- * Parses a price table on the server. Prices that the table omits keep their value from `sheet`.
+ * Parses a price table on the server. Prices that the table omits keep their value from `sheet`, and `inherited` lists
+ * them.
  * @param {import("../shell/api-client.js").ApiClient} api
  * @param {import("../plans/file-errors.js").Upload} upload
  * @param {import("./price-sheets.js").PriceSheet} sheet
  * @param {any} seating One of the halls, whose seats the table may name
  * @param {string[]} otherCategories The categories of all halls, which the table may also name
- * @returns {Promise<{faults: import("../plans/file-errors.js").FileError[], standard: Prices, bands: Record<string, Prices>, ignored: {lines: number[], columns: string[]}}>}
+ * @returns {Promise<{faults: import("../plans/file-errors.js").FileError[], standard: Prices, inherited: Prices, bands: Record<string, Prices>, ignored: {lines: number[], columns: string[]}}>}
  */
 export async function readPriceTable(api, upload, sheet, seating, otherCategories) {
   /** @type {string[]} */
@@ -32,10 +60,14 @@ export async function readPriceTable(api, upload, sheet, seating, otherCategorie
     currency: sheet.currency || undefined,
     ...upload.answers,
   });
+
+  const standard = check.plan?.details ?? {};
+  const bands = check.bands ?? {};
   return {
     faults: check.faults,
-    standard: check.plan?.details ?? {},
-    bands: check.bands ?? {},
+    standard,
+    inherited: omittedPrices(standard, check.prices, bands),
+    bands,
     ignored: { lines: check.ignored_lines, columns: check.ignored_columns },
   };
 }

@@ -57,7 +57,7 @@ export async function sendCheck(shell, opening, url, body) {
 }
 
 /** @param {Shell} shell @param {string} opening @param {Programme} programme @param {ScheduledShowing[]} showings
- * @returns {Promise<{warnings: Warning[], requests: PlannedRequest[]}>} */
+ * @returns {Promise<{warnings: Warning[], notes?: Warning[], requests: PlannedRequest[]}>} */
 export const checkShowings = (shell, opening, programme, showings, keepsSingleBlocks = false) =>
   sendCheck(shell, opening, "/v1/programme-checks", {
     programme,

@@ -46,6 +46,8 @@ export class PublishedHalls {
   #remembered = {};
   /** Each plan's standard prices according to a price table. @type {Map<string, Prices>} */
   #standard = new Map();
+  /** The part of each plan's standard prices that the price table omits. @type {Map<string, Prices>} */
+  inherited = new Map();
   /** @type {import("./schedule-preview.js").ProgrammeHall[]} */
   #described = [];
   /** @type {ReturnType<typeof hallFinder<StatedHall>>} */
@@ -123,7 +125,7 @@ export class PublishedHalls {
 
   /** Call this after an import, because its price table must not apply to the next file. */
   forgetTable() {
-    for (const collection of [this.#standard, this.#plans, this.#sheets, this.#unconfirmed, this.added])
+    for (const collection of [this.#standard, this.inherited, this.#plans, this.#sheets, this.#unconfirmed, this.added])
       collection.clear();
   }
 
@@ -232,13 +234,16 @@ export class PublishedHalls {
         types: editableTypes(list.ticket_types),
       };
       const { seating } = this.added.get(id)?.plan ?? (await this.#shell.read(`/plans/${id}`));
-      const { faults, standard, bands } = await readPriceTable(this.#shell.desk, upload, base, seating, all);
+      const { faults, standard, inherited, bands } = await readPriceTable(this.#shell.desk, upload, base, seating, all);
       if (faults.length > 0) return faults;
-      updates.push({ sheet, plans, standard, bands });
+      updates.push({ sheet, plans, standard, inherited, bands });
     }
-    for (const { sheet, plans, standard, bands } of updates) {
+    for (const { sheet, plans, standard, inherited, bands } of updates) {
       const { category_prices, seat_prices, ticket_types } = standard;
-      for (const id of plans) this.#standard.set(id, { category_prices, seat_prices, ticket_types });
+      for (const id of plans) {
+        this.#standard.set(id, { category_prices, seat_prices, ticket_types });
+        this.inherited.set(id, inherited);
+      }
       for (const [name, prices] of Object.entries(bands)) {
         setBand(sheet, name, prices, standard);
         this.#unconfirmed.delete(bandNamed(sheet, name));

@@ -29,6 +29,7 @@ export function publishedTarget(shell) {
       described.map((hall) => ({
         ...hall,
         isDraft: false,
+        inherited: halls.inherited.get(hall.plan),
         blocks: hall.stated?.blocks ?? layoutBlocks(halls.added.get(hall.plan)?.plan),
       })),
     async describe() {

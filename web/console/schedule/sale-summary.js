@@ -3,7 +3,7 @@
 
 import { pricesOf } from "./differences.js";
 import { allAmounts, changedAmounts, hasSameAmounts } from "../prices/price-texts.js";
-import { blockText, isInOneShowing, placeName } from "./stated-halls.js";
+import { blockText, distinctBlocks, isInOneShowing, placeName } from "./stated-halls.js";
 import { groupBy } from "../widgets/group-by.js";
 import { shortList } from "../widgets/long-lists.js";
 import { html } from "../widgets/markup.js";
@@ -38,7 +38,8 @@ function sourceOf({ showing, hall }) {
     return isRemembered ? messages.rememberedBand(showing.band) : messages.namedBand(showing.band);
   }
   if (!hall || hall.isDraft) return hall?.origin ? messages.standardOf(hall.origin) : sources.draft;
-  if (showing.band === "" && hall.bands?.[""]) return sources.table;
+  if (showing.band === "" && hall.bands?.[""])
+    return allAmounts(hall.inherited ?? {}).length > 0 ? sources.tableAndHall : sources.table;
 
   const { prices = {}, source, former } = hall.stated?.standard ?? { prices: hall.prices, source: "plan", former: [] };
   const own = pricesOf(showing, hall);
@@ -89,14 +90,14 @@ const section = (name, title, items) =>
   items.length > 0 && [html("h3", {}, title), html("ul", { "data-summary": name }, items)];
 
 /** @param {PricedLine[]} lines The showings that will be on sale
- * @param {{changes?: StandardChange[], oneOff?: Choice, singleBlocks?: Choice}} [options] */
-export function saleSummary(lines, { changes = [], oneOff, singleBlocks } = {}) {
+ * @param {{changes?: StandardChange[], singleBlocks?: Choice}} [options] */
+export function saleSummary(lines, { changes = [], singleBlocks } = {}) {
   const changed = [...groupBy(changes, standardChangeText)].map(([text, halls]) =>
     item([text], shortList(halls.map(placeName))),
   );
   const halls = [...new Set(lines.flatMap(({ hall }) => hall ?? []))];
   const blocked = halls.flatMap((hall) =>
-    hall.blocks.map((block) =>
+    distinctBlocks(hall.blocks).map((block) =>
       item([blockText(block)], `${blockEffect(block, singleBlocks?.isOn ?? false)} · ${placeName(hall)}`),
     ),
   );
@@ -106,11 +107,9 @@ export function saleSummary(lines, { changes = [], oneOff, singleBlocks } = {}) 
     { class: "sale-summary" },
     section("prices", messages.sellsAt, priceLists(lines)),
     section("standard", messages.newStandard, changed),
-    oneOff && changed.length > 0 && html("p", {}, messages.newStandardNote),
-    oneOff && (oneOff.isOn || changed.length > 0) && choiceCheckbox("one-off-prices", messages.oneOffPrices, oneOff),
     section("blocked", messages.blockedSeats, blocked),
     singleBlocks &&
-      halls.some(({ blocks }) => blocks.some(isInOneShowing)) &&
+      halls.some(({ isDraft, blocks }) => !isDraft && blocks.some(isInOneShowing)) &&
       choiceCheckbox("single-blocks", messages.keepSingleBlocks, singleBlocks),
   );
 }

@@ -8,7 +8,7 @@ import { addDays } from "./programme-days.js";
 import { businessDay } from "../../shared/venue-calendar.js";
 import { number } from "../localization/localization.js";
 import { checkShowings } from "./programme-checks.js";
-import { acceptsWarnings, warningElements } from "./schedule-warnings.js";
+import { acceptsWarnings, noteElements, warningElements } from "./schedule-warnings.js";
 import { saleSummary } from "./sale-summary.js";
 import { hallFinder } from "./stated-halls.js";
 import { isChange, schedulePreview } from "./schedule-preview.js";
@@ -18,8 +18,8 @@ const WEEK_DAYS = 7;
 const MAX_COPIES = 60;
 
 /** What must not change between the preview and the copy.
- * @param {{added: unknown, warnings: unknown, requests: unknown}} planned */
-const fingerprint = ({ added, warnings, requests }) => JSON.stringify([added, warnings, requests]);
+ * @param {{added: unknown, warnings: unknown, notes: unknown, requests: unknown}} planned */
+const fingerprint = ({ added, warnings, notes, requests }) => JSON.stringify([added, warnings, notes, requests]);
 
 /** @param {import("../shell/shell.js").Shell} shell @param {import("./schedule-preview.js").ScheduleTarget} target
  * @param {import("./schedule-preview.js").ScheduledShowing[]} known The showings from which the dates are proposed */
@@ -61,7 +61,8 @@ export function scheduleCopy(shell, target, known) {
     const newLines = lines.filter(({ change }) => change === "new");
     if (showings.length + newLines.length > MAX_SHOWINGS) return tooMany;
     const added = newLines.map(({ showing }) => showing);
-    const { warnings, requests } = await checkShowings(shell, target.opening, programme, added, keepsSingleBlocks);
+    const check = await checkShowings(shell, target.opening, programme, added, keepsSingleBlocks);
+    const { warnings, notes, requests } = check;
     // Preview the prices that the server has planned, which follow a change of the hall's prices.
     const bodies = new Map(requests.map(({ path, body }) => [path, body]));
     const hallOf = hallFinder(target.priced(programme.halls));
@@ -69,7 +70,7 @@ export function scheduleCopy(shell, target, known) {
       line.showing.prices = bodies.get(`/showings/${line.showing.showing}`)?.prices;
       line.hall = hallOf(line.showing);
     }
-    return { lines, added, warnings, requests, keepsSingleBlocks };
+    return { lines, added, warnings, notes, requests, keepsSingleBlocks };
   }
 
   /** @param {Awaited<ReturnType<typeof plan>>} planned */
@@ -102,7 +103,14 @@ export function scheduleCopy(shell, target, known) {
       },
     });
     result.replaceChildren(
-      schedulePreview(target, planned.lines, { summary, warnings, confirm: messages.addShowings, apply, discard }),
+      schedulePreview(target, planned.lines, {
+        summary,
+        warnings,
+        notes: noteElements(planned.notes),
+        confirm: messages.addShowings,
+        apply,
+        discard,
+      }),
     );
   }
 

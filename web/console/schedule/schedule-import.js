@@ -10,15 +10,17 @@ import { shortList } from "../widgets/long-lists.js";
 import { button, field, html } from "../widgets/markup.js";
 import { localizedTitle } from "../localization/localization.js";
 import { sendCheck } from "./programme-checks.js";
-import { acceptsWarnings, warningElements } from "./schedule-warnings.js";
+import { acceptsWarnings, noteElements, warningElements } from "./schedule-warnings.js";
 import { scheduleErrorList } from "./schedule-errors.js";
 import { choiceCheckbox, saleSummary } from "./sale-summary.js";
+import { PURPOSES, purposeQuestion } from "../prices/table-purpose.js";
 import { hallFinder } from "./stated-halls.js";
 import { isChange, isImported, schedulePreview } from "./schedule-preview.js";
 import { showingPlace } from "../../shared/showing-name.js";
 import { scheduleTemplateButton } from "./templates.js";
 import { messages as fileMessages } from "../plans/messages/plans.messages.js";
 import { messages } from "./messages/schedule.messages.js";
+import { units } from "../localization/messages/units.messages.js";
 
 /**
  * @typedef {import("./schedule-preview.js").ScheduleLine} ScheduleLine
@@ -31,6 +33,8 @@ import { messages } from "./messages/schedule.messages.js";
  * @property {{lines: number[], columns: string[]}} ignored
  * @property {import("../plans/file-errors.js").FileError[]} faults
  * @property {import("./schedule-warnings.js").Warning[]} warnings
+ * @property {import("./schedule-warnings.js").Warning[]} notes
+ * @property {import("../prices/table-purpose.js").TableDifference[]} tableDifferences
  * @property {import("./programme-checks.js").PlannedRequest[]} requests
  * @property {import("./sale-summary.js").StandardChange[]} standardChanges
  * @property {boolean} isOneOff Whether the price table applies only to this file
@@ -50,6 +54,16 @@ const LAYOUT_CAUSES = [
   "bad-time",
 ];
 
+/** @param {import("../plans/file-errors.js").Answers} [answers] */
+const purposeOf = (answers) => PURPOSES.find((purpose) => answers?.[purpose]);
+
+/** @param {ScheduleUpload} upload @param {import("../prices/table-purpose.js").Purpose} [purpose]
+ * @returns {ScheduleUpload} */
+function withPurpose(upload, purpose) {
+  const others = Object.entries(upload.answers ?? {}).filter(([name]) => name !== purposeOf(upload.answers));
+  return { ...upload, answers: Object.fromEntries(purpose ? [...others, [purpose, "true"]] : others) };
+}
+
 /** @param {import("../shell/shell.js").Shell} shell @param {ScheduleTarget} target @param {ScheduleUpload} upload
  * @returns {Promise<ScheduleCheck>} */
 async function checkSchedule(shell, target, { bytes, answers }) {
@@ -62,6 +76,12 @@ async function checkSchedule(shell, target, { bytes, answers }) {
   const lines = [...check.showings, ...linesOf("removed", check.removed), ...linesOf("kept", check.not_in_file)];
   const current = new Map(programme.showings.map((showing) => [showing.showing, showing]));
   const hallOf = hallFinder(target.priced(programme.halls));
+  /** @type {import("./sale-summary.js").StandardChange[]} */
+  const differences = check.table_differences ?? [];
+  // The preview names the table as the source of a hall's prices only where they are used.
+  if (answers?.bands_only)
+    for (const hall of differences.flatMap((it) => hallOf(it) ?? []))
+      hall.bands = Object.fromEntries(Object.entries(hall.bands ?? {}).filter(([band]) => band));
   const [sold, bookings] = [programme.sold, programme.bookings].map((counts) => new Map(Object.entries(counts ?? {})));
   for (const line of lines) {
     const { showing: id, plan } = line.showing;
@@ -84,6 +104,13 @@ async function checkSchedule(shell, target, { bytes, answers }) {
     ignored: { lines: check.ignored_lines, columns: check.ignored_columns },
     faults: check.faults,
     warnings: check.warnings,
+    notes: check.notes ?? [],
+    tableDifferences: differences.map(({ plan, venue, before, after }) => ({
+      place: showingPlace({ venue, hall: hallNames.get(plan) }) || plan,
+      before,
+      after,
+      inherited: hallOf({ plan, venue })?.inherited,
+    })),
     requests: check.requests,
     isOneOff: Boolean(answers?.one_off_prices),
     standardChanges: (check.standard_changes ?? []).map((/** @type {{plan: string}} */ change) => ({
@@ -97,11 +124,13 @@ async function checkSchedule(shell, target, { bytes, answers }) {
 /** What must not change between the preview and the import. It omits the counts of bookings, because sales go on. A
  * showing's first booking still shows, as it changes what happens to that showing.
  * @param {ScheduleCheck} check */
-const fingerprint = ({ lines, newHalls, faults, warnings, standardChanges, requests }) =>
+const fingerprint = ({ lines, newHalls, faults, warnings, notes, tableDifferences, standardChanges, requests }) =>
   JSON.stringify([
     newHalls,
     faults,
     warnings,
+    notes,
+    tableDifferences,
     standardChanges,
     requests.filter(({ purpose }) => purpose === "seats"),
     lines.map(({ change, showing, before, proposed }) => [change, showing, before, proposed]),
@@ -119,6 +148,8 @@ export function scheduleImport(shell, target) {
   let latestRequest = 0;
   /** Has every answer so far, including those whose preview has not arrived yet. @type {ScheduleUpload} */
   let latestUpload;
+  /** The differences that staff saw when they said what the price table is for. */
+  let answeredDifferences = "";
 
   function discard() {
     latestRequest += 1;
@@ -131,7 +162,7 @@ export function scheduleImport(shell, target) {
     const current = await checkSchedule(shell, target, upload);
     if (fingerprint(current) !== fingerprint(previewed)) {
       shell.tell(messages.previewOutdated, true);
-      return show(upload, current);
+      return preview(upload);
     }
     if (!target.isDraft && !(await acceptsWarnings(current.warnings, current.showings, previewed.warnings))) return;
     await target.apply(current);
@@ -160,6 +191,12 @@ export function scheduleImport(shell, target) {
         kind === "other-opening" && lines.some((line) => isChange(line) && ids.includes(line.showing.showing));
       return canSkip && button(messages.skipOverlapping, skip, { name: "skip-overlapping" });
     };
+    const purpose = purposeOf(answers);
+    const needsPurpose = check.tableDifferences.length > 0 && !purpose;
+    const choosePurpose = (/** @type {import("../prices/table-purpose.js").Purpose} */ chosen) => {
+      answeredDifferences = JSON.stringify(check.tableDifferences);
+      return preview(withPurpose(latestUpload, chosen));
+    };
     const isRefused = errors.some(({ candidates, cause }) => !candidates && LAYOUT_CAUSES.includes(cause));
     const content = html(
       "div",
@@ -170,11 +207,17 @@ export function scheduleImport(shell, target) {
       removalCheckbox(target, lines, choice("remove_omitted", "true")),
       target.remedies?.(check, () => preview(latestUpload)),
       errors.length === 0 && [
+        check.tableDifferences.length > 0 &&
+          purposeQuestion(check.tableDifferences, {
+            chosen: purpose,
+            choose: choosePurpose,
+            hints: messages.purposeHints,
+          }),
         ...importWarnings(lines, target.zone),
         schedulePreview(target, lines, {
           summary: saleSummary(lines.filter(isImported), {
-            changes: check.standardChanges,
-            oneOff: choice("one_off_prices", "true"),
+            // Without an answer, these are only the server's guess.
+            changes: needsPurpose ? [] : check.standardChanges,
             singleBlocks: choice("single_blocks", "keep"),
           }),
           hasRequests: check.requests.length > 0,
@@ -183,11 +226,15 @@ export function scheduleImport(shell, target) {
             [messages.ignored, ignoredText(ignored)],
           ],
           warnings: warningElements(check.warnings, check.showings, remedy),
+          notes: noteElements(check.notes),
           confirm: messages.importShowings,
           apply: () => apply(check),
           discard,
           reinstate: (id) => decide(id, "change_showings"),
-          undecided: faults.length,
+          undecided:
+            faults.length > 0
+              ? messages.undecided(units.showings(faults.length))
+              : needsPurpose && messages.purposeMissing,
         }),
         Object.keys(answers).length > 0 &&
           html(
@@ -202,12 +249,19 @@ export function scheduleImport(shell, target) {
     if (focused) (document.getElementById(focused.id) ?? result).focus({ preventScroll: true });
   }
 
-  /** @param {ScheduleUpload} upload */
+  /** @param {ScheduleUpload} upload @returns {Promise<void>} */
   async function preview(upload) {
     const request = ++latestRequest;
     latestUpload = upload;
     const check = await checkSchedule(shell, target, upload);
-    if (request === latestRequest) show(upload, check);
+    if (request !== latestRequest) return;
+
+    // An answer is about the amounts that staff saw, so another table needs a new one. A file with errors has no
+    // differences to compare yet.
+    const isAnswerOutdated =
+      check.faults.length === 0 && JSON.stringify(check.tableDifferences) !== answeredDifferences;
+    if (purposeOf(upload.answers) && isAnswerOutdated) await preview(withPurpose(upload));
+    else show(upload, check);
   }
 
   /** @param {File | undefined} file */

@@ -19,8 +19,8 @@ import { units } from "../localization/messages/units.messages.js";
  *
  * @typedef {import("../prices/fares.js").Prices} Prices
  * @typedef {NewHall & {categories?: string[], prices?: Prices, bands?: Record<string, Prices>, remembered_bands?: string[], stated?: import("./stated-halls.js").StatedHall}} ProgrammeHall
- * @typedef {ProgrammeHall & {isDraft: boolean, blocks: import("./stated-halls.js").Block[], origin?: string}} PricedHall
- *   `origin` is the opening whose standard prices a draft's hall has.
+ * @typedef {ProgrammeHall & {isDraft: boolean, blocks: import("./stated-halls.js").Block[], origin?: string, inherited?: Prices}} PricedHall
+ *   `origin` is the opening whose standard prices a draft's hall has. `inherited` has those that a price table omits.
  *
  * @typedef {object} Programme The `programme` of `POST /v1/schedule-checks`
  * @property {ProgrammeHall[]} halls
@@ -174,16 +174,17 @@ function overview(showings, zone) {
  * @param {boolean} [options.hasRequests] True if there is something to save, even if no showing changes
  * @param {Content[][]} [options.facts]
  * @param {HTMLElement[]} options.warnings
+ * @param {HTMLElement[]} options.notes Unlike warnings, they do not question the action
  * @param {(showings: string) => string} options.confirm
  * @param {() => unknown} options.apply
  * @param {() => unknown} options.discard
  * @param {(showing: string) => unknown} [options.reinstate]
- * @param {number} [options.undecided] The number of showings with bookings that still need a decision
+ * @param {string | false} [options.undecided] What staff must decide before they can go on
  */
 export function schedulePreview(
   target,
   lines,
-  { summary, hasRequests = false, facts = [], warnings, confirm, apply, discard, reinstate, undecided = 0 },
+  { summary, hasRequests = false, facts = [], warnings, notes, confirm, apply, discard, reinstate, undecided },
 ) {
   const byChange = groupBy(lines, ({ change }) => change);
   const present = CHANGES.filter((change) => byChange.has(change));
@@ -211,8 +212,9 @@ export function schedulePreview(
     definitionList([...overview(incoming, target.zone), ...facts]),
     listed.length > 0 && linesTable(listed, (line) => row(line, target, reinstate)),
     repriced.length > 0 && html("p", {}, html("b", {}, messages.repriced(units.showings(repriced.length)))),
+    notes,
     warnings.length > 0 && [html("h3", { class: "alarm" }, messages.warningsTitle), ...warnings],
-    undecided > 0 && html("p", { class: "fault" }, messages.undecided(units.showings(undecided))),
+    undecided && html("p", { class: "fault" }, undecided),
     html(
       "p",
       { class: "acts" },
@@ -220,7 +222,7 @@ export function schedulePreview(
         button(warnings.length > 0 ? messages.anyway(action) : action, apply, {
           class: warnings.length === 0 && "main",
           name: "apply-schedule",
-          disabled: undecided > 0,
+          disabled: Boolean(undecided),
         }),
       button(canApply ? messages.cancel : messages.close, discard, { name: "discard-schedule" }),
     ),

@@ -1,5 +1,5 @@
 // @ts-check
-// Shows the server's warnings about new showings, and asks whether to go on.
+// Shows the server's warnings and notes about new showings, and asks whether to go on despite the warnings.
 
 import { confirmDialog } from "../widgets/dialogs.js";
 import { html } from "../widgets/markup.js";
@@ -9,7 +9,7 @@ import { units } from "../localization/messages/units.messages.js";
 
 /**
  * @typedef {{is_from_repricing: boolean, standard: string, other: string}} PriceDoubt
- * @typedef {{kind: string, message: string, showings: string[], opening?: string, band?: string, doubt?: PriceDoubt, seats?: string, otherHasVenue?: boolean}} Warning
+ * @typedef {{kind: string, message: string, showings: string[], opening?: string, band?: string, doubt?: PriceDoubt, seats?: string, amounts?: string, otherHasVenue?: boolean}} Warning
  * @typedef {import("./schedule-preview.js").ScheduledShowing} ScheduledShowing
  * @typedef {(warning: Warning, showings: ScheduledShowing[]) => import("../widgets/markup.js").Child} Remedy
  */
@@ -21,7 +21,7 @@ export const doubtText = ({ is_from_repricing: isFromRepricing, standard, other 
   isFromRepricing ? messages.repricedStandard(standard, other) : messages.unusedStandard(standard, other);
 
 /** @param {Warning} warning */
-function warningText({ kind, message, showings, opening = "", band = "", doubt, seats = "" }) {
+export function warningText({ kind, message, showings, opening = "", band = "", doubt, seats = "", amounts = "" }) {
   const count = units.showings(showings.length);
   switch (kind) {
     case "other-opening":
@@ -34,8 +34,10 @@ function warningText({ kind, message, showings, opening = "", band = "", doubt, 
       return messages.afterSaleEnd(count);
     case "uncertain-prices":
       return doubt ? `${messages.uncertainPrices(count)} ${doubtText(doubt)}` : message;
-    case "new-standard":
-      return messages.mayBeOneOff(count);
+    case "outdated-table":
+      return messages.outdatedTable;
+    case "shared-band":
+      return messages.sharedBand(band, amounts);
     case "single-block":
       return messages.singleBlock(seats, count);
     case "outdated-band":
@@ -73,6 +75,14 @@ export const warningElements = (warnings, known, remedy) =>
       control && html("p", { class: "offer" }, control),
     );
   });
+
+/** The notes of a check, which never stop an action. Those about a price table's guessed purpose are left out, because
+ * the console asks instead.
+ * @param {Warning[]} [notes] */
+export const noteElements = (notes = []) =>
+  notes
+    .filter(({ kind }) => kind !== "new-standard" && kind !== "one-off-prices")
+    .map((note) => html("p", { "data-note": note.kind }, warningText(note)));
 
 /**
  * Asks in a dialog about the warnings that the user has not seen. It asks a second time before a named venue's hall is

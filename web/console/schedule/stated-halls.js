@@ -25,6 +25,7 @@ import { messages as problemMessages } from "../localization/messages/problems.m
  * @property {string} [venue]
  * @property {string} [region]
  * @property {string} [time_zone]
+ * @property {boolean} [is_spare] Set if nothing says where the plan is used
  * @property {{prices: Prices, source: "plan" | "change" | "repricing", former: Prices[]}} standard
  * @property {Block[]} blocks
  */
@@ -55,6 +56,13 @@ export const isInOneShowing = ({ scope }) => scope === "last-showing" || scope =
 
 /** Whether the next opening gets the block unless staff decide otherwise. @param {Block} block */
 export const isKeptByDefault = ({ scope }) => scope !== "one-showing" && scope !== "released";
+
+/** Joins the blocks that differ only in their showing, such as a group's seats on two evenings.
+ * @param {Block[]} blocks */
+export const distinctBlocks = (blocks) =>
+  [...groupBy(blocks, (it) => JSON.stringify([it.scope, Boolean(it.showing), it.reason, it.seats])).values()].map(
+    ([first]) => first,
+  );
 
 /** @param {Block} block */
 export const blockText = ({ seats, reason }) => `${shortList(seats.map(({ label }) => label))} (${reason})`;

@@ -207,10 +207,10 @@ export const en = {
     `The opening is only partly published. It stopped at ${path}: ${cause} Publish it again to add the rest.`,
 
   blockScopes: {
-    lasting: "in several showings",
+    lasting: "in several showings, up to the last",
     layout: "in the seating plan",
     "last-showing": "only in the last showing",
-    "one-showing": "only in one showing",
+    "one-showing": "only in single showings, and on sale in later ones",
     released: "released since",
   },
   /** @param {string} hall @param {string} opening @param {string} prices */
@@ -223,6 +223,8 @@ export const en = {
   originUnchecked: (halls, opening) =>
     `The prices and blocked seats of ${halls} could not be compared with ${opening}.`,
   adoptChange: "Apply to this draft",
+  /** @param {number} count */
+  adoptAllChanges: (count) => `Apply all ${count} changes to this draft`,
   ignoreChange: "Leave the draft as it is",
   decideChanges: "Not published yet. First go through the warnings about the earlier opening.",
 };

@@ -175,10 +175,10 @@ export const ko = {
     `일부만 공개되었습니다. ${path}에서 중단됨: ${cause} 다시 공개하면 나머지를 추가합니다.`,
 
   blockScopes: {
-    lasting: "여러 회차",
+    lasting: "마지막 회차까지 여러 회차",
     layout: "좌석 배치도",
     "last-showing": "마지막 회차만",
-    "one-showing": "한 회차만",
+    "one-showing": "일부 회차만, 이후 회차에서는 판매",
     released: "판매 재개됨",
   },
   originRepriced: (hall, opening, prices) => `${opening}에서 ${hall}의 일반 가격이 바뀌었습니다: ${prices}.`,
@@ -187,6 +187,7 @@ export const ko = {
   originUnchecked: (halls, opening) =>
     `${halls}의 가격과 판매 중지 좌석을 이전 티켓 오픈(${opening})과 비교하지 못했습니다.`,
   adoptChange: "이 초안에 반영",
+  adoptAllChanges: (count) => `변경 ${count}건을 모두 이 초안에 반영`,
   ignoreChange: "초안 그대로 두기",
   decideChanges: "아직 공개하지 않았습니다. 이전 티켓 오픈에 관한 경고를 먼저 확인하세요.",
 };

@@ -21,12 +21,35 @@ export const en = {
   namedLayoutFiles: (hall) => `Upload files that are named after their halls, such as ${hall}.csv, all at once`,
   /** @param {string} file */
   fileNamesNoHall: (file) => `${file} is not named after one hall without a layout. Rename it, or use “Layout file”.`,
+  venueOpenings: "Take them from the venues’ openings, by short name",
+  takeVenueHalls: "Take the venues’ halls",
+  venueHallsHint:
+    "For a national onsale. * matches any text, and commas separate several names. Each hall brings its layout, region, time zone and broken seats, but no prices.",
+  readingVenues: "Reading the venues’ halls. Keep this page open.",
+  /** @param {string} patterns */
+  noMatchingOpening: (patterns) => `No current opening that your key covers matches “${patterns}”.`,
+  /** @param {string} halls */
+  venueHallsTaken: (halls) => `Took ${halls} from the venues.`,
+  /** @param {string} halls */
+  venueHallsMissing: (halls) => `No matching opening has ${halls}. Check the venue’s and the hall’s name.`,
+  /** @param {string} halls */
+  venueHallsAmbiguous: (halls) => `Several matching openings have ${halls}. Enter a name that matches only one.`,
   oneLayoutForTicked: "Or give the selected halls one layout:",
   tickAllOrNone: "Select all or none",
   tickHalls: "Select at least one hall.",
   layoutFile: "Layout file",
   sameLayoutAs: "Same layout and prices as",
   drawLayout: "Create the first one’s layout",
+
+  priceTableTitle: "Price table",
+  newStandardHint: "For a rise or a cut. Showings without a band get them, as does the next opening.",
+  /** @param {string} showings @param {string} band */
+  oneOffHint: (showings, band) =>
+    `For a special event. Showings that have no band now (${showings}) get them as the band “${band}”. The hall’s standard stays.`,
+  bandsOnlyHint:
+    "Showings without a band keep the hall’s standard. Check the table’s bands, which may be out of date or meant for another hall.",
+  cancel: "Cancel",
+  usePriceTable: "Use the table",
 
   bandName: "Price band, such as morning or weekend",
   addBand: "Add a band",

@@ -18,12 +18,30 @@ export const ko = {
   namedLayoutFiles: (hall) => `${hall}.csv처럼 상영관 이름으로 된 파일을 한꺼번에 넣으세요`,
   fileNamesNoHall: (file) =>
     `${file} 파일이 어느 상영관의 것인지 알 수 없습니다. 파일 이름을 바꾸거나 “좌석 배치 파일”에 넣으세요.`,
+  venueOpenings: "각 극장의 티켓 오픈에서 가져오기 (짧은 이름)",
+  takeVenueHalls: "극장의 상영관 가져오기",
+  venueHallsHint:
+    "전국 동시 오픈에 쓰세요. *는 아무 글자나 뜻하고, 여러 이름은 쉼표로 구분합니다. 좌석 배치, 지역, 시간대, 고장 난 좌석을 가져오고 가격은 가져오지 않습니다.",
+  readingVenues: "극장의 상영관을 읽는 중입니다. 페이지를 닫지 마세요.",
+  noMatchingOpening: (patterns) => `이 키로 볼 수 있는 현재 티켓 오픈 중에 “${patterns}”에 맞는 것이 없습니다.`,
+  venueHallsTaken: (halls) => `극장에서 가져왔습니다: ${halls}.`,
+  venueHallsMissing: (halls) => `해당 티켓 오픈에 없는 상영관: ${halls}. 극장과 상영관 이름을 확인하세요.`,
+  venueHallsAmbiguous: (halls) => `여러 티켓 오픈에 있는 상영관: ${halls}. 하나에만 맞는 이름을 쓰세요.`,
   oneLayoutForTicked: "또는 선택한 상영관에 같은 배치를 적용하세요.",
   tickAllOrNone: "전체 선택 또는 해제",
   tickHalls: "상영관을 하나 이상 선택하세요.",
   layoutFile: "좌석 배치 파일",
   sameLayoutAs: "좌석 배치와 가격이 같은 상영관",
   drawLayout: "첫 상영관의 배치 직접 만들기",
+
+  priceTableTitle: "가격표",
+  newStandardHint: "가격을 올리거나 내릴 때 고르세요. 요금대가 없는 회차와 다음 티켓 오픈에 적용합니다.",
+  oneOffHint: (showings, band) =>
+    `특별 상영일 때 고르세요. 지금 요금대가 없는 ${showings}에 “${band}” 요금대로 적용하고, 상영관의 일반 가격은 그대로 둡니다.`,
+  bandsOnlyHint:
+    "요금대가 없는 회차는 상영관의 일반 가격을 유지합니다. 요금대 가격이 예전 것이거나 다른 상영관의 것은 아닌지 확인하세요.",
+  cancel: "취소",
+  usePriceTable: "가격표 적용",
 
   bandName: "요금대 (예: 조조, 주말)",
   addBand: "요금대 추가",

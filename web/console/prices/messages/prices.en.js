@@ -32,4 +32,11 @@ export const en = {
   /** @param {string} opening */
   otherOpeningChanged: (opening) => `The prices in ${opening} were changed too.`,
   otherOpeningsUnread: "The other openings could not be read, and keep their prices",
+
+  purposeTitle: "What is this price table for?",
+  tableDiffers: "Its standard prices differ from the hall’s (hall → table):",
+  purposes: { new_standard: "New standard prices", one_off_prices: "One-off prices", bands_only: "Only its bands" },
+  /** @param {string} halls @param {string} amounts */
+  inheritedPrices: (halls, amounts) =>
+    `The table omits these prices, so they stay as in ${halls}: ${amounts}. To change one, add it to the table. To stop selling a ticket type, give it a column with a dash.`,
 };

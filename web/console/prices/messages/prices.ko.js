@@ -27,4 +27,10 @@ export const ko = {
   changeOtherOpenings: "선택한 상영관 변경",
   otherOpeningChanged: (opening) => `${opening}의 가격도 바꿨습니다.`,
   otherOpeningsUnread: "다른 티켓 오픈을 읽지 못해 가격을 그대로 두었습니다",
+
+  purposeTitle: "이 가격표의 용도는 무엇인가요?",
+  tableDiffers: "일반 가격이 상영관의 일반 가격과 다릅니다(상영관 → 가격표).",
+  purposes: { new_standard: "새 일반 가격", one_off_prices: "이번에만 쓰는 가격", bands_only: "요금대만 사용" },
+  inheritedPrices: (halls, amounts) =>
+    `가격표에 없는 가격은 ${halls}의 가격을 그대로 씁니다: ${amounts}. 바꾸려면 가격표에 추가하세요. 권종을 판매하지 않으려면 그 권종의 칸에 “-”를 쓰세요.`,
 };

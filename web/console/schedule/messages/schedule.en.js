@@ -149,6 +149,7 @@ export const en = {
     change: "Standard, as last changed",
     repricing: "Standard, from repricing all showings",
     table: "From the price table",
+    tableAndHall: "From the price table, and the hall’s standard where the table has no price",
     draft: "Standard, set in this draft",
     former: "An earlier standard, kept",
     own: "The showing’s own prices, kept",
@@ -160,14 +161,20 @@ export const en = {
   /** @param {string} opening */
   standardOf: (opening) => `Standard, from ${opening}`,
   sellsAt: "What fans will pay",
-  /** @param {string} showings */
-  mayBeOneOff: (showings) =>
-    `The price table becomes the hall’s standard. If it is meant only for ${showings}, tick the box above.`,
   noPrices: "No prices",
   newStandard: "Standard prices from now on",
-  newStandardNote:
-    "Later showings and the next opening get them too. Halls and showings that the file does not list stay as they are.",
-  oneOffPrices: "Use the price table only for this file’s showings",
+  purposeHints: {
+    new_standard:
+      "For a rise or a cut. Rows without a band get them, as do later showings and the next opening. Halls and showings that the file does not list stay as they are.",
+    one_off_prices: "For a special event. Rows without a band get them, and the hall’s standard stays.",
+    bands_only: "Rows without a band get the hall’s standard, which stays. Only the table’s bands are used.",
+  },
+  purposeMissing: "First choose what the price table is for.",
+  outdatedTable:
+    "The table’s standard prices are those of none of these halls, so its bands may be out of date or meant for another hall.",
+  /** @param {string} band @param {string} amounts */
+  sharedBand: (band, amounts) =>
+    `The band “${band}” is used in halls with different standard prices (${amounts}). A premium hall needs bands of its own.`,
   /** @param {string} showings */
   uncertainPrices: (showings) => `Check the prices of ${showings}.`,
   /** @param {string} standard @param {string} before */
@@ -184,7 +191,7 @@ export const en = {
 
   blockedSeats: "Blocked seats",
   blockedInNew: "Blocked in new showings",
-  blockedInOne: "Blocked in one showing, on sale in new ones",
+  blockedInOne: "Blocked in single showings, on sale in new ones",
   blockReleased: "Released by staff, on sale in new showings",
   keepSingleBlocks: "Block the seats of single showings in the new ones too",
   /** @param {string} seats @param {string} showings */

@@ -126,6 +126,7 @@ export const ko = {
     change: "마지막으로 바꾼 일반 가격",
     repricing: "모든 회차의 가격 변경에 따른 일반 가격",
     table: "가격표의 가격",
+    tableAndHall: "가격표의 가격, 가격표에 없는 것은 상영관의 일반 가격",
     draft: "이 초안에서 정한 일반 가격",
     former: "이전 일반 가격 유지",
     own: "회차의 별도 가격 유지",
@@ -134,11 +135,19 @@ export const ko = {
   rememberedBand: (band) => `이 브라우저에 저장된 ${band} 요금대`,
   standardOf: (opening) => `${opening}의 일반 가격`,
   sellsAt: "판매 가격",
-  mayBeOneOff: (showings) => `가격표가 상영관의 일반 가격이 됩니다. ${showings}에만 적용하려면 위에서 선택하세요.`,
   noPrices: "가격 없음",
   newStandard: "앞으로의 일반 가격",
-  newStandardNote: "나중에 추가하는 회차와 다음 티켓 오픈에도 적용합니다. 파일에 없는 상영관과 회차는 그대로 둡니다.",
-  oneOffPrices: "가격표를 이 파일의 회차에만 적용",
+  purposeHints: {
+    new_standard:
+      "가격을 올리거나 내릴 때 고르세요. 요금대가 없는 줄, 나중에 추가하는 회차, 다음 티켓 오픈에 적용합니다. 파일에 없는 상영관과 회차는 그대로 둡니다.",
+    one_off_prices: "특별 상영일 때 고르세요. 요금대가 없는 줄에 적용하고, 상영관의 일반 가격은 그대로 둡니다.",
+    bands_only: "요금대가 없는 줄에는 상영관의 일반 가격을 그대로 적용하고, 가격표에서는 요금대만 씁니다.",
+  },
+  purposeMissing: "가격표의 용도를 먼저 고르세요.",
+  outdatedTable:
+    "가격표의 일반 가격과 같은 상영관이 없습니다. 요금대 가격이 예전 것이거나 다른 상영관의 것일 수 있습니다.",
+  sharedBand: (band, amounts) =>
+    `일반 가격이 서로 다른 상영관에 ${band} 요금대를 함께 씁니다(${amounts}). 특별관에는 별도의 요금대가 필요합니다.`,
   uncertainPrices: (showings) => `${showings}의 가격을 확인하세요.`,
   repricedStandard: (standard, before) =>
     `남은 회차의 가격이 모두 바뀌어 일반 가격도 바뀌었습니다: ${before} → ${standard}.`,
@@ -150,9 +159,9 @@ export const ko = {
 
   blockedSeats: "판매 중지 좌석",
   blockedInNew: "새 회차에서 판매 중지",
-  blockedInOne: "한 회차에서만 판매 중지, 새 회차에서는 판매",
+  blockedInOne: "일부 회차에서만 판매 중지, 새 회차에서는 판매",
   blockReleased: "직원이 판매 재개, 새 회차에서 판매",
-  keepSingleBlocks: "한 회차에서만 중지한 좌석도 새 회차에서 판매 중지",
+  keepSingleBlocks: "일부 회차에서만 중지한 좌석도 새 회차에서 판매 중지",
   singleBlock: (seats, showings) =>
     `상영관의 마지막 회차에서 판매를 중지한 좌석(${seats})을 ${showings}에서는 판매합니다.`,
   notBlocked: (seats, showing) => `${showing}에서 이미 선점 또는 예매되어 판매를 중지하지 못한 좌석: ${seats}.`,

@@ -1,0 +1,92 @@
+// @ts-check
+// Finds a draft's halls in the venues' own openings, as `usher schedule import --halls-from` does. A national onsale
+// needs their layouts and broken seats, but has prices and rules of its own.
+
+import { hallKey, hallName } from "./draft-names.js";
+import { earlierHalls } from "./earlier-halls.js";
+import { isSameVenue } from "../hall/same-hall.js";
+import { blockedSeats, isKeptByDefault, statedHalls } from "../schedule/stated-halls.js";
+import { queryString } from "../shell/opening-client.js";
+import { mapInBatches } from "../widgets/batches.js";
+import { groupBy } from "../widgets/group-by.js";
+
+/**
+ * @import { DraftHall } from "./draft.js"
+ * @import { StatedHall } from "../schedule/stated-halls.js"
+ * @import { Shell, Status } from "../shell/shell.js"
+ */
+/** @typedef {{opening: string, stated: StatedHall}} Candidate */
+
+const PAGE_SIZE = 100;
+
+/** Returns a test for opening ids. @param {string} patterns Separated by commas or spaces; `*` matches any text */
+function idMatcher(patterns) {
+  const escaped = patterns.toLowerCase().replace(/[^a-z0-9*,\s-]/g, "\\$&");
+  const alternatives = escaped.split(/[\s,]+/).map((pattern) => pattern.replace(/\*+/g, ".*"));
+  const expression = new RegExp(`^(?:${alternatives.join("|")})$`);
+  return (/** @type {string} */ opening) => expression.test(opening);
+}
+
+/** The ids of the current openings that the key covers, without rehearsals. @param {Shell} shell */
+async function currentOpenings({ desk, list, me }) {
+  const ids = [];
+  /** @type {string | null} */
+  let cursor = null;
+  do {
+    const filters = { current: true, prefix: me.prefixes.join(), after: list.after };
+    /** @type {{openings: Status[], next: string | null}} */
+    const page = await desk.read(`/v1/openings${queryString({ ...filters, compact: true, limit: PAGE_SIZE, cursor })}`);
+    ids.push(...page.openings.map(({ opening }) => opening));
+    cursor = page.next;
+  } while (cursor);
+  return ids;
+}
+
+/** A hall has several plans in an opening after its layout was replaced. @param {Shell} shell
+ * @param {Candidate[]} candidates One hall's plans in one opening */
+async function currentPlan(shell, candidates) {
+  if (candidates.length === 1) return candidates[0].stated;
+
+  const halls = await earlierHalls(shell, shell.list.client(candidates[0].opening));
+  const current = new Set(halls.flatMap(({ isCurrent, stated }) => (isCurrent ? stated.plan : [])));
+  return (candidates.find(({ stated }) => current.has(stated.plan)) ?? candidates[0]).stated;
+}
+
+/** Reads a hall's plan, with the blocks that last and without prices.
+ * @param {Shell} shell @param {Candidate[]} candidates One hall's plans in one opening */
+async function readHall(shell, candidates) {
+  const [{ opening }] = candidates;
+  const stated = await currentPlan(shell, candidates);
+  const { seating, details } = await shell.list.client(opening).read(`/plans/${stated.plan}`);
+
+  const blocked = blockedSeats(stated.blocks.filter(isKeptByDefault));
+  const withoutSale = { category_prices: {}, seat_prices: {}, ticket_types: [], opens_at: {} };
+  return { opening, stated, plan: { seating, details: { ...details, ...withoutSale, blocked } } };
+}
+
+/** Looks for each hall in the openings whose ids match. A hall that two of them have is not guessed.
+ * @param {Shell} shell @param {DraftHall[]} halls @param {string} patterns */
+export async function findVenueHalls(shell, halls, patterns) {
+  const openings = (await currentOpenings(shell)).filter(idMatcher(patterns));
+  const listed = await mapInBatches(openings, async (opening) =>
+    (await statedHalls(shell.list.client(opening))).flatMap((stated) => (stated.is_spare ? [] : { opening, stated })),
+  );
+  const byName = groupBy(listed.flat(), ({ stated }) => hallKey(stated.name));
+
+  const matches = halls.map((hall) => {
+    const named = byName.get(hallKey(hallName(hall))) ?? [];
+    const candidates = named.filter(({ stated }) => isSameVenue(stated.venue, hall.venue));
+    return { hall, candidates, openings: [...new Set(candidates.map(({ opening }) => opening))] };
+  });
+  const unique = matches.filter((match) => match.openings.length === 1);
+
+  return {
+    hasOpenings: openings.length > 0,
+    found: await mapInBatches(unique, async ({ hall, candidates }) => ({
+      hall,
+      ...(await readHall(shell, candidates)),
+    })),
+    missing: matches.flatMap((match) => (match.openings.length === 0 ? match.hall : [])),
+    ambiguous: matches.filter((match) => match.openings.length > 1),
+  };
+}
