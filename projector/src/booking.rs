@@ -194,16 +194,16 @@ pub trait BookingReader: Send + Sync + 'static {
         partition: Partition,
     ) -> Result<AsOf<Vec<Showing>>, ViewError>;
 
-    /// Returns one showing. Any release may change this method.
+    /// Returns those of the distinct showings `ids` that exist, in arbitrary order. Any release may change this method.
     #[doc(hidden)]
-    async fn showing(
+    async fn showings_of(
         &self,
         opening: &OpeningId,
         partition: Partition,
-        id: &ShowingId,
-    ) -> Result<AsOf<Option<Showing>>, ViewError> {
+        ids: &[ShowingId],
+    ) -> Result<AsOf<Vec<Showing>>, ViewError> {
         let all = self.showings(opening, partition).await?;
-        Ok(all.map(|all| all.into_iter().find(|showing| showing.showing == *id)))
+        Ok(all.map(|all| all.into_iter().filter(|showing| ids.contains(&showing.showing)).collect()))
     }
 
     /// Returns a seating plan by name.

@@ -173,14 +173,15 @@ impl BookingReader for MemoryBookings {
         })
     }
 
-    async fn showing(
+    async fn showings_of(
         &self,
         opening: &OpeningId,
         partition: Partition,
-        id: &ShowingId,
-    ) -> Result<AsOf<Option<Showing>>, ViewError> {
-        self.store
-            .read_summary(opening, partition, |summary| Some(summary?.showing_summary(id)?.showing.clone()))
+        ids: &[ShowingId],
+    ) -> Result<AsOf<Vec<Showing>>, ViewError> {
+        self.store.read_summary(opening, partition, |summary| {
+            ids.iter().filter_map(|id| Some(summary?.showing_summary(id)?.showing.clone())).collect()
+        })
     }
 
     async fn plan(

@@ -48,6 +48,7 @@ const SET_SHOWINGS_SQL: &str = "
         region = excluded.region, time_zone = excluded.time_zone, starts_at = excluded.starts_at,
         ends_at = excluded.ends_at, cancelled = excluded.cancelled, external_id = excluded.external_id";
 
+/// Only `query` of 0.7.0 reads this table, during a rolling upgrade or after a rollback.
 const ADD_PAYMENTS_SQL: &str = "
     INSERT INTO directory_payments (opening, partition, payment_reference)
     SELECT payment ->> 0, $2, payment ->> 1 FROM jsonb_array_elements($1) payment

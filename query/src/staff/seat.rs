@@ -128,9 +128,8 @@ async fn get_staff_seat(
     let seat_state = map.seats.iter().find(|view| view.seat == seat).map(|view| view.state);
     let (seat_state, place) = seat_state.zip(hall.label(&seat)).ok_or_else(|| not_found("seat"))?;
 
-    let showing_info =
-        state.bookings.showing(&opening, partition, &showing).await.map_err(view_unavailable)?;
-    let showing_info = showing_info.value.ok_or_else(|| not_found("showing"))?;
+    let listed = state.bookings.showings_of(&opening, partition, std::slice::from_ref(&showing)).await;
+    let showing_info = listed.map_err(view_unavailable)?.value.pop().ok_or_else(|| not_found("showing"))?;
     let is_released = showing_info.released.contains(&seat);
     let place = hall.with_current_price(&showing_info, place);
 

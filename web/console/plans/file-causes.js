@@ -7,7 +7,7 @@ import { messages } from "./messages/file-causes.messages.js";
 /** @typedef {import("../../../client/schema.js").components["schemas"]["FileFault"]} FileError */
 
 /** The message for a file error, without its list of candidates, which the console shows as buttons.
- * @param {FileError} fileError */
+ * @param {Pick<FileError, "cause" | "problem" | "values">} fileError */
 export function causeText({ cause, problem, values = [] }) {
   const template = messages.causes[cause];
   if (!template) return problem.replace(/\.? Candidates: .*$/s, "");

@@ -151,14 +151,13 @@ impl BookingReader for PostgresBookings {
         super::showings::read(&self.checkpoints.pool, opening, partition, None).await
     }
 
-    async fn showing(
+    async fn showings_of(
         &self,
         opening: &OpeningId,
         partition: Partition,
-        id: &ShowingId,
-    ) -> Result<AsOf<Option<Showing>>, ViewError> {
-        let found = super::showings::read(&self.checkpoints.pool, opening, partition, Some(id)).await?;
-        Ok(found.map(|mut showings| showings.pop()))
+        ids: &[ShowingId],
+    ) -> Result<AsOf<Vec<Showing>>, ViewError> {
+        super::showings::read(&self.checkpoints.pool, opening, partition, Some(ids)).await
     }
 
     async fn plan(
@@ -392,9 +391,12 @@ impl BookingReader for PostgresBookings {
         showing: &ShowingId,
         seat: &SeatId,
     ) -> Result<AsOf<Vec<SeatHistoryEntry>>, ViewError> {
+        // The condition is the expression of the index `seat_steps_by_seat`.
         let query = with_checkpoint!(
             "SELECT true AS found, json_agg(step::json ORDER BY at_offset, nth)::text AS steps FROM (
-                 SELECT step, at_offset, nth FROM seat_steps WHERE opening = $2 AND showing = $3 AND seats ? $4
+                 SELECT step, at_offset, nth FROM seat_steps
+                 WHERE jsonb_set('{}', ARRAY[opening || ' ' || showing], seats)
+                       @> jsonb_build_object($2 || ' ' || $3, ARRAY[$4])
                  ORDER BY at_offset DESC, nth DESC LIMIT $5
              ) AS newest HAVING count(*) > 0"
         );

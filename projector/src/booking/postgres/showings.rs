@@ -12,34 +12,38 @@ use super::read::{json_or_default, plan_from_row};
 use crate::store::{AsOf, ViewError};
 use crate::view_queries::{decode_id, decode_json, decode_rows, fetch_rows, with_checkpoint};
 
-macro_rules! showings_where {
-    ($condition:literal) => {
+macro_rules! showings_from {
+    ($source:literal) => {
         with_checkpoint!(
             "booking",
             concat!(
                 "SELECT true AS found, showing, title, titles::text AS titles, starts_at, time_zone, plan, cancelled, rank,
                         released::text AS released, ends_at, venue, region, external_id, prices::text AS prices
-                 FROM showings WHERE ",
-                $condition
+                 FROM ",
+                $source
             )
         )
     };
 }
 
-/// Returns all showings in the order in which they were added, or `only` one.
+/// Returns all showings, or `only` some, in the order in which they were added.
 pub(super) async fn read(
     pool: &Database,
     opening: &OpeningId,
     partition: Partition,
-    only: Option<&ShowingId>,
+    only: Option<&[ShowingId]>,
 ) -> Result<AsOf<Vec<Showing>>, ViewError> {
     let partition = partition.cast_signed();
     let query = match only {
-        Some(id) => showings_where!("opening = $2 AND showing = $3")
-            .bind(partition)
-            .bind(opening.as_str())
-            .bind(id.as_str()),
-        None => showings_where!("opening = $2").bind(partition).bind(opening.as_str()),
+        // `LIMIT 1` makes Postgres look up each showing by index, even without statistics for a new opening.
+        Some(ids) => showings_from!(
+            "UNNEST($3::text[]) AS asked (id),
+             LATERAL (SELECT * FROM showings WHERE opening = $2 AND showing = id LIMIT 1) AS showings"
+        )
+        .bind(partition)
+        .bind(opening.as_str())
+        .bind(Vec::from_iter(ids.iter().map(ShowingId::as_str))),
+        None => showings_from!("showings WHERE opening = $2").bind(partition).bind(opening.as_str()),
     };
 
     decode_rows(fetch_rows(pool, query).await?, |mut rows| {

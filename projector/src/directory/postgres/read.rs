@@ -25,21 +25,26 @@ const PROGRESS_SQL: &str = "
                             coalesce(max(position) FILTER (WHERE projection = 'booking'), 0))::text
     FROM places GROUP BY partition";
 
+/// `LIMIT 1` makes Postgres start from the showings. From the halls, it would scan a national opening's showings once for
+/// each hall.
 const SLOTS_SQL: &str = "
     SELECT to_json(slot)::text FROM (
         SELECT opening, showing, title, plan, hall, venue, time_zone, starts_at, ends_at, external_id
-        FROM directory_showings JOIN (SELECT * FROM directory_halls WHERE opening = ANY($1)) halls USING (opening, plan)
+        FROM directory_showings shown, LATERAL (
+            SELECT hall, hall_key FROM directory_halls WHERE opening = shown.opening AND plan = shown.plan LIMIT 1
+        ) halls
         WHERE opening = ANY($1) AND NOT cancelled AND ($2 IS NULL OR venue_key = ANY($2)) AND ($3 IS NULL OR hall_key = $3)
               AND ($4 IS NULL OR external_id = ANY($4)) AND coalesce(ends_at, starts_at) >= $5 AND starts_at <= $6
         LIMIT $7
     ) slot";
 
-/// The booking view's own indexes find ids and references.
+/// Reads the booking view, whose indexes find a value without a lookup in each opening.
 const SEARCH_SQL: &str = "
     SELECT to_json(opening)::text FROM (
         SELECT opening FROM bookings WHERE opening = ANY($1) AND booking = $2
         UNION SELECT opening FROM bookings WHERE opening = ANY($1) AND reference = $3
-        UNION SELECT opening FROM directory_payments WHERE opening = ANY($1) AND payment_reference = $4
+        UNION SELECT opening FROM bookings WHERE opening = ANY($1) AND payment_reference = $4
+        UNION SELECT opening FROM refunds WHERE opening = ANY($1) AND payment_reference = $4
     ) found";
 
 /// The days are compared as text, because Postgres cannot parse the earliest `BusinessDay`.

@@ -1,13 +1,15 @@
-//! Tests that `usher migrate` adds indexes to a database that is in use.
+//! Tests that `usher migrate` adds indexes to a database that is in use, and that a query matches its index.
 
+use sqlx::postgres::{PgConnectOptions, PgPoolOptions};
 use sqlx::{Postgres, Transaction};
+use usher_projector::booking::BookingReader;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::checkpoints::migrate;
 use usher_testing::until;
 
 use crate::analytics::upgrades::{LAST_MIGRATION_BEFORE_INDEXES, database_migrated_to};
 use crate::contents::every_event::every_event;
-use crate::support::fixtures::apply_remaining;
+use crate::support::fixtures::{apply_remaining, evening, opening, seats};
 use crate::support::servers::PostgresDatabase;
 
 const WAITING_BUILD_SQL: &str = "SELECT pid FROM pg_stat_activity
@@ -73,4 +75,25 @@ async fn a_rerun_replaces_the_index_of_an_interrupted_build() {
 
     migrate(&database.pool).await.unwrap();
     assert_indexes_match_a_new_database(database).await;
+}
+
+#[tokio::test]
+async fn a_seats_history_is_read_through_the_index_of_its_seat() {
+    let database = PostgresDatabase::new().await;
+    apply_remaining(&PostgresBookings::new(database.pool.clone()), &every_event().0).await;
+
+    // The table is so small that Postgres would otherwise read all of it.
+    let options =
+        PgConnectOptions::clone(&database.pool.connect_options()).options([("enable_seqscan", "off")]);
+    let pool = PgPoolOptions::new().connect_with(options).await.unwrap();
+    let history =
+        PostgresBookings::new(pool.clone()).seat_steps(&opening(), 0, &evening(), &seats(&["A1"])[0]).await;
+    assert!(!history.unwrap().value.is_empty());
+
+    // Postgres publishes a connection's statistics when it closes.
+    pool.close().await;
+    let scans = "SELECT idx_scan FROM pg_stat_user_indexes WHERE indexrelname = 'seat_steps_by_seat'";
+    let is_used = async || sqlx::query_scalar::<_, i64>(scans).fetch_one(&database.pool).await.unwrap() > 0;
+    until("Postgres to count a scan of the index", is_used).await;
+    database.remove().await;
 }

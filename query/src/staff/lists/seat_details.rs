@@ -1,6 +1,6 @@
 //! The fields that listed bookings, holds and refunds share: a showing's seats, with labels and prices.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 
 use serde::Serialize;
 use usher_events::ids::{OpeningId, PlanName, SeatId, ShowingId};
@@ -61,20 +61,41 @@ impl PricedSeats {
 type SeatExtractor<View> = fn(&View) -> (&ShowingId, &[SeatId], &Fares, Option<&PlanName>);
 
 impl QueryState {
-    /// Reads a page and the opening's showings. If a showing changed its hall between the two reads, the page's seats
-    /// would be looked up in the wrong plan, so both are read again.
+    /// Reads a page and its rows' showings, so that each row's seats belong to its showing's plan.
     async fn page_with_showings<View, Read: Future<Output = PageResult<View>>>(
         &self,
         opening: &OpeningId,
         only: Option<&ShowingId>,
         read_page: impl Fn() -> Read,
+        seats_of: SeatExtractor<View>,
     ) -> Result<(AsOf<Page<View>>, Vec<Showing>), ViewError> {
-        let read_showings = || async {
-            let partition = self.partition_of(opening);
-            match only {
-                Some(id) => Ok(self.bookings.showing(opening, partition, id).await?.map(Vec::from_iter)),
-                None => self.bookings.showings(opening, partition).await,
-            }
+        let page = read_page().await?;
+        let ids = BTreeSet::from_iter(page.value.rows.iter().map(|view| seats_of(view).0.clone()));
+        if ids.is_empty() {
+            return Ok((page, Vec::new()));
+        }
+
+        let partition = self.partition_of(opening);
+        let showings = self.bookings.showings_of(opening, partition, &Vec::from_iter(ids)).await?;
+        if showings.position == page.position {
+            return Ok((page, showings.value));
+        }
+
+        // The view advanced between the two reads, so a showing may have changed its hall.
+        self.page_between_showings(opening, only, read_page).await
+    }
+
+    /// Reads all showings that the page can have, before and after it, until none has changed its hall meanwhile.
+    async fn page_between_showings<View, Read: Future<Output = PageResult<View>>>(
+        &self,
+        opening: &OpeningId,
+        only: Option<&ShowingId>,
+        read_page: impl Fn() -> Read,
+    ) -> Result<(AsOf<Page<View>>, Vec<Showing>), ViewError> {
+        let partition = self.partition_of(opening);
+        let read_showings = || match only {
+            Some(id) => self.bookings.showings_of(opening, partition, std::slice::from_ref(id)),
+            None => self.bookings.showings(opening, partition),
         };
 
         let mut before = read_showings().await?;
@@ -103,7 +124,7 @@ impl QueryState {
         seats_of: SeatExtractor<View>,
         row: impl Fn(View, PricedSeats, Option<Takeover>) -> Row,
     ) -> PageResult<Row> {
-        let (mut found, showings) = self.page_with_showings(opening, only, read_page).await?;
+        let (mut found, showings) = self.page_with_showings(opening, only, read_page, seats_of).await?;
         let showings: HashMap<_, _> =
             showings.iter().map(|showing_info| (&showing_info.showing, showing_info)).collect();
 

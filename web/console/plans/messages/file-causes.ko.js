@@ -11,7 +11,7 @@ export const ko = {
     "old-workbook": "xls 파일이거나 암호가 걸린 파일입니다. 암호 없는 xlsx나 CSV로 저장하세요.",
     "reduced-build": "이 서버는 엑셀 파일을 읽지 못합니다. CSV로 저장하거나 전체 빌드를 사용하세요.",
     "broken-workbook": "읽을 수 없는 엑셀 파일입니다. xlsx나 CSV로 다시 저장하세요.",
-    "unknown-encoding": "지원하지 않는 문자 인코딩입니다. UTF-8로 저장하세요.",
+    "unknown-encoding": "문자 인코딩을 지원하지 않거나 판별할 수 없습니다. UTF-8(엑셀에서는 “CSV UTF-8”)로 저장하세요.",
     "tried-encodings": "UTF-8이 아닙니다. 이름이 깨져 보이면 “CSV UTF-8”로 저장하세요.",
     "file-too-large": "파일이 {0} MB보다 큽니다.",
     "workbook-too-large": "엑셀 파일의 내용이 너무 큽니다. 표만 새 파일에 복사하거나 CSV로 저장하세요.",

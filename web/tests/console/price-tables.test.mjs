@@ -1,0 +1,275 @@
+// @ts-check
+// Tests that staff say what a price table is for, and which blocked seats an import or the next opening takes over.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  DESKTOP,
+  NEXT_YEAR,
+  applySchedule,
+  assertAccessible,
+  assertAccessibleFullPage,
+  closeContexts,
+  confirmDialog,
+  csvFile,
+  goToScreen,
+  goToStep,
+  krw,
+  newContext,
+  oneSmallHall,
+  openConsole,
+  pollOpening,
+  publishDraft,
+  startBrowserAndService,
+  waitForText,
+} from "../support/index.mjs";
+
+/** @import { Page } from "playwright-core" */
+
+const { service, browser } = await startBrowserAndService();
+const PHONE_WIDTH = { width: 390 };
+
+/** @param {number} amount */
+const everywhere = (amount) => ({ Front: krw(amount), Standard: krw(amount) });
+
+/** Publishes three evenings in Hall 1, at 14,000 won and 11,000 for youths, and one in an IMAX at 20,000.
+ * @param {string} venue Also the opening's id */
+async function publishWeek(venue) {
+  const { small } = oneSmallHall().plans;
+  const types = (/** @type {number} */ youth) => [
+    { name: "Adult" },
+    { name: "Youth", category_prices: everywhere(youth) },
+  ];
+  const showing = (/** @type {string} */ plan, /** @type {number} */ day) => ({
+    showing: `${plan}-${day}`,
+    title: "Paper Moons",
+    starts_at: `${NEXT_YEAR}-06-${day}T19:00:00+09:00`,
+    time_zone: "Asia/Seoul",
+    plan,
+    venue,
+  });
+  await service.operate("PUT", venue, {
+    title: "Week",
+    opens_at: `${NEXT_YEAR}-06-01T00:00:00Z`,
+    closes_at: `${NEXT_YEAR}-07-01T00:00:00Z`,
+    policy: { payment: "none" },
+    plans: { hall: { ...small, name: "Hall 1" }, imax: { ...small, name: "IMAX" } },
+    details: {
+      hall: { category_prices: everywhere(14_000), ticket_types: types(11_000) },
+      imax: { category_prices: everywhere(20_000), ticket_types: types(11_000) },
+    },
+    showings: [showing("hall", 10), showing("hall", 11), showing("hall", 12), showing("imax", 10)],
+  });
+  await pollOpening(service, venue, "/showings");
+}
+
+/** @param {Page} page @param {[hall: string, start: string, band?: string][]} showings All on 17 June */
+function chooseSchedule(page, showings) {
+  const rows = showings.map(([hall, start, band = ""]) => ["Opera", hall, `${NEXT_YEAR}-06-17`, start, band]);
+  return page.setInputFiles(
+    "[name=schedule]",
+    csvFile("week.csv", [["Film", "Hall", "Date", "Start", "Band"], ...rows]),
+  );
+}
+
+/** A table with one price column, whose mornings cost 9,000. @param {number} amount */
+const priceTable = (amount) =>
+  csvFile("opera.csv", [
+    ["Band", "Category", "Price"],
+    ...["Front", "Standard"].flatMap((category) => [
+      ["", category, amount],
+      ["Morning", category, 9_000],
+    ]),
+  ]);
+
+/** Opens the import of a new opening, with a morning and an evening in Hall 1 unless `showings` says otherwise.
+ * @param {string} opening @param {number} amount @param {Parameters<typeof chooseSchedule>[1]} [showings] */
+async function importWithTable(opening, amount, showings = MORNING_AND_EVENING) {
+  await publishWeek(opening);
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { screen: "programme", opening });
+  await chooseSchedule(page, showings);
+  await page.setInputFiles("[name=band-prices]", priceTable(amount));
+  return { context, page };
+}
+
+/** @type {Parameters<typeof chooseSchedule>[1]} */
+const MORNING_AND_EVENING = [
+  ["Hall 1", "09:00", "Morning"],
+  ["Hall 1", "19:00"],
+];
+
+/** Chooses what the table is for, and waits for the preview of that answer. @param {Page} page @param {string} purpose */
+async function answer(page, purpose) {
+  await page.check(`[name=table-purpose][value=${purpose}]`);
+  await page.waitForSelector(`[name=table-purpose][value=${purpose}][checked]`);
+}
+
+/** What Hall 1's morning and evening of 17 June cost, and its standard price. @param {string} opening */
+async function pricesIn(opening) {
+  const amount = (/** @type {any} */ prices) => prices.category_prices.Standard.amount;
+  const priceAt = async (/** @type {string} */ time) =>
+    amount((await pollOpening(service, opening, `/showings/hall-0617-${time}`)).effective_prices);
+  const morning = await priceAt("0900");
+  const evening = await priceAt("1900");
+
+  const { halls } = await pollOpening(service, opening, "/halls");
+  return {
+    morning,
+    evening,
+    standard: amount(halls.find((/** @type {any} */ it) => it.plan === "hall").standard.prices),
+  };
+}
+
+/** Starts the draft after the selected opening, up to its halls. @param {Page} page @param {string} id */
+async function fillInNextOpening(page, id) {
+  await page.fill("#new-opening [name=id]", id);
+  await goToStep(page, "when");
+  await page.fill("[name=opens]", `${NEXT_YEAR}-06-01T10:00`);
+  await page.fill("[name=closes]", `${NEXT_YEAR}-06-30T10:00`);
+  await goToStep(page, "hall");
+}
+
+/** @param {string} opening @param {string} seat @param {number[]} days @param {string} reason */
+async function block(opening, seat, days, reason) {
+  for (const day of days) {
+    const { as_of: after } = await service.operate("PATCH", `${opening}/showings/hall-${day}/seats`, {
+      block: [seat],
+      reason,
+    });
+    await pollOpening(service, opening, `/halls?after=${after}`);
+  }
+}
+
+const OUTCOMES = {
+  new_standard: { morning: 9_000, evening: 40_000, standard: 40_000 },
+  one_off_prices: { morning: 9_000, evening: 40_000, standard: 14_000 },
+  bands_only: { morning: 9_000, evening: 14_000, standard: 14_000 },
+};
+
+for (const [purpose, expected] of Object.entries(OUTCOMES)) {
+  const name = purpose.replaceAll("_", "-");
+
+  test(`an import waits until staff say what a differing table is for, and follows "${name}"`, async () => {
+    const { context, page } = await importWithTable(name, 40_000);
+    await waitForText(page, ".table-purpose", /Hall 1: .*₩14,000 → ₩40,000/);
+    assert.equal(await page.locator("[name=table-purpose]:checked, [data-summary=standard]").count(), 0);
+    assert.ok(await page.isDisabled("[name=apply-schedule]"), "nothing is imported without an answer");
+
+    await answer(page, purpose);
+    await applySchedule(page);
+    await waitForText(page, "#answer", "Saved 2 showings");
+    await pollOpening(service, name, "/halls", ({ halls }) => JSON.stringify(halls).includes(`${expected.standard}`));
+    assert.deepEqual(await pricesIn(name), expected);
+    await closeContexts(context);
+  });
+
+  test(`the next opening's draft asks what a differing table is for, and follows "${name}"`, async () => {
+    await publishWeek(`last-${name}`);
+    const context = await newContext(browser, DESKTOP);
+    const page = await openConsole(context, service, { screen: "new-opening", opening: `last-${name}` });
+    await page.click("[name=next-opening]");
+    await page.waitForSelector("[name=next-opening]", { state: "detached" });
+    await fillInNextOpening(page, `next-${name}`);
+    await chooseSchedule(page, MORNING_AND_EVENING);
+    await applySchedule(page);
+    await goToStep(page, "prices");
+
+    await page.setInputFiles("[data-hall=hall] [name=prices]", priceTable(40_000));
+    await waitForText(page, "dialog .table-purpose", /₩14,000 → ₩40,000/);
+    await page.click("dialog [value=yes]");
+    assert.equal(await page.locator("dialog[open] [name=table-purpose]:not(:checked)").count(), 3);
+    await page.setViewportSize({ width: 390, height: 844 });
+    await assertAccessible(page, "draft-table-purpose");
+    await page.check(`[name=table-purpose][value=${purpose}]`);
+    await confirmDialog(page);
+
+    await publishDraft(page);
+    assert.deepEqual(await pricesIn(`next-${name}`), expected);
+    await closeContexts(context);
+  });
+}
+
+test("a table with the hall's standard prices needs no answer, and each other table needs its own", async () => {
+  const { context, page } = await importWithTable("again", 14_000);
+  await page.waitForSelector("[name=apply-schedule]:enabled");
+  assert.equal(await page.locator(".table-purpose").count(), 0);
+
+  await page.setInputFiles("[name=band-prices]", priceTable(15_000));
+  await answer(page, "new_standard");
+  await page.setInputFiles("[name=band-prices]", priceTable(40_000));
+  await waitForText(page, ".table-purpose", "₩40,000");
+  assert.equal(await page.locator("[name=table-purpose]:checked").count(), 0);
+  await closeContexts(context);
+});
+
+test("a concert's table with one price column names the youth price that it inherits", async () => {
+  const { context, page } = await importWithTable("concert", 40_000);
+  await answer(page, "one_off_prices");
+
+  await waitForText(page, "[data-note=inherited-prices]", /Hall 1: Front Youth ₩11,000, Standard Youth ₩11,000\./);
+  await waitForText(page, "[data-summary=prices]", "the hall’s standard where the table has no price");
+  await assertAccessibleFullPage(page, "table-purpose");
+  await assertAccessibleFullPage(page, "table-purpose-phone", PHONE_WIDTH);
+  await closeContexts(context);
+});
+
+test("only the bands of a weekly table leave a premium hall its prices, and a shared band is a warning", async () => {
+  const { context, page } = await importWithTable("premium", 14_000, [
+    ...MORNING_AND_EVENING,
+    ["IMAX", "09:00", "Morning"],
+    ["IMAX", "19:00"],
+  ]);
+  await waitForText(page, ".table-purpose", /IMAX: .*₩20,000 → ₩14,000/);
+  await answer(page, "bands_only");
+
+  await waitForText(page, "[data-summary=prices] li", /₩20,000.*from the hall’s plan.*IMAX/);
+  await waitForText(page, "[data-warning=shared-band]", "“Morning” is used in halls with different standard prices");
+  await closeContexts(context);
+});
+
+test("a block in the last showing is a note of an import and of a copy, and stops neither", async () => {
+  await publishWeek("noted");
+  await block("noted", "B2", [12], "camera");
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { screen: "programme", opening: "noted" });
+
+  await page.click("#copy-schedule summary");
+  await page.click("[name=preview-copy]");
+  await waitForText(page, "[data-note=single-block]", /B2.*will be on sale in 1 showing/);
+  await page.click("[name=discard-schedule]");
+
+  await page.click("[data-language=ko]");
+  await waitForText(page, "#copy-schedule summary", "복사");
+  await chooseSchedule(page, [["Hall 1", "19:00"]]);
+  await waitForText(page, "[data-note=single-block]", /마지막 회차.*B2/);
+  assert.equal(await page.locator(".schedule-preview [data-warning]").count(), 0);
+  await applySchedule(page);
+  await closeContexts(context);
+});
+
+test("the next opening keeps a broken seat, and puts groups' seats on sale with a note", async () => {
+  await publishWeek("groups");
+  await block("groups", "A1", [10, 11, 12], "broken");
+  await block("groups", "B1", [10, 11], "school");
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { opening: "groups" });
+
+  await goToScreen(page, "new-opening");
+  await page.click("[name=next-opening]");
+  await waitForText(page, "dialog label:has(:checked)", "(broken)");
+  assert.equal(await page.locator("dialog label:not(:has(:checked))", { hasText: "(school)" }).count(), 1);
+  await confirmDialog(page);
+  await page.waitForSelector("[name=next-opening]", { state: "detached" });
+  await fillInNextOpening(page, "groups-2");
+  await chooseSchedule(page, [["Hall 1", "19:00"]]);
+  await applySchedule(page);
+
+  await block("groups", "C1", [11], "choir");
+  await goToStep(page, "publish");
+  for (const reason of ["school", "choir"])
+    await waitForText(page, "[data-summary=blocked] li", new RegExp(`\\(${reason}\\).*on sale in new ones`));
+  await publishDraft(page);
+  assert.deepEqual((await pollOpening(service, "groups-2", "/plans/hall")).details.blocked, { A1: "broken" });
+  await closeContexts(context);
+});
