@@ -3,17 +3,20 @@
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
-use std::process::Command;
-use std::time::{Duration, Instant};
+use std::process::{Command, Stdio};
+use std::time::Instant;
 
 use serde_json::{Value, json};
+use tempfile::NamedTempFile;
 use usher_testing::{
-    ApiClient, NGINX_SERVER_BLOCK, Nginx, NginxLimits, OPERATOR_KEY, Process, Visitor, Wait, free_port, until,
+    ApiClient, ChildGuard, NGINX_SERVER_BLOCK, Nginx, NginxLimits, OPERATOR_KEY, Process, Visitor, Wait,
+    free_port, until,
 };
 
 use crate::support::machine;
 
 const DEBIAN_WORKER_CONNECTIONS: u32 = 768;
+const REHEARSED_VISITORS: u64 = 20;
 const ONE_WORKER: NginxLimits = NginxLimits::Low { workers: 1, connections: DEBIAN_WORKER_CONNECTIONS };
 
 async fn serve(data_dir: &Path) -> Process {
@@ -58,36 +61,67 @@ fn build_clock_library(ahead_file: &Path) -> PathBuf {
     library
 }
 
-/// A rehearsal with whole visitors who only wait, against `serve` behind nginx.
-struct ProxiedRehearsal {
-    rehearsal: Process,
+/// `serve` behind nginx with one worker.
+struct ProxiedUsher {
     nginx: Nginx,
     usher: Process,
     dir: tempfile::TempDir,
 }
 
-impl ProxiedRehearsal {
-    async fn start(connections: u32, options: &str) -> Self {
+impl ProxiedUsher {
+    async fn start(connections: u32) -> Self {
         let dir = tempfile::tempdir().unwrap();
-        let root = dir.path().display().to_string();
-        let key = ("USHER_AUTH__OPERATOR_KEY".to_owned(), OPERATOR_KEY.to_owned());
         let usher = serve(dir.path()).await;
         let limits = NginxLimits::Low { workers: 1, connections };
         let nginx = Nginx::start(limits, NGINX_SERVER_BLOCK, &usher.address());
-        let arguments = format!(
-            "rehearse --whole-visitors --url https://{} --json {root}/report.json --seats 100 --rate 1 --away 0 \
-             --leave 0 --no-show 0 --cut 0 {options}",
-            nginx.address()
-        );
-        let certificate = ("SSL_CERT_FILE".to_owned(), nginx.certificate().display().to_string());
-        let rehearsal = Process::start(&arguments.split(' ').collect::<Vec<_>>(), &[key, certificate]);
-        Self { rehearsal, nginx, usher, dir }
+        Self { nginx, usher, dir }
     }
 
-    async fn stop(&mut self) -> Value {
-        self.rehearsal.signal("TERM");
-        self.rehearsal.exited().await;
+    /// Starts a rehearsal with whole visitors who only wait.
+    fn rehearse(&self) -> Process {
+        let arguments = format!(
+            "rehearse --whole-visitors --url https://{} --json {}/report.json --seats 100 --rate 1 --away 0 \
+             --leave 0 --no-show 0 --cut 0 --visitors {REHEARSED_VISITORS} --over 4",
+            self.nginx.address(),
+            self.dir.path().display()
+        );
+        let key = ("USHER_AUTH__OPERATOR_KEY".to_owned(), OPERATOR_KEY.to_owned());
+        let certificate = ("SSL_CERT_FILE".to_owned(), self.nginx.certificate().display().to_string());
+        Process::start(&arguments.split(' ').collect::<Vec<_>>(), &[key, certificate])
+    }
+
+    /// Stops a rehearsal, and returns its report.
+    async fn stop(&self, rehearsal: &mut Process) -> Value {
+        rehearsal.signal("TERM");
+        rehearsal.exited().await;
         serde_json::from_slice(&fs::read(self.dir.path().join("report.json")).unwrap()).unwrap()
+    }
+}
+
+/// Requests for event streams, each on its own connection. Those that nginx accepts stay open.
+struct StreamRequests {
+    _curl: ChildGuard,
+    statuses_of_ended: NamedTempFile,
+}
+
+impl StreamRequests {
+    /// One curl runs at most 300 requests at once.
+    const COUNT: u32 = DEBIAN_WORKER_CONNECTIONS / 4 + 8;
+
+    fn send(nginx: &Nginx) -> Self {
+        let statuses_of_ended = NamedTempFile::new().unwrap();
+        let url = format!("https://{}/v1/openings/gala/updates", nginx.address());
+
+        let mut command = Command::new("curl");
+        command.args(["--http1.1", "--parallel", "--parallel-immediate", "--parallel-max", "300"]);
+        command.args(["--no-progress-meter", "--noproxy", "*", "--write-out", "%{stderr}%{http_code}\n"]);
+        command.arg("--cacert").arg(nginx.certificate()).args(vec![url; Self::COUNT as usize]);
+        command.stdout(Stdio::null()).stderr(statuses_of_ended.reopen().unwrap());
+        Self { _curl: ChildGuard::spawn(&mut command), statuses_of_ended }
+    }
+
+    fn refused(&self) -> u64 {
+        fs::read_to_string(&self.statuses_of_ended).unwrap().matches("503\n").count() as u64
     }
 }
 
@@ -165,39 +199,63 @@ async fn after_the_clock_is_set_back_the_cache_serves_changes_and_still_shields_
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn with_debians_limits_event_streams_leave_connections_for_joins_and_heartbeats() {
-    let _permit = machine::heavy_permit().await;
-    // With a stream each, they would need more connections than the worker has.
-    let visitors = u64::from(DEBIAN_WORKER_CONNECTIONS) / 2 + 16;
-    let options = format!("--visitors {visitors} --over 10 --connections 8");
-    let mut run = ProxiedRehearsal::start(DEBIAN_WORKER_CONNECTIONS, &options).await;
-    // The page loads take as long as the machine needs: on a third of two cores, over four minutes.
-    let wait = Wait::up_to(Duration::from_mins(15)).every_ms(500);
-    wait.until("all visitors to join and send heartbeats", async || {
-        assert!(!run.nginx.error_log().contains("not enough"), "nginx must not run out of connections");
-        response_count(&run.usher, "/tickets/{ticket}", 201).await == visitors
-            && response_count(&run.usher, "/presence", 200).await >= 2 * visitors
+    let _permit = machine::light_permit().await;
+    let proxied = ProxiedUsher::start(DEBIAN_WORKER_CONNECTIONS).await;
+    let ProxiedUsher { nginx, usher, .. } = &proxied;
+    let api = ApiClient::new(vec![usher.url()], usher.url(), "gala");
+    api.caught_up(&api.schedule(4, 1).await.as_of()).await;
+    let assert_has_connections =
+        || assert!(!nginx.error_log().contains("not enough"), "nginx must not run out of connections");
+
+    // Together, these streams would need more connections than the worker has. They are idle, because that many polling
+    // pages would overload a slow machine.
+    let streams = [StreamRequests::send(nginx), StreamRequests::send(nginx)];
+    until("every stream to be opened or refused", async || {
+        assert_has_connections();
+        let refused: u64 = streams.iter().map(StreamRequests::refused).sum();
+        response_count(usher, "/updates", 200).await + refused == u64::from(2 * StreamRequests::COUNT)
     })
     .await;
-    let report = run.stop().await;
-    assert_eq!(report["requests"]["unanswered"], 0, "{}", run.rehearsal.output());
+    assert!(response_count(usher, "/updates", 200).await > 0, "some pages must get a stream");
+
+    let mut rehearsal = proxied.rehearse();
+    until("all visitors to join and send heartbeats", async || {
+        assert_has_connections();
+        response_count(usher, "/tickets/{ticket}", 201).await == REHEARSED_VISITORS
+            && response_count(usher, "/presence", 200).await >= 2 * REHEARSED_VISITORS
+    })
+    .await;
+
+    let report = proxied.stop(&mut rehearsal).await;
+    assert_eq!(report["requests"]["unanswered"], 0, "{}", rehearsal.output());
     assert_eq!(report["warnings"], json!([]));
-    assert_eq!(report["pages"]["loads"]["count"], visitors);
-    assert!(report["requests"]["events"].as_u64() > Some(0), "some pages must get a stream");
+    assert_eq!(report["pages"]["loads"]["count"], REHEARSED_VISITORS);
     assert!(report["pages"]["streams_refused"].as_u64() > Some(0), "the others must poll");
     assert!(report["seconds"].as_array().unwrap().iter().all(|second| second["gauges"]["away"] == 0));
-    let file_requests = response_count(&run.usher, "/web/{*file}", 200).await;
-    assert!((1..visitors).contains(&file_requests), "nginx must cache the files: {file_requests} requests");
+}
+
+#[tokio::test]
+async fn a_pages_file_reaches_usher_only_once() {
+    let _permit = machine::light_permit().await;
+    let ProxiedUsher { nginx, usher, dir: _dir } = ProxiedUsher::start(DEBIAN_WORKER_CONNECTIONS).await;
+    let page = curl(&nginx, &[&format!("https://{}/", nginx.address())]);
+    let file = page.split_once("web/v-").unwrap().1.split('"').next().unwrap();
+
+    let url = format!("https://{}/web/v-{file}", nginx.address());
+    assert_eq!(curl(&nginx, &[url.as_str(); 20]).matches("HTTP/2 200").count(), 20);
+    assert_eq!(response_count(&usher, "/web/{*file}", 200).await, 1);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_rehearsal_that_exhausts_the_proxys_connections_reports_that_usher_did_not_refuse() {
     let _permit = machine::light_permit().await;
-    let mut run = ProxiedRehearsal::start(24, "--visitors 20 --over 4").await;
+    let proxied = ProxiedUsher::start(24).await;
+    let mut rehearsal = proxied.rehearse();
     // More failures than the visitors can have requests in flight, so that they have seen some of them.
-    let has_failed_often = async || run.nginx.error_log().matches("are not enough").count() > 80;
+    let has_failed_often = async || proxied.nginx.error_log().matches("are not enough").count() > 80;
     Wait::DEFAULT.until("nginx to run out of connections", has_failed_often).await;
-    run.stop().await;
-    assert!(run.rehearsal.output().contains("usher did not refuse them"), "{}", run.rehearsal.output());
+    proxied.stop(&mut rehearsal).await;
+    assert!(rehearsal.output().contains("usher did not refuse them"), "{}", rehearsal.output());
 }
 
 #[tokio::test]
