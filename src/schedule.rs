@@ -2,6 +2,7 @@
 //! and writes templates for it.
 
 mod api;
+mod halls_from;
 
 use std::collections::BTreeMap;
 use std::io::Write as _;
@@ -10,7 +11,7 @@ use std::process::ExitCode;
 
 use axum::http::StatusCode;
 use clap::builder::NonEmptyStringValueParser;
-use clap::{Args, Subcommand};
+use clap::{ArgGroup, Args, Subcommand};
 use secrecy::SecretString;
 use serde::Deserialize;
 use serde_json::{Map, Value};
@@ -30,6 +31,9 @@ use usher_text::terminal::{fail, print};
 use usher_text::text_file;
 
 use self::api::{Api, PublishedOpening};
+
+/// A larger draft is written without indentation, because a request to publish it may have at most 16 MiB.
+const MAX_INDENTED_DRAFT_BYTES: usize = 15 * 1024 * 1024;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum ScheduleCommand {
@@ -70,6 +74,7 @@ pub(crate) struct TemplateArgs {
 }
 
 #[derive(Debug, Args)]
+#[command(group(ArgGroup::new("hall_sources").args(["from", "halls_from"]).multiple(true)))]
 pub(crate) struct ImportArgs {
     #[command(flatten)]
     opening: OpeningArgs,
@@ -83,10 +88,15 @@ pub(crate) struct ImportArgs {
     /// its blocked seats.
     #[arg(long, value_name = "ID", requires = "url", conflicts_with = "opening")]
     from: Option<OpeningId>,
-    /// What to do with the seats that are blocked in the opening of --from.
-    #[arg(long, requires = "from")]
+    /// Give the draft the halls that the schedule names, from the current openings whose ids match. `*` matches any
+    /// text. A hall comes with its venue, region, time zone and blocked seats, but without prices. Repeatable.
+    #[arg(long, value_name = "PATTERN", requires = "url", conflicts_with = "opening")]
+    halls_from: Vec<String>,
+    /// What to do with the seats that are blocked in the openings of --from and --halls-from.
+    #[arg(long, requires = "hall_sources")]
     blocked_seats: Option<BlockChoice>,
     /// The region of a draft's showings that have none. With --url, it defaults to their venue's in other openings.
+    /// With --from, it also replaces the region that the file's showings would get from that opening.
     #[arg(long, value_name = "NAME", conflicts_with = "opening", value_parser = NonEmptyStringValueParser::new())]
     region: Option<String>,
     #[command(flatten)]
@@ -123,6 +133,8 @@ enum CommandError {
         "usher before 0.7.0 cannot list the standard prices and blocked seats of `{0}`; upgrade the server"
     )]
     NoHallList(OpeningId),
+    #[error("--halls-from: no current opening's id matches `{0}`; check the pattern, and put it in quotes")]
+    NoMatchingOpening(String),
     #[error("the showings were imported, but --strict allows no warnings\n{0}")]
     StrictAfterImport(String),
     #[error("{0}: a seat has just been held or booked, so this showing was left as it is")]
@@ -240,10 +252,20 @@ async fn import_into_draft(
         let stated = stated.ok_or_else(|| CommandError::NoHallList(earlier.clone()))?;
         let id = earlier.to_string();
         context.earlier = Some(EarlierOpening { id, content, stated, blocked_seats: args.blocked_seats });
+        context.region.clone_from(&args.region);
         draft["policy"] = inherited_policy(api, earlier, &draft["policy"]).await?;
     }
 
-    let read = context.read(content, ImportTarget::Draft, &args.files, &args.answers, Timestamp::now())?;
+    let mut prepared =
+        context.prepare(content, ImportTarget::Draft, &args.files, &args.answers, Timestamp::now())?;
+    if let Some(api) = api.as_ref().filter(|_| !args.halls_from.is_empty()) {
+        let scheduled = prepared.scheduled_halls();
+        let openings =
+            halls_from::read_openings(api, &args.halls_from, &scheduled, args.blocked_seats).await?;
+        prepared.add_halls(&scheduled, openings)?;
+    }
+
+    let read = prepared.check()?;
     let mut unchecked = Vec::new();
     let other_openings = match &api {
         Some(api) => api.other_openings(None, read.venues(), &mut unchecked).await,
@@ -258,9 +280,14 @@ async fn import_into_draft(
     if args.apply && (!planned.is_empty() || args.region.is_some()) {
         planned.import.apply_to_draft(&mut draft)?;
         fill_regions(&mut draft, args.region.as_ref(), api.as_ref()).await;
-        replace_file(file, &format!("{draft:#}\n")).map_err(|cause| file_error(file, cause))?;
+        replace_file(file, &draft_text(&draft)).map_err(|cause| file_error(file, cause))?;
     }
     Ok(output)
+}
+
+fn draft_text(draft: &Value) -> String {
+    let indented = format!("{draft:#}\n");
+    if indented.len() > MAX_INDENTED_DRAFT_BYTES { format!("{draft}\n") } else { indented }
 }
 
 async fn fill_regions(draft: &mut Value, stated: Option<&String>, api: Option<&Api>) {
@@ -304,9 +331,9 @@ async fn import_into_published(key: SecretString, args: &ImportArgs) -> Result<S
     unchecked.extend(stated.is_none().then(|| CommandError::NoHallList(opening.clone()).to_string()));
 
     let closes_at = timestamp(&status["closes_at"]);
-    let context = ImportContext { closes_at, stated: stated.unwrap_or_default(), earlier: None };
+    let context = ImportContext { closes_at, stated: stated.unwrap_or_default(), ..ImportContext::default() };
     let target = ImportTarget::Published(bookings);
-    let read = context.read(content, target, &args.files, &args.answers, Timestamp::now())?;
+    let read = context.prepare(content, target, &args.files, &args.answers, Timestamp::now())?.check()?;
     let other_openings = api.other_openings(Some(opening), read.venues(), &mut unchecked).await;
 
     let mut planned = read.plan(other_openings)?;

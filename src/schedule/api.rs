@@ -9,6 +9,7 @@ use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use usher_events::ids::OpeningId;
+use usher_events::plan::Plan;
 use usher_halls::internal::{StatedHall, name_key};
 use usher_import::internal::{OtherOpening, PlannedRequest, RequestMethod, RequestPurpose};
 use usher_import::schedule::{OpeningContent, ScheduledShowing};
@@ -19,7 +20,8 @@ use super::CommandError;
 
 const MAX_RESPONSE_BYTES: usize = 128 * 1024 * 1024;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
-const MAX_CONCURRENT_REQUESTS: usize = 8;
+pub(super) const MAX_CONCURRENT_REQUESTS: usize = 8;
+const OPENINGS_PER_PAGE: usize = 100;
 
 #[derive(Deserialize)]
 struct Showings<T> {
@@ -37,6 +39,17 @@ struct ShowingSales {
 #[derive(Deserialize)]
 struct Timetable {
     openings: Vec<OtherOpening>,
+}
+
+#[derive(Deserialize)]
+struct OpeningsPage {
+    openings: Vec<ListedOpening>,
+    next: Option<String>,
+}
+
+#[derive(Deserialize)]
+struct ListedOpening {
+    opening: OpeningId,
 }
 
 #[derive(Deserialize)]
@@ -107,22 +120,63 @@ impl Api {
         self.send(Method::GET, &format!("/openings/{opening}{path}"), None).await
     }
 
-    pub(super) async fn opening(&self, opening: &OpeningId) -> Result<PublishedOpening, CommandError> {
+    /// Returns the ids of all openings but rehearsals and those that have been over for a week.
+    pub(super) async fn current_openings(&self) -> Result<Vec<OpeningId>, CommandError> {
+        // The public list of openings is cached, and would miss one that the same script has just published. Staff get
+        // the venues without that delay, so their `as_of` says how new the list must be.
+        let venues = self.send(Method::GET, "/venues", None).await?;
+        let as_of = String::deserialize(&venues["as_of"])?;
+
+        let mut ids = Vec::new();
+        let mut cursor = String::new();
+        loop {
+            let path = format!(
+                "/openings?current=true&compact=true&limit={OPENINGS_PER_PAGE}&after={as_of}{cursor}"
+            );
+            let page = OpeningsPage::deserialize(self.send(Method::GET, &path, None).await?)?;
+            ids.extend(page.openings.into_iter().map(|it| it.opening));
+
+            let Some(next) = page.next else { return Ok(ids) };
+            cursor = format!("&cursor={next}");
+        }
+    }
+
+    /// Returns an opening's showings, without their plans.
+    pub(super) async fn showings(&self, opening: &OpeningId) -> Result<OpeningContent, CommandError> {
         let listing: Showings<ScheduledShowing> =
             serde_json::from_value(self.read(opening, "/showings").await?)?;
-        let mut content = OpeningContent { showings: listing.showings, ..OpeningContent::default() };
-        let stated: Option<Vec<StatedHall>> = match self.read(opening, "/halls").await {
-            Err(CommandError::Refused(_, StatusCode::NOT_FOUND, _)) => None,
-            listing => Some(Vec::deserialize(&listing?["halls"])?),
-        };
+        Ok(OpeningContent { showings: listing.showings, ..OpeningContent::default() })
+    }
+
+    /// Returns `None` if the server is older than 0.7.0.
+    pub(super) async fn halls(&self, opening: &OpeningId) -> Result<Option<Vec<StatedHall>>, CommandError> {
+        match self.read(opening, "/halls").await {
+            Err(CommandError::Refused(_, StatusCode::NOT_FOUND, _)) => Ok(None),
+            listing => Ok(Some(Vec::deserialize(&listing?["halls"])?)),
+        }
+    }
+
+    pub(super) async fn plans(
+        &self,
+        opening: &OpeningId,
+        names: BTreeSet<String>,
+    ) -> Result<BTreeMap<String, Plan>, CommandError> {
+        let mut plans = BTreeMap::new();
+        for name in names {
+            let plan = self.read(opening, &format!("/plans/{name}")).await?;
+            let plan = json!({"seating": plan["seating"], "details": plan["details"]});
+            plans.insert(name, serde_json::from_value(plan)?);
+        }
+        Ok(plans)
+    }
+
+    pub(super) async fn opening(&self, opening: &OpeningId) -> Result<PublishedOpening, CommandError> {
+        let mut content = self.showings(opening).await?;
+        let stated = self.halls(opening).await?;
 
         let mut plans = content.plans_in_use();
         plans.extend(stated.iter().flatten().map(|hall| hall.plan.clone()));
-        for name in plans {
-            let plan = self.read(opening, &format!("/plans/{name}")).await?;
-            let plan = json!({"seating": plan["seating"], "details": plan["details"]});
-            content.plans.insert(name, serde_json::from_value(plan)?);
-        }
+        content.plans = self.plans(opening, plans).await?;
 
         let sales: Showings<ShowingSales> = serde_json::from_value(self.read(opening, "/sales").await?)?;
         let bookings = sales.showings.iter().map(|it| (it.showing.clone(), it.bookings)).collect();

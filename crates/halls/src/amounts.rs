@@ -1,4 +1,4 @@
-//! Writes price lists as text.
+//! Compares price lists, and writes them as text.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,6 +18,34 @@ fn amounts(prices: Prices) -> BTreeMap<String, Money> {
     });
     let seats = prices.seat_prices.into_iter().map(|(seat, price)| (format!("seat {seat}"), price));
     standard.chain(typed).chain(seats).collect()
+}
+
+/// What an amount is for. The default ticket type has no name here, so lists with and without types can be compared.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum AmountKey<'a> {
+    Category { category: &'a str, ticket_type: Option<&'a str> },
+    Seat(&'a str),
+}
+
+fn keyed_amounts(prices: &Prices) -> impl Iterator<Item = (AmountKey<'_>, &Money)> {
+    let typed = prices.ticket_types.iter().map(|kind| (Some(kind.name.as_str()), &kind.category_prices));
+    let categories =
+        [(None, &prices.category_prices)].into_iter().chain(typed).flat_map(|(ticket_type, list)| {
+            list.iter().map(move |(category, price)| (AmountKey::Category { category, ticket_type }, price))
+        });
+    categories.chain(prices.seat_prices.iter().map(|(seat, price)| (AmountKey::Seat(seat.as_str()), price)))
+}
+
+/// Returns whether anything that both lists price costs less in `after`.
+pub fn has_lower_amount(before: &Prices, after: &Prices) -> bool {
+    let before = BTreeMap::from_iter(keyed_amounts(before));
+    keyed_amounts(after).any(|(key, price)| before.get(&key).is_some_and(|old| price.amount < old.amount))
+}
+
+/// Returns whether two of the lists price the same thing differently.
+pub fn have_conflicting_amounts<'a>(lists: impl Iterator<Item = &'a Prices>) -> bool {
+    let mut seen = BTreeMap::new();
+    lists.flat_map(keyed_amounts).any(|(key, price)| *seen.entry(key).or_insert(price) != price)
 }
 
 /// Formats a comma-separated list for a message. Long items are truncated, and a long list ends with an ellipsis.

@@ -1,6 +1,6 @@
 //! A hall's blocked seats. Only staff release a block: a showing in which the seat was never blocked does not.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{SeatId, ShowingId};
@@ -8,9 +8,11 @@ use usher_events::plan::{Names, Plan, Showing};
 use usher_events::time::Timestamp;
 
 use crate::history::SeatStatement;
+use crate::sales::HallSales;
 
-/// Who blocked the seats, and where: the plan (`layout`), staff in several showings (`lasting`), or staff in what was
-/// then the hall's `last-showing` or in `one-showing` before it. `released` seats are blocked in the plan, but staff
+/// Who blocked the seats, and how far. `layout` seats are blocked in the plan. Staff blocked the others up to what was
+/// then the end of the hall's programme, in several showings (`lasting`) or in one (`last-showing`), or left them on sale
+/// in a later showing (`one-showing`, with an entry for each block). `released` seats are blocked in the plan, but staff
 /// have put them on sale.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, utoipa::ToSchema)]
 #[serde(rename_all = "kebab-case")]
@@ -40,7 +42,7 @@ pub struct Block {
     pub scope: BlockScope,
     #[schema(example = "broken")]
     pub reason: String,
-    /// The showing, if the seats were blocked or released in only one.
+    /// The showing, if this block or release covers only one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "hall-1-0302-1900")]
     pub showing: Option<String>,
@@ -135,8 +137,10 @@ fn is_ended(blocked: &Showing, blocked_at: Timestamp, releases: &[(&Showing, Tim
 
 /// The showings of a physical hall, whatever their plans.
 pub(crate) struct RoomBlocks<'a> {
+    /// By start.
     pub(crate) showings: Vec<RoomShowing<'a>>,
     pub(crate) labels: HashMap<&'a str, SeatLabels<'a>>,
+    pub(crate) sales: HallSales<'a>,
     pub(crate) now: Timestamp,
 }
 
@@ -155,22 +159,32 @@ impl RoomBlocks<'_> {
             }
         }
 
-        let mut groups = BTreeMap::<Block, Vec<_>>::new();
-        for (seat, statements) in by_seat {
-            let by_staff = self.staff_block(&statements, name);
-            let block = match layout.get(seat) {
-                Some(reason) => Some(self.layout_block(&statements, name, reason, by_staff)),
-                None => by_staff,
-            };
-            if let Some(block) = block {
-                groups.entry(block).or_default().extend(labels.labelled(seat));
+        // Broken seats have the most statements, so the limit on seat histories affects them last.
+        let mut by_seat = Vec::from_iter(by_seat);
+        by_seat.sort_by_key(|(_, statements)| std::cmp::Reverse(statements.0.len()));
+
+        let mut groups = BTreeMap::<Block, BTreeSet<_>>::new();
+        for (id, statements) in by_seat {
+            let Some(seat) = labels.labelled(id) else { continue };
+            let mut blocks = self.staff_blocks(&seat, &statements, name);
+            if let Some(reason) = layout.get(id) {
+                blocks = vec![self.layout_block(&statements, name, reason, blocks.pop())];
+            }
+            for block in blocks {
+                groups.entry(block).or_default().insert(seat.clone());
             }
         }
-        groups.into_iter().map(|(block, seats)| Block { seats, ..block }).collect()
+        groups.into_iter().map(|(block, seats)| Block { seats: Vec::from_iter(seats), ..block }).collect()
     }
 
-    fn on_sale(&self) -> impl Iterator<Item = &RoomShowing<'_>> {
+    fn on_sale(&self) -> impl DoubleEndedIterator<Item = &RoomShowing<'_>> {
         self.showings.iter().filter(|it| !it.showing.cancelled)
+    }
+
+    /// Returns the showings after `blocked`, the last one first.
+    fn later_than(&self, blocked: &Showing) -> impl Iterator<Item = &RoomShowing<'_>> {
+        let starts_at = blocked.starts_at;
+        self.on_sale().rev().take_while(move |it| it.showing.starts_at > starts_at)
     }
 
     /// Returns the plan's showings in which staff have neither blocked nor released the seat.
@@ -179,34 +193,70 @@ impl RoomBlocks<'_> {
         self.on_sale().filter(|it| is_untouched(it.showing)).collect()
     }
 
-    fn staff_block(&self, statements: &SeatStatements<'_>, plan: &str) -> Option<Block> {
-        let blocks = statements.active_blocks();
-        let (showing, latest) = blocks.last()?;
-        // A block is lasting from its second showing on.
-        let since = blocks.get(1).map_or(latest.at, |(_, second)| second.at);
-        let scope = if blocks.len() > 1 { BlockScope::Lasting } else { self.single_scope(showing, since)? };
+    /// Returns whether staff could have blocked `seat` in `showing`: its plan has the seat, and nobody had taken it.
+    fn was_blockable(&self, seat: &BlockedSeat, showing: &Showing, at: Timestamp) -> bool {
+        let own_id = self.labels.get(showing.plan.as_str()).and_then(|labels| labels.find(seat));
+        own_id.is_some_and(|id| !self.sales.was_taken(&showing.showing, id, at))
+    }
 
-        let mut missing = self.untouched(statements, plan);
-        missing.retain(|it| it.is_added_since(since) && it.showing.starts_at > self.now);
-        Some(Block {
-            scope,
-            reason: latest.reason.clone()?,
-            showing: (scope != BlockScope::Lasting).then(|| showing.showing.to_string()),
-            missing_in: missing.iter().map(|it| it.showing.showing.to_string()).collect(),
-            seats: Vec::new(),
+    /// Returns whether staff left the seat on sale in none of the showings that followed `blocked` at that time.
+    fn reaches_end(
+        &self,
+        seat: &BlockedSeat,
+        statements: &SeatStatements<'_>,
+        blocked: &Showing,
+        at: Timestamp,
+    ) -> bool {
+        self.later_than(blocked).all(|it| {
+            it.is_added_since(at)
+                || statements.0.contains_key(&it.showing.showing)
+                || !self.was_blockable(seat, it.showing, at)
         })
     }
 
-    /// Returns `None` once a later showing has started with the seat on sale.
-    fn single_scope(&self, blocked: &Showing, at: Timestamp) -> Option<BlockScope> {
-        let later = || self.on_sale().filter(|it| it.showing.starts_at > blocked.starts_at);
-        if later().any(|it| it.showing.starts_at > at && it.showing.starts_at <= self.now) {
-            return None;
+    /// Returns one lasting block, or else each single block that still matters, the earliest first.
+    fn staff_blocks(&self, seat: &BlockedSeat, statements: &SeatStatements<'_>, plan: &str) -> Vec<Block> {
+        let blocks = statements.active_blocks();
+        let reaches_end =
+            blocks.iter().rev().any(|(showing, block)| self.reaches_end(seat, statements, showing, block.at));
+        let untouched = self.untouched(statements, plan);
+        let new_block = |scope, statement: &SeatStatement, showing: Option<&Showing>, since| {
+            let missing =
+                untouched.iter().filter(|it| it.is_added_since(since) && it.showing.starts_at > self.now);
+            Block {
+                scope,
+                reason: statement.reason.clone().unwrap_or_default(),
+                showing: showing.map(|it| it.showing.to_string()),
+                missing_in: missing.map(|it| it.showing.showing.to_string()).collect(),
+                seats: Vec::new(),
+            }
+        };
+
+        if reaches_end && let (Some((_, second)), Some((_, latest))) = (blocks.get(1), blocks.last()) {
+            // A block is lasting from its second showing on.
+            return vec![new_block(BlockScope::Lasting, latest, None, second.at)];
         }
-        Some(if later().all(|it| it.is_added_since(at)) {
-            BlockScope::LastShowing
-        } else {
-            BlockScope::OneShowing
+
+        let scope = if reaches_end { BlockScope::LastShowing } else { BlockScope::OneShowing };
+        let current =
+            blocks.iter().filter(|(showing, block)| !self.is_outlived(seat, statements, showing, block.at));
+        current.map(|(showing, block)| new_block(scope, block, Some(showing), block.at)).collect()
+    }
+
+    /// Returns whether a later showing has started with the seat on sale.
+    fn is_outlived(
+        &self,
+        seat: &BlockedSeat,
+        statements: &SeatStatements<'_>,
+        blocked: &Showing,
+        at: Timestamp,
+    ) -> bool {
+        self.later_than(blocked).any(|RoomShowing { showing, .. }| {
+            let is_blocked = statements.0.get(&showing.showing).is_some_and(|(_, it)| it.reason.is_some());
+            showing.starts_at > at
+                && showing.starts_at <= self.now
+                && !is_blocked
+                && self.was_blockable(seat, showing, at)
         })
     }
 

@@ -11,6 +11,7 @@ use crate::blocks::{Block, RoomBlocks, RoomShowing, SeatLabels};
 use crate::history::{HallHistory, HallStep, SeatStatement};
 use crate::names::{Room, hall_key, venue_key};
 use crate::record::{HallPlace, HallRecord};
+use crate::sales::{HallSales, ReadSeatStates, SeatStates};
 use crate::standard::Standard;
 
 /// A plan at a venue, with its standard prices and blocked seats.
@@ -151,26 +152,45 @@ impl<'a> HistoryIndex<'a> {
         BTreeMap::from_iter(steps).into_values().collect()
     }
 
-    fn blocks_in(&'a self, room: &[&'a PlacedPlan<'a>], now: Timestamp) -> RoomBlocks<'a> {
-        let showings =
+    fn blocks_in(
+        &'a self,
+        room: &[&'a PlacedPlan<'a>],
+        seat_states: ReadSeatStates<'a>,
+        now: Timestamp,
+    ) -> RoomBlocks<'a> {
+        let mut showings =
             Vec::from_iter(room.iter().flat_map(|hall| &hall.showings).map(|showing| RoomShowing {
                 showing,
                 added_at: self.added_at.get(&showing.showing).copied(),
                 statements: self.statements.get(&showing.showing).map_or(&[], Vec::as_slice),
             }));
+        showings.sort_by_key(|it| it.showing.starts_at);
 
         let has_statements = showings.iter().any(|it| !it.statements.is_empty());
         let with_blocks = room.iter().filter(|hall| has_statements || !hall.plan.details.blocked.is_empty());
         let labels = with_blocks.map(|hall| (hall.place.plan.as_str(), SeatLabels::new(hall.plan)));
-        RoomBlocks { showings, labels: labels.collect(), now }
+        RoomBlocks { showings, labels: labels.collect(), sales: HallSales::new(seat_states), now }
     }
 }
 
-/// Returns an opening's halls, including those without showings. `all_plans` includes the records.
+/// Like [`stated_halls_with_sales`], for an opening in which no seat has been held or booked, such as a draft.
 pub fn stated_halls(
     all_plans: &BTreeMap<String, Plan>,
     showings: &[Showing],
     history: &HallHistory,
+    now: Timestamp,
+) -> Vec<StatedHall> {
+    stated_halls_with_sales(all_plans, showings, history, &|_, _| SeatStates::new(), now)
+}
+
+/// Returns an opening's halls, including those without showings. `all_plans` includes the records.
+///
+/// `seat_states` is called only for a seat that staff blocked in an earlier showing and not in this one.
+pub fn stated_halls_with_sales(
+    all_plans: &BTreeMap<String, Plan>,
+    showings: &[Showing],
+    history: &HallHistory,
+    seat_states: ReadSeatStates<'_>,
     now: Timestamp,
 ) -> Vec<StatedHall> {
     let mut plans = BTreeMap::new();
@@ -198,7 +218,7 @@ pub fn stated_halls(
     let index = HistoryIndex::new(history);
     let mut halls = Vec::new();
     for (room, records) in rooms.values() {
-        let blocks = index.blocks_in(room, now);
+        let blocks = index.blocks_in(room, seat_states, now);
         for hall in room {
             let standard = standard_of(hall, room, records, &plans, &index);
             let HallPlace { plan, hall: name, venue, region, time_zone } = hall.place.clone();

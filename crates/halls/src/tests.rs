@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, from_value, json};
 use usher_events::event::{Event, PlanAdded, ShowingAdded, ShowingChanged};
+use usher_events::ids::{SeatId, ShowingId};
 use usher_events::plan::{Plan, Showing};
 use usher_events::prices::Prices;
+use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
 use crate::internal::BlockScope::{LastShowing, Lasting, Layout, OneShowing, Released};
@@ -34,14 +36,21 @@ struct Season {
     plans: BTreeMap<String, Plan>,
     showings: Vec<Showing>,
     history: HallHistory,
+    /// Each state of the only seat, with its showing and its start.
+    sales: Vec<(String, Timestamp, SeatState)>,
     now: Timestamp,
 }
 
 impl Season {
     fn published(prices: &[u64]) -> Self {
         let plans = [("hall".to_owned(), plan("Hall 1", "A1", 15))].into();
-        let mut season =
-            Self { plans, showings: Vec::new(), history: HallHistory::default(), now: Timestamp(0) };
+        let mut season = Self {
+            plans,
+            showings: Vec::new(),
+            history: HallHistory::default(),
+            sales: Vec::new(),
+            now: Timestamp(0),
+        };
         prices.iter().for_each(|price| season.add(*price));
         season.history.steps.clear();
         season
@@ -96,12 +105,21 @@ impl Season {
         }
     }
 
+    fn sell(&mut self, day: usize, state: SeatState) {
+        self.sales.push((format!("day-{day}"), self.now, state));
+        self.now.0 += 1;
+    }
+
     fn wait_until_after(&mut self, day: usize) {
         self.now = self.showings[day].starts_at;
     }
 
     fn halls(&self) -> Vec<StatedHall> {
-        stated_halls(&self.plans, &self.showings, &self.history, self.now)
+        let seat_states = |showing: &ShowingId, _: &SeatId| {
+            let own = self.sales.iter().filter(|(id, ..)| id == showing.as_str());
+            own.map(|(_, since, state)| (*since, *state)).collect()
+        };
+        stated_halls_with_sales(&self.plans, &self.showings, &self.history, &seat_states, self.now)
     }
 
     fn standards(&self) -> Vec<u64> {
@@ -213,7 +231,7 @@ fn a_hall_without_showings_is_listed_at_its_recorded_place_but_a_replaced_layout
 
 #[test]
 fn a_showing_that_is_added_after_a_block_lacks_it_and_does_not_release_it() {
-    for (days, scope) in [(&[0, 1][..], Lasting), (&[2], LastShowing), (&[1], OneShowing)] {
+    for (days, scope) in [(&[1, 2][..], Lasting), (&[2], LastShowing), (&[1], OneShowing)] {
         let mut season = Season::published(&[15; 3]);
         season.state(days, Some("broken"));
         season.add(15);
@@ -223,6 +241,64 @@ fn a_showing_that_is_added_after_a_block_lacks_it_and_does_not_release_it() {
         season.wait_until_after(3);
         assert_eq!(season.scope(), Some(scope).filter(|it| *it == Lasting));
     }
+}
+
+#[test]
+fn blocks_for_two_groups_stay_single_and_are_forgotten_once_the_seat_has_been_on_sale_again() {
+    let mut season = Season::published(&[15; 5]);
+    season.state(&[0], Some("school"));
+    season.state(&[2], Some("stage greeting"));
+    let blocks = |season: &Season| {
+        let blocks = season.halls().remove(0).blocks.into_iter();
+        Value::from_iter(blocks.map(|it| json!([it.scope, it.reason, it.showing])))
+    };
+
+    let greeting = json!(["one-showing", "stage greeting", "day-2"]);
+    assert_eq!(blocks(&season), json!([["one-showing", "school", "day-0"], greeting]));
+    season.wait_until_after(1);
+    assert_eq!(blocks(&season), json!([greeting]));
+    season.wait_until_after(3);
+    assert_eq!(blocks(&season), json!([]));
+}
+
+#[test]
+fn a_block_reaches_the_end_past_a_showing_only_if_the_seat_was_taken_there_at_that_moment() {
+    use SeatState::{Booked, Free, Held};
+    for (before, after, scope) in [
+        (&[Held][..], &[Free][..], Lasting),
+        (&[Held, Booked], &[], Lasting),
+        (&[Held, Free], &[], OneShowing),
+        (&[], &[Held, Booked], OneShowing),
+    ] {
+        let mut season = Season::published(&[15; 3]);
+        before.iter().for_each(|state| season.sell(2, *state));
+        season.state(&[0, 1], Some("broken"));
+        after.iter().for_each(|state| season.sell(2, *state));
+        assert_eq!(season.scope(), Some(scope), "{before:?} before the block, {after:?} after it");
+    }
+}
+
+#[test]
+fn a_single_block_before_a_sold_last_showing_outlasts_that_showing() {
+    let mut season = Season::published(&[15; 2]);
+    season.sell(1, SeatState::Booked);
+    season.state(&[0], Some("broken"));
+    season.wait_until_after(1);
+    assert_eq!(season.scope(), Some(LastShowing));
+}
+
+#[test]
+fn a_block_reaches_the_end_past_showings_that_are_cancelled_or_lack_the_seat() {
+    let mut season = Season::published(&[15; 4]);
+    let mut without_seat = plan("Hall 1", "B1", 15);
+    without_seat.seating.zones[0].name = "Balcony".to_owned();
+    season.plans.insert("other".to_owned(), without_seat);
+    season.showings[2].plan = "other".parse().unwrap();
+    season.state(&[0, 1], Some("broken"));
+    assert_eq!(season.scope(), Some(OneShowing));
+
+    season.change(3, Showing { cancelled: true, ..season.showings[3].clone() });
+    assert_eq!(season.scope(), Some(Lasting));
 }
 
 #[test]
@@ -255,9 +331,9 @@ fn a_seat_that_breaks_again_is_blocked_also_in_a_layout_with_other_ids() {
     let mut season = Season::published(&[15; 5]);
     season.state(&[0, 1, 2, 3], Some("broken"));
     season.state(&[0, 1, 2, 3], None);
-    season.state(&[0, 1], Some("broken again"));
+    season.state(&[2, 3, 4], Some("broken again"));
     season.plans.insert("redrawn".to_owned(), plan("Hall 1", "f81d", 15));
-    season.showings[4].plan = "redrawn".parse().unwrap();
+    season.showings[1].plan = "redrawn".parse().unwrap();
 
     let block = &season.halls()[1].blocks[0];
     assert_eq!(

@@ -1,5 +1,6 @@
 //! The staff route for an opening's halls, with their standard prices and blocked seats.
 
+use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -7,9 +8,10 @@ use axum::extract::State;
 use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::Serialize;
-use usher_events::ids::OpeningId;
+use tokio::runtime::Handle;
+use usher_events::ids::{OpeningId, SeatId, ShowingId};
 use usher_events::time::Timestamp;
-use usher_halls::internal::{StatedHall, stated_halls};
+use usher_halls::internal::{SeatStates, StatedHall, stated_halls_with_sales};
 use usher_http::as_of::AsOf;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
@@ -72,7 +74,27 @@ async fn list_halls(
 
     let listing = tokio::task::spawn_blocking(move || {
         let _guard = guard;
-        let halls = stated_halls(&plans, &showings.value, &history, Timestamp::now());
+        let failure = Cell::new(None);
+        let seat_states = |showing: &ShowingId, seat: &SeatId| {
+            // After one failed read the response is an error, so do not wait for more.
+            let steps = failure.take().map_or_else(
+                || Handle::current().block_on(state.bookings.seat_steps(&opening, partition, showing, seat)),
+                Err,
+            );
+            match steps {
+                Ok(steps) => steps.value.iter().map(|step| (step.at, step.state)).collect(),
+                Err(error) => {
+                    failure.set(Some(error));
+                    SeatStates::new()
+                }
+            }
+        };
+
+        let halls =
+            stated_halls_with_sales(&plans, &showings.value, &history, &seat_states, Timestamp::now());
+        if let Some(error) = failure.take() {
+            return Err(view_unavailable(error));
+        }
         private_json(&HallsDocument { halls, as_of: AsOf::one(partition, showings.position) })
     });
     listing.await.map_err(Problem::internal)?

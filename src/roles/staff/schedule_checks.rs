@@ -14,7 +14,7 @@ use usher_http::body::Query;
 use usher_http::problem::Problem;
 use usher_import::internal::{
     BlockChoice, PriceChange, ProgrammeChanges, ProgrammeCheck, TemplateError, check_programme_size,
-    checked_templates,
+    checked_templates, has_conflicting_table_purposes,
 };
 use usher_import::schedule::{
     OptionsAndAnswers, Programme, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates,
@@ -72,6 +72,11 @@ async fn check_schedule(
     let (ScheduleCheckBody { schedule, options, programme }, check_guard) =
         checks.queue.receive(request).await?;
     check_size(&programme)?;
+    if has_conflicting_table_purposes(&options.answers) {
+        let remedy = "set only one of `new_standard`, `one_off_prices` and `bands_only`";
+        return Err(Problem::invalid("options", remedy));
+    }
+
     let checking = tokio::task::spawn_blocking(move || {
         let _check_guard = check_guard;
         let file = STANDARD.decode(schedule).map_err(|_| Problem::invalid("schedule", "expected base64"))?;

@@ -1,5 +1,6 @@
 //! Imports schedules with the documented commands, and through the console's route.
 
+mod chain;
 mod new_layouts;
 mod seasons;
 

@@ -23,10 +23,12 @@ mod text;
 /// For the other crates of the workspace. Any release may change these items.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::schedule::answers::has_conflicting_table_purposes;
     pub use crate::schedule::blocks::BlockChoice;
     pub use crate::schedule::next_opening::EarlierOpening;
-    pub use crate::schedule::opening::{ImportContext, PlannedImport};
+    pub use crate::schedule::opening::{ImportContext, PlannedImport, PreparedImport};
     pub use crate::schedule::other_openings::OtherOpening;
+    pub use crate::schedule::prepared_halls::ScheduledHalls;
     pub use crate::schedule::programme_check::{PriceChange, ProgrammeChanges, ProgrammeCheck};
     pub use crate::schedule::requests::{PlannedRequest, RequestMethod, RequestPurpose};
     pub use crate::schedule::size::{SizeError, check_programme_size};

@@ -4,7 +4,7 @@
 //! `POST /v1/schedule-checks`, and `usher schedule import` through [`OpeningContent`]. A file with any error or
 //! open question is not imported at all.
 
-mod answers;
+pub(crate) mod answers;
 pub(crate) mod blocks;
 mod cells;
 mod changes;
@@ -17,7 +17,7 @@ mod names;
 pub(crate) mod next_opening;
 pub(crate) mod opening;
 pub(crate) mod other_openings;
-mod prepared_halls;
+pub(crate) mod prepared_halls;
 mod preview;
 pub(crate) mod programme_check;
 pub(crate) mod requests;
@@ -55,7 +55,7 @@ pub use self::template::{TemplateLanguage, Templates};
 use self::warnings::Warning;
 use crate::cause::Cause;
 use crate::files::{ImportError, InputFile, MAX_ERRORS, MappingCandidate, MappingField};
-use crate::sheet::{self, BYTES_PER_MB, DecodedFile, Sheet};
+use crate::sheet::{self, BYTES_PER_MB};
 
 /// The maximum size of a schedule file: about a kilobyte for each of `MAX_SHOWINGS`.
 const MAX_FILE_MB: usize = 5;
@@ -256,6 +256,9 @@ struct Hall {
     /// The opening that the hall is copied from.
     #[serde(skip)]
     origin: Option<String>,
+    /// The standard prices that a table file omits, and that `bands` therefore has from the hall.
+    #[serde(skip)]
+    inherited: Prices,
 }
 
 /// A showing, before or after an import.
@@ -382,12 +385,21 @@ pub struct ScheduleCheck {
     /// What is allowed, but probably not intended.
     #[schema(required = false)]
     warnings: Vec<Warning>,
+    /// What staff should know, although it is probably intended. Unlike a warning, a note should not stop an import.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    notes: Vec<Warning>,
     /// The requests that import the file into a published opening. Empty if there are `faults`.
     #[schema(required = false)]
     requests: Vec<PlannedRequest>,
     /// The halls whose standard prices the price table changes. Empty unless they are `stated`.
     #[schema(required = false)]
     standard_changes: Vec<StandardChange>,
+    /// The file's halls whose standard prices (`before`) are not the price table's (`after`), whatever the options say.
+    /// If there are any, state the table's purpose with `new_standard`, `one_off_prices` or `bands_only`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    table_differences: Vec<StandardChange>,
 }
 
 impl ScheduleCheck {
@@ -459,10 +471,7 @@ fn read_table(file: &[u8], options: &ScheduleOptions) -> Result<Vec<sheet::Row>,
     if file.len() > MAX_FILE_MB * BYTES_PER_MB {
         return Err(ImportError::new(Cause::FileTooLarge, &[&MAX_FILE_MB]));
     }
-    let sheet = match sheet::open(file, options.schedule_sheet.as_deref(), MappingField::ScheduleSheet)? {
-        DecodedFile::Text(sheet) => sheet,
-        DecodedFile::LegacyEncoding => Sheet::from_legacy_encoding(file)?,
-    };
+    let sheet = sheet::open(file, options.schedule_sheet.as_deref(), MappingField::ScheduleSheet)?;
     let (_, rows) = sheet.with_ascii_alphanumerics().rows(MAX_COLUMNS, |row| known_headings(row) >= 2)?;
     // Allow extra rows for titles and repeated headings. The exact limit is checked later, when the opening's
     // existing showings are counted too.

@@ -16,8 +16,16 @@ use crate::support::machine;
 
 const STEPS: usize = 30;
 const SEATS: [&str; 3] = ["A1", "A2", "A3"];
-/// Each venue has a `Hall 1`.
-const VENUES: [(&str, &str); 2] = [("East", "America/New_York"), ("West", "America/Vancouver")];
+/// Staff keep this seat for groups. It never breaks.
+const GROUP_SEAT: &str = "A4";
+/// Each hall's venue, name and time zone. The premium hall shares the first hall's weekly price table.
+const HALLS: [(&str, &str, &str); 3] = [
+    ("East", "Hall 1", "America/New_York"),
+    ("West", "Hall 1", "America/Vancouver"),
+    ("East", "IMAX", "America/New_York"),
+];
+/// A file with this many days of the week counts as a hall's programme.
+const PROGRAMME_DAYS: usize = 4;
 
 #[derive(Clone, Default)]
 struct Hall {
@@ -33,11 +41,14 @@ struct Showing {
     day: i64,
     price: u64,
     is_special: bool,
+    has_group: bool,
 }
 
 #[derive(Debug, Clone, Copy)]
 enum Pricing {
     Standard,
+    /// Rows without a band, with the weekly table.
+    WeeklyTable,
     Band,
     NewStandard,
     OneOffTable,
@@ -46,10 +57,10 @@ enum Pricing {
 struct Season<'a> {
     cinema: &'a Cinema,
     rng: StdRng,
-    /// False for a season whose commands 0.6.0 has too.
-    limits_tables: bool,
+    /// False for a season whose price tables come without a flag, as in scripts for 0.6.0.
+    states_purpose: bool,
     opening: String,
-    halls: [Hall; 2],
+    halls: [Hall; HALLS.len()],
     /// Makes every film, day and price unique.
     counter: u32,
     /// What has happened, for the failure message.
@@ -77,8 +88,8 @@ impl Season<'_> {
 
     fn any_pricing(&mut self) -> Pricing {
         use Pricing::*;
-        let last = if self.limits_tables { OneOffTable } else { Band };
-        *[Standard, Standard, Standard, Band, Band, NewStandard, last].choose(&mut self.rng).unwrap()
+        let all = [Standard, Standard, Band, Band, NewStandard, WeeklyTable, WeeklyTable, OneOffTable];
+        *all[..if self.states_purpose { all.len() } else { 5 }].choose(&mut self.rng).unwrap()
     }
 
     fn new_days(&mut self) -> Vec<i64> {
@@ -89,23 +100,35 @@ impl Season<'_> {
     fn import(&mut self, at: usize, days: &[i64], pricing: Pricing, target: &str) {
         let standard = self.halls[at].standard;
         let other = self.new_price();
-        let (price, band, table, flags) = match pricing {
-            Pricing::Standard => (standard, "", standard, ""),
-            Pricing::Band => (other, "Special", standard, "--prices table.csv"),
-            Pricing::NewStandard => (other, "", other, "--prices table.csv"),
-            Pricing::OneOffTable => (other, "", other, "--prices table.csv --one-off-prices"),
+        let weekly =
+            if HALLS[at].0 == HALLS[0].0 && self.states_purpose { self.halls[0].standard } else { standard };
+        let (price, band, table, purpose) = match pricing {
+            Pricing::Standard => (standard, "", standard, None),
+            Pricing::WeeklyTable => (standard, "", weekly, Some("--bands-only")),
+            Pricing::Band => (other, "Special", weekly, Some("--bands-only")),
+            Pricing::NewStandard => (other, "", other, Some("--new-standard")),
+            Pricing::OneOffTable => (other, "", other, Some("--one-off-prices")),
         };
+        let flags = purpose.map_or_else(String::new, |flag| {
+            format!("--prices table.csv {}", if self.states_purpose { flag } else { "" })
+        });
+
+        let mut days = days.to_vec();
         if let Pricing::NewStandard = pricing {
             self.halls[at].standard = price;
+            let added_days = if self.states_purpose { 0 } else { PROGRAMME_DAYS };
+            days.extend((0..added_days).map(|_| i64::from(self.next_number())));
         }
 
+        let (venue, name, _) = HALLS[at];
         let mut rows = "Film,Venue,Hall,Date,Start,End,Band\n".to_owned();
-        for &day in days {
+        for day in days {
             let film = format!("Film {}", self.next_number());
-            rows += &format!("{film},{},Hall 1,{},19:00,21:00,{band}\n", VENUES[at].0, date(day));
+            rows += &format!("{film},{venue},{name},{},19:00,21:00,{band}\n", date(day));
             let hall = &mut self.halls[at];
+            let has_group = hall.showings.iter().any(|showing| showing.day == day && showing.has_group);
             hall.showings.retain(|showing| showing.day != day);
-            hall.showings.push(Showing { film, day, price, is_special: price != hall.standard });
+            hall.showings.push(Showing { film, day, price, is_special: price != hall.standard, has_group });
         }
 
         self.write("week.csv", &rows);
@@ -120,7 +143,7 @@ impl Season<'_> {
 
     fn start_draft(&mut self) {
         self.halls.iter_mut().for_each(|hall| hall.showings.clear());
-        let draft = json!({"title": "A week", "opens_at": "2036-01-01T00:00:00Z", "closes_at": "2036-12-31T00:00:00Z"});
+        let draft = json!({"title": "A week", "opens_at": "2036-01-01T00:00:00Z", "closes_at": "2039-12-31T00:00:00Z"});
         self.write("draft.json", &format!("{draft}\n"));
     }
 
@@ -134,11 +157,11 @@ impl Season<'_> {
     }
 
     async fn open_first(&mut self) {
-        self.write("small.csv", "Row,Seat\nA,1\nA,2\nA,3\n");
+        self.write("small.csv", "Row,Seat\nA,1\nA,2\nA,3\nA,4\n");
         self.start_draft();
-        for (at, (venue, zone)) in VENUES.into_iter().enumerate() {
+        for (at, (venue, name, zone)) in HALLS.into_iter().enumerate() {
             let days = self.new_days();
-            let target = format!("--draft draft.json --hall '{venue}/Hall 1=small.csv' --time-zone {zone}");
+            let target = format!("--draft draft.json --hall '{venue}/{name}=small.csv' --time-zone {zone}");
             self.import(at, &days, Pricing::NewStandard, &target);
         }
         self.publish().await;
@@ -148,7 +171,7 @@ impl Season<'_> {
     async fn open_next(&mut self) {
         self.start_draft();
         for _ in 0..self.rng.random_range(1..4) {
-            let at = self.rng.random_range(0..VENUES.len());
+            let at = self.rng.random_range(0..HALLS.len());
             let days = self.new_days();
             let pricing = self.any_pricing();
             self.import(
@@ -213,13 +236,48 @@ impl Season<'_> {
         self.patch(&showings, "/seats", body).await;
     }
 
+    /// Blocks a seat for one or two groups, once in an opening, and leaves it on sale in the hall's last showing.
+    async fn block_for_groups(&mut self, at: usize) {
+        let showings = &mut self.halls[at].showings;
+        let last_day = showings.iter().map(|it| it.day).max();
+        if showings.iter().any(|it| it.has_group) {
+            return;
+        }
+
+        let mut blocked = Vec::new();
+        for showing in showings.iter_mut().filter(|it| Some(it.day) != last_day).take(2) {
+            showing.has_group = true;
+            blocked.push(showing.clone());
+        }
+        self.patch(&blocked, "/seats", json!({"block": [GROUP_SEAT], "reason": "a group"})).await;
+    }
+
+    /// Publishes and checks a concert in all halls. The season then goes on in its own opening.
+    async fn hold_national_concert(&mut self) {
+        let halls = self.halls.clone();
+        let week = self.opening.clone();
+        self.start_draft();
+
+        let day = self.next_number().into();
+        let target = format!("--draft draft.json --halls-from '*{week}' --blocked-seats keep");
+        for at in 0..HALLS.len() {
+            self.import(at, &[day], Pricing::NewStandard, &target);
+        }
+        self.opening = format!("national-{day}-");
+        self.publish().await;
+        self.assert_matches_model().await;
+
+        self.halls = halls;
+        self.opening = week;
+    }
+
     async fn step(&mut self) {
-        let at = self.rng.random_range(0..VENUES.len());
+        let at = self.rng.random_range(0..HALLS.len());
         let pricing = self.any_pricing();
         let target = format!("--opening {}", self.opening);
         let days = Vec::from_iter(self.halls[at].showings.iter().map(|showing| showing.day));
 
-        match self.rng.random_range(0..10) {
+        match self.rng.random_range(0..13) {
             0 | 1 => self.open_next().await,
             2 => self.reprice(at, true).await,
             3 => self.reprice(at, false).await,
@@ -228,6 +286,8 @@ impl Season<'_> {
                 let first = self.rng.random_range(0..days.len());
                 self.import(at, &days[first..], pricing, &target);
             }
+            8 | 9 => self.block_for_groups(at).await,
+            10 => self.hold_national_concert().await,
             _ => {
                 let days = self.new_days();
                 self.import(at, &days, pricing, &target);
@@ -237,7 +297,7 @@ impl Season<'_> {
 
     async fn assert_matches_model(&self) {
         let api = self.api();
-        for (hall, (venue, zone)) in self.halls.iter().zip(VENUES) {
+        for (hall, (venue, _, zone)) in self.halls.iter().zip(HALLS) {
             for expected in &hall.showings {
                 let path = self.path_of(expected).await;
                 let showing = api.query(&path, "").await.body;
@@ -246,6 +306,7 @@ impl Season<'_> {
 
                 let price = &showing["effective_prices"]["category_prices"]["Standard"]["amount"];
                 let start: jiff::Timestamp = showing["starts_at"].as_str().unwrap().parse().unwrap();
+                let off_sale = hall.blocked.iter().copied().chain(expected.has_group.then_some(GROUP_SEAT));
                 assert_eq!(
                     json!([
                         price,
@@ -253,7 +314,7 @@ impl Season<'_> {
                         showing["venue"],
                         start.in_tz(zone).unwrap().hour()
                     ]),
-                    json!([expected.price, hall.blocked, venue, 19]),
+                    json!([expected.price, Vec::from_iter(off_sale), venue, 19]),
                     "{} in {}, after:\n{}",
                     expected.film,
                     self.opening,
@@ -276,7 +337,7 @@ async fn every_seat_costs_what_the_operator_last_stated_and_is_on_sale_unless_th
         let mut season = Season {
             cinema: &cinema,
             rng: StdRng::seed_from_u64(seed),
-            limits_tables: seed > 0,
+            states_purpose: seed > 0,
             opening: format!("seed-{seed}-"),
             halls: Default::default(),
             counter: 0,

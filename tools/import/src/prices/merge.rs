@@ -27,12 +27,30 @@ pub(crate) fn apply_prices(
     Ok((standard, bands))
 }
 
+impl ParsedPrices {
+    /// Returns the amounts of the merged `standard` prices that the table does not state.
+    pub(crate) fn omitted_from(&self, mut standard: Prices) -> Prices {
+        for PriceLine { of: target, ticket_type, .. } in self.standard_lines.iter().map(|at| &self.lines[*at])
+        {
+            match (target, other_type(&mut standard.ticket_types, ticket_type.as_deref())) {
+                (PriceTarget::Seat(seat), _) => standard.seat_prices.remove(seat),
+                (PriceTarget::Category(name), Some(other)) => other.category_prices.remove(name),
+                (PriceTarget::Category(name), None) => standard.category_prices.remove(name),
+            };
+        }
+        standard
+    }
+}
+
+/// Finds the ticket type called `name`, unless it is the default, whose prices are the categories' own.
+fn other_type<'a>(types: &'a mut [TicketType], name: Option<&str>) -> Option<&'a mut TicketType> {
+    types.iter_mut().skip(1).find(|one| name.is_some_and(|name| has_name(one, name)))
+}
+
 fn apply_lines(mut plan: Plan, type_names: &[String], lines: &[&PriceLine]) -> Result<Plan, ImportError> {
     let mut types = merged_ticket_types(&plan.details.ticket_types, type_names, lines)?;
     for PriceLine { of: target, price, ticket_type, .. } in lines {
-        let other =
-            types.iter_mut().skip(1).find(|one| ticket_type.as_ref().is_some_and(|name| has_name(one, name)));
-        match (target.clone(), other) {
+        match (target.clone(), other_type(&mut types, ticket_type.as_deref())) {
             (PriceTarget::Seat(seat), _) => plan.details.seat_prices.insert(seat, price.clone()),
             (PriceTarget::Category(name), Some(other)) => other.category_prices.insert(name, price.clone()),
             (PriceTarget::Category(name), None) => plan.details.category_prices.insert(name, price.clone()),

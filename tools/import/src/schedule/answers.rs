@@ -31,13 +31,49 @@ pub struct ScheduleAnswers {
     /// The date of all showings, for a file without dates.
     #[arg(long, value_name = "DATE")]
     pub only_date: Option<String>,
+    /// Make the price table's standard prices those of the file's halls from now on.
+    #[arg(long, conflicts_with_all = ["one_off_prices", "bands_only"])]
+    #[serde(default, deserialize_with = "deserialize_switch")]
+    new_standard: bool,
     /// Apply the price table only to the file's showings, and leave the halls' standard prices as they are.
+    #[arg(long, conflicts_with = "bands_only")]
+    #[serde(default, deserialize_with = "deserialize_switch")]
+    one_off_prices: bool,
+    /// Take only the bands from the price table. Rows without a band get their hall's standard prices, which stay.
     #[arg(long)]
     #[serde(default, deserialize_with = "deserialize_switch")]
-    pub(super) one_off_prices: bool,
+    bands_only: bool,
     /// Whether seats that staff blocked in a single showing are also blocked in the new showings.
     #[arg(long)]
     pub(super) single_blocks: Option<BlockChoice>,
+}
+
+/// What a price table is for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum TablePurpose {
+    NewStandard,
+    OneOff,
+    BandsOnly,
+}
+
+impl ScheduleAnswers {
+    fn table_purposes(&self) -> impl Iterator<Item = TablePurpose> {
+        let switches = [
+            (self.one_off_prices, TablePurpose::OneOff),
+            (self.bands_only, TablePurpose::BandsOnly),
+            (self.new_standard, TablePurpose::NewStandard),
+        ];
+        switches.into_iter().filter_map(|(is_on, purpose)| is_on.then_some(purpose))
+    }
+
+    /// Returns `None` if the caller has not stated one.
+    pub(super) fn table_purpose(&self) -> Option<TablePurpose> {
+        self.table_purposes().next()
+    }
+}
+
+pub fn has_conflicting_table_purposes(answers: &ScheduleAnswers) -> bool {
+    answers.table_purposes().count() > 1
 }
 
 /// The `options` of `POST /v1/schedule-checks`, which has the fields of both types in one object.

@@ -1,5 +1,7 @@
 //! Gives the showings that are added to a published opening their hall's blocked seats.
 
+use std::collections::HashSet;
+
 use serde::Deserialize;
 use serde_json::json;
 use usher_halls::internal::{Block, BlockScope, short_list};
@@ -63,9 +65,11 @@ pub(super) fn requests<'s>(
         }
 
         let missing = blocks.iter().filter(|block| is_new || block.missing_in.contains(&showing.showing));
+        // A seat that was blocked for several groups is in several blocks.
+        let mut requested = HashSet::new();
         for block in missing.filter(|block| is_passed_on(block, single_blocks)) {
-            for seats in block.seats.chunks(MAX_SEATS_PER_REQUEST) {
-                let seats = Vec::from_iter(seats.iter().map(|it| &it.seat));
+            let seats = block.seats.iter().map(|it| &it.seat).filter(|seat| requested.insert(*seat));
+            for seats in Vec::from_iter(seats).chunks(MAX_SEATS_PER_REQUEST) {
                 let body = match block.scope {
                     BlockScope::Released => json!({"free": seats}),
                     _ => json!({"block": seats, "reason": block.reason}),

@@ -6,6 +6,7 @@ mod omitted;
 mod overlaps;
 mod planning;
 mod pricing;
+mod table;
 
 use std::collections::{HashMap, HashSet};
 
@@ -153,12 +154,9 @@ impl<'a> Comparison<'a> {
         {
             return too_large(&reason, rows.len(), 0);
         }
-        ScheduleCheck {
-            new_halls: self.halls.new,
-            faults: self.errors,
-            warnings: self.warnings.finish(),
-            ..check
-        }
+
+        let (warnings, notes) = self.warnings.finish();
+        ScheduleCheck { new_halls: self.halls.new, faults: self.errors, warnings, notes, ..check }
     }
 
     /// Checks the sale's end and the other openings. A draft is checked as a whole, because none of it is on sale yet.

@@ -221,6 +221,11 @@ impl Hall {
         self.region.as_ref().or_else(|| self.stated.as_ref()?.region.as_ref())
     }
 
+    /// Returns whether this import adds the hall, and does not copy it with its prices from an earlier opening.
+    pub(super) fn is_from_file(&self) -> bool {
+        self.is_new && self.origin.is_none()
+    }
+
     /// Returns whether the hall is only a plan that a published opening has never used.
     pub(super) fn is_spare(&self) -> bool {
         self.stated.as_ref().is_some_and(|stated| stated.is_spare)

@@ -20,7 +20,8 @@ pub struct ImportFiles {
     /// Add a hall from a plan file, unless the opening already has it. NAME defaults to the file's name. Repeatable.
     #[arg(long = "hall", value_name = "[[VENUE/]NAME=]FILE")]
     pub halls: Vec<String>,
-    /// Price table for all halls: the standard prices, and those of the schedule's bands.
+    /// Price table for all halls: the standard prices, and those of the schedule's bands. Say what it is for with
+    /// --new-standard, --one-off-prices or --bands-only.
     #[arg(long, value_name = "FILE")]
     pub prices: Option<PathBuf>,
     #[command(flatten)]
@@ -99,23 +100,27 @@ impl<'a> SharedPrices<'a> {
         Ok(Self { files, table, categories })
     }
 
-    /// Returns the prices of each band in a hall, with the standard ones under the empty name. What the table
-    /// omits keeps its `current` price.
-    pub(super) fn bands_in(
+    /// Gives `hall` the prices of each band, with the standard ones under the empty name. What the table omits keeps
+    /// its `current` price.
+    pub(super) fn read_for(
         &self,
+        hall: &mut Hall,
         plan: &Plan,
         current: &Prices,
-    ) -> Result<BTreeMap<String, Prices>, ScheduleError> {
-        let Some((file, table)) = &self.table else { return Ok(BTreeMap::new()) };
+    ) -> Result<(), ScheduleError> {
+        let Some((file, table)) = &self.table else { return Ok(()) };
         let mut widened = plan.clone();
         set_prices(&mut widened, current.merged_over(&plan.details.prices()));
         widened.seating.categories = self.categories.values().cloned().collect();
         let json = serde_json::to_vec(&widened)?;
         let ImportFiles { hints, mapping, .. } = self.files;
         let mut result = ImportResult::with_mapping(json, Some(table), hints, mapping);
-        let standard = valid_plan(&mut result, file)?.details.prices();
-        result.bands.insert(String::new(), Hall::from_plan("", plan).restricted(standard));
-        Ok(result.bands)
+        let standard = hall.restricted(valid_plan(&mut result, file)?.details.prices());
+
+        hall.inherited = crate::prices::read(table, &widened, hints, mapping).omitted_from(standard.clone());
+        hall.bands = result.bands;
+        hall.bands.insert(String::new(), standard);
+        Ok(())
     }
 }
 
@@ -142,6 +147,7 @@ impl Hall {
             time_zone: None,
             region: None,
             origin: None,
+            inherited: Prices::default(),
         }
     }
 }

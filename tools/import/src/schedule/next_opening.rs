@@ -14,7 +14,7 @@ use crate::text::sanitize;
 pub(super) const SINGLE_BLOCK_REMEDY: &str =
     "block them in the new showings with --single-blocks keep, or sell them with --single-blocks release";
 
-/// The opening that a draft is made from.
+/// An opening from which a draft takes halls.
 #[derive(Debug)]
 pub struct EarlierOpening {
     pub id: String,
@@ -23,6 +23,7 @@ pub struct EarlierOpening {
     pub blocked_seats: Option<BlockChoice>,
 }
 
+#[derive(Clone)]
 pub(super) struct EarlierHall {
     /// With the standard prices and the blocks that are kept.
     pub(super) plan: Plan,
@@ -55,11 +56,11 @@ pub(super) fn unmatched_blocks(plan: &Plan, mut blocks: Vec<Block>) -> Vec<Block
 
 impl EarlierOpening {
     /// Fails with a question if seats are blocked and there is no answer. A block in the middle of a programme is
-    /// usually meant for that showing, so it only adds to `warnings`.
+    /// usually meant for that showing, so it only adds to `notes`.
     pub(super) fn halls(
         self,
         single_blocks: Option<BlockChoice>,
-        warnings: &mut Vec<String>,
+        notes: &mut Vec<String>,
         now: Timestamp,
     ) -> Result<Vec<EarlierHall>, ScheduleError> {
         let choice_for = |block: &Block| match block.scope {
@@ -82,7 +83,7 @@ impl EarlierOpening {
             for block in stated.blocks.iter().filter(|block| choice_for(block).is_none()) {
                 let seats = sanitize(&format!("{}, {}", hall.place_name(), blocks::describe(block)));
                 match block.showing.as_ref().filter(|_| block.scope == BlockScope::OneShowing) {
-                    Some(showing) => warnings.push(format!(
+                    Some(showing) => notes.push(format!(
                         "seats that are blocked only in `{showing}` will be on sale: {seats}\n  {SINGLE_BLOCK_REMEDY}"
                     )),
                     None => question += &format!("\n  {seats}"),
@@ -91,7 +92,7 @@ impl EarlierOpening {
 
             let mut kept_blocks = stated.blocks.clone();
             kept_blocks.retain(|block| choice_for(block) == Some(BlockChoice::Keep));
-            set_prices(&mut plan, standard.complete(&standard.standard.prices));
+            set_prices(&mut plan, standard.complete_standard());
             // The times at which seats went on sale belong to the earlier sale.
             plan.details.opens_at.clear();
             plan.details.blocked.clear();

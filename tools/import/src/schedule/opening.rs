@@ -12,8 +12,9 @@ use super::halls::VenuesInFile;
 use super::inputs::{ImportFiles, read_file};
 use super::next_opening::EarlierOpening;
 use super::other_openings::OtherOpening;
-use super::prepared_halls::PreparedHalls;
+use super::prepared_halls::{PreparedHalls, ScheduledHalls};
 use super::requests::{PlannedRequest, patch_body, put_body};
+use super::rows::Entry;
 use super::{
     Change, FileEntries, ScheduleAnswers, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates,
     preview,
@@ -68,6 +69,8 @@ pub struct ImportContext {
     /// The halls of a published opening, as the server lists them.
     pub stated: Vec<StatedHall>,
     pub earlier: Option<EarlierOpening>,
+    /// The region of the file's showings in a draft, in place of the one that their halls have.
+    pub region: Option<String>,
 }
 
 /// An import with its warnings and, for a published opening, its requests.
@@ -86,15 +89,15 @@ impl PlannedImport {
 }
 
 impl ImportContext {
-    /// Reads `files` and checks them against `content`, without changing anything.
-    pub fn read<'a>(
+    /// Reads the schedule, and collects the halls of `content`, of `files` and of the earlier opening.
+    pub fn prepare<'a>(
         self,
         content: OpeningContent,
         target: ImportTarget,
         files: &'a ImportFiles,
         answers: &'a ScheduleAnswers,
         now: Timestamp,
-    ) -> Result<ReadImport<'a>, ScheduleError> {
+    ) -> Result<PreparedImport<'a>, ScheduleError> {
         let schedule = read_file(&files.file)?;
         let (mut halls, bookings) = match target {
             ImportTarget::Draft => (PreparedHalls::draft(content, now), BTreeMap::new()),
@@ -104,21 +107,13 @@ impl ImportContext {
         halls.programme.closes_at = self.closes_at;
 
         halls.add_files(files)?;
+
+        let mut prepared = PreparedImport { schedule, files, answers, now, halls, region: self.region };
         if let Some(earlier) = self.earlier {
-            // The check below reports the schedule's errors.
-            let listed = FileEntries::read(&schedule, &files.options, answers, &halls.programme);
-            let venues = VenuesInFile::new(&listed.map(|it| it.entries).unwrap_or_default());
-            halls.add_earlier(earlier, &venues, files, answers, now)?;
+            let venues = VenuesInFile::new(&prepared.entries());
+            prepared.halls.add_earlier(earlier, &venues, answers, now)?;
         }
-        halls.read_table(files, answers, now)?;
-
-        let check = ScheduleCheck::with_answers(&schedule, &files.options, answers, &halls.programme, now);
-        halls.check_table(&check)?;
-        if !check.faults.is_empty() {
-            return Err(ScheduleError::Invalid(preview::errors(&files.file, check.faults)));
-        }
-
-        Ok(ReadImport { schedule, files, answers, now, halls, check })
+        Ok(prepared)
     }
 
     /// Like [`OpeningContent::templates`], for a published opening.
@@ -135,20 +130,65 @@ impl ImportContext {
     }
 }
 
-/// An import whose files are valid. Only now is it known which other openings it concerns.
-pub struct ReadImport<'a> {
+/// An import that has not been checked yet, and can still get halls from other openings.
+pub struct PreparedImport<'a> {
     schedule: Vec<u8>,
     files: &'a ImportFiles,
     answers: &'a ScheduleAnswers,
     now: Timestamp,
     halls: PreparedHalls,
+    region: Option<String>,
+}
+
+impl<'a> PreparedImport<'a> {
+    /// Returns the schedule's rows, or none if it has errors, which [`Self::check`] reports.
+    fn entries(&self) -> Vec<Entry> {
+        let listed =
+            FileEntries::read(&self.schedule, &self.files.options, self.answers, &self.halls.programme);
+        listed.map(|it| it.entries).unwrap_or_default()
+    }
+
+    fn compare(&self) -> ScheduleCheck {
+        let Self { schedule, files, answers, now, halls, .. } = self;
+        ScheduleCheck::with_answers(schedule, &files.options, answers, &halls.programme, *now)
+    }
+
+    pub fn scheduled_halls(&self) -> ScheduledHalls {
+        ScheduledHalls::new(&self.halls.programme, &self.entries())
+    }
+
+    /// Takes the `scheduled` halls from `openings`, with their blocks but without their prices.
+    pub fn add_halls(
+        &mut self,
+        scheduled: &ScheduledHalls,
+        openings: Vec<EarlierOpening>,
+    ) -> Result<(), ScheduleError> {
+        self.halls.add_from_venues(scheduled, openings, self.answers.single_blocks, self.now)
+    }
+
+    /// Reads the price table, and checks the schedule against the halls, without changing anything.
+    pub fn check(mut self) -> Result<ReadImport<'a>, ScheduleError> {
+        self.halls.read_table(self.files, self.answers, self.now)?;
+
+        let check = self.compare();
+        self.halls.check_table(&check)?;
+        if !check.faults.is_empty() {
+            return Err(ScheduleError::Invalid(preview::errors(&self.files.file, check.faults)));
+        }
+        Ok(ReadImport { prepared: self, check })
+    }
+}
+
+/// An import whose files are valid. Only now is it known which other openings it concerns.
+pub struct ReadImport<'a> {
+    prepared: PreparedImport<'a>,
     check: ScheduleCheck,
 }
 
 impl ReadImport<'_> {
     /// Returns the venues of the showings to check. A draft is checked as a whole.
     pub fn venues(&self) -> BTreeSet<Option<&str>> {
-        let programme = &self.halls.programme;
+        let programme = &self.prepared.halls.programme;
         let drafted = programme.showings.iter().filter(|_| !programme.is_published());
         let showings = self.check.showings.iter().map(|line| &line.showing).chain(drafted);
         showings.map(|showing| showing.venue.as_deref()).collect()
@@ -156,16 +196,22 @@ impl ReadImport<'_> {
 
     /// Works out the import, given the other openings' showings at its venues.
     pub fn plan(self, other_openings: Vec<OtherOpening>) -> Result<PlannedImport, ScheduleError> {
-        let Self { schedule, files, answers, now, mut halls, mut check } = self;
+        let Self { mut prepared, mut check } = self;
         if !other_openings.is_empty() {
-            halls.programme.other_openings = other_openings;
-            check = ScheduleCheck::with_answers(&schedule, &files.options, answers, &halls.programme, now);
+            prepared.halls.programme.other_openings = other_openings;
+            check = prepared.compare();
         }
 
-        halls.warn_of_outdated_prices(&check);
+        let PreparedImport { answers, now, mut halls, region, .. } = prepared;
+        if let Some(region) = &region {
+            halls.set_region(region, &mut check);
+        }
+        halls.check_prices(&check, answers.table_purpose(), now);
+        halls.notes.extend(check.notes.iter().map(preview::warning));
+
         let summary = preview::summary(&check, &halls, answers, now);
         let preview =
-            halls.describe_files(&check) + &halls.notes + &preview::describe(&check, &halls.programme);
+            halls.describe_files(&check) + &preview::describe(&check, &halls.programme, &halls.notes);
         let mut warnings = std::mem::take(&mut halls.warnings);
         warnings.extend(check.warnings.iter().map(preview::warning));
 
@@ -228,10 +274,8 @@ impl OpeningContent {
         answers: &ScheduleAnswers,
         now: Timestamp,
     ) -> Result<ScheduleImport, ScheduleError> {
-        Ok(ImportContext::default()
-            .read(self, target, files, answers, now)
-            .and_then(|read| read.plan(Vec::new()))?
-            .import)
+        let prepared = ImportContext::default().prepare(self, target, files, answers, now)?;
+        Ok(prepared.check()?.plan(Vec::new())?.import)
     }
 }
 

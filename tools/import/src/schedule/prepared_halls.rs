@@ -1,4 +1,7 @@
-//! Collects the halls for `usher schedule import`: the opening's own, those from files, and an earlier opening's.
+//! Collects the halls for `usher schedule import`: the opening's own, those from files, and other openings'.
+
+mod from_venues;
+mod price_checks;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
@@ -6,19 +9,18 @@ use usher_events::ids::{PlanName, SeatId, ShowingId};
 use usher_events::plan::{Plan, Showing};
 use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
-use usher_halls::internal::{
-    HallHistory, HallRecord, Standard, StatedHall, is_same_list, price_differences, stated_halls,
-};
+use usher_halls::internal::{HallHistory, HallRecord, Standard, StatedHall, stated_halls};
 
+pub use self::from_venues::ScheduledHalls;
+use super::answers::TablePurpose;
 use super::blocks;
 use super::halls::{VenuesInFile, venue_key};
 use super::inputs::{ImportFiles, SharedPrices, read_hall, set_prices};
 use super::names::{hall_key, hall_slug, name_key, shortened, unique_id};
 use super::next_opening::{EarlierHall, EarlierOpening, add_blocks, unmatched_blocks};
-use super::preview::PRICES_REMEDY;
-use super::standards::Standards;
+use super::standards::{PriceDoubt, Standards};
 use super::{
-    Hall, OpeningContent, Programme, ScheduleAnswers, ScheduleCheck, ScheduleError, ScheduledShowing,
+    Change, Hall, OpeningContent, Programme, ScheduleAnswers, ScheduleCheck, ScheduleError, ScheduledShowing,
 };
 use crate::text::sanitize;
 
@@ -27,8 +29,8 @@ pub(super) struct PreparedHalls {
     /// Without the records.
     pub(super) plans: BTreeMap<String, Plan>,
     pub(super) programme: Programme,
-    /// Lines for the preview.
-    pub(super) notes: String,
+    /// Unlike `warnings`, these never stop an import.
+    pub(super) notes: Vec<String>,
     pub(super) warnings: Vec<String>,
     /// The draft's plans that got more blocked seats.
     updated_plans: BTreeSet<String>,
@@ -36,16 +38,14 @@ pub(super) struct PreparedHalls {
     new_layouts: BTreeSet<String>,
     /// The earlier opening's standard for each hall that the draft has already, by index.
     earlier_standards: Vec<(usize, Standard)>,
+    /// The doubts about the standard prices of copied halls, by index.
+    doubts: Vec<(usize, PriceDoubt)>,
     /// Why the price table does not fit a plan without showings. That matters only if the schedule uses the plan.
     table_errors: BTreeMap<String, ScheduleError>,
 }
 
 fn seat_ids(plan: &Plan) -> impl Iterator<Item = &SeatId> {
     plan.seating.seats().map(|seat| &seat.seat_guid)
-}
-
-fn is_from_file(hall: &Hall) -> bool {
-    hall.is_new && hall.origin.is_none()
 }
 
 /// Returns `None` if an id is invalid, which publishing reports.
@@ -65,6 +65,13 @@ fn as_published(draft: &ScheduledShowing) -> Option<Showing> {
         prices: draft.prices.clone(),
         external_id: None,
     })
+}
+
+impl Hall {
+    fn set_plan_prices(&mut self, plan: &mut Plan, prices: Prices) {
+        set_prices(plan, prices);
+        Self { prices: self.prices, unpriced: self.unpriced, .. } = Self::from_plan(&self.plan, plan);
+    }
 }
 
 impl PreparedHalls {
@@ -131,7 +138,7 @@ impl PreparedHalls {
                 .retain(|it| !it.is_spare() || hall_key(&it.name) != hall_key(&plan.seating.name));
             match self.find(venue, &plan.seating.name).map(|at| &self.programme.halls[at]) {
                 Some(other) if seat_ids(&self.plans[&other.plan]).eq(seat_ids(&plan)) => {}
-                Some(_) => self.notes += &format!("hall `{name}`: exists with other seats, which it keeps\n"),
+                Some(_) => self.notes.push(format!("hall `{name}`: exists with other seats, which it keeps")),
                 None => {
                     self.add(&hall_slug(venue, &plan.seating.name), plan, venue.map(str::to_owned));
                 }
@@ -145,24 +152,43 @@ impl PreparedHalls {
         &mut self,
         opening: EarlierOpening,
         venues: &VenuesInFile,
-        files: &ImportFiles,
         answers: &ScheduleAnswers,
         now: Timestamp,
     ) -> Result<(), ScheduleError> {
         let id = opening.id.clone();
-        let halls = opening.halls(answers.single_blocks, &mut self.warnings, now)?;
+        let halls = opening.halls(answers.single_blocks, &mut self.notes, now)?;
         let existing = Vec::from_iter(halls.iter().map(|it| self.counterpart(&it.stated, &halls, venues)));
 
         for (earlier, existing) in halls.into_iter().zip(existing) {
-            if let Some(at) = existing {
-                self.update(at, earlier);
-            } else if let Some(doubt) = self.copy(earlier, &id)
-                && (files.prices.is_none() || answers.one_off_prices)
-            {
-                self.warn_of_prices(&doubt);
+            let Some(at) = existing else {
+                self.copy(earlier, &id);
+                continue;
+            };
+
+            if answers.table_purpose() == Some(TablePurpose::BandsOnly) {
+                self.price_new_layout(at, &earlier.plan);
             }
+            self.earlier_standards.push((at, earlier.stated.standard.clone()));
+            self.update(at, earlier);
         }
         Ok(())
+    }
+
+    /// Gives a new layout without prices the standard prices of the `earlier` one. It would otherwise take the table's,
+    /// which are not a premium hall's.
+    fn price_new_layout(&mut self, at: usize, earlier: &Plan) {
+        let hall = &mut self.programme.halls[at];
+        let Some(plan) = self.plans.get_mut(&hall.plan).filter(|_| hall.is_new && hall.prices.is_empty())
+        else {
+            return;
+        };
+
+        let mut prices = hall.restricted(earlier.details.prices());
+        let seats = HashSet::<_>::from_iter(seat_ids(plan));
+        prices.seat_prices.retain(|seat, _| seats.contains(seat));
+        if !prices.category_prices.is_empty() || !prices.seat_prices.is_empty() {
+            hall.set_plan_prices(plan, prices);
+        }
     }
 
     /// Finds the draft's own version of an earlier hall. One without a venue is at the venue that the schedule gives it,
@@ -177,17 +203,13 @@ impl PreparedHalls {
         self.find(earlier.venue.as_deref(), &earlier.name).or_else(without_venue)
     }
 
-    /// Returns a warning about the hall's prices, if there is one.
-    fn copy(
-        &mut self,
-        EarlierHall { plan, stated, doubt, .. }: EarlierHall,
-        opening: &str,
-    ) -> Option<String> {
+    fn copy(&mut self, EarlierHall { plan, stated, doubt, .. }: EarlierHall, opening: &str) {
+        self.doubts.extend(doubt.map(|doubt| (self.programme.halls.len(), doubt)));
+
         let standard = Standard::of_plan(plan.details.prices());
         let hall = self.add(shortened(&stated.plan), plan, stated.venue.clone());
         hall.origin = Some(opening.to_owned());
         hall.stated = Some(StatedHall { standard, revision: 0, blocks: Vec::new(), ..stated });
-        Some(format!("{} in `{opening}`: {}", hall.place_name(), doubt?))
     }
 
     /// Gives the draft's hall `at` the blocks and the time zone that it lacks. A new layout also gets the hall's place.
@@ -199,7 +221,6 @@ impl PreparedHalls {
             hall.region = stated.region;
             self.new_layouts.insert(hall.plan.clone());
         }
-        self.earlier_standards.push((at, stated.standard));
 
         let Some(plan) = self.plans.get_mut(&hall.plan) else { return };
         let blocked_before = plan.details.blocked.len();
@@ -211,30 +232,27 @@ impl PreparedHalls {
         // Not a warning, because `--strict` would then refuse a layout from which a broken seat was removed.
         for block in unmatched_blocks(plan, kept_blocks) {
             let seats = sanitize(&format!("{}, {}", hall.place_name(), blocks::describe(&block)));
-            self.notes += &format!(
-                "blocked seats that the new layout lacks: {seats}\n  if they were renamed, block them again\n"
-            );
+            self.notes.push(format!(
+                "blocked seats that the new layout lacks: {seats}\n  if they were renamed, block them again"
+            ));
         }
     }
 
-    fn warn_of_prices(&mut self, cause: &str) {
-        self.warnings.push(format!("{}\n  {PRICES_REMEDY}", sanitize(cause)));
-    }
-
-    /// Warns of the halls that keep prices which the earlier opening has changed.
-    pub(super) fn warn_of_outdated_prices(&mut self, check: &ScheduleCheck) {
-        for (at, standard) in std::mem::take(&mut self.earlier_standards) {
-            let hall = &self.programme.halls[at];
-            let own = hall.stated.as_ref().map_or(&hall.prices, |stated| &stated.standard.prices);
-            let is_changed =
-                check.standard_changes.iter().any(|it| it.plan == hall.plan && it.venue == hall.venue);
-            if !is_changed && standard.is_ordinary(own) && !is_same_list(own, &standard.prices) {
-                let change = price_differences(own, &standard.prices);
-                self.warn_of_prices(&format!(
-                    "{}: the draft lacks a price change of the earlier opening: {change}",
-                    hall.place_name()
-                ));
+    /// Moves the file's showings to `region`, and with them the halls at their venues that have no showings this time.
+    pub(super) fn set_region(&mut self, region: &str, check: &mut ScheduleCheck) {
+        let mut venues = HashSet::new();
+        for line in check.showings.iter_mut().filter(|line| line.is_imported()) {
+            venues.insert(venue_key(line.showing.venue.as_ref()));
+            let former = line.showing.region.replace(region.to_owned());
+            if line.change != Change::New && former.as_deref() != Some(region) {
+                line.change = Change::Changed;
+                line.fields.push("region");
             }
+        }
+
+        let halls = self.programme.halls.iter_mut();
+        for hall in halls.filter(|hall| venues.contains(&venue_key(hall.venue.as_ref()))) {
+            hall.region = Some(region.to_owned());
         }
     }
 
@@ -254,17 +272,19 @@ impl PreparedHalls {
 
         for (hall, (current, is_unused)) in self.programme.halls.iter_mut().zip(current) {
             let Some(plan) = self.plans.get_mut(&hall.plan) else { continue };
-            match table.bands_in(plan, &current) {
-                Ok(bands) => hall.bands = bands,
+            match table.read_for(hall, plan, &current) {
+                Ok(()) => {}
                 Err(error) if is_unused => drop(self.table_errors.insert(hall.plan.clone(), error)),
                 Err(error) => return Err(error),
             }
 
-            if let Some(standard) =
-                hall.bands.get("").filter(|_| is_from_file(hall) && !answers.one_off_prices)
-            {
-                set_prices(plan, standard.clone());
-                Hall { prices: hall.prices, unpriced: hall.unpriced, .. } = Hall::from_plan(&hall.plan, plan);
+            let takes_table = match answers.table_purpose() {
+                None | Some(TablePurpose::NewStandard) => true,
+                Some(TablePurpose::OneOff) => false,
+                Some(TablePurpose::BandsOnly) => hall.prices.is_empty(),
+            };
+            if let Some(standard) = hall.bands.get("").filter(|_| hall.is_from_file() && takes_table) {
+                hall.set_plan_prices(plan, standard.clone());
             }
         }
         Ok(())
@@ -304,7 +324,7 @@ impl PreparedHalls {
             };
             format!("hall `{name}`: not added, because no imported showing uses it\n  {remedy}\n")
         };
-        self.programme.halls.iter().filter(|hall| is_from_file(hall)).map(describe).collect()
+        self.programme.halls.iter().filter(|hall| hall.is_from_file()).map(describe).collect()
     }
 
     /// Returns the plans to write. In a draft, a new hall gets its new standard prices in its plan, so its showings in
@@ -317,7 +337,7 @@ impl PreparedHalls {
         let mut records = Vec::new();
         for hall in &self.programme.halls {
             let mut changes = check.standard_changes.iter().filter(|_| self.programme.is_file);
-            let change = changes.find(|it| it.plan == hall.plan && it.venue == hall.venue);
+            let change = changes.find(|it| it.is_about(hall));
             if !hall.is_new {
                 records.extend(change.map(|change| hall.record(change.after.clone())));
                 written

@@ -19,7 +19,7 @@ use crate::files::ImportError;
 use crate::text::sanitize;
 use crate::{count_with_noun, describe_error};
 
-pub(super) const PRICES_REMEDY: &str = "state the standard prices with a table: --prices";
+pub(super) const PRICES_REMEDY: &str = "state the standard prices with a table: --prices FILE --new-standard";
 const CHANGES: [(Change, &str); 7] = [
     (Change::New, "new"),
     (Change::Changed, "changed"),
@@ -71,6 +71,7 @@ impl Preview<'_> {
                 ("start", Some(at(showing.starts_at))),
                 ("end", showing.ends_at.map(at)),
                 ("venue", showing.venue.clone()),
+                ("region", showing.region.clone()),
                 ("state", Some(if showing.cancelled { "cancelled" } else { "on sale" }.to_owned())),
             ]
         };
@@ -156,7 +157,7 @@ fn unused_bands<'a>(check: &ScheduleCheck, preview: &Preview<'a>) -> BTreeSet<&'
     bands
 }
 
-pub(super) fn describe(check: &ScheduleCheck, programme: &Programme) -> String {
+pub(super) fn describe(check: &ScheduleCheck, programme: &Programme, notes: &[String]) -> String {
     let preview = Preview {
         programme,
         halls: programme.halls.iter().map(|hall| (&hall.plan, hall)).collect(),
@@ -209,6 +210,7 @@ pub(super) fn describe(check: &ScheduleCheck, programme: &Programme) -> String {
         let _ = writeln!(text, "column `{}`: ignored", sanitize(column));
     }
 
+    text.extend(notes.iter().map(|note| format!("note: {note}\n")));
     format!("{text}{}\n", totals.join(", "))
 }
 
@@ -221,7 +223,11 @@ pub(super) fn warning(warning: &Warning) -> String {
             "to sell until they start, move the opening's `closes_at` before it passes"
         }
         WarningKind::UncertainPrices | WarningKind::OutdatedBand => PRICES_REMEDY,
-        WarningKind::NewStandard => "for a special event, add --one-off-prices",
+        WarningKind::NewStandard | WarningKind::OneOffPrices => {
+            "say what the table is for: --new-standard, --one-off-prices or --bands-only"
+        }
+        WarningKind::OutdatedTable => "update the table, or give the halls its prices with --new-standard",
+        WarningKind::SharedBand => "give a premium hall bands of its own, such as `IMAX Morning`",
         WarningKind::SingleBlock => SINGLE_BLOCK_REMEDY,
         WarningKind::LowerPrices => "check that the price table is up to date",
         WarningKind::OmittedDay => {

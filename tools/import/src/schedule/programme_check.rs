@@ -68,6 +68,10 @@ struct HallPrices {
 pub struct ProgrammeCheck {
     /// What is allowed, but probably not intended.
     pub(super) warnings: Vec<Warning>,
+    /// What staff should know, although it is probably intended.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub(super) notes: Vec<Warning>,
     /// The requests that make the changes in a published opening.
     pub(super) requests: Vec<PlannedRequest>,
     /// The halls' standard prices before the changes.
@@ -112,7 +116,8 @@ impl ProgrammeCheck {
         let unused = standards.all().filter(|it| programme.draft && it.showings.is_empty());
         let records = unused.filter_map(|it| it.hall.place_record()).map(|it| (it.plan_name(), it.encode()));
         let halls = hall_prices(&standards, &mut size)?;
-        Ok(Self { warnings: warnings.finish(), requests, halls, records: records.collect() })
+        let (warnings, notes) = warnings.finish();
+        Ok(Self { warnings, notes, requests, halls, records: records.collect() })
     }
 }
 

@@ -7,6 +7,7 @@ use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
 use usher_halls::internal::{HallPlace, HallRecord, StandardSource};
 
+use super::answers::TablePurpose;
 use super::standards::HallStandard;
 use super::{Hall, ScheduledShowing};
 
@@ -20,6 +21,21 @@ pub(super) struct StandardChange {
     pub(super) venue: Option<String>,
     pub(super) before: Prices,
     pub(super) after: Prices,
+}
+
+impl StandardChange {
+    pub(super) fn is_about(&self, hall: &Hall) -> bool {
+        self.plan == hall.plan && self.venue == hall.venue
+    }
+
+    fn keeps_amounts(&self) -> bool {
+        let Self { before, after, .. } = self;
+        // A table whose bands have ticket types must name a type for the standard prices too.
+        let has_one_type = before.ticket_types.is_empty() && after.ticket_types.len() == 1;
+        before.category_prices == after.category_prices
+            && before.seat_prices == after.seat_prices
+            && (before.ticket_types == after.ticket_types || has_one_type)
+    }
 }
 
 impl Hall {
@@ -43,42 +59,46 @@ impl Hall {
 }
 
 impl HallStandard<'_> {
+    fn compared_with(&self, prices: &Prices) -> StandardChange {
+        StandardChange {
+            plan: self.hall.plan.clone(),
+            venue: self.hall.venue.clone(),
+            before: self.complete_standard(),
+            after: self.complete(prices),
+        }
+    }
+
     /// Returns `None` if `prices` are the stated standard already.
     pub(super) fn change_to(&self, prices: &Prices) -> Option<StandardChange> {
-        let before = self.complete(&self.standard.prices);
-        let after = self.complete(prices);
-        // A table whose bands have ticket types must name a type for the standard prices too.
-        let has_one_type = before.ticket_types.is_empty() && after.ticket_types.len() == 1;
-        let is_same = before.category_prices == after.category_prices
-            && before.seat_prices == after.seat_prices
-            && (before.ticket_types == after.ticket_types || has_one_type);
+        Some(self.compared_with(prices))
+            .filter(|change| !change.keeps_amounts() || self.standard.source == StandardSource::Repricing)
+    }
 
-        let Hall { plan, venue, .. } = self.hall;
-        (!is_same || self.standard.source == StandardSource::Repricing).then(|| StandardChange {
-            plan: plan.clone(),
-            venue: venue.clone(),
-            before,
-            after,
+    /// Returns the change that the price table makes, given its `purpose`.
+    pub(super) fn change_for(&self, purpose: TablePurpose) -> Option<StandardChange> {
+        self.change_to(self.hall.bands.get("")?).filter(|change| match purpose {
+            TablePurpose::NewStandard => true,
+            TablePurpose::OneOff => false,
+            TablePurpose::BandsOnly => change.before.is_empty() || change.keeps_amounts(),
         })
     }
 
-    /// Returns whether a table is probably meant only for the file's `showings`: it makes every seat free, or the hall
-    /// goes on at the present standard after them. A return to an earlier standard is a correction.
-    pub(super) fn looks_one_off(
-        &self,
-        change: &StandardChange,
-        showings: &[&ScheduledShowing],
-        cancelled: &[ScheduledShowing],
-    ) -> bool {
-        let Prices { category_prices, seat_prices, .. } = &change.after;
-        let is_free = category_prices.values().chain(seat_prices.values()).all(|price| price.amount == 0);
+    /// Returns whether the hall had standard prices before this import, and the table states at least one of them.
+    pub(super) fn is_comparable_with_table(&self) -> bool {
+        let hall = self.hall;
+        !hall.is_from_file()
+            && !self.standard.prices.is_empty()
+            && hall.bands.get("").is_some_and(|table| *table != hall.inherited)
+    }
 
-        let changed =
-            HashSet::<_>::from_iter(showings.iter().copied().chain(cancelled).map(|it| &it.showing));
-        let goes_on = showings.iter().map(|it| it.starts_at).max().is_some_and(|last| {
-            self.upcoming(last).any(|it| !changed.contains(&it.showing) && self.is_standard(&it.prices))
-        });
-        (is_free || goes_on) && !change.before.is_empty() && !self.is_ordinary(&change.after)
+    /// Returns the hall's standard prices and the table's, if they are comparable and differ.
+    pub(super) fn table_difference(&self) -> Option<StandardChange> {
+        let table = self.hall.bands.get("").filter(|_| self.is_comparable_with_table())?;
+        Some(self.compared_with(table)).filter(|change| !change.keeps_amounts())
+    }
+
+    pub(super) fn is_confirmed_by_table(&self) -> bool {
+        self.is_comparable_with_table() && self.table_difference().is_none()
     }
 
     /// Returns the record to add after the `repriced` showings have changed. Without a `change`, one is needed only if

@@ -6,7 +6,7 @@ use jiff::civil::Date;
 use serde::Serialize;
 use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
-use usher_halls::internal::{Standard, StandardSource, is_same_list, price_list};
+use usher_halls::internal::{Standard, StandardSource, has_lower_amount, is_same_list, price_list};
 
 use super::halls::{Room, venue_key};
 use super::{Hall, Programme, ScheduledShowing};
@@ -25,11 +25,14 @@ pub(super) struct PriceDoubt {
     /// The amounts before the repricing, or the most common ones of that week.
     #[schema(example = "Prime 15.00 EUR")]
     other: String,
+    /// True if a repricing lowered no price and covered the hall's whole last week, which deserves only a note.
+    #[serde(skip)]
+    pub(super) is_plain_rise: bool,
 }
 
 impl std::fmt::Display for PriceDoubt {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let Self { is_from_repricing, standard, other } = self;
+        let Self { is_from_repricing, standard, other, .. } = self;
         if *is_from_repricing {
             write!(
                 f,
@@ -115,13 +118,17 @@ impl<'a> HallStandard<'a> {
         self.hall.overrides(overrides).merged_over(&self.hall.prices)
     }
 
+    pub(super) fn complete_standard(&self) -> Prices {
+        self.complete(&self.standard.prices)
+    }
+
     /// Returns the standard prices as a showing's overrides.
     pub(super) fn overrides(&self) -> Prices {
         self.hall.overrides(&self.standard.prices)
     }
 
     pub(super) fn is_standard(&self, overrides: &Prices) -> bool {
-        is_same_list(&self.complete(overrides), &self.complete(&self.standard.prices))
+        is_same_list(&self.complete(overrides), &self.complete_standard())
     }
 
     /// Returns whether a showing has the standard prices or earlier ones, and so no band or one-off price.
@@ -171,10 +178,18 @@ impl<'a> HallStandard<'a> {
             }
             current.complete(current.most_common_prices()?)
         };
+
+        // Without `stated`, the repricing itself is only a guess.
+        let is_plain_rise = is_from_repricing
+            && self.hall.stated.is_some()
+            && !former.iter().any(|before| has_lower_amount(before, prices))
+            && !self.is_in_last_week(&other);
         let text = |prices: &Prices| if prices.is_empty() { "-".to_owned() } else { price_list(prices) };
-        Some(PriceDoubt { is_from_repricing, standard: text(prices), other: text(&other) })
+        Some(PriceDoubt { is_from_repricing, standard: text(prices), other: text(&other), is_plain_rise })
     }
 }
+
+pub(super) type ShowingsByHall<'a> = [(&'a HallStandard<'a>, Vec<&'a ScheduledShowing>)];
 
 /// A programme's halls, by plan and normalised venue.
 pub(super) struct Standards<'a>(BTreeMap<&'a str, BTreeMap<String, HallStandard<'a>>>);

@@ -5,6 +5,7 @@ mod names;
 mod season;
 mod size;
 mod standards;
+mod tables;
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,5 @@
-//! Warnings about what an import, a copy or a new opening may do, but probably does not intend.
+//! Warnings about what an import, a copy or a new opening may do but probably does not intend, and notes about what it
+//! probably does intend.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
@@ -17,7 +18,7 @@ const MAX_NAME_CHARS: usize = 100;
 /// The most other openings that are reported for one showing, which bounds the size of the response.
 const MAX_OPENINGS_PER_SHOWING: usize = 10;
 
-/// What a warning is about. For a value that you do not know, show its `message`.
+/// What a warning or a note is about. For a value that you do not know, show its `message`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
 #[serde(rename_all = "kebab-case")]
 #[schema(as = ScheduleWarningKind)]
@@ -31,9 +32,12 @@ pub(super) enum WarningKind {
     SingleBlock,
     NewStandard,
     HallInUse,
+    OneOffPrices,
+    OutdatedTable,
+    SharedBand,
 }
 
-/// Something that is allowed, but probably not intended.
+/// A warning or a note about some showings.
 #[derive(Debug, Serialize, utoipa::ToSchema)]
 #[schema(as = ScheduleWarning)]
 pub(super) struct Warning {
@@ -45,7 +49,7 @@ pub(super) struct Warning {
     /// For `other-opening`, the opening that uses the same hall.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) opening: Option<String>,
-    /// For `outdated-band`, the band's name.
+    /// For `outdated-band` and `shared-band`, the band's name.
     #[serde(skip_serializing_if = "Option::is_none")]
     band: Option<String>,
     /// For `uncertain-prices`, the cause and both amounts.
@@ -54,6 +58,11 @@ pub(super) struct Warning {
     /// For `single-block`, the seats and why they are blocked.
     #[serde(skip_serializing_if = "Option::is_none")]
     seats: Option<String>,
+    /// For `new-standard`, `one-off-prices` and `outdated-table`, the standard prices and then the table's. For
+    /// `shared-band`, the halls' standard prices.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Prime 15.00 EUR -> 16.00 EUR")]
+    amounts: Option<String>,
 }
 
 /// The showings with one concern share a warning. The most harmful comes first.
@@ -63,7 +72,10 @@ pub(super) enum Concern {
     HallInUse,
     AfterSaleEnd(Timestamp),
     UncertainPrices(PriceDoubt),
-    NewStandard,
+    OutdatedTable(String),
+    SharedBand { band: String, amounts: String },
+    NewStandard(String),
+    OneOffPrices(String),
     SingleBlock(String),
     OutdatedBand(String),
     LowerPrices,
@@ -71,6 +83,16 @@ pub(super) enum Concern {
 }
 
 impl Concern {
+    fn is_note(&self) -> bool {
+        matches!(
+            self,
+            Self::NewStandard(_)
+                | Self::OneOffPrices(_)
+                | Self::SingleBlock(_)
+                | Self::UncertainPrices(PriceDoubt { is_plain_rise: true, .. })
+        )
+    }
+
     fn warning(self, showings: Vec<String>, names: &str, zone: Option<&str>) -> Warning {
         let count = count_with_noun(showings.len(), "showing", "showings");
         let new = |kind, cause: String| Warning {
@@ -81,6 +103,7 @@ impl Concern {
             band: None,
             doubt: None,
             seats: None,
+            amounts: None,
         };
 
         match self {
@@ -104,10 +127,32 @@ impl Concern {
                 let cause = format!("{doubt}. The standard applies to {count}");
                 Warning { doubt: Some(doubt), ..new(WarningKind::UncertainPrices, cause) }
             }
-            Self::NewStandard => new(
-                WarningKind::NewStandard,
-                format!("the price table becomes the hall's standard, but may be meant only for {count}"),
-            ),
+            Self::OutdatedTable(amounts) => {
+                let cause = format!(
+                    "the price table may be out of date, because no hall in the file has its standard prices \
+                     ({amounts}). This concerns {count}"
+                );
+                Warning { amounts: Some(amounts), ..new(WarningKind::OutdatedTable, cause) }
+            }
+            Self::SharedBand { band, amounts } => {
+                let cause = format!(
+                    "the band `{band}` is used in halls whose standard prices differ ({amounts}). It applies to {count}"
+                );
+                Warning { band: Some(band), amounts: Some(amounts), ..new(WarningKind::SharedBand, cause) }
+            }
+            Self::NewStandard(amounts) => {
+                let cause = format!(
+                    "the price table becomes the hall's standard ({amounts}), because the file seems to be the hall's \
+                     programme. It has {count}"
+                );
+                Warning { amounts: Some(amounts), ..new(WarningKind::NewStandard, cause) }
+            }
+            Self::OneOffPrices(amounts) => {
+                let cause = format!(
+                    "the hall's standard stays, and the price table ({amounts}) applies only to {count}"
+                );
+                Warning { amounts: Some(amounts), ..new(WarningKind::OneOffPrices, cause) }
+            }
             Self::SingleBlock(seats) => {
                 let cause = format!(
                     "seats that are blocked in the hall's last showing ({seats}) will be on sale in {count}"
@@ -154,6 +199,17 @@ impl<'a> Warnings<'a> {
 
     pub(super) fn add(&mut self, concern: Concern, showing: &ScheduledShowing) {
         self.showings.entry(concern).or_default().push(showing.clone());
+    }
+
+    pub(super) fn add_all<'s>(
+        &mut self,
+        concern: Concern,
+        showings: impl IntoIterator<Item = &'s &'s ScheduledShowing>,
+    ) {
+        let mut showings = showings.into_iter().copied().cloned().peekable();
+        if showings.peek().is_some() {
+            self.showings.entry(concern).or_default().extend(showings);
+        }
     }
 
     pub(super) fn check_sale_end<'s>(&mut self, showings: impl Iterator<Item = &'s ScheduledShowing>) {
@@ -211,14 +267,22 @@ impl<'a> Warnings<'a> {
         format!("{start} {:.MAX_NAME_CHARS$} · {hall:.MAX_NAME_CHARS$} ({})", showing.title, showing.showing)
     }
 
-    pub(super) fn finish(mut self) -> Vec<Warning> {
-        let concerns = std::mem::take(&mut self.showings).into_iter();
-        Vec::from_iter(concerns.map(|(concern, mut showings)| {
-            showings.sort_by_cached_key(|it| (it.starts_at, it.showing.clone()));
-            let mut names = Vec::from_iter(showings.iter().take(MAX_NAMED_SHOWINGS).map(|it| self.label(it)));
-            names.extend((showings.len() > MAX_NAMED_SHOWINGS).then(|| "…".to_owned()));
-            let ids = showings.iter().map(|it| it.showing.clone()).collect();
-            concern.warning(ids, &names.join("; "), showings.first().and_then(|it| it.time_zone.as_deref()))
-        }))
+    fn describe(&self, concern: Concern, mut showings: Vec<ScheduledShowing>) -> Warning {
+        showings.sort_by_cached_key(|it| (it.starts_at, it.showing.clone()));
+        let mut names = Vec::from_iter(showings.iter().take(MAX_NAMED_SHOWINGS).map(|it| self.label(it)));
+        names.extend((showings.len() > MAX_NAMED_SHOWINGS).then(|| "…".to_owned()));
+        let ids = showings.iter().map(|it| it.showing.clone()).collect();
+        concern.warning(ids, &names.join("; "), showings.first().and_then(|it| it.time_zone.as_deref()))
+    }
+
+    /// Returns the warnings and the notes.
+    pub(super) fn finish(mut self) -> (Vec<Warning>, Vec<Warning>) {
+        let mut warnings = Vec::new();
+        let mut notes = Vec::new();
+        for (concern, showings) in std::mem::take(&mut self.showings) {
+            let list = if concern.is_note() { &mut notes } else { &mut warnings };
+            list.push(self.describe(concern, showings));
+        }
+        (warnings, notes)
     }
 }

@@ -5,6 +5,7 @@ use usher_halls::internal::StandardSource;
 
 use super::{Comparison, Placed, is_same_film_in_any_format};
 use crate::schedule::ScheduledShowing;
+use crate::schedule::answers::TablePurpose;
 use crate::schedule::warnings::Concern;
 
 impl Comparison<'_> {
@@ -17,7 +18,10 @@ impl Comparison<'_> {
         row: &Placed<'_>,
     ) -> bool {
         let is_same_film = old.is_some_and(|old| is_same_film_in_any_format(old, row.entry));
-        let with_table = row.location.hall.filter(|hall| hall.bands.contains_key(""));
+        let with_table = row
+            .location
+            .hall
+            .filter(|hall| hall.bands.contains_key("") && !self.ignores_table_standard(showing));
         let recorded =
             self.standards.of(showing).filter(|it| it.standard.source != StandardSource::Repricing);
         let has_own_prices =
@@ -35,6 +39,12 @@ impl Comparison<'_> {
         false
     }
 
+    /// Returns whether the table is only for its bands. A hall without prices takes the table's standard all the same.
+    fn ignores_table_standard(&self, showing: &ScheduledShowing) -> bool {
+        self.answers.table_purpose() == Some(TablePurpose::BandsOnly)
+            && self.standards.of(showing).is_some_and(|it| !it.standard.prices.is_empty())
+    }
+
     fn apply_band(
         &mut self,
         showing: &mut ScheduledShowing,
@@ -50,7 +60,7 @@ impl Comparison<'_> {
             showing.prices = Prices::default();
         }
 
-        if band.is_empty() && !hall.bands.contains_key("") {
+        if band.is_empty() && (!hall.bands.contains_key("") || self.ignores_table_standard(showing)) {
             // Importing an old file again must not extend a later price change to its showings.
             if !(is_same_film && standard.is_ordinary(&showing.prices)) {
                 self.apply_standard(showing);
@@ -73,7 +83,7 @@ impl Comparison<'_> {
     fn apply_standard(&mut self, showing: &mut ScheduledShowing) {
         let Some(standard) = self.standards.of(showing) else { return };
         showing.prices = standard.hall.with_own_seat_prices(standard.overrides(), &showing.prices);
-        if let Some(doubt) = &standard.doubt {
+        if let Some(doubt) = standard.doubt.as_ref().filter(|_| !standard.is_confirmed_by_table()) {
             self.warnings.add(Concern::UncertainPrices(doubt.clone()), showing);
         }
     }

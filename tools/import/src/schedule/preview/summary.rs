@@ -10,14 +10,13 @@ use usher_halls::internal::{
 };
 
 use crate::count_with_noun;
+use crate::schedule::answers::TablePurpose;
 use crate::schedule::blocks::{self, is_passed_on};
 use crate::schedule::other_openings::Occupancy;
 use crate::schedule::prepared_halls::PreparedHalls;
-use crate::schedule::standards::{HallStandard, Standards};
+use crate::schedule::standards::{HallStandard, ShowingsByHall, Standards};
 use crate::schedule::{Hall, Programme, ScheduleAnswers, ScheduleCheck, ScheduledShowing};
 use crate::text::sanitize;
-
-type ShowingsByHall<'a> = [(&'a HallStandard<'a>, Vec<&'a ScheduledShowing>)];
 
 pub(in crate::schedule) fn summary(
     check: &ScheduleCheck,
@@ -32,7 +31,7 @@ pub(in crate::schedule) fn summary(
         used.iter().flat_map(|(it, _)| blocked_seats(it.hall, &halls.plans[&it.hall.plan], answers));
 
     let sections = [
-        ("Prices", price_lists(&used, answers)),
+        ("Prices", price_lists(&used, check, answers)),
         ("Standard prices from now on", standard_changes(check, &standards, &halls.programme, now)),
         ("Blocked seats", blocked.collect()),
     ];
@@ -44,16 +43,36 @@ pub(in crate::schedule) fn summary(
     }))
 }
 
-fn source(showing: &ScheduledShowing, standard: &HallStandard<'_>, answers: &ScheduleAnswers) -> String {
+/// Describes the table's standard prices in a hall. Returns `None` if its rows without a band do not get them.
+fn table_source(
+    standard: &HallStandard<'_>,
+    check: &ScheduleCheck,
+    answers: &ScheduleAnswers,
+) -> Option<String> {
+    let hall = standard.hall;
+    let purpose = answers.table_purpose();
+    let is_changed = check.standard_changes.iter().any(|it| it.is_about(hall));
+    let differs = standard.table_difference().is_some();
+    if !hall.bands.contains_key("") || (purpose == Some(TablePurpose::BandsOnly) && !is_changed) {
+        return None;
+    }
+
+    let is_one_off = purpose == Some(TablePurpose::OneOff) || (differs && !is_changed);
+    let has_inherited = named_amounts(&hall.inherited).next().is_some();
+    Some(format!(
+        "{}, from the price table{}",
+        if is_one_off { "one-off" } else { "standard" },
+        if has_inherited { " and, where it has no amount, from the hall" } else { "" }
+    ))
+}
+
+fn source(showing: &ScheduledShowing, standard: &HallStandard<'_>, table_source: Option<&str>) -> String {
     let hall = standard.hall;
     if let Some(band) = showing.band.as_ref().filter(|band| !band.is_empty()) {
         return format!("band `{band}`, from the price table");
     }
-    if hall.bands.contains_key("") && hall.has_band(&showing.prices, "") {
-        return format!(
-            "{}, from the price table",
-            if answers.one_off_prices { "one-off" } else { "standard" }
-        );
+    if let Some(text) = table_source.filter(|_| hall.has_band(&showing.prices, "")) {
+        return text.to_owned();
     }
     if let Some(opening) = &hall.origin {
         return format!("standard, from the opening `{opening}`");
@@ -85,11 +104,13 @@ fn all_amounts(mut prices: Prices) -> String {
     if parts.is_empty() { "no prices".to_owned() } else { parts.join(", ") }
 }
 
-fn price_lists(used: &ShowingsByHall<'_>, answers: &ScheduleAnswers) -> Vec<String> {
+fn price_lists(used: &ShowingsByHall<'_>, check: &ScheduleCheck, answers: &ScheduleAnswers) -> Vec<String> {
     let mut lists = BTreeMap::<_, (usize, BTreeSet<String>)>::new();
     for (standard, showings) in used {
+        let table_source = table_source(standard, check, answers);
         for showing in showings {
-            let key = (source(showing, standard, answers), all_amounts(standard.complete(&showing.prices)));
+            let source = source(showing, standard, table_source.as_deref());
+            let key = (source, all_amounts(standard.complete(&showing.prices)));
             let (count, halls) = lists.entry(key).or_default();
             *count += 1;
             halls.insert(standard.hall.place_name());
@@ -130,8 +151,8 @@ fn standard_changes(
     }
 
     let changed = HashSet::<_>::from_iter(changes.values().flatten());
-    let differing =
-        standards.all().filter(|it| it.hall.bands.get("").is_some_and(|table| !it.is_standard(table)));
+    let is_used = |hall: &Hall| check.table_differences.iter().any(|it| it.is_about(hall));
+    let differing = standards.all().filter(|it| it.table_difference().is_some() && !is_used(it.hall));
     let other_halls =
         short_list(differing.map(|it| it.hall.place_name()).filter(|name| !changed.contains(name)));
     let openings = short_list(openings.iter().map(|id| format!("`{id}`")));
@@ -139,7 +160,6 @@ fn standard_changes(
     let mut lines = Vec::from_iter(
         changes.into_iter().map(|(amounts, halls)| format!("{amounts} in {}", short_list(halls.into_iter()))),
     );
-    lines.push("to apply the table only to the file's showings: --one-off-prices".to_owned());
     if unlisted > 0 {
         lines.push(format!(
             "not changed: {} that the file does not list",

@@ -17,7 +17,7 @@ fn with_block(scope: &str) -> Value {
 #[test]
 fn a_new_showing_gets_a_lasting_block_and_that_of_a_single_showing_only_on_request() {
     let block = || Some(json!({"block": ["A2"], "reason": "broken"}));
-    for (scope, answer, request, warnings) in [
+    for (scope, answer, request, notes) in [
         ("lasting", None, block(), vec![]),
         ("lasting", Some("release"), block(), vec![]),
         ("layout", None, None, vec![]),
@@ -29,7 +29,7 @@ fn a_new_showing_gets_a_lasting_block_and_that_of_a_single_showing_only_on_reque
     ] {
         let check = answered("B,1,2027-03-20,19:00", json!({"single_blocks": answer}), &with_block(scope));
         assert_eq!(check.requests.get(1).map(|it| it.body.clone()), request, "{scope} {answer:?}");
-        assert_eq!(kinds(&check.warnings), warnings, "{scope} {answer:?}");
+        assert_eq!((kinds(&check.warnings), kinds(&check.notes)), (vec![], notes), "{scope} {answer:?}");
     }
 }
 

@@ -28,7 +28,7 @@ fn ids(showings: &[ScheduledShowing]) -> Vec<&str> {
 }
 
 fn described(check: &ScheduleCheck, opening: &Value) -> String {
-    preview::describe(check, &serde_json::from_value(opening.clone()).unwrap())
+    preview::describe(check, &serde_json::from_value(opening.clone()).unwrap(), &[])
 }
 
 #[test]

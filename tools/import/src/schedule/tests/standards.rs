@@ -4,7 +4,7 @@ use super::corrections::{answered, templates};
 use super::season::{PLAN_PRICE, kinds, priced};
 use super::*;
 use crate::schedule::requests::RequestPurpose;
-use crate::schedule::warnings::WarningKind::{self, LowerPrices, NewStandard, OutdatedBand, UncertainPrices};
+use crate::schedule::warnings::WarningKind::{self, LowerPrices, OutdatedBand, UncertainPrices};
 
 /// Like `priced`, with the standard price that the server lists for the hall.
 pub(super) fn stated(standard: u64, days: &[(u8, u64)]) -> Value {
@@ -29,7 +29,7 @@ fn import_with_band(band: &str, opening: &Value) -> (u64, Vec<WarningKind>) {
     price_and_warnings(&check.requests, &check.warnings)
 }
 
-fn recorded(requests: &[PlannedRequest]) -> Vec<Value> {
+pub(super) fn recorded(requests: &[PlannedRequest]) -> Vec<Value> {
     let records = requests.iter().filter(|request| request.purpose == Some(RequestPurpose::Record));
     records.map(|request| request.body["details"].clone()).collect()
 }
@@ -50,7 +50,7 @@ fn a_new_showing_gets_the_standard_however_many_showings_have_other_prices() {
 #[test]
 fn a_repriced_or_unused_standard_gets_a_warning_with_both_amounts_unless_a_table_is_given() {
     let unused = stated(PLAN_PRICE, &[(1, PLAN_PRICE), (9, 15_000), (10, 15_000)]);
-    let mut repriced = stated(15_000, &[(9, 15_000), (10, 15_000)]);
+    let mut repriced = stated(15_000, &[(8, PLAN_PRICE), (9, 15_000), (10, 15_000)]);
     repriced["halls"][0]["stated"]["standard"]["source"] = "repricing".into();
     let of_older_caller = priced(&[(9, 15_000), (10, 15_000)]);
 
@@ -81,13 +81,15 @@ fn a_table_with_other_standard_prices_is_recorded_only_for_the_halls_in_the_file
 }
 
 #[test]
-fn a_table_for_a_free_showing_or_for_one_amid_the_programme_gets_a_warning_but_a_rise_or_a_cut_does_not() {
-    for (last_day, price, is_warned) in
-        [(21, 40_000, true), (19, 0, true), (19, 16_000, false), (19, 12_000, false), (21, PLAN_PRICE, false)]
-    {
-        let mut opening = stated(15_000, &[(last_day, 15_000)]);
-        opening["halls"][0]["bands"][""] = won(price);
-        assert_eq!(import_with_band("", &opening), (price, Vec::from_iter(is_warned.then_some(NewStandard))));
+fn a_scripts_repricing_gets_only_a_note_if_no_price_fell_and_the_last_week_has_left_the_old_standard() {
+    for (price, old_day, is_note) in [(15_000, 1, true), (15_000, 8, false), (13_000, 1, false)] {
+        let mut opening = stated(price, &[(old_day, PLAN_PRICE), (9, price), (10, price)]);
+        opening["halls"][0]["stated"]["standard"]["source"] = "repricing".into();
+
+        let check = answered("B,1,2027-03-20,19:00", json!({}), &opening);
+        let (said, empty) =
+            if is_note { (check.notes, check.warnings) } else { (check.warnings, check.notes) };
+        assert_eq!((kinds(&said), kinds(&empty)), (vec![UncertainPrices], vec![]), "{price} {old_day}");
     }
 }
 

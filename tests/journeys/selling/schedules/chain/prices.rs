@@ -1,0 +1,215 @@
+//! What a price table does to a hall that plays daily at 14,000 won, with each flag and without one.
+
+use serde_json::json;
+
+use super::{Chain, NEXT_WEEK, Row, assert_says, daily, evening, film, table};
+use crate::support::machine;
+
+fn imax(day: i8) -> Row {
+    Row { hall: "IMAX", ..film(day) }
+}
+
+fn morning(row: Row, band: &'static str) -> Row {
+    Row { hour: 9, band, ..row }
+}
+
+impl Chain {
+    /// Publishes a week without a table after `earlier`, and returns the price of its film on `day`.
+    async fn price_after(&self, earlier: &str, day: i8) -> u64 {
+        let next = format!("{earlier}-next");
+        self.publish(&next, &[film(day)], &NEXT_WEEK.replace("jeju-w1", earlier)).await.unwrap();
+        self.price(&next, film(day)).await
+    }
+
+    async fn with_imax() -> Self {
+        let chain = Self::with_first_week().await;
+        chain.write("imax.csv", &table(20_000));
+        let flags = "--hall IMAX=hall.csv --prices imax.csv --new-standard";
+        chain.amend("jeju-w1", &[imax(1), imax(2)], flags).unwrap();
+        chain
+    }
+
+    async fn reprice(&self, rows: &[Row], amount: u64) {
+        let prices = json!({"category_prices": {"Standard": {"amount": amount, "currency": "KRW"}}});
+        self.patch("jeju-w1", rows, "", json!({"prices": prices})).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn next_week_keeps_the_standard_without_a_table_and_with_an_unchanged_one() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_first_week().await;
+    chain.amend("jeju-w1", &[morning(film(7), "Morning")], "--prices prices.csv --bands-only").unwrap();
+
+    for (day, flags) in (8..).zip(["", "--prices prices.csv", "--prices prices.csv --bands-only"]) {
+        let opening = format!("day-{day}");
+        let output = chain.publish(&opening, &[film(day)], &format!("{NEXT_WEEK} {flags}")).await.unwrap();
+        assert!(!output.contains("note:"), "{output}");
+        assert_eq!(chain.price(&opening, film(day)).await, 14_000, "{flags}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_rise_or_a_cut_with_a_whole_week_lasts_with_or_without_the_flag() {
+    let _permit = machine::light_permit().await;
+    for (price, flag) in [(15_000, ""), (13_000, ""), (15_000, "--new-standard"), (13_000, "--new-standard")]
+    {
+        let chain = Chain::with_first_week().await;
+        let flags = format!("--prices prices.csv {flag}");
+
+        chain.write("prices.csv", &table(price));
+        chain.publish("jeju-w2", &daily(8..=14), &format!("{NEXT_WEEK} {flags}")).await.unwrap();
+        assert_eq!(chain.price_after("jeju-w2", 28).await, price, "a new draft {flag}");
+
+        chain.amend("jeju-w1", &daily(1..=7), &flags).unwrap();
+        assert_eq!(chain.price_after("jeju-w1", 29).await, price, "the same week again {flag}");
+
+        chain.write("prices.csv", &table(price + 100));
+        chain.amend("jeju-w2", &daily(15..=21), &flags).unwrap();
+        chain.amend("jeju-w2", &[film(22)], "").unwrap();
+        assert_eq!(chain.price("jeju-w2", film(22)).await, price + 100, "an added week {flag}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn after_a_rise_the_old_table_stops_a_bands_only_import_and_undoes_the_rise_without_a_flag() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_first_week().await;
+    chain.write("raised.csv", &table(15_000));
+    chain.amend("jeju-w1", &daily(1..=7), "--prices raised.csv --new-standard").unwrap();
+    let weekly = format!("{NEXT_WEEK} --prices prices.csv");
+
+    let stop = chain.publish("jeju-w2", &[film(8)], &format!("{weekly} --bands-only")).await.unwrap_err();
+    assert_says(&stop, "warning", &["Jeju · Hall 1", "15000 KRW -> 14000 KRW"]);
+
+    let lenient = format!("eval \"$(declare -f publish | sed s/--strict//)\"; {weekly} --bands-only");
+    chain.publish("jeju-w2", &[film(8)], &lenient).await.unwrap();
+    assert_eq!(chain.price("jeju-w2", film(8)).await, 15_000);
+
+    let output = chain.publish("unstated", &[film(9)], &weekly).await.unwrap();
+    assert_says(&output, "note", &["becomes the hall's standard", "15000 KRW -> 14000 KRW", "--bands-only"]);
+    assert_eq!(chain.price("unstated", film(9)).await, 14_000);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn one_weekly_table_keeps_a_premium_halls_prices_only_if_it_is_for_the_bands() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_imax().await;
+    let weekly = format!("{NEXT_WEEK} --prices prices.csv");
+    let bands_only = format!("{weekly} --bands-only");
+
+    let shared = [morning(film(8), "Morning"), morning(imax(8), "Morning")];
+    let stop = chain.publish("jeju-w2", &shared, &bands_only).await.unwrap_err();
+    assert_says(
+        &stop,
+        "warning",
+        &["`Morning`", "Hall 1: Standard Adult 14000", "IMAX: Standard Adult 20000"],
+    );
+
+    let rows = [film(8), imax(8), shared[0], morning(imax(8), "IMAX Morning")];
+    chain.publish("jeju-w2", &rows, &bands_only).await.unwrap();
+    for (row, price) in rows.into_iter().zip([14_000, 20_000, 9_000, 17_000]) {
+        assert_eq!(chain.price("jeju-w2", row).await, price, "{row:?}");
+    }
+
+    let output = chain.publish("unstated", &[film(9), imax(9)], &weekly).await.unwrap();
+    assert_says(&output, "note", &["becomes the hall's standard", "20000 KRW -> 14000 KRW", "IMAX"]);
+    assert_eq!(chain.price("unstated", imax(9)).await, 14_000);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn with_bands_only_a_new_layout_keeps_its_halls_prices_and_a_new_hall_takes_the_tables() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_imax().await;
+    chain.write("larger.csv", "Row,Seat\nA,1\nA,2\nA,3\nA,4\n");
+    let new_hall = Row { hall: "Hall 2", ..film(8) };
+
+    let flags = "--prices prices.csv --bands-only --hall IMAX=larger.csv --hall 'Hall 2=hall.csv'";
+    chain.publish("jeju-w2", &[film(8), imax(8), new_hall], &format!("{NEXT_WEEK} {flags}")).await.unwrap();
+    assert_eq!(chain.price("jeju-w2", imax(8)).await, 20_000);
+    assert_eq!(chain.price("jeju-w2", new_hall).await, 14_000);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_opera_in_or_just_after_the_week_keeps_its_price_to_itself_with_or_without_the_flag() {
+    let _permit = machine::light_permit().await;
+    for (day, flag) in [4, 7, 8].into_iter().flat_map(|day| [(day, ""), (day, "--one-off-prices")]) {
+        let chain = Chain::with_first_week().await;
+        chain.write("opera.csv", &table(40_000));
+
+        let output = chain.amend("jeju-w1", &[evening(day)], &format!("--prices opera.csv {flag}")).unwrap();
+        if flag.is_empty() {
+            assert_says(&output, "note", &["standard stays", "14000 KRW -> 40000 KRW", "--new-standard"]);
+        }
+        assert_eq!(chain.price("jeju-w1", evening(day)).await, 40_000, "day {day} {flag}");
+        assert_eq!(chain.price_after("jeju-w1", 9).await, 14_000, "day {day} {flag}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn operas_weeks_ahead_keep_the_standard_but_stop_next_week_unless_its_table_confirms_it() {
+    let _permit = machine::light_permit().await;
+    for (days, flag) in [(&[26][..], ""), (&[8, 15, 22, 29], ""), (&[26], "--one-off-prices")] {
+        let chain = Chain::with_first_week().await;
+        chain.write("opera.csv", &table(40_000));
+        let operas = Vec::from_iter(days.iter().copied().map(evening));
+        chain.amend("jeju-w1", &operas, &format!("--prices opera.csv {flag}")).unwrap();
+
+        let stop = chain.publish("jeju-w2", &[film(9)], NEXT_WEEK).await.unwrap_err();
+        assert_says(&stop, "warning", &["last week", "Adult 14000 KRW", "Adult 40000 KRW"]);
+
+        let confirmed = format!("{NEXT_WEEK} --prices prices.csv --bands-only");
+        chain.publish("jeju-w2", &[film(9)], &confirmed).await.unwrap();
+        assert_eq!(chain.price("jeju-w2", film(9)).await, 14_000, "{days:?} {flag}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_table_with_one_column_keeps_the_youth_price_and_a_note_says_how_to_remove_it() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_first_week().await;
+    let ticket_types = async |day| {
+        let (_, mut showing) = chain.showing("jeju-w1", evening(day)).await;
+        showing["effective_prices"]["ticket_types"].take()
+    };
+    let flags = "--prices concert.csv --one-off-prices";
+
+    chain.write("concert.csv", "Category,Price (KRW)\nStandard,33000\n");
+    let output = chain.amend("jeju-w1", &[evening(3)], flags).unwrap();
+    assert_says(&output, "note", &["Jeju · Hall 1: Standard Youth 11000 KRW", "a column of dashes"]);
+    assert_eq!(ticket_types(3).await[1]["category_prices"]["Standard"]["amount"], 11_000);
+
+    chain.write("concert.csv", "Category,Adult (KRW),Youth (KRW)\nStandard,33000,-\n");
+    let output = chain.amend("jeju-w1", &[evening(4)], flags).unwrap();
+    assert!(!output.contains("note:"), "{output}");
+    assert!(!ticket_types(4).await.to_string().contains("Youth"));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_scripts_rise_of_the_whole_week_lasts_with_a_note_but_its_cut_stops_next_week() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_first_week().await;
+
+    chain.reprice(&daily(1..=7), 15_000).await;
+    let output = chain.publish("jeju-w2", &[film(8)], NEXT_WEEK).await.unwrap();
+    assert_says(&output, "note", &["repriced", "Adult 15000 KRW", "Adult 14000 KRW"]);
+    assert_eq!(chain.price("jeju-w2", film(8)).await, 15_000);
+
+    chain.reprice(&daily(1..=7), 13_000).await;
+    let stop = chain.publish("jeju-w3", &[film(15)], NEXT_WEEK).await.unwrap_err();
+    assert_says(&stop, "warning", &["repriced", "Adult 13000 KRW"]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_table_can_have_only_one_purpose() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_first_week().await;
+    let stop =
+        chain.amend("jeju-w1", &[film(8)], "--prices prices.csv --new-standard --bands-only").unwrap_err();
+    assert!(stop.contains("cannot be used with"), "{stop}");
+
+    let body = json!({"schedule": "", "options": {"one_off_prices": "true", "bands_only": true}});
+    let request = chain.0.api.client.post(format!("{}/v1/schedule-checks", chain.0.usher.url()));
+    let refused = request.bearer_auth(usher_testing::OPERATOR_KEY).json(&body).send().await.unwrap();
+    assert_eq!(refused.status(), 422);
+}
