@@ -41,9 +41,10 @@ causes! {
         ReducedBuild => "this is a workbook, which this build cannot read: save it as CSV, or use the full build, \
             `cargo build --release`",
         BrokenWorkbook => "this is not a readable xlsx workbook ({}): save it as xlsx or CSV",
-        UnknownEncoding => "the text encoding is not supported: save the file as UTF-8",
-        TriedEncodings => "this is not UTF-8, and was tried as Korean (CP949) and Western (Windows-1252): if names \
-            look wrong, save it as \"CSV UTF-8\"",
+        UnknownEncoding => "the text encoding is not supported, or cannot be told from so little text: save the file \
+            as UTF-8, in Excel as \"CSV UTF-8\"",
+        TriedEncodings => "this is not UTF-8, so its encoding was detected: if names look wrong, save it as \
+            \"CSV UTF-8\"",
     }
     Table {
         FileTooLarge => "the file is larger than {} MB",

@@ -12,7 +12,7 @@ use super::cause::Cause;
 use super::halls::{self, HallMapping, IgnoredParts};
 use super::misplaced;
 use super::prices::{self, AmountReading, PriceHints, PriceLine, TableMapping};
-use super::sheet::{self, DecodedFile, Sheet};
+use super::sheet;
 pub use crate::deprecated::files::*;
 
 /// Maximum number of errors reported. Nobody would fix more by hand.
@@ -334,12 +334,8 @@ fn read_plan(
     }
 
     let sheet = match sheet::open(bytes, mapping.plan_sheet.as_deref(), MappingField::PlanSheet) {
-        Ok(DecodedFile::Text(sheet)) if sheet.is_json_list() => {
-            Err(ImportError::new(Cause::Unsupported, &[&"JSON (array)"]))
-        }
-        Ok(DecodedFile::Text(sheet)) => Ok(sheet),
-        Ok(DecodedFile::LegacyEncoding) => Sheet::from_legacy_encoding(bytes),
-        Err(error) => Err(error),
+        Ok(sheet) if sheet.is_json_list() => Err(ImportError::new(Cause::Unsupported, &[&"JSON (array)"])),
+        opened => opened,
     };
     halls::read(&sheet.map_err(|error| vec![error])?, mapping, is_price_table)
 }

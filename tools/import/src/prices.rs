@@ -19,7 +19,6 @@ mod unused;
 use std::collections::{BTreeSet, HashMap};
 use std::fmt;
 
-use encoding_rs::{EUC_KR, WINDOWS_1252};
 use serde::Serialize;
 use usher_events::ids::SeatId;
 use usher_events::plan::{Money, Plan};
@@ -36,7 +35,7 @@ pub use self::unit::Unit;
 use super::cause::Cause;
 use super::files::{ImportError, ImportErrorKind, MappingCandidate, MappingField, listed};
 pub use super::halls::HallMapping;
-use super::sheet::{self, DecodedFile, Sheet, is_hangul};
+use super::sheet;
 pub use crate::deprecated::prices::*;
 
 /// Hints for parsing an ambiguous price table.
@@ -222,6 +221,15 @@ impl ParsedPrices {
     fn from_error(error: ImportError) -> Self {
         Self { errors: vec![error], ..Self::default() }
     }
+
+    /// Whether no name can be garbled: either the plan confirms a name outside ASCII, and with it the encoding, or
+    /// the table introduces no such name.
+    fn has_verified_names(&self) -> bool {
+        let mut new_names = self.ticket_types.iter().chain(self.bands.iter().map(|(name, _)| name));
+        let mut named_in_file = self.lines.iter().filter(|line| line.text.contains(line.of.name()));
+        let is_confirmed = named_in_file.any(|line| !line.of.name().is_ascii());
+        self.errors.is_empty() && (is_confirmed || new_names.all(|name| name.is_ascii()))
+    }
 }
 
 /// Returns a question whose answer is one of `names`.
@@ -250,31 +258,19 @@ pub(super) fn read(bytes: &[u8], plan: &Plan, hints: &PriceHints, mapping: &Tabl
     };
 
     match sheet::open(bytes, mapping.prices_sheet.as_deref(), MappingField::PricesSheet) {
-        Ok(DecodedFile::Text(sheet)) => answers::read(reader, &sheet),
-        // The file is not Unicode, so choose the encoding under which it best matches the plan's names.
-        Ok(DecodedFile::LegacyEncoding) => {
-            // Never decode Korean text as Windows-1252: a price unit in a heading would be garbled and
-            // silently ignored.
-            let encodings: &[_] = if is_korean(bytes) { &[EUC_KR] } else { &[WINDOWS_1252, EUC_KR] };
-            let tried = encodings
-                .iter()
-                .map(|encoding| answers::read(reader, &Sheet::from_text(&encoding.decode(bytes).0)));
-            let mut read =
-                tried.min_by_key(|read| (read.lines.is_empty(), read.errors.len())).unwrap_or_default();
-            if read.errors.iter().any(|error| error.kind == ImportErrorKind::Name) {
+        Ok(sheet) => {
+            let mut read = answers::read(reader, &sheet);
+            if sheet.is_code_page && read.errors.iter().any(|error| error.kind == ImportErrorKind::Name) {
                 read.errors.push(ImportError::new(Cause::TriedEncodings, &[]));
             }
             read
         }
+        Err(error) if error.cause == Cause::UnknownEncoding => sheet::unverified_readings(bytes)
+            .map(|sheet| answers::read(reader, &sheet))
+            .find(ParsedPrices::has_verified_names)
+            .unwrap_or_else(|| ParsedPrices::from_error(error)),
         Err(error) => ParsedPrices::from_error(error),
     }
-}
-
-/// Returns whether the bytes look like Korean text. An accented letter may decode as one Korean syllable, but
-/// rarely as a whole word.
-fn is_korean(bytes: &[u8]) -> bool {
-    let (text, _, has_errors) = EUC_KR.decode(bytes);
-    !has_errors && text.split(|c| !is_hangul(c)).any(|word| word == "원" || word.chars().count() > 1)
 }
 
 fn plan_currencies(plan: &Plan) -> BTreeSet<&str> {

@@ -1,12 +1,12 @@
 //! Reads a CSV or xlsx file as rows of text.
 
+mod code_page;
 #[cfg(feature = "xlsx")]
 mod workbook;
 
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use encoding_rs::{EUC_KR, WINDOWS_1252};
 use usher_events::plan::MAX_SEATS;
 use usher_text::text_file;
 
@@ -106,20 +106,9 @@ impl Row {
     }
 }
 
-/// The result of decoding a table file.
-pub(crate) enum DecodedFile {
-    Text(Sheet),
-    /// Text that is not Unicode. Excel saves plain CSV in the Windows system's code page.
-    LegacyEncoding,
-}
-
 /// Decodes a CSV or xlsx file. From a workbook it reads the sheet named `chosen`, or the only sheet. Errors
 /// name `field` as the way to choose one.
-pub(crate) fn open(
-    bytes: &[u8],
-    chosen: Option<&str>,
-    field: MappingField,
-) -> Result<DecodedFile, ImportError> {
+pub(crate) fn open(bytes: &[u8], chosen: Option<&str>, field: MappingField) -> Result<Sheet, ImportError> {
     if let Some((_, format)) = UNSUPPORTED_SIGNATURES.iter().find(|(mark, _)| bytes.starts_with(mark)) {
         return Err(ImportError::new(Cause::Unsupported, &[format]));
     }
@@ -131,20 +120,24 @@ pub(crate) fn open(
     }
 
     if bytes.starts_with(b"PK\x03\x04") {
-        return workbook::read(bytes, chosen, field).map(DecodedFile::Text);
+        return workbook::read(bytes, chosen, field);
     }
 
-    let text = match text_file::decode(bytes.to_vec()) {
-        Ok(text) => text,
-        Err(text_file::NOT_UTF_8_MESSAGE) => return Ok(DecodedFile::LegacyEncoding),
-        Err(_) => return Err(ImportError::new(Cause::UnknownEncoding, &[])),
-    };
+    let unicode = text_file::decode(bytes.to_vec());
+    let is_code_page = unicode == Err(text_file::NOT_UTF_8_MESSAGE);
+    let text = if is_code_page { code_page::decode(bytes) } else { unicode.ok() };
+    let text = text.ok_or_else(|| ImportError::new(Cause::UnknownEncoding, &[]))?;
 
     let start = String::from_iter(text.trim_start().chars().take(1_000)).to_lowercase();
     match MARKUP_SIGNATURES.iter().find(|(tag, _)| start.starts_with('<') && start.contains(tag)) {
         Some((_, format)) => Err(ImportError::new(Cause::Unsupported, &[format])),
-        None => Ok(DecodedFile::Text(Sheet::from_text(&text))),
+        None => Ok(Sheet { is_code_page, ..Sheet::from_text(&text) }),
     }
+}
+
+/// Returns what a table that [`open`] refused for its encoding might say. The caller must verify the names in it.
+pub(crate) fn unverified_readings(bytes: &[u8]) -> impl Iterator<Item = Sheet> {
+    code_page::unverified_readings(bytes).map(|text| Sheet::from_text(&text))
 }
 
 #[cfg(not(feature = "xlsx"))]
@@ -203,6 +196,8 @@ pub(crate) struct Sheet {
     separators: &'static [u8],
     /// The formats of a workbook's rows, by line number.
     formats: HashMap<usize, Arc<RowFormat>>,
+    /// Whether the file was not Unicode, so that its encoding had to be detected.
+    pub(crate) is_code_page: bool,
 }
 
 impl Sheet {
@@ -211,23 +206,8 @@ impl Sheet {
             text: text.replace("\r\n", "\n").replace('\r', "\n"),
             separators: &SEPARATORS,
             formats: HashMap::new(),
+            is_code_page: false,
         }
-    }
-
-    /// Decodes non-Unicode text, if its bytes show whether it is Korean or Western.
-    pub(crate) fn from_legacy_encoding(bytes: &[u8]) -> Result<Self, ImportError> {
-        let runs = || bytes.split(u8::is_ascii).map(<[u8]>::len);
-        let (korean, _, has_errors) = EUC_KR.decode(bytes);
-        let is_chinese = |c: char| ('一'..='龥').contains(&c);
-        if !has_errors && runs().all(|run| run % 2 == 0) && !korean.contains(is_chinese) {
-            return Ok(Self::from_text(&korean));
-        }
-        let western = WINDOWS_1252.decode(bytes).0;
-        let is_usual = |c: char| c.is_ascii() || c.is_alphabetic() || "€£–—’°·\u{a0}".contains(c);
-        if runs().all(|run| run <= 2) && western.chars().all(is_usual) {
-            return Ok(Self::from_text(&western));
-        }
-        Err(ImportError::new(Cause::UnknownEncoding, &[]))
     }
 
     /// Replaces the full-width letters and digits of East Asian keyboards with ASCII.
@@ -242,6 +222,7 @@ impl Sheet {
             text: self.text.chars().map(narrow).collect(),
             separators: self.separators,
             formats: self.formats.clone(),
+            is_code_page: self.is_code_page,
         }
     }
 

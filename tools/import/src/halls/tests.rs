@@ -1,6 +1,6 @@
 mod sales;
 
-use encoding_rs::{EUC_KR, GBK, WINDOWS_1252};
+use encoding_rs::{EUC_KR, GBK, SHIFT_JIS, WINDOWS_1252};
 
 use super::*;
 use crate::files::ImportResult;
@@ -143,6 +143,8 @@ fn legacy_encodings_are_accepted_only_if_they_can_be_detected() {
     assert_eq!(category(EUC_KR, "R석").as_deref(), Some("R석"));
     assert_eq!(category(WINDOWS_1252, "Äußere Loge").as_deref(), Some("Äußere Loge"));
     assert_eq!(category(GBK, "一等座位"), None);
+    assert_eq!(category(SHIFT_JIS, "アリーナ").as_deref(), Some("アリーナ"));
+    assert_eq!(category(SHIFT_JIS, "S席"), None);
 }
 
 #[test]

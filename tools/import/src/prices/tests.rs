@@ -3,6 +3,7 @@ mod uncategorised;
 
 use std::collections::BTreeMap;
 
+use encoding_rs::{EUC_KR, SHIFT_JIS, WINDOWS_1252};
 use serde_json::json;
 
 use super::*;
@@ -91,6 +92,18 @@ fn the_same_prices_are_read_however_a_spreadsheet_saved_them() {
     }
     assert_eq!(import_summary(EUC_KR.encode("등급,가격\nR석,\"27,000원\"").0, "", None), "R석 27000 KRW");
     assert_eq!(import_summary(WINDOWS_1252.encode("Bühne;9,90 €").0, "", None), "Bühne 9.90 EUR");
+}
+
+#[test]
+fn prices_in_an_undetected_encoding_are_read_only_if_no_name_can_be_garbled() {
+    let read = |encoding: &'static encoding_rs::Encoding, table: &str| {
+        import_summary(encoding.encode(table).0, "KRW", None)
+    };
+
+    assert_eq!(read(SHIFT_JIS, "Category,Price,Note\nPrime,5000,2階"), "Prime 5000 KRW");
+    assert_eq!(read(EUC_KR, "Category,Price,Note\nR석,5000,特"), "R석 5000 KRW");
+    let refused = read(SHIFT_JIS, "Category,Ticket type,Price\nPrime,一般,5000");
+    assert!(refused.ends_with("in Excel as \"CSV UTF-8\""), "{refused}");
 }
 
 #[test]
