@@ -43,6 +43,7 @@ use usher_events::ids::ActorHeader;
 use usher_events::internal::Till;
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
+use usher_halls::internal::place_name;
 
 use self::action_totals::{ActionTotals, KeyTotals};
 use self::benefits::Findings;
@@ -324,26 +325,30 @@ impl<'a> ReportPage<'a> {
         }
     }
 
-    /// Returns a showing's title, with its hall and start time if the title is ambiguous. A title that all showings
-    /// share is left out.
+    /// Returns a showing's title and venue, with its hall and start time if the title is ambiguous. A title that all
+    /// showings share is left out.
     fn showing_name(&self, at: u32) -> String {
         let Some(ShowingState { showing, hall }) = self.history.halls.showing_at(at) else {
             return String::new();
         };
         let same = self.showings_titled(&showing.title);
         if same == 1 && showing.title != self.history.title() {
-            return showing.title.clone();
+            return self.title_with_place(showing);
         }
-        let is_only_title = same == self.history.halls.showings.len();
-        let name = if is_only_title { hall.name().to_owned() } else { self.title_with_hall(showing) };
+
+        let name = if same == self.history.halls.showings.len() {
+            place_name(showing.venue.as_ref(), hall.name())
+        } else {
+            self.title_with_place(showing)
+        };
         format!("{name}, {} {}", self.clock.day(showing.starts_at), self.clock.minute(showing.starts_at))
     }
 
-    /// Returns a showing's title. If it is ambiguous, the venue and the hall follow.
-    fn title_with_hall(&self, showing: &Showing) -> String {
+    /// Returns a showing's title and venue. If the title is ambiguous, the hall follows.
+    fn title_with_place(&self, showing: &Showing) -> String {
         let mut parts = vec![showing.title.as_str()];
+        parts.extend(showing.venue.as_deref());
         if self.showings_titled(&showing.title) > 1 {
-            parts.extend(showing.venue.as_deref());
             parts.extend(self.history.halls.hall(&showing.plan).map(Hall::name));
         }
         parts.join(" · ")

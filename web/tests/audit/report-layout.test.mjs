@@ -99,3 +99,31 @@ for (const language of ["en", "ko"]) {
     await closeContexts(context);
   });
 }
+
+for (const [style, nameOf] of Object.entries({
+  short: (nth) => `v${nth}`,
+  wide: (nth) => `gwangmyeong-mw${nth}`,
+  long: (nth) => `manager-gwangmyeon${nth}`,
+})) {
+  test(`the first page is one sheet with 190 keys that have ${style} names`, async () => {
+    const national = await service.schedule({ opensInS: 600, title: "Northern Lights" });
+    for (let nth = 100; nth < 290; nth++) {
+      const key = await createApiKey(service, nameOf(nth), "operator");
+      assert.ok(key, `the key ${nameOf(nth)} must be created`);
+      await service.operate("PATCH", `${national}/policy`, { capacity: 1000 + nth }, key);
+    }
+
+    for (const language of ["en", "ko"]) {
+      const file = join(tempDir(), "report.html");
+      const options = ["--opening", national, "--lang", language, "--html", file];
+      const { code, stderr } = await runUsher(["audit", "report", "--log", service.dir, ...options]);
+      assert.equal(code, 0, stderr);
+
+      const context = await newContext(browser, PHONE);
+      const page = await openPage(context, pathToFileURL(file).href);
+      await page.$eval("main", (laterPages) => laterPages.remove());
+      assert.equal(await countSheets(page), 1, language);
+      await closeContexts(context);
+    }
+  });
+}

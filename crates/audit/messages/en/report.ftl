@@ -389,9 +389,9 @@ seats-question = Did the rules for seats hold?
 seats-held = Within each showing, no seat had two holders at once.
 seats-broken = No. The rules for seats were broken.
 wanted-title = Demand for each seat
-wanted-caption = The larger the dot, the more often the seat was held, or requested without success.
+wanted-caption = The larger the dot, the more often the seat was held, or requested without success. Showings in which no seat was requested twice are left out.
 wanted-most = { $seat } was requested at least { $times }
-holders-title = The seat in these halls that changed hands most often: { $seat }
+holders-title = The seat in the busiest showings that changed hands most often: { $seat }
 holders-caption = It was taken { $n } times. Grey is held, dark is booked, and the labels are queue numbers.
 gaps-title = Time from one holder of a seat to the next
 gaps-caption = In these halls, a freed seat was taken again { $times } (within 30 seconds: { $soon }).
@@ -454,9 +454,10 @@ hand-answer = { $n ->
     [one] In this log, staff, shops and sales channels acted once.
    *[other] In this log, staff, shops and sales channels acted { $n } times.
 }
-hand-note = These are the records behind the first page, numbered in order of time. A shortened list keeps each key’s actions with a reason, and then its largest. The report’s JSON has the positions of further records.
+hand-note = These are the records behind the first page, numbered in order of time. A shortened list begins with the actions before the draw, and then those with others present. Among equals it keeps each key’s actions with a reason, and then its largest. The report’s JSON has the positions of further records.
 act-scheduled = Scheduled the opening with { $count }.
 act-reserved = Used a plan that blocks { $count }, sells them later or keeps them for the house.
+act-reserved-in = Used a plan for “{ $title }” that blocks { $count }, sells them later or keeps them for the house.
 act-rescheduled = Changed the opening: { $list }.
 act-policy = Changed the policy: { $list }.
 act-standard-prices = Set the standard prices of { $name }: { $list }.

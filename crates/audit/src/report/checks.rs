@@ -1,5 +1,7 @@
 //! Renders the report's sections on each rule, its violations, and what the log cannot prove.
 
+use std::collections::BTreeSet;
+
 use maud::{Markup, html};
 use usher_events::event::Event;
 
@@ -13,10 +15,23 @@ const MAX_LISTED_VIOLATIONS: usize = 20;
 /// Maximum number of policy changes listed beside a rule.
 const MAX_LISTED_CHANGES: usize = 4;
 
+/// Returns the violations that get a row. The first page counts broken rules, so a shortened list begins with the first
+/// violation of each.
+fn listed_violations(violations: &[Violation]) -> Vec<&Violation> {
+    if violations.len() <= MAX_LISTED_VIOLATIONS {
+        return Vec::from_iter(violations);
+    }
+
+    let mut rules = BTreeSet::new();
+    let (first, repeated): (Vec<_>, Vec<_>) =
+        violations.iter().partition(|it| rules.insert(it.broken.rule()));
+    first.into_iter().chain(repeated).take(MAX_LISTED_VIOLATIONS).collect()
+}
+
 impl ReportPage<'_> {
     pub(super) fn violations_section(&self) -> Markup {
         let referee = &self.report.judge.referee;
-        let listed = &referee.violations()[..referee.violations().len().min(MAX_LISTED_VIOLATIONS)];
+        let listed = listed_violations(referee.violations());
         if listed.is_empty() {
             return html! {};
         }
@@ -33,7 +48,7 @@ impl ReportPage<'_> {
             "broken",
             &t!(self, "broken-answer", n = all),
             html! {
-                (self.table("rows", &["position", "promise", "shown"], MAX_LISTED_VIOLATIONS, listed.iter(), row))
+                (self.table("rows", &["position", "promise", "shown"], MAX_LISTED_VIOLATIONS, listed.iter().copied(), row))
                 (self.omitted_rows_note(all.saturating_sub(listed.len())))
             },
         )

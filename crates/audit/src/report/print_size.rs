@@ -11,7 +11,7 @@ const FALLBACK: &str = "compact";
 const HEIGHT: f64 = 610.0;
 const TEXT_WIDTH: f64 = 490.0;
 const LABEL_WIDTH: f64 = 205.0;
-const KEYS_WIDTH: f64 = 115.0;
+const KEYS_WIDTH: f64 = 105.0;
 const LINE_HEIGHT_EM: f64 = 1.25;
 const PARAGRAPH_SPACING: f64 = 4.0;
 const ROW_SPACING: f64 = 3.0;
@@ -22,13 +22,24 @@ pub(super) struct RowText {
     pub(super) key_lines: Vec<String>,
 }
 
-fn text_height(text: &str, size: f64, width: f64) -> f64 {
-    let length_em: f64 = text.chars().map(|letter| if letter.is_ascii() { 0.5 } else { 1.0 }).sum();
+fn wrapped_height(length_em: f64, size: f64, width: f64) -> f64 {
     (length_em * size / width).ceil() * size * LINE_HEIGHT_EM
 }
 
+fn text_height(text: &str, size: f64, width: f64) -> f64 {
+    let length_em = text.chars().map(|letter| if letter.is_ascii() { 0.5 } else { 1.0 }).sum();
+    wrapped_height(length_em, size, width)
+}
+
+/// Uses the letters of a wide font, not average ones. A chain's keys have similar names, so if one line wraps
+/// unexpectedly, all of them do.
+fn key_line_height(line: &str, size: f64) -> f64 {
+    let length_em = line.chars().map(|letter| if matches!(letter, 'm' | 'w') { 0.95 } else { 0.63 }).sum();
+    wrapped_height(length_em, size, KEYS_WIDTH)
+}
+
 fn row_height(row: &RowText, size: f64) -> f64 {
-    let keys: f64 = row.key_lines.iter().map(|line| text_height(line, size, KEYS_WIDTH)).sum();
+    let keys: f64 = row.key_lines.iter().map(|line| key_line_height(line, size)).sum();
     keys.max(text_height(&row.label, size, LABEL_WIDTH)) + ROW_SPACING
 }
 

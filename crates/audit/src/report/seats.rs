@@ -1,6 +1,9 @@
 //! Renders the report's seat maps: the bookings, the demand for each seat, and the successive holders of a
 //! seat.
 
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
 use maud::{Markup, html};
 use usher_events::ids::SeatId;
 use usher_events::states::SeatState;
@@ -20,14 +23,20 @@ const MAX_DRAWN_SEATS: usize = 30_000;
 const GAP_HISTOGRAM_BUCKET_COUNT: usize = 60;
 
 impl ReportPage<'_> {
-    /// Selects the showings with the most mentions in `activity`, up to the limits on drawn halls and seats. They are in
-    /// order of their start.
-    fn showings_to_draw(&self, activity: impl Iterator<Item = u32>) -> Vec<(u32, &ShowingState)> {
+    /// Selects the `preferred` showings and then those with the most mentions in `activity`, up to the limits on drawn
+    /// halls and seats. They are in order of their start.
+    fn showings_to_draw(
+        &self,
+        preferred: &BTreeSet<u32>,
+        activity: impl Iterator<Item = u32>,
+    ) -> Vec<(u32, &ShowingState)> {
         let mut all: Vec<(u32, &ShowingState)> = (0..).zip(&self.history.halls.showings).collect();
         let mut counts = vec![0_usize; all.len()];
         activity.for_each(|showing| counts[showing as usize] += 1);
-        all.retain(|(at, _)| counts[*at as usize] > 0);
-        all.sort_by_key(|(at, shown)| (std::cmp::Reverse(counts[*at as usize]), shown.showing.starts_at));
+        all.retain(|(at, _)| counts[*at as usize] > 0 || preferred.contains(at));
+        all.sort_by_key(|(at, shown)| {
+            (Reverse((preferred.contains(at), counts[*at as usize])), shown.showing.starts_at)
+        });
         all.truncate(MAX_DRAWN_HALLS);
         let mut room = MAX_DRAWN_SEATS;
         all.retain(|(_, shown)| room.checked_sub(shown.hall.seats.len()).map(|left| room = left).is_some());
@@ -39,8 +48,8 @@ impl ReportPage<'_> {
         let sales = &self.history.sales;
         let standing = sales.bookings.iter().filter(|booking| booking.booked_seats().next().is_some());
         let booked = standing.map(|booking| sales.hold_by_index(booking.hold).showing);
-        let drawn =
-            self.showings_to_draw(booked.chain(self.seats_with_two_holders().map(|(showing, _)| showing)));
+        let with_two_holders = self.seats_with_two_holders().map(|(showing, _)| showing).collect();
+        let drawn = self.showings_to_draw(&with_two_holders, booked);
         let rest = self.history.halls.showings.len() - drawn.len();
         html! {
             @if !drawn.is_empty() {
@@ -122,7 +131,10 @@ impl ReportPage<'_> {
             return html! {};
         }
 
-        let drawn = self.showings_to_draw(self.history.sales.holds.iter().map(|hold| hold.showing));
+        let refused = self.history.refusals.iter().flat_map(|(_, refused)| &refused.by_seat);
+        let with_refusals = refused.filter_map(|it| self.history.halls.find(&it.showing)).collect();
+        let drawn =
+            self.showings_to_draw(&with_refusals, self.history.sales.holds.iter().map(|hold| hold.showing));
         let holders: Vec<Vec<Vec<SeatHolder>>> =
             drawn.iter().map(|(at, _)| self.history.all_holders(*at)).collect();
         let wanted: Vec<Markup> = drawn
@@ -139,7 +151,7 @@ impl ReportPage<'_> {
             |holders: &[SeatHolder]| holders.windows(2).filter(|pair| pair[0].hold != pair[1].hold).count();
         let busiest = seats
             .filter(|(holders, ..)| changes(holders) > 0)
-            .min_by_key(|(holders, ..)| std::cmp::Reverse(changes(holders)));
+            .min_by_key(|(holders, ..)| Reverse(changes(holders)));
 
         self.section("seats", &self.rule_heading(Rule::Seats), html! {
             @if !wanted.is_empty() {
@@ -152,16 +164,22 @@ impl ReportPage<'_> {
         })
     }
 
-    /// Draws how often each seat was held or refused. Returns `None` if no seat was.
+    /// Draws how often each seat was held or refused. Returns `None` if no seat was requested twice.
     fn demand_map(&self, at: u32, shown: &ShowingState, holders: &[Vec<SeatHolder>]) -> Option<Markup> {
-        let mut times: Vec<u64> = holders.iter().map(|holders| holders.len() as u64).collect();
+        // A late payment books with the same hold, so it is not another request.
+        let count_holds =
+            |holders: &Vec<SeatHolder>| holders.chunk_by(|a, b| a.hold == b.hold).count() as u64;
+        let mut times: Vec<u64> = holders.iter().map(count_holds).collect();
         let refused = self.history.refusals.iter().flat_map(|(_, refused)| &refused.by_seat);
         let refused = refused.filter(|refused| refused.showing == shown.showing.showing);
         for (seat, more) in refused.filter_map(|it| Some((shown.hall.find(&it.seat)?, it.count))) {
             times[seat as usize] = times[seat as usize].saturating_add(more);
         }
         let (max_count, seat) =
-            times.iter().copied().zip(0_u32..).min_by_key(|(times, _)| std::cmp::Reverse(*times))?;
+            times.iter().copied().zip(0_u32..).min_by_key(|(times, _)| Reverse(*times))?;
+        if max_count < 2 {
+            return None;
+        }
 
         let drawing = HallDrawing::new(&shown.hall);
         // A dot's area is proportional to the count, up to the size of a seat.
@@ -187,8 +205,8 @@ impl ReportPage<'_> {
             seat = self.history.halls.seat_labels(at, &[seat]),
             times = self.count_with_unit("times", max_count)
         );
-        (max_count > 0).then(
-            || html! { li { h3 { (self.showing_name(at)) } " " small { (says) } (drawing.svg(&says, shapes)) } },
+        Some(
+            html! { li { h3 { (self.showing_name(at)) } " " small { (says) } (drawing.svg(&says, shapes)) } },
         )
     }
 

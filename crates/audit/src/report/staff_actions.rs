@@ -1,27 +1,47 @@
 //! Renders the records behind each row of the first page.
 
 use std::cmp::Reverse;
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 
 use maud::{Markup, html};
-use usher_events::event::{Event, GateChanged, HallChanged, ShowingChanged};
+use usher_events::event::{Event, GateChanged, HallChanged, PlanAdded, ShowingChanged};
 use usher_events::ids::{ActorHeader, SeatId, ShowingId};
 use usher_events::plan::{Money, Showing};
 use usher_events::{queue_events, sale_events, writer_events};
-use usher_halls::internal::{HallRecord, price_list};
+use usher_halls::internal::{HallRecord, place_name, price_list};
 
 use super::action_totals::{ActionTotals, kind_id};
 use super::benefits::find_seats;
 use super::{ReportPage, actor_without_reason, policy};
 use crate::formatting::format_count;
-use crate::history::{Action, ActionKind, Effect, Terms};
+use crate::history::{Action, ActionKind, Effect, Terms, showings_in};
 use crate::settings::{Difference, Settings};
 
 /// Maximum number of listed actions of one kind.
 const MAX_ROWS: usize = 500;
-/// The same for one key, so that a busy key does not crowd out the others.
+/// The same for one key and [`Occasion`], so that a busy key does not crowd out the others.
 const MAX_ROWS_PER_KEY: usize = 100;
 const MAX_PURCHASE_STEPS_PER_KEY: usize = 10;
+
+/// The column of the first page that counts an action, in the order in which a shortened list prefers them.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+enum Occasion {
+    BeforeDraw,
+    OthersPresent,
+    Ordinary,
+}
+
+impl Occasion {
+    fn of(action: &Action) -> Self {
+        if action.is_before_draw {
+            Self::BeforeDraw
+        } else if action.were_others_present {
+            Self::OthersPresent
+        } else {
+            Self::Ordinary
+        }
+    }
+}
 
 impl ReportPage<'_> {
     pub(super) fn staff_actions_section(&self) -> Markup {
@@ -37,14 +57,18 @@ impl ReportPage<'_> {
         let id = kind_id(totals.kind);
         let keys =
             totals.keys.iter().map(|key| format!("{} ×{}", self.actor(&key.actor), format_count(key.count)));
-        let listed = self.listed_actions(totals.kind);
+        let listed = self.listed_actions(totals);
 
         let row = |action: &&Action| {
             let (says, text) = self.describe_action(action);
             let reason = ActorHeader::parse(&action.actor).reason.filter(|reason| Some(*reason) != text);
             html! {
                 th scope="row" { b.badge { (action.number) } }
-                td { (self.time(action.when.at)) }
+                td {
+                    (self.time(action.when.at))
+                    @if action.is_before_draw { " " small { (t!(self, "column-before-draw")) } }
+                    @if action.were_others_present { " " small { (t!(self, "column-others-present")) } }
+                }
                 td { (self.actor(&action.actor)) }
                 td {
                     (says)
@@ -63,22 +87,28 @@ impl ReportPage<'_> {
         }
     }
 
-    /// Returns the actions that get a row, in order. Those with a reason are preferred, and then
-    /// the largest.
-    fn listed_actions(&self, kind: ActionKind) -> Vec<&Action> {
+    /// Returns the actions that get a row. A complete list is in order of time. A shortened one begins with what the
+    /// first page counts separately, and otherwise prefers actions with a reason, and then the largest.
+    fn listed_actions(&self, totals: &ActionTotals) -> Vec<&Action> {
+        let kind = totals.kind;
         let mut actions = Vec::from_iter(self.history.actions().iter().filter(|it| it.effect.kind == kind));
         actions.sort_by_cached_key(|it| {
-            Reverse((ActorHeader::parse(&it.actor).reason.is_some(), it.effect.seat_count))
+            let has_reason = ActorHeader::parse(&it.actor).reason.is_some();
+            (Occasion::of(it), Reverse((has_reason, it.effect.seat_count)))
         });
-        let limit = if kind.is_purchase_step() { MAX_PURCHASE_STEPS_PER_KEY } else { MAX_ROWS_PER_KEY };
-        let mut rows_by_key = HashMap::<_, usize>::new();
+
+        let mut row_counts = HashMap::<_, usize>::new();
         actions.retain(|action| {
-            let rows = rows_by_key.entry(actor_without_reason(&action.actor)).or_default();
+            let is_routine = kind.is_purchase_step() && !action.is_before_draw;
+            let rows =
+                row_counts.entry((actor_without_reason(&action.actor), Occasion::of(action))).or_default();
             *rows += 1;
-            *rows <= limit
+            *rows <= if is_routine { MAX_PURCHASE_STEPS_PER_KEY } else { MAX_ROWS_PER_KEY }
         });
         actions.truncate(MAX_ROWS);
-        actions.sort_by_key(|action| action.number);
+
+        let is_shortened = actions.len() < totals.count;
+        actions.sort_by_key(|action| (is_shortened.then(|| Occasion::of(action)), action.number));
         actions
     }
 
@@ -127,12 +157,17 @@ impl ReportPage<'_> {
             t!(self, id, count = self.count_with_unit("seats", seats.len()), seats = named(showing, seats))
         };
         let on_showing = |id: &str, showing: &Showing| {
-            t!(self, id, title = self.title_with_hall(showing), time = self.date_time(showing.starts_at))
+            t!(self, id, title = self.title_with_place(showing), time = self.date_time(showing.starts_at))
         };
 
         let mut text = None;
         let says = match &*act.event {
-            _ if kind == ActionKind::Reserved => t!(self, "act-reserved", count = count),
+            event if kind == ActionKind::Reserved => match showings_in(event) {
+                [showing] => {
+                    t!(self, "act-reserved-in", count = count, title = self.title_with_place(showing))
+                }
+                _ => t!(self, "act-reserved", count = count),
+            },
             Event::OpeningScheduled(_) => t!(self, "act-scheduled", count = count),
             Event::OpeningRescheduled(event) => {
                 let differences =
@@ -160,7 +195,7 @@ impl ReportPage<'_> {
                         name = record.hall_name(),
                         list = price_list(&record.prices)
                     ),
-                    None => t!(self, "act-plan", name = event.name.to_string()),
+                    None => t!(self, "act-plan", name = self.plan_with_venue(event)),
                 }
             }
             Event::ShowingAdded(event) => on_showing("act-showing-added", &event.showing),
@@ -175,7 +210,7 @@ impl ReportPage<'_> {
                     _ => "act-showing-changed",
                 };
                 let time = self.date_time(showing.starts_at);
-                t!(self, id, title = self.title_with_hall(showing), time = time, list = list, count = count)
+                t!(self, id, title = self.title_with_place(showing), time = time, list = list, count = count)
             }
             Event::HouseSeatsReleased(event) => on_showing("act-house-seats", &event.showing),
             Event::SeatsBlocked(event) => {
@@ -232,6 +267,20 @@ impl ReportPage<'_> {
         };
 
         (says, text)
+    }
+
+    /// Returns a plan's name, with its venue and hall if only one venue uses it.
+    fn plan_with_venue(&self, PlanAdded { name, plan, .. }: &PlanAdded) -> String {
+        if let Some(record) = HallRecord::decode(name.as_str(), plan) {
+            return format!("{name} ({})", record.hall_name());
+        }
+
+        let users = self.history.halls.showings.iter().filter(|it| it.showing.plan == *name);
+        let venues = BTreeSet::from_iter(users.map(|it| it.showing.venue.as_ref()));
+        match Vec::from_iter(venues)[..] {
+            [venue @ Some(_)] => format!("{name} ({})", place_name(venue, &plan.seating.name)),
+            _ => name.to_string(),
+        }
     }
 
     /// Describes the gate flag that the row `kind` counts.

@@ -12,6 +12,7 @@ mod faults;
 mod protected;
 mod quiet;
 mod report;
+mod report_chain;
 mod report_claims;
 mod report_statements;
 mod reproduction;
