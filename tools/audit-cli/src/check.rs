@@ -59,6 +59,9 @@ enum Warning {
 #[derive(Debug, Serialize)]
 struct CheckFindings {
     held: bool,
+    /// Whether the check fails only because a required witness has cosigned nothing.
+    #[serde(skip)]
+    is_only_unwitnessed: bool,
     log: String,
     as_of: String,
     openings: usize,
@@ -133,11 +136,15 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     // Released scripts expect `--strict` to pass an overlap within one opening.
     let fails_strict = !duplicates.is_empty() || overlaps.iter().any(OverlappingShowings::spans_openings);
 
+    let is_log_valid = read.validator.referee.violation_count() == 0
+        && duplicates.iter().all(|duplicate| duplicate.double_bookings.is_empty())
+        && screens.as_ref().is_none_or(|screens| screens.differences.is_empty())
+        && compared.receipts.as_ref().is_none_or(|receipts| receipts.differences.is_empty());
+
     let found = CheckFindings {
-        held: read.validator.referee.violation_count() == 0
-            && duplicates.iter().all(|duplicate| duplicate.double_bookings.is_empty())
-            && screens.as_ref().is_none_or(|screens| screens.differences.is_empty())
-            && compared.differences().next().is_none(),
+        held: is_log_valid && compared.differences().next().is_none(),
+        is_only_unwitnessed: is_log_valid
+            && compared.published.as_ref().is_some_and(evidence::CheckedCheckpoints::only_lacks_cosignatures),
         log: read.location.clone(),
         as_of: format_position_reached(&read),
         openings,
@@ -292,7 +299,16 @@ fn evidence_text(found: &CheckFindings) -> String {
         if !published.witnesses.is_empty() {
             says += &format!(", cosigned by {}", join_names(&published.witnesses));
         }
-        text += &comparison_line(&says, &published.differences);
+        if published.only_lacks_cosignatures() {
+            text += &comparison_line(&says, &[]);
+            text.extend(published.differences.iter().map(|absence| {
+                format!(
+                    "  MISSING {absence}: check the key, and that `usher audit watch` reaches the witness\n"
+                )
+            }));
+        } else {
+            text += &comparison_line(&says, &published.differences);
+        }
         if !published.unverified.is_empty() {
             let names = join_names(&published.unverified);
             text += &format!("  note    cosignatures of {names} were not verified: pass --witness-key\n");
@@ -324,7 +340,15 @@ fn evidence_text(found: &CheckFindings) -> String {
 }
 
 fn findings_text(found: &CheckFindings, is_truncated: bool) -> String {
-    let mut text = if found.held { "Every rule held\n" } else { "A RULE WAS BROKEN\n" }.to_owned();
+    let verdict = if found.held {
+        "Every rule held"
+    } else if found.is_only_unwitnessed {
+        "NOT WITNESSED: no violation was found, but a required cosignature is missing"
+    } else {
+        "A RULE WAS BROKEN"
+    };
+
+    let mut text = format!("{verdict}\n");
     text.extend(
         found.rules.iter().map(|finding| result_line(finding.says, finding.broken, &finding.examples)),
     );

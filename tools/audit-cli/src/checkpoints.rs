@@ -33,6 +33,8 @@ use crate::witness_key::WitnessKey;
 const HEADS_FILE: &str = "heads.jsonl";
 /// The file that holds the newest checkpoint.
 const CHECKPOINT_FILE: &str = "checkpoint";
+/// The file that keeps the last cosigned checkpoint when one without a cosignature replaces it.
+const COSIGNED_FILE: &str = "checkpoint-cosigned";
 /// The file of public keys that verify current and earlier checkpoints, one per line.
 const KEYS_FILE: &str = "keys";
 
@@ -309,12 +311,14 @@ impl CheckpointPublisher {
         self.append_heads(new)?;
         self.needs_cosignature = self.witness.is_some();
         let note = self.sign_checkpoint()?;
-        self.write_checkpoint(&note)?;
-        let witnessed = match &mut self.witness {
-            Some(witness) => witness.cosign(&self.published_tree.tree, note).await?,
-            None => return Ok(true),
+        let cosigned = match &mut self.witness {
+            Some(witness) => Some(witness.cosign(&self.published_tree.tree, &note).await),
+            None => None,
         };
-        self.write_checkpoint(&witnessed)?;
+
+        // The new heads are published even while the witness is down.
+        self.write_checkpoint(cosigned.as_ref().and_then(|it| it.as_ref().ok()).unwrap_or(&note))?;
+        cosigned.transpose()?;
         self.needs_cosignature = false;
         Ok(true)
     }
@@ -360,13 +364,27 @@ impl CheckpointPublisher {
         Ok(note)
     }
 
-    /// Replaces the checkpoint file atomically, so that readers see either the old or the new checkpoint.
+    /// Publishes `note` as the newest checkpoint, without losing the last cosignature.
     fn write_checkpoint(&self, note: &Note) -> Result<(), CheckpointError> {
-        let new = self.folder.join(".checkpoint");
+        let bytes = note.to_bytes();
         let path = self.folder.join(CHECKPOINT_FILE);
+        if !has_cosignature(&bytes) && path.exists() {
+            let previous =
+                read_bounded(&path, MAX_FILE_BYTES).map_err(|error| CheckpointError::File(path, error))?;
+            if has_cosignature(&previous) {
+                self.replace_file(COSIGNED_FILE, &previous)?;
+            }
+        }
+        self.replace_file(CHECKPOINT_FILE, &bytes)
+    }
+
+    /// Replaces a file atomically, so that readers see either the old or the new content.
+    fn replace_file(&self, name: &str, content: &[u8]) -> Result<(), CheckpointError> {
+        let new = self.folder.join(".checkpoint");
+        let path = self.folder.join(name);
         let write = || {
             let mut file = File::create(&new)?;
-            file.write_all(&note.to_bytes())?;
+            file.write_all(content)?;
             file.sync_all()?;
             fs::rename(&new, &path)
         };
@@ -374,10 +392,15 @@ impl CheckpointPublisher {
     }
 }
 
+/// Whether a checkpoint has a signature line besides the log's own.
+fn has_cosignature(note: &[u8]) -> bool {
+    String::from_utf8_lossy(note).lines().filter(|line| line.starts_with("— ")).count() > 1
+}
+
 impl Witness {
     /// Asks the witness to cosign the checkpoint `note`, and returns the note with the cosignature. The
     /// witness agrees if the Merkle tree extends the one it knows (c2sp.org/tlog-witness).
-    async fn cosign(&mut self, tree: &MerkleTree, note: Note) -> Result<Note, CheckpointError> {
+    async fn cosign(&mut self, tree: &MerkleTree, note: &Note) -> Result<Note, CheckpointError> {
         let failed = |why: String| CheckpointError::Witness(self.url.clone(), why);
         for _ in 0..2 {
             let mut body = format!("old {}\n", self.known_tree_size);

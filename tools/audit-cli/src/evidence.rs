@@ -66,9 +66,17 @@ pub(super) struct CheckedCheckpoints {
     /// How many published hash chain heads, from the first, the log's key and all given witnesses signed.
     #[serde(skip)]
     signed: usize,
+    /// How many of the `differences` only say that a witness has cosigned nothing.
+    #[serde(skip)]
+    absent_witnesses: usize,
 }
 
 impl CheckedCheckpoints {
+    /// Whether the only difference is a missing cosignature, which an outage of the witness also causes.
+    pub(super) fn only_lacks_cosignatures(&self) -> bool {
+        self.absent_witnesses > 0 && self.absent_witnesses == self.differences.len()
+    }
+
     fn read(folder: &Path, witnesses: &[WitnessKey]) -> Result<(Self, Vec<ChainHead>), AuditError> {
         let files = PublishedTree::checkpoint_files(folder).map_err(AuditError::bad_request)?;
         let keys = PublishedTree::read_keys(folder).map_err(AuditError::bad_request)?;
@@ -93,7 +101,10 @@ impl CheckedCheckpoints {
                 signed.iter().filter(|checkpoint| checkpoint.witnesses.iter().any(|it| it == name));
             match cosigned.map(|checkpoint| checkpoint.head_count).max() {
                 Some(size) => found.signed = found.signed.min(size),
-                None => found.differences.push(format!("no checkpoint is cosigned with the key of {name}")),
+                None => {
+                    found.differences.push(format!("no checkpoint is cosigned with the key of {name}"));
+                    found.absent_witnesses += 1;
+                }
             }
         }
 
@@ -261,6 +272,7 @@ SnIST2P6JQC3MdlUb5YplxuHpEYX/8kLzMiOrZ/6iWM=
         let stripped =
             check_checkpoint(COSIGNED_CHECKPOINT.split("— witness").next().unwrap(), &[WITNESS_PUBLIC_KEY]);
         assert_eq!(stripped.differences, ["no checkpoint is cosigned with the key of witness.example"]);
+        assert!(stripped.only_lacks_cosignatures() && !backdated.only_lacks_cosignatures());
         assert!(WITNESS_PUBLIC_KEY.replace("witness", "other").parse::<WitnessKey>().is_err());
     }
 }

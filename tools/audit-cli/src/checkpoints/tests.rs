@@ -136,3 +136,32 @@ async fn a_witness_cosigns_only_checkpoints_that_extend_the_previous_one() {
     assert!(refused.contains("it has witnessed a different log"), "{refused}");
     verify_folder(other.path()).unwrap();
 }
+
+#[tokio::test]
+async fn the_last_cosigned_checkpoint_is_kept_while_the_witness_is_down() {
+    let folder = tempfile::tempdir().unwrap();
+    let key = SecretString::from(generate_secret());
+    let url = start_mock_witness(Arc::new(Mutex::new((0, tlog_tiles::EMPTY_HASH)))).await;
+    // Returns how many heads each checkpoint covers, and how many cosignatures it has.
+    let checkpoints = || {
+        let published = PublishedTree::read(folder.path()).unwrap();
+        let keys = PublishedTree::read_keys(folder.path()).unwrap();
+        let files = PublishedTree::checkpoint_files(folder.path()).unwrap();
+        let verified = files.iter().map(|file| published.verify(file, &keys, &[]).unwrap());
+        Vec::from_iter(verified.map(|it| (it.head_count, it.unverified_signers.len())))
+    };
+
+    let mut working = publisher(folder.path(), &key, Some(url.clone())).unwrap();
+    working.publish([chain_head("a", 1)].into_iter()).await.unwrap();
+    assert_eq!(checkpoints(), [(1, 1)]);
+
+    let mut failing = publisher(folder.path(), &key, Some(format!("{url}/down"))).unwrap();
+    for seq in 1..4 {
+        failing.publish([chain_head("a", seq)].into_iter()).await.unwrap_err();
+        assert_eq!(checkpoints(), [(seq as usize, 0), (1, 1)]);
+    }
+
+    let mut recovered = publisher(folder.path(), &key, Some(url)).unwrap();
+    recovered.publish([chain_head("a", 3)].into_iter()).await.unwrap();
+    assert_eq!(checkpoints(), [(3, 1), (1, 1)]);
+}
