@@ -103,6 +103,8 @@ test("a draft lists its validation errors, survives a reload, and is published a
   await waitForText(page, "ul.fault", "won.csv, line 1");
   await assertAccessible(page, "new-opening-prices");
   await page.click("ul.fault >> text=₩31,000");
+  await page.check("[name=table-purpose][value=new_standard]");
+  await confirmDialog(page);
   await waitForText(page, "[data-hall=large] td", "₩31,000");
 
   await goToStep(page, "rules");

@@ -207,7 +207,7 @@ test("a concert's table with one price column names the youth price that it inhe
   const { context, page } = await importWithTable("concert", 40_000);
   await answer(page, "one_off_prices");
 
-  await waitForText(page, "[data-note=inherited-prices]", /Hall 1: Front Youth ₩11,000, Standard Youth ₩11,000\./);
+  await waitForText(page, "[data-note=inherited-prices]", /Hall 1: Front Youth ₩11,000; Standard Youth ₩11,000\./);
   await waitForText(page, "[data-summary=prices]", "the hall’s standard where the table has no price");
   await assertAccessibleFullPage(page, "table-purpose");
   await assertAccessibleFullPage(page, "table-purpose-phone", PHONE_WIDTH);

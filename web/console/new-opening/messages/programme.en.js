@@ -42,10 +42,10 @@ export const en = {
   drawLayout: "Create the first one’s layout",
 
   priceTableTitle: "Price table",
-  newStandardHint: "For a rise or a cut. Showings without a band get them, as does the next opening.",
+  newStandardHint: "For a rise or a cut. Showings without a band get the table’s prices, as does the next opening.",
   /** @param {string} showings @param {string} band */
   oneOffHint: (showings, band) =>
-    `For a special event. Showings that have no band now (${showings}) get them as the band “${band}”. The hall’s standard stays.`,
+    `For a special event. Showings that have no band now (${showings}) get the table’s prices, as the band “${band}”. The hall’s standard stays.`,
   bandsOnlyHint:
     "Showings without a band keep the hall’s standard. Check the table’s bands, which may be out of date or meant for another hall.",
   cancel: "Cancel",

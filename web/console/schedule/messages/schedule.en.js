@@ -165,8 +165,8 @@ export const en = {
   newStandard: "Standard prices from now on",
   purposeHints: {
     new_standard:
-      "For a rise or a cut. Rows without a band get them, as do later showings and the next opening. Halls and showings that the file does not list stay as they are.",
-    one_off_prices: "For a special event. Rows without a band get them, and the hall’s standard stays.",
+      "For a rise or a cut. Rows without a band get the table’s prices, as do later showings and the next opening. Halls and showings that the file does not list stay as they are.",
+    one_off_prices: "For a special event. Rows without a band get the table’s prices, and the hall’s standard stays.",
     bands_only: "Rows without a band get the hall’s standard, which stays. Only the table’s bands are used.",
   },
   purposeMissing: "First choose what the price table is for.",
