@@ -11,7 +11,7 @@ import subprocess
 import sys
 import tempfile
 import tomllib
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -29,6 +29,8 @@ class Case:
 
     name: str
     imports: tuple[tuple[str, str | None], ...]
+    flags: tuple[str, ...] = ()
+    oldest_release: tuple[int, ...] = ()
 
 
 def sample_texts() -> Iterator[str]:
@@ -55,6 +57,36 @@ def table_with(bands: list[str]) -> str:
     return f"Band,Category,Price\n{''.join(rows)}"
 
 
+def standard_price_cases() -> Iterator[Case]:
+    """Each has a week of films at 14,000 won, a file with another table, and then a film without a table."""
+
+    def showings(days: Iterable[int], start: str) -> str:
+        return HEADINGS + "".join(f"\nDune,1,2036-03-{day:02},{start}:00,{start}:55" for day in days)
+
+    def table(price: int) -> str:
+        return f"Category,Price\nStandard,{price}\n"
+
+    week = (showings(range(1, 8), "14"), table(14_000))
+    later_film = (showings([9], "10"), None)
+    for name, days, start, price in [
+        ("an unchanged table", range(8, 15), "14", 14_000),
+        ("a rise in the same week", range(1, 8), "14", 15_000),
+        ("a rise in an added week", range(8, 15), "14", 15_000),
+        ("a cut in an added week", range(8, 15), "14", 13_000),
+        ("a rise in a file of three days", range(8, 11), "14", 15_000),
+        ("a festival of four days", range(8, 12), "20", 40_000),
+        ("a free festival", range(8, 12), "20", 0),
+        ("an opera in the middle of the week", [4], "20", 40_000),
+        ("an opera on the last night", [7], "20", 40_000),
+        ("an opera on the day after", [8], "20", 40_000),
+        ("an opera weeks ahead", [28], "20", 40_000),
+        ("an opera on every later Saturday", range(8, 30, 7), "20", 40_000),
+    ]:
+        # Halls have had recorded standard prices since 0.7.0.
+        imports = (week, (showings(days, start), table(price)), later_film)
+        yield Case(name, imports, flags=("--strict",), oldest_release=(0, 7, 0))
+
+
 def cases(usher: Path) -> Iterator[Case]:
     prices = (SAMPLES / "prices.csv").read_text()
     for text in dict.fromkeys(sample_texts()):
@@ -76,6 +108,7 @@ def cases(usher: Path) -> Iterator[Case]:
     special = (schedule_with(["Special", "Special"]), table_with(["Special"]))
     yield Case("a film after a band", (special, (schedule_with(["standard"], first_day=3), None)))
     yield Case("a film that replaces one with a band", (special, (schedule_with([""], "Cartoon"), None)))
+    yield from standard_price_cases()
 
 
 def seating(name: str, table: str) -> dict[str, Any]:
@@ -116,6 +149,7 @@ def outcome(usher: Path, case: Case) -> tuple[list[int], list[dict[str, Any]]]:
             command = [str(usher), "schedule", "import", "schedule.csv", "--draft", "draft.json", "--apply"]
             command += ["--time-zone", "Asia/Seoul", "--hall", "Hall 1=hall.json", "--hall", "Hall 2=hall.json"]
             command += table_flags(folder, table) if table else []
+            command += case.flags
             codes.append(subprocess.run(command, cwd=folder, capture_output=True, check=False).returncode)
         draft = json.loads((folder / "draft.json").read_text())
     return codes, [with_complete_prices(it, draft["details"][it["plan"]]) for it in draft.get("showings", [])]
@@ -138,6 +172,8 @@ def main() -> int:
         listed = {name for it in corrections if version in it["releases"] for name in it["cases"]}
         differing = set()
         for case, now in current.items():
+            if tuple(map(int, version.split("."))) < case.oldest_release:
+                continue
             if (before := outcome(binary, case)) != now:
                 differing.add(case.name)
                 if case.name not in listed:
