@@ -898,6 +898,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/openings/{opening}/sales/venues": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the free, held and booked seats of each venue, for staff.
+         * @description Cancelled showings, and those that name no venue, are left out. The data can be up to a second old, unless `after`
+         *     requires newer data.
+         */
+        get: operations["venue_sales"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/openings/{opening}/showings": {
         parameters: {
             query?: never;
@@ -3054,8 +3075,9 @@ export interface components {
             /** @example broken */
             reason: string;
             /**
-             * @description Who blocked the seats, and where: the plan (`layout`), staff in several showings (`lasting`), or staff in what was
-             *     then the hall's `last-showing` or in `one-showing` before it. `released` seats are blocked in the plan, but staff
+             * @description Who blocked the seats, and how far. `layout` seats are blocked in the plan. Staff blocked the others up to what was
+             *     then the end of the hall's programme, in several showings (`lasting`) or in one (`last-showing`), or left them on sale
+             *     in a later showing (`one-showing`, with an entry for each block). `released` seats are blocked in the plan, but staff
              *     have put them on sale.
              *
              *     Known values: `lasting`, `layout`, `last-showing`, `one-showing`, `released`.
@@ -3063,14 +3085,15 @@ export interface components {
             scope: "lasting" | "layout" | "last-showing" | "one-showing" | "released" | (string & {});
             seats: components["schemas"]["HallBlockedSeat"][];
             /**
-             * @description The showing, if the seats were blocked or released in only one.
+             * @description The showing, if this block or release covers only one.
              * @example hall-1-0302-1900
              */
             showing?: string | null;
         };
         /**
-         * @description Who blocked the seats, and where: the plan (`layout`), staff in several showings (`lasting`), or staff in what was
-         *     then the hall's `last-showing` or in `one-showing` before it. `released` seats are blocked in the plan, but staff
+         * @description Who blocked the seats, and how far. `layout` seats are blocked in the plan. Staff blocked the others up to what was
+         *     then the end of the hall's programme, in several showings (`lasting`) or in one (`last-showing`), or left them on sale
+         *     in a later showing (`one-showing`, with an entry for each block). `released` seats are blocked in the plan, but staff
          *     have put them on sale.
          */
         HallBlockScope: "lasting" | "layout" | "last-showing" | "one-showing" | "released" | (string & {});
@@ -5084,6 +5107,8 @@ export interface components {
         ProgrammeCheckDocument: {
             /** @description The halls' standard prices before the changes. */
             halls: components["schemas"]["ProgrammeHallPrices"][];
+            /** @description What staff should know, although it is probably intended. */
+            notes?: components["schemas"]["ScheduleWarning"][];
             /** @description For a draft, the plans to publish with it, by name. They keep the venue and time zone of halls without showings. */
             records?: {
                 [key: string]: Record<string, unknown>;
@@ -5930,6 +5955,8 @@ export interface components {
             new_halls: components["schemas"]["ScheduleNewHall"][];
             /** @description The opening's showings that the file does not list, on the days that it covers in each hall. They are kept. */
             not_in_file: components["schemas"]["ScheduledShowing"][];
+            /** @description What staff should know, although it is probably intended. Unlike a warning, a note should not stop an import. */
+            notes?: components["schemas"]["ScheduleWarning"][];
             /** @description The omitted showings that this import removes. Empty unless `remove_omitted` is set. */
             removed: components["schemas"]["ScheduledShowing"][];
             /** @description The requests that import the file into a published opening. Empty if there are `faults`. */
@@ -5938,6 +5965,11 @@ export interface components {
             showings: components["schemas"]["ScheduleLine"][];
             /** @description The halls whose standard prices the price table changes. Empty unless they are `stated`. */
             standard_changes?: components["schemas"]["ScheduleStandardChange"][];
+            /**
+             * @description The file's halls whose standard prices (`before`) are not the price table's (`after`), whatever the options say.
+             *     If there are any, state the table's purpose with `new_standard`, `one_off_prices` or `bands_only`.
+             */
+            table_differences?: components["schemas"]["ScheduleStandardChange"][];
             /** @description What is allowed, but probably not intended. */
             warnings?: components["schemas"]["ScheduleWarning"][];
         };
@@ -6009,6 +6041,8 @@ export interface components {
         };
         /** @description The time zone, and the answers to the questions that a file raises. */
         ScheduleOptions: {
+            /** @description Take only the bands from the price table. Rows without a band get their hall's standard prices, which stay. */
+            bands_only?: boolean;
             /** @description Ids of showings to change as the file says, although they have bookings or are cancelled. */
             change_showings?: string[];
             /**
@@ -6025,6 +6059,8 @@ export interface components {
             empty_cells?: "repeat" | "repeat-with-band" | (string & {}) | null;
             /** @description Ids of showings to leave as they are, whatever the file says. They take precedence over `sold_showings`. */
             keep_showings?: string[];
+            /** @description Make the price table's standard prices those of the file's halls from now on. */
+            new_standard?: boolean;
             /**
              * @description Whether a start before 05:00 is on the date in its row or on the next day.
              *
@@ -6223,17 +6259,23 @@ export interface components {
             /** @description IANA time zone for showings that have none. Defaults to UTC. */
             time_zone?: string | null;
         };
-        /** @description Something that is allowed, but probably not intended. */
+        /** @description A warning or a note about some showings. */
         ScheduleWarning: {
-            /** @description For `outdated-band`, the band's name. */
+            /**
+             * @description For `new-standard`, `one-off-prices` and `outdated-table`, the standard prices and then the table's. For
+             *     `shared-band`, the halls' standard prices.
+             * @example Prime 15.00 EUR -> 16.00 EUR
+             */
+            amounts?: string | null;
+            /** @description For `outdated-band` and `shared-band`, the band's name. */
             band?: string | null;
             doubt?: components["schemas"]["SchedulePriceDoubt"] | null;
             /**
-             * @description What a warning is about. For a value that you do not know, show its `message`.
+             * @description What a warning or a note is about. For a value that you do not know, show its `message`.
              *
-             *     Known values: `other-opening`, `after-sale-end`, `uncertain-prices`, `outdated-band`, `lower-prices`, `omitted-day`, `single-block`, `new-standard`, `hall-in-use`.
+             *     Known values: `other-opening`, `after-sale-end`, `uncertain-prices`, `outdated-band`, `lower-prices`, `omitted-day`, `single-block`, `new-standard`, `hall-in-use`, `one-off-prices`, `outdated-table`, `shared-band`.
              */
-            kind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "single-block" | "new-standard" | "hall-in-use" | (string & {});
+            kind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "single-block" | "new-standard" | "hall-in-use" | "one-off-prices" | "outdated-table" | "shared-band" | (string & {});
             /** @description The cause and the first showings, in English. */
             message: string;
             /** @description For `other-opening`, the opening that uses the same hall. */
@@ -6243,8 +6285,8 @@ export interface components {
             /** @description The ids of the showings, by start. */
             showings: string[];
         };
-        /** @description What a warning is about. For a value that you do not know, show its `message`. */
-        ScheduleWarningKind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "single-block" | "new-standard" | "hall-in-use" | (string & {});
+        /** @description What a warning or a note is about. For a value that you do not know, show its `message`. */
+        ScheduleWarningKind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "single-block" | "new-standard" | "hall-in-use" | "one-off-prices" | "outdated-table" | "shared-band" | (string & {});
         /** @description A showing, before or after an import. */
         ScheduledShowing: {
             /** @description The price band; empty for the standard prices. Remove this field before sending the showing to an opening. */
@@ -7616,6 +7658,47 @@ export interface components {
         VenuePaymentBody: {
             /** @description The amount collected. It must equal the booking's `due`. */
             amount: components["schemas"]["Price"];
+        };
+        /** @description The seats of a venue's showings. */
+        VenueSales: {
+            /**
+             * Format: int64
+             * @example 236
+             */
+            booked: number;
+            /**
+             * @description Whether all its showings have ended.
+             * @example false
+             */
+            ended: boolean;
+            /**
+             * Format: int64
+             * @description Number of free seats, without those that are reserved for the house.
+             * @example 58
+             */
+            free: number;
+            /**
+             * Format: int64
+             * @example 22
+             */
+            held: number;
+            /** @example Seoul */
+            region: string | null;
+            /**
+             * Format: int64
+             * @description The `free` seats of the showings that have not ended.
+             * @example 58
+             */
+            seats_left: number;
+            /** @example Lumen Gangnam */
+            venue: string;
+        };
+        /** @description An opening's seats by venue. */
+        VenueSalesDocument: {
+            /** @example 3.1042 */
+            as_of: string;
+            /** @description Ordered by name. */
+            venues: components["schemas"]["VenueSales"][];
         };
         /** @description The seats left at one venue, over all its showings. */
         VenueSeats: {
@@ -13899,6 +13982,85 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Sales"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden` */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `not-found`: no such opening at `as_of` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    venue_sales: {
+        parameters: {
+            query?: {
+                /** @description An `as_of` token: wait until the view reaches it */
+                after?: string;
+            };
+            header?: never;
+            path: {
+                opening: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The current state */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VenueSalesDocument"];
                 };
             };
             /** @description Problem `malformed` identifies the parameter */
