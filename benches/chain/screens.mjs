@@ -72,15 +72,10 @@ async function find({ browser, service, reference }) {
   return { ms, requests: api.length };
 }
 
-/** Until all 42 seat maps are drawn, which gives each tile its width. @param {Subject} subject */
+/** Until head office sees the national onsale's venues. @param {Subject} subject */
 async function dashboard({ browser, service }) {
-  const { ms, api } = await inBrowser(
-    browser,
-    `${service.base}/console`,
-    signInUntil("#tonight .halls:has(li):not(:has(li[data-showing]:not([style])))"),
-  );
-  const forMaps = api.filter(({ url }) => /\/(seats|plans)\b/.test(url));
-  return { ms, requests: api.length, "requests without seat maps": api.length - forMaps.length };
+  const { ms, api } = await inBrowser(browser, `${service.base}/console`, signInUntil("#region-venues a"));
+  return { ms, requests: api.length };
 }
 
 const doorUrl = (/** @type {{base: string}} */ { base }) => `${base}/console?screen=door&entrance=1&venue=${VENUE}`;

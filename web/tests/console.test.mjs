@@ -84,7 +84,7 @@ test("an opening is given its round, a hall, a showing and other times; closing 
   const context = await visitor(browser, DESKTOP);
   const page = await signedIn(context, service, { screen: "rules", opening });
   await state(page, "drawing");
-  for (const form of ["#beacon", "#plan", "#showing", "#times"]) await unfold(page, form);
+  for (const form of ["#beacon", "#plan"]) await unfold(page, form);
   await says(page, "#beacon", "round 1000 of drand-quicknet");
   await page.fill("[name=round]", "{");
   await submit(page, "beacon");
@@ -99,17 +99,25 @@ test("an opening is given its round, a hall, a showing and other times; closing 
   await page.setInputFiles("[name=seating]", { name: "annex.json", mimeType: "text/plain", buffer: Buffer.from(JSON.stringify(annex)) });
   await submit(page, "plan");
   await act(page, "added a seating plan: annex");
-  for (const [name, value] of Object.entries({ showing: "late", title: "The late one", starts_at: "2031-05-01T22:00", venue: "Lumen", external_id: "L-22", plan: "nowhere" })) {
-    await page.fill(`#showing [name=${name}]`, value);
+  await goTo(page, "programme");
+  await page.click("[name=add-showing]");
+  for (const [name, value] of Object.entries({ title: "The late one", date: "2031-05-01", start: "22:00", venue: "Lumen", external_id: "L-22" })) {
+    await page.fill(`#add-showing [name=${name}]`, value);
   }
-  await submit(page, "showing");
+  await page.selectOption("#add-showing [name=hall]", "Annex");
+  await page.route("**/showings/annex-*", (route) => route.fulfill({ status: 404, json: { type: "urn:usher:problem:unknown-plan" } }), { times: 1 });
+  await page.click("#add-showing [name=add]");
+  await agree(page);
   await page.waitForSelector("#answer.refused");
   // What was refused is still said when the page has looked again.
   await page.waitForResponse(/\/flow\b/);
   await page.waitForResponse(/\/flow\b/);
   assert.match(await page.textContent("#answer"), /plan/i);
-  await page.fill("#showing [name=plan]", "annex");
-  await submit(page, "showing");
+  await page.click("#add-showing [name=add]");
+  await agree(page);
+  await says(page, ".day-chart", "The late one");
+  await goTo(page, "rules");
+  await unfold(page, "#times");
   await act(page, "added a showing: The late one · Lumen · Annex");
   await known(service, opening, "", ({ seats, showings }) => seats.free === 2 && showings[0].venue === "Lumen" && showings[0].external_id === "L-22");
 
@@ -211,7 +219,7 @@ test("the keyboard reaches everything, closed openings come a page at a time, an
     await page.keyboard.press("Tab");
     reached.add(await page.evaluate(() => document.activeElement.name || document.activeElement.textContent));
   }
-  const wanted = ["Keys", "capacity", "All rules", "count", "Title, poster and times", "Add a showing", "Add a seating plan", "pause", "message", "close"];
+  const wanted = ["Keys", "capacity", "All rules", "count", "Title, poster and times", "Add a seating plan", "pause", "message", "close"];
   assert.deepEqual(wanted.filter((name) => !reached.has(name)), [], [...reached].join(", "));
   await page.keyboard.press("Space");
   await says(page, "dialog", "This is a load test");
@@ -245,7 +253,7 @@ test("sold out with a line is red until people are told, on a phone in Korean an
   await looksWhole(page, "console-question-phone");
   await page.keyboard.press("Escape");
   await goTo(page, "rules");
-  for (const inside of ["[name=join]", "#times", "#showing", "#plan"]) await unfold(page, inside);
+  for (const inside of ["[name=join]", "#times", "#plan"]) await unfold(page, inside);
   await looksWhole(page, "console-rules-phone");
   assert.equal((await known(service, opening)).state, "open");
   await done(context);

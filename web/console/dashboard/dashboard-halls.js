@@ -1,6 +1,7 @@
 // @ts-check
 // The dashboard's hall tiles: one per showing, with its seat map and the number of free seats.
 
+import { hasManyVenues } from "./dashboard-venues.js";
 import { drawOverview } from "../hall/hall-drawing.js";
 import { LiveSeats, categoryTitle } from "../hall/live-seats.js";
 import { isOver } from "../hall/seats-left.js";
@@ -83,7 +84,8 @@ export function hallTiles(shell) {
   let tiles = [];
   let renderedShowings = "";
   async function refresh() {
-    const showings = listedShowings(shell);
+    const listed = listedShowings(shell);
+    const showings = hasManyVenues(shell) && !shell.search ? shell.venue.preferred(listed) : listed;
     if (renderedShowings !== JSON.stringify(showings)) {
       renderedShowings = JSON.stringify(showings);
       tiles = showings.map((showing, index) => createHallTile(shell, showing, index < MAX_DRAWN_HALLS));
@@ -92,5 +94,5 @@ export function hallTiles(shell) {
     }
     await Promise.all(tiles.map((hallTile) => hallTile.refresh()));
   }
-  return { list, refresh };
+  return { area: list, refresh };
 }

@@ -3,6 +3,7 @@
 
 import { STALE_AFTER_MS, viewAgeMs, activeAlarm, isReceiverFailing } from "../monitoring/alarms.js";
 import { axisMaximum, drawLineChart, scaleSeries } from "../widgets/chart.js";
+import { isSameVenue } from "../hall/same-hall.js";
 import { seatsLeft } from "../hall/seats-left.js";
 import { definitionList, html, redraw } from "../widgets/markup.js";
 import { number, formatTotals, formatShortTime } from "../localization/localization.js";
@@ -12,6 +13,7 @@ import { saleEndNotices } from "../schedule/sale-end.js";
 import { searchField } from "../showings/showing-search.js";
 import { detailedFigures } from "./dashboard-figures.js";
 import { hallTiles } from "./dashboard-halls.js";
+import { hasManyVenues, venueShares } from "./dashboard-venues.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { messages } from "./messages/dashboard.messages.js";
 
@@ -145,18 +147,22 @@ function queueAndSalesCharts(shell, { free, held, booked }) {
   ];
 }
 
+/** A device at a venue shows that venue's seat maps instead. @param {Shell} shell */
+const showsVenues = (shell) =>
+  hasManyVenues(shell) && !shell.showings.some(({ venue }) => shell.venue.name && isSameVenue(venue, shell.venue.name));
+
 /** @type {import("../screens.js").Mount} */
 export function mount(section, shell) {
-  const [pipeline, tiles, chartArea, figuresArea] = [
-    html("ol", { class: "chain" }),
-    hallTiles(shell),
-    html("div", { class: "charts" }),
-    html("div"),
-  ];
+  const pipeline = html("ol", { class: "chain" });
+  const chartArea = html("div", { class: "charts" });
+  const figuresArea = html("div");
+  const isByVenue = showsVenues(shell);
+  const seats = isByVenue ? venueShares(shell) : hallTiles(shell);
   const figuresDetails = html(
     "details",
     { id: "figures", ontoggle: show },
     html("summary", {}, messages.allFigures),
+    isByVenue && searchField(shell),
     figuresArea,
   );
   const overlaps = overlapNotice(shell);
@@ -164,7 +170,7 @@ export function mount(section, shell) {
   section.append(
     html("h2", { class: "unseen" }, messages.title),
     pipeline,
-    html("div", {}, overlaps.area, saleEnds.area, searchField(shell), tiles.list),
+    html("div", {}, overlaps.area, saleEnds.area, !isByVenue && searchField(shell), seats.area),
     chartArea,
     figuresDetails,
   );
@@ -176,9 +182,11 @@ export function mount(section, shell) {
   }
   return {
     refresh() {
+      if (isByVenue !== showsVenues(shell)) return void shell.mount();
+
       show();
       overlaps.refresh();
-      return Promise.all([tiles.refresh(), saleEnds.refresh()]);
+      return Promise.all([seats.refresh(), saleEnds.refresh()]);
     },
   };
 }

@@ -28,7 +28,7 @@ import { typeCounts } from "../prices/fares.js";
 import { drawOverview } from "../hall/hall-drawing.js";
 import { isSameVenue } from "../hall/same-hall.js";
 import { ignoreApiError } from "../shell/api-client.js";
-import { nextOpeningLink } from "../shell/next-opening-link.js";
+import { VenueShowings, currentVenue } from "../shell/venue-showings.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { button, form, html, redraw } from "../widgets/markup.js";
 import { number } from "../localization/localization.js";
@@ -101,13 +101,17 @@ export async function mount(section, shell) {
     const links = html("p", {}, html("a", { class: "button", href: shell.link("door") }, messages.oneShowing));
     return mountScanner(section, shell, registers, entrance, { ...entrancePanels(shell, entrance), links });
   }
+
+  const venueShowings = new VenueShowings(shell, currentVenue(shell));
+  if (await venueShowings.leavesForNextShowing(section)) return;
+
   const showing = selectedShowing(shell);
   if (!showing) return void section.append(html("header", {}, html("h2", {}, messages.noShowings)));
   if (shell.asked.has("by")) return mountPrintView(section, shell, showing);
   // Put the showing in the URL, so that a later reload stays on the showing whose list is stored on this device.
   history.replaceState(history.state, "", shell.link("door", { showing: showing.showing }));
   const door = await showingDoor(shell, registers, showing);
-  return mountScanner(section, shell, registers, door, showingPanels(shell, showing));
+  return mountScanner(section, shell, registers, door, showingPanels(shell, venueShowings, showing));
 }
 
 /**
@@ -120,17 +124,17 @@ export async function mount(section, shell) {
  * @property {() => Promise<void>} [load] Called on each refresh while the door is online
  */
 
-/** @param {Shell} shell @param {Shell["showings"][number]} showing @returns {Panels} */
-function showingPanels(shell, showing) {
+/** @param {Shell} shell @param {VenueShowings} venueShowings @param {Shell["showings"][number]} showing
+ * @returns {Panels} */
+function showingPanels(shell, venueShowings, showing) {
   const overview = html("figure", { class: "arrived" });
   const href = shell.link("door", { entrance: 1, venue: showing.venue });
   /** @type {ReturnType<typeof drawOverview> | undefined} */
   let drawing;
-  const chooser = showingChooser(shell, showing);
+  const chooser = showingChooser(shell, venueShowings, showing);
   return {
     chooser: chooser.content,
     links: [
-      nextOpeningLink(shell, showing.venue),
       !shell.status.rehearsal && html("p", {}, html("a", { class: "button", href }, messages.sharedEntrance)),
       html("p", { class: "acts" }, messages.printableList, doorListLinks(shell, showing.showing)),
     ],

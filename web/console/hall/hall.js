@@ -6,15 +6,15 @@ import { seatPath } from "./hall-drawing.js";
 import { HallPlan } from "./hall-plan.js";
 import { LiveSeats, categoryTitle, seatStateLabels } from "./live-seats.js";
 import { button, field, form, html, redraw } from "../widgets/markup.js";
-import { formatDateTime, number, showingName, formatTotals } from "../localization/localization.js";
+import { number, formatTotals } from "../localization/localization.js";
 import { startMove } from "./seat-move.js";
 import { seatPanel } from "./seat-panel.js";
 import { parseSeatList } from "./seat-search.js";
 import { isOver } from "./seats-left.js";
-import { nextOpeningLink } from "../shell/next-opening-link.js";
+import { ShowingList, hallShowings } from "./showing-list.js";
 import { nextShowing } from "../shell/next-showing.js";
 import { Poll } from "../shell/polling.js";
-import { listedShowings, searchField } from "../showings/showing-search.js";
+import { listedShowings } from "../showings/showing-search.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { showingLabel } from "../showings/showing-label.js";
 import { messages } from "./messages/hall.messages.js";
@@ -26,42 +26,6 @@ import { messages } from "./messages/hall.messages.js";
 
 const FALLBACK_REFRESH_MS = 2_000;
 const IDLE_SEAT_DETAILS_MS = 60_000;
-
-/** @param {Shell} shell @param {string} current */
-function showingLinks(shell, current) {
-  const seatsLeft = new Map(
-    shell.watch.sales?.showings.map(({ showing, free }) => [showing, number(free) + messages.seatsLeftSuffix]),
-  );
-  return listedShowings(shell, current).map((showing) =>
-    html(
-      "li",
-      {},
-      html(
-        "a",
-        { href: shell.link("hall", { showing: showing.showing }), "aria-current": showing.showing === current },
-        html("b", {}, showingName(showing)),
-        html("small", {}, formatDateTime(showing.starts_at, showing.time_zone)),
-        html(
-          "span",
-          {},
-          showing.cancelled
-            ? messages.cancelled
-            : isOver(shell, showing)
-              ? messages.over
-              : seatsLeft.get(showing.showing),
-        ),
-      ),
-    ),
-  );
-}
-
-/** Scrolls the list to centre its current link. `scrollIntoView` would scroll the page too.
- * @param {HTMLElement} list */
-function centreCurrentLink(list) {
-  const [frame, link] = [list.getBoundingClientRect(), list.querySelector("[aria-current]")?.getBoundingClientRect()];
-  if (!link) return;
-  list.scrollBy(link.x - frame.x - (frame.width - link.width) / 2, link.y - frame.y - (frame.height - link.height) / 2);
-}
 
 /** @param {string} seatClass @param {string} name @param {number} count @param {string} [kind] */
 const legendItem = (seatClass, name, count, kind) =>
@@ -90,15 +54,17 @@ class HallScreen {
   #pendingMove = null;
   /** The index of the category to highlight, or null for all. @type {number | null} */
   #categoryFilter = null;
-  #showingList = html("ul", { "data-showings": true });
+  #showingList;
   #heading = html("h2", { class: "open-showing" });
   #categoryList = html("ul", { class: "categories" });
   #legend = html("ul", { class: "legend" });
   #seatPanel = html("div", { id: "seat" });
   #multiSelectCheckbox = html("input", { type: "checkbox", name: "several" });
 
-  /** @param {Shell} shell @param {import("../shell/shell.js").Showing} showing @param {Awaited<ReturnType<Shell["plan"]>>} loaded @param {LiveSeats} liveSeats */
-  constructor(shell, { showing, plan, prices: showingPrices }, { hall, prices }, liveSeats) {
+  /** @param {Shell} shell @param {import("../shell/shell.js").Showing} showing @param {Awaited<ReturnType<Shell["plan"]>>} loaded @param {LiveSeats} liveSeats
+   * @param {ShowingList} showingList */
+  constructor(shell, { showing, plan, prices: showingPrices }, { hall, prices }, liveSeats, showingList) {
+    this.#showingList = showingList;
     this.shell = shell;
     this.showing = showing;
     this.planName = plan;
@@ -133,9 +99,7 @@ class HallScreen {
         "div",
         { class: "showings" },
         html("h2", {}, messages.showings),
-        nextOpeningLink(shell, shell.showings.find((candidate) => candidate.showing === showing)?.venue),
-        searchField(shell),
-        this.#showingList,
+        this.#showingList.content,
         shell.may("manage") &&
           html("p", {}, html("a", { href: shell.link("change", { showing }) }, messages.editShowing)),
         html("h2", {}, messages.availableByCategory),
@@ -171,9 +135,7 @@ class HallScreen {
       this.#renderCounts();
     }
     redraw(this.#heading, showingLabel(current), current.cancelled && ` (${messages.cancelled})`);
-    const isFirstRender = this.#showingList.childElementCount === 0;
-    redraw(this.#showingList, showingLinks(shell, showing));
-    if (isFirstRender) centreCurrentLink(this.#showingList);
+    this.#showingList.refresh();
     if (await this.live.read()) {
       this.plan.show();
       this.#renderCounts();
@@ -313,6 +275,9 @@ class HallScreen {
 
 /** @type {import("../screens.js").Mount} */
 export async function mount(section, shell) {
+  const venueShowings = hallShowings(shell);
+  if (await venueShowings.leavesForNextShowing(section)) return;
+
   const listed = shell.venue.preferred(listedShowings(shell));
   const remaining = listed.filter((candidate) => !isOver(shell, candidate));
   const showing =
@@ -323,7 +288,8 @@ export async function mount(section, shell) {
   if (!showing) return section.append(html("h2", {}, messages.noShowings));
   const liveSeats = new LiveSeats(shell, showing.showing, FALLBACK_REFRESH_MS);
   const [plan] = await Promise.all([shell.plan(showing.plan), liveSeats.read()]);
-  const screen = new HallScreen(shell, showing, plan, liveSeats);
+  const showingList = new ShowingList(shell, venueShowings, showing.showing);
+  const screen = new HallScreen(shell, showing, plan, liveSeats, showingList);
   screen.fill(section);
   return screen;
 }

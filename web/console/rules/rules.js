@@ -1,24 +1,9 @@
 // @ts-check
-// The rules screen, on which an operator changes a published opening's policy, times, halls and showings.
+// The rules screen, on which an operator changes a published opening's policy, times and halls.
 
 import { relayUrl } from "./beacon.js";
 import { actionLog } from "../keys/action-log.js";
-import {
-  editedValues,
-  patchOf,
-  readInput,
-  syncForm,
-  timeField,
-  titleFields,
-  titleValues,
-  venueFields,
-} from "../widgets/edits.js";
-import { acceptsDuplicates } from "../showings/external-ids.js";
-import { sendRequests } from "../schedule/planned-requests.js";
-import { hallFinder, statedHalls } from "../schedule/stated-halls.js";
-import { checkShowings } from "../schedule/programme-checks.js";
-import { PublishedHalls } from "../schedule/published-halls.js";
-import { acceptsWarnings } from "../schedule/schedule-warnings.js";
+import { editedValues, patchOf, readInput, syncForm, timeField, titleFields, titleValues } from "../widgets/edits.js";
 import { unsentInput } from "../widgets/unsent-input.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { field, form, html, redraw } from "../widgets/markup.js";
@@ -112,79 +97,11 @@ const timesForm = (shell) =>
     html("button", {}, messages.saveChanges),
   );
 
-/** @param {Shell} shell @param {HTMLInputElement} plan */
-function showingForm(shell, plan) {
-  const [id, title] = [
-    html("input", { name: "showing", ...ID_INPUT_ATTRIBUTES }),
-    html("input", { name: "title", required: true, maxlength: 200 }),
-  ];
-  let { zone } = shell;
-  const timeFields = () => [
-    timeField(messages.starts, "starts_at", zone),
-    timeField(messages.ends, "ends_at", zone, false),
-  ];
-
-  /** @param {HTMLFormElement} shownForm @param {string} hallZone */
-  function switchZone(shownForm, hallZone) {
-    zone = hallZone;
-    for (const label of timeFields()) {
-      const input = /** @type {HTMLInputElement} */ (label.querySelector("input"));
-      input.value = shownForm[input.name].value;
-      shownForm[input.name].closest("label").replaceWith(label);
-      input.dispatchEvent(new Event("input"));
-    }
-    shell.tell(messages.hallInOtherZone(zone), true);
-  }
-
-  const add = async (/** @type {HTMLFormElement} */ submittedForm) => {
-    const details = Object.fromEntries(
-      ["starts_at", "ends_at", "venue", "region", "external_id"].map((name) => [name, readInput(submittedForm[name])]),
-    );
-    const { opening, selected } = shell;
-    const halls = (await statedHalls(selected)).filter((hall) => hall.plan === plan.value);
-    // Without its venue, the showing would be in another hall, with other standard prices and blocked seats.
-    if (halls.length === 1) details.venue ??= halls[0].venue;
-    const hallZone = hallFinder(halls)({ plan: plan.value, venue: details.venue })?.time_zone;
-    if (hallZone && hallZone !== zone) return switchZone(submittedForm, hallZone);
-
-    const body = { title: title.value, ...details, time_zone: zone, plan: plan.value };
-    const showing = { ...body, showing: id.value, starts_at: details.starts_at };
-    if (!(await acceptsDuplicates(shell, opening, [showing]))) return;
-
-    const { showings } = await selected.fresh("/showings");
-    const programme = { halls: await new PublishedHalls(shell, selected).describe(showings, halls), showings };
-    // The empty band asks for the hall's standard prices.
-    const { warnings, requests } = await checkShowings(shell, opening, programme, [{ ...showing, band: "" }]);
-    if (!(await acceptsWarnings(warnings, [showing]))) return;
-
-    requests[0].body = { ...body, prices: requests[0].body.prices };
-    if (await sendRequests(shell, opening, requests, messages.showingAdded)) submittedForm.reset();
-  };
-  return form(
-    { id: "showing", class: "fields" },
-    add,
-    field(messages.title, title, "wide"),
-    field(messages.showingShortName, id),
-    timeFields(),
-    venueFields(),
-    field(messages.planName, plan),
-    html(
-      "datalist",
-      { id: "plans" },
-      [...new Set(shell.showings.map((showing) => showing.plan))].map((value) => html("option", { value })),
-    ),
-    html("button", {}, messages.add),
-  );
-}
-
-/** @param {Shell} shell
- * @param {HTMLInputElement} showingPlanInput The showing form's plan input, which is set to the new plan's name */
-function planForm(shell, showingPlanInput) {
+/** @param {Shell} shell */
+function planForm(shell) {
   const [name, files] = [html("input", { name: "plan", ...ID_INPUT_ATTRIBUTES }), planFileFields(shell)];
   const add = async (/** @type {HTMLFormElement} */ submittedForm) => {
-    if (!(await shell.send(messages.planAdded, "PUT", `/plans/${name.value}`, await files.read()))) return;
-    showingPlanInput.value = name.value;
-    submittedForm.reset();
+    if (await shell.send(messages.planAdded, "PUT", `/plans/${name.value}`, await files.read())) submittedForm.reset();
   };
   return form(
     { id: "plan", class: "fields" },
@@ -230,7 +147,6 @@ export async function mount(section, shell) {
   const actionLogArea = html("div", { id: "acts" });
   const updateDisabled = () => disableInactive(policy, { ...current(), ...editedValues(policy) });
   policy.addEventListener("input", updateDisabled);
-  const plan = html("input", { name: "plan", list: "plans", ...ID_INPUT_ATTRIBUTES });
   const reason = html("input", {
     id: "reason",
     maxlength: 300,
@@ -248,8 +164,7 @@ export async function mount(section, shell) {
       admitForm(shell),
       collapsibleSection(phasesTitle(), phases.node),
       collapsibleSection(messages.detailsTitle, times),
-      collapsibleSection(messages.addPlanTitle, planForm(shell, plan)),
-      collapsibleSection(messages.addShowingTitle, showingForm(shell, plan)),
+      collapsibleSection(messages.addPlanTitle, planForm(shell)),
       beaconSection,
     ),
     html("div", {}, loggedField(messages.nextActionReason, reason, "wide"), actionLogArea),

@@ -4,6 +4,7 @@
 import { ApiError } from "../shell/api-client.js";
 import { queryString } from "../shell/opening-client.js";
 import { Poll } from "../shell/polling.js";
+import { showingKey } from "../shell/venue-showings.js";
 import { showingLabel } from "../showings/showing-label.js";
 import { html, redraw } from "../widgets/markup.js";
 import { number } from "../localization/localization.js";
@@ -32,16 +33,22 @@ function noticeContent(shell, { overlaps, total }) {
   ];
 }
 
-/** The notice for this device's venue. @param {Shell} shell */
-export function overlapNotice(shell) {
+/** @param {Shell} shell @param {string} [venue] Empty for all venues
+ * @param {() => void} [onRead] Called when `includes` may have changed */
+export function overlapNotice(shell, venue = shell.venue.name, onRead = undefined) {
   const area = html("div", { class: "step overlaps", hidden: true });
   const poll = new Poll(shell.activity, INTERVALS);
+  /** By `showingKey`. @type {Set<string>} */
+  let overlapping = new Set();
 
   async function read() {
-    const query = queryString({ venue: shell.venue.name, after: shell.list.after });
+    const query = queryString({ venue, after: shell.list.after });
     try {
+      /** @type {Schemas["OverlapsDocument"]} */
       const found = await shell.desk.read(`/v1/overlaps${query}`);
       redraw(area, found.total > 0 && noticeContent(shell, found));
+      overlapping = new Set(found.overlaps.flatMap(({ earlier, later }) => [earlier, later]).map(showingKey));
+      onRead?.();
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
       // Keep overlaps that are already known. Otherwise, no notice would mean that there are none.
@@ -55,5 +62,5 @@ export function overlapNotice(shell) {
   function refresh() {
     void poll.run(read);
   }
-  return { area, refresh };
+  return { area, refresh, hurry: () => poll.hurry(), includes: (/** @type {string} */ key) => overlapping.has(key) };
 }

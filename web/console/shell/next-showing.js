@@ -7,7 +7,7 @@
 export const LATE_ARRIVAL_MS = 3_600_000;
 
 /** Splits showings into `next` (current and upcoming, soonest first) and `earlier` (past, latest first).
- * @param {Showing[]} showings @param {number} now */
+ * @template {Showing} T @param {T[]} showings @param {number} now */
 export function byRelevance(showings, now) {
   const sorted = [...showings].sort((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
   const isPast = (/** @type {Showing} */ { starts_at: at }) => Date.parse(at) + LATE_ARRIVAL_MS <= now;
@@ -15,7 +15,7 @@ export function byRelevance(showings, now) {
 }
 
 /** The first current or upcoming showing that is not cancelled, or else the latest one.
- * @param {Showing[]} showings @param {number} now @returns {Showing | undefined} */
+ * @template {Showing} T @param {T[]} showings @param {number} now @returns {T | undefined} */
 export function nextShowing(showings, now) {
   const scheduled = showings.filter(({ cancelled }) => !cancelled);
   const { next, earlier } = byRelevance(scheduled, now);

@@ -17,6 +17,7 @@ const IDLE_POLL_INTERVAL_MS = 30_000;
 const MAX_PAGE_SIZE = 100;
 /** How many openings a chain's list starts with while no venue is chosen. */
 const CHAIN_LIST_SIZE = 20;
+const ONSALE_INTERVALS = { busyMs: 60_000, idleMs: 180_000 };
 
 export class OpeningsList {
   hasMore = true;
@@ -36,18 +37,30 @@ export class OpeningsList {
   #current = null;
   /** @type {Map<string, OpeningClient>} */
   #clients = new Map();
+  /** The latest result of `current`, by venue. @type {Map<string | undefined, OpeningClient[]>} */
+  #lastCurrent = new Map();
+  /** The sales at several venues, which lead a partial list. @type {Status[]} */
+  #onsales = [];
+  #onsalePoll;
 
   /** @param {import("./shell.js").Shell} shell */
   constructor(shell) {
     this.#shell = shell;
     this.#poll = new Poll(shell.activity, { busyMs: POLL_INTERVAL_MS, idleMs: IDLE_POLL_INTERVAL_MS });
+    this.#onsalePoll = new Poll(shell.activity, ONSALE_INTERVALS);
   }
 
   /** @returns {Status[]} */
   get all() {
     const { isLoaded, status } = this.#shell;
-    const statusById = isLoaded ? new Map(this.#statusById).set(status.opening, status) : this.#statusById;
+    const listed = [...this.#leadingOnsales, ...this.#statusById.values(), ...(isLoaded ? [status] : [])];
+    const statusById = new Map(listed.map((it) => [it.opening, it]));
     return [...statusById.values()].filter(({ opening }) => this.#shell.covers(opening));
+  }
+
+  /** A partial list is ordered by id, so a national onsale would be behind hundreds of the venues' weeks. */
+  get #leadingOnsales() {
+    return this.isPartial ? this.#onsales.filter(({ opening }) => this.#shell.covers(opening)) : [];
   }
 
   /** @param {string} opening @returns {OpeningClient} */
@@ -100,7 +113,7 @@ export class OpeningsList {
     }
 
     const { openings } = await this.#current.page;
-    return Promise.all(
+    const clients = await Promise.all(
       openings.map(async (status) => {
         const client = this.client(status.opening);
         // The server's list can be a second old, and so lack a colleague's last change to the showings.
@@ -110,6 +123,13 @@ export class OpeningsList {
         return client;
       }),
     );
+    this.#lastCurrent.set(venue, clients);
+    return clients;
+  }
+
+  /** What `current` last returned, for a screen that is waiting for it. @param {string | undefined} venue */
+  lastCurrent(venue) {
+    return this.#lastCurrent.get(venue) ?? [];
   }
 
   /** The current openings at this device's venue. A large chain has none until a venue is chosen. */
@@ -143,7 +163,14 @@ export class OpeningsList {
       filters = "";
       return this.#fetch(params, filters);
     });
+    if (page.next) await this.#onsalePoll.run(() => this.#readOnsales()).catch(ignoreApiError);
     if (name === venue.name) this.#storeUnclosed(page, filters);
+  }
+
+  async #readOnsales() {
+    /** @type {import("./shell.js").Schemas["OnsalesDocument"]} */
+    const { onsales } = await this.#shell.desk.read("/v1/onsales");
+    this.#onsales = onsales.filter(({ programme }) => programme && programme.venues > 1).map(({ status }) => status);
   }
 
   /** @param {Page} page @param {string} filters */
@@ -181,7 +208,8 @@ export class OpeningsList {
   }
 
   /** The id of the opening to select by default. At the door and the box office, it is the one with the next showing.
-   * Otherwise it is the one that opens closest to now, with rehearsals last, or a closed one if all have closed.
+   * At a large chain's head office, it is the national onsale. Otherwise it is the one that opens closest to now, with
+   * rehearsals last, or a closed one if all have closed.
    * @returns {Promise<string>} */
   async first() {
     const shell = this.#shell;
@@ -194,6 +222,9 @@ export class OpeningsList {
       const next = openingOfNextShowing(atVenue, shell.now());
       if (next) return next.opening;
     }
+
+    const [onsale] = this.#leadingOnsales;
+    if (onsale) return onsale.opening;
 
     if (this.all.length === 0 && this.hasMore) await this.more();
     const distanceFromNowMs = (/** @type {Status} */ { opens_at: opensAt }) =>

@@ -37,6 +37,8 @@ export class Shell {
   selected = new OpeningClient(this, "");
   /** Whether the selected opening has loaded. */
   isLoaded = false;
+  /** False if the console chose the selected opening, or if a search or a showing led to it. */
+  isOpeningChosen = true;
   /** The search text that filters the showings of an opening that has many. */
   search = "";
   /** The reason to log with the next command that does not supply its own. */
@@ -131,6 +133,12 @@ export class Shell {
     return this.mount();
   }
 
+  /** Records a screen's state in the URL, without mounting it again. @param {QueryParams} params */
+  replaceParams(params) {
+    history.replaceState(history.state, "", this.link(this.screen, { ...Object.fromEntries(this.asked), ...params }));
+    this.asked = new URLSearchParams(location.search);
+  }
+
   /** Sets this device's venue, and starts the screen again there. @param {string} venue Empty for all venues */
   async moveTo(venue) {
     // Offline, a door could not load the other venue, and would lose its own.
@@ -153,6 +161,7 @@ export class Shell {
     const link = event.target instanceof Element ? event.target.closest("a") : null;
     const menu = byId("opening-menu");
     if (link && menu.contains(link)) menu.querySelector("summary")?.focus();
+    if (link?.dataset.opening) this.isOpeningChosen = true;
     if (link || !event.composedPath().includes(menu)) menu.removeAttribute("open");
     const isConsoleLink = link?.origin === location.origin && link.pathname === "/console";
     if (!isConsoleLink || event.defaultPrevented || event.ctrlKey || event.metaKey) return;
@@ -174,7 +183,12 @@ export class Shell {
     // The link of an entrance says where the device is.
     const linkedVenue = this.asked.get("venue");
     if (linkedVenue && savedVenue.read() === null) this.venue.choose(linkedVenue);
-    this.#selectOpening(this.asked.get("opening") ?? this.opening);
+    const opening = this.asked.get("opening") ?? this.opening;
+    if (opening !== this.opening) {
+      const isByShowingOrSearch = this.asked.has("showing") || this.asked.has("q");
+      this.isOpeningChosen = !this.opening || !isByShowingOrSearch;
+    }
+    this.#selectOpening(opening);
     byId("main").replaceChildren();
     this.#renderFrame();
     this.activity.markChanged();
@@ -230,7 +244,10 @@ export class Shell {
   async #refreshOpening(withFigures) {
     if (!this.opening) {
       const first = await this.list.first();
-      if (!this.opening) this.#selectOpening(first);
+      if (!this.opening) {
+        this.isOpeningChosen = false;
+        this.#selectOpening(first);
+      }
     }
     if (!this.opening) return;
     const { watch: monitor } = this;

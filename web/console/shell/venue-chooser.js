@@ -6,19 +6,24 @@ import { byId, field, html, redraw } from "../widgets/markup.js";
 import { language } from "../localization/localization.js";
 import { messages } from "./messages/shell.messages.js";
 
-/** @param {import("./shell.js").Shell} shell */
-function venueChooser(shell) {
-  const { all, name, isUndecided } = shell.venue;
+/** A menu's options for the key's venues, grouped by region.
+ * @param {import("./shell.js").Shell} shell @param {(venue: string) => boolean} isSelected */
+export function venueOptions(shell, isSelected) {
   const { compare } = new Intl.Collator(language(), { numeric: true });
-  const venues = [...(all ?? [])].sort((a, b) => compare(a.region ?? "", b.region ?? "") || compare(a.venue, b.venue));
+  const venues = [...(shell.venue.all ?? [])].sort(
+    (a, b) => compare(a.region ?? "", b.region ?? "") || compare(a.venue, b.venue),
+  );
 
-  /** @param {string} value */
-  const option = (value) =>
-    html("option", { value, selected: !isUndecided && value === name }, value || messages.allVenues);
-  const regions = [...groupBy(venues, ({ region }) => region)].flatMap(([label, inRegion]) => {
-    const options = inRegion.map(({ venue }) => option(venue));
+  return [...groupBy(venues, ({ region }) => region)].flatMap(([label, inRegion]) => {
+    const options = inRegion.map(({ venue }) => html("option", { value: venue, selected: isSelected(venue) }, venue));
     return label ? [html("optgroup", { label }, options)] : options;
   });
+}
+
+/** @param {import("./shell.js").Shell} shell */
+function venueChooser(shell) {
+  const { name, isUndecided } = shell.venue;
+  const isSelected = (/** @type {string} */ venue) => !isUndecided && venue === name;
 
   /** @param {HTMLSelectElement} menu */
   const move = (menu) =>
@@ -30,8 +35,8 @@ function venueChooser(shell) {
     "select",
     { id: "own-venue", "aria-label": messages.venueQuestion, onchange: ({ target }) => move(target) },
     isUndecided && html("option", { selected: true, disabled: true }, messages.chooseVenue),
-    option(""),
-    regions,
+    html("option", { value: "", selected: isSelected("") }, messages.allVenues),
+    venueOptions(shell, isSelected),
   );
 }
 

@@ -3,6 +3,7 @@
 
 import { changeKinds } from "./change-kinds.js";
 import { isSameHall } from "../hall/same-hall.js";
+import { dayOf } from "../programme/day-layout.js";
 import { ignoreApiError } from "../shell/api-client.js";
 import { hallFinder, statedHalls } from "../schedule/stated-halls.js";
 import { checkOverlaps } from "../schedule/programme-checks.js";
@@ -52,7 +53,8 @@ export async function mount(section, shell) {
   // Only a price change needs the halls, and it reads them again. Their failure must not prevent a cancellation.
   const halls = (await statedHalls(shell.selected).catch(ignoreApiError)) ?? [];
   const kinds = changeKinds(shell, initial, prices, types, hallFinder(halls)(initial)?.standard.prices ?? {});
-  let [kind, hasSent] = [kinds.correct, false];
+  let kind = new Map(Object.entries(kinds)).get(shell.asked.get("kind") ?? "") ?? kinds.correct;
+  let hasSent = false;
   const [title, fields, consequenceList, reason] = [
     html("h2"),
     html("div", { class: "fields" }, kind.fields),
@@ -60,6 +62,7 @@ export async function mount(section, shell) {
     reasonField(),
   ];
   const submitButton = html("button", { class: "main", form: "changed", name: "change" });
+  const programmeLink = html("a", { class: "button" }, messages.toProgramme);
   const choices = Object.entries(kinds).map(([value, option]) => {
     const oninput = () => fields.replaceChildren(...(kind = option).fields);
     return html(
@@ -122,6 +125,7 @@ export async function mount(section, shell) {
       kind.follows(stake).map((line) => line && html("li", {}, line)),
     );
     redraw(submitButton, kind.deed);
+    programmeLink.href = shell.link("programme", { at: showing.venue, day: dayOf(showing) });
   }
 
   async function send() {
@@ -156,6 +160,7 @@ export async function mount(section, shell) {
         { class: "acts" },
         submitButton,
         html("a", { class: "button", href: shell.link("hall", { showing: id }) }, messages.backToHall),
+        programmeLink,
       ),
     ),
   );

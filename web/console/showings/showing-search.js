@@ -1,7 +1,7 @@
 // @ts-check
 // An opening may have thousands of showings. Screens then list the next ones that match a search.
 
-import { field, html } from "../widgets/markup.js";
+import { field, html, redraw } from "../widgets/markup.js";
 import { language, formatDateTime, number } from "../localization/localization.js";
 import { LATE_ARRIVAL_MS } from "../shell/next-showing.js";
 import { messages } from "./messages/showings.messages.js";
@@ -72,7 +72,7 @@ const contains = (text, term) =>
 
 /** The showings that match every word of `search`, upcoming ones first. Numbers must match exactly: "hall 1" does not
  * find "hall 12".
- * @param {Pick<Shell, "showings" | "now">} shell @param {string} search */
+ * @template {Showing} T @param {{showings: T[], now: () => number}} shell @param {string} search */
 export function matchingShowings(shell, search) {
   const terms = searchTerms(shell.showings, search);
   const found = shell.showings.filter((showing) => terms.every((term) => contains(searchText(showing), term)));
@@ -87,11 +87,16 @@ export function matchingShowings(shell, search) {
  * @param {Shell} shell @param {string | null} [selected] */
 export function listedShowings(shell, selected = shell.asked.get("showing")) {
   if (!hasManyShowings(shell)) return shell.venue.ownFirst(shell.showings);
-  const found = shell.venue.ownFirst(matchingShowings(shell, shell.search)).slice(0, MAX_LISTED_SHOWINGS);
-  return [
-    ...shell.showings.filter((candidate) => candidate.showing === selected && !found.includes(candidate)),
-    ...found,
-  ];
+  return nextShowings(shell, shell.showings, ({ showing }) => showing === selected);
+}
+
+/** Like `listedShowings` for any showings, but a short list also begins with the upcoming ones.
+ * @template {Showing} T @param {Shell} shell @param {T[]} showings By start @param {(showing: T) => boolean} isSelected */
+export function nextShowings(shell, showings, isSelected) {
+  const isLong = hasManyShowings({ showings });
+  const matching = matchingShowings({ showings, now: () => shell.now() }, isLong ? shell.search : "");
+  const found = shell.venue.ownFirst(matching).slice(0, isLong ? MAX_LISTED_SHOWINGS : undefined);
+  return [...showings.filter((showing) => isSelected(showing) && !found.includes(showing)), ...found];
 }
 
 /** The `only` query parameter, which limits a response to the listed showings. @param {Shell} shell */
@@ -103,15 +108,13 @@ export const listedShowingsParam = (shell) => ({
     : null,
 });
 
-/** The search field, if the opening has enough showings to need one. All screens share its text.
- * @param {Shell} shell @param {() => unknown} [onChange] Renders the list of showings again */
-export function searchField(shell, onChange) {
-  if (!hasManyShowings(shell)) return "";
+/** @param {Shell} shell @param {() => Showing[]} searched @param {() => unknown} [onChange] */
+function createSearch(shell, searched, onChange) {
   const count = html("small", { role: "status" });
   const updateCount = () => {
-    const { length } = matchingShowings(shell, shell.search);
+    const { length } = matchingShowings({ showings: searched(), now: () => shell.now() }, shell.search);
     const [shownCount, total] = [Math.min(length, MAX_LISTED_SHOWINGS), length].map(number);
-    count.textContent = length > 0 ? messages.matchCount(shownCount, total) : messages.noMatches;
+    redraw(count, length > 0 ? messages.matchCount(shownCount, total) : messages.noMatches);
   };
   let debounceTimer = 0;
   const input = html("input", {
@@ -129,5 +132,24 @@ export function searchField(shell, onChange) {
     },
   });
   updateCount();
-  return html("div", { class: "showing-search" }, field(messages.searchLabel, input), count);
+  return { node: html("div", { class: "showing-search" }, field(messages.searchLabel, input), count), updateCount };
+}
+
+/** The search field, if the opening has enough showings to need one. All screens share its text.
+ * @param {Shell} shell @param {() => unknown} [onChange] Renders the list of showings again */
+export const searchField = (shell, onChange) =>
+  hasManyShowings(shell) ? createSearch(shell, () => shell.showings, onChange).node : "";
+
+/** Like `searchField`, for a list that may only become long once other openings have been read.
+ * @param {Shell} shell @param {() => Showing[]} searched @param {() => unknown} [onChange] */
+export function searchSlot(shell, searched, onChange) {
+  const slot = html("div", { class: "search-slot" });
+  const { node, updateCount } = createSearch(shell, searched, onChange);
+
+  function refresh() {
+    if (!hasManyShowings({ showings: searched() })) return slot.replaceChildren();
+    if (!slot.contains(node)) slot.append(node);
+    updateCount();
+  }
+  return { slot, refresh };
 }

@@ -33,9 +33,8 @@ function copyInput(from, to) {
 
 /** Call this first when mounting a screen. @param {HTMLElement} section */
 export function unsentInput(section) {
-  const url = location.href;
   const mountedIn = language();
-  const earlier = left?.url === url ? left : null;
+  const earlier = left?.url === location.href ? left : null;
   return {
     /** What the screen passed to `keep` in the other language. */
     state: earlier?.state,
@@ -46,7 +45,7 @@ export function unsentInput(section) {
     },
     /** Call this when leaving. @param {unknown} [state] Whatever the controls' values do not determine */
     keep(state) {
-      if (section.isConnected && language() !== mountedIn) left = { url, section, state };
+      if (section.isConnected && language() !== mountedIn) left = { url: location.href, section, state };
     },
   };
 }

@@ -88,11 +88,13 @@ test("staff can search hundreds of showings, and the totals include all of them"
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { opening });
   await waitForText(page, ".chain", "of 12,096");
+  await waitForText(page, ".venue-summary", "0 of 24 venues");
+  await goToScreen(page, "hall");
   await waitForText(page, ".showing-search", "42 of 504 showings");
-  assert.equal(await page.locator("[data-showing]").count(), 42);
+  assert.equal(await page.locator("[data-showings] a").count(), 42);
   await page.fill("[name=showing-search]", "c24x h2");
-  await waitForText(page, "[data-showing=c24-h2-d7]", "24 left");
-  assert.equal(await page.locator("[data-showing]").count(), DAY_COUNT);
+  await waitForText(page, "[data-showings] [href$=c24-h2-d7]", "24 left");
+  assert.equal(await page.locator("[data-showings] a:not([aria-current])").count(), DAY_COUNT);
   for (const [screen, selector] of [
     ["hall", "[data-showings] a"],
     ["lists", "select[name=showing] option"],

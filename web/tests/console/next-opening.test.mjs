@@ -153,12 +153,13 @@ test("switching language keeps what was entered into a showing's forms", async (
   const { prices } = await pollOpening(service, opening, "/showings/day-10", (showing) => showing.prices?.ticket_types);
   assert.deepEqual([prices.category_prices.All, prices.ticket_types[1].category_prices.All], [krw(16_000), krw(9_000)]);
 
-  await goToScreen(page, "rules");
-  await page.click("details:has(#showing) summary");
-  await page.fill("#showing [name=title]", "Encore");
+  await goToScreen(page, "programme");
+  await page.click("[name=add-showing]");
+  await page.selectOption("#add-showing [name=film]", "");
+  await page.fill("#add-showing [name=title]", "Encore");
   await page.click("[data-language=en]");
-  await page.waitForSelector("#showing");
-  assert.equal(await page.inputValue("#showing [name=title]"), "Encore");
+  await waitForText(page, "#add-showing h2", "Add a showing");
+  assert.equal(await page.inputValue("#add-showing [name=title]"), "Encore");
   await closeContexts(context);
 });
 
@@ -248,9 +249,10 @@ test("an imported showing gets a lasting block, and a table that is limited to i
       ["3D", "All", "50000"],
     ]),
   );
+  await page.check("[name=table-purpose][value=new_standard]");
   await waitForText(page, ".sale-summary", /₩40,000.*From the price table.*₩14,000 → ₩40,000.*\(broken\)/);
   await assertAccessibleFullPage(page, "import-summary", PHONE_WIDTH);
-  await page.check("[name=one-off-prices]");
+  await page.check("[name=table-purpose][value=one_off_prices]");
   await page.waitForSelector("[data-summary=standard]", { state: "detached" });
   await applySchedule(page);
 
@@ -304,19 +306,14 @@ test("a hall keeps its venue and time zone through a week without showings", asy
   assert.equal(showing.time_zone, "America/Vancouver");
   assert.equal(Date.parse(showing.starts_at), Date.parse(`${NEXT_YEAR}-06-20T19:00:00-07:00`));
 
-  await goToScreen(page, "rules");
-  await page.click("details:has(#showing) summary");
-  for (const [name, value] of Object.entries({
-    title: "Late",
-    showing: "late",
-    plan: "hall",
-    starts_at: `${NEXT_YEAR}-06-21T19:00`,
-  }))
-    await page.fill(`#showing [name=${name}]`, value);
-  await page.click("#showing button");
-  await waitForText(page, "#answer", "this hall is in America/New_York");
-  await page.click("#showing button");
-  const late = await pollOpening(service, "only-west", "/showings/late");
+  await goToScreen(page, "programme");
+  await page.selectOption("[name=at]", "east");
+  await page.click("[name=add-showing]");
+  await waitForText(page, "#add-showing", "Start (America/New_York)");
+  await page.fill("#add-showing [name=date]", `${NEXT_YEAR}-06-21`);
+  await page.fill("#add-showing [name=start]", "19:00");
+  await page.click("#add-showing [name=add]");
+  const late = await pollOpening(service, "only-east", "/showings/hall-0621-1900");
   assert.deepEqual([late.venue, Date.parse(late.starts_at)], ["east", Date.parse(`${NEXT_YEAR}-06-21T19:00:00-04:00`)]);
   await closeContexts(context);
 });

@@ -77,9 +77,25 @@ test("a poll follows the first changes at once, and then a log that never rests 
   assert.equal(readsIn(60, { waiting: 1 }), 15);
 });
 
-for (const screen of ["tonight", "hall"]) {
-  test(`the idle screen "${screen}" sends at most 40 requests a minute, although other openings sell`, async () => {
-    const opening = await scheduleTonight();
+/** Returns one of four openings at one venue. */
+async function scheduleAtBusyVenue() {
+  const venue = randomUUID();
+  return (await Promise.all([1, 2, 3, 4].map(() => scheduleTonight(venue)))).at(-1);
+}
+
+function scheduleAtManyVenues() {
+  const halls = hallsWithTicketTypes();
+  const showings = [..."abcdefgh"].map((venue) => ({ ...halls.showings[0], showing: venue, venue }));
+  return service.schedule({ opensInS: 0, halls: { ...halls, showings } });
+}
+
+for (const [name, screen, schedule] of [
+  ["Dashboard", "tonight", scheduleTonight],
+  ["Dashboard of many venues", "tonight", scheduleAtManyVenues],
+  ["Hall", "hall", scheduleAtBusyVenue],
+]) {
+  test(`an idle ${name} sends at most 40 requests a minute, although other openings sell`, async () => {
+    const opening = await schedule();
     const context = await newContext(browser, DESKTOP);
     await context.clock.install();
     // In a chain, each status has a new position, because the partition has other openings too.

@@ -279,7 +279,7 @@ test("the box office starts at the next showing, blocks a broken seat in its hal
   await assertAccessibleFullPage(page, "find-two-openings");
 
   await goToScreen(page, "hall");
-  await page.waitForSelector(".next-opening [href$=desk-1]");
+  await page.waitForSelector("[data-showings] [aria-current][href$='desk-1&showing=next']");
   await closeContexts(context);
 });
 

@@ -85,4 +85,20 @@ export const en = {
   /** @param {string} since */
   salesChart: (since) => `Seats sold, since ${since}`,
   directoryView: "Venues and search",
+
+  /** @param {string} soldOut @param {string} all */
+  venuesSoldOut: (soldOut, all) => `Sold out: ${soldOut} of ${all} venues`,
+  venuesUnavailable: "The venues’ sales can't be read right now.",
+  regionsTitle: "Regions, fullest first",
+  venuesTitle: "Venues, fullest first",
+  /** @param {string} region */
+  venuesIn: (region) => `Venues: ${region}`,
+  venueHint: "Choose one to see its day or add a showing.",
+  region: "Region",
+  noRegion: "No region",
+  venue: "Venue",
+  soldOut: "Sold out",
+  /** @param {string} soldOut @param {string} all */
+  soldOutOf: (soldOut, all) => `${soldOut} of ${all}`,
+  seatsLeft: "Seats left",
 };

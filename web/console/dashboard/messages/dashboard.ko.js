@@ -73,4 +73,17 @@ export const ko = {
   queueChart: (since) => `대기 인원, ${since}부터`,
   salesChart: (since) => `판매 좌석, ${since}부터`,
   directoryView: "극장·검색",
+
+  venuesSoldOut: (soldOut, all) => `극장 ${all}곳 중 ${soldOut}곳 매진`,
+  venuesUnavailable: "지금은 극장별 판매 현황을 불러올 수 없습니다.",
+  regionsTitle: "판매율이 높은 지역 순",
+  venuesTitle: "판매율이 높은 극장 순",
+  venuesIn: (region) => `극장: ${region}`,
+  venueHint: "극장을 선택하면 시간표를 보고 회차를 추가할 수 있습니다.",
+  region: "지역",
+  noRegion: "지역 없음",
+  venue: "극장",
+  soldOut: "매진",
+  soldOutOf: (soldOut, all) => `${soldOut} / ${all}`,
+  seatsLeft: "잔여 좌석",
 };

@@ -48,8 +48,6 @@ export const en = {
   linkLabel: "Fans queue and buy here",
   close: "Close",
 
-  /** @param {string} title */
-  nextShowingIn: (title) => `The next showing is in another opening: ${title}`,
   noOpenings: "There are no openings yet.",
   chooseVenue: "Choose a venue",
   allVenues: "All venues",

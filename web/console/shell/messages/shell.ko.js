@@ -46,7 +46,6 @@ export const ko = {
   linkLabel: "이 주소에서 대기하고 예매합니다",
   close: "닫기",
 
-  nextShowingIn: (title) => `다음 회차는 다른 티켓 오픈에 있습니다: ${title}`,
   noOpenings: "표시할 티켓 오픈이 없습니다.",
   chooseVenue: "극장 선택",
   allVenues: "전체 극장",

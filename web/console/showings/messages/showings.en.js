@@ -86,6 +86,7 @@ export const en = {
   showingsUpdated: (count) => `${count} showings updated.`,
   showingUpdated: "Showing updated.",
   effectsTitle: "What will happen",
+  toProgramme: "See the day’s programme",
   backToHall: "Back to the hall",
 
   externalId: "ID in your own system (optional)",
@@ -113,4 +114,7 @@ export const en = {
   standardReprices: (showings) => `This changes the prices of ${showings}.`,
   /** @param {string} venue @param {string} own */
   otherVenue: (venue, own) => `Another venue: this showing is at ${venue}, and you are at ${own}.`,
+
+  otherOpeningsUnavailable: "The showings of other openings can't be read right now.",
+  needsOtherKey: "needs another key",
 };

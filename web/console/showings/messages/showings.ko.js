@@ -72,6 +72,7 @@ export const ko = {
   showingsUpdated: (count) => `${count}개 회차를 변경했습니다.`,
   showingUpdated: "회차를 변경했습니다.",
   effectsTitle: "변경 결과",
+  toProgramme: "그날의 시간표 보기",
   backToHall: "상영관으로",
 
   externalId: "자체 시스템의 회차 ID (선택)",
@@ -94,4 +95,7 @@ export const ko = {
   standardTitle: "일반 가격을 바꿀까요?",
   standardReprices: (showings) => `${showings}의 가격이 바뀝니다.`,
   otherVenue: (venue, own) => `다른 극장의 회차입니다. 상영 극장: ${venue}, 현재 극장: ${own}`,
+
+  otherOpeningsUnavailable: "지금은 다른 티켓 오픈의 회차를 불러올 수 없습니다.",
+  needsOtherKey: "다른 접속 키 필요",
 };

@@ -1,0 +1,51 @@
+// @ts-check
+// The Korean messages of a venue's day, and of the form that adds a showing.
+
+/** @type {typeof import("./venue-day.en.js").en} */
+export const ko = {
+  venue: "극장",
+  chooseVenue: "극장 선택",
+  venueFirst: "시간표를 볼 극장을 선택하세요",
+  day: "날짜",
+  previousDay: "전날",
+  nextDay: "다음 날",
+  today: "오늘",
+  noShowings: "이 날에는 회차가 없습니다",
+  seatsSold: (sold, total) => `${total}석 중 ${sold}석 판매`,
+  salesUnavailable: "지금은 판매 좌석 수를 불러올 수 없습니다.",
+  darkHall: "회차 없음",
+  soldOut: "매진",
+  cancelled: "취소됨",
+  overlap: "시간 겹침",
+
+  soldIn: (opening) => `티켓 오픈: ${opening}`,
+  overlapsOther: "같은 시간에 같은 좌석을 판매하는 다른 회차가 있습니다.",
+  notCovered: "이 접속 키로는 이 티켓 오픈의 좌석을 보거나 회차를 변경할 수 없습니다.",
+  seeSeats: "좌석 보기",
+  close: "닫기",
+
+  addButton: "회차 추가…",
+  addTitle: "회차 추가",
+  film: "영화",
+  otherFilm: "다른 영화…",
+  title: "제목",
+  hall: "상영관",
+  chooseHall: "상영관 선택",
+  start: (zone) => `시작 (${zone})`,
+  end: "종료 (선택)",
+  opening: "티켓 오픈",
+  prices: "가격",
+  standardPrices: "상영관의 일반 가격",
+  pricesAs: (time, hall) => `${hall} ${time} 회차와 동일`,
+  otherSeats: "등급 없는 좌석",
+  noPrices: "좌석에 가격이 없습니다.",
+  keepBlocked: (seats) => `이 극장의 다른 회차처럼 판매 중지 유지: ${seats}`,
+  add: "회차 추가",
+  cancel: "취소",
+  showingAdded: "회차를 추가했습니다.",
+  hallsUnavailable: "지금은 이 극장의 상영관과 판매 중지 좌석을 불러올 수 없습니다. 다시 시도하세요.",
+  noOpeningOnSale: "이 극장의 판매가 모두 종료되었습니다. 회차를 추가하려면 다음 티켓 오픈을 시작하세요.",
+  noHalls: "이 극장에는 아직 상영관이 없습니다. 상영 시간표를 가져오거나 규칙에서 좌석 배치도를 추가하세요.",
+
+  changesApplyTo: (opening) => `가져오기와 복사는 ${opening}에 적용됩니다.`,
+};
