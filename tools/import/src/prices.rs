@@ -223,12 +223,14 @@ impl ParsedPrices {
     }
 
     /// Whether no name can be garbled: either the plan confirms a name outside ASCII, and with it the encoding, or
-    /// the table introduces no such name.
+    /// the table introduces no such name. Questions about the layout may still be open.
     fn has_verified_names(&self) -> bool {
         let mut new_names = self.ticket_types.iter().chain(self.bands.iter().map(|(name, _)| name));
         let mut named_in_file = self.lines.iter().filter(|line| line.text.contains(line.of.name()));
         let is_confirmed = named_in_file.any(|line| !line.of.name().is_ascii());
-        self.errors.is_empty() && (is_confirmed || new_names.all(|name| name.is_ascii()))
+        let is_question =
+            |error: &ImportError| error.kind != ImportErrorKind::Name && !error.candidates.is_empty();
+        self.errors.iter().all(is_question) && (is_confirmed || new_names.all(|name| name.is_ascii()))
     }
 }
 

@@ -102,7 +102,7 @@ fn prices_in_an_undetected_encoding_are_read_only_if_no_name_can_be_garbled() {
 
     assert_eq!(read(SHIFT_JIS, "Category,Price,Note\nPrime,5000,2階"), "Prime 5000 KRW");
     assert_eq!(read(EUC_KR, "Category,Price,Note\nR석,5000,特"), "R석 5000 KRW");
-    let refused = read(SHIFT_JIS, "Category,Ticket type,Price\nPrime,一般,5000");
+    let refused = read(SHIFT_JIS, "Category,Ticket type,Price\nPrime,一般,5000\nPrime,Child,3000");
     assert!(refused.ends_with("in Excel as \"CSV UTF-8\""), "{refused}");
 }
 

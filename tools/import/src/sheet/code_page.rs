@@ -17,6 +17,8 @@ const MAX_SAMPLE_BYTES: usize = 64 * 1024;
 const MIN_DISTINCT_CHARS: usize = 4;
 /// How many distinct syllables show that a text is Korean although chardetng ranks another encoding first.
 const MIN_SYLLABLES_TO_OVERRULE: usize = 6;
+/// Headings that show a table to be Korean, however little other Hangul it has.
+const KOREAN_HEADINGS: [&str; 8] = ["좌석", "등급", "구분", "요금", "가격", "영화", "제목", "상영관"];
 /// Signs of Windows-1252 that are not letters in other Latin code pages.
 const COMMON_SIGNS: &str = "€£–—’°·\u{a0}";
 /// Signs that count as Western only if chardetng agrees.
@@ -151,6 +153,9 @@ impl Sample {
         // Other languages can be valid CP949, but then hardly a word consists of common syllables.
         let words = text.split(|c: char| c.is_ascii() || !c.is_alphabetic());
         let (plain, others): (BTreeSet<_>, _) = words.partition(|word| word.chars().all(is_common_syllable));
+        if KOREAN_HEADINGS.iter().any(|heading| plain.contains(heading)) {
+            return true;
+        }
         let syllables = distinct_non_ascii(&String::from_iter(plain)).len();
 
         let could_be_chinese = text.contains(is_hanja) || self.best == BIG5;
