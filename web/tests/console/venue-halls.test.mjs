@@ -171,7 +171,9 @@ test("a hall that no matching opening has, or that two have, is named and stays 
   await waitForText(page, "#answer", /Took 1 hall.*No matching opening has Ulsan.*Busan.*\(busan-m1, busan-m2\)/);
   await waitForText(page, ".missing-layouts legend", "2 halls");
 
-  await context.route("**/busan-m2/halls*", (route) => route.fulfill({ status: 503, json: {} }));
+  await context.route("**/busan-m2/halls*", (/** @type {import("playwright-core").Route} */ route) =>
+    route.fulfill({ status: 503, json: {} }),
+  );
   await submitField(page, "[name=halls-from]", "busan-*");
   await page.waitForSelector("#answer:not(:has-text('Reading')):not(:has-text('Took'))");
   await waitForText(page, ".missing-layouts legend", "2 halls");

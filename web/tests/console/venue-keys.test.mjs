@@ -63,6 +63,9 @@ const cashier = await createApiKey(service, "jeju-desk", "box-office", ["jeju-",
 await sell("jeju-w1", "jeju", cashier);
 await sell("national-lights", "jeju", cashier);
 
+/** @param {import("playwright-core").Route} route */
+const unavailable = (route) => route.fulfill({ status: 503, json: {} });
+
 /** @param {Record<string, string>} query @param {string} [key] */
 async function open(query, key) {
   const context = await newContext(browser, DESKTOP);
@@ -122,8 +125,9 @@ test("a manager's till names the national opening that it leaves out", async () 
 test("a limited till says so even if the other openings cannot be read", async () => {
   const context = await newContext(browser, DESKTOP);
   await context.route(
-    (url) => url.pathname === "/v1/openings" && url.searchParams.has("venue") && !url.searchParams.has("prefix"),
-    (route) => route.fulfill({ status: 503, json: {} }),
+    (/** @type {URL} */ url) =>
+      url.pathname === "/v1/openings" && url.searchParams.has("venue") && !url.searchParams.has("prefix"),
+    unavailable,
   );
   const page = await openConsole(context, service, { screen: "report", opening: "jeju-w1" }, manager);
 
@@ -176,7 +180,7 @@ test("a manager who blocks a seat learns which opening still sells it, and the b
 
 test("the block dialog says when the openings that the key does not cover cannot be checked", async () => {
   const { context, page } = await open({ screen: "hall", showing: "jeju", seat: "D3" }, manager);
-  await context.route("**/v1/showings?*", (route) => route.fulfill({ status: 503, json: {} }));
+  await context.route("**/v1/showings?*", unavailable);
 
   await page.click("[name=block-future]");
   await waitForText(page, "dialog [data-warning=uncovered]", "can't be checked right now");
