@@ -98,7 +98,7 @@ impl ProxiedUsher {
     }
 }
 
-/// Requests for event streams, each on its own connection. Those that nginx accepts stay open.
+/// Requests for event streams. Those that nginx accepts stay open, each with a connection to usher.
 struct StreamRequests {
     _curl: ChildGuard,
     statuses_of_ended: NamedTempFile,
@@ -106,14 +106,14 @@ struct StreamRequests {
 
 impl StreamRequests {
     /// One curl runs at most 300 requests at once.
-    const COUNT: u32 = DEBIAN_WORKER_CONNECTIONS / 4 + 8;
+    const COUNT: u32 = DEBIAN_WORKER_CONNECTIONS / 3 + 8;
 
     fn send(nginx: &Nginx) -> Self {
         let statuses_of_ended = NamedTempFile::new().unwrap();
         let url = format!("https://{}/v1/openings/gala/updates", nginx.address());
 
         let mut command = Command::new("curl");
-        command.args(["--http1.1", "--parallel", "--parallel-immediate", "--parallel-max", "300"]);
+        command.args(["--http2", "--parallel", "--parallel-max", "300"]);
         command.args(["--no-progress-meter", "--noproxy", "*", "--write-out", "%{stderr}%{http_code}\n"]);
         command.arg("--cacert").arg(nginx.certificate()).args(vec![url; Self::COUNT as usize]);
         command.stdout(Stdio::null()).stderr(statuses_of_ended.reopen().unwrap());
@@ -209,11 +209,11 @@ async fn with_debians_limits_event_streams_leave_connections_for_joins_and_heart
 
     // Together, these streams would need more connections than the worker has. They are idle, because that many polling
     // pages would overload a slow machine.
-    let streams = [StreamRequests::send(nginx), StreamRequests::send(nginx)];
+    let streams = [nginx; 3].map(StreamRequests::send);
     until("every stream to be opened or refused", async || {
         assert_has_connections();
         let refused: u64 = streams.iter().map(StreamRequests::refused).sum();
-        response_count(usher, "/updates", 200).await + refused == u64::from(2 * StreamRequests::COUNT)
+        response_count(usher, "/updates", 200).await + refused == u64::from(3 * StreamRequests::COUNT)
     })
     .await;
     assert!(response_count(usher, "/updates", 200).await > 0, "some pages must get a stream");
