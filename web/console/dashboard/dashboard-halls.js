@@ -1,12 +1,12 @@
 // @ts-check
 // The dashboard's hall tiles: one per showing, with its seat map and the number of free seats.
 
-import { hasManyVenues } from "./dashboard-venues.js";
 import { drawOverview } from "../hall/hall-drawing.js";
 import { LiveSeats, categoryTitle } from "../hall/live-seats.js";
 import { isOver } from "../hall/seats-left.js";
 import { html, redraw } from "../widgets/markup.js";
 import { formatDateTime, number, showingName } from "../localization/localization.js";
+import { hasManyVenues } from "../shell/venue-showings.js";
 import { listedShowings } from "../showings/showing-search.js";
 import { messages } from "./messages/dashboard.messages.js";
 

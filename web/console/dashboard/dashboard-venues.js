@@ -19,14 +19,8 @@ import { messages } from "./messages/dashboard.messages.js";
  * @typedef {{name: string, venues: VenueSales[], seats: import("../showings/share-sold.js").SeatCounts}} Region
  */
 
-/** With fewer venues, their seat maps still fit on a screen. */
-const MANY_VENUES = 7;
 /** A change of the opening's totals causes a read too. */
 const INTERVALS = { busyMs: 10_000, idleMs: 300_000 };
-
-/** Whether the selected opening sells at too many venues to draw their seat maps. @param {Shell} shell */
-export const hasManyVenues = ({ showings }) =>
-  new Set([...new Set(showings.map(({ venue }) => venue))].map(venueKey).filter(Boolean)).size >= MANY_VENUES;
 
 const isSoldOut = (/** @type {VenueSales} */ venue) => !venue.ended && venue.seats_left === 0 && seatsOnSale(venue) > 0;
 

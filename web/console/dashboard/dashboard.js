@@ -10,10 +10,11 @@ import { number, formatTotals, formatShortTime } from "../localization/localizat
 import { revenueOf } from "../report/revenue.js";
 import { overlapNotice } from "../schedule/overlap-notice.js";
 import { saleEndNotices } from "../schedule/sale-end.js";
+import { hasManyVenues } from "../shell/venue-showings.js";
 import { searchField } from "../showings/showing-search.js";
 import { detailedFigures } from "./dashboard-figures.js";
 import { hallTiles } from "./dashboard-halls.js";
-import { hasManyVenues, venueShares } from "./dashboard-venues.js";
+import { venueShares } from "./dashboard-venues.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { messages } from "./messages/dashboard.messages.js";
 

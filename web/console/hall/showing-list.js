@@ -2,7 +2,7 @@
 // The hall screen's list of the venue's showings, in all its openings and beginning with today.
 
 import { ignoreApiError } from "../shell/api-client.js";
-import { VenueShowings, currentVenue, showingKey } from "../shell/venue-showings.js";
+import { VenueShowings, likelyVenue, showingKey } from "../shell/venue-showings.js";
 import { salesOfShowings } from "../showings/share-sold.js";
 import { nextShowings, searchSlot } from "../showings/showing-search.js";
 import { groupBy } from "../widgets/group-by.js";
@@ -31,7 +31,7 @@ function centreCurrentLink(list) {
 
 /** The showings for the list. Those that the key cannot open are included for a day ahead. @param {Shell} shell */
 export const hallShowings = (shell) =>
-  new VenueShowings(shell, currentVenue(shell), { period: () => ({ from: shell.now(), to: shell.now() + DAY_MS }) });
+  new VenueShowings(shell, likelyVenue(shell), { period: () => ({ from: shell.now(), to: shell.now() + DAY_MS }) });
 
 export class ShowingList {
   #list = html("ul", { "data-showings": true });

@@ -340,15 +340,13 @@ class AddShowingForm {
   }
 }
 
-/** The openings that can sell a new showing at the venue. @param {Shell} shell @param {VenueDay} venueDay */
-function openingsOnSale(shell, { showings }) {
-  const isAtVenue = (/** @type {string} */ id) => showings.here.some(({ opening }) => opening === id);
-  // A national onsale can also come to a venue that it does not have yet.
-  const isUnbound = new Set(shell.showings.map(({ venue }) => venue)).size !== 1;
-  return showings.openings.filter(
-    ({ opening, status }) =>
-      status.state !== "closed" && (isAtVenue(opening) || (opening === shell.opening && isUnbound)),
-  );
+/** The openings that can sell a new showing at the venue.
+ * @param {Shell} shell @param {VenueDay} venueDay @param {VenueHall[]} halls */
+function openingsOnSale(shell, { showings }, halls) {
+  const atVenue = new Set(halls.flatMap(({ uses }) => uses.flatMap((it) => (it.stated.is_spare ? [] : it.client))));
+  // An opening without showings, or a national onsale, can also come to a venue that it does not have yet.
+  if (new Set(shell.showings.map(({ venue }) => venue)).size !== 1) atVenue.add(shell.selected);
+  return showings.openings.filter((client) => atVenue.has(client) && client.status.state !== "closed");
 }
 
 /** Reads the venue's halls, and returns the form or the reason why there is none.
@@ -359,12 +357,12 @@ export async function addShowingForm(shell, venueDay, close, values) {
   await venueDay.reload();
   if (venueDay.showings.isIncomplete) return refusal(messages.hallsUnavailable);
 
-  const openings = openingsOnSale(shell, venueDay);
-  if (openings.length === 0) return refusal(messages.noOpeningOnSale);
-
   try {
     const halls = await readVenueHalls(venueDay.showings);
     if (halls.length === 0) return refusal(messages.noHalls);
+
+    const openings = openingsOnSale(shell, venueDay, halls);
+    if (openings.length === 0) return refusal(messages.noOpeningOnSale);
 
     const showingForm = new AddShowingForm(shell, venueDay, halls, openings, close);
     await showingForm.start(values);

@@ -5,7 +5,7 @@ import { ignoreApiError } from "./api-client.js";
 import { nextShowing } from "./next-showing.js";
 import { queryString } from "./opening-client.js";
 import { Poll } from "./polling.js";
-import { isSameVenue } from "../hall/same-hall.js";
+import { isSameVenue, venueKey } from "../hall/same-hall.js";
 import { isOver } from "../hall/seats-left.js";
 
 /**
@@ -17,6 +17,8 @@ import { isOver } from "../hall/seats-left.js";
 
 /** The selected opening already takes most of an idle screen's 40 requests a minute. */
 const DEFAULT_INTERVALS = { busyMs: 20_000, idleMs: 120_000 };
+/** With fewer venues, their showings still fit on a screen. */
+const MANY_VENUES = 7;
 
 /** Identifies a showing among those of several openings. @param {{opening: string, showing: string}} showing */
 export const showingKey = ({ opening, showing }) => `${opening}/${showing}`;
@@ -29,6 +31,19 @@ export function currentVenue({ venue, showings }) {
   const names = showings.flatMap((showing) => showing.venue || []);
   if (names.some((name) => !isSameVenue(name, names[0]))) return null;
   return names[0] ?? "";
+}
+
+/** Whether the selected opening sells at too many venues to show them all. @param {Shell} shell */
+export const hasManyVenues = ({ showings }) =>
+  new Set([...new Set(showings.map(({ venue }) => venue))].map(venueKey).filter(Boolean)).size >= MANY_VENUES;
+
+/** Like `currentVenue`, but among a few venues it is that of the linked or next showing. @param {Shell} shell */
+export function likelyVenue(shell) {
+  const venue = currentVenue(shell);
+  if (venue !== null || hasManyVenues(shell)) return venue;
+
+  const linked = shell.showings.find(({ showing }) => showing === shell.asked.get("showing"));
+  return (linked ?? nextShowing(shell.showings, shell.now()))?.venue ?? null;
 }
 
 export class VenueShowings {

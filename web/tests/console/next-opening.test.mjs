@@ -310,10 +310,11 @@ test("a hall keeps its venue and time zone through a week without showings", asy
   await page.selectOption("[name=at]", "east");
   await page.click("[name=add-showing]");
   await waitForText(page, "#add-showing", "Start (America/New_York)");
+  await page.fill("#add-showing [name=title]", "Late");
   await page.fill("#add-showing [name=date]", `${NEXT_YEAR}-06-21`);
   await page.fill("#add-showing [name=start]", "19:00");
   await page.click("#add-showing [name=add]");
-  const late = await pollOpening(service, "only-east", "/showings/hall-0621-1900");
+  const late = await pollOpening(service, "only-west", "/showings/hall-0621-1900");
   assert.deepEqual([late.venue, Date.parse(late.starts_at)], ["east", Date.parse(`${NEXT_YEAR}-06-21T19:00:00-04:00`)]);
   await closeContexts(context);
 });

@@ -125,6 +125,7 @@ for (const [name, screen, schedule] of [
       requests.urls.filter((url) => url.includes("/seats")),
       [],
     );
+    await context.unrouteAll({ behavior: "ignoreErrors" });
     await closeContexts(context);
   });
 }
