@@ -67,6 +67,7 @@ async fn malformed_parameter_returns_400_naming_the_parameter() {
         (format!("{PREMIERE_PATH}/visitors?reached=far"), "reached"),
         (format!("{PREMIERE_PATH}/visitors?limit=-1"), "limit"),
         (format!("{PREMIERE_PATH}/sales?showing=evening"), "showing"),
+        (format!("{PREMIERE_PATH}/sales/venues?venue=star"), "venue"),
         (format!("{PREMIERE_PATH}/report?after=x"), "after"),
         (format!("{PREMIERE_PATH}/report?format=pdf"), "format"),
         (format!("{PREMIERE_PATH}/report?format=csv&by=week"), "by"),

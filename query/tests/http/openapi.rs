@@ -37,6 +37,7 @@ async fn openapi_lists_exactly_the_expected_get_routes() {
         "/v1/openings/{opening}/refunds/{refund}",
         "/v1/openings/{opening}/visitors",
         "/v1/openings/{opening}/sales",
+        "/v1/openings/{opening}/sales/venues",
         "/v1/openings/{opening}/report",
         "/v1/openings/{opening}/showings/{showing}/seats/{seat}",
         "/v1/console",

@@ -22,10 +22,10 @@ pub(super) struct Figures {
     #[schema(example = 4)]
     kept: u64,
     #[schema(example = 22)]
-    held: u64,
+    pub(super) held: u64,
     /// Number of seats booked by visitors or by the house.
     #[schema(example = 236)]
-    booked: u64,
+    pub(super) booked: u64,
     /// Number of blocked seats, including the otherwise free seats of cancelled showings.
     #[schema(example = 2)]
     blocked: u64,

@@ -1,0 +1,106 @@
+//! An opening's seats by venue. Head office polls this during a national onsale, whose sales by showing are megabytes.
+
+use std::collections::BTreeMap;
+
+use axum::extract::State;
+use axum::http::HeaderMap;
+use axum::response::Response;
+use serde::Serialize;
+use usher_events::ids::OpeningId;
+use usher_events::internal::name_key;
+use usher_http::as_of::AsOf;
+use usher_http::body::{Path, Query};
+use usher_http::problem::Problem;
+use utoipa::ToSchema;
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
+
+use super::ShowingSales;
+use crate::response::private_json;
+use crate::state::QueryState;
+use crate::views::after::{AfterParam, RequiredViews};
+
+pub(super) fn routes() -> OpenApiRouter<QueryState> {
+    OpenApiRouter::new().routes(routes!(venue_sales))
+}
+
+/// The seats of a venue's showings.
+#[derive(Default, Serialize, ToSchema)]
+struct VenueSales<'a> {
+    #[schema(example = "Lumen Gangnam")]
+    venue: &'a str,
+    #[schema(required = true, example = "Seoul")]
+    region: Option<&'a str>,
+    /// Number of free seats, without those that are reserved for the house.
+    #[schema(example = 58)]
+    free: u64,
+    #[schema(example = 22)]
+    held: u64,
+    #[schema(example = 236)]
+    booked: u64,
+    /// The `free` seats of the showings that have not ended.
+    #[schema(example = 58)]
+    seats_left: u64,
+    /// Whether all its showings have ended.
+    #[schema(example = false)]
+    ended: bool,
+}
+
+/// An opening's seats by venue.
+#[derive(Serialize, ToSchema)]
+struct VenueSalesDocument<'a> {
+    /// Ordered by name.
+    venues: Vec<VenueSales<'a>>,
+    #[schema(value_type = String, example = "3.1042")]
+    as_of: AsOf,
+}
+
+fn by_venue(showings: &[ShowingSales]) -> Vec<VenueSales<'_>> {
+    let mut venues = BTreeMap::new();
+    for sales in showings.iter().filter(|sales| !sales.cancelled) {
+        let Some(venue) = sales.info.venue.as_deref() else { continue };
+        let empty = VenueSales { venue, ended: true, ..VenueSales::default() };
+        let sum = venues.entry(name_key(venue)).or_insert(empty);
+
+        let figures = &sales.total.figures;
+        sum.region = sum.region.or(sales.info.region.as_deref());
+        sum.free += figures.free;
+        sum.held += figures.held;
+        sum.booked += figures.booked;
+        if !sales.count.has_ended {
+            sum.seats_left += figures.free;
+            sum.ended = false;
+        }
+    }
+    venues.into_values().collect()
+}
+
+/// Get the free, held and booked seats of each venue, for staff.
+///
+/// Cancelled showings, and those that name no venue, are left out. The data can be up to a second old, unless `after`
+/// requires newer data.
+#[utoipa::path(
+    get, path = "/v1/openings/{opening}/sales/venues", tag = "seats",
+    security(("operator" = [])),
+    params(
+        ("opening" = String, Path),
+        ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
+    ),
+    responses(
+        (status = 200, description = "The current state", body = VenueSalesDocument<'static>),
+        (status = 403, description = "Problem `forbidden`"),
+        (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
+    )
+)]
+async fn venue_sales(
+    State(state): State<QueryState>,
+    Path(opening): Path<OpeningId>,
+    Query(after): Query<AfterParam>,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
+    state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
+    let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Both).await?;
+
+    let sales = &state.sales(&opening, partition, at_least).await?.value;
+    private_json(&VenueSalesDocument { venues: by_venue(&sales.showings), as_of: sales.as_of.clone() })
+}
