@@ -1,6 +1,6 @@
 terraform {
-  # The tested versions (infra/README.md).
-  required_version = ">= 1.11, <= 1.15.5"
+  # No upper limit, so that a failover works with whichever Terraform is at hand. The providers are the tested ones.
+  required_version = ">= 1.11"
   required_providers {
     aws = { source = "hashicorp/aws", version = "6.46.0" }
   }

@@ -20,10 +20,10 @@ def find(pattern: str, path: str) -> list[str]:
 
 
 @pytest.mark.parametrize("root", sorted(it.parent.name for it in INFRA.glob("*/terraform.tf")))
-def test_a_new_clone_takes_the_tested_providers_and_no_newer_terraform(root: str) -> None:
+def test_a_new_clone_takes_the_tested_providers_and_any_terraform_since_1_11(root: str) -> None:
     path = f"infra/{root}/terraform.tf"
 
-    assert find(r'required_version = ".*, <= (.*)"', path) == [TERRAFORM]
+    assert find(r'required_version = "(.*)"', path) == [">= 1.11"]
     assert find(r'"hashicorp/aws", version = "(.*)"', path) == [AWS_PROVIDER]
     for provider in find(r"source = .*", path):
         assert re.search(r'version = "\d+\.\d+\.\d+"', provider)
