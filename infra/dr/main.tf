@@ -71,28 +71,29 @@ module "log_copy" {
 }
 
 module "usher" {
-  source              = "../modules/region"
-  count               = var.awake ? 1 : 0
-  environment         = var.environment
-  protected           = true
-  deletion_protection = var.deletion_protection
-  restore_from        = { backups_arn = local.backups_arn }
-  price_class         = var.price_class
-  datadog             = local.datadog
-  second_region       = var.second_region
-  followed_by         = var.followed_by
-  region              = var.region
-  zones               = var.zones
-  cidr                = var.cidr
-  network             = module.network
-  domain              = var.domain
-  zone_id             = data.aws_route53_zone.this.zone_id
-  answers_for_domain  = var.answers_for_domain
-  image               = var.image
-  repository_arn      = data.aws_ecr_repository.usher.arn
-  settings            = var.settings
-  api_keys            = var.api_keys
-  alarm_mail          = var.alarm_mail
+  source               = "../modules/region"
+  count                = var.awake ? 1 : 0
+  environment          = var.environment
+  protected            = true
+  deletion_protection  = var.deletion_protection
+  restore_from         = { backups_arn = local.backups_arn }
+  price_class          = var.price_class
+  requests_per_address = var.requests_per_address
+  datadog              = local.datadog
+  second_region        = var.second_region
+  followed_by          = var.followed_by
+  region               = var.region
+  zones                = var.zones
+  cidr                 = var.cidr
+  network              = module.network
+  domain               = var.domain
+  zone_id              = data.aws_route53_zone.this.zone_id
+  answers_for_domain   = var.answers_for_domain
+  image                = var.image
+  repository_arn       = data.aws_ecr_repository.usher.arn
+  settings             = var.settings
+  api_keys             = var.api_keys
+  alarm_mail           = var.alarm_mail
 
   kafka                    = module.sizes.kafka
   redis                    = module.sizes.redis

@@ -23,24 +23,25 @@ module "preflight" {
 }
 
 module "usher" {
-  source              = "../modules/region"
-  environment         = "prod"
-  protected           = true
-  deletion_protection = var.deletion_protection
-  price_class         = var.price_class
-  followed_by         = var.followed_by
-  region              = var.region
-  zones               = var.zones
-  cidr                = "10.40.0.0/16"
-  domain              = var.domain
-  zone_id             = data.aws_route53_zone.this.zone_id
-  image               = var.image
-  repository_arn      = data.aws_ecr_repository.usher.arn
-  settings            = var.settings
-  api_keys            = var.api_keys
-  alarm_mail          = var.alarm_mail
-  second_region       = var.second_region
-  datadog             = var.datadog == null ? null : { site = var.datadog.site, key_secret_arn = var.datadog.key_secret_arn }
+  source               = "../modules/region"
+  environment          = "prod"
+  protected            = true
+  deletion_protection  = var.deletion_protection
+  price_class          = var.price_class
+  requests_per_address = var.requests_per_address
+  followed_by          = var.followed_by
+  region               = var.region
+  zones                = var.zones
+  cidr                 = "10.40.0.0/16"
+  domain               = var.domain
+  zone_id              = data.aws_route53_zone.this.zone_id
+  image                = var.image
+  repository_arn       = data.aws_ecr_repository.usher.arn
+  settings             = var.settings
+  api_keys             = var.api_keys
+  alarm_mail           = var.alarm_mail
+  second_region        = var.second_region
+  datadog              = var.datadog == null ? null : { site = var.datadog.site, key_secret_arn = var.datadog.key_secret_arn }
 
   kafka                    = module.sizes.kafka
   redis                    = module.sizes.redis

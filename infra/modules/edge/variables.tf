@@ -31,10 +31,12 @@ variable "price_class" {
 variable "requests_per_address" {
   description = <<-TEXT
     The firewall's limit of requests per IP address in five minutes. 2,000 visitors behind one address send about
-    130,000 with server-sent events, and 700,000 if their proxy blocks those and they all poll.
+    130,000 with server-sent events, and 700,000 if their proxy blocks those and they all poll. 190 venues behind one
+    address, each with four consoles and a shared entrance, send up to 1,400,000.
   TEXT
   type        = number
-  default     = 1000000
+  default     = 2000000
+  nullable    = false
   validation {
     condition     = var.requests_per_address >= 700000
     error_message = "A school behind one address sends up to 700,000 requests in five minutes. Less would lock it out."

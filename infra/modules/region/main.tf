@@ -142,15 +142,16 @@ module "load_balancer" {
 }
 
 module "edge" {
-  source             = "../edge"
-  name               = local.name
-  domain             = var.domain
-  zone_id            = var.zone_id
-  answers_for_domain = var.answers_for_domain
-  owns_dns           = !local.is_standby
-  price_class        = var.price_class
-  load_balancer_arn  = module.load_balancer.arn
-  load_balancer_host = module.load_balancer.host
+  source               = "../edge"
+  name                 = local.name
+  domain               = var.domain
+  zone_id              = var.zone_id
+  answers_for_domain   = var.answers_for_domain
+  owns_dns             = !local.is_standby
+  price_class          = var.price_class
+  requests_per_address = var.requests_per_address
+  load_balancer_arn    = module.load_balancer.arn
+  load_balancer_host   = module.load_balancer.host
 }
 
 module "alarms" {

@@ -148,6 +148,12 @@ variable "deletion_protection" {
   default     = true
 }
 
+variable "requests_per_address" {
+  description = "The firewall's limit of requests per IP address in five minutes. Null: 2,000,000. See docs/operate/aws/security.md."
+  type        = number
+  default     = null
+}
+
 variable "price_class" {
   description = "CloudFront's edge locations: PriceClass_All, PriceClass_200, or PriceClass_100 for Europe and North America only."
   type        = string

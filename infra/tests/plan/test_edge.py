@@ -95,6 +95,21 @@ def test_the_firewall_blocks_floods_and_attacks_but_not_ushers_own_requests() ->
     }
 
 
+def flood_limit(name: str) -> int:
+    [floods] = [it for it in root(name).one("aws_wafv2_web_acl")["rule"] if it["name"] == "floods"]
+    return int(floods["statement"][0]["rate_based_statement"][0]["limit"])
+
+
+def test_the_default_flood_limit_allows_a_chains_staff_behind_one_address() -> None:
+    """The requests per minute are those of the busiest screens in docs/operate/sizing.md."""
+    venue_per_minute = 4 * 350 + 80
+    assert flood_limit("dev") >= 190 * venue_per_minute * 5
+
+
+def test_the_flood_limit_can_be_set() -> None:
+    assert flood_limit("prod") == 1_500_000
+
+
 def test_the_firewall_logs_only_blocked_requests_and_no_credentials() -> None:
     logging = root("prod").one("aws_wafv2_web_acl_logging_configuration")
     assert [it["single_header"] for it in logging["redacted_fields"]] == [[{"name": "authorization"}]]
