@@ -10,6 +10,9 @@ terraform {
 data "aws_caller_identity" "this" {}
 
 locals {
+  # The integration names a channel with its `#`, and a monitor's message without.
+  slack_channel = trimprefix(var.slack.channel, "#")
+
   # The AWS account from which each site reads metrics. Datadog lists them in its manual setup guide for AWS.
   datadog_accounts = {
     "datadoghq.com"     = "464622532012"
@@ -23,9 +26,10 @@ locals {
   }
 }
 
+# Creating it fails if Datadog already lists the channel. docs/operate/aws/alerts.md says how to import it.
 resource "datadog_integration_slack_channel" "alarms" {
   account_name = var.slack.account
-  channel_name = var.slack.channel
+  channel_name = "#${local.slack_channel}"
   display {
     message  = true
     notified = true

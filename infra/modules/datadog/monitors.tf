@@ -69,7 +69,7 @@ locals {
       page  = false
       query = "sum(last_10m):sum:usher.log_lines_dropped.count{${local.env}}.as_count()"
       above = 0
-      text  = "An instance has dropped log lines. Check the program that reads its standard error. Sales are not affected."
+      text  = "An instance has dropped log lines. Check the program that reads its standard error, and the disk that stores the log. Sales are not affected."
     }
     log-ahead = {
       page  = true
@@ -205,7 +205,7 @@ resource "datadog_monitor" "this" {
   name     = "${var.name}: ${replace(each.key, "-", " ")}"
   type     = startswith(each.value.query, "percentile") ? "query alert" : "metric alert"
   query    = try("${each.value.query} > ${each.value.above}", "${each.value.query} < ${each.value.below}")
-  message  = "${each.value.text} @slack-${var.slack.account}-${var.slack.channel}${each.value.page ? join("", [for who in var.on_call : " @${who}"]) : ""}"
+  message  = "${each.value.text} @slack-${var.slack.account}-${local.slack_channel}${each.value.page ? join("", [for who in var.on_call : " @${who}"]) : ""}"
   priority = each.value.page ? 1 : 3
   tags     = ["env:${var.name}", "service:usher"]
 

@@ -167,6 +167,15 @@ def test_datadog_monitors_notify_slack_and_have_the_listed_thresholds_and_paging
         )
 
 
+@pytest.mark.usefixtures("monitors")
+def test_the_slack_channel_is_registered_under_the_id_that_the_manual_imports() -> None:
+    channel = root("prod").one("datadog_integration_slack_channel")
+    assert (channel["account_name"], channel["channel_name"]) == ("example", "#tickets")
+
+    [resource] = root("prod").all("datadog_integration_slack_channel")
+    assert f"'{resource.address}' 'example:#tickets'" in (INFRA.parent / "docs/operate/aws/alerts.md").read_text()
+
+
 def test_monitors_use_metrics_that_are_collected(monitors: dict[str, Any]) -> None:
     collected = set(json.loads((INFRA / "modules/services/metrics.json").read_text()))
     for role, settings in root("prod").within("module.services").settings():
