@@ -58,7 +58,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "An instance has dropped log lines"
-          do: "Check the program that reads its standard error. Sales are not affected."
+          do: "Check the program that reads its standard error, and the disk that stores the log. Sales are not affected."
       - alert: LogAhead
         expr: max(usher_log_ahead_seconds) > 0
         labels: { severity: page }

@@ -27,6 +27,7 @@ const EXIT_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Global, like standard error itself.
 static QUEUE: OnceLock<LogQueue> = OnceLock::new();
+static FAILED_WRITES: AtomicUsize = AtomicUsize::new(0);
 static PANIC_SLOTS: Semaphore = Semaphore::const_new(MAX_WAITING_PANICS);
 
 thread_local! {
@@ -39,12 +40,35 @@ struct LogQueue {
     reported_drops: AtomicUsize,
 }
 
+impl LogQueue {
+    /// Counts the lines that did not fit into the queue, and those that could not be written.
+    fn dropped_lines(&self) -> usize {
+        self.sender.error_counter().dropped_lines() + FAILED_WRITES.load(Ordering::Relaxed)
+    }
+}
+
+/// Counts failed writes, as on a full disk, because `tracing-appender` discards their errors.
+struct CountedOutput(File);
+
+impl Write for CountedOutput {
+    fn write(&mut self, line: &[u8]) -> io::Result<usize> {
+        // Writing the whole line here counts it once, however much of it fitted.
+        self.0.write_all(line).map(|()| line.len()).inspect_err(|_| {
+            FAILED_WRITES.fetch_add(1, Ordering::Relaxed);
+        })
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.0.flush()
+    }
+}
+
 /// Makes [`log_writer`] and panics stop waiting for standard error. Call [`finish_logging`] before the process exits.
 pub fn start_log_queue() -> io::Result<()> {
     // With a handle of its own, the queue's thread never holds the lock of `io::stderr`.
     let output = File::from(io::stderr().as_fd().try_clone_to_owned()?);
     let builder = NonBlockingBuilder::default().buffered_lines_limit(MAX_QUEUED_LINES).lossy(true);
-    let (sender, worker) = builder.thread_name("usher-logging").finish(output);
+    let (sender, worker) = builder.thread_name("usher-logging").finish(CountedOutput(output));
 
     QUEUE.get_or_init(|| LogQueue { sender, worker: Mutex::new(Some(worker)), reported_drops: 0.into() });
     std::panic::set_hook(Box::new(report_panic));
@@ -78,11 +102,11 @@ pub fn finish_logging(report_exit: impl FnOnce() + Send + 'static) {
 /// Publishes the number of dropped lines. If its warning is dropped too, the next call repeats it.
 pub(crate) fn report_dropped_lines() {
     let Some(queue) = QUEUE.get() else { return };
-    let total = queue.sender.error_counter().dropped_lines();
+    let total = queue.dropped_lines();
 
     metrics::counter!("usher_log_lines_dropped_total").absolute(total as u64);
     if queue.reported_drops.swap(total, Ordering::Relaxed) != total {
-        warn!(total, "log lines were dropped: check the program that reads standard error");
+        warn!(total, "log lines were dropped: check the program that reads standard error, and its disk");
     }
 }
 
@@ -119,6 +143,7 @@ fn run_with_timeout<Task: FnOnce() + Send + 'static>(timeout: Duration, write: T
 mod tests {
     use std::io::{BufRead, BufReader};
     use std::process::{Command, Stdio};
+    use std::time::Instant;
 
     use super::*;
 
@@ -151,5 +176,30 @@ mod tests {
 
         let log = String::from_utf8(child.wait_with_output().unwrap().stderr).unwrap().replace('.', "");
         assert!(log.contains("a bug") && log.contains("the disk is full"), "{log}");
+    }
+
+    fn log_three_lines_and_expect_them_dropped() {
+        start_log_queue().unwrap();
+        (0..3).for_each(|_| log_writer().write_all(b"a line\n").unwrap());
+
+        let queue = QUEUE.get().unwrap();
+        let started_at = Instant::now();
+        while queue.dropped_lines() < 3 && started_at.elapsed() < Duration::from_mins(1) {
+            std::thread::sleep(Duration::from_millis(10));
+        }
+        println!("dropped lines: {}.", queue.dropped_lines());
+    }
+
+    #[test]
+    fn lines_whose_write_fails_are_counted_as_dropped() {
+        if std::env::var_os(IS_CHILD).is_some() {
+            return log_three_lines_and_expect_them_dropped();
+        }
+        let read_only = File::open("/dev/null").unwrap();
+        let mut command = Command::new(std::env::current_exe().unwrap());
+        command.args(["lines_whose_write_fails", "--nocapture"]).env(IS_CHILD, "1").stderr(read_only);
+
+        let output = String::from_utf8(command.output().unwrap().stdout).unwrap();
+        assert!(output.contains("dropped lines: 3."), "{output}");
     }
 }

@@ -24,7 +24,10 @@ const COUNTER_DESCRIPTIONS: [(&str, &str); 17] = [
         "usher_log_foreign_records_total",
         "Records in the log's topic that usher did not write; they are ignored",
     ),
-    ("usher_log_lines_dropped_total", "Log lines that were dropped because standard error was not read"),
+    (
+        "usher_log_lines_dropped_total",
+        "Log lines that were dropped because standard error was not read, or could not be written",
+    ),
     ("usher_mailbox_full_total", "Commands refused because their partition's queue was full"),
     ("usher_problems_total", "Error responses, by problem type"),
     ("usher_projected_events_total", "Events that were applied to a view"),
