@@ -269,6 +269,7 @@ async fn a_crowd_that_reads_the_timetable_and_the_seats_left_per_venue_is_served
     let nginx = Nginx::start(ONE_WORKER, NGINX_SERVER_BLOCK, &usher.address());
     for (route, path) in [
         ("/v1/openings/{opening}/venues", "/v1/openings/gala/venues?venue=Seoul"),
+        ("/v1/openings", "/v1/openings?closed=false&limit=20"),
         ("/v1/onsales", "/v1/onsales"),
         ("/v1/venues", "/v1/venues?closed=false"),
         ("/v1/films", "/v1/films"),
