@@ -5,6 +5,7 @@ mod counting;
 mod figures;
 pub(crate) mod takings;
 pub(crate) mod tickets;
+mod venues;
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
@@ -24,6 +25,7 @@ use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
 use usher_projector::booking::GuestCounts;
+use usher_projector::store;
 use usher_trace::internal::spawn_in_context;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
@@ -39,7 +41,7 @@ use crate::views::after::{AfterParam, RequiredViews};
 use crate::views::cache::{Cached, Freshness};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
-    OpenApiRouter::new().routes(routes!(sales))
+    OpenApiRouter::new().routes(routes!(sales)).merge(venues::routes())
 }
 
 /// Seat and guest totals.
@@ -80,7 +82,7 @@ pub(crate) struct ShowingSales {
 }
 
 impl ShowingSales {
-    fn new(info: Showing, count: Arc<ShowingCount>, guests: GuestCounts, seats_changed: Offset) -> Self {
+    fn new(info: Arc<Showing>, count: Arc<ShowingCount>, guests: GuestCounts, seats_changed: Offset) -> Self {
         let figures =
             count.categories.iter().fold(Figures::default(), |sum, one| sum.add_figures(&one.figures));
         let tickets = TicketTotals::of([&count.tickets]);
@@ -92,7 +94,7 @@ impl ShowingSales {
             box_office: tickets.figures.box_office,
             unpaid: tickets.figures.unpaid,
             ticket_types: tickets.ticket_types,
-            info: Arc::new(info),
+            info,
             count,
             seats_changed,
             guests,
@@ -185,7 +187,7 @@ impl QueryState {
         previous: Option<Arc<Cached<Sales>>>,
     ) -> Result<(Sales, Offset), Problem> {
         // Read the showings first, so that their log position is a lower bound for all later reads.
-        let listed = self.bookings.showings(opening, partition).await.map_err(view_unavailable)?;
+        let listed = self.read_showings(opening, partition, previous.as_deref()).await?;
         let mut guests = self.read_guests(opening, partition, previous.as_deref()).await?;
         let hall_changes =
             self.hall_change_log(opening, partition, Freshness::latest(listed.position)).await?;
@@ -208,14 +210,14 @@ impl QueryState {
                 old.count.has_ended == *has_ended && old.info.time_zone == showing.time_zone
             })
         };
-        let showings = listed.value.iter().map(|showing| (showing, showing_end(showing, policy) <= now));
+        let showings = listed.value.iter().map(|showing| (&**showing, showing_end(showing, policy) <= now));
         let stale: Vec<_> = showings.filter(|showing| !is_current(showing)).collect();
 
         let mut counts: HashMap<_, _> =
             unchanged.into_values().map(|old| (old.showing.clone(), Arc::clone(&old.count))).collect();
         counts.extend(self.count_showings(opening, &stale, &guests).await?);
 
-        let showing_sales = |info: Showing| {
+        let showing_sales = |info: Arc<Showing>| {
             let count = counts.remove(&info.showing).unwrap_or_default();
             let guests = guests.remove(&info.showing).unwrap_or_default();
             // A change counts only once both views have it, or a client would reload the seat map too early.
@@ -235,6 +237,27 @@ impl QueryState {
         let seats_left = remaining.map(|sales| sales.total.figures.free).sum();
         let as_of = AsOf::one(partition, listed.position);
         Ok((Sales { total, seats_left, showings, as_of }, listed.position))
+    }
+
+    /// Returns the opening's showings. They are read again only if one may have changed since `previous`.
+    async fn read_showings(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        previous: Option<&Cached<Sales>>,
+    ) -> Result<store::AsOf<Vec<Arc<Showing>>>, Problem> {
+        if let Some(previous) = previous {
+            let position = self.bookings.reached(partition).await.map_err(view_unavailable)?.position;
+            let changes = self.hall_change_log(opening, partition, Freshness::latest(position)).await?;
+            let covers_all_changes = (previous.position..=changes.position).contains(&position);
+            if covers_all_changes && changes.value.is_list_unchanged_since(previous.position) {
+                let value = previous.value.showings.iter().map(|old| Arc::clone(&old.info)).collect();
+                return Ok(store::AsOf { position, takeover: None, value });
+            }
+        }
+
+        let listed = self.bookings.showings(opening, partition).await.map_err(view_unavailable)?;
+        Ok(listed.map(|showings| showings.into_iter().map(Arc::new).collect()))
     }
 
     /// Returns each showing's guests. Only those whose bookings have changed since `previous` are counted again.

@@ -148,7 +148,7 @@ impl HallChangeLog {
     }
 
     /// Whether the list of showings is unchanged since `position`.
-    fn is_list_unchanged_since(&self, position: Offset) -> bool {
+    pub(crate) fn is_list_unchanged_since(&self, position: Offset) -> bool {
         self.is_tracked && self.list_changed_at <= position
     }
 

@@ -405,4 +405,9 @@ async fn sales_follow_each_change_and_name_the_showings_whose_seats_changed() {
         figures_after(vec![cancellation(2, Ticket::HOUSE, "late", &seat, &[])]).await;
     assert_eq!(guests, json!([[1, 1], [0, 0]]));
     assert_eq!([0, 1].map(|showing| when_cancelled[showing] == when_sold[showing]), [true, false]);
+
+    let showing = Showing { cancelled: true, ..in_seoul("late", "Film", "02T20:00") };
+    let after = world.apply_events("premiere", vec![ShowingChanged { at: at(140), showing }.into()]).await;
+    let sales = get_as_operator(&world, &format!("sales?after={after}")).await;
+    assert_eq!(select_fields(&sales["showings"], &["cancelled"]), json!([[false], [true]]));
 }
