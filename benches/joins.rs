@@ -13,8 +13,8 @@ use usher_events::ids::Ticket;
 
 use crate::shared::http_client::Connection;
 use crate::shared::measurements::{MeasuredBinary, Measurements};
-use crate::shared::number_from_env;
 use crate::shared::servers::{self, block_on, child_role, serve_baseline, start_child_server};
+use crate::shared::{in_round_order, number_from_env};
 
 const CONNECTION_COUNTS: [usize; 2] = [64, 512];
 const CONNECTIONS_VARIABLE: &str = "USHER_BENCH_CONNECTIONS";
@@ -69,9 +69,9 @@ pub(crate) fn run() {
             servers::run_child("load", address, &[(CONNECTIONS_VARIABLE, connections.to_string())])[0]
         };
         // Alternate between the servers, because the machine's speed can change from second to second.
-        for _ in 0..number_from_env("USHER_BENCH_SECONDS", 9) {
+        for round in 0..number_from_env("USHER_BENCH_SECONDS", 10) {
             let bare_rate = rate(bare_address);
-            for (subject, ((_, address), _)) in subjects.iter().zip(&instances) {
+            for (subject, ((_, address), _)) in in_round_order(round, subjects.iter().zip(&instances)) {
                 let joins = rate(*address);
                 let label = format!("Durable joins in `serve`, {connections} connections");
                 figures.add(subject, &label, joins, "/s");

@@ -8,15 +8,26 @@ pub(crate) mod http_client;
 pub(crate) mod measurements;
 pub(crate) mod servers;
 
-/// Number of times that a measurement is repeated to take its median.
+/// Number of times that a measurement is repeated to take its median. It is even, so that each of two compared
+/// builds goes first equally often.
 pub(crate) fn round_count() -> u64 {
-    number_from_env("USHER_BENCH_ROUNDS", 3)
+    number_from_env("USHER_BENCH_ROUNDS", 4)
+}
+
+/// Returns the compared `subjects` in the order in which `round` measures them, which is reversed in every second
+/// round. The servers get faster as they warm up, so a fixed order would favour the last subject.
+pub(crate) fn in_round_order<T>(round: u64, subjects: impl IntoIterator<Item = T>) -> std::vec::IntoIter<T> {
+    let mut subjects: Vec<T> = subjects.into_iter().collect();
+    if !round.is_multiple_of(2) {
+        subjects.reverse();
+    }
+    subjects.into_iter()
 }
 
 pub(crate) fn median(values: impl IntoIterator<Item = f64>) -> f64 {
     let mut values: Vec<f64> = values.into_iter().collect();
     values.sort_by(f64::total_cmp);
-    values[values.len() / 2]
+    f64::midpoint(values[(values.len() - 1) / 2], values[values.len() / 2])
 }
 
 /// Returns the nearest-rank percentile of `values`. `share` is a fraction, such as 0.99.

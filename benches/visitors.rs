@@ -14,7 +14,7 @@ use self::crowd::{Crowd, CrowdFigures};
 use self::site::{Site, Usage, WARM_UP_VISITORS};
 use crate::shared::measurements::{MeasuredBinary, Measurements};
 use crate::shared::servers::{child_role, send_operator_request, ticket_count, wait_until_status};
-use crate::shared::{number_from_env, round_count};
+use crate::shared::{in_round_order, number_from_env, round_count};
 
 /// The measured part of the wait begins with the last join, and the draw follows after `DRAW_DELAY`.
 const WAITING_TIME: Duration = Duration::from_secs(60);
@@ -32,9 +32,10 @@ pub(crate) fn run() {
     let subjects = MeasuredBinary::for_scenario("visitors");
     let mut figures = Measurements::default();
     for visitors in sizes {
-        for _ in 0..round_count() {
+        for round in 0..round_count() {
             measure_capacity(&subjects[0], visitors, &mut figures);
-            subjects.iter().for_each(|subject| measure_sale(subject, visitors, &mut figures));
+            in_round_order(round, &subjects)
+                .for_each(|subject| measure_sale(subject, visitors, &mut figures));
         }
     }
     figures.record();

@@ -19,7 +19,7 @@ use super::deployment::{DEFAULT_WAIT, Deployment};
 use super::namespace::{Namespace, spawn_role};
 use super::sale::{DISTANT_OPENING_DELAY, Sale, send_load};
 use super::{MeasuredBinary, Measurements, probes, size_from_env};
-use crate::shared::{percentile, round_count};
+use crate::shared::{in_round_order, percentile, round_count};
 
 /// Time for the rescheduling to take effect everywhere.
 const OPENING_DELAY: Duration = Duration::from_secs(1);
@@ -55,9 +55,9 @@ pub(crate) fn run() {
             format!("First admission after {} joins, with `command` on one saturated core", visitors / 10),
         ),
     ];
-    for _ in 0..round_count() {
+    for round in 0..round_count() {
         for (cores, visitors, label) in &cases {
-            for subject in &subjects {
+            for subject in in_round_order(round, &subjects) {
                 let (waited, heartbeats_ms) = time_draw(subject, *visitors, *cores);
                 figures.add(subject, label, waited.as_secs_f64(), "s");
                 if *cores == Cores::All {

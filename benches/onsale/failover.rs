@@ -14,7 +14,7 @@ use super::deployment::Deployment;
 use super::figures::{longest_pause_of_joins, p99_ms, timings_of_kind};
 use super::sale::{Sale, send_load};
 use super::{MeasuredBinary, Measurements, size_from_env};
-use crate::shared::round_count;
+use crate::shared::{in_round_order, round_count};
 
 /// Maximum number of visitors who keep the queue page open. A million pages would need more than the two
 /// cores of the CI machine.
@@ -27,8 +27,8 @@ pub(crate) fn run() {
     let subjects = MeasuredBinary::for_scenario("failover");
     let mut deployments: Vec<Deployment> = subjects.iter().map(start).collect();
     let mut figures = Measurements::default();
-    for _ in 0..round_count() {
-        deployments.iter_mut().for_each(|deployment| run_round(deployment, &mut figures));
+    for round in 0..round_count() {
+        in_round_order(round, &mut deployments).for_each(|deployment| run_round(deployment, &mut figures));
     }
     deployments.into_iter().for_each(Deployment::stop_and_audit);
     figures.record();

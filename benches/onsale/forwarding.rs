@@ -10,8 +10,8 @@ use usher_rehearsal::load::Load;
 use super::deployment::Deployment;
 use super::sale::{DISTANT_OPENING_DELAY, Sale, send_load, stampede_size, warm_up};
 use super::{MeasuredBinary, Measurements};
-use crate::shared::round_count;
 use crate::shared::servers::ResourceUsage;
+use crate::shared::{in_round_order, round_count};
 
 const DIRECT_JOIN_LABEL: &str = "Owner's CPU for a direct join";
 const FORWARDED_JOIN_LABEL: &str = "Owner's CPU for a forwarded join";
@@ -26,8 +26,8 @@ pub(crate) fn run() {
     let deployments: Vec<Deployment> = subjects.iter().map(start).collect();
     deployments.iter().for_each(warm_up);
     let mut figures = Measurements::default();
-    for _ in 0..round_count() {
-        deployments.iter().for_each(|deployment| run_round(deployment, &mut figures));
+    for round in 0..round_count() {
+        in_round_order(round, &deployments).for_each(|deployment| run_round(deployment, &mut figures));
     }
     for subject in &subjects {
         let ratio =

@@ -12,7 +12,7 @@ use super::figures::{join_time_range, p99_ms, timings_of_kind};
 use super::sale::{DISTANT_OPENING_DELAY, Sale, send_load};
 use super::{MeasuredBinary, Measurements, duration_from_env, probes};
 use crate::shared::servers::{ResourceUsage, cpu_time_s};
-use crate::shared::{median, percentile, round_count};
+use crate::shared::{in_round_order, median, percentile, round_count};
 
 const JOINS_PER_SECOND: u32 = 1_800;
 /// A new broker's JIT compiler uses more CPU time than its request threads for about this many rounds.
@@ -27,8 +27,8 @@ pub(crate) fn run() {
         deployments.iter().for_each(|deployment| run_round(deployment, &mut Measurements::default()));
     }
     let mut figures = Measurements::default();
-    for _ in 0..round_count() {
-        deployments.iter().for_each(|deployment| run_round(deployment, &mut figures));
+    for round in 0..round_count() {
+        in_round_order(round, &deployments).for_each(|deployment| run_round(deployment, &mut figures));
     }
     deployments.into_iter().for_each(Deployment::stop_and_audit);
     figures.record();

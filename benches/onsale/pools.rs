@@ -10,7 +10,7 @@ use super::figures::{p99_ms, timings_of_kind};
 use super::namespace::Namespace;
 use super::sale::{Sale, send_load};
 use super::{MeasuredBinary, Measurements, duration_from_env, size_from_env};
-use crate::shared::{round_count, servers};
+use crate::shared::{in_round_order, round_count, servers};
 
 const BUYERS_PER_SECOND: u32 = 100;
 /// Lets the last visitors choose their seats and book.
@@ -25,8 +25,9 @@ pub(crate) fn run() {
     println!("  warming up");
     deployments.iter().for_each(|deployment| run_round(deployment, &label, &mut Measurements::default()));
     let mut figures = Measurements::default();
-    for _ in 0..round_count() {
-        deployments.iter().for_each(|deployment| run_round(deployment, &label, &mut figures));
+    for round in 0..round_count() {
+        in_round_order(round, &deployments)
+            .for_each(|deployment| run_round(deployment, &label, &mut figures));
     }
     deployments.into_iter().for_each(Deployment::stop_and_audit);
     figures.record();

@@ -13,6 +13,7 @@ use super::deployment::Deployment;
 use super::figures::{p99_ms, timings_of_kind};
 use super::sale::{Sale, send_load, warm_up};
 use super::{MeasuredBinary, Measurements, duration_from_env, size_from_env};
+use crate::shared::in_round_order;
 use crate::shared::servers::ResourceUsage;
 
 const INSTANCE_COUNTS: [usize; 3] = [1, 2, 4];
@@ -27,8 +28,8 @@ pub(crate) fn run() {
     let subjects = MeasuredBinary::for_scenario("scale-out");
     let mut figures = Measurements::default();
     let mut slowest_holds_ms = vec![0f64; subjects.len()];
-    for instances in INSTANCE_COUNTS {
-        for (subject, slowest_ms) in subjects.iter().zip(&mut slowest_holds_ms) {
+    for (round, instances) in (0..).zip(INSTANCE_COUNTS) {
+        for (subject, slowest_ms) in in_round_order(round, subjects.iter().zip(&mut slowest_holds_ms)) {
             let deployment = Deployment::start(subject, instances);
             warm_up(&deployment);
             *slowest_ms = slowest_ms.max(run_scenario(&deployment, &mut figures));

@@ -11,7 +11,7 @@ use super::deployment::Deployment;
 use super::figures::{join_time_range, p99_ms, timings_of_kind};
 use super::sale::{DISTANT_OPENING_DELAY, Sale, send_load, stampede_size, warm_up};
 use super::{MeasuredBinary, Measurements, duration_from_env, probes, size_from_env};
-use crate::shared::{percentile, round_count};
+use crate::shared::{in_round_order, percentile, round_count};
 
 const CAPACITY_LABEL: &str = "Joins a second, all due at once (capacity)";
 const HOLD_LABEL: &str = "p99 of holds with 4,096 connections joining";
@@ -25,15 +25,16 @@ pub(crate) fn run() {
     let deployments: Vec<Deployment> = subjects.iter().map(start).collect();
     deployments.iter().for_each(warm_up);
     let mut figures = Measurements::default();
-    for _ in 0..round_count() {
-        deployments.iter().for_each(|deployment| measure_capacity(deployment, &mut figures));
+    for round in 0..round_count() {
+        in_round_order(round, &deployments).for_each(|deployment| measure_capacity(deployment, &mut figures));
     }
     // Both binaries get the same load, because latency rises steeply with the rate.
     let capacities = subjects.iter().map(|subject| figures.median(subject, CAPACITY_LABEL));
     let capacity = capacities.fold(f64::INFINITY, f64::min);
     for measure in [measure_below_capacity, measure_above_capacity] {
-        for _ in 0..round_count() {
-            deployments.iter().for_each(|deployment| measure(deployment, capacity, &mut figures));
+        for round in 0..round_count() {
+            in_round_order(round, &deployments)
+                .for_each(|deployment| measure(deployment, capacity, &mut figures));
         }
     }
     deployments.into_iter().for_each(Deployment::stop_and_audit);

@@ -8,7 +8,7 @@ use uuid::Uuid;
 use super::deployment::{ControlClient, new_ticket_path};
 use super::namespace::{Namespace, spawn_role};
 use super::{MeasuredBinary, Measurements, size_from_env, year};
-use crate::shared::round_count;
+use crate::shared::{in_round_order, round_count};
 
 const DAYS_PER_YEAR: f64 = 365.0;
 const BUYERS_PER_YEAR: f64 = 200_000.0 * DAYS_PER_YEAR;
@@ -71,8 +71,8 @@ fn measure_startup(
     let bytes = namespace.query_number(SNAPSHOT_BYTES_QUERY) as f64;
     assert!(bytes > 0.0, "the smaller log is too short for a snapshot; choose larger sizes");
     let mut last_number = buyers_each;
-    for _ in 0..round_count() {
-        for subject in subjects {
+    for round in 0..round_count() {
+        for subject in in_round_order(round, subjects) {
             let mut command = namespace.build_command(&subject.path, &["command"]);
             // Use a new consumer group, because the old one would wait for the instance that was killed.
             command.env("USHER_KAFKA__GROUP", Uuid::new_v4().to_string());
