@@ -135,6 +135,8 @@ enum CommandError {
     NoHallList(OpeningId),
     #[error("--halls-from: no current opening's id matches `{0}`; check the pattern, and put it in quotes")]
     NoMatchingOpening(String),
+    #[error("--halls-from: the key does not cover `{0}`; narrow the pattern, or use the head office's key")]
+    UncoveredOpening(OpeningId),
     #[error("the showings were imported, but --strict allows no warnings\n{0}")]
     StrictAfterImport(String),
     #[error("{0}: a seat has just been held or booked, so this showing was left as it is")]

@@ -1,5 +1,6 @@
 //! Reads the openings that `--halls-from` names.
 
+use axum::http::StatusCode;
 use futures::{StreamExt, TryStreamExt, stream};
 use usher_events::ids::OpeningId;
 use usher_import::internal::{BlockChoice, EarlierOpening, ScheduledHalls};
@@ -42,7 +43,12 @@ async fn read_opening(
     scheduled: &ScheduledHalls,
     blocked_seats: Option<BlockChoice>,
 ) -> Result<Option<EarlierOpening>, CommandError> {
-    let mut stated = api.halls(id).await?.ok_or_else(|| CommandError::NoHallList(id.clone()))?;
+    let mut stated = match api.halls(id).await {
+        Err(CommandError::Refused(_, StatusCode::FORBIDDEN, _)) => {
+            return Err(CommandError::UncoveredOpening(id.clone()));
+        }
+        halls => halls?.ok_or_else(|| CommandError::NoHallList(id.clone()))?,
+    };
     stated.retain(|hall| scheduled.contains(hall));
     if stated.is_empty() {
         return Ok(None);

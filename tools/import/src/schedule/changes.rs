@@ -53,6 +53,8 @@ pub(super) struct Comparison<'a> {
     warnings: Warnings<'a>,
     /// The opening's showings in each physical hall, as indexes into `programme.showings`.
     by_room: HashMap<Room, Vec<usize>>,
+    /// The region of each venue of a published opening, by normalised name. A draft gets its regions later.
+    regions: HashMap<String, &'a String>,
     matched: HashSet<usize>,
     ids: HashSet<String>,
     errors: Vec<ImportError>,
@@ -70,8 +72,15 @@ impl<'a> Comparison<'a> {
     ) -> Self {
         let halls = Halls::new(programme, entries);
         let mut by_room = HashMap::<_, Vec<_>>::new();
+        let mut regions = HashMap::new();
         for (at, showing) in programme.showings.iter().enumerate() {
-            by_room.entry(halls.room_of(showing)).or_default().push(at);
+            let room = halls.room_of(showing);
+            if let Some(region) =
+                showing.region.as_ref().filter(|_| programme.is_published() && !room.0.is_empty())
+            {
+                regions.insert(room.0.clone(), region);
+            }
+            by_room.entry(room).or_default().push(at);
         }
 
         Self {
@@ -83,6 +92,7 @@ impl<'a> Comparison<'a> {
             standards: Standards::new(programme, now),
             warnings: Warnings::new(programme),
             by_room,
+            regions,
             matched: HashSet::new(),
             ids: programme.showings.iter().map(|showing| showing.showing.clone()).collect(),
             errors: Vec::new(),
@@ -301,6 +311,10 @@ impl<'a> Comparison<'a> {
             shortened(&location.plan),
             wall_clock(*starts_at, Some(zone)).strftime("%m%d-%H%M")
         );
+        let region = match location.neighbour {
+            Some(neighbour) => neighbour.region.as_ref(),
+            None => location.hall.and_then(Hall::region).or(self.regions.get(&location.room.0).copied()),
+        };
 
         ScheduledShowing {
             showing: unique_id(&id, &mut self.ids),
@@ -311,10 +325,7 @@ impl<'a> Comparison<'a> {
             time_zone: Some(zone.clone()),
             plan: location.plan.clone(),
             venue: None,
-            region: location
-                .neighbour
-                .map_or(location.hall.and_then(Hall::region), |it| it.region.as_ref())
-                .cloned(),
+            region: region.cloned(),
             prices: Default::default(),
             band: None,
             cancelled: false,

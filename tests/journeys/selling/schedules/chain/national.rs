@@ -27,8 +27,13 @@ async fn a_national_onsale_gets_the_venues_halls_and_broken_seats_but_not_their_
     let chain = Chain::with_first_week().await;
     let unused = Row { hall: "Hall 2", ..film(1) };
     chain.amend("jeju-w1", &[unused], "--hall 'Hall 2=hall.csv' --prices prices.csv --new-standard").unwrap();
+    assert_eq!(chain.showing("jeju-w1", unused).await.1["region"], "Korea");
     chain.block("jeju-w1", &daily(5..=7), "A2", "broken").await;
     chain.write("prices.csv", CONCERT_TABLE);
+
+    let without_prices = "publish --halls-from '*-w1' --blocked-seats keep";
+    let error = chain.publish("national", &[evening(6)], without_prices).await.unwrap_err();
+    assert!(error.contains("takes no prices, so Jeju · Hall 1 would have none"), "{error}");
 
     chain.publish("national", &[evening(6)], &documented("National onsales", "--halls-from")).await.unwrap();
     let (_, concert) = chain.showing("national", evening(6)).await;
@@ -78,7 +83,8 @@ async fn a_hall_that_no_matching_opening_has_or_that_two_have_is_named_in_an_err
     let error = chain.import_draft("national", &rows, "--halls-from '*-w3'").unwrap_err();
     assert!(error.contains("no current opening's id matches `*-w3`"), "{error}");
 
-    let with_file = "--halls-from '*-w1' --hall 'Busan/Hall 1=hall.csv' --time-zone Asia/Seoul";
+    let with_file =
+        "--halls-from '*-w1' --hall 'Busan/Hall 1=hall.csv' --time-zone Asia/Seoul --prices prices.csv";
     chain.import_draft("national", &rows, with_file).unwrap();
 }
 
@@ -91,7 +97,7 @@ async fn a_draft_that_would_be_too_large_to_publish_is_written_without_indentati
 
     for (padding, is_indented) in [(json!([]), true), (nested, false)] {
         chain.write("large.json", &json!({"padding": padding}).to_string());
-        chain.import_draft("large", &[film(8)], "--halls-from jeju-w1").unwrap();
+        chain.import_draft("large", &[film(8)], "--halls-from jeju-w1 --prices prices.csv").unwrap();
 
         let text = std::fs::read_to_string(chain.0.files.path().join("large.json")).unwrap();
         assert_eq!(text.lines().count() > 1, is_indented);

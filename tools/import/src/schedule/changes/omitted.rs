@@ -7,6 +7,7 @@ use usher_events::time::Timestamp;
 
 use super::{Comparison, Placed};
 use crate::schedule::ScheduledShowing;
+use crate::schedule::answers::TablePurpose;
 use crate::schedule::warnings::Concern;
 
 impl Comparison<'_> {
@@ -41,8 +42,11 @@ impl Comparison<'_> {
         let rooms = HashSet::<_>::from_iter(rows.iter().map(|row| &row.location.room));
         let omitted = HashSet::<_>::from_iter(omitted);
 
+        // Every hall in the file gets a new standard, so leaving out a whole hall is the way to keep its prices.
+        let may_omit_halls = self.answers.table_purpose() == Some(TablePurpose::NewStandard);
+
         let mut unlisted = HashMap::<_, Vec<_>>::new();
-        for room in self.by_room.keys() {
+        for room in self.by_room.keys().filter(|room| !may_omit_halls || rooms.contains(room)) {
             for (at, old) in self.unmatched_in(room) {
                 if !old.cancelled && old.starts_at > now && !omitted.contains(&at) && !self.is_kept(old) {
                     let day = business_day_at(old.starts_at, old.time_zone.as_deref().or(Some(&first.zone)));
