@@ -187,7 +187,7 @@ mod tests {
         while queue.dropped_lines() < 3 && started_at.elapsed() < Duration::from_mins(1) {
             std::thread::sleep(Duration::from_millis(10));
         }
-        println!("dropped lines: {}.", queue.dropped_lines());
+        writeln!(std::io::stdout(), "dropped lines: {}.", queue.dropped_lines()).unwrap();
     }
 
     #[test]

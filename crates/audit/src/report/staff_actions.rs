@@ -162,7 +162,7 @@ impl ReportPage<'_> {
 
         let mut text = None;
         let says = match &*act.event {
-            event if kind == ActionKind::Reserved => match showings_in(event) {
+            _ if kind == ActionKind::Reserved => match showings_in(&act.event) {
                 [showing] => {
                     t!(self, "act-reserved-in", count = count, title = self.title_with_place(showing))
                 }
