@@ -28,7 +28,7 @@ import { typeCounts } from "../prices/fares.js";
 import { drawOverview } from "../hall/hall-drawing.js";
 import { isSameVenue } from "../hall/same-hall.js";
 import { ignoreApiError } from "../shell/api-client.js";
-import { VenueShowings, likelyVenue } from "../shell/venue-showings.js";
+import { showingsAcrossOpenings } from "../shell/venue-showings.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { button, form, html, redraw } from "../widgets/markup.js";
 import { number } from "../localization/localization.js";
@@ -102,7 +102,7 @@ export async function mount(section, shell) {
     return mountScanner(section, shell, registers, entrance, { ...entrancePanels(shell, entrance), links });
   }
 
-  const venueShowings = new VenueShowings(shell, likelyVenue(shell));
+  const venueShowings = showingsAcrossOpenings(shell);
   if (await venueShowings.leavesForNextShowing(section)) return;
 
   const showing = selectedShowing(shell);
@@ -124,7 +124,7 @@ export async function mount(section, shell) {
  * @property {() => Promise<void>} [load] Called on each refresh while the door is online
  */
 
-/** @param {Shell} shell @param {VenueShowings} venueShowings @param {Shell["showings"][number]} showing
+/** @param {Shell} shell @param {ReturnType<typeof showingsAcrossOpenings>} venueShowings @param {Shell["showings"][number]} showing
  * @returns {Panels} */
 function showingPanels(shell, venueShowings, showing) {
   const overview = html("figure", { class: "arrived" });

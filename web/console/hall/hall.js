@@ -11,7 +11,8 @@ import { startMove } from "./seat-move.js";
 import { seatPanel } from "./seat-panel.js";
 import { parseSeatList } from "./seat-search.js";
 import { isOver } from "./seats-left.js";
-import { ShowingList, hallShowings } from "./showing-list.js";
+import { ShowingList } from "./showing-list.js";
+import { showingsAcrossOpenings } from "../shell/venue-showings.js";
 import { nextShowing } from "../shell/next-showing.js";
 import { Poll } from "../shell/polling.js";
 import { listedShowings } from "../showings/showing-search.js";
@@ -275,7 +276,7 @@ class HallScreen {
 
 /** @type {import("../screens.js").Mount} */
 export async function mount(section, shell) {
-  const venueShowings = hallShowings(shell);
+  const venueShowings = showingsAcrossOpenings(shell);
   if (await venueShowings.leavesForNextShowing(section)) return;
 
   const listed = shell.venue.preferred(listedShowings(shell));

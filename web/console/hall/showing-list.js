@@ -2,7 +2,7 @@
 // The hall screen's list of the venue's showings, in all its openings and beginning with today.
 
 import { ignoreApiError } from "../shell/api-client.js";
-import { VenueShowings, likelyVenue, showingKey } from "../shell/venue-showings.js";
+import { showingKey } from "../shell/venue-showings.js";
 import { salesOfShowings } from "../showings/share-sold.js";
 import { nextShowings, searchSlot } from "../showings/showing-search.js";
 import { groupBy } from "../widgets/group-by.js";
@@ -13,10 +13,9 @@ import { messages as showingMessages } from "../showings/messages/showings.messa
 
 /**
  * @import { Shell } from "../shell/shell.js"
- * @import { VenueShowing } from "../shell/venue-showings.js"
+ * @import { VenueShowing, VenueShowings } from "../shell/venue-showings.js"
  */
 
-const DAY_MS = 86_400_000;
 /** Each opening's seat counts cost a request, so only the first ones in the list get them. */
 const MAX_OTHER_COUNTED_OPENINGS = 2;
 
@@ -28,10 +27,6 @@ function centreCurrentLink(list) {
   if (!link) return;
   list.scrollBy(link.x - frame.x - (frame.width - link.width) / 2, link.y - frame.y - (frame.height - link.height) / 2);
 }
-
-/** The showings for the list. Those that the key cannot open are included for a day ahead. @param {Shell} shell */
-export const hallShowings = (shell) =>
-  new VenueShowings(shell, likelyVenue(shell), { period: () => ({ from: shell.now(), to: shell.now() + DAY_MS }) });
 
 export class ShowingList {
   #list = html("ul", { "data-showings": true });

@@ -4,7 +4,7 @@
 import { openingName } from "./day-chart.js";
 import { timestampOn, zoneOf } from "./day-layout.js";
 import { addShowing, categoriesOf, chooseHall, pricesLike, suggestedPrice } from "./new-showing.js";
-import { readVenueHalls } from "./hall-uses.js";
+import { hasSpecialPrices, readVenueHalls } from "./hall-uses.js";
 import { amountText, invalidAmountMessage, parsePrice } from "../prices/amounts.js";
 import { currencyOf, withOverrides } from "../prices/fares.js";
 import { allAmounts } from "../prices/price-texts.js";
@@ -12,6 +12,7 @@ import { addDays } from "../schedule/programme-days.js";
 import { blockText } from "../schedule/stated-halls.js";
 import { ApiError, errorMessage } from "../shell/api-client.js";
 import { externalIdLabel } from "../showings/external-ids.js";
+import { confirmDialog } from "../widgets/dialogs.js";
 import { selectInput } from "../widgets/draft-fields.js";
 import { readInput, venueFields } from "../widgets/edits.js";
 import { groupBy } from "../widgets/group-by.js";
@@ -43,6 +44,15 @@ export const valuesOf = (element) =>
       .map(({ name, value }) => [name, value]),
   );
 
+/** A start in the past is usually a slip, such as 10:00 for 22:00. @param {string} start @param {string} [zone] */
+const acceptsPastStart = (start, zone) =>
+  confirmDialog({
+    title: messages.pastTitle,
+    lines: [messages.pastStart(formatDateTime(start, zone))],
+    no: messages.cancel,
+    yes: messages.add,
+  });
+
 class AddShowingForm {
   #title = html("input", { name: "title", required: true, maxlength: 200, autocomplete: "off" });
   #titleField = field(messages.title, this.#title);
@@ -54,7 +64,8 @@ class AddShowingForm {
   #amountArea = html("div", { class: "amounts" });
   #priceText = html("p", { class: "soft price-text" });
   #blockArea = html("div", { class: "kept-blocks" });
-  /** Null while it is being read. @type {{hall: ChosenHall, modelPrices: PriceList | null} | null} */
+  /** Null while it is being read.
+   * @type {{hall: ChosenHall, modelPrices: PriceList | null, hasSpecialPrices: boolean} | null} */
   #choice = null;
   /** Settles when `#choice` matches the menus. @type {Promise<void>} */
   #loading = Promise.resolve();
@@ -217,7 +228,11 @@ class AddShowingForm {
       model && list.client(model.opening).plan(model.plan),
     ]).then(([chosen, modelPlan]) => {
       if (this.#loading !== loading) return;
-      this.#choice = { hall: chosen, modelPrices: modelPlan ? withOverrides(modelPlan.prices, model?.prices) : null };
+      this.#choice = {
+        hall: chosen,
+        modelPrices: modelPlan ? withOverrides(modelPlan.prices, model?.prices) : null,
+        hasSpecialPrices: Boolean(model && modelPlan && hasSpecialPrices(this.#halls, model, modelPlan.prices)),
+      };
       this.#showChoice();
       // The prices and blocked seats may have pushed the buttons out of view.
       if (matchMedia("(min-width: 48rem)").matches) this.element.scrollIntoView({ block: "nearest" });
@@ -234,7 +249,10 @@ class AddShowingForm {
     const canCopy = hall && model && modelPrices && (hall.isNew || currencyOf(modelPrices));
     const copyText =
       canCopy && messages.pricesAs(formatDateTime(model.starts_at, model.time_zone), model.hall ?? model.plan);
+    // Only staff know whether a second opera costs as much as the first, or whether that was a weekend's price.
+    this.#priceMenu.required = Boolean(copyText) && !hall?.isNew && this.#choice?.hasSpecialPrices === true;
     this.#priceMenu.replaceChildren(
+      this.#priceMenu.required ? html("option", { value: "" }, messages.choosePrices) : "",
       html("option", { value: "standard" }, messages.standardPrices),
       copyText ? html("option", { value: "model", selected: hall.isNew }, copyText) : "",
     );
@@ -287,7 +305,7 @@ class AddShowingForm {
 
   #showPriceText() {
     const hall = this.#choice?.hall;
-    if (!hall) return redraw(this.#priceText);
+    if (!hall || !this.#priceMenu.value) return redraw(this.#priceText);
 
     const entered = this.#enteredPrices();
     const planPrices = { ...hall.standard, seat_prices: hall.plan.details.seat_prices ?? {} };
@@ -314,6 +332,9 @@ class AddShowingForm {
     const times = hall && element.reportValidity() && this.#enteredTimes();
     if (!hall || !times) return;
 
+    const isPast = Date.parse(times.starts_at) < this.#shell.now();
+    if (isPast && !(await acceptsPastStart(times.starts_at, this.#zone))) return;
+
     const typed = (/** @type {string} */ name) => (element[name] ? readInput(element[name]) : null);
     const neighbours = this.#venueDay.showings.here;
     const details = {
@@ -331,7 +352,7 @@ class AddShowingForm {
     };
     const checkboxes = [...this.#blockArea.querySelectorAll("input")];
     const blocks = hall.blocks.filter((_, index) => checkboxes[index].checked);
-    if (!(await addShowing(this.#shell, hall, details, this.#enteredPrices(), blocks))) return;
+    if (!(await addShowing(this.#shell, hall, details, this.#enteredPrices(), blocks, neighbours))) return;
 
     await hall.opening.refresh();
     if (!element.isConnected) return;

@@ -2,6 +2,8 @@
 // A venue's halls in all its openings: where a new showing gets its layout, and which seats must stay off sale.
 
 import { isSameName } from "../hall/same-hall.js";
+import { withOverrides } from "../prices/fares.js";
+import { changedAmounts } from "../prices/price-texts.js";
 import { blocksIn, filterSeats, isKeptByDefault, statedHalls } from "../schedule/stated-halls.js";
 
 /**
@@ -75,4 +77,13 @@ export function blocksFromOtherOpenings({ uses }, opening, source, seating) {
   const decided = own.filter(({ scope }) => ["lasting", "layout", "released"].includes(scope));
   const seen = new Set(decided.flatMap(({ seats }) => seats.map(({ seat }) => seat)));
   return filterSeats(blocksIn({ seating }, kept).matched, (seat) => !seen.has(seat) && Boolean(seen.add(seat)));
+}
+
+/** Whether a showing's prices differ from the standard of its own hall.
+ * @param {VenueHall[]} halls @param {import("../shell/venue-showings.js").VenueShowing} showing
+ * @param {import("../prices/fares.js").PriceList} planPrices */
+export function hasSpecialPrices(halls, { opening, plan, prices }, planPrices) {
+  const own = halls.flatMap(({ uses }) => uses).find((it) => it.client.opening === opening && it.stated.plan === plan);
+  const standard = withOverrides(planPrices, own?.stated.standard.prices);
+  return changedAmounts(standard, withOverrides(planPrices, prices)).length > 0;
 }

@@ -2,14 +2,17 @@
 // Prices and saves a showing that staff add by hand, in a hall that its opening may not have yet.
 
 import { blocksFromOtherOpenings, layoutSource } from "./hall-uses.js";
+import { isSameName } from "../hall/same-hall.js";
 import { slug, uniqueId } from "../new-opening/draft.js";
 import { priceListOf, withOverrides } from "../prices/fares.js";
+import { isOverlap, timesOf } from "../schedule/occupancy.js";
 import { sendRequests } from "../schedule/planned-requests.js";
 import { checkShowings } from "../schedule/programme-checks.js";
 import { PublishedHalls } from "../schedule/published-halls.js";
 import { acceptsWarnings, noteElements } from "../schedule/schedule-warnings.js";
 import { blockedSeats } from "../schedule/stated-halls.js";
 import { acceptsDuplicates } from "../showings/external-ids.js";
+import { formatDateTime, localizedTitle } from "../localization/localization.js";
 import { wallClock } from "../localization/venue-time.js";
 import { zoneOf } from "./day-layout.js";
 import { uuid } from "../../shared/digest.js";
@@ -101,13 +104,22 @@ function showingId(plan, details, taken) {
   );
 }
 
+/** Names the showings that use the hall at that time, because the server's warnings name only the new one.
+ * @param {ChosenHall} hall @param {ShowingDetails} details @param {Showing[]} neighbours */
+const clashLines = ({ stated }, details, neighbours) =>
+  neighbours
+    .filter((it) => !it.cancelled && isSameName(it.hall ?? it.plan, stated.name))
+    .filter((it) => isOverlap(timesOf(it), timesOf(details)))
+    .map((it) => messages.alreadyInHall(`${formatDateTime(it.starts_at, it.time_zone)} · ${localizedTitle(it)}`));
+
 /**
  * Adds the showing, unless staff go back because of a warning. Returns whether it was added.
  * @param {Shell} shell @param {ChosenHall} hall @param {ShowingDetails} details
  * @param {Prices | null} prices Null for the hall's standard prices
  * @param {Block[]} blocks Those of `hall.blocks` that stay off sale
+ * @param {Showing[]} neighbours The venue's showings in all openings
  */
-export async function addShowing(shell, hall, details, prices, blocks) {
+export async function addShowing(shell, hall, details, prices, blocks, neighbours) {
   const { opening: client, stated, isNew } = hall;
   // An unused plan, such as that of a failed attempt, may already have the plain name.
   const plan = isNew ? `${slug(stated.plan).slice(0, 30)}-${uuid().slice(0, 8)}` : stated.plan;
@@ -126,7 +138,7 @@ export async function addShowing(shell, hall, details, prices, blocks) {
   // The empty band asks for the hall's standard prices.
   const checked = { ...showing, ...(prices && !isNew ? { prices } : { band: "" }) };
   const { warnings, notes, requests } = await checkShowings(shell, client.opening, programme, [checked]);
-  if (!(await acceptsWarnings(warnings, [showing]))) return false;
+  if (!(await acceptsWarnings(warnings, [showing], [], clashLines(hall, details, neighbours)))) return false;
 
   const path = `/showings/${showing.showing}`;
   const completed = requests.map((request) => {

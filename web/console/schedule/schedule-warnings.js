@@ -88,8 +88,9 @@ export const noteElements = (notes = []) =>
  * Asks in a dialog about the warnings that the user has not seen. It asks a second time before a named venue's hall is
  * sold twice. If either opening names no venue, the halls may only have the same name.
  * @param {Warning[]} warnings @param {ScheduledShowing[]} known @param {Warning[]} [seen]
+ * @param {string[]} [details] Lines that follow the warnings
  */
-export async function acceptsWarnings(warnings, known, seen = []) {
+export async function acceptsWarnings(warnings, known, seen = [], details = []) {
   const isOverlap = (/** @type {Warning} */ { kind }) => kind === "other-opening";
   const open = warnings.filter(
     (warning) =>
@@ -100,7 +101,7 @@ export async function acceptsWarnings(warnings, known, seen = []) {
   const hasOverlap = open.some(isOverlap);
   return confirmDialog({
     title: hasOverlap ? messages.otherOpeningTitle : messages.warningsTitle,
-    lines: [...warningElements(open, known), hasOverlap && messages.otherOpeningHint],
+    lines: [...warningElements(open, known), ...details, hasOverlap && messages.otherOpeningHint],
     danger: hasOverlap || open.some(({ kind }) => kind === "hall-in-use"),
     no: messages.cancel,
     yes: messages.continueAnyway,

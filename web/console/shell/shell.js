@@ -168,7 +168,10 @@ export class Shell {
     event.preventDefault();
     this.tell("");
     history.pushState(null, "", link.href);
+
+    const { screen } = this;
     this.mount();
+    if (this.screen !== screen) scrollTo(0, 0);
   }
 
   /** Mounts the screen that the URL selects. */

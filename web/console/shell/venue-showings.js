@@ -19,6 +19,7 @@ import { isOver } from "../hall/seats-left.js";
 const DEFAULT_INTERVALS = { busyMs: 20_000, idleMs: 120_000 };
 /** With fewer venues, their showings still fit on a screen. */
 const MANY_VENUES = 7;
+const DAY_MS = 86_400_000;
 
 /** Identifies a showing among those of several openings. @param {{opening: string, showing: string}} showing */
 export const showingKey = ({ opening, showing }) => `${opening}/${showing}`;
@@ -176,4 +177,11 @@ export class VenueShowings {
     void shell.mount();
     return true;
   }
+}
+
+/** The showings that Hall and Door list. Those that the key cannot open are included for a day ahead, if the key may
+ * read the timetable. @param {Shell} shell */
+export function showingsAcrossOpenings(shell) {
+  const period = () => ({ from: shell.now(), to: shell.now() + DAY_MS });
+  return new VenueShowings(shell, likelyVenue(shell), shell.may("see") ? { period } : {});
 }

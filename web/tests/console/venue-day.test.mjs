@@ -142,6 +142,9 @@ test("Hall opens at today's showing instead of next week's, and lists the concer
   await page.click("#opening-menu summary");
   await page.click("[data-opening=busan-w2]");
   await waitForText(page, ".open-showing", "Next Week");
+
+  await goToScreen(page, "door");
+  await waitForText(page, "#door option[disabled]", /Northern Lights.*needs another key/);
   await closeContexts(context);
 });
 
@@ -220,10 +223,36 @@ test("a seat that broke after the concert was published is off sale in an added 
   await waitForText(page, ".kept-blocks", /A2 \(broken\)$/);
   await page.click("#add-showing [name=add]");
   await waitForText(page, "dialog [data-warning=other-opening]", "jeju-w1");
+  await waitForText(page, "dialog", /Already in this hall: .*12:00 · Paper Moons/);
   await confirmDialog(page);
 
   await page.waitForSelector("#add-showing", { state: "detached" });
   const added = await addedShowing(service, "national-lights", inSeoul(DAY, "13:00"));
   assert.deepEqual([added.blocked, added.categoryPrices], [["A2"], { Standard: CONCERT_PRICE }]);
+  await closeContexts(context);
+});
+
+test("staff choose the prices of a film that has special ones, and confirm a start in the past", async () => {
+  const prices = { category_prices: { Standard: CONCERT_PRICE } };
+  const seogwipo = { venue: "Seogwipo" };
+  await publishOpening(service, "seogwipo-w1", [
+    showingOf("film", "Paper Moons", "h1", inSeoul(DAY, "12:00"), seogwipo),
+    showingOf("opera", "Tosca", "h1", inSeoul(DAY, "19:00"), { ...seogwipo, prices }),
+  ]);
+
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { screen: "programme", opening: "seogwipo-w1", day: DAY });
+  await describeShowing(page, { film: "Paper Moons", hall: "Hall 1", start: "15:00" });
+  await page.selectOption("#add-showing [name=film]", "Tosca");
+  await page.waitForSelector("#add-showing [name=prices]:invalid");
+  await page.fill("#add-showing [name=date]", dayInSeoul(-2));
+  await page.dispatchEvent("#add-showing [name=date]", "change");
+  await page.selectOption("#add-showing [name=prices]", "model");
+  await page.click("#add-showing [name=add]");
+  await waitForText(page, "dialog", "has already passed");
+  await confirmDialog(page);
+
+  const added = await addedShowing(service, "seogwipo-w1", inSeoul(dayInSeoul(-2), "15:00"));
+  assert.deepEqual(added.categoryPrices, { Standard: CONCERT_PRICE });
   await closeContexts(context);
 });

@@ -37,6 +37,7 @@ export const en = {
   end: "End (optional)",
   opening: "Sold in",
   prices: "Prices",
+  choosePrices: "Choose the prices",
   standardPrices: "The hall’s standard prices",
   /** @param {string} time @param {string} hall */
   pricesAs: (time, hall) => `As on ${time} in ${hall}`,
@@ -46,6 +47,11 @@ export const en = {
   keepBlocked: (seats) => `Keep off sale, as in the venue’s other showings: ${seats}`,
   add: "Add the showing",
   cancel: "Cancel",
+  pastTitle: "Add a showing in the past?",
+  /** @param {string} start */
+  pastStart: (start) => `Its start, ${start}, has already passed.`,
+  /** @param {string} showing */
+  alreadyInHall: (showing) => `Already in this hall: ${showing}`,
   showingAdded: "Showing added.",
   hallsUnavailable: "The venue’s halls and their blocked seats can't be read right now. Please try again.",
   noOpeningOnSale: "Every sale at this venue has ended. Start the next opening to add showings.",
