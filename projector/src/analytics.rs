@@ -3,6 +3,7 @@
 
 mod analyst;
 mod changes;
+mod outcome_rows;
 mod outcomes;
 mod rows;
 mod seat_events;

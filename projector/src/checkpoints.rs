@@ -179,19 +179,12 @@ impl Checkpoints {
     }
 
     pub(crate) async fn halt_state(&self, partition: Partition) -> Result<Option<Halt>, StoreError> {
-        let query = sqlx::query(
+        let query = sqlx::query_as(
             "SELECT at_offset, reason, stopped_at FROM stops WHERE projection = $1 AND partition = $2",
         );
         let query = query.bind(self.projection).bind(partition_column(partition));
         let row = query.fetch_optional(&self.pool).await.map_err(store_error)?;
-        let stop = |row: PgRow| -> Result<Halt, sqlx::Error> {
-            Ok(Halt {
-                offset: from_bigint(row.try_get("at_offset")?),
-                reason: row.try_get("reason")?,
-                at: Timestamp(row.try_get("stopped_at")?),
-            })
-        };
-        row.map(stop).transpose().map_err(store_error)
+        Ok(row.map(|(offset, reason, at)| Halt { offset: from_bigint(offset), reason, at: Timestamp(at) }))
     }
 
     pub(crate) async fn resume(
@@ -239,7 +232,7 @@ impl Checkpoints {
         &self,
         partition: Partition,
     ) -> Result<Vec<OperatorAction>, StoreError> {
-        let query = sqlx::query(
+        let query = sqlx::query_as(
             "SELECT what, at_offset, by_whom, reason, acted_at FROM acts
              WHERE projection = $1 AND partition = $2 ORDER BY id DESC LIMIT $3",
         );
@@ -247,16 +240,15 @@ impl Checkpoints {
             .bind(self.projection)
             .bind(partition_column(partition))
             .bind(MAX_LISTED_OPERATOR_ACTIONS as i64);
-        let act = |row: PgRow| -> Result<OperatorAction, sqlx::Error> {
-            Ok(OperatorAction {
-                what: row.try_get("what")?,
-                offset: from_bigint(row.try_get("at_offset")?),
-                by: row.try_get("by_whom")?,
-                reason: row.try_get("reason")?,
-                at: Timestamp(row.try_get("acted_at")?),
-            })
-        };
         let rows = query.fetch_all(&self.pool).await.map_err(store_error)?;
-        rows.into_iter().map(act).collect::<Result<_, _>>().map_err(store_error)
+
+        let action = |(what, offset, by, reason, at)| OperatorAction {
+            what,
+            offset: from_bigint(offset),
+            by,
+            reason,
+            at: Timestamp(at),
+        };
+        Ok(rows.into_iter().map(action).collect())
     }
 }

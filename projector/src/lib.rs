@@ -20,6 +20,8 @@ mod deprecated;
 mod directory;
 mod halt_state;
 pub mod history;
+#[cfg(feature = "servers")]
+mod json_rows;
 mod lag;
 pub mod lineage;
 #[cfg(feature = "servers")]

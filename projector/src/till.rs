@@ -9,13 +9,12 @@ use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use serde_json::{Value, json};
+use serde::Serialize;
 use sqlx::postgres::PgRow;
-use sqlx::types::Json;
-use sqlx::{AssertSqlSafe, PgConnection, Row};
+use sqlx::{PgConnection, Row};
 use usher_events::event::Event;
 use usher_events::ids::{OpeningId, PlanName};
-use usher_events::internal::{BusinessDay, Till, TillLine};
+use usher_events::internal::{BusinessDay, PaymentPlace, Till, TillLine};
 use usher_events::ledger::Entry;
 use usher_events::plan::Plan;
 use usher_log::Partition;
@@ -23,6 +22,7 @@ use usher_reach::database::Database;
 
 use self::facts::{FactStore, FactTable};
 use crate::checkpoints::{Checkpoints, to_bigint};
+use crate::json_rows::{TableRow, insert_rows};
 use crate::store::{AsOf, Batch, ViewError};
 use crate::tables::{
     FREQUENT_QUEUE_EVENTS, REPORTING_BATCH_INTERVAL, TableWriteError, Tables, clear_before_replay,
@@ -32,11 +32,8 @@ use crate::view_queries::{decode_id, decode_json, decode_rows, fetch_rows, id_te
 pub(crate) const TILL_TABLES: &[&str] = &["analytics.till", "analytics.till_facts", "analytics.films"];
 
 /// The sums saturate, because early releases accepted any amount, and an overflow would halt the projection.
-const ADD_LINES_SQL: &str = "
-    INSERT INTO analytics.till (opening, partition, day, venue, payment_place, currency, taken, paid_out)
-    SELECT opening, $2, day, coalesce(venue, ''), payment_place, currency, taken, paid_out
-    FROM jsonb_populate_recordset(NULL::analytics.till, $1)
-    ON CONFLICT (opening, day, venue, payment_place, currency) DO UPDATE
+const ADD_TO_SUMS: &str = "
+    (opening, day, venue, payment_place, currency) DO UPDATE
     SET taken = least(till.taken::numeric + excluded.taken, 9223372036854775807),
         paid_out = least(till.paid_out::numeric + excluded.paid_out, 9223372036854775807)";
 
@@ -74,10 +71,11 @@ impl Tables for PostgresTill {
             tills.entry(opening).or_default().extend([line]);
         }
 
-        let rows =
-            tills.iter().flat_map(|(opening, till)| till.lines().iter().map(|line| line_row(opening, line)));
+        let rows = tills
+            .iter()
+            .flat_map(|(opening, till)| till.lines().iter().map(|line| LineRow::new(opening, line)));
         let rows = Vec::from_iter(rows);
-        write_rows(connection, ADD_LINES_SQL, batch.partition.cast_signed(), &rows).await?;
+        insert_rows(connection, batch.partition.cast_signed(), &rows, ADD_TO_SUMS).await?;
         Ok(films::write(connection, batch).await?)
     }
 }
@@ -128,32 +126,34 @@ pub(crate) fn plans_in(event: &Event) -> Vec<(&PlanName, &Plan)> {
     }
 }
 
-fn line_row(
-    opening: &OpeningId,
-    TillLine { day, venue, payment_place, taken, paid_out }: &TillLine,
-) -> Value {
-    json!({
-        "opening": opening, "day": day, "venue": venue, "payment_place": payment_place, "currency": taken.currency,
-        "taken": to_bigint(taken.amount), "paid_out": to_bigint(paid_out.amount),
-    })
+#[derive(Serialize)]
+struct LineRow<'a> {
+    opening: &'a OpeningId,
+    day: BusinessDay,
+    /// Empty if the showing has no venue, because it is part of the primary key.
+    venue: &'a str,
+    payment_place: PaymentPlace,
+    currency: &'a str,
+    taken: i64,
+    paid_out: i64,
 }
 
-/// Runs `statement` with `rows` as the JSON array `$1`, and the partition as `$2`.
-pub(crate) async fn write_rows(
-    connection: &mut PgConnection,
-    statement: &str,
-    partition: i32,
-    rows: &[impl serde::Serialize + Sync],
-) -> Result<(), sqlx::Error> {
-    const MAX_ROWS_PER_STATEMENT: usize = 10_000;
-    for chunk in rows.chunks(MAX_ROWS_PER_STATEMENT) {
-        sqlx::query(AssertSqlSafe(statement))
-            .bind(Json(chunk))
-            .bind(partition)
-            .execute(&mut *connection)
-            .await?;
+impl TableRow for LineRow<'_> {
+    const TABLE: &'static str = "analytics.till";
+}
+
+impl<'a> LineRow<'a> {
+    fn new(opening: &'a OpeningId, line: &'a TillLine) -> Self {
+        Self {
+            opening,
+            day: line.day,
+            venue: line.venue.as_deref().unwrap_or_default(),
+            payment_place: line.payment_place,
+            currency: &line.taken.currency,
+            taken: to_bigint(line.taken.amount),
+            paid_out: to_bigint(line.paid_out.amount),
+        }
     }
-    Ok(())
 }
 
 /// See [`BookingReader::till`](crate::booking::BookingReader::till).

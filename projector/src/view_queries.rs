@@ -37,7 +37,7 @@ pub(crate) use with_checkpoint;
 /// Builds a checkpointed query for one page of the rows of `$all`, ordered by `$key`. `$3` is the limit, `$4`
 /// is null on the first page, and `$behind` is the key after which later pages start.
 macro_rules! paged {
-    ($projection:literal, $key:literal > $behind:literal, $all:literal) => {
+    ($projection:literal, $key:literal > $behind:literal, $all:expr) => {
         $crate::view_queries::with_checkpoint!(
             $projection,
             concat!(
@@ -103,6 +103,14 @@ pub(crate) fn decode_page<T, Id: Ord>(
         rows.sort_unstable_by_key(id);
         Ok(Page { rows, total: paging.behind.is_none().then(|| total.map_or(0, from_bigint)) })
     })
+}
+
+/// Sorts rows by a `bigint` column, because the SQL join with the checkpoint does not preserve their order.
+pub(crate) fn sort_by_column(rows: Vec<PgRow>, column: &str) -> Result<Vec<PgRow>, sqlx::Error> {
+    let with_key = |row: PgRow| row.try_get::<i64, _>(column).map(|key| (key, row));
+    let mut rows = rows.into_iter().map(with_key).collect::<Result<Vec<_>, _>>()?;
+    rows.sort_by_key(|(key, _)| *key);
+    Ok(rows.into_iter().map(|(_, row)| row).collect())
 }
 
 pub(crate) fn id_texts(openings: &[OpeningId]) -> Vec<&str> {

@@ -5,19 +5,21 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use serde::Serialize;
-use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
-use sqlx::types::Json;
-use sqlx::{AssertSqlSafe, PgConnection};
+use sqlx::PgConnection;
 use usher_events::event::{Event, TicketState};
-use usher_events::ids::{OpeningId, SeatId, Ticket};
-use usher_events::ledger::{Cause, Entry};
+use usher_events::ids::{BookingId, OpeningId, SeatId, Ticket};
+use usher_events::ledger::{Cause, Entry, Scan};
 use usher_events::plan::Showing;
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
 use usher_reach::database::Database;
 
+use super::outcome_rows::{
+    CheckInRow, PaidRefundRow, PlanAssignmentRow, RefundRow, StatusRow, UndoneCheckInRow, UnpaidBookingRow,
+    VenuePaymentRow, WithheldSeatRow,
+};
 use crate::checkpoints::{Checkpoints, to_bigint};
+use crate::json_rows::{execute_with_rows, insert_rows};
 use crate::store::{Batch, PositionedEvent};
 use crate::tables::{REPORTING_BATCH_INTERVAL, TableWriteError, Tables, clear_before_replay};
 
@@ -92,149 +94,172 @@ fn plan_assignments(event: &Event) -> Vec<(&Showing, bool)> {
     }
 }
 
-/// A row with the columns that all outcome tables share, plus table-specific columns in `own`.
-#[derive(Serialize)]
-struct OutcomeRow<'a> {
+/// A booking that moved from the `vacated` seats to the `taken` ones.
+struct BookingMove<'a> {
     opening: &'a OpeningId,
-    partition: i32,
+    booking: BookingId,
     at_offset: i64,
-    at: i64,
-    #[serde(flatten)]
-    own: Value,
+    vacated: &'a [SeatId],
+    taken: &'a [SeatId],
 }
 
 /// The rows that one batch adds, and its changes to earlier rows.
 #[derive(Default)]
 struct OutcomeRows<'a> {
-    status_changes: HashMap<(&'a OpeningId, Ticket), OutcomeRow<'a>>,
-    refunds: Vec<OutcomeRow<'a>>,
-    check_ins: Vec<OutcomeRow<'a>>,
-    plan_assignments: Vec<OutcomeRow<'a>>,
-    withheld_seats: Vec<OutcomeRow<'a>>,
-    unpaid_bookings: Vec<OutcomeRow<'a>>,
-    paid_bookings: Vec<OutcomeRow<'a>>,
-    paid_refunds: Vec<OutcomeRow<'a>>,
-    undone_check_ins: Vec<OutcomeRow<'a>>,
-    booking_moves: Vec<OutcomeRow<'a>>,
+    status_changes: HashMap<(&'a OpeningId, Ticket), StatusRow<'a>>,
+    refunds: Vec<RefundRow<'a>>,
+    check_ins: Vec<CheckInRow<'a>>,
+    plan_assignments: Vec<PlanAssignmentRow<'a>>,
+    withheld_seats: Vec<WithheldSeatRow<'a>>,
+    unpaid_bookings: Vec<UnpaidBookingRow<'a>>,
+    paid_bookings: Vec<VenuePaymentRow<'a>>,
+    paid_refunds: Vec<PaidRefundRow<'a>>,
+    undone_check_ins: Vec<UndoneCheckInRow<'a>>,
+    booking_moves: Vec<BookingMove<'a>>,
 }
 
 impl<'a> OutcomeRows<'a> {
-    fn add(&mut self, partition: i32, located: &'a PositionedEvent) {
+    fn add(&mut self, located: &'a PositionedEvent) {
         let opening = &located.opening;
         let at_offset = to_bigint(located.offset);
-        let at = located.event.at().0;
-        let row = |own| OutcomeRow { opening, partition, at_offset, at, own };
+        let at = located.event.at();
 
         for (ticket, status) in status_changes(&located.event) {
-            let own = json!({"ticket": format!("\\x{ticket}"), "status": status});
-            self.status_changes.insert((opening, ticket), row(own));
+            let row = StatusRow { opening, ticket: format!("\\x{ticket}"), status, at };
+            self.status_changes.insert((opening, ticket), row);
         }
-        for (showing, fresh) in plan_assignments(&located.event) {
-            self.plan_assignments
-                .push(row(json!({"showing": showing.showing, "plan": showing.plan, "fresh": fresh})));
+        for (Showing { showing, plan, .. }, fresh) in plan_assignments(&located.event) {
+            self.plan_assignments.push(PlanAssignmentRow { opening, showing, at_offset, plan, fresh });
         }
         if let Event::SeatsBlocked(event) = &*located.event {
+            let showing = &event.showing;
             let withheld = event.seats.iter().filter(|_| event.until.is_some()).map(|seat| (seat, true));
             for (seat, withheld) in withheld.chain(event.kept.iter().map(|seat| (seat, false))) {
-                self.withheld_seats
-                    .push(row(json!({"showing": event.showing, "seat": seat, "withheld": withheld})));
+                self.withheld_seats.push(WithheldSeatRow { opening, showing, seat, at_offset, withheld });
             }
         }
 
         let mut vacated: &[SeatId] = &[];
         for entry in located.ledger() {
-            if let Some((rows, own)) = self.row_for_entry(&entry, vacated, located.by_visitor) {
-                rows.push(row(own));
-            }
+            self.add_entry(located, &entry, vacated);
             vacated = entry.seats;
         }
     }
 
-    /// Converts a seat ledger entry for a booking, payment, refund, check-in or move to a row. Returns the list that
-    /// the row belongs in, and its column values. For a move, `vacated` holds the seats that the booking left.
-    fn row_for_entry(
-        &mut self,
-        entry: &Entry<'_>,
-        vacated: &[SeatId],
-        by_visitor: bool,
-    ) -> Option<(&mut Vec<OutcomeRow<'a>>, Value)> {
-        let booking = entry.booking?;
-        let seats = entry.seats;
-        let refund = |reason: Value| {
-            Some(json!({
-                "booking": booking, "seats_left": entry.refund?.seats_left, "hold": entry.hold,
-                "reason": reason, "seats": seats, "fares": entry.fares,
-            }))
+    /// Adds the row of a ledger entry for a booking, payment, refund, check-in or move. For a move, `vacated` holds the
+    /// seats that the booking left.
+    fn add_entry(&mut self, located: &'a PositionedEvent, entry: &Entry<'a>, vacated: &'a [SeatId]) {
+        let Entry { booking: Some(booking), hold, seats, fares, .. } = *entry else { return };
+        let opening = &located.opening;
+        let at_offset = to_bigint(located.offset);
+        let at = located.event.at();
+        let seats_left = entry.refund.map(|refund| refund.seats_left);
+        let refund = |reason| {
+            Some(RefundRow {
+                opening,
+                booking,
+                seats_left: seats_left?,
+                at_offset,
+                at,
+                hold,
+                reason,
+                seats,
+                fares,
+            })
         };
 
-        Some(match entry.cause {
-            Cause::Booked { .. } if by_visitor => (&mut self.unpaid_bookings, json!({"booking": booking})),
-            Cause::Paid(_) => (&mut self.paid_bookings, json!({"booking": booking})),
-            Cause::Cancelled => (&mut self.refunds, refund(Value::Null)?),
-            Cause::Unbooked(reason) => (&mut self.refunds, refund(json!(reason))?),
-            Cause::Refunded => (&mut self.paid_refunds, refund(Value::Null)?),
-            Cause::CheckedIn(scan) => {
-                let door =
-                    Sha256::digest(scan.door).iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>();
-                let own = json!({
-                    "booking": booking, "check_in": scan.check_in, "door": door.concat(), "seats": seats,
-                    "entered_at": scan.at.0,
-                });
-                (&mut self.check_ins, own)
+        match entry.cause {
+            Cause::Booked { .. } if located.by_visitor => {
+                self.unpaid_bookings.push(UnpaidBookingRow { opening, booking });
             }
-            Cause::CheckInUndone(scan) => {
-                (&mut self.undone_check_ins, json!({"booking": booking, "check_in": scan.check_in}))
+            Cause::Paid(_) => self.paid_bookings.push(VenuePaymentRow { opening, booking, at }),
+            Cause::Cancelled => self.refunds.extend(refund(None)),
+            Cause::Unbooked(reason) => self.refunds.extend(refund(Some(reason))),
+            Cause::Refunded => {
+                let paid = |seats_left| PaidRefundRow { opening, booking, seats_left, paid_at: at };
+                self.paid_refunds.extend(seats_left.map(paid));
+            }
+            Cause::CheckedIn(Scan { check_in, door, at: entered_at }) => {
+                let door =
+                    Vec::from_iter(Sha256::digest(door).iter().map(|byte| format!("{byte:02x}"))).concat();
+                self.check_ins.push(CheckInRow {
+                    opening,
+                    booking,
+                    at_offset,
+                    at,
+                    check_in,
+                    door,
+                    seats,
+                    entered_at,
+                });
+            }
+            Cause::CheckInUndone(Scan { check_in, .. }) => {
+                self.undone_check_ins.push(UndoneCheckInRow {
+                    opening,
+                    booking,
+                    check_in,
+                    at_offset,
+                    undone_at: at,
+                });
             }
             Cause::MovedTo => {
-                (&mut self.booking_moves, json!({"booking": booking, "vacated": vacated, "taken": seats}))
+                self.booking_moves.push(BookingMove { opening, booking, at_offset, vacated, taken: seats });
             }
-            _ => return None,
-        })
+            _ => {}
+        }
+    }
+
+    async fn write(self, connection: &mut PgConnection, partition: i32) -> Result<(), sqlx::Error> {
+        // Insert first, because the batch may also update the rows that it adds.
+        let statuses = Vec::from_iter(self.status_changes.into_values());
+        insert_rows(connection, partition, &statuses, REPLACE_STATUS).await?;
+        insert_rows(connection, partition, &self.refunds, "DO NOTHING").await?;
+        insert_rows(connection, partition, &self.check_ins, "DO NOTHING").await?;
+        insert_rows(connection, partition, &self.plan_assignments, "DO NOTHING").await?;
+        insert_rows(connection, partition, &self.withheld_seats, "DO NOTHING").await?;
+        insert_rows(connection, partition, &self.unpaid_bookings, "DO NOTHING").await?;
+        insert_rows(connection, partition, &self.paid_bookings, REPLACE_PAYMENT).await?;
+
+        execute_with_rows(connection, &self.paid_bookings, MARK_BOOKINGS_PAID_SQL).await?;
+        execute_with_rows(connection, &self.paid_refunds, MARK_REFUNDS_PAID_SQL).await?;
+        execute_with_rows(connection, &self.undone_check_ins, UNDO_CHECK_INS_SQL).await?;
+
+        // Apply moves one at a time, because a booking may move twice in a batch.
+        for moved in self.booking_moves {
+            let update = sqlx::query(MOVE_CHECK_INS_SQL)
+                .bind(moved.opening.as_str())
+                .bind(moved.booking.0)
+                .bind(moved.at_offset)
+                .bind(Vec::from_iter(moved.vacated.iter().map(SeatId::as_str)))
+                .bind(Vec::from_iter(moved.taken.iter().map(SeatId::as_str)));
+            update.execute(&mut *connection).await?;
+        }
+        Ok(())
     }
 }
 
-const SET_STATUSES_SQL: &str = "
-    INSERT INTO analytics.statuses (opening, partition, ticket, status, at)
-    SELECT opening, partition, ticket, status, at FROM jsonb_populate_recordset(NULL::analytics.statuses, $1)
-    ON CONFLICT (opening, ticket) DO UPDATE SET status = excluded.status, at = excluded.at";
+const REPLACE_STATUS: &str = "(opening, ticket) DO UPDATE SET status = excluded.status, at = excluded.at";
 
-const RECORD_VENUE_PAYMENTS_SQL: &str = "
-    WITH paid AS (
-        INSERT INTO analytics.venue_payments (opening, partition, booking, at)
-        SELECT opening, partition, booking, at FROM jsonb_populate_recordset(NULL::analytics.venue_payments, $1)
-        ON CONFLICT (opening, booking) DO UPDATE SET at = excluded.at
-        RETURNING opening, booking
-    )
-    DELETE FROM analytics.unpaid_bookings known USING paid
-    WHERE (known.opening, known.booking) = (paid.opening, paid.booking)";
+const REPLACE_PAYMENT: &str = "(opening, booking) DO UPDATE SET at = excluded.at";
+
+const MARK_BOOKINGS_PAID_SQL: &str = "
+    DELETE FROM analytics.unpaid_bookings known USING given
+    WHERE (known.opening, known.booking) = (given.opening, given.booking)";
 
 const MARK_REFUNDS_PAID_SQL: &str = "
-    UPDATE analytics.refunds SET paid_at = paid.at
-    FROM jsonb_populate_recordset(NULL::analytics.refunds, $1) paid
-    WHERE (refunds.opening, refunds.booking, refunds.seats_left) = (paid.opening, paid.booking, paid.seats_left)";
+    UPDATE analytics.refunds SET paid_at = given.paid_at FROM given
+    WHERE (refunds.opening, refunds.booking, refunds.seats_left) = (given.opening, given.booking, given.seats_left)";
 
 const UNDO_CHECK_INS_SQL: &str = "
-    UPDATE analytics.check_ins known SET undone_at = undone.at
-    FROM jsonb_populate_recordset(NULL::analytics.check_ins, $1) undone
-    WHERE (known.opening, known.booking, known.check_in) = (undone.opening, undone.booking, undone.check_in)
-          AND known.at_offset < undone.at_offset AND known.undone_at IS NULL";
+    UPDATE analytics.check_ins known SET undone_at = given.undone_at FROM given
+    WHERE (known.opening, known.booking, known.check_in) = (given.opening, given.booking, given.check_in)
+          AND known.at_offset < given.at_offset AND known.undone_at IS NULL";
 
 /// Transfers check-ins to the new seats when a booking is moved.
 const MOVE_CHECK_INS_SQL: &str = "
-    UPDATE analytics.check_ins known
-    SET seats = ARRAY(SELECT coalesce(moved.taken[array_position(moved.vacated, seat)], seat)
-                      FROM unnest(known.seats) seat)
-    FROM jsonb_to_record($1) AS moved (opening text, booking uuid, at_offset bigint, vacated text[], taken text[])
-    WHERE (known.opening, known.booking) = (moved.opening, moved.booking) AND known.at_offset < moved.at_offset";
-
-/// Builds the statement that inserts rows with `columns`. Columns that a later migration adds get their defaults.
-fn insert_sql(table: &str, columns: &str) -> String {
-    format!(
-        "INSERT INTO analytics.{table} (opening, partition, {columns})
-         SELECT opening, partition, {columns} FROM jsonb_populate_recordset(NULL::analytics.{table}, $1)
-         ON CONFLICT DO NOTHING"
-    )
-}
+    UPDATE analytics.check_ins
+    SET seats = ARRAY(SELECT coalesce(($5::text[])[array_position($4::text[], seat)], seat) FROM unnest(seats) seat)
+    WHERE opening = $1 AND booking = $2 AND at_offset < $3";
 
 #[async_trait]
 impl Tables for PostgresOutcomes {
@@ -254,34 +279,8 @@ impl Tables for PostgresOutcomes {
         clear_before_replay(connection, batch, &OUTCOME_TABLES).await?;
 
         let mut rows = OutcomeRows::default();
-        batch.events.iter().for_each(|located| rows.add(partition, located));
-        // Insert first, because the batch may also update the rows that it adds.
-        for (statement, rows) in [
-            (SET_STATUSES_SQL.to_owned(), rows.status_changes.into_values().collect()),
-            (
-                insert_sql("refunds", "booking, seats_left, at_offset, at, hold, reason, seats, fares"),
-                rows.refunds,
-            ),
-            (
-                insert_sql("check_ins", "booking, at_offset, at, check_in, door, seats, entered_at"),
-                rows.check_ins,
-            ),
-            (insert_sql("halls", "showing, at_offset, plan, fresh"), rows.plan_assignments),
-            (insert_sql("withheld", "showing, seat, at_offset, withheld"), rows.withheld_seats),
-            (insert_sql("unpaid_bookings", "booking"), rows.unpaid_bookings),
-            (RECORD_VENUE_PAYMENTS_SQL.to_owned(), rows.paid_bookings),
-            (MARK_REFUNDS_PAID_SQL.to_owned(), rows.paid_refunds),
-            (UNDO_CHECK_INS_SQL.to_owned(), rows.undone_check_ins),
-        ] {
-            if !rows.is_empty() {
-                sqlx::query(AssertSqlSafe(statement)).bind(Json(rows)).execute(&mut *connection).await?;
-            }
-        }
-
-        // Apply moves one at a time, because a booking may move twice in a batch.
-        for moved in rows.booking_moves {
-            sqlx::query(MOVE_CHECK_INS_SQL).bind(Json(moved)).execute(&mut *connection).await?;
-        }
+        batch.events.iter().for_each(|located| rows.add(located));
+        rows.write(connection, partition).await?;
 
         let mark = "INSERT INTO analytics.outcome_marks (partition, position) VALUES ($1, $2)
                     ON CONFLICT (partition) DO UPDATE SET position = excluded.position";

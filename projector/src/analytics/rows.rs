@@ -1,7 +1,5 @@
 //! Writes analytics changes to Postgres within the batch's transaction.
 
-use serde_json::json;
-use sqlx::types::Json;
 use sqlx::{PgConnection, Row};
 use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
@@ -90,20 +88,17 @@ async fn add_showings(
     partition: Partition,
     setups: &[(OpeningId, SetupChange)],
 ) -> WriteResult {
-    let rows = setups.iter().filter_map(|(opening, setup)| {
+    let added = Vec::from_iter(setups.iter().filter_map(|(opening, setup)| {
         let SetupChange::ShowingAdded { showing, offset, at } = setup else { return None };
-        Some(json!({
-            "opening": opening, "showing": showing.showing, "title": showing.title, "plan": showing.plan,
-            "starts_at": showing.starts_at.0, "at_offset": to_bigint(*offset), "at": at.0,
-        }))
-    });
+        Some((opening, showing, *offset, *at))
+    }));
+    let showings = || added.iter().map(|(_, showing, ..)| *showing);
 
     let insert = sqlx::query(
         "WITH added AS (
              SELECT given.*, seats, blocked
-             FROM jsonb_to_recordset($2) AS given (
-                 opening text, showing text, title text, plan text, starts_at bigint, at_offset bigint, at bigint
-             )
+             FROM UNNEST($2::text[], $3::text[], $4::text[], $5::text[], $6::bigint[], $7::bigint[], $8::bigint[])
+                 AS given (opening, showing, title, plan, starts_at, at_offset, at)
              JOIN analytics.plans USING (opening, plan)
          ), shown AS (
              INSERT INTO analytics.showings (opening, partition, showing, title, starts_at, seats, plan)
@@ -114,7 +109,13 @@ async fn add_showings(
     );
     insert
         .bind(partition_column(partition))
-        .bind(Json(rows.collect::<Vec<_>>()))
+        .bind(Vec::from_iter(added.iter().map(|(opening, ..)| opening.as_str())))
+        .bind(Vec::from_iter(showings().map(|showing| showing.showing.as_str())))
+        .bind(Vec::from_iter(showings().map(|showing| showing.title.as_str())))
+        .bind(Vec::from_iter(showings().map(|showing| showing.plan.as_str())))
+        .bind(Vec::from_iter(showings().map(|showing| showing.starts_at.0)))
+        .bind(Vec::from_iter(added.iter().map(|(.., offset, _)| to_bigint(*offset))))
+        .bind(Vec::from_iter(added.iter().map(|(.., at)| at.0)))
         .execute(connection)
         .await
         .map(drop)

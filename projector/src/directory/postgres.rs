@@ -6,10 +6,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use async_trait::async_trait;
-use serde_json::{Value, json};
+use serde::Serialize;
 use sqlx::PgConnection;
 use sqlx::types::Json;
-use usher_events::ids::OpeningId;
+use usher_events::ids::{OpeningId, PaymentReference, PlanName, ShowingId};
 use usher_events::ledger::Cause;
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
@@ -18,11 +18,12 @@ use usher_reach::database::Database;
 
 use super::{DirectoryEntry, showings_in};
 use crate::checkpoints::Checkpoints;
+use crate::json_rows::{TableRow, insert_rows};
 use crate::store::Batch;
 use crate::tables::{
     FREQUENT_QUEUE_EVENTS, REPORTING_BATCH_INTERVAL, TableWriteError, Tables, clear_before_replay,
 };
-use crate::till::{by_key, plans_in, write_rows};
+use crate::till::{by_key, plans_in};
 
 pub(crate) const DIRECTORY_TABLES: &[&str] = &[
     "directory_openings",
@@ -33,31 +34,69 @@ pub(crate) const DIRECTORY_TABLES: &[&str] = &[
     "analytics.key_till",
 ];
 
-const ADD_HALLS_SQL: &str = "
-    INSERT INTO directory_halls (opening, partition, plan, hall, hall_key)
-    SELECT opening, $2, plan, hall, hall_key FROM jsonb_populate_recordset(NULL::directory_halls, $1)
-    ON CONFLICT DO NOTHING";
+#[derive(Serialize)]
+struct HallRow<'a> {
+    opening: &'a OpeningId,
+    plan: &'a PlanName,
+    hall: &'a str,
+    hall_key: String,
+}
 
-const SET_SHOWINGS_SQL: &str = "
-    INSERT INTO directory_showings (opening, partition, showing, title, plan, venue, venue_key, region, time_zone,
-                                    starts_at, ends_at, cancelled, external_id)
-    SELECT opening, $2, showing, title, plan, venue, venue_key, region, time_zone, starts_at, ends_at, cancelled, external_id
-    FROM jsonb_populate_recordset(NULL::directory_showings, $1)
-    ON CONFLICT (opening, showing) DO UPDATE
+impl TableRow for HallRow<'_> {
+    const TABLE: &'static str = "directory_halls";
+}
+
+#[derive(Serialize)]
+struct ShowingRow<'a> {
+    opening: &'a OpeningId,
+    showing: &'a ShowingId,
+    title: &'a str,
+    plan: &'a PlanName,
+    venue: Option<&'a str>,
+    venue_key: String,
+    region: Option<&'a str>,
+    time_zone: Option<&'a str>,
+    starts_at: Timestamp,
+    ends_at: Option<Timestamp>,
+    cancelled: bool,
+    external_id: Option<&'a str>,
+}
+
+impl TableRow for ShowingRow<'_> {
+    const TABLE: &'static str = "directory_showings";
+}
+
+/// Only `query` of 0.7.0 reads this table, during a rolling upgrade or after a rollback.
+#[derive(Serialize)]
+struct PaymentRow<'a> {
+    opening: &'a OpeningId,
+    payment_reference: &'a PaymentReference,
+}
+
+impl TableRow for PaymentRow<'_> {
+    const TABLE: &'static str = "directory_payments";
+}
+
+#[derive(Serialize)]
+struct EntryRow<'a> {
+    opening: &'a str,
+    current_until: Timestamp,
+    venue_keys: Vec<&'a str>,
+    entry: &'a DirectoryEntry,
+}
+
+impl TableRow for EntryRow<'_> {
+    const TABLE: &'static str = "directory_openings";
+}
+
+const REPLACE_SHOWING: &str = "
+    (opening, showing) DO UPDATE
     SET title = excluded.title, plan = excluded.plan, venue = excluded.venue, venue_key = excluded.venue_key,
         region = excluded.region, time_zone = excluded.time_zone, starts_at = excluded.starts_at,
         ends_at = excluded.ends_at, cancelled = excluded.cancelled, external_id = excluded.external_id";
 
-/// Only `query` of 0.7.0 reads this table, during a rolling upgrade or after a rollback.
-const ADD_PAYMENTS_SQL: &str = "
-    INSERT INTO directory_payments (opening, partition, payment_reference)
-    SELECT payment ->> 0, $2, payment ->> 1 FROM jsonb_array_elements($1) payment
-    ON CONFLICT DO NOTHING";
-
-const SET_ENTRIES_SQL: &str = "
-    INSERT INTO directory_openings (opening, partition, current_until, venue_keys, entry)
-    SELECT opening, $2, current_until, venue_keys, entry FROM jsonb_populate_recordset(NULL::directory_openings, $1)
-    ON CONFLICT (opening) DO UPDATE
+const REPLACE_ENTRY: &str = "
+    (opening) DO UPDATE
     SET current_until = excluded.current_until, venue_keys = excluded.venue_keys, entry = excluded.entry";
 
 /// The directory in Postgres. Cheap to clone.
@@ -107,7 +146,7 @@ async fn write_details(connection: &mut PgConnection, batch: &Batch) -> Result<(
         let opening = &located.opening;
         for (name, plan) in plans_in(&located.event) {
             let hall = hall_name(name, plan);
-            halls.push(json!({"opening": opening, "plan": name, "hall": hall, "hall_key": hall_key(hall)}));
+            halls.push(HallRow { opening, plan: name, hall, hall_key: hall_key(hall) });
         }
         for showing in showings_in(&located.event) {
             showings.insert((opening, &showing.showing), showing_row(opening, showing));
@@ -116,34 +155,32 @@ async fn write_details(connection: &mut PgConnection, batch: &Batch) -> Result<(
             .ledger()
             .into_iter()
             .filter(|it| matches!(it.cause, Cause::Booked { .. } | Cause::Unbooked(_)));
-        payments.extend(settled.filter_map(|entry| Some((opening, entry.payment?))));
+        payments.extend(
+            settled.filter_map(|entry| Some(PaymentRow { opening, payment_reference: entry.payment? })),
+        );
     }
 
     let partition = batch.partition.cast_signed();
-    write_rows(connection, ADD_HALLS_SQL, partition, &halls).await?;
-    write_rows(connection, SET_SHOWINGS_SQL, partition, &Vec::from_iter(showings.into_values())).await?;
-    write_rows(connection, ADD_PAYMENTS_SQL, partition, &payments).await
+    insert_rows(connection, partition, &halls, "DO NOTHING").await?;
+    insert_rows(connection, partition, &Vec::from_iter(showings.into_values()), REPLACE_SHOWING).await?;
+    insert_rows(connection, partition, &payments, "DO NOTHING").await
 }
 
-fn showing_row(opening: &OpeningId, showing: &Showing) -> Value {
-    let Showing {
-        showing,
-        title,
-        plan,
-        venue,
-        region,
-        time_zone,
-        starts_at,
-        ends_at,
-        cancelled,
-        external_id,
-        ..
-    } = showing;
-    json!({
-        "opening": opening, "showing": showing, "title": title, "plan": plan, "venue": venue,
-        "venue_key": venue_key(venue.as_ref()), "region": region, "time_zone": time_zone, "starts_at": starts_at,
-        "ends_at": ends_at, "cancelled": cancelled, "external_id": external_id,
-    })
+fn showing_row<'a>(opening: &'a OpeningId, showing: &'a Showing) -> ShowingRow<'a> {
+    ShowingRow {
+        opening,
+        showing: &showing.showing,
+        title: &showing.title,
+        plan: &showing.plan,
+        venue: showing.venue.as_deref(),
+        venue_key: venue_key(showing.venue.as_ref()),
+        region: showing.region.as_deref(),
+        time_zone: showing.time_zone.as_deref(),
+        starts_at: showing.starts_at,
+        ends_at: showing.ends_at,
+        cancelled: showing.cancelled,
+        external_id: showing.external_id.as_deref(),
+    }
 }
 
 /// Updates the entries of the batch's openings. Their showings must have been written.
@@ -165,14 +202,12 @@ async fn write_entries(connection: &mut PgConnection, batch: &Batch) -> Result<(
     entries.retain(|opening, _| changed.contains(opening));
 
     let mut rows = Vec::new();
-    for (opening, mut entry) in entries {
-        load_places(connection, opening, &mut entry).await?;
-        rows.push(json!({
-            "opening": opening, "current_until": entry.current_until(),
-            "venue_keys": Vec::from_iter(entry.venue_keys()), "entry": entry,
-        }));
+    for (opening, entry) in &mut entries {
+        load_places(connection, opening, entry).await?;
+        let venue_keys = entry.venue_keys().collect();
+        rows.push(EntryRow { opening, current_until: entry.current_until(), venue_keys, entry });
     }
-    write_rows(connection, SET_ENTRIES_SQL, batch.partition.cast_signed(), &rows).await
+    insert_rows(connection, batch.partition.cast_signed(), &rows, REPLACE_ENTRY).await
 }
 
 async fn load_places(

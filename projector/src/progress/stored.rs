@@ -1,8 +1,6 @@
 //! The progress that projectors store in Redis and Postgres.
 
 use async_trait::async_trait;
-use sqlx::Row;
-use sqlx::postgres::PgRow;
 use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_reach::database::Database;
@@ -34,25 +32,20 @@ impl ProgressReader for StoredProgress {
     }
 
     async fn progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError> {
-        let query = sqlx::query(
+        let query = sqlx::query_as(
             "SELECT projection, COALESCE(places.position, 0) AS position, log_end, seen_at
              FROM places FULL JOIN log_ends USING (projection, partition)
              WHERE partition = $1 ORDER BY projection",
         );
-        let rows = query.bind(partition.cast_signed()).fetch_all(&self.pool).await.map_err(view_error)?;
-        let from_row = |row: &PgRow| -> Result<Progress, sqlx::Error> {
-            let offset: Option<i64> = row.try_get("log_end")?;
-            let at: Option<i64> = row.try_get("seen_at")?;
-            let end = offset.zip(at);
-            Ok(Progress {
-                projection: row.try_get("projection")?,
-                position: from_bigint(row.try_get("position")?),
-                end: end.map(|(offset, at)| EndOffset { offset: from_bigint(offset), at: Timestamp(at) }),
-            })
-        };
+        let rows: Vec<(String, i64, Option<i64>, Option<i64>)> =
+            query.bind(partition.cast_signed()).fetch_all(&self.pool).await.map_err(view_error)?;
+
         let mut progress = vec![self.queues.progress(partition).await?];
-        for row in &rows {
-            progress.push(from_row(row).map_err(view_error)?);
+        for (projection, position, log_end, seen_at) in rows {
+            let end = log_end
+                .zip(seen_at)
+                .map(|(offset, at)| EndOffset { offset: from_bigint(offset), at: Timestamp(at) });
+            progress.push(Progress { projection, position: from_bigint(position), end });
         }
         Ok(progress)
     }

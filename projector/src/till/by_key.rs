@@ -3,20 +3,30 @@
 
 use std::collections::BTreeMap;
 
+use serde::Serialize;
 use sqlx::PgConnection;
 use usher_events::internal::{KeyTill, KeyTillLine};
 
-use super::{FactTable, line_row, movements, write_rows};
+use super::{FactTable, LineRow, movements};
+use crate::json_rows::{TableRow, insert_rows};
 use crate::store::Batch;
 use crate::tables::TableWriteError;
 
-const ADD_LINES_SQL: &str = "
-    INSERT INTO analytics.key_till (opening, partition, key_name, day, venue, payment_place, currency, taken, paid_out)
-    SELECT opening, $2, key_name, day, coalesce(venue, ''), payment_place, currency, taken, paid_out
-    FROM jsonb_populate_recordset(NULL::analytics.key_till, $1)
-    ON CONFLICT (opening, day, venue, payment_place, currency, key_name) DO UPDATE
+const ADD_TO_SUMS: &str = "
+    (opening, day, venue, payment_place, currency, key_name) DO UPDATE
     SET taken = least(key_till.taken::numeric + excluded.taken, 9223372036854775807),
         paid_out = least(key_till.paid_out::numeric + excluded.paid_out, 9223372036854775807)";
+
+#[derive(Serialize)]
+struct KeyLineRow<'a> {
+    key_name: &'a str,
+    #[serde(flatten)]
+    line: LineRow<'a>,
+}
+
+impl TableRow for KeyLineRow<'_> {
+    const TABLE: &'static str = "analytics.key_till";
+}
 
 pub(crate) async fn write(connection: &mut PgConnection, batch: &Batch) -> Result<(), TableWriteError> {
     let mut tills = BTreeMap::<_, KeyTill>::new();
@@ -25,12 +35,10 @@ pub(crate) async fn write(connection: &mut PgConnection, batch: &Batch) -> Resul
     }
 
     let mut rows = Vec::new();
-    for (opening, till) in tills {
+    for (opening, till) in &tills {
         for KeyTillLine { key, line } in till.lines() {
-            let mut row = line_row(opening, line);
-            row["key_name"] = key.as_str().into();
-            rows.push(row);
+            rows.push(KeyLineRow { key_name: key, line: LineRow::new(opening, line) });
         }
     }
-    Ok(write_rows(connection, ADD_LINES_SQL, batch.partition.cast_signed(), &rows).await?)
+    Ok(insert_rows(connection, batch.partition.cast_signed(), &rows, ADD_TO_SUMS).await?)
 }

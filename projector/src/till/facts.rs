@@ -15,8 +15,9 @@ use usher_events::ledger::{self, Cause, Entry};
 use usher_events::plan::{Money, Names, Plan};
 use usher_events::prices::Fares;
 
-use super::{plans_in, write_rows};
+use super::plans_in;
 use crate::directory::showings_in;
+use crate::json_rows::MAX_ROWS_PER_STATEMENT;
 use crate::tables::TableWriteError;
 
 /// The projection whose facts are meant. Each has its own, because it may be at any position in the log.
@@ -45,13 +46,13 @@ impl FactTable {
         ))
     }
 
-    fn save_sql(self) -> String {
-        format!(
+    fn save_sql(self) -> AssertSqlSafe<String> {
+        AssertSqlSafe(format!(
             "INSERT INTO {} (opening, partition, key, value)
-             SELECT fact ->> 0, $2, fact ->> 1, (fact ->> 2)::jsonb FROM jsonb_array_elements($1) fact
+             SELECT opening, $4, key, value::jsonb FROM UNNEST($1::text[], $2::text[], $3::text[]) AS fact (opening, key, value)
              ON CONFLICT (opening, key) DO UPDATE SET value = excluded.value",
             self.name()
-        )
+        ))
     }
 }
 
@@ -141,9 +142,16 @@ impl FactStore {
         partition: i32,
     ) -> Result<(), TableWriteError> {
         self.decode_error.into_inner().map_or(Ok(()), Err)?;
-        let written = self.written.into_inner().into_iter();
-        let rows: Vec<_> = written.map(|((opening, key), value)| (opening, key, value)).collect();
-        Ok(write_rows(connection, &self.table.save_sql(), partition, &rows).await?)
+
+        let facts = Vec::from_iter(self.written.into_inner());
+        for chunk in facts.chunks(MAX_ROWS_PER_STATEMENT) {
+            let insert = sqlx::query(self.table.save_sql())
+                .bind(Vec::from_iter(chunk.iter().map(|((opening, _), _)| opening.as_str())))
+                .bind(Vec::from_iter(chunk.iter().map(|((_, key), _)| key.as_str())))
+                .bind(Vec::from_iter(chunk.iter().map(|(_, value)| value.as_str())));
+            insert.bind(partition).execute(&mut *connection).await?;
+        }
+        Ok(())
     }
 }
 

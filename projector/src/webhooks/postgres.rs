@@ -81,6 +81,13 @@ fn message_from_row(row: &PgRow) -> Result<Message, sqlx::Error> {
     })
 }
 
+/// Returns each receiver's name, with the time when it was first registered.
+async fn registered_since(pool: &Database) -> Result<impl Iterator<Item = (String, Timestamp)>, OutboxError> {
+    let query = sqlx::query_as("SELECT name, since FROM usher_webhooks.receivers");
+    let rows: Vec<(String, i64)> = query.fetch_all(pool).await.map_err(outbox_error)?;
+    Ok(rows.into_iter().map(|(name, since)| (name, Timestamp(since))))
+}
+
 impl PostgresOutbox {
     /// Uses the outbox in the already migrated database of `pool`, for the given receivers.
     pub fn new(pool: impl Into<Database>, receivers: Arc<Vec<Receiver>>) -> Self {
@@ -268,11 +275,7 @@ impl Outbox for PostgresOutbox {
         );
         let insert = insert.bind(receivers).bind(Timestamp::now().0);
         insert.execute(&self.checkpoints.pool).await.map_err(outbox_error)?;
-        let rows = sqlx::query("SELECT name, since FROM usher_webhooks.receivers");
-        let rows = rows.fetch_all(&self.checkpoints.pool).await.map_err(outbox_error)?;
-        let since = |row: &PgRow| Ok((row.try_get("name")?, Timestamp(row.try_get("since")?)));
-        let registered: Result<_, sqlx::Error> = rows.iter().map(since).collect();
-        *self.registered_since.write() = registered.map_err(outbox_error)?;
+        *self.registered_since.write() = registered_since(&self.checkpoints.pool).await?.collect();
         Ok(())
     }
 
@@ -283,7 +286,7 @@ impl Outbox for PostgresOutbox {
         lease: Duration,
     ) -> Result<Vec<DeliveryQueue>, OutboxError> {
         let token = Uuid::new_v4();
-        let update = sqlx::query(
+        let update = sqlx::query_scalar(
             "UPDATE usher_webhooks.lines SET lease = $3, leased_until = now() + make_interval(secs => $4)
              WHERE receiver = $1 AND opening IN (
                  SELECT opening FROM usher_webhooks.lines due
@@ -295,13 +298,16 @@ impl Outbox for PostgresOutbox {
              RETURNING opening",
         );
         let update = update.bind(receiver).bind(limit as i64).bind(token).bind(seconds(lease));
-        let rows = update.fetch_all(&self.checkpoints.pool).await.map_err(outbox_error)?;
+        let openings: Vec<String> = update.fetch_all(&self.checkpoints.pool).await.map_err(outbox_error)?;
 
-        let queue = |row: &PgRow| -> Result<DeliveryQueue, sqlx::Error> {
-            let opening = from_json_name(row.try_get("opening")?)?;
-            Ok(DeliveryQueue { receiver: receiver.to_owned(), opening, lease: token })
+        let queue = |opening| {
+            Ok(DeliveryQueue {
+                receiver: receiver.to_owned(),
+                opening: from_json_name(opening)?,
+                lease: token,
+            })
         };
-        rows.iter().map(queue).collect::<Result<_, _>>().map_err(outbox_error)
+        openings.into_iter().map(queue).collect::<Result<_, _>>().map_err(outbox_error)
     }
 
     async fn next(&self, queue: &DeliveryQueue, limit: usize) -> Result<Vec<Message>, OutboxError> {
@@ -362,21 +368,17 @@ impl Outbox for PostgresOutbox {
     }
 
     async fn lines(&self, opening: &OpeningId) -> Result<Vec<DeliveryQueueStatus>, OutboxError> {
-        let query = sqlx::query(
+        let query = sqlx::query_as(
             "SELECT receiver, count(*) FILTER (WHERE died_at IS NULL) AS waiting,
                     count(*) FILTER (WHERE died_at IS NOT NULL) AS dead
              FROM usher_webhooks.messages WHERE opening = $1 GROUP BY receiver",
         );
-        let rows =
+        let rows: Vec<(String, i64, i64)> =
             query.bind(opening.as_str()).fetch_all(&self.checkpoints.pool).await.map_err(outbox_error)?;
-        let counts = |row: &PgRow| -> Result<(String, (u64, u64)), sqlx::Error> {
-            Ok((
-                row.try_get("receiver")?,
-                (from_bigint(row.try_get("waiting")?), from_bigint(row.try_get("dead")?)),
-            ))
-        };
-        let counts: Result<HashMap<_, _>, _> = rows.iter().map(counts).collect();
-        let counts = counts.map_err(outbox_error)?;
+        let counts: HashMap<_, _> = rows
+            .into_iter()
+            .map(|(receiver, waiting, dead)| (receiver, (from_bigint(waiting), from_bigint(dead))))
+            .collect();
 
         let mut names: Vec<String> = self.receivers.iter().map(|receiver| receiver.name.clone()).collect();
         // Roles that send no webhooks need not be configured with the receivers and their secrets.

@@ -16,7 +16,7 @@ use super::super::{
     BookedSeats, BookingFilter, BookingSale, CommonFilter, GuestCounts, HoldFilter, RefundFilter,
     RefundState, RefundView,
 };
-use super::read::{former_plan_from_row, json_or_default};
+use super::read::{booking_columns, former_plan_from_row, json_or_default};
 use super::write::hold_state_code;
 use crate::checkpoints::{from_bigint, to_bigint};
 use crate::page::Paging;
@@ -25,7 +25,7 @@ use crate::view_queries::{Query, decode_id, decode_json, decode_ticket, paged, w
 /// Builds a page's query, ordered by id or by the offset of the last change. These are separate SQL statements, so that
 /// ordering by id can use the primary key.
 macro_rules! paged_by_id_or_change {
-    ($paging:expr, $id:literal > $id_behind:literal, $change:literal > $change_behind:literal, $all:literal) => {
+    ($paging:expr, $id:literal > $id_behind:literal, $change:literal > $change_behind:literal, $all:expr) => {
         match $paging.changed_from {
             None => paged!("booking", $id > $id_behind, $all),
             Some(_) => paged!("booking", $change > $change_behind, $all),
@@ -74,17 +74,20 @@ impl<'a> ListQueries<'a> {
 
     pub(super) fn bookings(self, filter: &BookingFilter, paging: Paging<BookingId>) -> Query<'a> {
         let query = paged_by_id_or_change!(
-            paging, "booking" > "$4", "changed, booking" > "$14, $4",
-            "SELECT booking, ticket, hold, showing, seats::text AS seats, cancelled, payment_reference, reference,
-                    late, booked_at, check_ins::text AS check_ins, fares::text AS fares,
-                    former_references::text AS former_references, changed, is_unpaid(bookings) AS unpaid, collected_at
-             FROM bookings
+            paging,
+            "booking" > "$4",
+            "changed, booking" > "$14, $4",
+            concat!(
+                "SELECT ",
+                booking_columns!(),
+                " FROM bookings
              WHERE opening = $2 AND ($5 IS NULL OR showing = $5) AND ($6 IS NULL OR ticket = $6)
                    AND ($7 IS NULL OR seats ? $7) AND ($8 IS NULL OR cancelled = $8)
                    AND ($9 IS NULL OR payment_reference = $9) AND ($10 IS NULL OR reference = $10)
                    AND ($11 OR COALESCE(scans, jsonb_array_length(check_ins)) BETWEEN $12 AND $13)
                    AND ($14 IS NULL OR changed >= $14) AND ($15 IS NULL OR substring(ticket FOR 2) = $15)
                    AND (NOT $16 OR is_unpaid(bookings))"
+            )
         );
 
         self.bind_common_params(query, paging.limit, paging.behind.map(|booking| booking.0), &filter.about)

@@ -7,7 +7,6 @@ use async_trait::async_trait;
 use serde::de::DeserializeOwned;
 use sqlx::Row;
 use sqlx::postgres::PgRow;
-use usher_events::event::RefundReason;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId,
 };
@@ -35,7 +34,8 @@ use crate::directory::DirectoryReader;
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Checkpoint, Deadline, ViewError};
 use crate::view_queries::{
-    Query, decode_id, decode_json, decode_page, decode_rows, decode_ticket, fetch_rows, with_checkpoint,
+    Query, decode_id, decode_json, decode_page, decode_rows, decode_ticket, fetch_rows, sort_by_column,
+    with_checkpoint,
 };
 
 impl PostgresBookings {
@@ -78,6 +78,16 @@ fn hold_from_row(row: &PgRow) -> Result<HoldView, sqlx::Error> {
         changed: from_bigint(row.try_get("changed")?),
     })
 }
+
+/// The columns that [`booking_from_row`] decodes.
+macro_rules! booking_columns {
+    () => {
+        "booking, ticket, hold, showing, seats::text AS seats, cancelled, payment_reference, reference, late, booked_at,
+         check_ins::text AS check_ins, fares::text AS fares, former_references::text AS former_references, changed,
+         is_unpaid(bookings) AS unpaid, collected_at"
+    };
+}
+pub(super) use booking_columns;
 
 pub(super) fn booking_from_row(row: &PgRow) -> Result<BookingView, sqlx::Error> {
     let cancelled: bool = row.try_get("cancelled")?;
@@ -172,11 +182,7 @@ impl BookingReader for PostgresBookings {
         let rows = self
             .fetch(query.bind(partition.cast_signed()).bind(opening.as_str()).bind(plan.as_str()))
             .await?;
-        decode_rows(rows, |rows| {
-            let Some(row) = rows.first() else { return Ok(None) };
-            let plan = serde_json::from_str(row.try_get("body")?);
-            plan.map(Some).map_err(|error| sqlx::Error::Decode(Box::new(error)))
-        })
+        decode_rows(rows, |rows| rows.first().map(|row| decode_json(row.try_get("body")?)).transpose())
     }
 
     async fn seats(
@@ -297,10 +303,12 @@ impl BookingReader for PostgresBookings {
         booking: BookingId,
     ) -> Result<AsOf<Option<BookingView>>, ViewError> {
         let query = with_checkpoint!(
-            "SELECT true AS found, booking, ticket, hold, showing, seats::text AS seats, cancelled,
-                    payment_reference, reference, late, booked_at, check_ins::text AS check_ins, fares::text AS fares,
-                    former_references::text AS former_references, changed, is_unpaid(bookings) AS unpaid, collected_at
-             FROM bookings WHERE opening = $2 AND booking = $3"
+            "booking",
+            concat!(
+                "SELECT true AS found, ",
+                booking_columns!(),
+                " FROM bookings WHERE opening = $2 AND booking = $3"
+            )
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(booking.0);
         decode_rows(self.fetch(query).await?, |rows| rows.first().map(booking_from_row).transpose())
@@ -313,10 +321,12 @@ impl BookingReader for PostgresBookings {
         reference: &BookingReference,
     ) -> Result<AsOf<Option<BookingView>>, ViewError> {
         let query = with_checkpoint!(
-            "SELECT true AS found, booking, ticket, hold, showing, seats::text AS seats, cancelled,
-                    payment_reference, reference, late, booked_at, check_ins::text AS check_ins, fares::text AS fares,
-                    former_references::text AS former_references, changed, is_unpaid(bookings) AS unpaid, collected_at
-             FROM bookings WHERE opening = $2 AND reference = $3"
+            "booking",
+            concat!(
+                "SELECT true AS found, ",
+                booking_columns!(),
+                " FROM bookings WHERE opening = $2 AND reference = $3"
+            )
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(reference.to_string());
         decode_rows(self.fetch(query).await?, |rows| rows.first().map(booking_from_row).transpose())
@@ -435,13 +445,8 @@ impl BookingReader for PostgresBookings {
         let rows = self.fetch(query.bind(payment_reference.as_str())).await?;
         decode_rows(rows, |rows| {
             let Some(row) = rows.first() else { return Ok(None) };
-            let refund: Option<&str> = row.try_get("refund")?;
-            let refund = refund.map(serde_json::from_str::<RefundReason>).transpose();
-            let booking: Uuid = row.try_get("booking")?;
-            Ok(Some(SettlementView {
-                booking: BookingId(booking),
-                refund: refund.map_err(|error| sqlx::Error::Decode(Box::new(error)))?,
-            }))
+            let refund = row.try_get::<Option<&str>, _>("refund")?.map(decode_json).transpose()?;
+            Ok(Some(SettlementView { booking: BookingId(row.try_get("booking")?), refund }))
         })
     }
 
@@ -456,8 +461,7 @@ impl BookingReader for PostgresBookings {
         );
         let limit = i64::try_from(MAX_STAFF_ACTIONS).unwrap_or(i64::MAX);
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(limit);
-        decode_rows(self.fetch(query).await?, |mut rows| {
-            rows.sort_by_key(|row| std::cmp::Reverse(row.try_get::<i64, _>("at_offset").unwrap_or(0)));
+        decode_rows(self.fetch(query).await?, |rows| {
             let to_action = |row: &PgRow| -> Result<StaffAction, sqlx::Error> {
                 Ok(StaffAction {
                     at: Timestamp(row.try_get("at")?),
@@ -466,7 +470,7 @@ impl BookingReader for PostgresBookings {
                     detail: row.try_get("detail")?,
                 })
             };
-            rows.iter().map(to_action).collect()
+            sort_by_column(rows, "at_offset")?.iter().rev().map(to_action).collect()
         })
     }
 

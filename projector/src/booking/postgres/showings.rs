@@ -10,7 +10,7 @@ use usher_reach::database::Database;
 
 use super::read::{json_or_default, plan_from_row};
 use crate::store::{AsOf, ViewError};
-use crate::view_queries::{decode_id, decode_json, decode_rows, fetch_rows, with_checkpoint};
+use crate::view_queries::{decode_id, decode_json, decode_rows, fetch_rows, sort_by_column, with_checkpoint};
 
 macro_rules! showings_from {
     ($source:literal) => {
@@ -46,9 +46,8 @@ pub(super) async fn read(
         None => showings_from!("showings WHERE opening = $2").bind(partition).bind(opening.as_str()),
     };
 
-    decode_rows(fetch_rows(pool, query).await?, |mut rows| {
-        rows.sort_by_cached_key(|row| row.try_get::<i64, _>("rank").unwrap_or(i64::MAX));
-        rows.iter().map(showing_from_row).collect()
+    decode_rows(fetch_rows(pool, query).await?, |rows| {
+        sort_by_column(rows, "rank")?.iter().map(showing_from_row).collect()
     })
 }
 

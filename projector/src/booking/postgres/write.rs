@@ -13,7 +13,7 @@ use usher_log::record::Offset;
 use super::super::rows::BookingRows;
 use super::super::{BookingEdit, BookingView, HoldEdit, HoldView, Refund, SettlementView, StaffAction};
 use super::halls::HallCache;
-use super::read::booking_from_row;
+use super::read::{booking_columns, booking_from_row};
 use super::seats;
 use crate::checkpoints::to_bigint;
 use crate::tables::TableWriteError;
@@ -249,12 +249,11 @@ async fn edit_bookings(
 ) -> Result<(), TableWriteError> {
     let (openings, ids): (Vec<_>, Vec<_>) =
         edits.keys().map(|(opening, booking)| (opening.to_string(), booking.0)).unzip();
-    let query = sqlx::query(
-        "SELECT opening, booking, ticket, hold, showing, seats::text AS seats, cancelled, payment_reference, reference,
-                late, booked_at, check_ins::text AS check_ins, fares::text AS fares,
-                former_references::text AS former_references, changed, is_unpaid(bookings) AS unpaid, collected_at
-         FROM UNNEST($1::text[], $2::uuid[]) AS asked (opening, booking) JOIN bookings USING (opening, booking)",
-    );
+    let query = sqlx::query(concat!(
+        "SELECT opening, ",
+        booking_columns!(),
+        " FROM UNNEST($1::text[], $2::uuid[]) AS asked (opening, booking) JOIN bookings USING (opening, booking)",
+    ));
     let found = query.bind(openings).bind(ids).fetch_all(&mut *connection).await?;
     require_row_count(found.len() as u64, edits.len(), "booking")?;
 

@@ -9,7 +9,10 @@ use usher_log::Partition;
 use usher_log::partition::partition_of;
 use usher_reach::database::{Database, with_response_timeout};
 
-use super::{PostgresOutbox, from_json_name, message_columns, message_from_row, outbox_error, to_json_name};
+use super::{
+    PostgresOutbox, from_json_name, message_columns, message_from_row, outbox_error, registered_since,
+    to_json_name,
+};
 use crate::checkpoints::{self, Checkpoints, checkpoint_columns, is_in_partition, to_bigint};
 use crate::pool::{CancellableConnection, Session};
 use crate::repair::Rewind;
@@ -45,11 +48,7 @@ impl PostgresOutbox {
         for partition in 0..partitions {
             contents.checkpoints.insert(partition, checkpoints.get(partition).await.map_err(outbox_error)?);
         }
-        let receivers = sqlx::query("SELECT name, since FROM usher_webhooks.receivers");
-        for row in receivers.fetch_all(pool).await.map_err(outbox_error)? {
-            let since = Timestamp(row.try_get("since").map_err(outbox_error)?);
-            contents.receivers.insert(row.try_get("name").map_err(outbox_error)?, since);
-        }
+        contents.receivers = registered_since(pool).await?.collect();
         let messages = sqlx::query(concat!("SELECT ", message_columns!(), " FROM usher_webhooks.messages"));
         for row in messages.fetch_all(pool).await.map_err(outbox_error)? {
             let undelivered = undelivered_from_row(&row).map_err(outbox_error)?;
