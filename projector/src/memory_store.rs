@@ -6,6 +6,7 @@
 mod batches;
 pub(crate) mod cow_map;
 mod eviction;
+mod public_view;
 mod snapshot;
 mod stored;
 
@@ -27,6 +28,7 @@ use usher_trace::internal::spawn_blocking_in_context;
 pub use self::eviction::{run_maintenance, take_final_snapshots};
 pub use self::snapshot::VERSION;
 
+pub(crate) use self::public_view::impl_memory_view;
 use self::snapshot::LastSnapshot;
 pub(crate) use self::snapshot::{SnapshotStore, SnapshotTrigger};
 use self::stored::OpeningSlot;

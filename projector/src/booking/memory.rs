@@ -11,8 +11,6 @@ mod till;
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
-use std::path::PathBuf;
-use std::sync::Arc;
 
 use async_trait::async_trait;
 use usher_events::event::Event;
@@ -23,9 +21,8 @@ use usher_events::internal::{BusinessDay, TillLine};
 use usher_events::plan::{Plan, Showing};
 use usher_events::reference::BookingReference;
 use usher_halls::internal::HallHistory;
+use usher_log::Partition;
 use usher_log::record::Offset;
-use usher_log::{Log, Partition};
-use usher_shelf::{SpillError, SpillFile};
 
 use self::bookings::Bookings;
 use self::shared_plans::PlanCache;
@@ -35,11 +32,9 @@ use super::{
     StaffAction,
 };
 use crate::directory::DirectoryReader;
-use crate::memory_store::{MemoryStore, PartitionState, SnapshotStore, SnapshotTrigger};
+use crate::memory_store::{MemoryStore, PartitionState, impl_memory_view};
 use crate::page::{Page, Paging};
-use crate::store::{
-    AsOf, Batch, Checkpoint, Halt, OperatorAction, PositionedEvent, Skip, Store, StoreError, ViewError,
-};
+use crate::store::{AsOf, Batch, Checkpoint, PositionedEvent, StoreError, ViewError};
 
 /// Booking views in memory. Cheap to clone.
 #[derive(Debug, Clone)]
@@ -47,38 +42,7 @@ pub struct MemoryBookings {
     store: MemoryStore<Bookings>,
 }
 
-impl MemoryBookings {
-    /// Creates empty views for `partitions` partitions.
-    pub fn new(partitions: u32) -> Self {
-        Self { store: MemoryStore::new(partitions, None) }
-    }
-
-    /// Creates views that store snapshots in `directory` and resume from the latest snapshot of `log`.
-    pub fn in_directory(partitions: u32, directory: PathBuf, log: Arc<dyn Log>) -> Self {
-        Self { store: MemoryStore::new(partitions, Some(SnapshotStore { directory, log })) }
-    }
-
-    /// Takes a snapshot of each partition that has changed enough since its last one.
-    pub async fn take_due_snapshots(&self) -> Result<(), SpillError> {
-        self.store.take_snapshots(SnapshotTrigger::Periodic).await
-    }
-
-    /// Takes snapshots at shutdown, to speed up the next start.
-    pub async fn take_final_snapshots(&self) -> Result<(), SpillError> {
-        self.store.take_snapshots(SnapshotTrigger::Shutdown).await
-    }
-
-    /// Moves closed openings that were not used since the previous call to `spill_file`, and retains only
-    /// their summaries in memory. Blocks on disk I/O.
-    pub fn evict(&self, spill_file: &SpillFile) -> Result<(), SpillError> {
-        self.store.evict(spill_file)
-    }
-
-    /// Returns the number of openings that are fully in memory.
-    pub fn resident_count(&self) -> usize {
-        self.store.resident_count()
-    }
-}
+impl_memory_view!(MemoryBookings, Bookings);
 
 impl PartitionState<Bookings> {
     fn apply(&mut self, located: &PositionedEvent, houses: &PlanCache) -> Result<(), StoreError> {
@@ -103,22 +67,8 @@ impl PartitionState<Bookings> {
     }
 }
 
-#[async_trait]
-impl Store for MemoryBookings {
-    fn projection(&self) -> &'static str {
-        "booking"
-    }
-
-    async fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
-        self.store.write(partition, |state| Ok(state.checkpoint))
-    }
-
-    async fn recover(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
-        self.store.load_snapshot(partition).await?;
-        self.checkpoint(partition).await
-    }
-
-    async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {
+impl MemoryBookings {
+    async fn apply_batch(&self, batch: &Batch) -> Result<(), StoreError> {
         let mut at = 0;
         loop {
             self.store.prepare_event(batch, at).await?;
@@ -130,30 +80,6 @@ impl Store for MemoryBookings {
                 return Ok(());
             }
         }
-    }
-
-    async fn stop(&self, partition: Partition, stop: &Halt) -> Result<(), StoreError> {
-        self.store.write(partition, |state| {
-            state.halt_state.stop = Some(stop.clone());
-            Ok(())
-        })
-    }
-
-    async fn stopped(&self, partition: Partition) -> Result<Option<Halt>, StoreError> {
-        self.store.write(partition, |state| Ok(state.halt_state.stop.clone()))
-    }
-
-    async fn go_on(
-        &self,
-        partition: Partition,
-        skip: Option<&Skip>,
-        act: &OperatorAction,
-    ) -> Result<(), StoreError> {
-        self.store.write(partition, |state| state.halt_state.resume(&mut state.checkpoint, skip, act))
-    }
-
-    async fn acts(&self, partition: Partition) -> Result<Vec<OperatorAction>, StoreError> {
-        self.store.write(partition, |state| Ok(state.halt_state.acts()))
     }
 }
 

@@ -5,26 +5,22 @@ mod history_index;
 mod packed;
 mod queue;
 
-use std::path::PathBuf;
 use std::sync::Arc;
 
 use async_trait::async_trait;
 use usher_events::background::run_exclusively;
 use usher_events::event::Event;
 use usher_events::ids::{OpeningId, Ticket};
+use usher_log::Partition;
 use usher_log::record::Offset;
-use usher_log::{Log, Partition};
-use usher_shelf::{SpillError, SpillFile};
 
 use self::queue::{PreparedDraw, Queue};
 use super::change::QueueChangeError;
 use super::{HallChanges, OpeningStatus, QueueChange, QueueReader, StatusPatch, TicketView};
 use crate::history::{FunnelStage, MAX_HISTORY_ENTRIES, OpeningFunnel};
-use crate::memory_store::{MemoryStore, PartitionState, SnapshotStore, SnapshotTrigger};
+use crate::memory_store::{MemoryStore, PartitionState, impl_memory_view};
 use crate::page::{Page, Paging};
-use crate::store::{
-    AsOf, Batch, Checkpoint, Halt, OperatorAction, PositionedEvent, Skip, Store, StoreError, ViewError,
-};
+use crate::store::{AsOf, Batch, Checkpoint, PositionedEvent, StoreError, ViewError};
 
 /// Number of drawn tickets that are numbered before the write lock is released for readers.
 const DRAWN_NUMBERS_PER_WRITE_LOCK: usize = 1_024;
@@ -35,36 +31,24 @@ pub struct MemoryQueues {
     store: MemoryStore<Queue>,
 }
 
+impl_memory_view!(MemoryQueues, Queue);
+
 impl MemoryQueues {
-    /// Creates empty views for `partitions` partitions.
-    pub fn new(partitions: u32) -> Self {
-        Self { store: MemoryStore::new(partitions, None) }
-    }
-
-    /// Creates views that store snapshots in `directory` and resume from the latest snapshot of `log`.
-    pub fn in_directory(partitions: u32, directory: PathBuf, log: Arc<dyn Log>) -> Self {
-        Self { store: MemoryStore::new(partitions, Some(SnapshotStore { directory, log })) }
-    }
-
-    /// Takes a snapshot of each partition that has changed enough since its last one.
-    pub async fn take_due_snapshots(&self) -> Result<(), SpillError> {
-        self.store.take_snapshots(SnapshotTrigger::Periodic).await
-    }
-
-    /// Takes snapshots at shutdown, to speed up the next start.
-    pub async fn take_final_snapshots(&self) -> Result<(), SpillError> {
-        self.store.take_snapshots(SnapshotTrigger::Shutdown).await
-    }
-
-    /// Moves closed openings that were not used since the previous call to `spill_file`, and retains only
-    /// their summaries in memory. Blocks on disk I/O.
-    pub fn evict(&self, spill_file: &SpillFile) -> Result<(), SpillError> {
-        self.store.evict(spill_file)
-    }
-
-    /// Returns the number of openings that are fully in memory.
-    pub fn resident_count(&self) -> usize {
-        self.store.resident_count()
+    async fn apply_batch(&self, batch: &Batch) -> Result<(), StoreError> {
+        let mut at = 0;
+        loop {
+            self.store.prepare_event(batch, at).await?;
+            let mut prepared = match batch.events.get(at) {
+                Some(located) => self.prepare_draw(batch.partition, located).await?,
+                None => PreparedDraw::NotNeeded,
+            };
+            at = self.store.apply_until_blocked(batch, at, is_lobby_close_or_draw, |state, located| {
+                state.apply(located, std::mem::replace(&mut prepared, PreparedDraw::NotNeeded))
+            })?;
+            if at >= batch.events.len() {
+                return Ok(());
+            }
+        }
     }
 
     /// Reads an opening's queue, searching all partitions for it.
@@ -209,63 +193,6 @@ impl MemoryQueues {
 
 fn is_lobby_close_or_draw(located: &PositionedEvent) -> bool {
     matches!(*located.event, Event::LobbyClosed(_) | Event::DrawHeld(_))
-}
-
-#[async_trait]
-impl Store for MemoryQueues {
-    fn projection(&self) -> &'static str {
-        "queue"
-    }
-
-    async fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
-        self.store.write(partition, |state| Ok(state.checkpoint))
-    }
-
-    async fn recover(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
-        self.store.load_snapshot(partition).await?;
-        self.checkpoint(partition).await
-    }
-
-    async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {
-        let mut at = 0;
-        loop {
-            self.store.prepare_event(batch, at).await?;
-            let mut prepared = match batch.events.get(at) {
-                Some(located) => self.prepare_draw(batch.partition, located).await?,
-                None => PreparedDraw::NotNeeded,
-            };
-            at = self.store.apply_until_blocked(batch, at, is_lobby_close_or_draw, |state, located| {
-                state.apply(located, std::mem::replace(&mut prepared, PreparedDraw::NotNeeded))
-            })?;
-            if at >= batch.events.len() {
-                return Ok(());
-            }
-        }
-    }
-
-    async fn stop(&self, partition: Partition, stop: &Halt) -> Result<(), StoreError> {
-        self.store.write(partition, |state| {
-            state.halt_state.stop = Some(stop.clone());
-            Ok(())
-        })
-    }
-
-    async fn stopped(&self, partition: Partition) -> Result<Option<Halt>, StoreError> {
-        self.store.write(partition, |state| Ok(state.halt_state.stop.clone()))
-    }
-
-    async fn go_on(
-        &self,
-        partition: Partition,
-        skip: Option<&Skip>,
-        act: &OperatorAction,
-    ) -> Result<(), StoreError> {
-        self.store.write(partition, |state| state.halt_state.resume(&mut state.checkpoint, skip, act))
-    }
-
-    async fn acts(&self, partition: Partition) -> Result<Vec<OperatorAction>, StoreError> {
-        self.store.write(partition, |state| Ok(state.halt_state.acts()))
-    }
 }
 
 #[async_trait]
