@@ -24,6 +24,7 @@ mod rate_limit;
 mod receipts;
 mod response;
 mod seating;
+mod showing_fields;
 mod showings;
 mod sources;
 mod ticket_details;

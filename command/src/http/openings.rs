@@ -9,10 +9,9 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer};
 use serde_json::{Map, Value};
 use usher_events::event::Beacon;
-use usher_events::ids::{Actor, OpeningId, PlanName, ShowingId};
+use usher_events::ids::{Actor, OpeningId, PlanName};
 use usher_events::plan::{Plan, SeatDetails, Showing, Titles};
 use usher_events::policy::{Join, Policy};
-use usher_events::prices::Prices;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::body::{IdempotencyKey, Json, LARGE_LIMIT_BYTES, Path};
 use usher_http::problem::Problem;
@@ -25,6 +24,7 @@ use super::callers::Operator;
 use super::openapi::{OpeningResponse, PlanResponse};
 use super::policy_schema::PolicySettings;
 use super::seating::SeatingBody;
+use super::showing_fields::ShowingBody;
 use super::{CommandState, SharedState, problems, response};
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
@@ -100,48 +100,6 @@ struct ScheduleBody {
     showings: Vec<ShowingBody>,
 }
 
-/// A showing to include in a new opening.
-#[derive(Debug, Deserialize, utoipa::ToSchema)]
-#[serde(deny_unknown_fields)]
-struct ShowingBody {
-    /// Showing id.
-    #[schema(value_type = String, example = "gangnam-1-1900")]
-    showing: ShowingId,
-    /// The showing's title, as shown to visitors.
-    #[schema(example = "Lumen Gangnam, hall 1, 19:00")]
-    title: String,
-    /// Translations of the title, by BCP 47 language tag.
-    #[serde(default)]
-    #[schema(value_type = Map<String, String>, required = false, example = json!({"ko": "노던 라이츠"}))]
-    titles: Titles,
-    /// When the showing starts.
-    #[serde(with = "rfc3339")]
-    #[schema(value_type = String, format = DateTime, example = "2036-03-02T10:00:00Z")]
-    starts_at: Timestamp,
-    /// The venue's IANA time zone. All visitors see times in this zone.
-    #[serde(default)]
-    #[schema(example = "Asia/Seoul")]
-    time_zone: Option<String>,
-    /// Name of the hall's seating plan.
-    #[schema(value_type = String, example = "gangnam-1")]
-    plan: PlanName,
-    /// When the showing ends.
-    #[serde(default, with = "rfc3339::option")]
-    #[schema(value_type = Option<String>, format = DateTime, example = json!(null))]
-    ends_at: Option<Timestamp>,
-    /// The name of the cinema or theatre. Visitors use it to choose among many showings.
-    #[schema(example = "Lumen Gangnam")]
-    venue: Option<String>,
-    /// The venue's city or region.
-    #[schema(example = "Seoul")]
-    region: Option<String>,
-    /// The performance's id in your own system. The console and `usher audit check` report two showings with one id.
-    #[schema(example = "0013-20260302-01-4")]
-    external_id: Option<String>,
-    /// Prices that override the plan's.
-    prices: Option<Prices>,
-}
-
 /// Extracts a JSON body that contains seating plans. If it is too large, the error states the limit and how
 /// to stay within it.
 struct JsonWithPlans<T>(T);
@@ -157,39 +115,6 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for JsonWithPlans<T> {
             )),
             _ => problem,
         })
-    }
-}
-
-impl ShowingBody {
-    fn into_showing(self) -> Showing {
-        let Self {
-            showing,
-            title,
-            titles,
-            starts_at,
-            time_zone,
-            plan,
-            ends_at,
-            venue,
-            region,
-            external_id,
-            prices,
-        } = self;
-        Showing {
-            showing,
-            title,
-            titles,
-            starts_at,
-            time_zone,
-            plan,
-            cancelled: false,
-            ends_at,
-            venue,
-            region,
-            external_id,
-            prices: prices.unwrap_or_default().normalized(),
-            released: Default::default(),
-        }
     }
 }
 
@@ -261,7 +186,7 @@ async fn schedule_from_body(
         policy: body.policy,
         beacon: body.beacon.map(Beacon::from),
         plans,
-        showings: body.showings.into_iter().map(ShowingBody::into_showing).collect(),
+        showings: body.showings.into_iter().map(Showing::from).collect(),
         seed_commitment,
         draw_key_id,
     };

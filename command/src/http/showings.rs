@@ -4,7 +4,7 @@ use axum::extract::State;
 use axum::response::Response;
 use serde::Deserialize;
 use usher_events::ids::{OpeningId, PlanName, SeatId, ShowingId};
-use usher_events::plan::{Showing, Titles};
+use usher_events::plan::Titles;
 use usher_events::prices::Prices;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::body::{IdempotencyKey, Json, Path};
@@ -17,50 +17,12 @@ use utoipa_axum::routes;
 use super::callers::{BoxOffice, Operator};
 use super::openapi::ShowingResponse;
 use super::openings::{deserialize_present, deserialize_present_time};
+use super::showing_fields::ShowingFields;
 use super::{SharedState, response};
 use crate::writer::CustomDecision;
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new().routes(routes!(add_showing, change_showing)).routes(routes!(change_seats))
-}
-
-/// A showing's properties.
-#[derive(Debug, Deserialize, utoipa::ToSchema)]
-#[serde(deny_unknown_fields)]
-struct ShowingFields {
-    /// The showing's title, as shown to visitors.
-    #[schema(example = "Lumen Gangnam, hall 1, 19:00")]
-    title: String,
-    /// Translations of the title, by BCP 47 language tag.
-    #[serde(default)]
-    #[schema(value_type = Map<String, String>, required = false, example = json!({"ko": "노던 라이츠"}))]
-    titles: Titles,
-    /// When the showing starts.
-    #[serde(with = "rfc3339")]
-    #[schema(value_type = String, format = DateTime, example = "2036-03-02T10:00:00Z")]
-    starts_at: Timestamp,
-    /// The venue's IANA time zone. All visitors see times in this zone.
-    #[serde(default)]
-    #[schema(example = "Asia/Seoul")]
-    time_zone: Option<String>,
-    /// Name of the hall's seating plan.
-    #[schema(value_type = String, example = "gangnam-1")]
-    plan: PlanName,
-    /// When the showing ends.
-    #[serde(default, with = "rfc3339::option")]
-    #[schema(value_type = Option<String>, format = DateTime, example = json!(null))]
-    ends_at: Option<Timestamp>,
-    /// The name of the cinema or theatre. Visitors use it to choose among many showings.
-    #[schema(example = "Lumen Gangnam")]
-    venue: Option<String>,
-    /// The venue's city or region.
-    #[schema(example = "Seoul")]
-    region: Option<String>,
-    /// The performance's id in your own system. The console and `usher audit check` report two showings with one id.
-    #[schema(example = "0013-20260302-01-4")]
-    external_id: Option<String>,
-    /// Prices that override the plan's.
-    prices: Option<Prices>,
 }
 
 /// Add a showing.
@@ -85,34 +47,7 @@ async fn add_showing(
     Operator(actor): Operator,
     Json(body): Json<ShowingFields>,
 ) -> Result<Response, Problem> {
-    let ShowingFields {
-        title,
-        titles,
-        starts_at,
-        time_zone,
-        plan,
-        ends_at,
-        venue,
-        region,
-        external_id,
-        prices,
-    } = body;
-    let showing = Showing {
-        showing,
-        title,
-        titles,
-        starts_at,
-        time_zone,
-        plan,
-        cancelled: false,
-        ends_at,
-        venue,
-        region,
-        external_id,
-        prices: prices.unwrap_or_default().normalized(),
-        released: Default::default(),
-    };
-
+    let showing = body.into_showing(showing);
     state.decide(opening, None, actor, Command::AddShowing { showing }).await
 }
 
