@@ -24,9 +24,9 @@ async fn create_api_key(base: &str) -> StatusCode {
 
 #[tokio::test]
 async fn every_role_reconnects_from_a_read_only_server_to_the_promoted_replica() {
-    let _permit = machine::light_permit().await;
+    let _permit = machine::heavy_permit().await;
     let stack = Stack::postgres();
-    let mut deployment = Deployment::on_servers(&stack.addresses()).await.with_one_partition();
+    let mut deployment = Deployment::on_servers(&stack.addresses()).await;
     let primary_url = deployment.setting("USHER_POSTGRES__URL").to_owned();
     let address = deployment.route_through_proxy("USHER_POSTGRES__URL");
     let roles = RoleProcesses::start(&deployment, 1).await;

@@ -125,7 +125,8 @@ async fn the_waiting_room_works_while_postgres_refuses_connections() {
 #[tokio::test]
 async fn the_waiting_room_works_while_postgres_hangs() {
     let _permit = machine::light_permit().await;
-    let mut deployment = Deployment::new().await.with_one_partition();
+    // With several partitions, more views wait for Postgres than the pool has connections.
+    let mut deployment = Deployment::new().await;
     let proxy = deployment.route_through_proxy("USHER_POSTGRES__URL");
     let recover = || {
         proxy.stall_on(None);

@@ -3,7 +3,7 @@
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Command;
 use std::time::Instant;
 
 use serde_json::{Value, json};
@@ -101,6 +101,7 @@ impl ProxiedUsher {
 /// Requests for event streams. Those that nginx accepts stay open, each with a connection to usher.
 struct StreamRequests {
     _curl: ChildGuard,
+    bodies: NamedTempFile,
     statuses_of_ended: NamedTempFile,
 }
 
@@ -109,15 +110,20 @@ impl StreamRequests {
     const COUNT: u32 = DEBIAN_WORKER_CONNECTIONS / 3 + 8;
 
     fn send(nginx: &Nginx) -> Self {
+        let bodies = NamedTempFile::new().unwrap();
         let statuses_of_ended = NamedTempFile::new().unwrap();
         let url = format!("https://{}/v1/openings/gala/updates", nginx.address());
 
         let mut command = Command::new("curl");
-        command.args(["--http2", "--parallel", "--parallel-max", "300"]);
+        command.args(["--http2", "--no-buffer", "--parallel", "--parallel-max", "300"]);
         command.args(["--no-progress-meter", "--noproxy", "*", "--write-out", "%{stderr}%{http_code}\n"]);
         command.arg("--cacert").arg(nginx.certificate()).args(vec![url; Self::COUNT as usize]);
-        command.stdout(Stdio::null()).stderr(statuses_of_ended.reopen().unwrap());
-        Self { _curl: ChildGuard::spawn(&mut command), statuses_of_ended }
+        command.stdout(bodies.reopen().unwrap()).stderr(statuses_of_ended.reopen().unwrap());
+        Self { _curl: ChildGuard::spawn(&mut command), bodies, statuses_of_ended }
+    }
+
+    fn has_received_an_event(&self) -> bool {
+        fs::read_to_string(&self.bodies).unwrap().contains("data:")
     }
 
     fn refused(&self) -> u64 {
@@ -216,7 +222,10 @@ async fn with_debians_limits_event_streams_leave_connections_for_joins_and_heart
         response_count(usher, "/updates", 200).await + refused == u64::from(3 * StreamRequests::COUNT)
     })
     .await;
-    assert!(response_count(usher, "/updates", 200).await > 0, "some pages must get a stream");
+    until("an event to arrive through nginx", async || {
+        streams.iter().any(StreamRequests::has_received_an_event)
+    })
+    .await;
 
     let mut rehearsal = proxied.rehearse();
     until("all visitors to join and send heartbeats", async || {

@@ -110,6 +110,21 @@ test("staff can search hundreds of showings, and the totals include all of them"
   await closeContexts(context);
 });
 
+test("with few venues, the Dashboard shows 42 seat maps and searches all showings", async () => {
+  const chain = cinemaChain();
+  const halls = { ...chain, showings: chain.showings.slice(0, 6 * HALLS_PER_CINEMA * DAY_COUNT) };
+  const opening = await service.schedule({ opensInS: 1_800, halls });
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { opening });
+  await waitForText(page, ".showing-search", "42 of 126 showings");
+  assert.equal(await page.locator("[data-showing]").count(), 42);
+
+  await page.fill("[name=showing-search]", "c6x h2");
+  await waitForText(page, "[data-showing=c6-h2-d7]", "24 left");
+  assert.equal(await page.locator("[data-showing]").count(), DAY_COUNT);
+  await closeContexts(context);
+});
+
 test("the hall screen names and scrolls to the selected showing, and sells no seat of a cancelled one", async () => {
   const chain = cinemaChain();
   const [showing, label] = ["c2-h3-d7", "Hall 3 · Lumen C2x"];

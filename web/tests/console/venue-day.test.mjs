@@ -186,6 +186,20 @@ test("without the directory or the sales, no screen presents a part of the day a
   await closeContexts(second);
 });
 
+test("the keyboard reaches the form that adds a showing", async () => {
+  const context = await newContext(browser, DESKTOP);
+  const page = await openJejusDay(context);
+  await page.waitForSelector("[name=add-showing]");
+
+  const isOnButton = () => page.evaluate(() => document.activeElement?.matches("[name=add-showing]"));
+  for (let presses = 0; presses < 100 && !(await isOnButton()); presses += 1) await page.keyboard.press("Tab");
+  assert.ok(await isOnButton(), "Tab must reach the button");
+
+  await page.keyboard.press("Enter");
+  await page.waitForSelector("#add-showing");
+  await closeContexts(context);
+});
+
 /** Fills in the form that adds a showing, and leaves it open. */
 async function describeShowing(page, { film, hall, start }) {
   await page.click("[name=add-showing]");

@@ -74,6 +74,17 @@ test("one event fills the page with its countdown, and one tap gets a fan into i
   await closeContexts(context);
 });
 
+test("the only onsale is shown as ended, not as sold out, once its showings are past", async () => {
+  const opening = await publish(service, "Last week", [showingOf("Gangnam", "A Winter Orchard", -2, 19)]);
+  const context = await newContext(browser, PHONE);
+  const page = await openPage(context, service.base);
+  await waitForText(page, "#onsale-state", "Sales ended");
+
+  await service.operate("POST", `${opening}/close`);
+  await pollOpening(service, opening, "", ({ state }) => state === "closed");
+  await closeContexts(context);
+});
+
 test("one cinema has no chooser, and its start page finds a member's tickets from other devices", async () => {
   for (const [name, days] of Object.entries({ first: 2, second: 9 })) {
     const showings = [
@@ -271,6 +282,7 @@ test("the plain list stands in while the directory is down, or an instance is of
   for (const [url, status, expected] of /** @type {[RegExp, number, string[]][]} */ ([
     [/\/v1\/(onsales|films|timetable)/, 404, atJeju],
     [/\/v1\/timetable/, 404, atJeju],
+    [/\/v1\/venues/, 404, all],
     [/\/v1\/(onsales|venues|timetable)/, 503, all],
     [/\/v1\/.*[?&]venue=/, 503, all],
   ])) {

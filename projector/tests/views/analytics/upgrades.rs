@@ -103,16 +103,19 @@ async fn migrations_of_views_do_not_wait_for_writers_and_update_existing_analyst
         writer
     };
 
-    let writer = start_writing().await;
-    MIGRATIONS.run_to(VENUE_PAYMENTS_MIGRATION - 1, &*database.pool).await.unwrap();
-    writer.commit().await.unwrap();
-    // The venue payments migration adds columns and must wait for writers, so run it while no table is locked.
-    MIGRATIONS.run_to(VENUE_PAYMENTS_MIGRATION, &*database.pool).await.unwrap();
-    let writer = start_writing().await;
-    MIGRATIONS.run_to(LAST_MIGRATION_BEFORE_INDEXES, &*database.pool).await.unwrap();
-    writer.commit().await.unwrap();
-    // An index build waits for open transactions. `storage/indexes.rs` tests that it blocks none.
+    for migration in MIGRATIONS.iter().filter(|it| it.version > LAST_MIGRATION_BEFORE_BOOKED_SEATS) {
+        // New columns and index builds wait for open transactions. `storage/indexes.rs` tests that a build blocks none.
+        let waits_for_writers = migration.version == VENUE_PAYMENTS_MIGRATION
+            || migration.sql.as_str().starts_with("-- Concurrent indexes");
+        let writer = if waits_for_writers { None } else { Some(start_writing().await) };
+
+        MIGRATIONS.run_to(migration.version, &*database.pool).await.unwrap();
+        if let Some(writer) = writer {
+            writer.commit().await.unwrap();
+        }
+    }
     migrate(&database.pool).await.unwrap();
+
     let analyst = database.connect_as_role(&role).await;
     for (view, rows) in
         [("booked_seats_v1", 5), ("booked_seats_v2", 5), ("booked_seats_v3", 5), ("showings_v2", 1)]
