@@ -118,7 +118,7 @@ export const en = {
   noRefusals: "None so far. Updated once a minute.",
   /** @param {string} bookings */
   bookingCount: (bookings) => bookings,
-  neverAdmitted: "were never admitted",
+  neverAdmitted: "not admitted",
   missedTurn: "missed their turn",
   choseNoSeat: "chose no seat",
   didNotBook: "did not book",
