@@ -11,7 +11,7 @@ import { called as titleInLanguage } from "../shared/words.js";
 /** @param {import("./start-messages.js").Language} language
  * @param {import("../seats/saved-tickets.js").SavedTicket} ticket */
 export function ticketRow({ tag, messages }, ticket) {
-  const { opening, link, showing, seats, reference, payment, isCancelled } = ticket;
+  const { id, opening, link, showing, seats, reference, payment, isCancelled } = ticket;
   const film = ticket.film ?? filmTitle(tag, showing, ticket);
   const details = [
     showing && formatStart(tag, showing),
@@ -26,7 +26,7 @@ export function ticketRow({ tag, messages }, ticket) {
     {},
     element(
       "a",
-      { href: `${openingPath(opening)}${link ? `#ticket=${link}` : ""}` },
+      { href: `${openingPath(opening)}#${link ? `ticket=${link}` : `booking=${id}`}` },
       element(
         "span",
         { class: "lines" },

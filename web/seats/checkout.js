@@ -114,6 +114,7 @@ export class Checkout {
   }
 
   async #handleBookedHold(holdRecord) {
+    this.page.wallet.chosen = holdRecord.booking.booking;
     this.#loadDoorCode(holdRecord);
     await this.page.onTicket(holdRecord.booking.as_of ?? holdRecord.asOf);
     this.page.update();

@@ -7,7 +7,7 @@ import { keepingControls } from "./ticket-keeping.js";
 import { hasEnded, inTicketOrder } from "./ticket-order.js";
 import { ticketCard, ticketList } from "./ticket-panel.js";
 import { LANGUAGES } from "../shared/language.js";
-import { ticketCode } from "../shared/onward.js";
+import { bookingInAddress, ticketCode } from "../shared/onward.js";
 import { filmTitle } from "../shared/showing-name.js";
 import { StoredList } from "../shared/stored-list.js";
 import { localMoment as formatLocalDateTime } from "../shared/words.js";
@@ -68,7 +68,10 @@ export class SavedTickets {
       }));
     // A booking can be saved both as this device's own and from its link.
     const latest = new Map(copies.sort((a, b) => a.savedAt - b.savedAt).map((copy) => [copy.reference, copy]));
-    this.shown = inTicketOrder([...latest.values()], (copy) => copy);
+    this.shown = inTicketOrder([...latest.values()], (copy) => ({
+      ...copy,
+      isChosen: Boolean(copy.link) || copy.id === bookingInAddress(),
+    }));
   }
 
   /**

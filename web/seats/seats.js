@@ -204,7 +204,7 @@ export class SeatWindow {
     this.#holds.noteCancelledShowings(auditorium);
     const context = { words, tag, status, now: this.session.now(), auditorium, checkout, changesOf: this.#news.changesOf, isPast: this.wallet.isPast, keepingControls: this.#saved?.keepingControls };
     const holds = this.scene === "inside" ? this.#holds.live : this.#holds.slow;
-    const tickets = showTickets(context, this.#holds.booked, this.wallet.isCancelled);
+    const tickets = showTickets(context, this.#holds.booked, this.wallet);
     if (tickets.length > 0) this.#loadSaved();
     this.#saved?.update(status, tickets, (ticket) => this.#holds.isGone(ticket));
     showHeld(context, holds, this.#payment.isBeingPaid);

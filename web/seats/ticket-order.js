@@ -26,16 +26,17 @@ export const usedSeats = ({ seats, booking }) =>
 
 /**
  * Sorts upcoming tickets first, starting with the next one, then cancelled ones, then past ones from the latest back.
+ * An upcoming ticket that the visitor has chosen comes before all others.
  * @template Item
  * @param {Item[]} items
- * @param {(item: Item) => {showing?: Pick<Showing, "starts_at">, isCancelled: boolean, isPast?: boolean}} describe
+ * @param {(item: Item) => {showing?: Pick<Showing, "starts_at">, isCancelled: boolean, isPast?: boolean, isChosen?: boolean}} describe
  */
 export function inTicketOrder(items, describe) {
   return items
     .map((item) => {
-      const { showing, isCancelled, isPast } = describe(item);
+      const { showing, isCancelled, isPast, isChosen } = describe(item);
       const startsAt = showing ? Date.parse(showing.starts_at) : 0;
-      return { item, group: isPast ? 2 : Number(isCancelled), at: isPast ? -startsAt : startsAt };
+      return { item, group: isPast ? 2 : isCancelled ? 1 : isChosen ? -1 : 0, at: isPast ? -startsAt : startsAt };
     })
     .sort((a, b) => a.group - b.group || a.at - b.at)
     .map(({ item }) => item);

@@ -59,15 +59,16 @@ function mayCancel({ status: { rules }, now, auditorium }, holdRecord) {
 /**
  * @param {Context} context
  * @param {any[]} bookings
- * @param {(holdRecord: any) => boolean} isCancelled
+ * @param {import("./wallet.js").Wallet} wallet
  * @returns {Ticket[]} The tickets that are displayed.
  */
-export function showTickets(context, bookings, isCancelled) {
+export function showTickets(context, bookings, { isCancelled, isChosen }) {
   const { words, tag, status, auditorium, changesOf, isPast } = context;
   const booked = inTicketOrder(bookings, (holdRecord) => ({
     showing: auditorium.showingOf(holdRecord.showing),
     isCancelled: isCancelled(holdRecord),
     isPast: isPast(holdRecord),
+    isChosen: isChosen(holdRecord),
   }));
   const area = /** @type {HTMLElement & {tickets: Ticket[]}} */ (document.getElementById("bookings"));
   area.hidden = booked.length === 0;

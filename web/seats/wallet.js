@@ -2,12 +2,15 @@
 // Sorts the bookings on the visitor's page into upcoming, cancelled and past ones.
 
 import { hasEnded, inTicketOrder } from "./ticket-order.js";
+import { bookingInAddress } from "../shared/onward.js";
 
 /** @typedef {any} HoldRecord An element of `Holds.booked`. */
 
 export class Wallet {
   /** The opening's rules, once they are known. @type {{sold_until_s?: number} | undefined} */
   rules;
+  /** The id of the booking that the visitor has just made, or opened from the start page. */
+  chosen = bookingInAddress();
   #holds;
   #auditorium;
 
@@ -32,16 +35,24 @@ export class Wallet {
     (Boolean(record.isDismissed && this.isCancelled(record)) ||
       hasEnded(this.#auditorium.showingOf(record.showing), this.session.now(), this.rules));
 
+  /** Whether the visitor came to see this booking. A shop sends its buyers back by the ticket's link. */
+  isChosen = (/** @type {HoldRecord} */ record) =>
+    this.chosen ? record.booking.booking === this.chosen : Boolean(record.link) || record === this.#holds.linked;
+
   /** The bookings that are not folded away. @returns {HoldRecord[]} */
   get current() {
     return this.#holds.booked.filter((record) => !this.isPast(record));
   }
 
-  /** The bookings that are still to be used, the next one first. */
+  /** The bookings that are still to be used, the chosen or next one first. */
   get upcoming() {
     return inTicketOrder(
       this.current.filter((record) => !this.isCancelled(record)),
-      ({ showing }) => ({ showing: this.#auditorium.showingOf(showing), isCancelled: false }),
+      (record) => ({
+        showing: this.#auditorium.showingOf(record.showing),
+        isCancelled: false,
+        isChosen: this.isChosen(record),
+      }),
     );
   }
 

@@ -43,6 +43,9 @@ export function takePaymentResult() {
  */
 export const ticketCode = () => new URLSearchParams(location.hash.slice(1)).get("ticket");
 
+/** The id in the `#booking=` fragment, by which the start page links to one of this device's tickets. */
+export const bookingInAddress = () => new URLSearchParams(location.hash.slice(1)).get("booking");
+
 /** @deprecated Use `organiserUrl`. */
 export const onward = organiserUrl;
 /** @deprecated Use `redirectWithPass`. */

@@ -70,7 +70,8 @@ function waitForCachedRelease(page, previousRelease = "") {
     async () => {
       urls = await page.evaluate(async () => (await (await caches.open("usher-tickets")).keys()).map(({ url }) => url));
       const releases = new Set(urls.flatMap((url) => url.match(/v-\w+(?=\/)/) ?? []));
-      return urls.includes(page.url()) && releases.size === 1 && !releases.has(previousRelease) && [...releases][0];
+      const [pageUrl] = page.url().split("#");
+      return urls.includes(pageUrl) && releases.size === 1 && !releases.has(previousRelease) && [...releases][0];
     },
   );
 }

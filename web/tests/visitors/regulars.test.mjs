@@ -150,6 +150,40 @@ async function assertOnScreen(page, selector) {
   assert.ok(box && box.y >= 0 && box.y + box.height <= SMALL_PHONE.viewport.height, JSON.stringify(box));
 }
 
+test("the ticket that a fan has just booked or opened comes first, and otherwise the next one", async () => {
+  const { url } = await openCinema({});
+  const context = await newContext(browser, SMALL_PHONE);
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  const page = await openPage(context, url);
+  /** @param {string} film @param {string} seat */
+  const expectFirst = async (film, seat) => {
+    await page.waitForSelector("#bookings .stub:nth-child(2) .code");
+    await waitForText(page, "#bookings .stub:first-child dl", seat);
+    await waitForText(page, "#headline", film);
+  };
+
+  await joinAndEnter(page);
+  await book(page, "ferry", "A1");
+  await page.click("#second-action");
+  await book(page, "moons", "B3");
+  await expectFirst("Paper Moons", "B3");
+
+  await page.click("#bookings .stub:first-child [name^=send]");
+  await page.waitForSelector("#bookings [role=status]:has-text('copied')");
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await page.reload();
+  await expectFirst("Night Ferry", "A1");
+
+  await page.goto(`${service.base}/`);
+  await page.click("#tickets a:has-text('Paper Moons')");
+  await expectFirst("Paper Moons", "B3");
+
+  await page.goto(`${service.base}/`);
+  await page.goto(link);
+  await expectFirst("Paper Moons", "B3");
+  await closeContexts(context);
+});
+
 test("a ticket that was booked under 0.4.0 announces a changed film", async () => {
   const { url, opening, setShowing } = await openCinema({});
   const context = await newContext(browser, SMALL_PHONE);
