@@ -120,6 +120,8 @@ export class Service {
   base = "";
   /** @type {string[]} The URLs of the instances that take commands. */
   commands = [];
+  /** @type {Map<string, string>} The log position at which each opening was scheduled with all its showings. */
+  scheduledAsOf = new Map();
   #parts = [];
   #proxy = null;
 
@@ -189,7 +191,9 @@ export class Service {
     const headers = { authorization: `Bearer ${key}`, "content-type": "application/json", "idempotency-key": randomUUID() };
     const answer = await fetch(`${this.base}/v1/openings/${path}`, { method, headers, body: JSON.stringify(body ?? {}) });
     if (!answer.ok) throw new Error(`${method} ${path}: ${answer.status} ${await answer.text()}`);
-    return answer.json();
+    const result = await answer.json();
+    if (method === "PUT" && !path.includes("/")) this.scheduledAsOf.set(path, result.as_of);
+    return result;
   }
 
   /** Ends a lobby when a test is ready for that, however slow the machine is. */

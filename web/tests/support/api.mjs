@@ -16,7 +16,10 @@ import { waitUntil } from "./wait.mjs";
  * @param {Service} service @param {string} opening @param {(body: any) => unknown} [predicate]
  */
 export async function pollOpening(service, opening, path = "", predicate = () => true) {
-  const [url, headers] = [`${service.base}/v1/openings/${opening}${path}`, { authorization: `Bearer ${OPERATOR_KEY}` }];
+  // The views can have a new opening before they have its showings.
+  const asOf = path === "/showings" && service.scheduledAsOf.get(opening);
+  const url = `${service.base}/v1/openings/${opening}${path}${asOf ? `?after=${asOf}` : ""}`;
+  const headers = { authorization: `Bearer ${OPERATOR_KEY}` };
   /** @type {any} */
   let body;
   await waitUntil(
