@@ -177,9 +177,13 @@ impl QueryServices {
         self.rebuild_tracker.ensure_not_rebuilding(partition, views.projections())?;
         let Err(_) = self.rebuild_guard.check(partition, views) else { return Ok(()) };
         let Some(slot) = self.rebuild_guard.partition_state(partition) else { return Ok(()) };
+        let asked_at = Instant::now();
         let _refresh_guard = slot.refresh_lock.lock().await;
+
+        // A position from before this request cannot justify a 503, because the view may have been filled since.
         let observed_at = slot.progress.lock().observed_at;
-        if observed_at.is_none_or(|at| at.elapsed() >= MIN_RECHECK_INTERVAL) {
+        if observed_at.is_none_or(|at| at < asked_at) {
+            tokio::time::sleep_until(observed_at.map_or(asked_at, |at| at + MIN_RECHECK_INTERVAL)).await;
             Box::pin(self.refresh_progress(partition)).await;
         }
         self.rebuild_guard.check(partition, views)
