@@ -182,7 +182,7 @@ impl QueryServices {
 
         // A position from before this request cannot justify a 503, because the view may have been filled since.
         let observed_at = slot.progress.lock().observed_at;
-        if observed_at.is_none_or(|at| at < asked_at) {
+        if observed_at.is_none_or(|at| at <= asked_at) {
             tokio::time::sleep_until(observed_at.map_or(asked_at, |at| at + MIN_RECHECK_INTERVAL)).await;
             Box::pin(self.refresh_progress(partition)).await;
         }

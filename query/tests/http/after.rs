@@ -123,3 +123,15 @@ async fn view_being_refilled_returns_503_instead_of_stale_data() {
         WAIT.until("status 200", async || world.send(&get(path.as_str())).await.status == 200).await;
     }
 }
+
+/// `serve` reports ready as soon as its views are filled, and a client may read at once.
+#[tokio::test(start_paused = true)]
+async fn view_that_was_filled_right_after_a_503_is_served_at_the_next_request() {
+    let world = TestApp::without_views("premiere", 2);
+    world.apply_events("premiere", [opening_scheduled().into()]).await;
+    world.send(&get(PREMIERE_PATH)).await.expect_problem(503, "view-filling");
+
+    world.apply_events("premiere", [joined(ANN, None)]).await;
+
+    assert_eq!(world.send(&get(PREMIERE_PATH)).await.expect_status(200)["lobby"], 1);
+}
