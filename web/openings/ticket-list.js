@@ -8,11 +8,19 @@ import { hasEnded } from "../seats/ticket-order.js";
 import { filmTitle, showingName, showingPlace } from "../shared/showing-name.js";
 import { called as titleInLanguage } from "../shared/words.js";
 
-/** @param {import("./start-messages.js").Language} language
- * @param {import("../seats/saved-tickets.js").SavedTicket} ticket */
+/** @typedef {import("../seats/saved-tickets.js").SavedTicket} SavedTicket */
+
+/** Translates the headline, which was saved in the language of that time. @param {string} tag @param {SavedTicket} ticket */
+function headline(tag, ticket) {
+  const { showing, film } = ticket;
+  const named = [showing, ticket].find((it) => it && [it.title, ...Object.values(it.titles ?? {})].includes(film));
+  return named ? titleInLanguage(tag, named) : (film ?? filmTitle(tag, showing, ticket));
+}
+
+/** @param {import("./start-messages.js").Language} language @param {SavedTicket} ticket */
 export function ticketRow({ tag, messages }, ticket) {
   const { id, opening, link, showing, seats, reference, payment, isCancelled } = ticket;
-  const film = ticket.film ?? filmTitle(tag, showing, ticket);
+  const film = headline(tag, ticket);
   const details = [
     showing && formatStart(tag, showing),
     showing && (film === titleInLanguage(tag, showing) ? showingPlace(showing) : showingName(tag, showing)),

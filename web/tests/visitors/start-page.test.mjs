@@ -90,7 +90,7 @@ test("one cinema has no chooser, and its start page finds a member's tickets fro
     const showings = [
       { ...showingOf("Gangnam", "Paper Moons (2D)", days, 13), titles: { ko: "종이 달 (2D)" } },
       showingOf("Gangnam", "Paper Moons (3D)", days, 16),
-      showingOf("Gangnam", "The Last Tram", days, 19),
+      { ...showingOf("Gangnam", "The Last Tram", days, 19), titles: { ko: "마지막 전차" } },
     ];
     openings[name] = await publish(service, `Week of day ${days}`, showings);
 
@@ -111,6 +111,10 @@ test("one cinema has no chooser, and its start page finds a member's tickets fro
   await page.click("#tickets a");
   await page.locator("#bookings").getByText("All my tickets").click();
   await expectTexts(page, "#tickets b", tickets);
+
+  await selectLanguage(page, "ko");
+  await expectTexts(page, "#tickets b", ["마지막 전차", "마지막 전차"]);
+  await selectLanguage(page, "en");
 
   await page.goto(`${service.base}/#claim=${service.frontend.claim("ben", { expiresInS: -300 })}`);
   await waitForText(page, "#sign-in-notice", "Signing in did not work");
