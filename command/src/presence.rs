@@ -96,7 +96,8 @@ struct PartitionPresence {
     gate_flags: RwLock<HashMap<OpeningId, GateFlags>>,
     /// The log offset up to which the tables are up to date.
     position: AtomicU64,
-    /// The tick at which the tables were last dropped, and the heartbeats that they expected.
+    /// The tick at which this instance last lost the partition, and how many visitors then owed a heartbeat. The tables
+    /// are dropped with the partition, but outage detection must still count those visitors.
     missing_when_dropped: Mutex<Option<(u32, Missing)>>,
 }
 
