@@ -16,7 +16,8 @@ const HAS_ROLES = process.argv[2] === "roles";
 const SMALL = 19;
 const LARGE = 190;
 const REGIONS = 9;
-const REQUESTS_PER_ROUND = 300;
+/** Linux counts CPU time in steps of 10 ms, and the cheapest response takes less than 0.1 ms. */
+const REQUESTS_PER_ROUND = 5_000;
 const FANS = 1_000;
 const ARRIVAL_MS = 10_000;
 const TIMETABLE_ROUTES = /route="\/v1\/(onsales|venues|films|timetable)"/;
