@@ -32,10 +32,9 @@ MISTAKES = {
         "names_in_the_settings": ("services/access.tf", ', "kafka-cluster:AlterTransactionalId"', ""),
         "actions_of_its_duty": ("people/main.tf", "local.restart.prod", "local.release.prod"),
     },
-    "routing": {
-        "queues_books": ("load-balancer/main.tf", 'role["query"].arn', 'role["command"].arn'),
-        "rate_limit": ("load-balancer/main.tf", '"preserve"', '"append"'),
-    },
+    # Wrong routing fails every test that needs the running roles, and would hide another mistake in the same run.
+    "routing": {"queues_books": ("load-balancer/main.tf", 'role["query"].arn', 'role["command"].arn')},
+    "forwarding": {"rate_limit": ("load-balancer/main.tf", '"preserve"', '"append"')},
 }
 
 
@@ -51,7 +50,9 @@ def test_seeded_configuration_mistakes_fail_the_expected_tests(group: str, tmp_p
     command = ["pytest", "-vv", "--tb=no", "-k", " or ".join(MISTAKES[group])]
     report = subprocess.run(command, cwd=tmp_path / "infra", capture_output=True, text=True, check=False).stdout
     for test in MISTAKES[group]:
-        # The test must fail on an assertion, not because Terraform or another tool broke.
-        failure = re.search(rf"^(FAILED|ERROR) \S*{test}.*? - (AssertionError|assert).*", report, re.MULTILINE)
+        # The test must fail on an assertion, or its set-up on a response, not because Terraform or another tool broke.
+        failed = rf"FAILED \S*{test}.*? - (AssertionError|assert)"
+        refused = rf"ERROR \S*{test}.*? - AssertionError: Response\("
+        failure = re.search(rf"^({failed}|{refused}).*", report, re.MULTILINE)
         assert failure, report
         print(failure[0][:250])
