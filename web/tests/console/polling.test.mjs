@@ -57,6 +57,23 @@ function watchRequests(page) {
   return watched;
 }
 
+/** Counts unanswered requests in the page itself. The browser's events arrive later, and a clock that is advanced
+ * meanwhile makes those requests time out. */
+function countPendingFetches() {
+  const { fetch } = globalThis;
+  globalThis.pendingFetches = 0;
+  globalThis.fetch = async (...request) => {
+    globalThis.pendingFetches += 1;
+    try {
+      const response = await fetch(...request);
+      await response.clone().arrayBuffer();
+      return response;
+    } finally {
+      globalThis.pendingFetches -= 1;
+    }
+  };
+}
+
 test("a poll follows the first changes at once, and then a log that never rests only at its own pace", (context) => {
   mock.timers.enable({ apis: ["Date"], now: 1e12 });
   context.after(() => mock.timers.reset());
@@ -97,6 +114,7 @@ for (const [name, screen, schedule] of [
   test(`an idle ${name} sends at most 40 requests a minute, although other openings sell`, async () => {
     const opening = await schedule();
     const context = await newContext(browser, DESKTOP);
+    await context.addInitScript(countPendingFetches);
     await context.clock.install();
     // In a chain, each status has a new position, because the partition has other openings too.
     await context.route(`**/v1/openings/${opening}?*`, async (route) => {
@@ -111,7 +129,7 @@ for (const [name, screen, schedule] of [
     const runFor = async (seconds) => {
       for (let second = 0; second < seconds; second += 2) {
         await page.clock.fastForward(2_000);
-        await waitUntil("the page has its responses", () => requests.pending.size === 0, 5);
+        await waitUntil("the page has its responses", () => page.evaluate(() => !globalThis.pendingFetches), 5);
       }
     };
     await runFor(60);
