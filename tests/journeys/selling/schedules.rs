@@ -108,7 +108,7 @@ async fn an_import_adds_a_hall_and_moves_a_showing_with_held_seats_only_when_tol
     let correction = documented("Importing into a published opening");
     let import = |flags: &str| cinema.run(&format!("{correction} --hall 3관=hall.csv {flags}"));
 
-    let unpriced = correction.replace("--prices prices.csv", "");
+    let unpriced = correction.replace("--prices prices.csv --bands-only", "");
     let refusal = cinema.run(&format!("{unpriced} --hall 3관=hall.csv 2>&1 || echo exit $?"));
     for part in [
         "(seats booked or held: 2) would become `Paper Moons` at 2036-03-14 19:10",

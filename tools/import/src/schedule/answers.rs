@@ -6,8 +6,8 @@ use serde::{Deserialize, Deserializer};
 use utoipa::openapi::{RefOr, Schema};
 use utoipa::{PartialSchema, ToSchema};
 
-use super::ScheduleOptions;
 use super::blocks::BlockChoice;
+use super::{ScheduleError, ScheduleOptions};
 
 /// The answers that accompany [`ScheduleOptions`].
 #[derive(Debug, Clone, Default, Deserialize, clap::Args, ToSchema)]
@@ -69,6 +69,19 @@ impl ScheduleAnswers {
     /// Returns `None` if the caller has not stated one.
     pub(super) fn table_purpose(&self) -> Option<TablePurpose> {
         self.table_purposes().next()
+    }
+
+    /// Refuses a purpose without a table, so that a script that forgets the table does not seem to change the prices.
+    pub(super) fn check_needs_no_table(&self) -> Result<(), ScheduleError> {
+        let flag = match self.table_purpose() {
+            Some(TablePurpose::NewStandard) => "--new-standard",
+            Some(TablePurpose::BandsOnly) => "--bands-only",
+            // Scripts for 0.7.0 may pass `--one-off-prices` alone.
+            Some(TablePurpose::OneOff) | None => return Ok(()),
+        };
+        Err(ScheduleError::Invalid(format!(
+            "{flag} needs a price table: add --prices FILE, or remove {flag}"
+        )))
     }
 }
 

@@ -265,6 +265,10 @@ impl PreparedHalls {
         answers: &ScheduleAnswers,
         now: Timestamp,
     ) -> Result<(), ScheduleError> {
+        if files.prices.is_none() {
+            answers.check_needs_no_table()?;
+        }
+
         let table = SharedPrices::read(files, self.plans.values())?;
         let standards = Standards::new(&self.programme, now);
         let current = Vec::from_iter(self.programme.halls.iter().map(|hall| {

@@ -213,3 +213,21 @@ async fn a_table_can_have_only_one_purpose() {
     let refused = request.bearer_auth(usher_testing::OPERATOR_KEY).json(&body).send().await.unwrap();
     assert_eq!(refused.status(), 422);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_purpose_without_a_table_is_refused_unless_an_earlier_release_accepted_it() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_first_week().await;
+
+    for flag in ["--new-standard", "--bands-only"] {
+        let stop = chain.amend("jeju-w1", &[film(8)], flag).unwrap_err();
+        assert!(stop.contains(&format!("{flag} needs a price table")), "{stop}");
+
+        let next_week = format!("{NEXT_WEEK} {flag}");
+        let stop = chain.publish("jeju-w2", &[film(9)], &next_week).await.unwrap_err();
+        assert!(stop.contains(&format!("{flag} needs a price table")), "{stop}");
+    }
+
+    chain.amend("jeju-w1", &[film(8)], "--one-off-prices").unwrap();
+    assert_eq!(chain.price("jeju-w1", film(8)).await, 14_000);
+}

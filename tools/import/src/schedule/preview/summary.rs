@@ -171,7 +171,7 @@ fn standard_changes(
     }
     if !openings.is_empty() {
         lines.push(format!(
-            "not changed: {openings}; to change an opening, import its schedule with this table"
+            "not changed: {openings}; if one of them needs these prices, import its schedule with this table"
         ));
     }
     lines
