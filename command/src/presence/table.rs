@@ -120,7 +120,7 @@ impl PresenceTable {
         self.shards.each_ref().map(Mutex::lock)
     }
 
-    /// Applies changes from the log to the table.
+    /// Updates the opening's queue tickets, rules and load with the `changes` that new events have caused.
     pub(super) fn apply(&self, changes: &[PresenceChangeKind], tick: u32) {
         let mut shards = self.lock_all_shards();
         for change in changes {

@@ -97,7 +97,8 @@ fn lacks_tables(folder: &Path, format: ExportFormat) -> bool {
     exist.contains(&true) && exist.contains(&false)
 }
 
-/// Reads a map by opening. A missing or unreadable file counts as empty, which only causes another export.
+/// Reads what the last export recorded for each opening. A missing or unreadable file counts as empty, so those
+/// openings are exported again.
 fn load<T: DeserializeOwned>(file: &Path) -> BTreeMap<OpeningId, T> {
     std::fs::read(file).ok().and_then(|known| serde_json::from_slice(&known).ok()).unwrap_or_default()
 }

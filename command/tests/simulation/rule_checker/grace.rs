@@ -30,7 +30,7 @@ fn set_by(event: &Event) -> Vec<Deadline> {
     }
 }
 
-/// The deadlines that `event` ends, if a timer caused it.
+/// Returns the deadlines that `event` reports as expired. Events that no timer caused have none.
 fn expired_by(event: &Event) -> Vec<Deadline> {
     match event {
         Event::AdmissionsExpired(event) => {

@@ -30,7 +30,7 @@ const CATEGORY_WORDS: &str = "category categories class grade tier level band zo
     preiskategorie preisgruppe 등급 구분 구역";
 const PRICE_WORDS: &str = "amount price prices cost fare preis preise betrag prix precio prezzo preço prijs pris cena \
     가격 금액 요금 판매가 정가 단가 관람료 입장료 価格 料金 价格 票价";
-/// Generic words for an amount. Only the preceding word says whether they mean a price.
+/// Words that mean a price alone or in `Ticket amount`, but not in `Discount amount`.
 pub(super) const AMOUNT_WORDS: &str = "amount betrag 금액";
 pub(crate) const TOTAL_WORDS: &str =
     "total totals subtotal grandtotal sum summe gesamt 합계 총계 소계 계 총합 총액";
