@@ -27,6 +27,7 @@ mod seating;
 mod showing_fields;
 mod showings;
 mod sources;
+mod stated;
 mod ticket_details;
 mod tickets;
 

@@ -16,6 +16,7 @@ mod hangs;
 mod inbox;
 mod keys;
 mod mailbox;
+mod metadata;
 mod notices;
 mod partition;
 mod priority;

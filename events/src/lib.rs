@@ -32,6 +32,7 @@ pub mod event;
 pub mod formats;
 pub mod ids;
 pub mod ledger;
+pub mod metadata;
 pub mod plan;
 pub mod policy;
 pub mod prices;

@@ -4,6 +4,7 @@
 //! request is forwarded unchanged, as is every request for an owner that does not accept batches.
 
 mod batch;
+mod batch_metadata;
 mod batch_sender;
 mod batcher;
 mod client;
@@ -38,6 +39,7 @@ pub(super) use relay::HeartbeatRelay;
 use super::{CommandState, problems};
 use crate::writer::{Owner, Priority, Writers};
 use batch::{BatchMember, MAX_MEMBER_BYTES, TRACEPARENT_HEADER};
+use batch_metadata::Statement;
 use batch_sender::{BatchSender, Destination};
 use client::{ChannelKey, MAX_RESPONSE_BYTES};
 
@@ -199,7 +201,8 @@ impl ForwardingState {
             if let Some(command) = command.filter(|_| request.body().len() <= MAX_MEMBER_BYTES) {
                 let to = Destination { address: Arc::clone(&address), opening: opening.clone(), channel_key };
                 let member = BatchMember { command, traceparent: traceparent(request) };
-                if let Some(response) = self.batch_sender.send(to, member).await? {
+                let statement = Statement::from_query(request.uri().query().unwrap_or_default());
+                if let Some(response) = self.batch_sender.send(to, member, statement).await? {
                     return Ok(response);
                 }
             }

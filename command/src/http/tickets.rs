@@ -10,7 +10,7 @@ use usher_events::ids::{Actor, OpeningId, ShowingId, Ticket};
 use usher_events::time::Timestamp;
 use usher_http::body::{Json, Path, Query};
 use usher_http::problem::Problem;
-use usher_opening::{Command, CommandResult, Refusal, internal};
+use usher_opening::{Command, CommandResult, Opening, Refusal, internal};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -19,6 +19,7 @@ use super::forward::{self, ForwardToOwner, VisitorCommand};
 use super::heartbeats::{self, HeartbeatParams};
 use super::openapi::{EntryResponse, PresenceResponse, ShowingListResponse, TicketResponse};
 use super::rate_limit::JoinClient;
+use super::stated::Stated;
 use super::{CommandState, SharedState, joining, problems, response, sources};
 use crate::writer::{CustomDecision, Reply};
 
@@ -199,7 +200,9 @@ struct DeclineParams {
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/tickets/{ticket}/admission", tag = "queue",
     security(("visitor" = [])),
-    params(("opening" = String, Path), ("ticket" = String, Path), DeclineParams),
+    params(("opening" = String, Path), ("ticket" = String, Path), DeclineParams,
+        ("venue" = Option<String>, Query, description = "The venue that the visitor waits for. It is recorded for \
+            reports, and decides nothing. A name that is not one of the opening's venues is ignored")),
     responses(
         (status = 200, description = "Declined, now or earlier; returns the current ticket", body = TicketResponse),
         (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`"),
@@ -213,14 +216,18 @@ async fn decline_admission(
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
     TicketOwner(actor): TicketOwner,
     Query(DeclineParams { away }): Query<DeclineParams>,
+    Stated(stated): Stated,
 ) -> Result<Response, Problem> {
     let command = Command::Decline { ticket };
-    if away != Some(true) {
-        return response::created_as_ok(state.decide(opening, None, actor, command).await);
-    }
 
-    let decision = CustomDecision::new(internal::decide_to_go_away).followed_by(internal::command_to_go_away);
-    let reply = state.submit_without_heartbeat(&opening, None, actor, command, Some(decision))?.await;
+    let reply = if away == Some(true) {
+        let decision =
+            CustomDecision::new(internal::decide_to_go_away).followed_by(internal::command_to_go_away);
+        state.submit_without_heartbeat(&opening, None, actor, command, Some(decision.stating(stated)))?.await
+    } else {
+        let decision = CustomDecision::new(Opening::decide).stating(stated);
+        state.submit_with(&opening, None, actor, command, Some(decision))?.await
+    };
     response::created_as_ok(response::respond(&opening, state.writers.partition_of(&opening), reply))
 }
 
@@ -307,7 +314,9 @@ async fn list_showings(
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/tickets/{ticket}/entry", operation_id = "enter", tag = "queue",
     security(("visitor" = []), ("pass" = []), ("merchant" = [])),
-    params(("opening" = String, Path), ("ticket" = String, Path)),
+    params(("opening" = String, Path), ("ticket" = String, Path),
+        ("venue" = Option<String>, Query, description = "The venue that the visitor came for. It is recorded for \
+            reports, and decides nothing. A name that is not one of the opening's venues is ignored")),
     request_body = EmptyBody,
     responses(
         (status = 201, description = "Entered", body = EntryResponse),
@@ -324,13 +333,14 @@ async fn enter_seat_window(
     State(state): State<SharedState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
     VisitManager(actor): VisitManager,
+    stated: Stated,
     Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, Problem> {
     if let Some(address) = state.remote_owner_address(&opening) {
         let command = matches!(actor, Actor::Visitor(_)).then_some(VisitorCommand::Enter { ticket });
         return Ok(ForwardToOwner { address, command }.into_response());
     }
-    enter_as(&state, &opening, ticket, actor).await
+    enter_as(&state, &opening, ticket, actor, stated).await
 }
 
 pub(super) async fn enter_as(
@@ -338,6 +348,7 @@ pub(super) async fn enter_as(
     opening: &OpeningId,
     ticket: Ticket,
     actor: Actor,
+    Stated(stated): Stated,
 ) -> Result<Response, Problem> {
     let partition = state.writers.partition_of(opening);
     // A merchant may only renew a pass, because entering would start the visit's timer for a visitor who may
@@ -348,7 +359,9 @@ pub(super) async fn enter_as(
         }
         state.writers.record_activity(opening, &ticket);
     }
-    let reply = state.submit(opening, None, actor, Command::Enter { ticket })?.await;
+
+    let decision = CustomDecision::new(Opening::decide).stating(stated);
+    let reply = state.submit_with(opening, None, actor, Command::Enter { ticket }, Some(decision))?.await;
     response::respond_with_pass(&state.passes, opening, partition, reply)
 }
 

@@ -5,19 +5,24 @@ use std::fmt;
 use std::sync::Arc;
 
 use parking_lot::Mutex;
+use usher_events::event::Event;
 use usher_events::ids::{OpeningId, Ticket};
+use usher_events::metadata::Metadata;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 use usher_opening::{Command, Decision, Opening, Refusal, Request};
 
 use super::mailbox::ReplyTo;
-use super::{Overloaded, Priority, Reply, Writers};
+use super::{Overloaded, Priority, Reply, Writers, metadata};
 
 /// How a partition decides a request from the caller `T`.
 pub(super) type Decider<T> = fn(&T, &Opening, &Request) -> Result<Decision, Refusal>;
 
 /// How a partition finds the timer command that follows an accepted or repeated request from the caller `T`.
 pub(super) type FollowUpFinder<T> = fn(&T, &Opening, &Request) -> Option<Command>;
+
+/// How a partition finds the metadata for the event that a request from the caller `T` produced.
+pub(super) type MetadataFinder<T> = fn(&T, &Opening, &Event) -> Metadata;
 
 type FollowUp = fn(&Opening, &Request) -> Option<Command>;
 
@@ -27,13 +32,19 @@ type Decide = dyn Fn(&Opening, &Request) -> Result<Decision, Refusal> + Send + S
 pub(crate) struct CustomDecision {
     decide: Box<Decide>,
     follow_up: Option<FollowUp>,
+    stated: Metadata,
 }
 
 impl CustomDecision {
     pub(crate) fn new(
         decide: impl Fn(&Opening, &Request) -> Result<Decision, Refusal> + Send + Sync + 'static,
     ) -> Self {
-        Self { decide: Box::new(decide), follow_up: None }
+        Self { decide: Box::new(decide), follow_up: None, stated: Metadata::default() }
+    }
+
+    /// Adds what the sender stated. It is not part of the command's digest, so a retry may state something else.
+    pub(crate) fn stating(self, stated: Metadata) -> Self {
+        Self { stated, ..self }
     }
 
     /// Adds a timer command that runs after the request, before any other. The reply reflects both. They are separate
@@ -59,6 +70,11 @@ impl ReplyTo {
 
     pub(super) fn follow_up(&self, opening: &Opening, request: &Request) -> Option<Command> {
         self.custom_decision.as_ref()?.follow_up?(opening, request)
+    }
+
+    pub(super) fn metadata(&self, opening: &Opening, event: &Event) -> Metadata {
+        let decision = self.custom_decision.as_ref();
+        decision.map(|decision| metadata::to_record(&decision.stated, opening, event)).unwrap_or_default()
     }
 }
 

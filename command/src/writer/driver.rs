@@ -88,6 +88,7 @@ impl WriterThread {
             .map(|id| {
                 let mut partition = Partition::new(id, Arc::clone(config))
                     .with_decider(ReplyTo::decide, ReplyTo::follow_up)
+                    .with_metadata(ReplyTo::metadata)
                     .with_log_context(|reply_to| reply_to.log_context.clone());
                 // Block takeovers until the follower reports the log's end offset.
                 partition.catch_up_to(Offset::MAX);

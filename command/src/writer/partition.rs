@@ -22,6 +22,7 @@ mod timers;
 use std::sync::Arc;
 
 use usher_events::ids::OpeningId;
+use usher_events::metadata::Metadata;
 use usher_events::time::Timestamp;
 use usher_log::Partition as PartitionId;
 use usher_log::tenure::{Cursor, TenureState};
@@ -40,7 +41,7 @@ use self::outputs::Outputs;
 use self::ownership::{Rivals, TakeoverState};
 pub use self::signals::{PartitionHealth, Signal};
 use super::config::WriterConfig;
-use super::custom_decision::{Decider, FollowUpFinder};
+use super::custom_decision::{Decider, FollowUpFinder, MetadataFinder};
 use super::mailbox::Reply;
 use super::start;
 use super::state::PartitionState;
@@ -97,6 +98,7 @@ pub struct Partition<T> {
     outputs: Outputs<T>,
     decider: Decider<T>,
     follow_up_of: FollowUpFinder<T>,
+    metadata_of: MetadataFinder<T>,
     /// Returns the log context of a command's caller.
     log_context_of: fn(&T) -> LogContext,
 }
@@ -129,12 +131,17 @@ impl<T> Partition<T> {
             outputs: Outputs::new(),
             decider: |_, opening, request| opening.decide(request),
             follow_up_of: |_, _, _| None,
+            metadata_of: |_, _, _| Metadata::default(),
             log_context_of: |_| LogContext::default(),
         }
     }
 
     pub(super) fn with_decider(self, decider: Decider<T>, follow_up_of: FollowUpFinder<T>) -> Self {
         Self { decider, follow_up_of, ..self }
+    }
+
+    pub(super) fn with_metadata(self, metadata_of: MetadataFinder<T>) -> Self {
+        Self { metadata_of, ..self }
     }
 
     pub(super) fn with_log_context(self, log_context_of: fn(&T) -> LogContext) -> Self {

@@ -50,6 +50,7 @@ pub mod internal {
     pub use crate::kafka::broker_clocks::clock_skews;
     #[cfg(feature = "kafka")]
     pub use crate::kafka::owner_group::rejoin;
+    pub use crate::record::described::described_value;
 }
 
 use std::sync::Arc;

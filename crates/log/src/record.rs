@@ -1,5 +1,7 @@
 //! A log record: an event with its fencing token, command id, actor and hash chain.
 
+pub(crate) mod described;
+
 use std::ops::Deref;
 use std::sync::Arc;
 
@@ -7,6 +9,7 @@ use bytes::Bytes;
 use serde::Deserialize;
 use usher_events::event::Event;
 use usher_events::ids::{CommandId, Hash, OpeningId};
+use usher_events::metadata::Metadata;
 use usher_events::time::Timestamp;
 use uuid::Uuid;
 
@@ -18,7 +21,7 @@ pub type Offset = u64;
 /// The maximum size of a record's value, in bytes.
 pub const MAX_RECORD_BYTES: usize = 16 * 1024 * 1024;
 
-/// A record's metadata, stored in a compact binary format.
+/// A record's headers, stored in a compact binary format.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Headers {
     /// The id of the tenure that wrote the record. A takeover instead carries a nonce that is random for each
@@ -112,7 +115,7 @@ pub struct Record {
     pub key: Option<OpeningId>,
     /// The event, encoded as JSON.
     pub value: Value,
-    /// The record's metadata.
+    /// The record's headers.
     pub headers: Headers,
 }
 
@@ -196,6 +199,12 @@ impl Record {
             return Err(DecodeError::Misplaced(event.kind()));
         }
         Ok(event)
+    }
+
+    /// What the command's sender stated about the event. Metadata that cannot be read counts as not stated, because it
+    /// must never stop a reader.
+    pub fn metadata(&self) -> Metadata {
+        described::metadata_in(&self.value)
     }
 }
 

@@ -3,6 +3,7 @@
 //! They are functions because [`Command`] and its results are exhaustive, so a new variant would break other programs.
 
 use usher_events::ids::{Actor, Hash, Ticket};
+use usher_events::internal::name_key;
 use usher_events::time::Timestamp;
 
 pub use crate::bookings::AdmissionTicket;
@@ -18,6 +19,17 @@ pub fn is_sold_out(opening: &Opening, now: Timestamp) -> bool {
     opening.lifecycle.opens_at() <= now
         && opening.holds.next_expiry().is_none()
         && opening.inventory.is_sold_out(now, &opening.policy)
+}
+
+/// The opening's own spelling of the venue `name`. `None` if none of its showings is there.
+pub fn venue_named<'a>(opening: &'a Opening, name: &str) -> Option<&'a str> {
+    let venues = || opening.inventory.all_showings().filter_map(|showing| showing.venue.as_deref());
+
+    // Pages send the opening's spelling, which saves the writer from normalising every showing's venue.
+    venues().find(|venue| *venue == name).or_else(|| {
+        let key = name_key(name);
+        venues().find(|venue| name_key(venue) == key)
+    })
 }
 
 /// Whether `subject` joined with `ticket`. `None` if the queue ticket is unknown or has no pseudonym.

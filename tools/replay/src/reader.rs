@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, HashMap};
 use cqrs_es::persist::SerializedEvent;
 use cqrs_es::{Aggregate as _, DomainEvent as _};
 use serde::{Deserialize, Serialize};
-use serde_json::json;
 use tracing::warn;
 use usher_backup::logs::{Location, LogStorage, RecordReader};
 use usher_config::Config;
 use usher_events::ids::{ActorHeader, Hash, OpeningId};
+use usher_events::metadata::Metadata;
 use usher_log::Partition;
 use usher_log::copy::CopyError;
 use usher_log::partition::partition_of;
@@ -27,6 +27,7 @@ pub(crate) struct LoggedEvent {
     partition: Partition,
     offset: Offset,
     actor: Box<str>,
+    stated: Metadata,
     envelope: EventEnvelope,
 }
 
@@ -34,6 +35,11 @@ impl TryFrom<LoggedEvent> for SerializedEvent {
     type Error = ReplayError;
 
     fn try_from(event: LoggedEvent) -> Result<Self, ReplayError> {
+        // `cqrs-es` reads metadata as a map of strings.
+        let mut metadata = event.stated.members();
+        metadata.push(("actor".to_owned(), event.actor.into()));
+        metadata.push(("position".to_owned(), format!("{}.{}", event.partition, event.offset)));
+
         Ok(Self {
             aggregate_id: event.opening.to_string(),
             sequence: event.sequence,
@@ -41,7 +47,7 @@ impl TryFrom<LoggedEvent> for SerializedEvent {
             event_type: event.envelope.event_type(),
             event_version: event.envelope.event_version(),
             payload: serde_json::to_value(&event.envelope)?,
-            metadata: json!({"actor": event.actor, "position": format!("{}.{}", event.partition, event.offset)}),
+            metadata: metadata.into_iter().collect(),
         })
     }
 }
@@ -151,6 +157,14 @@ impl EventReader {
         let opening = opening.clone();
         let actor = headers.actor.clone();
         let sequence = usize::try_from(headers.seq).unwrap_or(usize::MAX);
-        Ok(Some(LoggedEvent { opening, sequence, partition, offset, actor, envelope }))
+        Ok(Some(LoggedEvent {
+            opening,
+            sequence,
+            partition,
+            offset,
+            actor,
+            stated: record.metadata(),
+            envelope,
+        }))
     }
 }

@@ -20,11 +20,12 @@ use usher_trace::Caller;
 use usher_trace::internal::LogContext;
 
 use super::client::MAX_RESPONSE_BYTES;
-use super::{ForwardToOwner, signature};
+use super::{ForwardToOwner, batch_metadata, signature};
 use crate::claims::Person;
 use crate::http::callers::Holder;
 use crate::http::holds::{self, HoldBody};
 use crate::http::rate_limit::ClientAddress;
+use crate::http::stated::Stated;
 use crate::http::{SharedState, joining, problems, receipts, response, tickets};
 
 pub(super) const BATCH_PATH: &str = "/v1/command-batches";
@@ -107,6 +108,7 @@ pub(in crate::http) fn routes() -> Router<SharedState> {
 async fn receive_batch(State(state): State<SharedState>, request: Request) -> Result<Response, Problem> {
     let started_at = Instant::now();
     let request_ids = BatchRequestIds::from_headers(request.headers()).unwrap_or_default();
+    let mut statements = batch_metadata::from_headers(request.headers()).into_iter();
     let body = signature::verified_body(state.passes.ring(), request, MAX_BATCH_BYTES).await?;
     let Batch { opening, members } = body::parse(&body)?;
     let mut request_ids = request_ids.iter();
@@ -117,8 +119,9 @@ async fn receive_batch(State(state): State<SharedState>, request: Request) -> Re
         let context = LogContext::request(id, opening.as_str());
         let throttle = &state.batch_failure_throttle;
         let log = RequestLog::for_batched_command(context, member.command.endpoint(), started_at, throttle);
+        let stated = statements.next().unwrap_or_default();
         // `try_join_all` moves each future several times, and this one is large.
-        Box::pin(log.context().scope(respond_to_member(&state, &opening, member, log)))
+        Box::pin(log.context().scope(respond_to_member(&state, &opening, member, stated, log)))
     };
     let responses = try_join_all(members.into_iter().map(respond)).await?;
     response::json_response(StatusCode::OK, &responses)
@@ -128,14 +131,15 @@ async fn respond_to_member(
     state: &SharedState,
     opening: &OpeningId,
     member: BatchMember,
+    stated: Stated,
     log: RequestLog,
 ) -> Result<MemberResponse, Problem> {
     let caller = member.traceparent.and_then(|value| {
         Caller::from_headers(&HeaderMap::from_iter([(TRACEPARENT_HEADER, value.try_into().ok()?)]))
     });
     let mut response = match caller {
-        Some(caller) => Box::pin(caller.scope(execute_command(state, opening, member.command))).await,
-        None => execute_command(state, opening, member.command).await,
+        Some(caller) => Box::pin(caller.scope(execute_command(state, opening, member.command, stated))).await,
+        None => execute_command(state, opening, member.command, stated).await,
     };
     if response.extensions().get::<ForwardToOwner>().is_some() {
         response = problems::owner_changed().into_response();
@@ -145,7 +149,12 @@ async fn respond_to_member(
 }
 
 /// Executes one command of a batch, which the sending instance has already parsed and authenticated.
-async fn execute_command(state: &SharedState, opening: &OpeningId, command: VisitorCommand) -> Response {
+async fn execute_command(
+    state: &SharedState,
+    opening: &OpeningId,
+    command: VisitorCommand,
+    stated: Stated,
+) -> Response {
     match command {
         VisitorCommand::Join { ticket, client, person } => {
             match state.join_rates.count_join(client, Some(opening)) {
@@ -160,7 +169,7 @@ async fn execute_command(state: &SharedState, opening: &OpeningId, command: Visi
             receipts::issue_receipt(state, opening, ticket).await.into_response()
         }
         VisitorCommand::Enter { ticket } => {
-            tickets::enter_as(state, opening, ticket, Actor::Visitor(ticket)).await.into_response()
+            tickets::enter_as(state, opening, ticket, Actor::Visitor(ticket), stated).await.into_response()
         }
         VisitorCommand::Hold { ticket, hold, body } => {
             let holder = Holder { ticket, actor: Actor::Visitor(ticket) };

@@ -4,8 +4,9 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use axum::http::{Response, StatusCode};
+use axum::http::{HeaderMap, Response, StatusCode};
 use bytes::Bytes;
+use futures::future::join_all;
 use parking_lot::{Mutex, MutexGuard};
 use tokio::sync::{OwnedSemaphorePermit, oneshot};
 use usher_events::ids::OpeningId;
@@ -15,6 +16,7 @@ use usher_http::problem::Problem;
 use usher_trace::internal::LogContext;
 
 use super::batch::{self, Batch, BatchMember, MemberResponse};
+use super::batch_metadata::{self, Statement};
 use super::batcher::Batcher;
 use super::client::{self, ChannelKey, MAX_RESPONSE_BYTES};
 use super::{Forwarder, signature};
@@ -40,9 +42,16 @@ type BatchOutcome = Result<Option<Response<Bytes>>, Problem>;
 
 struct PendingCommand {
     member: BatchMember,
+    statement: Statement,
     log_context: LogContext,
     reply: oneshot::Sender<BatchOutcome>,
     permit: OwnedSemaphorePermit,
+}
+
+impl PendingCommand {
+    fn headers(&self) -> (&Statement, &str) {
+        (&self.statement, self.log_context.request_id().unwrap_or_default())
+    }
 }
 
 #[derive(Debug)]
@@ -66,7 +75,12 @@ impl BatchSender {
         Self { transport, batcher: Batcher::new(move |to, batch| Arc::clone(&sending).send(to, batch)) }
     }
 
-    pub(super) async fn send(&self, to: Destination, member: BatchMember) -> BatchOutcome {
+    pub(super) async fn send(
+        &self,
+        to: Destination,
+        member: BatchMember,
+        statement: Statement,
+    ) -> BatchOutcome {
         if self.transport.recent_rejections().contains_key(&to.address) {
             return Ok(None);
         }
@@ -77,7 +91,7 @@ impl BatchSender {
         };
         let (reply, outcome) = oneshot::channel();
         let log_context = LogContext::current();
-        self.batcher.push(to, PendingCommand { member, log_context, reply, permit }, linger);
+        self.batcher.push(to, PendingCommand { member, statement, log_context, reply, permit }, linger);
         outcome.await.unwrap_or_else(|_| Err(problems::outcome_unknown()))
     }
 }
@@ -89,12 +103,21 @@ impl BatchTransport {
         rejected_at
     }
 
-    async fn send(self: Arc<Self>, to: Destination, batch: Vec<PendingCommand>) {
-        let request_ids = BatchRequestIds::new(batch.iter().map(|pending| pending.log_context.request_id()));
+    async fn send(self: Arc<Self>, to: Destination, commands: Vec<PendingCommand>) {
+        let batches = batch_metadata::split_to_fit(commands, PendingCommand::headers);
+        join_all(batches.into_iter().map(|batch| self.send_batch(&to, batch))).await;
+    }
+
+    async fn send_batch(&self, to: &Destination, batch: Vec<PendingCommand>) {
+        let mut headers = HeaderMap::new();
+        BatchRequestIds::new(batch.iter().map(|pending| pending.log_context.request_id()))
+            .add_to(&mut headers);
+        batch_metadata::add_to(&mut headers, batch.iter().map(|pending| &pending.statement));
+
         let (members, replies): (Vec<_>, Vec<_>) =
             batch.into_iter().map(|pending| (pending.member, (pending.reply, pending.permit))).unzip();
         let count = members.len();
-        let posting = LogContext::opening(&to.opening).scope(self.post_batch(&to, members, request_ids));
+        let posting = LogContext::opening(&to.opening).scope(self.post_batch(to, members, headers));
         let outcomes = posting.await.unwrap_or_else(|problem| vec![Err(problem); count]);
         for ((reply, permit), outcome) in replies.into_iter().zip(outcomes) {
             drop(permit);
@@ -107,14 +130,14 @@ impl BatchTransport {
         &self,
         to: &Destination,
         members: Vec<BatchMember>,
-        request_ids: BatchRequestIds,
+        headers: HeaderMap,
     ) -> Result<Vec<BatchOutcome>, Problem> {
         let count = members.len();
         let body =
             serde_json::to_vec(&Batch { opening: to.opening.clone(), members }).map_err(Problem::internal)?;
         let signature = signature::sign(self.pass_keys.ring(), &body);
         let mut request = client::post_json(batch::BATCH_PATH, body.into());
-        request_ids.add_to(request.headers_mut());
+        request.headers_mut().extend(headers);
         request.headers_mut().extend(signature.map(|signature| (signature::SIGNATURE_HEADER, signature)));
 
         let response =

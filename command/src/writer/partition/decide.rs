@@ -10,8 +10,10 @@ use std::sync::atomic::Ordering;
 use tracing::error;
 use usher_events::event::Event;
 use usher_events::ids::{Actor, OpeningId};
+use usher_events::metadata::Metadata;
 use usher_events::time::Timestamp;
-use usher_log::record::{self, Headers, Record, Value};
+use usher_log::internal::described_value;
+use usher_log::record::{self, Headers, Record};
 use usher_opening::{Command, CommandResult, Decision, EventEnvelope, Opening, Refusal, Request};
 
 pub(super) use self::backlog::Backlog;
@@ -87,7 +89,9 @@ impl<T> Partition<T> {
         let now = now.max(chained.last_at);
         let request = Request::for_timer(opening, command, now, now);
         match chained.opening.decide(&request) {
-            Ok(Decision::Accepted(event)) => self.append(opening, &request, event).is_ok(),
+            Ok(Decision::Accepted(event)) => {
+                self.append(opening, &request, event, &Metadata::default()).is_ok()
+            }
             _ => false,
         }
     }
@@ -157,7 +161,7 @@ impl<T> Partition<T> {
 
         let sent = self.tenure.sent();
         let (n, as_of, outcome) = match decision {
-            Ok(Decision::Accepted(event)) => match self.append(&opening, &submitted.request, event) {
+            Ok(Decision::Accepted(event)) => match self.append_submitted(&submitted, event) {
                 Ok(()) => {
                     if priority == Priority::Low {
                         self.linger.add_join(now, self.pipeline.len() > 1);
@@ -228,12 +232,26 @@ impl<T> Partition<T> {
         self.working_set.working_copy(opening, &self.confirmed_state)
     }
 
+    /// Appends the event that `submitted` produced, with what its sender stated.
+    fn append_submitted(
+        &mut self,
+        submitted: &SubmittedCommand<T>,
+        event: Event,
+    ) -> Result<(), AppendFailure> {
+        let SubmittedCommand { opening, request, reply_to, .. } = submitted;
+        let metadata_of = self.metadata_of;
+        let metadata = metadata_of(reply_to, &self.working_copy(opening).opening, &event);
+
+        self.append(opening, request, event, &metadata)
+    }
+
     /// Applies `event` to the working copy and queues its record.
     pub(super) fn append(
         &mut self,
         opening: &OpeningId,
         request: &Request,
         event: Event,
+        metadata: &Metadata,
     ) -> Result<(), AppendFailure> {
         // Older instances cannot read this format and would stop.
         if event.format() > self.config.format.load(Ordering::Relaxed) {
@@ -241,7 +259,7 @@ impl<T> Partition<T> {
         }
 
         let event = Arc::new(event);
-        let value = Value::from_event(Arc::clone(&event)).map_err(|fault| {
+        let value = described_value(Arc::clone(&event), metadata).map_err(|fault| {
             error!(
                 target: DECIDE, partition = self.id, tenure = self.tenure_id(), %opening, %fault,
                 "an event cannot be encoded"

@@ -4,6 +4,7 @@ use std::sync::atomic::Ordering;
 
 use tracing::error;
 use usher_events::ids::OpeningId;
+use usher_events::metadata::Metadata;
 use usher_events::time::Timestamp;
 use usher_opening::{Command, Decision, DueTimer, Request};
 
@@ -84,14 +85,16 @@ impl<T> Partition<T> {
         let request = Request::for_timer(opening, command, due, now);
 
         match chained.opening.decide(&request) {
-            Ok(Decision::Accepted(event)) => match self.append(opening, &request, event) {
-                Ok(()) => true,
-                Err(AppendFailure::Failed) => false,
-                Err(AppendFailure::TooLarge { .. } | AppendFailure::FormatTooNew) => {
-                    self.working_set.set_timer(opening, Some(Timestamp(now.0 + TIMER_RETRY_MS)));
-                    false
+            Ok(Decision::Accepted(event)) => {
+                match self.append(opening, &request, event, &Metadata::default()) {
+                    Ok(()) => true,
+                    Err(AppendFailure::Failed) => false,
+                    Err(AppendFailure::TooLarge { .. } | AppendFailure::FormatTooNew) => {
+                        self.working_set.set_timer(opening, Some(Timestamp(now.0 + TIMER_RETRY_MS)));
+                        false
+                    }
                 }
-            },
+            }
             other => {
                 let timer = request.command.name();
                 error!(

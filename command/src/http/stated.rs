@@ -1,0 +1,39 @@
+//! Reads the event metadata that a request states in its query string.
+
+use std::convert::Infallible;
+
+use axum::extract::FromRequestParts;
+use axum::http::request::Parts;
+use usher_events::metadata::Metadata;
+
+/// The longest query string whose statements count. It bounds the writer's work, and any venue's name fits.
+const MAX_QUERY_BYTES: usize = 4 * 1024;
+
+/// What a request's sender stated. It never refuses a request, because metadata decides nothing.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(super) struct Stated(pub(super) Metadata);
+
+impl Stated {
+    pub(super) fn from_query(query: &str) -> Self {
+        if query.is_empty() || query.len() > MAX_QUERY_BYTES {
+            return Self::default();
+        }
+        Self(Metadata::from_members(form_urlencoded::parse(query.as_bytes())))
+    }
+
+    /// The inverse of [`Self::from_query`]. The result contains no comma.
+    pub(super) fn to_query(&self) -> String {
+        if self.0.is_empty() {
+            return String::new();
+        }
+        form_urlencoded::Serializer::new(String::new()).extend_pairs(self.0.members()).finish()
+    }
+}
+
+impl<S: Send + Sync> FromRequestParts<S> for Stated {
+    type Rejection = Infallible;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Infallible> {
+        Ok(Self::from_query(parts.uri.query().unwrap_or_default()))
+    }
+}

@@ -1,0 +1,68 @@
+//! What a command's sender stated about its event.
+//!
+//! Metadata describes, and never decides: a reader that ignores it reaches the same seats, places and totals. It
+//! therefore needs no new event version, and older releases read past it.
+
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Deserializer, Serialize};
+
+/// The optional member `metadata` of a record's value. The log cannot prove that a statement is true.
+///
+/// Every member is an optional string, and `None` means "not stated". Members and values that this release does not
+/// know are ignored. No member is free text, so that personal data cannot enter the log.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct Metadata {
+    /// The venue that a visitor came for (`VisitorEntered`) or waits for (`VisitorsRequeued`), as one of the opening's
+    /// showings spells it.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "if_known")]
+    pub venue: Option<String>,
+}
+
+impl Metadata {
+    /// Whether nothing is stated.
+    pub fn is_empty(&self) -> bool {
+        *self == Self::default()
+    }
+
+    /// The stated members, as pairs of name and value.
+    pub fn members(&self) -> Vec<(String, String)> {
+        let Ok(serde_json::Value::Object(members)) = serde_json::to_value(self) else { return Vec::new() };
+
+        members.into_iter().filter_map(|(name, value)| Some((name, value.as_str()?.to_owned()))).collect()
+    }
+
+    /// The inverse of [`Self::members`]. If a name is repeated, its last value counts.
+    pub fn from_members<S: Into<String>>(members: impl IntoIterator<Item = (S, S)>) -> Self {
+        let members = members.into_iter().map(|(name, value)| (name.into(), value.into()));
+
+        serde_json::from_value(members.collect()).unwrap_or_default()
+    }
+}
+
+/// Reads a member, or `None` if its value is one that only a later release knows.
+fn if_known<'de, D: Deserializer<'de>, T: DeserializeOwned>(deserializer: D) -> Result<Option<T>, D::Error> {
+    serde_json::Value::deserialize(deserializer).map(|value| serde_json::from_value(value).ok())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn members_and_values_of_a_later_release_are_ignored() {
+        let read = |json| serde_json::from_str::<Metadata>(json).unwrap();
+
+        assert_eq!(read(r#"{"colour":"red","venue":"Jeju"}"#).venue.as_deref(), Some("Jeju"));
+        assert!(read(r#"{"venue":{"id":7}}"#).is_empty());
+    }
+
+    #[test]
+    fn metadata_round_trips_through_its_members() {
+        let stated = Metadata::from_members([("venue", "제주"), ("after", "3.1042")]);
+
+        assert_eq!(stated.members(), [("venue".to_owned(), "제주".to_owned())]);
+        assert_eq!(Metadata::from_members(stated.members()), stated);
+    }
+}
