@@ -182,6 +182,7 @@ pub(crate) enum View {
     Outcomes,
     Till,
     Directory,
+    Demand,
 }
 
 /// Inspect, recover and rebuild projections.

@@ -10,6 +10,7 @@
 pub mod about;
 mod booking;
 mod calendar;
+mod demand;
 mod deprecated;
 mod film;
 mod groups;
@@ -47,6 +48,10 @@ pub mod time;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::calendar::{BusinessDay, business_day, business_day_at, local_time, showing_end};
+    pub use crate::demand::{
+        Demand, DemandRecord, Fan, FanOutcome, FanStep, PlanStock, ShowingStock, Stock, VenueDemand,
+        VenueKey, WaitingFans, changed_showings, fan_steps,
+    };
     pub use crate::film::{FilmNames, film_key, film_spelling};
     pub use crate::limits::{MAX_SHOWINGS, MAX_TEXT_CHARS};
     pub use crate::log_throttle::LogThrottle;
@@ -55,5 +60,5 @@ pub mod internal {
     pub use crate::takings::{BookingPayment, PaymentPlace, TakingsPart};
     pub use crate::till::{KeyTill, KeyTillLine, SaleFacts, ShowingPayment, Till, TillLine, Venue};
     pub use crate::time::steady::SteadyClock;
-    pub use crate::venues::{is_wide_sale, name_key};
+    pub use crate::venues::{is_reserved_seat, is_wide_sale, name_key, showings_in};
 }

@@ -1,7 +1,36 @@
-//! Which showings are at the same venue, and when a sale is wide.
+//! Which showings are at the same venue, which of their seats anybody may hold, and when a sale is wide.
 
-use crate::plan::Showing;
+use crate::event::{Event, HallChanged, HouseSeatsReleased, ShowingAdded, ShowingChanged};
+use crate::plan::{SeatKind, Showing};
+use crate::policy::Policy;
 use crate::text;
+use crate::time::Timestamp;
+
+/// Returns the showings that `event` adds or changes.
+pub fn showings_in(event: &Event) -> &[Showing] {
+    if let Event::OpeningScheduled(event) = event {
+        &event.showings
+    } else if let Event::ShowingAdded(ShowingAdded { showing, .. })
+    | Event::ShowingChanged(ShowingChanged { showing, .. })
+    | Event::HallChanged(HallChanged { showing, .. })
+    | Event::HouseSeatsReleased(HouseSeatsReleased { showing, .. }) = event
+    {
+        std::slice::from_ref(showing)
+    } else {
+        &[]
+    }
+}
+
+/// Whether seats of `kind` are kept from the general public at `now`, in a showing that starts at `starts_at`.
+pub fn is_reserved_seat(kind: SeatKind, policy: &Policy, starts_at: Timestamp, now: Timestamp) -> bool {
+    let until = policy.wheelchair_until(starts_at);
+    match kind {
+        SeatKind::House => true,
+        SeatKind::Wheelchair => until.is_some_and(|until| now < until),
+        SeatKind::Companion => policy.companion_with_wheelchair && until.is_none_or(|until| now < until),
+        SeatKind::RestrictedView => false,
+    }
+}
 
 /// Returns the form in which names are compared: without case, spaces and punctuation.
 pub fn name_key(name: &str) -> String {

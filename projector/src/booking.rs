@@ -26,7 +26,7 @@ use usher_events::event::RefundReason;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId, Ticket,
 };
-use usher_events::internal::{BusinessDay, TillLine};
+use usher_events::internal::{BusinessDay, TillLine, WaitingFans};
 use usher_events::plan::{Plan, Showing};
 use usher_events::prices::Fares;
 use usher_events::reference::BookingReference;
@@ -405,6 +405,17 @@ pub trait BookingReader: Send + Sync + 'static {
         _days: &RangeInclusive<BusinessDay>,
     ) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
         Err(ViewError { view: "till", reason: "this booking view has no till".to_owned() })
+    }
+
+    /// Returns how many fans asked to wait for each venue, or `None` for an unknown opening. In Postgres it is a
+    /// projection of its own, whose position may be behind this view's. Any release may change this method.
+    #[doc(hidden)]
+    async fn waiting_fans(
+        &self,
+        _opening: &OpeningId,
+        _partition: Partition,
+    ) -> Result<AsOf<Option<WaitingFans>>, ViewError> {
+        Err(ViewError { view: "demand", reason: "this booking view does not count fans".to_owned() })
     }
 
     /// Returns those of `bookings` that their visitors confirmed. Any release may change this method.

@@ -16,6 +16,8 @@ pub mod booking;
 pub mod checkpoints;
 pub mod dead_letter;
 pub mod deferral;
+#[cfg(feature = "servers")]
+mod demand;
 mod deprecated;
 mod directory;
 mod halt_state;
@@ -27,6 +29,7 @@ pub mod lineage;
 #[cfg(feature = "servers")]
 pub mod lost_records;
 pub mod memory_store;
+mod metadata;
 pub mod page;
 #[cfg(feature = "servers")]
 mod pool;
@@ -60,11 +63,14 @@ pub const ANALYST: &str = "usher_analyst";
 pub mod internal {
     pub use crate::booking::payments::{refund_payment_place, sale_payment};
     #[cfg(feature = "servers")]
+    pub use crate::demand::PostgresDemand;
+    #[cfg(feature = "servers")]
     pub use crate::directory::postgres::PostgresDirectory;
     pub use crate::directory::{
         BookingSearch, DirectoryEntries, DirectoryEntry, DirectoryProgress, DirectoryReader, NamedVenue,
         OpeningSelection, SlotFilter, TimetableSlot,
     };
+    pub use crate::metadata::BatchMetadata;
     #[cfg(feature = "servers")]
     pub use crate::till::PostgresTill;
     #[cfg(feature = "servers")]

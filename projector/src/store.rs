@@ -14,6 +14,7 @@ use usher_log::tenure::Cursor;
 use usher_log::{Log, Partition};
 
 pub use crate::deprecated::store::*;
+use crate::metadata::BatchMetadata;
 use crate::progress::EndOffsets;
 use crate::repair::Repair;
 
@@ -265,6 +266,12 @@ pub trait Store: Send + Sync + 'static {
     /// Applies a batch and stores its checkpoint atomically. A batch with a poison event is applied up to
     /// that event, or not at all.
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError>;
+
+    /// Like [`Self::apply`], for views that read event metadata. Any release may change this method.
+    #[doc(hidden)]
+    async fn apply_with_metadata(&self, batch: &Batch, _: BatchMetadata<'_>) -> Result<(), StoreError> {
+        self.apply(batch).await
+    }
 
     /// Runs background maintenance alongside a partition's projection. The future is dropped when the
     /// projection stops.

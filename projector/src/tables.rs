@@ -9,6 +9,7 @@ use usher_reach::database::{timeout_error, with_response_timeout};
 use usher_reach::internal::PooledConnection;
 
 use crate::checkpoints::{Checkpoints, store_error};
+use crate::metadata::BatchMetadata;
 use crate::progress::EndOffsets;
 use crate::repair::Repair;
 use crate::store::{
@@ -68,6 +69,17 @@ pub(crate) trait Tables: Send + Sync + 'static {
         self.write_in_transaction(connection, batch).await
     }
 
+    /// The first attempt at a batch. A view that reads event metadata implements this, and must not cause a unique
+    /// violation, because the second attempt has none.
+    async fn write_with_metadata(
+        &self,
+        connection: &mut PgConnection,
+        batch: &Batch,
+        _: BatchMetadata<'_>,
+    ) -> Result<(), TableWriteError> {
+        self.write_optimistically(connection, batch).await
+    }
+
     /// How the view recovers after the log was restored from a backup; see [`Store::repair`].
     fn repair_strategy(&self) -> Repair<'_> {
         Repair::Rebuild(self.checkpoints())
@@ -101,9 +113,15 @@ const BATCH_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Applies a batch within `BATCH_TIMEOUT`. After a timeout, the stored checkpoint shows whether the batch was
 /// committed.
-async fn apply_with_timeout(tables: &impl Tables, batch: &Batch) -> Result<(), StoreError> {
+async fn apply_with_timeout(
+    tables: &impl Tables,
+    batch: &Batch,
+    metadata: BatchMetadata<'_>,
+) -> Result<(), StoreError> {
     let mut connection = PooledConnection::acquire(&tables.checkpoints().pool).await.map_err(store_error)?;
-    match tokio::time::timeout(BATCH_TIMEOUT, write_in_transaction(tables, &mut connection, batch)).await {
+    match tokio::time::timeout(BATCH_TIMEOUT, write_in_transaction(tables, &mut connection, batch, metadata))
+        .await
+    {
         Ok(applied) => applied,
         Err(_) => {
             // Close the connection, because it may be stuck in the middle of a message.
@@ -117,9 +135,10 @@ async fn write_in_transaction(
     tables: &impl Tables,
     connection: &mut PgConnection,
     batch: &Batch,
+    metadata: BatchMetadata<'_>,
 ) -> Result<(), StoreError> {
     let mut transaction = tables.checkpoints().begin_batch(connection, batch).await?;
-    let mut written = tables.write_optimistically(&mut transaction, batch).await;
+    let mut written = tables.write_with_metadata(&mut transaction, batch, metadata).await;
     if written.as_ref().is_err_and(is_unique_violation) {
         transaction.rollback().await.map_err(store_error)?;
         transaction = tables.checkpoints().begin_batch(connection, batch).await?;
@@ -183,11 +202,19 @@ impl<T: Tables> Store for T {
     }
 
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {
-        match apply_with_timeout(self, batch).await {
+        self.apply_with_metadata(batch, BatchMetadata::default()).await
+    }
+
+    async fn apply_with_metadata(
+        &self,
+        batch: &Batch,
+        metadata: BatchMetadata<'_>,
+    ) -> Result<(), StoreError> {
+        match apply_with_timeout(self, batch, metadata).await {
             // One of the batch's events cannot be applied, so apply them one at a time up to that event.
             Err(StoreError::Poison { .. }) if batch.events.len() > 1 => {
                 for single in batch.split_per_event() {
-                    apply_with_timeout(self, &single).await?;
+                    apply_with_timeout(self, &single, metadata).await?;
                 }
                 Ok(())
             }

@@ -23,7 +23,7 @@ use usher_projector::booking::SeatNames;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::dead_letter::{DeadLetter, DeadLetters};
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::internal::{PostgresDirectory, PostgresTill};
+use usher_projector::internal::{PostgresDemand, PostgresDirectory, PostgresTill};
 use usher_projector::lost_records::ProtectedTopic;
 use usher_projector::projection::{self, Announcer, Projections};
 use usher_projector::queue::redis;
@@ -98,6 +98,7 @@ impl Stores {
             View::Outcomes => Arc::new(PostgresOutcomes::new(pool)),
             View::Till => Arc::new(PostgresTill::new(pool)),
             View::Directory => Arc::new(PostgresDirectory::new(pool)),
+            View::Demand => Arc::new(PostgresDemand::new(pool)),
         }
     }
 

@@ -8,7 +8,7 @@ use usher_http::server::{ApiGate, Readiness};
 use usher_projector::analytics::PostgresAnalytics;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::internal::{PostgresDirectory, PostgresTill};
+use usher_projector::internal::{PostgresDemand, PostgresDirectory, PostgresTill};
 use usher_projector::progress::StoredProgress;
 use usher_projector::projection::Announcer;
 use usher_projector::queue::redis::{self, RedisQueues};
@@ -49,6 +49,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let analytics = PostgresAnalytics::new(pool.clone());
     let till = PostgresTill::new(pool.clone());
     let directory = PostgresDirectory::new(pool.clone());
+    let demand = PostgresDemand::new(pool.clone());
     let readers = Readers {
         queues: Arc::new(queues.clone()),
         bookings: Arc::new(bookings.clone()),
@@ -63,6 +64,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     state.watch_rebuilds(analytics, readiness.clone());
     state.watch_rebuilds(till, readiness.clone());
     state.watch_rebuilds(directory, readiness.clone());
+    state.watch_rebuilds(demand, readiness.clone());
 
     let staff = StaffRoutes { views: Some(state.clone()), ..staff };
     let (routes, mut openapi) = usher_query::router(state);

@@ -8,6 +8,7 @@ mod lists;
 mod seats;
 mod shared_plans;
 mod till;
+mod waiting_fans;
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -17,7 +18,8 @@ use usher_events::event::Event;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId,
 };
-use usher_events::internal::{BusinessDay, TillLine};
+use usher_events::internal::{BusinessDay, TillLine, WaitingFans, fan_steps};
+use usher_events::metadata::Metadata;
 use usher_events::plan::{Plan, Showing};
 use usher_events::reference::BookingReference;
 use usher_halls::internal::HallHistory;
@@ -33,6 +35,7 @@ use super::{
 };
 use crate::directory::DirectoryReader;
 use crate::memory_store::{MemoryStore, PartitionState, impl_memory_view};
+use crate::metadata::BatchMetadata;
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Batch, Checkpoint, PositionedEvent, StoreError, ViewError};
 
@@ -45,7 +48,12 @@ pub struct MemoryBookings {
 impl_memory_view!(MemoryBookings, Bookings);
 
 impl PartitionState<Bookings> {
-    fn apply(&mut self, located: &PositionedEvent, houses: &PlanCache) -> Result<(), StoreError> {
+    fn apply(
+        &mut self,
+        located: &PositionedEvent,
+        stated: &Metadata,
+        houses: &PlanCache,
+    ) -> Result<(), StoreError> {
         let changes = Change::from_event(located);
         let changes_entry = matches!(
             *located.event,
@@ -62,18 +70,24 @@ impl PartitionState<Bookings> {
             opening.add_to_till(located);
             opening.brief.directory.apply(located);
         }
+
+        for (ticket, step) in fan_steps(&located.demand_record(stated)) {
+            if let Some(opening) = self.view_mut(&located.opening) {
+                opening.apply_fan_step(ticket, &step);
+            }
+        }
         self.update_unclosed_openings(&located.opening, &located.event);
         Ok(())
     }
 }
 
 impl MemoryBookings {
-    async fn apply_batch(&self, batch: &Batch) -> Result<(), StoreError> {
+    async fn apply_batch(&self, batch: &Batch, metadata: BatchMetadata<'_>) -> Result<(), StoreError> {
         let mut at = 0;
         loop {
             self.store.prepare_event(batch, at).await?;
             let apply = |state: &mut PartitionState<Bookings>, located: &PositionedEvent| {
-                state.apply(located, &self.store.shared_data)
+                state.apply(located, &metadata.of(located), &self.store.shared_data)
             };
             at = self.store.apply_until_blocked(batch, at, |_| false, apply)?;
             if at >= batch.events.len() {
@@ -329,6 +343,14 @@ impl BookingReader for MemoryBookings {
             bookings.into_iter().flat_map(|bookings| &bookings.operated).cloned().collect()
         };
         self.store.read_opening(opening, partition, read).await
+    }
+
+    async fn waiting_fans(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+    ) -> Result<AsOf<Option<WaitingFans>>, ViewError> {
+        self.store.read_summary(opening, partition, |summary| summary.map(|it| it.waiting_fans.clone()))
     }
 
     async fn till(

@@ -10,6 +10,7 @@ use usher_log::partition::partition_of;
 use uuid::Uuid;
 
 use super::{Checkpoints, partition_column, store_error, to_bigint};
+use crate::demand::DEMAND_TABLES;
 use crate::directory::postgres::DIRECTORY_TABLES;
 use crate::pool::{CancellableConnection, Session};
 use crate::repair::{AWAITING_CLEAR, Generation, Rebuild};
@@ -21,7 +22,8 @@ use crate::view_rebuild::ClearOnRequest;
 const CLEAR_TIMEOUT: Duration = Duration::from_mins(15);
 
 /// Each projection's tables whose primary key starts with `opening`.
-const TABLES_BY_OPENING: [(&str, &[&str]); 7] = [
+const TABLES_BY_OPENING: [(&str, &[&str]); 8] = [
+    ("demand", DEMAND_TABLES),
     ("directory", DIRECTORY_TABLES),
     ("till", TILL_TABLES),
     (

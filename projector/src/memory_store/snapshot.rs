@@ -24,7 +24,7 @@ const LOG_TARGET: &str = "usher_projector::lanes::snapshot";
 
 /// Snapshot version. Increment it when the views' logic or serialised layout changes; snapshots of other
 /// versions are ignored.
-pub const VERSION: u32 = 11;
+pub const VERSION: u32 = 12;
 
 /// The minimum number of new records for a periodic snapshot; fewer replay in under a second.
 const MIN_NEW_RECORDS: u64 = 100_000;

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use parking_lot::{Mutex, MutexGuard};
 use usher_events::ids::{OpeningId, SeatId, ShowingId};
+use usher_events::internal::is_reserved_seat;
 use usher_events::plan::{SeatKind, Showing};
 use usher_events::policy::Policy;
 use usher_events::states::SeatState;
@@ -21,13 +22,7 @@ use crate::views::cache::Freshness;
 
 /// Whether a seat of this kind is currently unavailable to ordinary visitors.
 pub(super) fn is_reserved(kind: SeatKind, policy: &Policy, showing: &Showing, now: Timestamp) -> bool {
-    let until = policy.wheelchair_until(showing.starts_at);
-    match kind {
-        SeatKind::House => true,
-        SeatKind::Wheelchair => until.is_some_and(|until| now < until),
-        SeatKind::Companion => policy.companion_with_wheelchair && until.is_none_or(|until| now < until),
-        SeatKind::RestrictedView => false,
-    }
+    is_reserved_seat(kind, policy, showing.starts_at, now)
 }
 
 /// Which seats a visitor who enters now could find, ordered from worst to best.

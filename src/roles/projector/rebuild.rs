@@ -84,7 +84,8 @@ impl View {
             | Self::SeatEvents
             | Self::Outcomes
             | Self::Till
-            | Self::Directory => false,
+            | Self::Directory
+            | Self::Demand => false,
         }
     }
 
@@ -119,6 +120,10 @@ impl View {
                 "unavailable: the public timetable, GET /v1/venues, /v1/showings, /v1/search and /v1/overlaps, and the till by key",
                 "unavailable: GET /v1/openings with `venue` or `current`, and the start page's times",
                 "incomplete: the SQL view till_by_key_v1",
+            ],
+            Self::Demand => &[
+                "unavailable: the Dashboard's counts of fans who asked to wait",
+                "incomplete: the SQL views venue_demand_v1 and visitor_venues_v1",
             ],
         }
     }

@@ -5,8 +5,10 @@ use std::sync::{Arc, OnceLock};
 
 use serde::{Deserialize, Serialize};
 use usher_events::event::{Event, HallChanged};
-use usher_events::ids::{BookingId, Hash, HoldId, PaymentReference, PlanName, RefundId, SeatId, ShowingId};
-use usher_events::internal::{KeyTill, Till};
+use usher_events::ids::{
+    BookingId, Hash, HoldId, PaymentReference, PlanName, RefundId, SeatId, ShowingId, Ticket,
+};
+use usher_events::internal::{Fan, KeyTill, Till, WaitingFans};
 use usher_events::plan::Showing;
 use usher_events::reference::BookingReference;
 use usher_halls::internal::{HallHistory, HallStep, hall_name};
@@ -33,6 +35,7 @@ pub(crate) struct BookingSummary {
     pub(super) till: Till,
     pub(super) key_till: KeyTill,
     pub(super) directory: DirectoryPart,
+    pub(super) waiting_fans: WaitingFans,
     /// The content hash of each of the opening's plans, by name.
     plans: BTreeMap<PlanName, Hash>,
     /// Each showing's index in `showings`. Built on first use.
@@ -83,6 +86,8 @@ pub(crate) struct Bookings {
     /// The most recent operator actions, newest first.
     pub(super) operated: VecDeque<StaffAction>,
     hall_steps: CowMap<Offset, HallStep>,
+    /// The visitors who have had a turn, and may still ask to wait for a venue.
+    pub(super) fans: CowMap<Ticket, Fan>,
 }
 
 impl OpeningView for Bookings {

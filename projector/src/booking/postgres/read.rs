@@ -10,7 +10,7 @@ use sqlx::postgres::PgRow;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId,
 };
-use usher_events::internal::{BusinessDay, TillLine};
+use usher_events::internal::{BusinessDay, TillLine, WaitingFans};
 use usher_events::plan::{Plan, Showing};
 use usher_events::reference::BookingReference;
 use usher_events::states::{BookingState, HoldState, SeatState};
@@ -472,6 +472,14 @@ impl BookingReader for PostgresBookings {
             };
             sort_by_column(rows, "at_offset")?.iter().rev().map(to_action).collect()
         })
+    }
+
+    async fn waiting_fans(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+    ) -> Result<AsOf<Option<WaitingFans>>, ViewError> {
+        crate::demand::read_waiting_fans(&self.checkpoints.pool, opening, partition).await
     }
 
     async fn till(

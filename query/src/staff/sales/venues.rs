@@ -7,10 +7,12 @@ use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::Serialize;
 use usher_events::ids::OpeningId;
-use usher_events::internal::name_key;
+use usher_events::internal::{WaitingFans, name_key};
 use usher_http::as_of::AsOf;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
+use usher_log::Partition;
+use usher_log::record::Offset;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -44,6 +46,10 @@ struct VenueSales<'a> {
     /// Whether all its showings have ended.
     #[schema(example = false)]
     ended: bool,
+    /// How many fans asked to wait for this venue, and have neither held seats nor lost their place since. Their pages
+    /// may be closed by now. `null` while the count is unavailable.
+    #[schema(example = 96)]
+    asked_to_wait: Option<u64>,
 }
 
 /// An opening's seats by venue.
@@ -51,11 +57,16 @@ struct VenueSales<'a> {
 struct VenueSalesDocument<'a> {
     /// Ordered by name.
     venues: Vec<VenueSales<'a>>,
+    /// How many other fans asked to wait: their client stated no venue, or one that is no longer listed. `null` while the
+    /// count is unavailable.
+    #[schema(example = 4)]
+    others_asked_to_wait: Option<u64>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
 }
 
-fn by_venue(showings: &[ShowingSales]) -> Vec<VenueSales<'_>> {
+/// Returns each venue's seats by its key.
+fn by_venue(showings: &[ShowingSales]) -> BTreeMap<String, VenueSales<'_>> {
     let mut venues = BTreeMap::new();
     for sales in showings.iter().filter(|sales| !sales.cancelled) {
         let Some(venue) = sales.info.venue.as_deref() else { continue };
@@ -72,10 +83,22 @@ fn by_venue(showings: &[ShowingSales]) -> Vec<VenueSales<'_>> {
             sum.ended = false;
         }
     }
-    venues.into_values().collect()
+    venues
 }
 
-/// Get the free, held and booked seats of each venue, for staff.
+/// Returns `None` if the view of demand is unavailable or behind `at_least`. The seats are served without it.
+async fn waiting_fans(
+    state: &QueryState,
+    opening: &OpeningId,
+    partition: Partition,
+    at_least: Offset,
+) -> Option<WaitingFans> {
+    let read = || state.bookings.waiting_fans(opening, partition);
+
+    state.poll_until_position("demand", partition, at_least, read).await.ok()?.value
+}
+
+/// Get the free, held and booked seats of each venue, and the fans who asked to wait for it, for staff.
 ///
 /// Cancelled showings, and those that name no venue, are left out. The data can be up to a second old, unless `after`
 /// requires newer data.
@@ -102,5 +125,17 @@ async fn venue_sales(
     let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Both).await?;
 
     let sales = &state.sales(&opening, partition, at_least).await?.value;
-    private_json(&VenueSalesDocument { venues: by_venue(&sales.showings), as_of: sales.as_of.clone() })
+    let mut venues = by_venue(&sales.showings);
+
+    let mut waiting = waiting_fans(&state, &opening, partition, at_least).await;
+    for (key, venue) in &mut venues {
+        venue.asked_to_wait =
+            waiting.as_mut().map(|fans| fans.remove(&Some(key.clone())).unwrap_or_default());
+    }
+
+    private_json(&VenueSalesDocument {
+        venues: venues.into_values().collect(),
+        others_asked_to_wait: waiting.map(|others| others.values().sum()),
+        as_of: sales.as_of.clone(),
+    })
 }

@@ -1,0 +1,36 @@
+//! Counts, in memory, the fans who asked to wait for each venue.
+
+use usher_events::ids::Ticket;
+use usher_events::internal::{Fan, FanOutcome, FanStep, name_key};
+
+use super::bookings::Bookings;
+
+impl Bookings {
+    pub(super) fn apply_fan_step(&mut self, ticket: Ticket, step: &FanStep<'_>) {
+        let mut fan = self.fans.get(&ticket).cloned().unwrap_or_default();
+        self.fans.remove(&ticket);
+
+        self.count_if_waiting(&fan, -1);
+        fan.apply(step, |showing| {
+            self.brief.showing_summary(showing)?.showing.venue.as_deref().map(name_key)
+        });
+        self.count_if_waiting(&fan, 1);
+
+        // A fan who has booked or left never waits again.
+        if fan != Fan::default() && matches!(fan.outcome(), FanOutcome::AskedToWait | FanOutcome::Queuing) {
+            self.fans.insert(step.ticket_after(ticket), fan);
+        }
+    }
+
+    fn count_if_waiting(&mut self, fan: &Fan, change: i64) {
+        if fan.outcome() != FanOutcome::AskedToWait {
+            return;
+        }
+
+        let before = self.brief.waiting_fans.remove(&fan.venue()).unwrap_or_default();
+        let after = before.saturating_add_signed(change);
+        if after > 0 {
+            self.brief.waiting_fans.insert(fan.venue(), after);
+        }
+    }
+}
