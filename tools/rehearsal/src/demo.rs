@@ -58,6 +58,7 @@ pub async fn play(client: &Client, opening: &OpeningId, audience: &Audience) {
             }
             let arrivals = limits::arrival_count(&status, last_activity.elapsed(), &mut crowd.rng);
             crowd.request_factory.showings = status.showings();
+            crowd.request_factory.venues = status.venues();
             visitors.extend((0..arrivals).map(|_| crowd.new_visitor()));
             for visitor in &mut visitors {
                 visitor.handle_status(crowd.now_ms(), &response);

@@ -17,6 +17,8 @@ pub struct DraftOpening {
     body: Map<String, Value>,
     pub(super) policy: Policy,
     pub(super) showings: Vec<String>,
+    /// The venue of each showing that names one.
+    pub(super) venues: BTreeMap<String, String>,
     /// The total number of seats in all showings.
     pub seats: u32,
 }
@@ -34,6 +36,7 @@ struct DraftOutline {
 struct Showing {
     showing: String,
     plan: String,
+    venue: Option<String>,
 }
 
 impl DraftOpening {
@@ -46,7 +49,7 @@ impl DraftOpening {
         let DraftOutline { policy, plans, showings } =
             DraftOutline::deserialize(&body).map_err(|error| error.to_string())?;
         let mut seats = 0;
-        for Showing { showing, plan } in &showings {
+        for Showing { showing, plan, .. } in &showings {
             let hall =
                 plans.get(plan).ok_or_else(|| format!("the plan of showing `{showing}` is missing"))?;
             seats += hall.seats().count();
@@ -54,8 +57,11 @@ impl DraftOpening {
         if seats == 0 {
             return Err("there is no showing with seats".to_owned());
         }
+
+        let venues =
+            showings.iter().filter_map(|one| Some((one.showing.clone(), one.venue.clone()?))).collect();
         let showings = showings.into_iter().map(|one| one.showing).collect();
-        Ok(Self { body, policy, showings, seats: u32::try_from(seats).unwrap_or(u32::MAX) })
+        Ok(Self { body, policy, showings, venues, seats: u32::try_from(seats).unwrap_or(u32::MAX) })
     }
 
     /// Returns notes on the draft's join rules that a rehearsal omits.

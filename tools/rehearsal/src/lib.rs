@@ -206,6 +206,7 @@ async fn rehearse(
         deployment.merchant_key.as_ref(),
         options.mix.cut,
     )
+    .with_venues(options.draft.as_ref().map(|draft| draft.venues.clone()).unwrap_or_default())
     .with_identities(options.needs_forwarded_addresses().then(|| GroupAssignment::new(options)), issuer);
 
     unless_stopped(&stop, target.schedule(options, deployment.merchant_key.is_some())).await?;

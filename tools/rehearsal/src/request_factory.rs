@@ -1,9 +1,11 @@
 //! Builds the requests of simulated visitors, with their secrets, tickets, ids, paths and bodies.
 
+use std::collections::BTreeMap;
 use std::net::Ipv6Addr;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use form_urlencoded::byte_serialize;
 use hyper::Method;
 use hyper::header::HeaderValue;
 use secrecy::{ExposeSecret, SecretString};
@@ -23,6 +25,8 @@ pub(super) struct RequestFactory {
     /// public opening.
     salt: [u8; 32],
     pub(super) showings: Vec<String>,
+    /// The venue of each showing that names one.
+    pub(super) venues: BTreeMap<String, String>,
     /// The merchant's `Authorization` header for confirming bookings. With `None`, visitors confirm their
     /// own.
     merchant_authorization: Option<HeaderValue>,
@@ -46,6 +50,7 @@ impl RequestFactory {
             opening,
             salt: rand::random(),
             showings,
+            venues: BTreeMap::new(),
             merchant_authorization: merchant,
             dropped_connection_percent,
             payment_prefix: "rehearsal",
@@ -57,6 +62,11 @@ impl RequestFactory {
     /// Sets the prefix of payment references.
     pub(super) fn with_payment_prefix(self, payment_prefix: &'static str) -> Self {
         Self { payment_prefix, ..self }
+    }
+
+    /// Makes each entry state the venue of the visitor's showing.
+    pub(super) fn with_venues(self, venues: BTreeMap<String, String>) -> Self {
+        Self { venues, ..self }
     }
 
     /// Makes joins carry each visitor's address, and the identity claims of signed-in fans.
@@ -133,7 +143,7 @@ impl RequestFactory {
                 body = Some(json!({}));
                 (Method::POST, ticket_path("/receipt"))
             }
-            RequestKind::Entry => (Method::PUT, ticket_path("/entry")),
+            RequestKind::Entry => (Method::PUT, ticket_path(&self.entry_path(visitor))),
             RequestKind::LeaveWindow => (Method::DELETE, ticket_path("/entry")),
             RequestKind::Leave => (Method::DELETE, ticket_path("")),
             RequestKind::SeatMap => (Method::GET, format!("/showings/{}/seats", self.showing(visitor))),
@@ -180,6 +190,13 @@ impl RequestFactory {
             ticket_to_rank,
             drop_connection,
             ..basic_request(kind, method, path)
+        }
+    }
+
+    fn entry_path(&self, visitor: &Visitor) -> String {
+        match self.venues.get(self.showing(visitor)) {
+            Some(venue) => format!("/entry?venue={}", String::from_iter(byte_serialize(venue.as_bytes()))),
+            None => "/entry".to_owned(),
         }
     }
 

@@ -1,5 +1,7 @@
 //! The limits that keep the demo usable for a person who arrives at any time. The functions do no I/O.
 
+use std::collections::BTreeMap;
+
 use std::time::Duration;
 
 use serde::Deserialize;
@@ -41,6 +43,7 @@ pub struct Status {
 #[derive(Debug, Deserialize)]
 struct Showing {
     showing: String,
+    venue: Option<String>,
     #[serde(default)]
     cancelled: bool,
 }
@@ -64,6 +67,10 @@ impl Status {
     pub(super) fn showings(&self) -> Vec<String> {
         let on_sale = self.showings.iter().filter(|showing| !showing.cancelled);
         on_sale.map(|showing| showing.showing.clone()).collect()
+    }
+
+    pub(super) fn venues(&self) -> BTreeMap<String, String> {
+        self.showings.iter().filter_map(|it| Some((it.showing.clone(), it.venue.clone()?))).collect()
     }
 
     fn queue_length(&self) -> u32 {
