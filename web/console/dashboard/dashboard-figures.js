@@ -70,6 +70,7 @@ function viewLagList(shell) {
     outcomes: messages.outcomeAnalyticsView,
     directory: messages.directoryView,
     till: messages.tillView,
+    demand: messages.demandView,
     webhooks: messages.webhookView,
   };
   const lag = (

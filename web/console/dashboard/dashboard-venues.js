@@ -2,27 +2,20 @@
 // Head office's view of a sale at many venues: the regions, and one region's venues, by share sold.
 
 import { venueKey } from "../hall/same-hall.js";
-import { isOver } from "../hall/seats-left.js";
-import { dayOf } from "../programme/day-layout.js";
-import { ignoreApiError } from "../shell/api-client.js";
-import { nextShowing } from "../shell/next-showing.js";
-import { Poll } from "../shell/polling.js";
-import { formatShare, seatsOnSale, shareBar, shareSold, sumSeats } from "../showings/share-sold.js";
+import { formatShare, shareBar, shareSold, sumSeats } from "../showings/share-sold.js";
 import { groupBy } from "../widgets/group-by.js";
 import { button, html, redraw, table } from "../widgets/markup.js";
 import { number } from "../localization/localization.js";
+import { waitingFans } from "./dashboard-waiting.js";
 import { messages } from "./messages/dashboard.messages.js";
+import { venueUrls } from "./venue-link.js";
+import { VenueSalesFeed, isSoldOut } from "./venue-sales-feed.js";
 
 /**
- * @import { Schemas, Shell, Showing } from "../shell/shell.js"
+ * @import { Schemas, Shell } from "../shell/shell.js"
  * @typedef {Schemas["VenueSales"]} VenueSales
  * @typedef {{name: string, venues: VenueSales[], seats: import("../showings/share-sold.js").SeatCounts}} Region
  */
-
-/** A change of the opening's totals causes a read too. */
-const INTERVALS = { busyMs: 10_000, idleMs: 300_000 };
-
-const isSoldOut = (/** @type {VenueSales} */ venue) => !venue.ended && venue.seats_left === 0 && seatsOnSale(venue) > 0;
 
 /** The regions and their venues, the fullest first. @param {VenueSales[]} all @returns {Region[]} */
 function regionsOf(all) {
@@ -73,22 +66,11 @@ function regionTable(regions, open, choose) {
   return table(messages.regionsTitle, headers, rows);
 }
 
-/** Leads to the day of the venue's next showing, or to that showing's seats if the key may not change the programme.
- * @param {Shell} shell @param {string} venue @param {Showing[]} showings The venue's */
-function venueLink(shell, venue, showings) {
-  const remaining = showings.filter((showing) => !isOver(shell, showing));
-  const next = nextShowing(remaining, shell.now()) ?? nextShowing(showings, shell.now());
-  const href = shell.may("manage")
-    ? shell.link("programme", { at: venue, day: next && dayOf(next) })
-    : shell.link("hall", { showing: next?.showing });
-  return html("a", { href }, venue);
-}
-
 /** @param {Shell} shell @param {VenueSales[]} venues @param {string} title */
 function venueTable(shell, venues, title) {
-  const showingsAt = groupBy(shell.showings, ({ venue }) => venueKey(venue));
+  const urlOf = venueUrls(shell);
   const rows = venues.map((sales) => [
-    html("th", { scope: "row" }, venueLink(shell, sales.venue, showingsAt.get(venueKey(sales.venue)) ?? [])),
+    html("th", { scope: "row" }, html("a", { href: urlOf(sales.venue) }, sales.venue)),
     html(
       "td",
       {},
@@ -107,13 +89,10 @@ function venueTable(shell, venues, title) {
 /** @param {Shell} shell */
 export function venueShares(shell) {
   const summary = html("p", { class: "venue-summary" });
+  const waitingArea = html("div", { id: "waiting-fans" });
   const regionArea = html("div", { id: "regions" });
   const venueArea = html("div", { id: "region-venues" });
-  const poll = new Poll(shell.activity, INTERVALS);
-  /** @type {VenueSales[] | null} */
-  let venues = null;
-  let isUnavailable = false;
-  let readTotals = "";
+  const feed = new VenueSalesFeed(shell, render);
   /** The region whose venues are listed. By default, it is the fullest one with a sold-out venue. @type {string | null} */
   let chosenRegion = null;
 
@@ -125,12 +104,14 @@ export function venueShares(shell) {
   }
 
   function render() {
+    const venues = feed.sales?.venues;
     const soldOutCount = venues?.filter(isSoldOut).length ?? 0;
     redraw(
       summary,
       venues && html("b", {}, messages.venuesSoldOut(number(soldOutCount), number(venues.length))),
-      isUnavailable && html("span", { class: "soft" }, ` ${messages.venuesUnavailable}`),
+      feed.isUnavailable && html("span", { class: "soft" }, ` ${messages.venuesUnavailable}`),
     );
+    redraw(waitingArea, waitingFans(shell, feed.sales));
 
     const regions = regionsOf(venues ?? []);
     const open =
@@ -150,19 +131,6 @@ export function venueShares(shell) {
     );
   }
 
-  async function read() {
-    const response = await shell.fresh("/sales/venues").catch(ignoreApiError);
-    venues = response?.venues ?? venues;
-    isUnavailable = !response;
-    render();
-  }
-
-  function refresh() {
-    const { sales } = shell.watch;
-    const totals = JSON.stringify([sales && sumSeats([sales.total]), sales?.seats_left, shell.status.showings_version]);
-    if (totals !== readTotals || isUnavailable) poll.hurry();
-    readTotals = totals;
-    return poll.run(read);
-  }
-  return { area: html("div", { class: "venue-shares" }, summary, regionArea, venueArea), refresh };
+  const area = html("div", { class: "venue-shares" }, summary, waitingArea, regionArea, venueArea);
+  return { area, refresh: () => feed.refresh() };
 }

@@ -15,6 +15,7 @@ import { searchField } from "../showings/showing-search.js";
 import { detailedFigures } from "./dashboard-figures.js";
 import { hallTiles } from "./dashboard-halls.js";
 import { venueShares } from "./dashboard-venues.js";
+import { waitingFansArea } from "./dashboard-waiting.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { messages } from "./messages/dashboard.messages.js";
 
@@ -159,6 +160,7 @@ export function mount(section, shell) {
   const figuresArea = html("div");
   const isByVenue = showsVenues(shell);
   const seats = isByVenue ? venueShares(shell) : hallTiles(shell);
+  const waiting = isByVenue ? null : waitingFansArea(shell);
   const figuresDetails = html(
     "details",
     { id: "figures", ontoggle: show },
@@ -171,7 +173,7 @@ export function mount(section, shell) {
   section.append(
     html("h2", { class: "unseen" }, messages.title),
     pipeline,
-    html("div", {}, overlaps.area, saleEnds.area, !isByVenue && searchField(shell), seats.area),
+    html("div", {}, overlaps.area, saleEnds.area, waiting?.area, !isByVenue && searchField(shell), seats.area),
     chartArea,
     figuresDetails,
   );
@@ -187,7 +189,7 @@ export function mount(section, shell) {
 
       show();
       overlaps.refresh();
-      return Promise.all([seats.refresh(), saleEnds.refresh()]);
+      return Promise.all([seats.refresh(), waiting?.refresh(), saleEnds.refresh()]);
     },
   };
 }

@@ -79,7 +79,9 @@ function dayOfVenue(section, shell, venue) {
 
   const addButton = button(messages.addButton, () => openForm(), { class: "main", name: "add-showing" });
   const controls = html("p", { class: "acts" }, venueMenu(shell, venue), addButton);
-  if (unsent.state) void openForm(unsent.state);
+  if (unsent.state || shell.asked.has("add")) void openForm(unsent.state || undefined);
+  // A reload must not open the form again.
+  if (shell.asked.has("add")) shell.replaceParams({ add: null });
 
   return {
     content: [...venueDay.content(controls), formArea],

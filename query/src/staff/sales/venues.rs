@@ -1,6 +1,6 @@
 //! An opening's seats by venue. Head office polls this during a national onsale, whose sales by showing are megabytes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::State;
 use axum::http::HeaderMap;
@@ -46,6 +46,9 @@ struct VenueSales<'a> {
     /// Whether all its showings have ended.
     #[schema(example = false)]
     ended: bool,
+    /// Whether it has seats, and none is left that anybody may hold. Reserved wheelchair spaces may still be free.
+    #[schema(required = false, example = false)]
+    sold_out: bool,
     /// How many fans asked to wait for this venue, and have neither held seats nor lost their place since. Their pages
     /// may be closed by now. `null` while the count is unavailable.
     #[schema(example = 96)]
@@ -127,8 +130,13 @@ async fn venue_sales(
     let sales = &state.sales(&opening, partition, at_least).await?.value;
     let mut venues = by_venue(&sales.showings);
 
+    let availability = state.availability(&opening, partition, at_least).await?;
+    let unavailable = BTreeSet::from_iter(availability.value.sold_out_venues().iter().map(|it| name_key(it)));
     let mut waiting = waiting_fans(&state, &opening, partition, at_least).await;
+
     for (key, venue) in &mut venues {
+        let has_seats = venue.free + venue.held + venue.booked > 0;
+        venue.sold_out = has_seats && !venue.ended && (venue.seats_left == 0 || unavailable.contains(key));
         venue.asked_to_wait =
             waiting.as_mut().map(|fans| fans.remove(&Some(key.clone())).unwrap_or_default());
     }

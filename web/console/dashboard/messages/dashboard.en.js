@@ -14,6 +14,7 @@ export const en = {
   analyticsView: "Analytics",
   seatAnalyticsView: "Analytics: seats",
   tillView: "Till",
+  demandView: "Demand by venue",
   outcomeAnalyticsView: "Analytics: outcomes",
   webhookView: "Webhooks",
   viewNeverSeen: "no status yet",
@@ -101,4 +102,12 @@ export const en = {
   /** @param {string} soldOut @param {string} all */
   soldOutOf: (soldOut, all) => `${soldOut} of ${all}`,
   seatsLeft: "Seats left",
+
+  waitingTitle: "Fans who asked to wait",
+  waitingHint: "They still have their place. Some may have closed the page.",
+  askedToWait: "Fans",
+  addShowing: "Add a showing",
+  /** @param {string} count */
+  othersWaiting: (count) => `For a venue that is not stated or no longer listed: ${count}`,
+  waitingUnavailable: "The fans who asked to wait can't be counted right now.",
 };

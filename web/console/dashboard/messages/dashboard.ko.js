@@ -13,6 +13,7 @@ export const ko = {
   analyticsView: "분석",
   seatAnalyticsView: "분석: 좌석",
   tillView: "일일 정산",
+  demandView: "극장별 수요",
   outcomeAnalyticsView: "분석: 결과",
   webhookView: "웹훅",
   viewNeverSeen: "확인된 적 없음",
@@ -86,4 +87,11 @@ export const ko = {
   soldOut: "매진",
   soldOutOf: (soldOut, all) => `${soldOut} / ${all}`,
   seatsLeft: "잔여 좌석",
+
+  waitingTitle: "극장별 대기 신청",
+  waitingHint: "순번은 유지되지만, 페이지를 닫은 관객도 있을 수 있습니다.",
+  askedToWait: "인원",
+  addShowing: "회차 추가",
+  othersWaiting: (count) => `극장을 밝히지 않았거나 목록에 없는 극장: ${count}명`,
+  waitingUnavailable: "지금은 대기 신청 인원을 불러올 수 없습니다.",
 };

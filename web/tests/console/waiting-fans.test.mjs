@@ -1,0 +1,71 @@
+// Tests the Dashboard's list of the venues that fans asked to wait for.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  DESKTOP,
+  PHONE,
+  assertAccessibleFullPage,
+  closeContexts,
+  createApiKey,
+  newContext,
+  openConsole,
+  startBrowserAndService,
+  waitForText,
+} from "../support/index.mjs";
+import { admittedFan, nationalSale, showingAt } from "../visitors/national-sale.mjs";
+
+const { service, browser } = await startBrowserAndService();
+
+async function waitFor(opening, venue) {
+  const fan = await admittedFan(service, opening);
+  const path = `tickets/${fan.ticket}/admission?away=true${venue ? `&venue=${venue}` : ""}`;
+  assert.equal((await fan.send("DELETE", path)).state, "away");
+  return fan;
+}
+
+const rowsOf = (page) =>
+  page
+    .locator("#waiting-fans tbody tr")
+    .evaluateAll((rows) => rows.map((row) => [...row.cells].map((it) => it.textContent)));
+
+test("among many venues, those with the most waiting fans come first, and lead to the form for a showing", async () => {
+  const { opening } = await nationalSale(service, { capacity: 5 });
+  for (const [index, venue] of ["Harbour", "Hilltop"].entries()) {
+    const { showing, ...details } = showingAt(`more-${index}`, venue, 48);
+    await service.operate("PUT", `${opening}/showings/${showing}`, details);
+  }
+  for (const venue of ["Jeju", "Riverside", "Riverside", null]) await waitFor(opening, venue);
+
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { opening });
+  await waitForText(page, "#waiting-fans", "no longer listed: 1");
+  // Riverside's last free seat is a reserved wheelchair space.
+  await waitForText(page, ".venue-summary", "Sold out: 1 of 7 venues");
+
+  const [first, second] = await rowsOf(page);
+  assert.deepEqual(first, ["Riverside", "2", "Sold out", "Add a showing"]);
+  assert.deepEqual(second.slice(0, 2), ["Jeju", "1"]);
+  await assertAccessibleFullPage(page, "waiting-fans");
+  await assertAccessibleFullPage(page, "waiting-fans-phone", PHONE.viewport);
+
+  await page.click("#waiting-fans tr:has-text('Riverside') a");
+  await page.waitForSelector("#add-showing [name=hall]");
+  assert.equal(await page.inputValue("[name=at]"), "Riverside");
+  assert.equal(new URL(page.url()).searchParams.has("add"), false);
+  await closeContexts(context);
+});
+
+test("among a few venues, the list follows the fans, and a key that cannot add a showing is not offered one", async () => {
+  const { opening } = await nationalSale(service, { capacity: 5 });
+  const fan = await waitFor(opening, "Riverside");
+
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { opening }, await createApiKey(service, "analyst", "reader"));
+  await waitForText(page, "#waiting-fans", "Riverside");
+  assert.deepEqual(await rowsOf(page), [["Riverside", "1", "Sold out"]]);
+
+  await fan.send("DELETE", `tickets/${fan.ticket}`);
+  await page.waitForSelector("#waiting-fans tr", { state: "detached" });
+  await closeContexts(context);
+});
