@@ -1,6 +1,7 @@
 //! A sale from the draw to the audit, as visitors, staff and shops see it.
 
 pub(crate) mod audit;
+pub(crate) mod demand;
 pub(crate) mod draw;
 pub(crate) mod embedded;
 pub(crate) mod exports;

@@ -3,6 +3,7 @@
 pub(crate) mod analysts;
 pub(crate) mod booked_seats;
 pub(crate) mod deferred;
+pub(crate) mod demand;
 pub(crate) mod duplicates;
 pub(crate) mod numbers;
 pub(crate) mod outcomes;

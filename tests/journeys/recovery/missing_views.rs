@@ -9,7 +9,7 @@ use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSe
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::checkpoints;
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::internal::{PostgresDirectory, PostgresTill, ViewRebuild};
+use usher_projector::internal::{PostgresDemand, PostgresDirectory, PostgresTill, ViewRebuild};
 use usher_projector::progress::StoredProgress;
 use usher_projector::queue::redis::{self, RedisQueues};
 use usher_projector::store::Store;
@@ -118,12 +118,18 @@ async fn get_all(api: &ApiClient, paths: &[String]) -> Responses {
     responses
 }
 
-/// The field that the API description allows to be null while `view` is unavailable.
-fn fallback_field(view: &str, path: &str) -> Option<&'static str> {
+/// Clears the fields that the API description allows to be null while `view` is unavailable.
+fn clear_fallback_fields(view: &str, path: &str, body: &mut Value) {
     match view {
-        "till" if path.ends_with("/report") => Some("till"),
-        "directory" if path == "/v1/till" => Some("by_key"),
-        _ => None,
+        "till" if path.ends_with("/report") => body["till"] = Value::Null,
+        "directory" if path == "/v1/till" => body["by_key"] = Value::Null,
+        "demand" if path.ends_with("/sales/venues") => {
+            body["others_asked_to_wait"] = Value::Null;
+            for venue in body["venues"].as_array_mut().unwrap() {
+                venue["asked_to_wait"] = Value::Null;
+            }
+        }
+        _ => {}
     }
 }
 
@@ -138,6 +144,7 @@ fn stores(servers: &StoredProgress) -> Vec<Arc<dyn Store>> {
         Arc::new(PostgresOutcomes::new(pool())),
         Arc::new(PostgresTill::new(pool())),
         Arc::new(PostgresDirectory::new(pool())),
+        Arc::new(PostgresDemand::new(pool())),
     ]
 }
 
@@ -189,9 +196,7 @@ async fn while_a_view_is_rebuilt_every_get_is_right_or_unavailable_and_the_queue
         let during = get_all(&api, &paths).await;
         for (path, response) in during.iter().filter(|(_, (status, _))| *status != 503) {
             let mut expected = before[path].clone();
-            if let Some(field) = fallback_field(view, path) {
-                expected.1[field] = Value::Null;
-            }
+            clear_fallback_fields(view, path, &mut expected.1);
             assert_eq!(*response, expected, "{path} without the {view} view");
         }
         assert_eq!(during[queue_ticket].0 == 200, view != "queue", "a queue ticket without the {view} view");

@@ -11,16 +11,16 @@ use uuid::Uuid;
 
 use crate::failures::outages::wait_for_component_error;
 use crate::support::crowd::VisitorLoad;
-use crate::support::machine;
 use crate::support::roles::RoleProcesses;
-use crate::support::sale::{Sale, fill_lobbies, latest_takeovers, opening_per_partition};
+use crate::support::sale::{STATED_VENUE, Sale, fill_lobbies, latest_takeovers, opening_per_partition};
 use crate::support::servers::Deployment;
+use crate::support::{log, machine};
 
 /// How long the simulated visitors may take to get their next batch of commands acknowledged.
 const PROGRESS_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Returns the path of a release's binary. `arguments` are those of `.ci/released`, which builds it on first use.
-fn released_binary(arguments: &[&str]) -> String {
+pub(crate) fn released_binary(arguments: &[&str]) -> String {
     let script = concat!(env!("CARGO_MANIFEST_DIR"), "/.ci/released");
     let output = Command::new(script).args(arguments).output().unwrap();
     assert!(
@@ -200,7 +200,25 @@ async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_d76d8a15(
 #[ignore = "trial: needs the binary of release bf73471c"]
 async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_bf73471c() {
     let _permit = machine::exclusive_permit().await;
-    upgrade_and_roll_back_during_a_sale(&released_binary(&["bf73471c", "release"]), "0.7.0").await;
+    upgrade_and_roll_back_during_a_sale(&released_binary(&["bf73471c"]), "0.7.0").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "trial: needs the binary of release 96cd86d9"]
+async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_96cd86d9() {
+    let _permit = machine::exclusive_permit().await;
+    upgrade_and_roll_back_during_a_sale(&released_binary(&["96cd86d9", "release"]), "0.8.0").await;
+}
+
+/// Gives each of the sale's openings a showing at the venue that its visitors state.
+async fn add_venue(roles: &RoleProcesses, deployment: &Deployment) {
+    let showing =
+        json!({"title": "Late", "starts_at": "2030-01-01T23:00:00Z", "plan": "hall", "venue": STATED_VENUE});
+
+    for api in opening_per_partition(roles, deployment, "sale") {
+        let added = api.command(Method::PUT, "/showings/late", OPERATOR_KEY, Some(showing.clone())).await;
+        assert!(added.status < 300, "{added:?}");
+    }
 }
 
 /// With a sale in every partition, old and new instances forward every kind of visitor command to each other.
@@ -210,6 +228,7 @@ async fn upgrade_and_roll_back_during_a_sale(old: &str, old_version: &str) {
     // Fill the lobbies, because release 0.3.0 lets visitors pause their heartbeats in a lobby of 500 or more.
     let lobbies = fill_lobbies(&roles, &deployment, 510).await;
     let sale = Sale::start(&roles, &deployment).await;
+    add_venue(&roles, &deployment).await;
     sale.wait_for_bookings(2).await;
 
     succeeds(&["migrate"], &deployment.environment).await;
@@ -235,6 +254,12 @@ async fn upgrade_and_roll_back_during_a_sale(old: &str, old_version: &str) {
             // Wait for three bookings: one was already in progress, and the next two send every kind of
             // command to both instances.
             sale.wait_for_bookings(3).await;
+            // Release 0.3.0 has no batches.
+            if old_version != "0.3.0" {
+                for output in roles.commands.iter().map(Process::output) {
+                    assert!(!output.contains("takes no batches"), "{versions:?}: {output}");
+                }
+            }
             for ((doors, visitor), owner) in lobbies.iter().zip(latest_takeovers(&roles, &deployment).await) {
                 for instance in &roles.commands {
                     let doors = ApiClient { commands: vec![instance.url()], ..doors.clone() };
@@ -251,6 +276,10 @@ async fn upgrade_and_roll_back_during_a_sale(old: &str, old_version: &str) {
     roles.query.ready().await;
 
     let outcome = sale.end(&roles, &deployment).await;
+    for records in log::read_all(&roles.log, deployment.partitions()).await {
+        let venues = BTreeSet::from_iter(records.iter().filter_map(|stored| stored.record.metadata().venue));
+        assert_eq!(venues, [STATED_VENUE.to_owned()].into());
+    }
     for doors in opening_per_partition(&roles, &deployment, "sale") {
         let last = Visitor::new().join(&doors).await.as_of();
         doors.caught_up(&last).await;

@@ -84,8 +84,17 @@ async fn a_join_is_traced_from_the_request_through_the_writer_to_each_view() {
     let records = log::read_all(&roles.log, PARTITIONS).await;
     let joined = records.iter().flatten().find(|stored| stored.record.headers.actor.starts_with("visitor:"));
     let command = joined.expect("the join must be in the log").record.headers.command_id.0;
-    let views =
-        ["queues", "bookings", "history", "analytics", "seat-events", "outcomes", "till", "directory"];
+    let views = [
+        "queues",
+        "bookings",
+        "history",
+        "analytics",
+        "seat-events",
+        "outcomes",
+        "till",
+        "directory",
+        "demand",
+    ];
     let steps = collector.wait_for_spans(command.as_bytes(), 2 + views.len()).await;
 
     let (_, request) =

@@ -28,6 +28,8 @@ const THINK_TIME: Duration = Duration::from_millis(250);
 /// The number of concurrent visitors per opening. The seat window holds one, so somebody is always waiting.
 const VISITORS_PER_OPENING: usize = 2;
 const SEATS_PER_OPENING: usize = 1_000;
+/// The venue that every visitor states when entering. It is recorded only if the opening has a showing there.
+pub(crate) const STATED_VENUE: &str = "루멘 강남";
 
 /// Returns API clients for one unscheduled opening per partition, in partition order.
 pub(crate) fn opening_per_partition(
@@ -219,7 +221,7 @@ impl Buyer {
             .unwrap()
             .receipts
             .push(receipt["receipt"].as_str().unwrap().to_owned());
-        send(4, Method::PUT, &format!("{ticket}/entry"), json!({})).await;
+        send(4, Method::PUT, &format!("{ticket}/entry?venue={STATED_VENUE}"), json!({})).await;
         send(5, Method::PUT, &format!("/holds/{hold}"), json!({"showing": "evening", "seats": [seat]})).await;
         record(AcknowledgedCommand::Held { hold, seat: seat.clone() });
         tokio::time::sleep(THINK_TIME).await;

@@ -13,8 +13,10 @@ use serde_json::json;
 use tempfile::TempDir;
 use usher_backup::logs::{LogStorage, RecordReader};
 use usher_events::event::Event;
+use usher_events::metadata::Metadata;
 use usher_log::copy::{Copier, Target};
 use usher_log::embedded::{Appended, EmbeddedLog};
+use usher_log::internal::described_value;
 use usher_log::kafka::{KafkaConfig, KafkaLog, ensure_topics};
 use usher_log::record::{StoredRecord, encode};
 use usher_opening::Command;
@@ -102,6 +104,24 @@ async fn a_query_gets_every_event_in_order_with_its_sequence_actor_and_position(
     let all = Recorder::default();
     directory.repository().replay(None, all.clone()).await.unwrap();
     assert_eq!(payloads(&all.0.lock()), logged_events(&log));
+}
+
+#[tokio::test]
+async fn a_query_gets_what_a_sender_stated_as_flat_strings() {
+    let mut log = small_sale().log;
+    let is_entry = |stored: &&mut StoredRecord| stored.record.event().unwrap().kind() == "VisitorEntered";
+    let entry = log.iter_mut().find(is_entry).unwrap();
+    let stated = Metadata::from_members([("venue", "제주")]);
+    entry.record.value = described_value(entry.record.event().unwrap(), &stated).unwrap();
+    rechain(&mut log);
+
+    let directory = DataDirectory::with(&log);
+    let events = replay(directory.repository(), "lights").await.unwrap();
+
+    let venues =
+        events.iter().filter_map(|it| Some((it.payload.event.kind(), it.metadata.get("venue")?.as_str())));
+    assert_eq!(Vec::from_iter(venues), [("VisitorEntered", "제주")]);
+    assert_eq!(payloads(&events), logged_events(&small_sale().log));
 }
 
 #[tokio::test]

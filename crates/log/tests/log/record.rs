@@ -5,6 +5,8 @@ use std::path::Path;
 
 use bytes::Bytes;
 use usher_events::ids::{CommandId, Hash, OpeningId};
+use usher_events::metadata::Metadata;
+use usher_log::internal::described_value;
 use usher_log::record::{Headers, Record, chain};
 use usher_log::wire;
 use uuid::Uuid;
@@ -118,4 +120,34 @@ fn the_chain_hash_covers_every_record_field_except_the_fencing_token() {
     }
     let elsewhere = of(&key, &previous, &|record| (record.headers.tenure, record.headers.n) = (9, 9));
     assert_eq!(elsewhere, unchanged, "the fencing token must not affect the chain hash");
+}
+
+#[test]
+fn metadata_is_the_last_member_of_a_value_and_leaves_its_event_unchanged() {
+    let plain = sample_record();
+    let described = |stated: &Metadata| {
+        let value = described_value(plain.event().unwrap(), stated).unwrap();
+        Record { value: value.without_cached_event(), ..sample_record() }
+    };
+    let stated = Metadata::from_members([("venue", "Jeju")]);
+
+    let record = described(&stated);
+
+    assert_eq!(&*record.value, br#"{"type":"OpeningPaused","v":1,"at":5,"metadata":{"venue":"Jeju"}}"#);
+    assert_eq!(record.event().unwrap(), plain.event().unwrap());
+    assert_eq!(record.metadata(), stated);
+    assert_eq!(described(&Metadata::default()), plain);
+}
+
+#[test]
+fn metadata_that_cannot_be_read_counts_as_not_stated() {
+    for member in
+        [r#""metadata":7"#, r#""metadata":{"venue":{}}"#, r#""other":{"a":1,"metadata":{"venue":"Jeju"}}"#]
+    {
+        let value = format!(r#"{{"type":"OpeningPaused","v":1,"at":5,{member}}}"#).into();
+        let record = Record { value, ..sample_record() };
+
+        assert!(record.metadata().is_empty(), "{member}");
+        assert!(record.event().is_ok(), "{member}");
+    }
 }

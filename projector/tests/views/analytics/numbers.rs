@@ -10,7 +10,7 @@ use usher_audit::validation::{LogValidator, RecordClass};
 use usher_events::time::Timestamp;
 use usher_log::record::StoredRecord;
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
-use usher_projector::internal::{PostgresDirectory, PostgresTill};
+use usher_projector::internal::{BatchMetadata, PostgresDemand, PostgresDirectory, PostgresTill};
 use usher_projector::progress::EndOffsets;
 use usher_projector::store::{Checkpoint, Store};
 use usher_projector::validation::validate_records;
@@ -38,8 +38,11 @@ pub(crate) async fn project_analytics(database: &PostgresDatabase, log: &[Stored
         [&PostgresAnalytics::new(pool()), &PostgresSeatEvents::new(pool()), &PostgresOutcomes::new(pool())];
     // Tests of migrations start from a schema without these.
     let views = view_names(database).await;
-    let later: [(_, &dyn Store); 2] =
-        [("till_v1", &PostgresTill::new(pool())), ("till_by_key_v1", &PostgresDirectory::new(pool()))];
+    let later: [(_, &dyn Store); 3] = [
+        ("venue_demand_v1", &PostgresDemand::new(pool())),
+        ("till_v1", &PostgresTill::new(pool())),
+        ("till_by_key_v1", &PostgresDirectory::new(pool())),
+    ];
     let later =
         later.into_iter().filter(|(view, _)| views.iter().any(|it| it == view)).map(|(_, store)| store);
 
@@ -48,7 +51,7 @@ pub(crate) async fn project_analytics(database: &PostgresDatabase, log: &[Stored
         for records in log.chunks(size) {
             let batch = validate_records(0, checkpoint, records).batch;
             checkpoint = batch.to;
-            store.apply(&batch).await.unwrap();
+            store.apply_with_metadata(&batch, BatchMetadata::new(records)).await.unwrap();
         }
     }
 }

@@ -7,7 +7,7 @@ use usher_log::record::StoredRecord;
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::internal::{PostgresDirectory, PostgresTill};
+use usher_projector::internal::{PostgresDemand, PostgresDirectory, PostgresTill};
 use usher_projector::store::{Checkpoint, PositionedEvent, Store};
 use usher_projector::validation::{ValidatedBatch, validate_records, validate_records_ignoring};
 use usher_projector::webhooks::{Outbox, PostgresOutbox};
@@ -20,7 +20,7 @@ use crate::support::servers::PostgresDatabase;
 use crate::webhooks::outbox::receivers;
 
 /// Returns the store of every Postgres projection.
-async fn postgres_stores(database: &PostgresDatabase) -> [Arc<dyn Store>; 8] {
+async fn postgres_stores(database: &PostgresDatabase) -> [Arc<dyn Store>; 9] {
     let pool = &database.pool;
     let insert_receiver = "INSERT INTO usher_webhooks.receivers (name, since) VALUES ('shop', 0)";
     sqlx::query(insert_receiver).execute(pool).await.unwrap();
@@ -34,6 +34,7 @@ async fn postgres_stores(database: &PostgresDatabase) -> [Arc<dyn Store>; 8] {
         Arc::new(PostgresOutcomes::new(pool.clone())),
         Arc::new(PostgresTill::new(pool.clone())),
         Arc::new(PostgresDirectory::new(pool.clone())),
+        Arc::new(PostgresDemand::new(pool.clone())),
         Arc::new(outbox),
     ]
 }

@@ -10,7 +10,7 @@ use usher_log::record::StoredRecord;
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::internal::{PostgresDirectory, PostgresTill};
+use usher_projector::internal::{PostgresDemand, PostgresDirectory, PostgresTill};
 use usher_projector::projection::skip;
 use usher_projector::queue::QueueReader;
 use usher_projector::repair::{Generation, Rebuild, Repair};
@@ -53,6 +53,7 @@ impl Deployment {
             Arc::new(PostgresOutcomes::new(pool())),
             Arc::new(PostgresTill::new(pool())),
             Arc::new(PostgresDirectory::new(pool())),
+            Arc::new(PostgresDemand::new(pool())),
         ]
     }
 

@@ -6,7 +6,7 @@ use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSe
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::checkpoints::{self, MIGRATIONS, migrate};
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::internal::{PostgresDirectory, PostgresTill};
+use usher_projector::internal::{PostgresDemand, PostgresDirectory, PostgresTill};
 use usher_projector::lost_records::{ProtectedTopic, booking_checkpoints};
 use usher_projector::repair::Repair;
 use usher_projector::store::{Checkpoint, Store};
@@ -74,7 +74,7 @@ async fn use_every_table(pool: &Database) -> Vec<String> {
     )
     .await;
     outbox.know(&["shop".to_owned()]).await.unwrap();
-    let stores: [&dyn Store; 8] = [
+    let stores: [&dyn Store; 9] = [
         &bookings,
         &visitors,
         &outbox,
@@ -83,6 +83,7 @@ async fn use_every_table(pool: &Database) -> Vec<String> {
         &PostgresOutcomes::new(pool.clone()),
         &PostgresTill::new(pool.clone()),
         &PostgresDirectory::new(pool.clone()),
+        &PostgresDemand::new(pool.clone()),
     ];
     for store in stores {
         apply_history(store, &history, 7).await;
