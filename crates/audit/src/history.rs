@@ -15,6 +15,7 @@ mod schedule;
 mod seats;
 mod showings;
 mod stock;
+mod venues;
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -23,7 +24,7 @@ use usher_events::event::{
     DrawHeld, Event, OpeningScheduled, PolicyChanged, RefusalsCounted, TicketState, VisitorJoined,
 };
 use usher_events::ids::{ActorHeader, Hash, OpeningId, Ticket};
-use usher_events::internal::{KeyTill, Till};
+use usher_events::internal::{KeyTill, Till, showings_in};
 use usher_events::ledger::{self, Cause};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
@@ -47,9 +48,9 @@ pub use sales::{
     Sales,
 };
 pub use seats::{SeatHolder, SeatLossReason};
-pub(crate) use showings::showings_in;
-pub(crate) use stock::FreeSeats;
 pub use stock::SeatCounts;
+pub(crate) use stock::{FreeSeats, VenueSeats};
+pub(crate) use venues::VenueTotals;
 
 /// An event's timestamp and log offset.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -78,6 +79,7 @@ pub enum TransitionCause {
     Drawn,
     /// The place was transferred to another queue ticket.
     Moved,
+    /// The visitor was marked away: their heartbeats stopped, or they chose to wait for a venue.
     FellSilent,
     CameBack,
     Admitted,
@@ -176,6 +178,7 @@ pub struct History {
     has_pending_takeover: bool,
     outage_continuation: outages::Continuation,
     hold_log: Vec<HoldRecord>,
+    venue_wishes: venues::VenueWishes,
     /// Maps the subject of each identity claim to the index of the first visitor who presented it.
     first_visitor_by_subject: HashMap<Hash, u32>,
     /// Maps the index of each visitor with an identity claim to that of the same person's first visitor.
@@ -228,6 +231,7 @@ impl History {
         let actions = self.record_actions(when, &headers.actor, event, &entries, former.as_ref());
         let is_intervention = actions.iter().any(Action::is_intervention);
 
+        self.record_venue_wishes(valid_record);
         self.apply_queue_event(when, event, &headers.actor);
         self.seat_changes.apply(when, event, &entries, &self.halls, added);
         self.record_concessions(when, &headers.actor, &entries);
@@ -429,8 +433,11 @@ impl History {
     ) {
         let Some(visitor) = self.visitor_indexes.get(ticket).copied() else { return };
         let former = std::mem::replace(&mut self.visitors[visitor as usize].state, became);
+        let step = TicketTransition { visitor, when, how: cause, became, until };
+
         self.actions.record_transition(former, became);
-        self.steps.push(TicketTransition { visitor, when, how: cause, became, until });
+        self.venue_wishes.record_transition(&step);
+        self.steps.push(step);
     }
 
     fn assign_draw_numbers(&mut self, when: EventTime, drawn: &DrawHeld) {

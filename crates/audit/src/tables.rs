@@ -12,6 +12,7 @@ mod seats;
 mod showings;
 mod till;
 mod times;
+mod venues;
 mod visitors;
 
 use std::collections::BTreeMap;
@@ -222,6 +223,8 @@ impl TableSource {
             |source| refusals::conflicts_table(&source.history),
             |source| refusals::refusals_table(&source.history),
             occupancy::occupancy_table,
+            |source| venues::venue_demand_table(&source.history),
+            |source| venues::visitor_venues_table(&source.history),
         ];
         history_tables(&self.history).into_iter().chain(more.into_iter().map(|table| table(self)))
     }

@@ -5,11 +5,14 @@ mod booking;
 mod hold;
 mod seat;
 mod ticket;
+mod venue;
 mod wait;
 
 use std::fmt;
 
 use usher_events::ids::{ActorHeader, Ticket};
+use usher_events::internal::name_key;
+use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 
 use crate::formatting::{Language, TimeFormatter};
@@ -156,11 +159,10 @@ impl LocalizedExplainer<'_> {
     }
 
     fn seat_labels_in_hall(&self, hall: &Hall, showing: u32, seats: &[u32]) -> String {
-        let showing =
-            self.history.halls.showing_at(showing).map_or("", |shown| shown.showing.showing.as_str());
+        let showing = self.history.halls.showing_at(showing).map(|shown| showing_label(&shown.showing));
         let labels: Vec<&str> =
             seats.iter().filter_map(|seat| hall.labels().get(*seat as usize)).map(|it| &**it).collect();
-        format!("{} ({showing})", labels.join(" "))
+        format!("{} ({})", labels.join(" "), showing.unwrap_or_default())
     }
 
     /// Formats a time, and adds its date if that differs from the date of `near`.
@@ -181,6 +183,20 @@ impl LocalizedExplainer<'_> {
         } else {
             self.language.format_duration(ms)
         }
+    }
+}
+
+/// Returns a showing's id with its description, such as `s41: Gangnam, Dune`.
+fn showing_label(showing: &Showing) -> String {
+    let id = &showing.showing;
+    describe_showing(showing).map_or_else(|| id.to_string(), |description| format!("{id}: {description}"))
+}
+
+/// Returns a showing's venue and title, or `None` if they would only repeat its id.
+fn describe_showing(Showing { showing, title, venue, .. }: &Showing) -> Option<String> {
+    match venue {
+        Some(venue) => Some(format!("{venue}, {title}")),
+        None => (name_key(title) != name_key(showing.as_str())).then(|| title.clone()),
     }
 }
 

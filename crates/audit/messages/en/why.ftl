@@ -90,6 +90,8 @@ why-never-admitted = Was never admitted.
 why-not-admitted-yet = Has not been admitted yet.
 why-never-readmitted = Was not admitted again after returning.
 why-not-readmitted-yet = Has not been admitted again since returning.
+why-no-other-turn = Did not get another turn.
+why-no-other-turn-yet = Has not had another turn yet.
 why-end-left = The visitor left at { $time }.
 why-end-removed = The ticket was removed at { $time }.
 why-end-closed = The sale closed at { $time }.
@@ -101,6 +103,41 @@ why-still-ahead =
        *[other] { $ahead } visitors were still waiting ahead.
     }
 why-sold-out = The seats first sold out at { $time }.
+
+## Waiting for a venue
+
+why-venue-stated = The request named { $venue } as the visitor's venue.
+why-chose-to-wait = Chose to wait for { $venue }, and kept the place.
+why-chose-to-wait-unstated = Chose to wait for a venue, and kept the place. The log does not say for which.
+why-venue-seats =
+    { $free ->
+        [0] { $venue } had no free seat.
+        [one] { $venue } had 1 free seat.
+       *[other] { $venue } had { $free } free seats.
+    }
+why-venue-reserved = That leaves out those reserved for wheelchair users and their companions: { $reserved }.
+why-venues-sold-out = Sold out during this turn, counting held seats as taken: { $venues }.
+why-venues-had-seats = No venue was sold out during this turn.
+why-wait-began = The wait began. It lasts until the visitor asks for another turn, and no miss is counted.
+why-wait-ended = Asked for another turn, with the same place.
+why-waited-for-venue = The visitor was waiting for a venue by choice for { $duration }.
+why-abandoned-while-waiting = The ticket ended during the wait for a venue, under the limit per address.
+why-still-waiting = Until then, the visitor was still waiting for { $venue }.
+why-still-waiting-unstated = Until then, the visitor was still waiting for a venue.
+why-none-came-back = No seats became free at { $venue } during the wait.
+why-came-back =
+    { $times ->
+        [one] Seats became free at { $venue } once during the wait, at { $time }.
+       *[other] Seats became free at { $venue } { $times } times during the wait, first at { $time }.
+    }
+why-came-back-peak =
+    { $free ->
+        [one] At most 1 was then free there.
+       *[other] At most { $free } were then free there.
+    }
+why-came-back-reserved = Reserved for wheelchair users and their companions among them: { $reserved }.
+why-none-came-back-unstated = During the wait, no seats became free at the venues that had been sold out.
+why-came-back-unstated = During the wait, seats became free at these venues that had been sold out: { $venues }.
 
 ## Holds
 

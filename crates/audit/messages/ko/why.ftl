@@ -76,6 +76,8 @@ why-never-admitted = 입장 차례를 받지 못했습니다.
 why-not-admitted-yet = 아직 입장 차례를 받지 못했습니다.
 why-never-readmitted = 돌아온 뒤에는 입장 차례를 다시 받지 못했습니다.
 why-not-readmitted-yet = 돌아온 뒤 아직 입장 차례를 다시 받지 못했습니다.
+why-no-other-turn = 입장 차례를 다시 받지 못했습니다.
+why-no-other-turn-yet = 아직 입장 차례를 다시 받지 못했습니다.
 why-end-left = { $time }에 대기열에서 나갔습니다.
 why-end-removed = { $time }에 대기표가 제거되었습니다.
 why-end-closed = { $time }에 판매가 종료되었습니다.
@@ -86,6 +88,32 @@ why-still-ahead =
        *[other] 그때 앞에서 { $ahead }명이 기다리고 있었습니다.
     }
 why-sold-out = 좌석은 { $time }에 처음 매진되었습니다.
+
+## Waiting for a venue. No particle that depends on the last letter follows a venue's name.
+
+why-venue-stated = 요청에 적힌 희망 극장은 { $venue }입니다.
+why-chose-to-wait = { $venue }의 좌석을 기다리기로 했습니다. 순서는 유지되었습니다.
+why-chose-to-wait-unstated = 원하는 극장의 좌석을 기다리기로 했습니다. 순서는 유지되었습니다. 어느 극장인지는 기록에 없습니다.
+why-venue-seats =
+    { $free ->
+        [0] { $venue }에는 남은 좌석이 없었습니다.
+       *[other] { $venue }에는 { $free }석이 남아 있었습니다.
+    }
+why-venue-reserved = 휠체어 이용자와 동반인 전용 { $reserved }석은 제외한 것입니다.
+why-venues-sold-out = 이 차례 중에 매진 상태였던 극장(선점된 좌석 포함): { $venues }.
+why-venues-had-seats = 이 차례 중에 매진된 극장은 없었습니다.
+why-wait-began = 극장 대기가 시작되었습니다. 방문자가 차례를 다시 요청할 때까지 이어지며, 놓친 횟수에 포함되지 않습니다.
+why-wait-ended = 원래 순서로 차례를 다시 요청했습니다.
+why-waited-for-venue = { $duration } 동안은 본인의 선택으로 극장의 좌석을 기다렸습니다.
+why-abandoned-while-waiting = 극장의 좌석을 기다리는 사이 접속지별 한도에 따라 대기표가 종료되었습니다.
+why-still-waiting = 그때까지 { $venue }의 좌석을 기다리고 있었습니다.
+why-still-waiting-unstated = 그때까지 원하는 극장의 좌석을 기다리고 있었습니다.
+why-none-came-back = 기다리는 동안 { $venue }에는 새로 나온 좌석이 없었습니다.
+why-came-back = 기다리는 동안 { $venue }에 좌석이 { $times }번 나왔고, 처음 나온 시각은 { $time }입니다.
+why-came-back-peak = 그때 남은 좌석은 최대 { $free }석이었습니다.
+why-came-back-reserved = 그중 { $reserved }석은 휠체어 이용자와 동반인 전용이었습니다.
+why-none-came-back-unstated = 기다리는 동안 매진 상태였던 극장에는 새로 나온 좌석이 없었습니다.
+why-came-back-unstated = 매진 상태였다가 기다리는 동안 좌석이 나온 극장: { $venues }.
 
 ## Holds
 

@@ -178,14 +178,16 @@ impl History {
     }
 
     fn are_others_present(&self, audience: &Audience) -> bool {
+        let waiting_for_venue = self.venue_wishes.waiting_visitors();
+        let counts =
+            |at: &&u32| is_present(self.visitors[**at as usize].state) || waiting_for_venue.contains(*at);
         let own = match audience {
-            Audience::Visitors(visitors) => {
-                visitors.iter().filter(|at| is_present(self.visitors[**at as usize].state)).count()
-            }
+            Audience::Visitors(visitors) => visitors.iter().filter(counts).count(),
             Audience::Source(_) | Audience::Queue => 0,
         };
+
         // Queue tickets keep their state after the close, but have nothing left to wait for.
-        !self.actions.is_closed && self.actions.present > own
+        !self.actions.is_closed && self.actions.present + waiting_for_venue.len() > own
     }
 
     /// Counts the visitors whom at least one of `actions` touched. They must be in log order.

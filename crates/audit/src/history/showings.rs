@@ -1,27 +1,12 @@
 //! How a showing changed over time.
 
-use usher_events::event::{Event, HallChanged, HouseSeatsReleased, ShowingAdded, ShowingChanged};
+use usher_events::internal::showings_in;
 use usher_events::plan::Showing;
 use usher_events::prices::Prices;
 
 use super::{EventTime, History, Hold, OpeningEvent};
 use crate::deadlines::allows_slow_payment;
 use crate::settings::{Difference, Settings};
-
-/// Returns the showings that an event adds or changes, in their new versions.
-pub(crate) fn showings_in(event: &Event) -> &[Showing] {
-    if let Event::OpeningScheduled(event) = event {
-        &event.showings
-    } else if let Event::ShowingAdded(ShowingAdded { showing, .. })
-    | Event::ShowingChanged(ShowingChanged { showing, .. })
-    | Event::HallChanged(HallChanged { showing, .. })
-    | Event::HouseSeatsReleased(HouseSeatsReleased { showing, .. }) = event
-    {
-        std::slice::from_ref(showing)
-    } else {
-        &[]
-    }
-}
 
 impl History {
     /// Returns each version of a showing, with the event that created it.

@@ -1,6 +1,8 @@
 //! Replays the seat ledger to find each seat's state at any time, and the numbers of seats for sale, held and
 //! sold.
 
+mod venue_seats;
+
 use std::sync::Arc;
 
 use usher_events::event::{Event, HallChanged, HouseSeatsReleased, ShowingChanged};
@@ -10,6 +12,7 @@ use usher_events::plan::SeatKind;
 use usher_events::states::SeatState;
 use usher_log::record::Offset;
 
+pub(crate) use self::venue_seats::VenueSeats;
 use super::{EventTime, History};
 use crate::deadlines;
 use crate::halls::{Hall, Halls, ShowingState};
@@ -214,6 +217,17 @@ impl History {
             }
         }
         series
+    }
+
+    /// Counts the seats of each showing that are not blocked. Withheld seats count, because they go back on sale.
+    pub(super) fn capacities(&self) -> impl Iterator<Item = usize> {
+        let mut showings = vec![ShowingReplay::default(); self.halls.showings.len()];
+        for (_, at, change) in &self.seat_changes.0 {
+            showings[*at as usize].apply(change, &mut SeatCounts::default());
+        }
+
+        let counts = |seat: &&ReplayedSeat| seat.state != SeatState::Blocked || seat.is_withheld;
+        showings.into_iter().map(move |showing| showing.seats.iter().filter(counts).count())
     }
 
     /// Counts the seats that were booked from the selected holds, in showings that are not cancelled.

@@ -6,6 +6,7 @@ use std::collections::{BTreeSet, HashMap};
 use maud::{Markup, html};
 use usher_events::event::{Event, GateChanged, HallChanged, PlanAdded, ShowingChanged};
 use usher_events::ids::{ActorHeader, SeatId, ShowingId};
+use usher_events::internal::showings_in;
 use usher_events::plan::{Money, Showing};
 use usher_events::{queue_events, sale_events, writer_events};
 use usher_halls::internal::{HallRecord, place_name, price_list};
@@ -14,7 +15,7 @@ use super::action_totals::{ActionTotals, kind_id};
 use super::benefits::find_seats;
 use super::{ReportPage, actor_without_reason, policy};
 use crate::formatting::format_count;
-use crate::history::{Action, ActionKind, Effect, Terms, showings_in};
+use crate::history::{Action, ActionKind, Effect, Terms};
 use crate::settings::{Difference, Settings};
 
 /// Maximum number of listed actions of one kind.

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 use usher_events::event::Event;
 use usher_events::ids::{OpeningId, PlanName, SeatId, ShowingId};
+use usher_events::internal::showings_in;
 use usher_events::plan::{Plan, Showing};
 use usher_events::rehearsal::is_rehearsal;
 use usher_events::time::{Timestamp, rfc3339};
@@ -14,7 +15,6 @@ use usher_halls::internal::{Period, hall_key, hall_name, occupied_periods, venue
 
 use super::sale::SaleState;
 use super::{RuleChecker, ShowingRef};
-use crate::history::showings_in;
 
 /// Showings that use one hall at overlapping times.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

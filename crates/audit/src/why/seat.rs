@@ -3,7 +3,9 @@
 use usher_events::time::Timestamp;
 
 use super::availability::AvailabilityHistory;
-use super::{ExplainError, Explanation, LocalizedExplainer, Statement, join_sentences, statement};
+use super::{
+    ExplainError, Explanation, LocalizedExplainer, Statement, describe_showing, join_sentences, statement,
+};
 use crate::history::{
     Booking, BookingFollowUp, EventTime, HoldChange, ReleasedFrom, SeatHolder, SeatLossReason, SeatRelease,
 };
@@ -64,7 +66,9 @@ impl LocalizedExplainer<'_> {
             _ => {
                 let each = |(at, seat): &(u32, u32)| {
                     let shown = &self.history.halls.showings[*at as usize];
-                    format!("{}/{}", shown.showing.showing, shown.hall.seats[*seat as usize])
+                    let description =
+                        describe_showing(&shown.showing).map(|it| format!(" ({it})")).unwrap_or_default();
+                    format!("{}/{}{description}", shown.showing.showing, shown.hall.seats[*seat as usize])
                 };
                 let all: Vec<String> = found.iter().take(10).map(each).collect();
                 Err(ExplainError::Ambiguous(name.to_owned(), all.join(", ")))

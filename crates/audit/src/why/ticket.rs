@@ -6,7 +6,7 @@ use usher_events::ids::Ticket;
 use super::{
     ExplainError, Explanation, LocalizedExplainer, Statement, join_sentences, seller_name, statement,
 };
-use crate::history::{EventTime, FreeSeats, Hold, TicketTransition, TransitionCause};
+use crate::history::{FreeSeats, Hold, TicketTransition, TransitionCause};
 use crate::messages::say;
 
 impl LocalizedExplainer<'_> {
@@ -97,6 +97,8 @@ impl LocalizedExplainer<'_> {
             ])
         };
         let is_in_lobby = step.became == TicketState::Lobby;
+        let is_choice_to_wait = self.history.is_choice_to_wait(step);
+        let venue_wait = self.running_venue_wait(before);
 
         let (event, says) = match step.how {
             TransitionCause::Joined if is_in_lobby => ("VisitorJoined", say!(language, "why-joined-lobby")),
@@ -109,7 +111,13 @@ impl LocalizedExplainer<'_> {
                 ("DrawHeld", with_ahead(say!(language, "why-drawn", number = number, drawn = drawn)))
             }
             TransitionCause::Moved => ("TicketMoved", say!(language, "why-ticket-moved")),
+            TransitionCause::FellSilent if is_choice_to_wait => {
+                ("VisitorsWentAway", say!(language, "why-wait-began"))
+            }
             TransitionCause::FellSilent => ("VisitorsWentAway", say!(language, "why-away")),
+            TransitionCause::CameBack if venue_wait.is_some() => {
+                ("VisitorsReturned", with_ahead(say!(language, "why-wait-ended")))
+            }
             TransitionCause::CameBack if is_in_lobby => ("VisitorsReturned", say!(language, "why-returned")),
             TransitionCause::CameBack => ("VisitorsReturned", with_ahead(say!(language, "why-returned"))),
             TransitionCause::Admitted => {
@@ -131,17 +139,26 @@ impl LocalizedExplainer<'_> {
                 )
             }
             TransitionCause::Missed => ("AdmissionsExpired", self.explain_missed_admission(step, before)),
-            TransitionCause::Entered => ("VisitorEntered", say!(language, "why-entered", until = until)),
+            TransitionCause::Entered => {
+                let entered = say!(language, "why-entered", until = until);
+                ("VisitorEntered", join_sentences([Some(entered), self.explain_stated_venue(step)]))
+            }
             TransitionCause::Left => ("VisitorLeft", say!(language, "why-left")),
             TransitionCause::Waitlisted => ("VisitorWaitlisted", say!(language, "why-waitlisted")),
+            TransitionCause::Requeued { .. } if is_choice_to_wait => {
+                ("VisitorsRequeued", self.explain_choice_to_wait(step, before))
+            }
             TransitionCause::Requeued { declined, waitlisted } => {
                 let ended = if declined {
-                    self.explain_ended_turn(step.when)
+                    self.explain_ended_turn(step, before)
                 } else {
                     say!(language, "why-requeued")
                 };
                 let listed = waitlisted.then(|| say!(language, "why-requeued-waitlisted"));
                 ("VisitorsRequeued", join_sentences([Some(ended), listed]))
+            }
+            TransitionCause::Abandoned if venue_wait.is_some() => {
+                ("TicketsAbandoned", say!(language, "why-abandoned-while-waiting"))
             }
             TransitionCause::Abandoned => ("TicketsAbandoned", say!(language, "why-abandoned")),
             TransitionCause::Removed => ("TicketsRemoved", self.explain_removal(step.when)?),
@@ -160,17 +177,23 @@ impl LocalizedExplainer<'_> {
             TransitionCause::Booked => return None,
         };
 
-        Some(statement(step.when, event, says))
+        // If this step ends the queue ticket too, the conclusion says which seats came back.
+        let finished_wait =
+            venue_wait.filter(|_| step.became != TicketState::Away && !step.became.is_final());
+        let meanwhile = finished_wait.and_then(|wait| self.explain_seats_meanwhile(&wait, step.when));
+
+        Some(statement(step.when, event, join_sentences([Some(says), meanwhile])))
     }
 
     /// Explains a turn that the visitor ended. Declining, leaving a sold-out sale and joining its waitlist all write
     /// the same event, so the explanation states how many seats were free and gives no motive.
-    fn explain_ended_turn(&self, when: EventTime) -> String {
-        let FreeSeats { all, wheelchair_spaces } = self.history.free_seats_at(when);
+    fn explain_ended_turn(&self, step: &TicketTransition, before: &[TicketTransition]) -> String {
+        let FreeSeats { all, wheelchair_spaces } = self.history.free_seats_at(step.when);
         join_sentences([
             Some(say!(self.language, "why-turn-ended", free = all)),
             (wheelchair_spaces > 0)
                 .then(|| say!(self.language, "why-turn-ended-wheelchair", spaces = wheelchair_spaces)),
+            self.explain_seats_after_turn(step, before).filter(|_| all > 0),
             Some(say!(self.language, "why-turn-ended-kept")),
         ])
     }

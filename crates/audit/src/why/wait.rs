@@ -52,19 +52,34 @@ impl LocalizedExplainer<'_> {
         let closed = self.history.closed_at().map(|when| (when, "why-end-closed"));
         let ended = gone.into_iter().chain(closed).min();
 
-        let outcome = match (steps.iter().any(|step| step.how == TransitionCause::Admitted), ended.is_some())
-        {
-            (false, true) => "why-never-admitted",
-            (false, false) => "why-not-admitted-yet",
-            (true, true) => "why-never-readmitted",
-            (true, false) => "why-not-readmitted-yet",
+        let (end, id) = ended.unwrap_or((self.history.last.0, "why-end-of-log"));
+        let ending = say!(self.language, id, time = self.format_time(end.at, since.at));
+
+        let while_queued =
+            &steps[..steps.partition_point(|step| step.when <= end && !step.became.is_final())];
+        if let Some(venue_wait) = self.running_venue_wait(while_queued) {
+            return Some(join_sentences([
+                Some(ending),
+                Some(self.explain_still_waiting(&venue_wait)),
+                self.explain_seats_meanwhile(&venue_wait, end),
+            ]));
+        }
+
+        let was_admitted = steps.iter().any(|step| step.how == TransitionCause::Admitted);
+        let has_returned = wait.iter().any(|step| step.how == TransitionCause::CameBack);
+        let outcome = match (was_admitted, has_returned, ended.is_some()) {
+            (false, _, true) => "why-never-admitted",
+            (false, _, false) => "why-not-admitted-yet",
+            (true, true, true) => "why-never-readmitted",
+            (true, true, false) => "why-not-readmitted-yet",
+            (true, false, true) => "why-no-other-turn",
+            (true, false, false) => "why-no-other-turn-yet",
         };
 
-        let (end, id) = ended.unwrap_or((self.history.last.0, "why-end-of-log"));
         let sold_out = self.history.sold_out_at().filter(|sold_out| *sold_out <= end);
         Some(join_sentences([
             Some(say!(self.language, outcome)),
-            Some(say!(self.language, id, time = self.format_time(end.at, since.at))),
+            Some(ending),
             Some(say!(self.language, "why-still-ahead", ahead = self.count_ahead(number, end))),
             Some(self.explain_delays(wait, number, since, end)),
             sold_out.map(|it| say!(self.language, "why-sold-out", time = self.format_time(it.at, since.at))),
@@ -97,7 +112,12 @@ impl LocalizedExplainer<'_> {
             );
             (pauses || ends).then_some((act.when.at, pauses))
         });
-        let absences = wait.iter().map(|step| (step.when.at, step.became == TicketState::Away));
+        let away = |by_choice: bool| {
+            wait.iter().map(move |step| {
+                let is_away = step.became == TicketState::Away;
+                (step.when.at, is_away && self.history.is_choice_to_wait(step) == by_choice)
+            })
+        };
 
         let lasting = |id, ms| {
             (ms >= MIN_EXPLAINED_DELAY_MS).then(|| say!(language, id, duration = self.format_duration(ms)))
@@ -109,7 +129,8 @@ impl LocalizedExplainer<'_> {
                 .filter(|policy| policy.only_while_seats_last)
                 .map(|_| say!(language, "why-while-seats-last")),
             lasting("why-paused", flag_true_duration_ms(pauses, from, until.at)),
-            lasting("why-was-away", flag_true_duration_ms(absences, from, until.at)),
+            lasting("why-waited-for-venue", flag_true_duration_ms(away(true), from, until.at)),
+            lasting("why-was-away", flag_true_duration_ms(away(false), from, until.at)),
         ])
     }
 

@@ -5,19 +5,18 @@ use std::cell::OnceCell;
 use std::collections::HashMap;
 
 use usher_events::event::TicketState;
+use usher_events::internal::showings_in;
 use usher_events::plan::Showing;
 use usher_events::policy::Policy;
 use usher_log::record::Offset;
 
-use crate::history::{
-    Buyer, EventTime, History, Hold, OpeningEvent, TicketTransition, TransitionCause, showings_in,
-};
+use crate::history::{Buyer, EventTime, History, Hold, OpeningEvent, TicketTransition, TransitionCause};
 use crate::report::policy;
 
 /// The numbers of live queue tickets at one moment.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct QueueCounts {
-    /// Visitors in the lobby or the queue who are present.
+    /// Visitors in the lobby or the queue who are present, or chose to wait for a venue.
     pub(super) waiting: i32,
     pub(super) away: i32,
     /// Visitors who are admitted or inside.
@@ -102,8 +101,10 @@ impl<'a> SaleIndex<'a> {
             let mut counts = QueueCounts::default();
             let after_record = |steps: &[TicketTransition]| {
                 for step in steps {
-                    counts.add(std::mem::replace(&mut states[step.visitor as usize], step.became), -1);
-                    counts.add(step.became, 1);
+                    let became =
+                        if self.history.is_choice_to_wait(step) { TicketState::Waiting } else { step.became };
+                    counts.add(std::mem::replace(&mut states[step.visitor as usize], became), -1);
+                    counts.add(became, 1);
                 }
                 (steps[0].when.offset, counts)
             };
