@@ -31,6 +31,7 @@ mod staff_actions;
 mod takings;
 mod till;
 mod timeline;
+mod venues;
 mod verdict;
 
 use base64::Engine as _;
@@ -48,6 +49,7 @@ use usher_halls::internal::place_name;
 use self::action_totals::{ActionTotals, KeyTotals};
 use self::benefits::Findings;
 use self::key_names::KeyNames;
+use self::venues::VenueFigures;
 use crate::formatting::{Language, TimeFormatter, api_name};
 use crate::halls::{Hall, ShowingState};
 use crate::history::{History, OpeningEvent};
@@ -98,6 +100,8 @@ pub struct ReportContent {
     pub takings: Takings,
     till: Till,
     actions: Vec<ActionTotals>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    venues: Vec<VenueFigures>,
     /// How many of the opening's records, counted from its first, every verified witness cosigned.
     witnessed_records: u64,
 }
@@ -113,6 +117,7 @@ impl<'a> Report<'a> {
             takings,
             till: self.history.till.clone(),
             actions: ActionTotals::all(self.history),
+            venues: VenueFigures::all(self.history),
             witnessed_records: self.judge.witnessed_records(),
         }
     }
@@ -165,6 +170,7 @@ struct ReportPage<'a> {
     takings: &'a Takings,
     witnessed_records: u64,
     actions: &'a [ActionTotals],
+    venues: &'a [VenueFigures],
     key_names: KeyNames<'a>,
     policy_changes: Vec<policy::SettingChange<'a>>,
     /// When the sale opened, or is scheduled to open. Chart time axes start here.
@@ -198,6 +204,7 @@ impl<'a> ReportPage<'a> {
             takings: &content.takings,
             witnessed_records: content.witnessed_records,
             actions: &content.actions,
+            venues: &content.venues,
             key_names: KeyNames::new(content.actions.iter().flat_map(|row| &row.keys).map(KeyTotals::name)),
             policy_changes: policy::setting_changes(report.history),
             opened_at: report.history.began_at(),
@@ -226,7 +233,8 @@ impl<'a> ReportPage<'a> {
                     (self.verdict_header())
                     main {
                         (self.violations_section()) (self.halls_figure()) (self.checks_section()) (self.timeline_section())
-                        (self.order_section()) (self.draw_section()) (self.removals_section()) (self.seats_section()) (self.takings_section())
+                        (self.venues_section()) (self.order_section()) (self.draw_section()) (self.removals_section())
+                        (self.seats_section()) (self.takings_section())
                         (self.till_section()) (self.money_section()) (self.staff_actions_section()) (self.incidents_section()) (self.proof_section())
                     }
                 }

@@ -173,6 +173,12 @@ lead-no-showings = This opening has no showings.
 lead-sold = Sold: { $sold } of { $seats } ({ $by_visitors } through the queue, { $by_staff } at the box office, { $by_channels } by sales channels).
 lead-staff = The box office was still holding { $seats }.
 lead-sold-out = The public sale first sold out at { $time }.
+lead-venues = { $sold_out } of { $venues } venues sold out.
+lead-still-waiting = { $n ->
+    [0] Nobody was still waiting for a venue.
+    [one] 1 visitor was still waiting for a venue.
+   *[other] { $n } visitors were still waiting for a venue.
+}
 lead-cancelled = { $n ->
     [one] The organiser cancelled 1 showing.
    *[other] The organiser cancelled { $n } showings.
@@ -327,6 +333,7 @@ limit-tail-why = Later records could have been cut off, and any record could hav
 
 evening-question = What happened?
 evening-answer = { $came } joined, and { $called } got a turn.
+evening-answer-seats = { $came } joined, { $called } got a turn, and { $buyers } booked.
 evening-chart = Visitors, admissions and staff actions over time
 evening-note = Dark areas are admitted visitors or sold seats. Grey areas are visitors who were waiting or inside, or held seats. A dashed line is the capacity. Blue marks are actions other than ordinary sales, numbered as in the lists below.
 chart-visitors = Visitors
@@ -339,6 +346,23 @@ chart-sampled = The chart shows one in { $n }.
 film-title = How one showing filled: { $showing }
 film-caption = Bookings that still stand, at their current seats.
 
+## Venues
+
+venues-question = Where did visitors go without seats?
+venues-text = A visitor counts for the venue that their latest request to wait named, or else their first entry. These are the senders’ statements, which the log cannot prove. Nor does it show whether a waiting visitor’s page was still open.
+venues-note = Each visitor is in the first of the last five columns that fits, as of the last record. A booking counts even if it was cancelled later, and without a stated venue it counts as elsewhere. A venue sold out when it first had no seat left to book, apart from house seats and reserved wheelchair spaces; seats may have come back since. Choices to wait, which this report counts neither as departures nor as absences: { $choices }.
+venues-all = All
+venues-not-stated = Not stated
+column-venue = Venue
+column-sold-out = First sold out
+column-seats-booked = Seats booked
+column-fans = Visitors
+column-booked-there = Booked there
+column-booked-elsewhere = Booked elsewhere
+column-asked-to-wait = Asked to wait
+column-queuing = Still queuing
+column-left-queue = Left
+
 ## Order and draw
 
 order-question = Was the order kept?
@@ -348,6 +372,7 @@ order-chart = Queue number by time of admission
 order-text = Each dot is one admission. { $in_turn } of { $all } came as soon as the queue reached that number.
 order-late = The others came later: { $away } because the visitor was marked away, and { $missed } because the visitor had missed an earlier turn. Thin lines show the delay.
 order-requeued = Another { $requeued } went to visitors who had found no seats, or declined them, in an earlier turn.
+order-waited = Another { $waited } went to visitors who had chosen to wait for a venue.
 draw-question = How was the order drawn?
 draw-held = The order follows from the seed, the lobby and a public random value.
 draw-open-to-influence = The order was computed correctly, but the organiser could have influenced it.

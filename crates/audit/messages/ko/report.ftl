@@ -167,6 +167,11 @@ lead-no-showings = 등록된 회차가 없습니다.
 lead-sold = { $seats } 중 { $sold }석이 판매되었습니다(대기열 { $by_visitors }석, 매표소 { $by_staff }석, 판매 창구 { $by_channels }석).
 lead-staff = 매표소가 { $seats }을 선점 중이었습니다.
 lead-sold-out = 일반 판매가 처음 매진된 시각은 { $time }입니다.
+lead-venues = 극장 { $venues }곳 중 { $sold_out }곳이 매진되었습니다.
+lead-still-waiting = { $n ->
+    [0] 원하는 극장의 좌석을 계속 기다리던 방문자는 없었습니다.
+   *[other] { $n }명은 원하는 극장의 좌석을 계속 기다리고 있었습니다.
+}
 lead-cancelled = 주최 측이 { $n }개 회차를 취소했습니다.
 lead-not-closed = 마지막 기록 시점에는 아직 종료되지 않았습니다.
 notice-draw = 주최 측이 추첨에 영향을 줄 수 있는 방식입니다.
@@ -312,6 +317,7 @@ limit-tail-why = 이후의 기록이 잘렸을 수 있고, 증인이 공동 서�
 
 evening-question = 어떻게 진행되었나?
 evening-answer = { $came }이 참여했고, { $called }명에게 차례가 돌아갔습니다.
+evening-answer-seats = { $came }이 참여해 { $called }명이 차례를 받았고, { $buyers }명이 예매했습니다.
 evening-chart = 시간에 따른 방문자, 입장, 직원 조치
 evening-note = 짙은 영역은 입장 허가를 받은 방문자나 판매된 좌석, 회색 영역은 대기 중이거나 이용 중인 방문자 또는 선점된 좌석입니다. 점선은 정원입니다. 파란색 표시는 일반 판매 외의 조치이며 번호는 아래 목록과 같습니다.
 chart-visitors = 방문자
@@ -324,6 +330,23 @@ chart-sampled = 그래프에는 { $n }건 중 1건만 표시했습니다.
 film-title = 좌석이 채워진 과정: { $showing }
 film-caption = 취소되지 않은 예매를 현재 좌석 기준으로 표시했습니다.
 
+## Venues
+
+venues-question = 어느 극장에서 좌석을 구하지 못했나?
+venues-text = 방문자는 마지막 대기 요청에 적힌 극장으로, 그것이 없으면 첫 입장 요청에 적힌 극장으로 집계합니다. 이는 요청을 보낸 쪽의 진술이며 로그로 증명할 수 없습니다. 기다리던 방문자의 페이지가 계속 열려 있었는지도 알 수 없습니다.
+venues-note = 각 방문자는 마지막 기록을 기준으로 오른쪽 다섯 열 중 처음 해당하는 열에 들어갑니다. 나중에 취소한 예매도 포함하며, 극장을 밝히지 않은 방문자의 예매는 다른 극장 예매로 셉니다. 매진 시각은 매표소 몫과 휠체어 전용석을 빼고 예매할 좌석이 처음 없어진 때이며, 그 뒤에 좌석이 다시 나왔을 수 있습니다. 극장 대기 신청 { $choices }건은 이 보고서에서 이탈이나 자리 비움으로 세지 않습니다.
+venues-all = 전체
+venues-not-stated = 밝히지 않음
+column-venue = 극장
+column-sold-out = 첫 매진
+column-seats-booked = 예매 좌석
+column-fans = 방문자
+column-booked-there = 해당 극장 예매
+column-booked-elsewhere = 다른 극장 예매
+column-asked-to-wait = 극장 대기
+column-queuing = 대기·선택 중
+column-left-queue = 이탈
+
 ## Order and draw
 
 order-question = 순서가 지켜졌나?
@@ -333,6 +356,7 @@ order-chart = 입장 허가 시각과 대기 번호
 order-text = 점 하나가 입장 허가 한 건입니다. { $all }건 중 { $in_turn }건은 차례가 되자마자 이루어졌습니다.
 order-late = 나머지 중 { $away }건은 자리 비움으로 기록되어, { $missed }건은 앞선 차례를 놓쳐서 늦어졌습니다. 가는 선은 늦어진 시간입니다.
 order-requeued = 그 밖의 { $requeued }건은 앞선 차례에 좌석이 없었거나 좌석을 사양한 방문자의 입장입니다.
+order-waited = 그 밖의 { $waited }건은 원하는 극장의 좌석을 기다리기로 했던 방문자의 입장입니다.
 draw-question = 순서는 어떻게 추첨했나?
 draw-held = 순서는 시드, 대기실 명단, 공개 난수로 계산한 결과와 같습니다.
 draw-open-to-influence = 순서는 올바르게 계산되었지만, 주최 측이 영향을 줄 수 있었습니다.

@@ -60,6 +60,7 @@ pub struct ReportFigures {
     pub chain: String,
     pub held: bool,
     pub rules: Vec<RuleFinding>,
+    /// The rule checker's totals. Waits for a venue count neither in `went_away` nor in `returned`.
     pub totals: AuditTotals,
     #[serde(with = "rfc3339")]
     pub opened_at: Timestamp,
@@ -136,7 +137,7 @@ impl ReportFigures {
                 .into_iter()
                 .map(|rule| rule_finding(&validator.referee, rule, reasons_omitted))
                 .collect(),
-            totals: validator.referee.totals(),
+            totals: without_venue_waits(validator.referee.totals(), history),
             opened_at: history.began_at(),
             came: history.visitors.len(),
             called: turns.called,
@@ -172,6 +173,16 @@ impl ReportFigures {
             figures.removals.iter_mut().for_each(|removal| removal.reason.clear());
         }
         figures
+    }
+}
+
+fn without_venue_waits(totals: AuditTotals, history: &History) -> AuditTotals {
+    let waits = history.wait_counts();
+
+    AuditTotals {
+        went_away: totals.went_away.saturating_sub(waits.started),
+        returned: totals.returned.saturating_sub(waits.returned),
+        ..totals
     }
 }
 

@@ -12,9 +12,10 @@ use crate::rule_checker::RuleChecker;
 #[serde(rename_all = "kebab-case")]
 pub enum UnprovableKind {
     /// Whether visitors were really absent. Counts the times that one was marked away or missed an admission.
+    /// A choice to wait for a venue is no absence.
     Away,
     /// Whether visitors really left. Counts the times that one is recorded as leaving the queue or ending the
-    /// visit.
+    /// visit. A choice to wait for a venue is neither.
     Left,
     /// Whether one person had several places, because joins needed no identity claim.
     Anonymous,
@@ -53,8 +54,13 @@ pub(super) fn find_unprovable(
     checker: &RuleChecker,
     figures: &ReportFigures,
 ) -> Vec<Unprovable> {
-    let steps =
-        |kinds: [TransitionCause; 2]| history.steps.iter().filter(|step| kinds.contains(&step.how)).count();
+    let steps = |kinds: [TransitionCause; 2]| {
+        history
+            .steps
+            .iter()
+            .filter(|step| kinds.contains(&step.how) && !history.is_choice_to_wait(step))
+            .count()
+    };
     let declines =
         steps([false, true].map(|waitlisted| TransitionCause::Requeued { declined: true, waitlisted }));
     let ever = |has: fn(&Policy) -> bool| history.policies().any(|(_, policy)| has(policy));

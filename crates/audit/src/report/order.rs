@@ -27,6 +27,8 @@ struct Admission {
     had_missed_turn: bool,
     /// Whether the visitor's previous turn ended without seats.
     was_requeued: bool,
+    /// Whether that was because they chose to wait for a venue.
+    had_chosen_to_wait: bool,
 }
 
 #[allow(clippy::cast_precision_loss, reason = "visitor counts are far below 2^52")]
@@ -77,6 +79,7 @@ impl ReportPage<'_> {
     fn admissions(&self) -> Vec<Admission> {
         let mut missed = vec![false; self.history.visitors.len()];
         let mut requeued = missed.clone();
+        let mut chose_to_wait = missed.clone();
         // A visitor's turn came when their queue number, or a greater one, was first admitted.
         let mut admissions: Vec<Admission> = Vec::new();
         let mut reached: Vec<(u32, Timestamp)> = Vec::new();
@@ -84,6 +87,7 @@ impl ReportPage<'_> {
             let visitor = step.visitor as usize;
             missed[visitor] |= step.how == TransitionCause::Missed;
             requeued[visitor] |= matches!(step.how, TransitionCause::Requeued { .. });
+            chose_to_wait[visitor] |= self.history.is_choice_to_wait(step);
             if step.how != TransitionCause::Admitted {
                 continue;
             }
@@ -102,6 +106,7 @@ impl ReportPage<'_> {
                 due_at,
                 had_missed_turn: missed[visitor] && !requeued[visitor],
                 was_requeued: std::mem::take(&mut requeued[visitor]),
+                had_chosen_to_wait: std::mem::take(&mut chose_to_wait[visitor]),
             });
         }
         admissions
@@ -140,6 +145,7 @@ impl ReportPage<'_> {
         let later = admissions.iter().filter(late).count();
         let missed = admissions.iter().filter(late).filter(|admission| admission.had_missed_turn).count();
         let requeued = admissions.iter().filter(late).filter(|admission| admission.was_requeued).count();
+        let waited = admissions.iter().filter(late).filter(|admission| admission.had_chosen_to_wait).count();
 
         self.section(
             "order",
@@ -150,7 +156,8 @@ impl ReportPage<'_> {
                     // Explain late admissions by the visitors' absence only if the admission order rule held.
                     @if later > 0 && self.rule_holds(Rule::Order) {
                         " " (t!(self, "order-late", away = later - missed - requeued, missed = missed))
-                        @if requeued > 0 { " " (t!(self, "order-requeued", requeued = requeued)) }
+                        @if requeued > waited { " " (t!(self, "order-requeued", requeued = requeued - waited)) }
+                        @if waited > 0 { " " (t!(self, "order-waited", waited = waited)) }
                     }
                 }
                 (self.scatter_plot("order-chart", &axis, (max_number, 470), shapes))

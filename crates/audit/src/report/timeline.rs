@@ -129,11 +129,9 @@ impl ReportPage<'_> {
             (axis.tick_labels(bottom, self.clock))
         };
 
-        let answer =
-            t!(self, "evening-answer", came = self.count_with_unit("visitors", came), called = called);
         self.section(
             "evening",
-            &answer,
+            &self.timeline_answer(),
             html! {
                 (plot(bottom + 24, &t!(self, "evening-chart"), chart))
                 (legend)
@@ -141,6 +139,18 @@ impl ReportPage<'_> {
                 (self.hall_snapshots())
             },
         )
+    }
+
+    /// States how far the visitors got. Where seats are sold, a turn alone does not mean that a visitor was served.
+    fn timeline_answer(&self) -> String {
+        let came = self.count_with_unit("visitors", self.figures.came);
+        let id = if self.has_seats() { "evening-answer-seats" } else { "evening-answer" };
+        let answer = t!(self, id, came = came, called = self.figures.called, buyers = self.figures.buyers);
+
+        match self.still_waiting_count() {
+            0 => answer,
+            waiting => format!("{answer} {}", t!(self, "lead-still-waiting", n = waiting)),
+        }
     }
 
     /// Renders the markers of staff actions, and their legend.

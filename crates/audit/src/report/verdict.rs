@@ -107,6 +107,7 @@ impl ReportPage<'_> {
             (by_staff > 0).then(|| t!(self, "lead-staff", seats = self.count_with_unit("seats", by_staff))),
         );
         lead.extend(figures.sold_out_at.map(|at| t!(self, "lead-sold-out", time = self.date_time(at))));
+        lead.extend(self.venues_summary());
 
         let cancelled = self.history.halls.showings.iter().filter(|shown| shown.showing.cancelled).count();
         lead.extend((cancelled > 0).then(|| t!(self, "lead-cancelled", n = cancelled)));

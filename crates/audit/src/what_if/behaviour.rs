@@ -100,7 +100,9 @@ impl VisitorBehaviour {
         let mut in_vain = Vec::new();
         for (visitor, steps) in (0..).zip(&by_visitor) {
             people.record_presence(visitor, steps);
-            let visit = observed_visit(steps, &holds[visitor as usize]);
+            let holds = &holds[visitor as usize];
+            let steps = skip_venue_waits(history, steps, holds);
+            let visit = observed_visit(steps, holds);
             let came = steps.iter().find(|step| step.how == TransitionCause::Entered);
             let visit = visit.filter(|visit| {
                 let is_informative = !visit.holds.is_empty() || came.is_none_or(|came| has_choice(came.when));
@@ -112,7 +114,7 @@ impl VisitorBehaviour {
 
             // The simulation copies only typical visitors' behaviour. Waitlisted visitors have longer to enter, removed
             // ones had their turn ended by staff, and requeued ones found no seats, so none of them is typical.
-            let is_typical = !steps.iter().any(|step| {
+            let is_typical = !by_visitor[visitor as usize].iter().any(|step| {
                 matches!(
                     step.how,
                     TransitionCause::Waitlisted | TransitionCause::Removed | TransitionCause::Requeued { .. }
@@ -162,6 +164,20 @@ impl VisitorBehaviour {
 /// A hold, when and how it ended, when it was paid for, and whether that payment was slow.
 type HoldOutcome<'a> = (&'a Hold, Option<(EventTime, HoldEnd)>, Option<EventTime>, bool);
 
+/// Leaves out the turns in which a visitor chose to wait for a venue, if they held seats afterwards. The simulation gives
+/// each visitor one turn, and would otherwise count such a buyer as having left without seats.
+fn skip_venue_waits<'a>(
+    history: &History,
+    steps: &'a [TicketTransition],
+    holds: &[HoldOutcome<'_>],
+) -> &'a [TicketTransition] {
+    let Some((first_hold, ..)) = holds.first() else { return steps };
+    let last_wait =
+        steps.iter().rposition(|step| step.when < first_hold.created_at() && history.is_choice_to_wait(step));
+
+    &steps[last_wait.unwrap_or(0)..]
+}
+
 /// Returns a visitor's visit after their first admission, or after the second if they missed the first.
 /// Returns `None` if the log does not contain the whole visit.
 fn observed_visit(steps: &[TicketTransition], holds: &[HoldOutcome<'_>]) -> Option<ObservedVisit> {
@@ -171,6 +187,12 @@ fn observed_visit(steps: &[TicketTransition], holds: &[HoldOutcome<'_>]) -> Opti
     if next.how == TransitionCause::Entered {
         return visit_from_entry(steps, holds, first, *next);
     }
+    // A visitor who declines without entering has not missed the turn, and frees the slot at that moment.
+    if matches!(next.how, TransitionCause::Requeued { declined: true, .. }) {
+        let left_after_ms = next.when.at.ms_since(first.when.at);
+        return Some(ObservedVisit { entered_after_ms: Some(0), left_after_ms, ..ObservedVisit::default() });
+    }
+
     let rest = &steps[admission + 2..];
     let again = rest
         .iter()

@@ -1,0 +1,175 @@
+//! Renders what the report says about a sale at several venues: which sold out, and what became of their fans.
+
+use std::cmp::Reverse;
+
+use maud::{Markup, html};
+use serde::Serialize;
+use usher_events::internal::FanOutcome;
+use usher_events::time::{Timestamp, rfc3339};
+
+use super::ReportPage;
+use crate::formatting::format_count;
+use crate::history::{History, VenueTotals};
+
+/// The `column-*` messages of the table's counts, in the order of [`VenueFigures::counts`].
+const COUNT_COLUMNS: [&str; 8] = [
+    "seats",
+    "seats-booked",
+    "fans",
+    "booked-there",
+    "booked-elsewhere",
+    "asked-to-wait",
+    "queuing",
+    "left-queue",
+];
+
+/// A venue's seats, and the visitors who stated it. The fields are those of the table `venue_demand_v1`.
+#[derive(Debug, Clone, Serialize)]
+pub(super) struct VenueFigures {
+    /// `None` for the visitors who stated no venue, and the showings that name none.
+    venue: Option<String>,
+    region: Option<String>,
+    seats: u64,
+    seats_booked: u64,
+    #[serde(with = "rfc3339::option")]
+    sold_out_at: Option<Timestamp>,
+    fans: u64,
+    booked_there: u64,
+    booked_elsewhere: u64,
+    asked_to_wait: u64,
+    queuing: u64,
+    left_queue: u64,
+}
+
+impl VenueFigures {
+    /// Returns the figures of each venue, first those for which the most visitors waited, and last the part for no
+    /// venue. It is empty if the sale had only one venue, and nobody chose to wait.
+    pub(super) fn all(history: &History) -> Vec<Self> {
+        let mut venues = Vec::from_iter(history.venue_totals().iter().filter_map(Self::of));
+        if count_named(&venues) < 2 && history.wait_counts().started == 0 {
+            return Vec::new();
+        }
+
+        venues.sort_by_key(|it| {
+            (it.venue.is_none(), Reverse(it.asked_to_wait), it.sold_out_at.is_none(), it.sold_out_at)
+        });
+        venues
+    }
+
+    /// Returns `None` for a venue of which nothing is left to say, such as one that staff have renamed.
+    fn of(totals: &VenueTotals<'_>) -> Option<Self> {
+        let demand = totals.demand;
+        let fans = |outcome| u64::try_from(demand.fans(outcome)).unwrap_or_default();
+        let figures = Self {
+            venue: demand.name.clone(),
+            region: demand.region.clone(),
+            seats: totals.seats as u64,
+            seats_booked: totals.seats_booked as u64,
+            sold_out_at: demand.sold_out_at,
+            fans: FanOutcome::ALL.into_iter().map(fans).sum(),
+            booked_there: fans(FanOutcome::BookedThere),
+            booked_elsewhere: fans(FanOutcome::BookedElsewhere),
+            asked_to_wait: fans(FanOutcome::AskedToWait),
+            queuing: fans(FanOutcome::Queuing),
+            left_queue: fans(FanOutcome::Left),
+        };
+
+        (totals.has_showings || figures.fans > 0 || figures.sold_out_at.is_some()).then_some(figures)
+    }
+
+    fn counts(&self) -> [u64; COUNT_COLUMNS.len()] {
+        [
+            self.seats,
+            self.seats_booked,
+            self.fans,
+            self.booked_there,
+            self.booked_elsewhere,
+            self.asked_to_wait,
+            self.queuing,
+            self.left_queue,
+        ]
+    }
+}
+
+fn count_named(venues: &[VenueFigures]) -> usize {
+    venues.iter().filter(|it| it.venue.is_some()).count()
+}
+
+impl ReportPage<'_> {
+    /// States how many venues sold out, and how many visitors still waited for one.
+    pub(super) fn venues_summary(&self) -> Option<String> {
+        let sold_out = self.venues.iter().filter(|it| it.sold_out_at.is_some()).count();
+
+        (!self.venues.is_empty()).then(|| {
+            let venues = t!(self, "lead-venues", sold_out = sold_out, venues = count_named(self.venues));
+            format!("{venues} {}", t!(self, "lead-still-waiting", n = self.still_waiting_count()))
+        })
+    }
+
+    /// Counts the visitors who had asked to wait for a venue, and were still without seats at the last record.
+    pub(super) fn still_waiting_count(&self) -> u64 {
+        self.venues.iter().map(|it| it.asked_to_wait).sum()
+    }
+
+    pub(super) fn venues_section(&self) -> Markup {
+        let Some(answer) = self.venues_summary() else { return html! {} };
+        let labels = COUNT_COLUMNS.map(|column| t!(self, &format!("column-{column}")));
+        let totals = std::array::from_fn(|nth| self.venues.iter().map(|it| it.counts()[nth]).sum());
+
+        let cells = |counts: [u64; COUNT_COLUMNS.len()]| {
+            html! {
+                @for (count, label) in counts.into_iter().zip(&labels) {
+                    td.n.zero[count == 0] data-label=(label) { (format_count(count)) }
+                }
+            }
+        };
+
+        self.section(
+            "venues",
+            &answer,
+            html! {
+                p { (t!(self, "venues-text")) }
+                p.note { (t!(self, "venues-note", choices = self.history.wait_counts().started)) }
+                table.venues {
+                    thead { tr {
+                        th scope="col" { (t!(self, "column-venue")) }
+                        th scope="col" { (t!(self, "column-sold-out")) }
+                        @for label in &labels { th.n scope="col" { (label) } }
+                    } }
+                    tbody {
+                        tr {
+                            th.total scope="row" { (t!(self, "venues-all")) }
+                            td.zero {}
+                            (cells(totals))
+                        }
+                        @for venue in self.venues {
+                            "\n" tr { (self.venue_heading(venue)) (self.sell_out_cell(venue)) (cells(venue.counts())) }
+                        }
+                    }
+                }
+            },
+        )
+    }
+
+    fn venue_heading(&self, figures: &VenueFigures) -> Markup {
+        html! {
+            th scope="row" {
+                @if let Some(name) = &figures.venue { (name) } @else { i { (t!(self, "venues-not-stated")) } }
+                @if let Some(region) = &figures.region { " " small { (region) } }
+            }
+        }
+    }
+
+    /// Renders when a venue first sold out. The date is left out on the day on which the sale opened.
+    fn sell_out_cell(&self, figures: &VenueFigures) -> Markup {
+        let Some(at) = figures.sold_out_at else { return html! { td.zero {} } };
+        let day = self.clock.day(at);
+
+        html! {
+            td data-label=(t!(self, "column-sold-out")) {
+                @if day != self.clock.day(self.opened_at) { time { (day) } " " }
+                time { (self.clock.time(at)) }
+            }
+        }
+    }
+}
