@@ -9,7 +9,7 @@ use tokio::time::Instant;
 use usher_http::problem::{Problem, ProblemType};
 use usher_log::Partition;
 use usher_log::record::Offset;
-use usher_projector::progress::Progress;
+use usher_projector::progress::{EndOffset, Progress};
 use usher_projector::store::{AsOf, ViewError};
 
 use crate::state::{QueryServices, view_unavailable};
@@ -24,14 +24,19 @@ const MAX_READ_AGE: Duration = Duration::from_secs(3);
 const MIN_RECHECK_INTERVAL: Duration = Duration::from_millis(20);
 /// Timeout for reading the views' positions.
 const PROGRESS_TIMEOUT: Duration = Duration::from_secs(1);
-/// A non-empty view that makes no progress for this long is not being refilled. Its projection has halted,
-/// which is reported to operators elsewhere.
+/// A non-empty view that makes no progress for this long is not being refilled. Its projection has halted, so it is
+/// served as it is, unless this process has seen it at a later position.
 const STALL_THRESHOLD: Duration = Duration::from_secs(30);
 
 /// The current and highest observed position of one view of one partition.
 #[derive(Debug, Clone, Copy)]
 struct ViewProgress {
     position: Offset,
+    /// The highest position that this process has observed. Only a shorter log lowers it.
+    highest_position: Offset,
+    /// The log's last known end when the view reached its highest position. Ends are stored only once a second, so
+    /// this one may be below that position although the log has lost nothing.
+    end_at_highest_position: Option<EndOffset>,
     /// The position that the view must reach: its highest so far, or initially the log's end.
     high_water_mark: Offset,
     /// The view's highest position as of a few seconds ago, and when that was recorded.
@@ -40,24 +45,50 @@ struct ViewProgress {
 }
 
 impl ViewProgress {
+    fn new(position: Offset, end: Option<EndOffset>, now: Instant) -> Self {
+        Self {
+            position,
+            highest_position: position,
+            end_at_highest_position: end,
+            high_water_mark: end.map_or(0, |end| end.offset),
+            earlier_high_water_mark: (0, now),
+            position_changed_at: now,
+        }
+    }
+
     fn is_filled(&self) -> bool {
         self.position >= self.high_water_mark
     }
 
-    /// Records an observed position, given the log's recent `end` offset.
-    fn record_position(&mut self, position: Offset, end: Offset, now: Instant) {
+    fn is_stalled(&self, now: Instant) -> bool {
+        now.duration_since(self.position_changed_at) >= STALL_THRESHOLD
+    }
+
+    /// Records an observed position, given the log's last known `end`.
+    fn record_position(&mut self, position: Offset, end: Option<EndOffset>, now: Instant) {
         if position != self.position {
+            self.position = position;
             self.position_changed_at = now;
         }
-        let is_stalled = position > 0 && now.duration_since(self.position_changed_at) >= STALL_THRESHOLD;
         if now.duration_since(self.earlier_high_water_mark.1) >= MAX_READ_AGE {
             self.earlier_high_water_mark = (self.high_water_mark, now);
         }
-        // Cap the required position at the log's end, in case a shorter log has replaced the previous one.
-        self.high_water_mark =
-            if is_stalled { position } else { self.high_water_mark.max(position).min(end.max(position)) };
+
+        // The view can never pass the end of a shorter log that has replaced the previous one.
+        if let Some(end) = end.filter(|_| end != self.end_at_highest_position) {
+            self.highest_position = self.highest_position.min(end.offset.max(position));
+            self.high_water_mark = self.high_water_mark.min(end.offset);
+        }
+        if position > self.highest_position {
+            self.highest_position = position;
+            self.end_at_highest_position = end;
+        }
+
+        if position > 0 && self.is_stalled(now) {
+            self.high_water_mark = self.highest_position;
+        }
+        self.high_water_mark = self.high_water_mark.max(self.highest_position);
         self.earlier_high_water_mark.0 = self.earlier_high_water_mark.0.min(self.high_water_mark);
-        self.position = position;
     }
 }
 
@@ -66,6 +97,9 @@ impl ViewProgress {
 struct PartitionProgress {
     queue: Option<ViewProgress>,
     booking: Option<ViewProgress>,
+    /// The most recent of the log's ends that any store has reported. A store that goes back in time reports an older
+    /// one, which must not be mistaken for a shorter log.
+    end: Option<EndOffset>,
     observed_at: Option<Instant>,
 }
 
@@ -103,6 +137,7 @@ impl RebuildGuard {
         let Some(slot) = self.partition_state(partition) else { return Ok(()) };
         let known = *slot.progress.lock();
         match known.of(views).find(|view| !view.is_filled()) {
+            Some(view) if view.is_stalled(Instant::now()) => Err(view_stalled_error()),
             Some(view) => Err(view_filling_error(view.position, view.high_water_mark)),
             None if known.observed_at.is_none() => Err(view_filling_error(0, 0)),
             None => Ok(()),
@@ -141,20 +176,16 @@ impl RebuildGuard {
     fn record_progress(&self, partition: Partition, progress: &[Progress], now: Instant) -> bool {
         let Some(slot) = self.partition_state(partition) else { return true };
         let mut known = slot.progress.lock();
-        let end = progress.iter().filter_map(|known| known.end).map(|end| end.offset).max().unwrap_or(0);
-        let mut is_filled = true;
+        let ends = progress.iter().filter_map(|known| known.end);
+        known.end = known.end.into_iter().chain(ends).max_by_key(|end| end.at);
         known.observed_at = Some(now);
-        let PartitionProgress { queue, booking, .. } = &mut *known;
+
+        let mut is_filled = true;
+        let PartitionProgress { queue, booking, end, .. } = &mut *known;
         for (name, view) in [("queue", queue), ("booking", booking)] {
             let Some(found) = progress.iter().find(|known| known.projection == name) else { continue };
-            let position = found.position;
-            let view = view.get_or_insert(ViewProgress {
-                position,
-                high_water_mark: end,
-                earlier_high_water_mark: (0, now),
-                position_changed_at: now,
-            });
-            view.record_position(position, end, now);
+            let view = view.get_or_insert_with(|| ViewProgress::new(found.position, *end, now));
+            view.record_position(found.position, *end, now);
             is_filled &= view.is_filled();
         }
         is_filled
@@ -165,6 +196,11 @@ fn view_filling_error(position: Offset, mark: Offset) -> Problem {
     let percent = position.saturating_mul(100) / mark.max(1);
     let detail = format!("the view was lost and is being rebuilt: {percent} % complete");
     Problem::of(ProblemType::ViewFilling).detail(detail)
+}
+
+fn view_stalled_error() -> Problem {
+    Problem::of(ProblemType::ViewFilling)
+        .detail("the view has lost data and is not catching up: check that a projector is running and ready")
 }
 
 impl QueryServices {
@@ -218,7 +254,6 @@ pub(crate) async fn poll_progress(services: Weak<QueryServices>) {
 #[cfg(test)]
 mod tests {
     use usher_events::time::Timestamp;
-    use usher_projector::progress::EndOffset;
 
     use super::*;
 
@@ -231,6 +266,23 @@ mod tests {
             let progress = Progress { projection: "queue".to_owned(), position, end };
             rebuild_guard.record_progress(0, &[progress], started + Duration::from_secs(after_s));
             rebuild_guard.check(0, RequiredViews::Queue).is_ok()
+        })
+    }
+
+    /// Returns the progress of a view, with the log's end as a projector stored it at a given second.
+    fn stored(projection: &str, position: Offset, end: Option<(Offset, i64)>) -> Progress {
+        let end = end.map(|(offset, at_s)| EndOffset { offset, at: Timestamp(at_s * 1_000) });
+        Progress { projection: projection.to_owned(), position, end }
+    }
+
+    /// Returns whether the views are served after each poll. The polls are a minute apart.
+    fn is_served_after_each_poll<const N: usize>(polls: [&[Progress]; N]) -> [bool; N] {
+        let rebuild_guard = RebuildGuard::new(1);
+        let mut now = Instant::now();
+        polls.map(|progress| {
+            now += Duration::from_secs(60);
+            rebuild_guard.record_progress(0, progress, now);
+            rebuild_guard.check(0, RequiredViews::Both).is_ok()
         })
     }
 
@@ -272,7 +324,7 @@ mod tests {
     }
 
     #[test]
-    fn stalled_view_is_served_after_30_seconds_unless_it_is_empty() {
+    fn new_process_serves_a_stalled_view_after_30_seconds_unless_it_is_empty() {
         assert_eq!(
             is_served_after_each([(400, 500, 0), (400, 600, 29), (400, 700, 30)]),
             [false, false, true]
@@ -287,6 +339,57 @@ mod tests {
     #[test]
     fn shorter_replacement_log_lowers_the_required_position() {
         assert_eq!(is_served_after_each([(900, 900, 0), (0, 20, 1), (20, 20, 2)]), [true, false, true]);
+    }
+
+    #[test]
+    fn view_that_went_back_in_time_is_not_served_however_long_it_stalls() {
+        let observations = [(900, 900, 0), (400, 900, 1), (400, 900, 31), (400, 950, 600), (900, 950, 601)];
+        assert_eq!(is_served_after_each(observations), [true, false, false, false, true]);
+    }
+
+    #[test]
+    fn halted_view_that_was_served_is_refused_once_it_goes_back_in_time() {
+        let observations = [(400, 500, 0), (400, 500, 30), (300, 500, 31), (300, 500, 90), (400, 500, 91)];
+        assert_eq!(is_served_after_each(observations), [false, true, false, false, true]);
+    }
+
+    #[test]
+    fn log_end_that_went_back_in_time_with_the_view_is_not_a_shorter_log() {
+        for end in [Some((400, 10)), None] {
+            let current = [stored("queue", 900, Some((900, 50)))];
+            let restored = [stored("queue", 400, end)];
+            assert_eq!(is_served_after_each_poll([&current, &restored, &restored]), [true, false, false]);
+        }
+    }
+
+    #[test]
+    fn log_end_that_was_stored_before_the_views_last_step_is_not_a_shorter_log() {
+        let [current, restored] = [900, 895].map(|position| [stored("queue", position, Some((890, 50)))]);
+        assert_eq!(is_served_after_each_poll([&current, &restored, &restored]), [true, false, false]);
+    }
+
+    #[test]
+    fn shorter_log_is_noticed_although_a_stopped_projection_still_reports_the_old_end() {
+        let poll =
+            |position, end| [stored("queue", position, Some(end)), stored("webhooks", 900, Some((900, 50)))];
+        let polls = [poll(900, (900, 50)), poll(900, (20, 60)), poll(0, (20, 60)), poll(20, (20, 61))];
+        assert_eq!(
+            is_served_after_each_poll(polls.each_ref().map(|poll| &poll[..])),
+            [true, true, false, true]
+        );
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn refusal_of_a_stalled_view_points_to_the_projector() {
+        let rebuild_guard = RebuildGuard::new(1);
+        let detail = || format!("{:?}", rebuild_guard.check(0, RequiredViews::Queue).unwrap_err());
+        for position in [900, 450] {
+            rebuild_guard.record_progress(0, &[stored("queue", position, Some((900, 50)))], Instant::now());
+        }
+        assert!(detail().contains("50 % complete"), "{}", detail());
+
+        tokio::time::advance(STALL_THRESHOLD).await;
+        assert!(detail().contains("check that a projector is running"), "{}", detail());
     }
 
     #[test]
