@@ -96,7 +96,7 @@ pub(crate) struct ImportArgs {
     #[arg(long, requires = "hall_sources")]
     blocked_seats: Option<BlockChoice>,
     /// The region of a draft's showings that have none. With --url, it defaults to their venue's in other openings.
-    /// With --from, it also replaces the region that the file's showings would get from that opening.
+    /// With --from and a file that has one venue, it also replaces that venue's region.
     #[arg(long, value_name = "NAME", conflicts_with = "opening", value_parser = NonEmptyStringValueParser::new())]
     region: Option<String>,
     #[command(flatten)]

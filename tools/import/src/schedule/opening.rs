@@ -69,7 +69,7 @@ pub struct ImportContext {
     /// The halls of a published opening, as the server lists them.
     pub stated: Vec<StatedHall>,
     pub earlier: Option<EarlierOpening>,
-    /// The region of the file's showings in a draft, in place of the one that their halls have.
+    /// The region of the file's showings in a draft, in place of their halls', if they are all at one venue.
     pub region: Option<String>,
 }
 

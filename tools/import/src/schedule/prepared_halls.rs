@@ -2,6 +2,7 @@
 
 mod from_venues;
 mod price_checks;
+mod regions;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
@@ -20,7 +21,7 @@ use super::names::{hall_key, hall_slug, name_key, shortened, unique_id};
 use super::next_opening::{EarlierHall, EarlierOpening, add_blocks, unmatched_blocks};
 use super::standards::{PriceDoubt, Standards};
 use super::{
-    Change, Hall, OpeningContent, Programme, ScheduleAnswers, ScheduleCheck, ScheduleError, ScheduledShowing,
+    Hall, OpeningContent, Programme, ScheduleAnswers, ScheduleCheck, ScheduleError, ScheduledShowing,
 };
 use crate::text::sanitize;
 
@@ -237,24 +238,6 @@ impl PreparedHalls {
             self.notes.push(format!(
                 "blocked seats that the new layout lacks: {seats}\n  if they were renamed, block them again"
             ));
-        }
-    }
-
-    /// Moves the file's showings to `region`, and with them the halls at their venues that have no showings this time.
-    pub(super) fn set_region(&mut self, region: &str, check: &mut ScheduleCheck) {
-        let mut venues = HashSet::new();
-        for line in check.showings.iter_mut().filter(|line| line.is_imported()) {
-            venues.insert(venue_key(line.showing.venue.as_ref()));
-            let former = line.showing.region.replace(region.to_owned());
-            if line.change != Change::New && former.as_deref() != Some(region) {
-                line.change = Change::Changed;
-                line.fields.push("region");
-            }
-        }
-
-        let halls = self.programme.halls.iter_mut();
-        for hall in halls.filter(|hall| venues.contains(&venue_key(hall.venue.as_ref()))) {
-            hall.region = Some(region.to_owned());
         }
     }
 

@@ -2,6 +2,7 @@ mod blocks;
 mod corrections;
 mod layouts;
 mod names;
+mod regions;
 mod season;
 mod size;
 mod standards;
