@@ -3,6 +3,7 @@
 
 mod amount;
 mod answers;
+mod backslash;
 mod bands;
 mod columns;
 mod default_type;
@@ -26,6 +27,7 @@ use usher_events::text;
 
 pub(super) use self::amount::AmountReading;
 pub use self::amount::Decimal;
+use self::backslash::Backslash;
 pub(crate) use self::bands::mentions_band;
 use self::heading::ColumnRole;
 pub(super) use self::merge::apply_prices;
@@ -35,7 +37,7 @@ pub use self::unit::Unit;
 use super::cause::Cause;
 use super::files::{ImportError, ImportErrorKind, MappingCandidate, MappingField, listed};
 pub use super::halls::HallMapping;
-use super::sheet;
+use super::sheet::{self, Sheet};
 pub use crate::deprecated::prices::*;
 
 /// Hints for parsing an ambiguous price table.
@@ -250,25 +252,29 @@ fn index_of_name(names: &[String], name: &str) -> Option<usize> {
 }
 
 pub(super) fn read(bytes: &[u8], plan: &Plan, hints: &PriceHints, mapping: &TableMapping) -> ParsedPrices {
-    let reader = PriceReader {
-        plan_names: &PlanNames::from_plan(plan),
-        seats: &SeatIndex::from_plan(plan),
-        plan,
-        hints,
-        mapping,
-        plan_currency: plan_currencies(plan).first().copied(),
+    let plan_names = &PlanNames::from_plan(plan);
+    let seats = &SeatIndex::from_plan(plan);
+    let plan_currency = plan_currencies(plan).first().copied();
+    let read_sheet = |sheet: &Sheet| {
+        let backslash = Backslash::in_sheet(sheet);
+        answers::read(
+            PriceReader { plan_names, seats, plan, hints, mapping, plan_currency, backslash },
+            sheet,
+        )
     };
 
     match sheet::open(bytes, mapping.prices_sheet.as_deref(), MappingField::PricesSheet) {
         Ok(sheet) => {
-            let mut read = answers::read(reader, &sheet);
-            if sheet.is_code_page && read.errors.iter().any(|error| error.kind == ImportErrorKind::Name) {
+            let mut read = read_sheet(&sheet);
+            if sheet.code_page.is_some()
+                && read.errors.iter().any(|error| error.kind == ImportErrorKind::Name)
+            {
                 read.errors.push(ImportError::new(Cause::TriedEncodings, &[]));
             }
             read
         }
         Err(error) if error.cause == Cause::UnknownEncoding => sheet::unverified_readings(bytes)
-            .map(|sheet| answers::read(reader, &sheet))
+            .map(|sheet| read_sheet(&sheet))
             .find(ParsedPrices::has_verified_names)
             .unwrap_or_else(|| ParsedPrices::from_error(error)),
         Err(error) => ParsedPrices::from_error(error),

@@ -10,6 +10,7 @@ use std::sync::Arc;
 use usher_events::plan::MAX_SEATS;
 use usher_text::text_file;
 
+pub(crate) use self::code_page::CodePage;
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingField};
 
@@ -123,21 +124,23 @@ pub(crate) fn open(bytes: &[u8], chosen: Option<&str>, field: MappingField) -> R
         return workbook::read(bytes, chosen, field);
     }
 
-    let unicode = text_file::decode(bytes.to_vec());
-    let is_code_page = unicode == Err(text_file::NOT_UTF_8_MESSAGE);
-    let text = if is_code_page { code_page::decode(bytes) } else { unicode.ok() };
-    let text = text.ok_or_else(|| ImportError::new(Cause::UnknownEncoding, &[]))?;
+    let sheet = match text_file::decode(bytes.to_vec()) {
+        Ok(text) => Some(Sheet::from_text(&text)),
+        Err(text_file::NOT_UTF_8_MESSAGE) => code_page::decode(bytes).map(Sheet::from_code_page),
+        Err(_) => None,
+    };
+    let sheet = sheet.ok_or_else(|| ImportError::new(Cause::UnknownEncoding, &[]))?;
 
-    let start = String::from_iter(text.trim_start().chars().take(1_000)).to_lowercase();
+    let start = String::from_iter(sheet.text.trim_start().chars().take(1_000)).to_lowercase();
     match MARKUP_SIGNATURES.iter().find(|(tag, _)| start.starts_with('<') && start.contains(tag)) {
         Some((_, format)) => Err(ImportError::new(Cause::Unsupported, &[format])),
-        None => Ok(Sheet { is_code_page, ..Sheet::from_text(&text) }),
+        None => Ok(sheet),
     }
 }
 
 /// Returns what a table that [`open`] refused for its encoding might say. The caller must verify the names in it.
 pub(crate) fn unverified_readings(bytes: &[u8]) -> impl Iterator<Item = Sheet> {
-    code_page::unverified_readings(bytes).map(|text| Sheet::from_text(&text))
+    code_page::unverified_readings(bytes).map(Sheet::from_code_page)
 }
 
 #[cfg(not(feature = "xlsx"))]
@@ -196,8 +199,8 @@ pub(crate) struct Sheet {
     separators: &'static [u8],
     /// The formats of a workbook's rows, by line number.
     formats: HashMap<usize, Arc<RowFormat>>,
-    /// Whether the file was not Unicode, so that its encoding had to be detected.
-    pub(crate) is_code_page: bool,
+    /// The detected encoding of a file that was not Unicode.
+    pub(crate) code_page: Option<CodePage>,
 }
 
 impl Sheet {
@@ -206,8 +209,16 @@ impl Sheet {
             text: text.replace("\r\n", "\n").replace('\r', "\n"),
             separators: &SEPARATORS,
             formats: HashMap::new(),
-            is_code_page: false,
+            code_page: None,
         }
+    }
+
+    fn from_code_page(reading: code_page::Reading) -> Self {
+        Self { code_page: Some(reading.code_page), ..Self::from_text(&reading) }
+    }
+
+    pub(crate) fn contains(&self, is_match: impl Fn(char) -> bool) -> bool {
+        self.text.contains(is_match)
     }
 
     /// Replaces the full-width letters and digits of East Asian keyboards with ASCII.
@@ -222,7 +233,7 @@ impl Sheet {
             text: self.text.chars().map(narrow).collect(),
             separators: self.separators,
             formats: self.formats.clone(),
-            is_code_page: self.is_code_page,
+            code_page: self.code_page,
         }
     }
 

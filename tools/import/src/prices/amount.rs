@@ -99,7 +99,7 @@ pub(super) fn currency_codes(sign: &str) -> Vec<String> {
     let sign = sign.to_uppercase();
     let codes = match sign.as_str() {
         "€" | "EURO" | "EUROS" | "유로" => "EUR",
-        // Korean Windows displays the backslash as the won sign, and saves the won sign as a backslash.
+        // A backslash that means yen has been replaced by now: see `Backslash`.
         "₩" | "￦" | "\\" | "원" | "WON" => "KRW",
         "£" | "POUNDS" => "GBP",
         "$" | "DOLLAR" | "DOLLARS" | "달러" => "USD CAD AUD NZD SGD HKD TWD MXN ARS CLP COP",

@@ -4,6 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use usher_events::plan::{Money, Plan};
 
+use super::backslash::Backslash;
 use super::columns::{self, Column, PriceHeading, PriceLayout};
 use super::heading::ColumnRole;
 use super::seats::SeatIndex;
@@ -36,6 +37,7 @@ pub(super) struct PriceReader<'a> {
     pub(super) mapping: &'a TableMapping,
     /// The currency of the plan's existing prices.
     pub(super) plan_currency: Option<&'a str>,
+    pub(super) backslash: Backslash,
 }
 
 impl PriceReader<'_> {
@@ -295,7 +297,7 @@ impl<'a> RowParser<'a> {
     }
 
     fn parse_price(&self, row: &Row, column: &Column<'_>) -> Result<Money, ImportError> {
-        let PriceReader { hints, plan_currency, .. } = self.reader;
+        let PriceReader { hints, plan_currency, backslash, .. } = self.reader;
         let cell = row.spanning_cell(column.index);
         let spelled = amount::spelled_amount(cell);
         let (before, number, after) = amount::split_amount(spelled.as_deref().unwrap_or(cell))?;
@@ -303,6 +305,8 @@ impl<'a> RowParser<'a> {
             vec![before, after, self.layout.currency_column.map_or("", |column| row.cell(column.index))];
         signs.extend(self.currencies.iter().chain(&hints.currency).map(String::as_str));
         signs.extend(self.sign_of_cells.as_deref().filter(|_| number == "0"));
+        backslash.resolve(&mut signs, *plan_currency)?;
+
         let unit = if spelled.is_some() { Unit::Major } else { self.unit };
         amount::parse_amount(number, &amount::resolve_currency(&signs, *plan_currency)?, hints.decimal, unit)
     }

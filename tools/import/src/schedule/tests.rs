@@ -143,6 +143,23 @@ fn a_file_in_the_korean_code_page_keeps_its_titles() {
 }
 
 #[test]
+fn titles_keep_their_signs_and_hanja_in_every_encoding() {
+    for title in ["8½", "« Amélie »", "¡Átame!", "LEGO® Movie", "„Rosebud“", "영웅 (英雄)", "★ 명량 ②"]
+    {
+        let table = format!("Film|Hall|Date|Start\n{title}|1|2027-03-14|19:30");
+        for file in crate::prices::tests::csv_variants(&table) {
+            let check = check_bytes(&file, &json!({}), &json!({"draft": true}));
+            assert_eq!(
+                outcome(&check),
+                [format!("{title} hall-1 2027-03-14 10:30")],
+                "{}",
+                file.escape_ascii()
+            );
+        }
+    }
+}
+
+#[test]
 fn times_after_midnight_are_on_the_next_day() {
     assert_eq!(read(&rows("A,1,2027-03-14,25:10,27:00")), ["A hall-1 2027-03-14 16:10 +110"]);
     assert_eq!(read(&rows("A,1,2027-03-14,25:10,03:00")), ["A hall-1 2027-03-14 16:10 +110"]);

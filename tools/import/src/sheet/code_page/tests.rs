@@ -74,3 +74,89 @@ fn other_languages_are_not_taken_for_korean_or_western() {
         assert_eq!(decode(&saved_as(encoding, &hall_with(categories))), None, "{categories}");
     }
 }
+
+#[test]
+fn western_signs_are_read_beside_words_and_numbers() {
+    let quoted = ["« # »", "«\u{a0}#\u{a0}»", "«#»", "»#«", "‹#›", "“#”", "‘#’", "¿#?", "¡#!"];
+    let marked = ["#®", "#™", "© #", "#²", "#…", "• #", "# – 3D", "# — 3D", "#†", "#\u{a0}: 3D"];
+    let counted =
+        ["# 8½", "# ¾", "# 360°", "# n° 1", "# 5€", "# £5", "# ¥500", "# 5 µm", "# m²", "# 2×2", "# §3"];
+    for pattern in quoted.into_iter().chain(marked).chain(counted) {
+        for word in ["Club", "Ciné", "Été", "Élève", "Ermäßigt", "Niño", "Sessão", "Città", "Børn", "CAFÉ"]
+        {
+            let name = pattern.replace('#', word);
+            assert_read(WINDOWS_1252, &hall_with(&name));
+            assert_read(WINDOWS_1252, &hall_with(&format!("Standard|{name}|12,50\u{a0}€")));
+        }
+    }
+}
+
+#[test]
+fn western_signs_are_read_among_the_words_of_several_languages() {
+    for categories in [
+        "„Club“",
+        "‚Club‘",
+        "„Große Loge“|Café Crème",
+        "„Almodóvar“|Schüler",
+        "Manhã®",
+        "Kind¹|¹ bis 12 Jahre",
+        "Étudiant|Carte Ciné®",
+        "IMAX®3D|Dolby Atmos™|L’«\u{a0}Été\u{a0}»",
+        "Amélie®|¡Átame!|Brødre|8½|Das weiße Band",
+    ] {
+        assert_read(WINDOWS_1252, &hall_with(categories));
+    }
+}
+
+#[test]
+fn signs_do_not_make_another_language_western() {
+    for (encoding, categories) in [
+        (WINDOWS_1250, "„Dítě“"),
+        (WINDOWS_1250, "„Felnőtt“"),
+        (WINDOWS_1250, "Mały|Klub®"),
+        (WINDOWS_1250, "Z kartą|« Klub »"),
+        (WINDOWS_1250, "Duży|Klub™"),
+        (WINDOWS_1250, "Dospělý|Klub®"),
+        (WINDOWS_1250, "«Reducere întreagă»"),
+        (encoding_rs::WINDOWS_1254, "«Yetişkin»"),
+        (encoding_rs::MACINTOSH, "Réduit|• Club"),
+        (WINDOWS_1251, "«Клуб»"),
+        (SHIFT_JIS, "土"),
+        (SHIFT_JIS, "ｼﾆｱ"),
+    ] {
+        assert_eq!(decode(&saved_as(encoding, &hall_with(categories))), None, "{categories}");
+    }
+}
+
+#[test]
+fn letters_saved_for_ms_dos_are_not_taken_for_signs() {
+    let names: [&[u8]; 3] = [b"R\x82duit", b"Gr\x94\xe1e", b"Erm\x84\xe1igt"];
+    for name in names {
+        assert_eq!(decode(&[b"Seat,Category\r\nA1,", name].concat()), None, "{}", name.escape_ascii());
+    }
+}
+
+#[test]
+fn everyday_korean_is_read_with_any_hanja_and_signs() {
+    for word in ["성인", "경로", "청소년", "멤버십", "커플석", "조조 할인"] {
+        for addition in ["(老)", "(大)", "優待", "|大人|小人|學生", "(金) ※", "★特", "㈜新羅", "① 無料 ℃"]
+        {
+            assert_read(EUC_KR, &hall_with(&format!("{word}{addition}")));
+        }
+    }
+}
+
+#[test]
+fn a_hanja_without_any_korean_word_is_refused() {
+    for categories in ["Senior (老)", "Adult (大)", "特"] {
+        assert_eq!(decode(&saved_as(EUC_KR, &hall_with(categories))), None, "{categories}");
+    }
+}
+
+#[test]
+fn chinese_ticket_types_are_not_taken_for_korean_with_hanja() {
+    for categories in ["成人|学生|老人", "成人票|儿童票|学生票", "普通|会员|优惠", "全价|半价|团体"]
+    {
+        assert_eq!(decode(&saved_as(GBK, &hall_with(categories))), None, "{categories}");
+    }
+}
