@@ -31,6 +31,7 @@ class Case:
     imports: tuple[tuple[str, str | None], ...]
     flags: tuple[str, ...] = ()
     oldest_release: tuple[int, ...] = ()
+    encoding: str = "utf-8"
 
 
 def sample_texts() -> Iterator[str]:
@@ -87,6 +88,29 @@ def standard_price_cases() -> Iterator[Case]:
         yield Case(name, imports, flags=("--strict",), oldest_release=(0, 7, 0))
 
 
+def encoding_cases() -> Iterator[Case]:
+    """Each has files as Excel saves them in the code page of Windows."""
+
+    def case(name: str, encoding: str, table: str, film: str = "Dune", flags: tuple[str, ...] = ()) -> Case:
+        imports = ((schedule_with([""], film), table),)
+        return Case(f"{name} in {encoding}", imports, flags, oldest_release=(0, 7, 0), encoding=encoding)
+
+    western = ["Réduit", "Tarif « Jeune »", "Carte Ciné®", "„Club“", "“Club”", "Kids™", "Kind ½", "Senior²", "A – B"]
+    for name in western:
+        table = f"Category;Type;Price\nStandard;Adult;12,50\u00a0€\nStandard;{name};8,00\u00a0€\n"
+        yield case(f"the type `{name}`", "cp1252", table)
+    for name in ["경로", "경로 (老)", "경로優待", "멤버십 ★金", "㈜회원 ①"]:
+        yield case(f"the type `{name}`", "cp949", f"Category,Type,Price\nStandard,성인,14000\nStandard,{name},7000\n")
+
+    for film, encoding in [("Amélie", "cp1252"), ("Ciné®", "cp1252"), ("명량 ②", "cp949"), ("영웅 (英雄)", "cp949")]:
+        yield case(f"the film `{film}`", encoding, "Category,Price\nStandard,14000\n", film)
+
+    for note, encoding in [("지정석", "cp949"), ("アリーナ席", "cp932"), ("Stalls", "ascii")]:
+        table = f"Category,Price,Note\nStandard,\\2000,{note}\n"
+        yield case("a backslash", encoding, table)
+        yield case("a backslash with --currency JPY", encoding, table, flags=("--currency", "JPY"))
+
+
 def cases(usher: Path) -> Iterator[Case]:
     prices = (SAMPLES / "prices.csv").read_text()
     for text in dict.fromkeys(sample_texts()):
@@ -109,6 +133,7 @@ def cases(usher: Path) -> Iterator[Case]:
     yield Case("a film after a band", (special, (schedule_with(["standard"], first_day=3), None)))
     yield Case("a film that replaces one with a band", (special, (schedule_with([""], "Cartoon"), None)))
     yield from standard_price_cases()
+    yield from encoding_cases()
 
 
 def seating(name: str, table: str) -> dict[str, Any]:
@@ -117,9 +142,9 @@ def seating(name: str, table: str) -> dict[str, Any]:
     return {"name": name, "categories": [{"name": it} for it in categories], "zones": [{"rows": [{"seats": seats}]}]}
 
 
-def table_flags(folder: Path, table: str) -> list[str]:
-    (folder / "prices.csv").write_text(table)
-    currency = [] if re.search("EUR|USD|GBP|KRW|[€£]", table) else ["--currency", "KRW"]
+def table_flags(folder: Path, table: str, encoding: str = "utf-8") -> list[str]:
+    (folder / "prices.csv").write_text(table, encoding)
+    currency = [] if re.search(r"EUR|USD|GBP|KRW|[€£\\]", table) else ["--currency", "KRW"]
     return ["--prices", "prices.csv", *currency]
 
 
@@ -145,10 +170,10 @@ def outcome(usher: Path, case: Case) -> tuple[list[int], list[dict[str, Any]]]:
         (folder / "draft.json").write_text("{}")
         (folder / "hall.json").write_text(json.dumps(seating("Hall", case.imports[0][1] or "")))
         for schedule, table in case.imports:
-            (folder / "schedule.csv").write_text(schedule)
+            (folder / "schedule.csv").write_text(schedule, case.encoding)
             command = [str(usher), "schedule", "import", "schedule.csv", "--draft", "draft.json", "--apply"]
             command += ["--time-zone", "Asia/Seoul", "--hall", "Hall 1=hall.json", "--hall", "Hall 2=hall.json"]
-            command += table_flags(folder, table) if table else []
+            command += table_flags(folder, table, case.encoding) if table else []
             command += case.flags
             codes.append(subprocess.run(command, cwd=folder, capture_output=True, check=False).returncode)
         draft = json.loads((folder / "draft.json").read_text())
