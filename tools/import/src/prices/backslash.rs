@@ -13,6 +13,7 @@ const WON: &str = "KRW";
 /// What a table's encoding and script say about its backslashes.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Backslash {
+    /// The table is Korean, so only a stated currency can make it yen, and not that of the plan.
     Won,
     Yen,
     WonUnlessYenIsStated,
@@ -41,7 +42,7 @@ impl Backslash {
         let codes = stated.or(plan_currency).map(currency_codes).unwrap_or_default();
         let is_known = |currency: &str| codes.iter().any(|code| code == currency);
         let is_yen = match self {
-            Self::Won => false,
+            Self::Won => stated.is_some() && is_known(YEN),
             Self::Yen => true,
             Self::Unknown if stated.is_none() && !is_known(YEN) && !is_known(WON) => {
                 return Err(ImportError::new(Cause::NoCurrency, &[]));

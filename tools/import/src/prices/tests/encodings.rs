@@ -56,12 +56,15 @@ fn a_backslash_means_won_in_korean_and_plain_tables() {
             assert_eq!(read_backslash(encoding, category, currency), format!("{category} 2000 KRW"));
         }
     }
-    assert!(read_backslash(EUC_KR, "지정석", Some("JPY")).contains("not the same currency"));
+
+    let table = EUC_KR.encode("지정석,\\2000").0;
+    assert!(!read_for("지정석", &table, None, Some("JPY")).contains("2000 JPY"));
 }
 
 #[test]
 fn a_backslash_means_yen_if_the_flag_the_table_or_the_plan_says_so() {
     assert_eq!(read_backslash(UTF_8, "Prime", Some("JPY")), "Prime 2000 JPY");
+    assert_eq!(read_backslash(EUC_KR, "지정석", Some("JPY")), "지정석 2000 JPY");
     assert_eq!(read_for("Prime", b"Category,Price (JPY)\nPrime,\\2000", None, None), "Prime 2000 JPY");
     assert_eq!(read_for("Prime", b"Prime,\\2000", None, Some("JPY")), "Prime 2000 JPY");
     assert_eq!(read_for("Prime", b"Prime,\\2000", Some("KRW"), Some("JPY")), "Prime 2000 KRW");
