@@ -100,7 +100,7 @@ why-venue-seats =
        *[other] { $venue }에는 { $free }석이 남아 있었습니다.
     }
 why-venue-reserved = 휠체어 이용자와 동반인 전용 { $reserved }석은 제외한 것입니다.
-why-venues-sold-out = 이 차례 중에 매진 상태였던 극장(선점된 좌석 포함): { $venues }.
+why-venues-sold-out = 이 차례 중에 매진 상태였던 극장(선점된 좌석은 나간 것으로 봄): { $venues }.
 why-venues-had-seats = 이 차례 중에 매진된 극장은 없었습니다.
 why-wait-began = 극장 대기가 시작되었습니다. 방문자가 차례를 다시 요청할 때까지 이어지며, 놓친 횟수에 포함되지 않습니다.
 why-wait-ended = 원래 순서로 차례를 다시 요청했습니다.

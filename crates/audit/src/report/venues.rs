@@ -42,8 +42,8 @@ pub(super) struct VenueFigures {
 }
 
 impl VenueFigures {
-    /// Returns the figures of each venue, first those for which the most visitors waited, and last the part for no
-    /// venue. It is empty if the sale had only one venue, and nobody chose to wait.
+    /// Returns the part for no venue, and then each venue's figures, beginning with the most awaited. The list
+    /// is empty if the sale had only one venue, and nobody chose to wait.
     pub(super) fn all(history: &History) -> Vec<Self> {
         let mut venues = Vec::from_iter(history.venue_totals().iter().filter_map(Self::of));
         if count_named(&venues) < 2 && history.wait_counts().started == 0 {
@@ -51,7 +51,7 @@ impl VenueFigures {
         }
 
         venues.sort_by_key(|it| {
-            (it.venue.is_none(), Reverse(it.asked_to_wait), it.sold_out_at.is_none(), it.sold_out_at)
+            (it.venue.is_some(), Reverse((it.asked_to_wait, it.sold_out_at.is_some(), it.fans)))
         });
         venues
     }

@@ -16,7 +16,7 @@ use crate::report::policy;
 /// The numbers of live queue tickets at one moment.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct QueueCounts {
-    /// Visitors in the lobby or the queue who are present, or chose to wait for a venue.
+    /// Visitors in the lobby or the queue who are present, and so compete for the next turn.
     pub(super) waiting: i32,
     pub(super) away: i32,
     /// Visitors who are admitted or inside.
@@ -101,10 +101,8 @@ impl<'a> SaleIndex<'a> {
             let mut counts = QueueCounts::default();
             let after_record = |steps: &[TicketTransition]| {
                 for step in steps {
-                    let became =
-                        if self.history.is_choice_to_wait(step) { TicketState::Waiting } else { step.became };
-                    counts.add(std::mem::replace(&mut states[step.visitor as usize], became), -1);
-                    counts.add(became, 1);
+                    counts.add(std::mem::replace(&mut states[step.visitor as usize], step.became), -1);
+                    counts.add(step.became, 1);
                 }
                 (steps[0].when.offset, counts)
             };
