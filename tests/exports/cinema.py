@@ -6,7 +6,7 @@ In `premiere`, Standard seats cost 12,000 won (9,000 for youths), and Prime seat
 
     Dune, Gangnam      24 pairs of an adult and a youth, and 4 groups of three in Prime. Staff sell one box seat.
                        5 youths cancel, and 2 of them have their money back. One pair pays twice. 15 guests check in.
-                       4 visitors ask for the taken seat A-7, hold another, and leave.
+                       4 visitors ask for the taken seat A-7, hold another, and leave. Only they state a venue.
     Dune, Busan        10 single adults. A kiosk sells 2 youth seats.
     Parasite, Gangnam  3 pairs. The showing is then cancelled.
 
@@ -95,9 +95,10 @@ class Sale:
         self.call("PUT", path, key=key)
         return path, key
 
-    def enter(self, visitor):
+    def enter(self, visitor, venue=None):
         path, key = visitor
-        until("an admission", lambda: self.call("PUT", f"{path}/entry", key=key))
+        query = f"?venue={venue}" if venue else ""
+        until("an admission", lambda: self.call("PUT", f"{path}/entry{query}", key=key))
         return key
 
     def hold(self, key, showing, adults, youths=()):
@@ -132,7 +133,7 @@ def sell_premiere():
     doomed = sale.sell(pair_orders("sat-gangnam", 3))
     for seat in range(1, 5):
         visitor = sale.join()
-        key = sale.enter(visitor)
+        key = sale.enter(visitor, "Gangnam")
         sale.refused("seats-taken", lambda key=key: sale.hold(key, "fri-gangnam", ["A-7"]))
         sale.hold(key, "fri-gangnam", [f"F-{seat}"])
         sale.call("DELETE", visitor[0], key=key)

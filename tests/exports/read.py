@@ -87,3 +87,13 @@ by_channel = f"""
     SELECT channel, sum(booked), sum(amount) FROM '{cinema}/bookings_v1.parquet'
     JOIN '{cinema}/channels_v1.parquet' USING (opening, ticket) GROUP BY channel"""
 assert duckdb.sql(by_channel).fetchall() == [("kiosk-1", 2, 18_000)]
+
+fans_by_venue = f"""
+    SELECT venue, seats_booked, fans, booked_elsewhere, left_queue FROM '{cinema}/venue_demand_v1.parquet'
+    WHERE opening = 'premiere' ORDER BY venue"""
+assert duckdb.sql(fans_by_venue).fetchall() == [("Busan", 12, 0, 0, 0), ("Gangnam", 56, 4, 0, 4), (None, 0, 43, 41, 2)]
+
+stated = f"""
+    SELECT venue, outcome, stage, count(*) FROM '{cinema}/visitor_venues_v1.parquet'
+    JOIN '{cinema}/visitors_v1.parquet' USING (opening, ticket) GROUP BY ALL"""
+assert duckdb.sql(stated).fetchall() == [("Gangnam", "left_queue", "held", 4)]

@@ -29,7 +29,8 @@ for (const nth of [1, 2, 3]) {
 /** Returns texts of the report that only a rare log produces, with a long value for each variable. */
 function messages(language, ids) {
   const file = readFileSync(new URL(`../../../crates/audit/messages/${language}/report.ftl`, import.meta.url), "utf8");
-  const texts = ids.flatMap((id) => file.match(new RegExp(`(?<=^${id} = ).*`, "gm")));
+  const withoutPlurals = file.replaceAll(/\{ \$n ->.*?\*\[other\] /gs, "");
+  const texts = ids.flatMap((id) => withoutPlurals.match(new RegExp(`(?<=^${id} = ).*`, "gm")));
   return texts.map((text) => text.replaceAll(/\{.*?\}/g, "1,000,000 1,000,000"));
 }
 
@@ -91,6 +92,8 @@ for (const language of ["en", "ko"]) {
         "lead-sold",
         "lead-staff",
         "lead-sold-out",
+        "lead-venues",
+        "lead-still-waiting",
         "lead-not-closed",
       ]),
       notices: messages(language, ["notice-excluded", "notice-sources", "notice-legacy", "notice-quiet"]),

@@ -22,6 +22,7 @@ mod stories;
 mod takeovers;
 mod takings;
 mod venue_payments;
+mod venues;
 mod what_if;
 
 use usher_audit::formatting::{Language, TimeFormatter};
