@@ -107,6 +107,24 @@ test("a search ignores accents, and keeps Korean syllables and Japanese voiced s
   }
 });
 
+test("a search finds a Korean name after every key that types it, and not after a wrong one", () => {
+  const keys = {
+    강남: "ㄱ 가 강 강ㄴ 강나 강남",
+    가나: "ㄱ 가 간 가나",
+    광화문: "고 과 광 광ㅎ 광호 광화 광홤 광화무",
+    의정부: "으 의 읮 의저 의정 의정ㅂ",
+    일산: "이 일 잀 일사",
+    "별빛 호수": "벼 별 볇 별비 별빛ㅎ 별빛홋",
+    서면: "ㅅㆍ 서 섬 서ㅁᆢ 서며",
+  };
+
+  for (const [name, steps] of Object.entries(keys)) {
+    const entries = programme(showingsOf({ titles: [name], halls: ["1"] }));
+    for (const query of steps.split(" ")) assert.equal(search(entries, query).length, 1, query);
+    for (const query of ["강북", "강ㅂ", "간아"]) assert.deepEqual(search(entries, query), [], query);
+  }
+});
+
 test("a search finds a cinema with or without its spaces", () => {
   const entries = programme(showingsOf({ venues: ["별빛 호수", "안개호수", "Old Mill"], halls: ["1"] }));
   const venues = (/** @type {string} */ query) => search(entries, query).map(({ venue }) => venue);
