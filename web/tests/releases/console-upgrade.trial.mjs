@@ -29,7 +29,7 @@ import {
 } from "../support/index.mjs";
 
 const RELEASED_BINARY = process.env.RELEASED_BINARY;
-assert.ok(RELEASED_BINARY, "set RELEASED_BINARY=$(.ci/released bf73471c release)");
+assert.ok(RELEASED_BINARY, "set RELEASED_BINARY=$(.ci/released 96cd86d9 release)");
 const browser = await launchBrowser();
 after(() => browser.close());
 
