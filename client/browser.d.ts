@@ -116,15 +116,23 @@ export interface VenueRequest {
 /** Waiting for one venue, in a sale at several. */
 export interface VenueWaiting {
   /** Like `decline`, but in a wide sale the visitor is not admitted for other venues' seats. The SDK watches the venue,
-   * and returns the visitor to the queue with their number when it has more seats. The page must stay open. */
+   * and returns the visitor to the queue with their number when it has more seats. The page must stay open. The
+   * organiser's figures count the visitor as waiting for that venue. */
   waitForVenue(request: VenueRequest): Promise<void>;
   /** Returns the visitor to the queue without waiting for the venue any longer. */
   resume(): Promise<void>;
 }
 
+/** Entering for one venue, in a sale at several. */
+export interface VenueEntry {
+  /** Like `enter()`, and states the venue that the visitor has come for, for the organiser's figures. It does not limit
+   * the seats that they may hold. Without a `venue`, the SDK states the one that the visitor has waited for, if any. */
+  enter(request: { venue?: string | null }): Promise<string>;
+}
+
 /** Creates a visitor's queue store. It sends no request before the first subscription or command. Without a DOM, a
  * subscription that ends at once, as in a server-side render, starts nothing either. */
-export function createQueue(options: QueueOptions): Queue & VenueWaiting;
+export function createQueue(options: QueueOptions): Queue & VenueWaiting & VenueEntry;
 
 /** Hides the member's places, holds and bookings in all openings and tabs of this origin, until they sign in again. */
 export function signOut(): void;

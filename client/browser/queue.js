@@ -187,8 +187,9 @@ export class QueueController {
     return this.#joining;
   }
 
-  async enter() {
-    const pass = await this.run(() => this.visit.enter(this.onTrouble));
+  /** @param {string} [venue] */
+  async enter(venue) {
+    const pass = await this.run(() => this.visit.enter(this.onTrouble, venue));
     // An app offers seats next, and `seatsAllowed` depends on what has become of earlier bookings.
     await this.purchasesLoaded;
     return pass;

@@ -173,7 +173,9 @@ export function createQueue(options) {
     signIn: ({ claim }) => visitor.signIn(claim),
     signOut,
     join: ({ claim } = {}) => visitor.join(claim),
-    enter: () => visitor.controller.enter(),
+    // Programs pass `enter` as a callback, so its argument can be an event or null.
+    enter: (/** @type {{venue?: string | null} | null} */ request = null) =>
+      visitor.controller.enter(request?.venue ?? undefined),
     decline: () => run(({ visit, onTrouble }) => visit.decline(onTrouble)),
     waitForVenue: (request) => run((controller) => controller.waitForVenue(request)),
     resume: () => run(async ({ visit }) => visit.resume()),

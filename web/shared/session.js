@@ -198,8 +198,8 @@ export class Session {
   }
 
   /** A new visitor, after a place that is used up. */
-  async beginAnew() {
-    store(this.key, newSecret());
+  async beginAnew(secret = newSecret()) {
+    store(this.key, secret);
     this.forget("waitlisted");
     this.forget("slow-payment");
     this.forget("held");
@@ -365,9 +365,12 @@ export class Session {
     }
   }
   leave(onTrouble) { return this.command("DELETE", "", { onTrouble }); }
-  enter(onTrouble) { return this.command("PUT", "/entry", { onTrouble }); }
+  enter(onTrouble, venue) { return this.command("PUT", `/entry${venue ? `?venue=${encodeURIComponent(venue)}` : ""}`, { onTrouble }); }
   leaveWindow(onTrouble) { return this.command("DELETE", "/entry", { onTrouble }); }
-  decline(onTrouble, goesAway) { return this.command("DELETE", goesAway ? "/admission?away=true" : "/admission", { onTrouble }); }
+  decline(onTrouble, goesAway, venue) {
+    const query = `?away=true${venue ? `&venue=${encodeURIComponent(venue)}` : ""}`;
+    return this.command("DELETE", `/admission${goesAway ? query : ""}`, { onTrouble });
+  }
   heartbeat() { return this.request("POST", `${this.place}/presence`, { mine: true }); }
   joinWaitlist(onTrouble) { return this.command("PUT", "/waitlist", { onTrouble }); }
   history(after) { return this.request("GET", `${this.place}/history${after ? `?after=${encodeURIComponent(after)}` : ""}`, { mine: true, fresh: true }); }

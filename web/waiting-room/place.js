@@ -110,8 +110,8 @@ export class Place {
   get isSilent() { return this.awaited?.silentFrom <= this.session.now(); }
 
   /** Gives the turn back and keeps the number. Resolves to the response's `as_of`. */
-  async decline(onTrouble, goesAway = false) {
-    const declined = await this.session.decline(onTrouble, goesAway);
+  async decline(onTrouble, goesAway = false, venue = "") {
+    const declined = await this.session.decline(onTrouble, goesAway, venue);
     this.session.remember("declined", true);
     this.told({ ...NO_DETAILS, ...declined });
     return declined.as_of;

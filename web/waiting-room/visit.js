@@ -109,10 +109,11 @@ export class Visit {
   /**
    * Enters the seat window, or renews the pass of a visitor who is inside.
    * @param {OnRetry} onRetry
+   * @param {string} [venue] The venue that the visitor has come for; by default the one that they waited for.
    * @returns {Promise<string>} The pass.
    */
-  async enter(onRetry) {
-    const { state, leave_by, as_of, pass } = await this.session.enter(onRetry);
+  async enter(onRetry, venue = this.place.awaited?.venue) {
+    const { state, leave_by, as_of, pass } = await this.session.enter(onRetry, venue);
     this.place.told({ state, leave_by, as_of });
     return pass;
   }
