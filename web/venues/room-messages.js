@@ -22,9 +22,11 @@ const en = {
   keepTurn: "Keep my turn",
   /** @param {string} place */
   watchingTitle: (place) => `Waiting for ${place}`,
-  watchingText: "Your place is kept. Keep this page open: it watches for seats there, and then puts you back in line.",
-  resume: "Choose seats now",
-  resumeText: "You can get back in line for any cinema. You are then called once a seat has come back somewhere.",
+  watchingText:
+    "Your place is kept. Keep this page open and the screen on: it watches for seats there, and then puts you back in line. A locked phone misses the seats.",
+  resume: "Get back in line",
+  resumeText:
+    "You can get back in line for any cinema. With your number, you are then called only once a seat has come back somewhere.",
   /** @param {string} venue */
   cancelled: (venue) => `All showings at ${venue} are cancelled`,
   /** @param {string} venue */
@@ -32,6 +34,18 @@ const en = {
   backInLine: "You are back in line",
   returningText:
     "You have your old number, and are called once a seat has come back at any cinema. Keep the screen on.",
+  missedText: "For the seats that are free now, get back in line. You keep your number.",
+  inOrderText: "You have your old number, and are called in its order. Keep the screen on.",
+  /** @param {string} venue */
+  seatsGone: (venue) => `The new seats at ${venue} are gone`,
+  seatsGoneText:
+    "You are still in line with your old number. On your turn, you can choose another cinema or wait again. Keep the screen on.",
+  newPlace: "Take a new place",
+  newPlaceText:
+    "Newcomers get in before you, until a seat comes back. A new place is faster, but you give up your number.",
+  noNewPlace: "A new place is not available right now. You keep your number.",
+  memberText:
+    "Newcomers get in before you, until a seat comes back. You are signed in, so you could take a new place only after leaving the line and giving up your number.",
 };
 
 /** @type {typeof en} */
@@ -47,13 +61,25 @@ const ko = {
   waitFor: (venue) => `${venue} 기다리기`,
   keepTurn: "차례 유지하기",
   watchingTitle: (place) => `${place} 좌석을 기다리는 중`,
-  watchingText: "대기 번호는 유지됩니다. 이 페이지를 열어 두세요. 좌석이 나오면 자동으로 대기열에 복귀합니다.",
-  resume: "지금 좌석 고르기",
-  resumeText: "다른 극장을 고르려면 대기열에 복귀하세요. 어느 극장에서든 새 좌석이 나오면 호출됩니다.",
+  watchingText:
+    "대기 번호는 유지됩니다. 이 페이지를 열고 화면을 켜 두세요. 좌석이 나오면 자동으로 대기열에 복귀합니다. 화면이 잠기면 좌석을 놓칩니다.",
+  resume: "대기열로 돌아가기",
+  resumeText: "다른 극장을 고르려면 대기열에 복귀하세요. 기존 번호로는 어느 극장에서든 새 좌석이 나와야 호출됩니다.",
   cancelled: (venue) => `${venue} 상영이 모두 취소되었습니다`,
   seatsBack: (venue) => `${venue}에 좌석이 나왔습니다`,
   backInLine: "대기열에 복귀했습니다",
   returningText: "기존 번호 그대로입니다. 어느 극장에서든 새 좌석이 나오면 호출됩니다. 화면을 켜 두세요.",
+  missedText: "지금 남은 좌석을 고르려면 대기열에 복귀하세요. 번호는 그대로입니다.",
+  inOrderText: "기존 번호 그대로 순서에 따라 호출됩니다. 화면을 켜 두세요.",
+  seatsGone: (venue) => `${venue}에 나온 좌석이 모두 나갔습니다`,
+  seatsGoneText:
+    "기존 번호로 계속 대기 중입니다. 차례가 되면 다른 극장을 고르거나 다시 기다릴 수 있습니다. 화면을 켜 두세요.",
+  newPlace: "새 번호 받기",
+  newPlaceText:
+    "새 좌석이 나올 때까지는 새로 온 사람이 먼저 입장합니다. 새 번호를 받으면 더 빠르지만 기존 번호는 사라집니다.",
+  noNewPlace: "지금은 새 번호를 받을 수 없습니다. 기존 번호는 유지됩니다.",
+  memberText:
+    "새 좌석이 나올 때까지는 새로 온 사람이 먼저 입장합니다. 로그인한 상태에서는 대기열에서 나가 기존 번호를 포기해야 새 번호를 받을 수 있습니다.",
 };
 
 /** @type {typeof en} */
@@ -69,13 +95,24 @@ const ja = {
   waitFor: (venue) => `${venue}を待つ`,
   keepTurn: "このまま続ける",
   watchingTitle: (place) => `${place}の空席を待っています`,
-  watchingText: "順番は保持されます。このページを開いたままにしてください。空席が出ると自動で列に戻ります。",
-  resume: "今すぐ座席を選ぶ",
-  resumeText: "ほかの劇場を選ぶ場合は列に戻れます。いずれかの劇場で席が戻りしだい呼ばれます。",
+  watchingText:
+    "順番は保持されます。このページを開き、画面をつけたままにしてください。空席が出ると自動で列に戻ります。画面がロックされると空席を逃します。",
+  resume: "列に戻る",
+  resumeText: "ほかの劇場を選ぶ場合は列に戻れます。今の番号では、いずれかの劇場で席が戻るまで呼ばれません。",
   cancelled: (venue) => `${venue}の上映はすべて中止になりました`,
   seatsBack: (venue) => `${venue}に空席が出ました`,
   backInLine: "列に戻りました",
   returningText: "元の番号のままです。いずれかの劇場で座席が戻るとお呼びします。画面をつけたままにしてください。",
+  missedText: "今ある空席を選ぶには、列に戻ってください。番号はそのままです。",
+  inOrderText: "元の番号のまま、順番にお呼びします。画面をつけたままにしてください。",
+  seatsGone: (venue) => `${venue}に出た空席はなくなりました`,
+  seatsGoneText:
+    "元の番号のまま列に並んでいます。順番が来たら、ほかの劇場を選ぶか、もう一度待つことができます。画面をつけたままにしてください。",
+  newPlace: "新しく並び直す",
+  newPlaceText: "席が戻るまでは、新しく並んだ人が先に入場します。並び直すと早く入れますが、今の番号は失われます。",
+  noNewPlace: "今は並び直せません。番号はそのままです。",
+  memberText:
+    "席が戻るまでは、新しく並んだ人が先に入場します。ログイン中は、列を離れて今の番号を手放さないと並び直せません。",
 };
 
 /** @type {typeof en} */
@@ -91,13 +128,21 @@ const zh = {
   waitFor: (venue) => `等待${venue}`,
   keepTurn: "保留本次机会",
   watchingTitle: (place) => `正在等待${place}的座位`,
-  watchingText: "您的排队位置会保留。请保持本页面打开：一有座位，就会自动让您回到队列。",
-  resume: "现在选座",
-  resumeText: "您可以回到队列改选其他影院。任一影院有座位退回时就会轮到您。",
+  watchingText: "您的排队位置会保留。请保持本页面打开、屏幕常亮：一有座位，就会自动让您回到队列。锁屏会错过座位。",
+  resume: "回到队列",
+  resumeText: "您可以回到队列改选其他影院。使用现有号码，要等任一影院有座位退回才会轮到您。",
   cancelled: (venue) => `${venue}的所有场次已取消`,
   seatsBack: (venue) => `${venue}又有座位了`,
   backInLine: "您已回到队列",
   returningText: "您的号码不变。任一影院有座位退回时就会叫到您。请保持屏幕常亮。",
+  missedText: "要选择现有的余票，请回到队列。您的号码不变。",
+  inOrderText: "您的号码不变，将按顺序叫号。请保持屏幕常亮。",
+  seatsGone: (venue) => `${venue}新出的座位已被订走`,
+  seatsGoneText: "您仍以原号码排队。轮到您时，可以改选其他影院或继续等待。请保持屏幕常亮。",
+  newPlace: "重新取号",
+  newPlaceText: "在有座位退回之前，新来的人会先于您进入。重新取号更快，但会放弃现有号码。",
+  noNewPlace: "目前无法重新取号。您的号码仍然保留。",
+  memberText: "在有座位退回之前，新来的人会先于您进入。您已登录，须先退出队列并放弃现有号码，才能重新取号。",
 };
 
 /** @type {typeof en} */
@@ -114,15 +159,26 @@ const de = {
   keepTurn: "Weiter wählen",
   watchingTitle: (place) => `Sie warten auf ${place}`,
   watchingText:
-    "Ihr Platz bleibt erhalten. Lassen Sie diese Seite offen: Sie achtet dort auf freie Plätze und stellt Sie dann wieder an.",
-  resume: "Jetzt Plätze wählen",
+    "Ihr Platz bleibt erhalten. Lassen Sie diese Seite offen und den Bildschirm an: Sie achtet dort auf freie Plätze und stellt Sie dann wieder an. Ein gesperrtes Telefon verpasst die Plätze.",
+  resume: "Wieder anstellen",
   resumeText:
-    "Sie können sich wieder für jedes Kino anstellen. Sie werden aufgerufen, sobald irgendwo ein Platz frei wird.",
+    "Sie können sich wieder für jedes Kino anstellen. Mit Ihrer Nummer werden Sie erst aufgerufen, wenn irgendwo ein Platz frei wird.",
   cancelled: (venue) => `Alle Vorstellungen im ${venue} sind abgesagt`,
   seatsBack: (venue) => `${venue} hat wieder Plätze`,
   backInLine: "Sie stehen wieder an",
   returningText:
     "Sie haben Ihre alte Nummer und sind dran, sobald in irgendeinem Kino ein Platz frei geworden ist. Lassen Sie den Bildschirm an.",
+  missedText: "Für die Plätze, die jetzt frei sind, stellen Sie sich wieder an. Ihre Nummer bleibt.",
+  inOrderText: "Sie haben Ihre alte Nummer und werden der Reihe nach aufgerufen. Lassen Sie den Bildschirm an.",
+  seatsGone: (venue) => `Die neuen Plätze im ${venue} sind weg`,
+  seatsGoneText:
+    "Sie stehen weiter mit Ihrer alten Nummer an. Wenn Sie dran sind, können Sie ein anderes Kino wählen oder wieder warten. Lassen Sie den Bildschirm an.",
+  newPlace: "Neue Nummer ziehen",
+  newPlaceText:
+    "Wer neu kommt, ist vor Ihnen dran, bis ein Platz frei wird. Mit einer neuen Nummer geht es schneller, aber Sie geben Ihre alte auf.",
+  noNewPlace: "Eine neue Nummer gibt es gerade nicht. Sie behalten Ihre alte.",
+  memberText:
+    "Wer neu kommt, ist vor Ihnen dran, bis ein Platz frei wird. Da Sie angemeldet sind, müssten Sie für eine neue Nummer erst die Schlange verlassen und Ihre alte aufgeben.",
 };
 
 /** @type {typeof en} */
@@ -139,14 +195,26 @@ const es = {
   keepTurn: "Mantener mi turno",
   watchingTitle: (place) => `Esperando a ${place}`,
   watchingText:
-    "Conservas tu puesto. Mantén esta página abierta: vigila los asientos de ese cine y te devuelve a la cola.",
-  resume: "Elegir asientos ahora",
-  resumeText: "Puedes volver a la cola para cualquier cine. Te llamaremos en cuanto se libere un asiento en alguno.",
+    "Conservas tu puesto. Mantén esta página abierta y la pantalla encendida: vigila los asientos de ese cine y te devuelve a la cola. Con el móvil bloqueado te los pierdes.",
+  resume: "Volver a la cola",
+  resumeText:
+    "Puedes volver a la cola para cualquier cine. Con tu número, solo te llamaremos cuando se libere un asiento en alguno.",
   cancelled: (venue) => `Se han cancelado todas las sesiones de ${venue}`,
   seatsBack: (venue) => `Vuelve a haber asientos en ${venue}`,
   backInLine: "Vuelves a estar en la cola",
   returningText:
     "Conservas tu número y te llamaremos cuando se libere un asiento en cualquier cine. Mantén la pantalla encendida.",
+  missedText: "Para los asientos que están libres ahora, vuelve a la cola. Conservas tu número.",
+  inOrderText: "Conservas tu número y te llamaremos por orden. Mantén la pantalla encendida.",
+  seatsGone: (venue) => `Los nuevos asientos de ${venue} ya no están`,
+  seatsGoneText:
+    "Sigues en la cola con tu número. En tu turno podrás elegir otro cine o volver a esperar. Mantén la pantalla encendida.",
+  newPlace: "Pedir un número nuevo",
+  newPlaceText:
+    "Quienes llegan ahora entran antes que tú, hasta que se libere un asiento. Un número nuevo es más rápido, pero renuncias al tuyo.",
+  noNewPlace: "Ahora no es posible pedir un número nuevo. Conservas el tuyo.",
+  memberText:
+    "Quienes llegan ahora entran antes que tú, hasta que se libere un asiento. Como has iniciado sesión, para tener un número nuevo tendrías que salir de la cola y renunciar al tuyo.",
 };
 
 /** @type {Record<string, typeof en>} */

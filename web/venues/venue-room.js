@@ -2,13 +2,15 @@
 // What the waiting room adds in a sale at several venues: the state of the visitor's cinema, and waiting for it. This
 // script is bundled on its own, so it shares no module state or class with the page.
 
+import { ADMISSION_DELAY_MS, isNewcomerFaster, noteReturn, swapPlace } from "./new-place.js";
 import { roomMessages } from "./room-messages.js";
 import { VenueProgramme } from "./venue-programme.js";
 import { VenueSeats } from "./venue-seats.js";
 import { VenueWatcher } from "./venue-watcher.js";
-import { isReserved } from "../seats/choice.js";
+import { returningScene, watchingScene } from "./wait-scenes.js";
 import { element, fill as renderIfChanged } from "../seats/element.js";
-import { number, sentences } from "../shared/words.js";
+import { chooseVenue } from "../shared/chosen-venue.js";
+import { number } from "../shared/words.js";
 
 /**
  * @typedef {object} Page
@@ -16,6 +18,7 @@ import { number, sentences } from "../shared/words.js";
  * @property {import("../seats/auditorium.js").Auditorium} auditorium
  * @property {import("../seats/programme-view.js").ProgrammeView} programme
  * @property {() => void} onChange
+ * @property {(secret: string) => Promise<void>} [onNewPlace] The page of 0.8.0 lacks it.
  *
  * @typedef {import("./venue-chooser.js").Venue} Venue
  * @typedef {import("../waiting-room/visit.js").OnRetry} OnRetry
@@ -26,6 +29,10 @@ const SCENES_WITH_SEATS = ["open", "waiting", "queued", "estimated", "paused", "
 const MAX_NAMED_VENUES = 5;
 const $ = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
+/** @param {import("./venue-watcher.js").Wait} wait @param {string} scene */
+const isReturning = ({ phase, hasLostSeats }, scene) =>
+  (phase === "resumed" || hasLostSeats) && ["away", "sold-out"].includes(scene);
+
 export class VenueRoom {
   #page;
   #seats;
@@ -35,8 +42,12 @@ export class VenueRoom {
   #tag = "en";
   /** @type {string | undefined} */
   #ticketState;
+  #waitState = "";
   /** The cinema whose alternatives have been shown. The visitor can then go back to its halls. */
   #knownSoldOut = "";
+  /** Set while a visitor who has stopped watching waits to be admitted.
+   * @type {(import("./new-place.js").Return & {isRefused?: boolean}) | null} */
+  #returned = null;
 
   /** @param {Page} page */
   constructor(page) {
@@ -59,22 +70,16 @@ export class VenueRoom {
     return programme.isOpen ? this.#programme.home : this.#seats.find(auditorium.showingOf(auditorium.showing)?.venue);
   }
 
-  /** Whether the selected showing has no seat that this visitor may hold. */
-  get isShowingSoldOut() {
-    const { auditorium, visit } = this.#page;
-    const { hall, isFree } = auditorium;
-    const showing = auditorium.showingOf(auditorium.showing);
-    if (!hall || !showing) return false;
-
-    const releasedAt = Date.parse(showing.starts_at) - visit.status.rules.wheelchair_until_s * 1_000;
-    const lacksSpaces = !this.#seats.wheelchair && visit.session.now() < releasedAt;
-    return !hall.seats.some((/** @type {any} */ seat) => isFree(seat) && !(lacksSpaces && isReserved(seat)));
-  }
-
   /** Call it before the page computes its scene. */
   follow() {
     const { auditorium, programme, visit } = this.#page;
     this.#watcher.follow();
+
+    // The watcher has its own counts, and the page must not contradict them with older ones.
+    const { phase, hasSeats, hasLostSeats } = visit.place.awaited ?? {};
+    const waitState = [phase, hasSeats, hasLostSeats].join();
+    if (this.#waitState && this.#waitState !== waitState) this.#seats.reload();
+    this.#waitState = waitState;
 
     // A waiting page's counts can be a minute old.
     const state = visit.place.ticket?.state;
@@ -84,6 +89,7 @@ export class VenueRoom {
       if (visit.place.awaited) programme.request();
     }
     this.#ticketState = state;
+    this.#followReturn();
 
     // A visitor who is inside keeps the seat map that they are looking at, and so does one whose showing is cancelled,
     // because its notice is there. The counts can tell of a cancellation before the list of showings does.
@@ -104,14 +110,13 @@ export class VenueRoom {
     const wait = this.#page.visit.place.awaited;
 
     if (wait && shown.name === "watching") this.#showWatching(shown, wait, pageWords);
-    else if (wait?.phase === "resumed" && shown.waits && !shown.call) this.#showReturning(shown, wait);
+    else if (wait && isReturning(wait, shown.name)) this.#showReturning(shown, wait);
     else if (SCENES_WITH_SEATS.includes(shown.name)) this.#showVenue(shown);
 
     // A cinema whose showings are all cancelled is no longer one of the sale's.
     const awaited = wait ? (this.#seats.find(wait.venue) ?? { venue: wait.venue, region: null }) : undefined;
     const venue = shown.name === "watching" ? awaited : this.venue;
-    document.body.classList.toggle("showing-sold-out", this.isShowingSoldOut);
-    const isAboutSeats = shown.name === "watching" || SCENES_WITH_SEATS.includes(shown.name);
+    const isAboutSeats = ["watching", "returning", ...SCENES_WITH_SEATS].includes(shown.name);
     this.#renderNews(isAboutSeats && document.body.dataset.view !== "mine" ? venue : undefined, shown.name);
   }
 
@@ -136,7 +141,51 @@ export class VenueRoom {
       ))
     )
       return;
+
+    // The programme opens at the visitor's cinema when they are called for it.
+    chooseVenue(venue);
     run(async (onRetry) => this.#watcher.start(target, await this.#watcher.read(venue), onRetry));
+  }
+
+  /** Swaps a skipped guest's number for a new place. @param {OnRetry} onRetry */
+  async takeNewPlace(onRetry) {
+    const { visit, programme, onNewPlace } = this.#page;
+    const onJoined = async (/** @type {string} */ secret) => {
+      await onNewPlace?.(secret);
+      programme.request();
+    };
+
+    try {
+      await swapPlace(visit, onJoined, onRetry);
+    } catch (problem) {
+      if (!this.#returned || !(/** @type {{status?: number}} */ (problem).status)) throw problem;
+      this.#returned.isRefused = true;
+    }
+  }
+
+  #followReturn() {
+    const { visit, onChange } = this.#page;
+    const { awaited: wait, ticket, hasDeclined } = visit.place;
+    const hasAsked = wait?.phase === "resumed" && !wait.hasSeats && !wait.hasLostSeats;
+
+    if (!hasAsked || !hasDeclined || ticket?.state !== "waiting") {
+      this.#returned = null;
+    } else if (!this.#returned) {
+      this.#returned = noteReturn(visit.status, Date.now());
+      setTimeout(() => visit.refreshTicket().then(onChange), ADMISSION_DELAY_MS);
+    }
+  }
+
+  /** @returns {import("./wait-scenes.js").NewPlace} */
+  get #newPlace() {
+    const { visit, onNewPlace } = this.#page;
+    const { session, status } = visit;
+    if (!this.#returned || !isNewcomerFaster(this.#returned, status, Date.now())) return null;
+
+    // A join with a member's claim would only take over the place that they have.
+    if (session.person !== null || session.guest) return "member";
+    if (!onNewPlace || status.rules.claim_needed || status.rules.presale) return null;
+    return this.#returned.isRefused ? "refused" : "offered";
   }
 
   /** @param {Venue} venue */
@@ -166,33 +215,19 @@ export class VenueRoom {
   }
 
   /** @param {any} shown @param {import("./venue-watcher.js").Wait} wait @param {any} pageWords */
-  #showWatching(shown, { venue, hall }, pageWords) {
-    const { missedTurns, status } = this.#page.visit;
-    const words = roomMessages[this.#tag];
-    const missed = missedTurns.count ?? 0;
-    const isLastChance = missed > 0 && missed >= status.rules.misses;
+  #showWatching(shown, wait, pageWords) {
+    const { missedTurns, place, status } = this.#page.visit;
+    const state = { status, missed: missedTurns.count ?? 0, hasDeclined: place.hasDeclined };
 
-    shown.headline = words.watchingTitle([venue, hall].filter(Boolean).join(" · "));
-    shown.label = words.watchingText;
-    shown.news = words.watchingText;
-    shown.text = sentences([
-      status.state === "paused" && pageWords.pausedTitle,
-      isLastChance && `${pageWords.missedTitle}. ${pageWords.missedLast}`,
-      words.resumeText,
-    ]);
-    shown.action = { does: "resume", text: words.resume };
-    this.#showSeatsLeft(shown, this.#seats.find(venue));
+    Object.assign(shown, watchingScene(wait, state, this.#tag, pageWords));
+    this.#showSeatsLeft(shown, this.#seats.find(wait.venue));
   }
 
   /** @param {any} shown @param {import("./venue-watcher.js").Wait} wait */
-  #showReturning(shown, { venue, hasSeats }) {
-    if (!["away", "sold-out"].includes(shown.name)) return;
-    const words = roomMessages[this.#tag];
+  #showReturning(shown, wait) {
+    const state = { hasDeclined: this.#page.visit.place.hasDeclined, newPlace: this.#newPlace };
 
-    shown.name = "returning";
-    shown.light = "calm";
-    shown.headline = hasSeats ? words.seatsBack(venue) : words.backInLine;
-    shown.text = words.returningText;
+    Object.assign(shown, returningScene(wait, state, this.#tag));
   }
 
   /** @param {Venue | undefined} venue @param {string} scene */

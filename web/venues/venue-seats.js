@@ -59,7 +59,8 @@ export class VenueSeats {
     return this.#venues.get(nameKey(name));
   }
 
-  /** How many of `seats` this visitor may hold. @param {Seats} [seats] */
+  /** How many of `seats` this visitor may hold. The page of 0.8.0 calls it during a rolling release.
+   * @param {Seats} [seats] */
   usable(seats) {
     return usableSeats(seats, this.wheelchair);
   }

@@ -21,7 +21,7 @@ const MAX_MISSING_ROUTES = 10;
 
 /**
  * @typedef {object} Wait
- * @property {string} ticket
+ * @property {string | undefined} ticket
  * @property {string} venue
  * @property {string | null} hall Set if only this hall's seats count.
  * @property {boolean} wheelchair Whether reserved wheelchair spaces count.
@@ -30,7 +30,8 @@ const MAX_MISSING_ROUTES = 10;
  * @property {number} [silentFrom] When heartbeats stop, by the server's clock.
  * @property {number} [returnAt] When to return, if the count is still above `seen`.
  * @property {string} [asOf] Queue tickets from before this log position are outdated.
- * @property {boolean} [hasSeats] Whether the visitor has returned because the count rose.
+ * @property {boolean} [hasSeats] Whether the visitor has returned because the count rose, and it is still raised.
+ * @property {boolean} [hasLostSeats] Whether others have taken those seats before the visitor's turn.
  *
  * @typedef {Pick<Wait, "venue" | "hall" | "wheelchair">} Target
  * @typedef {{seats_left: number, available: number}} Seats
@@ -45,6 +46,16 @@ function seatsFor({ venues: [venue] }, { hall, wheelchair }) {
   const seats = hall ? venue?.halls.find((each) => nameKey(each.hall) === nameKey(hall)) : venue;
   return usableSeats(seats, wheelchair);
 }
+
+/** @param {Omit<Wait, "phase">} wait @returns {Wait} */
+const watching = (wait) => ({
+  ...wait,
+  phase: "watching",
+  silentFrom: 0,
+  returnAt: undefined,
+  hasSeats: undefined,
+  hasLostSeats: undefined,
+});
 
 export class VenueWatcher {
   #visit;
@@ -98,23 +109,33 @@ export class VenueWatcher {
    * @param {import("../waiting-room/visit.js").OnRetry} onRetry
    */
   async start(target, counts, onRetry) {
-    const { session, place, heartbeat } = this.#visit;
     const wholeVenue = { ...target, hall: null };
     const watched = counts && seatsFor(counts, wholeVenue) > seatsFor(counts, target) ? target : wholeVenue;
-    const wait = { ...watched, ticket: session.ticket, seen: counts ? seatsFor(counts, watched) : 0 };
+    const wait = { ...watched, ticket: this.#visit.session.ticket, seen: counts ? seatsFor(counts, watched) : 0 };
+
+    await this.#goAway(wait, onRetry, () => this.#end());
+  }
+
+  /**
+   * @param {Omit<Wait, "phase">} wait
+   * @param {import("../waiting-room/visit.js").OnRetry} onRetry
+   * @param {() => void} onPresent Called if the server does not mark the visitor away.
+   */
+  async #goAway(wait, onRetry, onPresent) {
+    const { session, place, heartbeat } = this.#visit;
 
     // A heartbeat that arrived after the decline would undo it.
     session.remember("awaited", { ...wait, phase: "leaving", silentFrom: session.now() });
     await Promise.race([heartbeat.request?.catch(() => {}), pause(MAX_HEARTBEAT_WAIT_MS)]);
 
     try {
-      const asOf = await place.decline(onRetry, true);
-      if (place.ticket.state === "away") this.#store({ ...wait, asOf, phase: "watching", silentFrom: 0 });
-      else this.#end();
+      const asOf = await place.decline(onRetry, true, wait.venue);
+      if (place.ticket.state === "away") this.#store({ ...watching(wait), asOf });
+      else onPresent();
       await this.#visit.refreshTicket(asOf);
     } catch (problem) {
       // Without a response the visitor may be away, which `follow` finds out.
-      if (!(/** @type {{passing?: boolean}} */ (problem).passing)) this.#end();
+      if (!(/** @type {{passing?: boolean}} */ (problem).passing)) onPresent();
       throw problem;
     }
   }
@@ -129,17 +150,14 @@ export class VenueWatcher {
     if (!next) return this.#end();
     if (next.phase !== wait.phase || next.silentFrom !== wait.silentFrom)
       this.#store({ ...next, asOf: place.ticket.as_of });
-    if (next.phase === "watching") void this.#poll();
+    if (this.#polledWait) void this.#poll();
   }
 
   /** The wait that fits the queue ticket; null if it is over.
    * @param {Wait} wait @param {{state: string, enter_by?: string | null}} ticket @returns {Wait | null} */
   #next(wait, { state, enter_by: enterBy }) {
-    /** @type {Wait} */
-    const watching = { ...wait, phase: "watching", silentFrom: 0, returnAt: undefined };
-
     if (wait.phase === "leaving") {
-      if (state === "away") return watching;
+      if (state === "away") return watching(wait);
       return this.#visit.session.now() - (wait.silentFrom ?? 0) < MAX_LEAVING_MS ? wait : null;
     }
     if (state === "inside") return null;
@@ -147,7 +165,7 @@ export class VenueWatcher {
       return { ...wait, phase: "called", silentFrom: enterBy ? Date.parse(enterBy) - MISS_MARGIN_MS : undefined };
     }
     // The seats that caused a missed turn must not cause the next, so the count starts anew.
-    if (wait.phase === "called") return state === "away" ? { ...watching, seen: Number.MAX_SAFE_INTEGER } : null;
+    if (wait.phase === "called") return state === "away" ? { ...watching(wait), seen: Number.MAX_SAFE_INTEGER } : null;
     return wait;
   }
 
@@ -167,32 +185,43 @@ export class VenueWatcher {
     queueMicrotask(this.#onChange);
   }
 
+  /** The wait, while the venue's count matters: until the turn, unless the visitor has given up on the venue. */
+  get #polledWait() {
+    const wait = this.#visit.place.awaited;
+    const hasReturnedForSeats = wait?.phase === "resumed" && (wait.hasSeats || wait.hasLostSeats);
+    return wait?.phase === "watching" || hasReturnedForSeats ? wait : null;
+  }
+
   async #poll() {
     if (this.#isPolling) return;
     this.#isPolling = true;
     const { place, session } = this.#visit;
 
-    while (place.isWatching && !this.#stopped?.aborted) {
+    while (this.#polledWait && !this.#stopped?.aborted) {
       this.#wakeController = new AbortController();
       const counts = await this.read(place.awaited?.venue ?? "");
-      if (place.isWatching) this.#compare(counts, /** @type {Wait} */ (place.awaited));
-      if (!place.isWatching) break;
+      const wait = this.#polledWait;
+      if (wait) await this.#compare(counts, wait);
+      if (!this.#polledWait) break;
 
       const intervalMs = pollIn(Math.max(MIN_POLL_MS, this.#visit.status.poll_after_ms));
-      const untilReturnMs = counts ? (place.awaited?.returnAt ?? Infinity) - session.now() : Infinity;
+      const untilReturnMs =
+        counts && place.isWatching ? (place.awaited?.returnAt ?? Infinity) - session.now() : Infinity;
       await pause(Math.min(intervalMs, untilReturnMs), this.#wakeController.signal);
     }
     this.#isPolling = false;
   }
 
   /** @param {Counts | null} counts @param {Wait} wait */
-  #compare(counts, wait) {
+  async #compare(counts, wait) {
     const { place, session, status } = this.#visit;
     if (counts?.wide === false || this.#missingRoutes >= MAX_MISSING_ROUTES) return this.#end();
     if (!counts) return;
 
     const seats = seatsFor(counts, wait);
-    if (seats <= wait.seen) {
+    if (wait.phase === "resumed") {
+      await this.#compareAfterReturn(seats, wait);
+    } else if (seats <= wait.seen) {
       if (seats < wait.seen || wait.returnAt) this.#store({ ...wait, seen: seats, returnAt: undefined });
     } else if (!wait.returnAt) {
       const share = place.ticket.number / Math.max(status.serving_number, RETURN_SPREAD_NUMBERS);
@@ -200,5 +229,23 @@ export class VenueWatcher {
     } else if (wait.returnAt <= session.now()) {
       this.#visit.resume(true);
     }
+  }
+
+  /** Goes back to watching if the seats that the visitor returned for are gone. The server allows that only while it
+   * remembers their decline, which a change of the showings ends. They then stay in the queue.
+   * @param {number} seats @param {Wait} wait */
+  async #compareAfterReturn(seats, wait) {
+    const hasSeats = seats > wait.seen;
+    const next = { ...wait, hasSeats, hasLostSeats: !hasSeats, seen: Math.min(seats, wait.seen) };
+    if (hasSeats === wait.hasSeats && next.seen === wait.seen) return;
+    if (hasSeats || wait.hasLostSeats) return this.#store(next);
+
+    const stayInQueue = () => {
+      this.#store(next);
+      this.#visit.heartbeat.beat();
+    };
+    await this.#goAway(next, undefined, stayInQueue).catch((problem) => {
+      if (problem.status === undefined) throw problem;
+    });
   }
 }
