@@ -180,6 +180,17 @@ export class Auditorium {
     return this.showing !== null && this.showing === this.session.recall("picked");
   }
 
+  /** The cinema that the visitor has come for, if it takes part in this opening. A link to a showing is a later choice
+   * than the remembered cinema, but a time in the programme may only be a substitute for it.
+   * @returns {string | undefined} */
+  get ownVenue() {
+    const picked = this.isPicked ? this.showingOf(this.showing) : undefined;
+    const linked = picked?.showing === this.session.recall("linked") ? picked : undefined;
+    const home = chosenVenue();
+    const atHome = this.showings.find(({ venue }) => venue && isSameName(venue, home));
+    return linked?.venue ?? atHome?.venue ?? picked?.venue ?? undefined;
+  }
+
   /** Selects a showing as the visitor's own choice. @param {string} showing */
   pick(showing) {
     this.session.remember("picked", showing);
@@ -286,6 +297,17 @@ export class Auditorium {
 
   get free() {
     return this.left.reduce((sum, left) => sum + left, 0);
+  }
+
+  /** Whether the selected showing is on sale, but has no seat that this visitor may hold. */
+  get isSoldOut() {
+    const details = this.showingOf(this.showing);
+    if (!this.hall || !details || this.isOff) return false;
+
+    const releasedAt = Date.parse(details.starts_at) - this.#status.rules.wheelchair_until_s * 1_000;
+    const isReserving = this.session.now() < releasedAt && this.session.recall("wheelchair") !== true;
+    const unusableKinds = isReserving ? ["wheelchair", "companion"] : [];
+    return !this.hall.seats.some((seat) => this.isFree(seat) && !unusableKinds.includes(seat.kind));
   }
 
   /** Applies the seat states that the server sent with a refused hold. They are never older than the displayed ones. */

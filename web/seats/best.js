@@ -6,7 +6,7 @@ import { element, say } from "./element.js";
 const $ = (id) => document.getElementById(id);
 
 export class Best {
-  #count = 2;
+  #wanted = 2;
   #most = 1;
 
   /** `take` holds what is asked for: `{count, relax?}`. */
@@ -20,8 +20,11 @@ export class Best {
     });
   }
 
+  /** A release gives back the seats that an earlier hold took from the limit. */
+  get #count() { return Math.min(this.#wanted, this.#most); }
+
   #set(count) {
-    this.#count = Math.min(Math.max(count, 1), this.#most);
+    this.#wanted = Math.min(Math.max(count, 1), this.#most);
     this.#show();
   }
 
@@ -32,7 +35,6 @@ export class Best {
   render({ words, hall, most, busy }) {
     Object.assign(this, { words });
     this.#most = most;
-    this.#count = Math.min(this.#count, most);
     say($("best-count-label"), words.bestCount);
     $("best-fewer").lastElementChild.textContent = words.fewer;
     $("best-more").lastElementChild.textContent = words.more;

@@ -118,7 +118,10 @@ export class Checkout {
     this.#loadDoorCode(holdRecord);
     await this.page.onTicket(holdRecord.booking.as_of ?? holdRecord.asOf);
     this.page.update();
-    this.page.say(this.page.words.bookedNow(this.#seatNames(holdRecord)));
+    const bookedNow = (words) => words.bookedNow(this.#seatNames(holdRecord));
+    // The page goes on to the next hold, which must not look like a booking that failed.
+    if (this.holds.live.length > 0) this.page.notice(bookedNow);
+    else this.page.say(bookedNow(this.page.words));
     document.getElementById(`booking-${holdRecord.booking.booking}`)?.focus();
   }
 

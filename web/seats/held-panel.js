@@ -4,7 +4,9 @@
 import { total } from "./choice.js";
 import { button, element, fill as renderIfChanged, say as setText } from "./element.js";
 import { Purchase, definitionList, typeMenu, warnings } from "./purchase.js";
+import { beginning as formatStart } from "./showings.js";
 import { organiserUrl } from "../shared/onward.js";
+import { showingName } from "../shared/showing-name.js";
 import { clock as formatDuration, localMoment as formatLocalDateTime } from "../shared/words.js";
 
 /** With more ticket type menus than this, the booking bar is too tall to stick to the bottom of a phone's screen. */
@@ -24,15 +26,21 @@ const MAX_STICKY_MENUS = 4;
  */
 
 /**
+ * Only the hold that the page's header names can be booked or paid. The others are listed above it.
  * @param {Context} context
  * @param {any[]} holds
- * @param {(holdRecord: any) => boolean} isBeingPaid
+ * @param {{current: any, isBeingPaid: (holdRecord: any) => boolean, onShow: (holdRecord: any) => void}} options
+ *   `current` is undefined while the visitor chooses seats.
  */
-export function showHeld(context, holds, isBeingPaid) {
+export function showHeld(context, holds, { current, isBeingPaid, onShow }) {
   const { tag, status, now, auditorium, checkout, changesOf } = context;
   const area = /** @type {HTMLElement} */ (document.getElementById("held"));
+  const others = holds.filter((holdRecord) => holdRecord !== current);
+  document.body.classList.toggle("has-other-holds", others.length > 0);
+
   const renderKey = holds.map((holdRecord) => [
     holdRecord.hold,
+    holdRecord === current,
     holdRecord.places,
     holdRecord.expiresAt,
     holdRecord.payBy,
@@ -42,11 +50,44 @@ export function showHeld(context, holds, isBeingPaid) {
     auditorium.showingOf(holdRecord.showing),
     Boolean(auditorium.knownHall(holdRecord.showing)),
   ]);
-  renderIfChanged(area, [tag, renderKey, checkout.busy, status.rules.payment, checkout.holds.extensionsLeft], () =>
-    holds.map((holdRecord) => holdSection(context, holdRecord, isBeingPaid(holdRecord))),
-  );
+  renderIfChanged(area, [tag, renderKey, checkout.busy, status.rules.payment, checkout.holds.extensionsLeft], () => [
+    ...others.map((holdRecord) => otherHoldSection(context, holdRecord, onShow)),
+    ...(current ? [holdSection(context, current, isBeingPaid(current))] : []),
+  ]);
   for (const time of area.querySelectorAll("[data-until]"))
     setText(time, formatDuration(Date.parse(time.getAttribute("data-until") ?? "") - now));
+}
+
+/**
+ * @param {Context} context
+ * @param {any} holdRecord
+ * @param {(holdRecord: any) => void} onShow
+ */
+function otherHoldSection(context, holdRecord, onShow) {
+  const { words, tag, auditorium, checkout } = context;
+  const { hold, payBy, expiresAt } = holdRecord;
+  const { names, showing } = new Purchase(context, holdRecord, auditorium);
+  const link = (/** @type {string} */ name, /** @type {string} */ text, /** @type {() => void} */ onClick) =>
+    button(`${name}-${hold}`, text, onClick, { class: "link", "aria-describedby": `other-hold-${hold}` });
+
+  return element(
+    "section",
+    { class: "other-hold", "data-hold": hold },
+    element(
+      "p",
+      { id: `other-hold-${hold}` },
+      element("b", {}, words.stillHeld(names)),
+      " ",
+      showing ? `${formatStart(tag, showing)} · ${showingName(tag, showing)}` : "",
+    ),
+    element(
+      "p",
+      { class: "links" },
+      link("show", words.showHold, () => onShow(holdRecord)),
+      link("release", words.release, () => checkout.release(holdRecord)),
+      payBy ? null : element("b", { "data-until": expiresAt }),
+    ),
+  );
 }
 
 /**

@@ -67,8 +67,10 @@ export class Holds {
 
   /** Calls `listener` with a log position whenever another tab has changed a hold or a booking. */
   followOtherTabs(listener, signal) {
-    const onStorage = ({ key }) => key === `${this.session.key}:holds-as-of` && listener(this.session.recall("holds-as-of"));
-    globalThis.addEventListener?.("storage", onStorage, { signal });
+    const tell = () => listener(this.session.recall("holds-as-of"));
+    globalThis.addEventListener?.("storage", ({ key }) => key === `${this.session.key}:holds-as-of` && tell(), { signal });
+    // A page that Back restores has missed the storage events of the pages after it.
+    globalThis.addEventListener?.("pageshow", ({ persisted }) => persisted && this.session.recall("holds-as-of") && tell(), { signal });
   }
 
   #send({ secret }, method, path, body) {

@@ -15,6 +15,7 @@ import { timeOfDay, called as titleInLanguage } from "../shared/words.js";
  * @property {string | null} poster
  * @property {string | null} current The showing that the visitor has chosen.
  * @property {(showing: string) => void} onPick
+ * @property {Set<Entry["showing"]>} unnamedHalls The showings that need their plan's name in place of a hall's.
  */
 
 /** @param {string} tag @param {string} date @param {Intl.DateTimeFormatOptions} parts */
@@ -55,8 +56,9 @@ function timeButton({ tag, current, onPick }, { showing, day, date }) {
 
 /** @param {CardContext} context @param {Entry[]} entries @param {string} title */
 function place(context, entries, title) {
-  const { tag } = context;
-  const [{ showing, film }] = entries;
+  const { tag, unnamedHalls } = context;
+  const [{ showing: first, film }] = entries;
+  const showing = unnamedHalls.has(first) ? { ...first, hall: first.plan } : first;
   const zone = zoneNote(tag, showing);
   const name = [film ? showingPlace(showing) : showingName(tag, showing), zone && `(${zone})`].join(" ").trim();
   const times = entries.map((entry) => timeButton(context, entry));

@@ -2,15 +2,17 @@
 // The programme on the visitor's page. It stands in for the hall until the visitor has chosen a showing.
 
 import { fill as renderIfChanged, say as setText } from "./element.js";
+import { OtherTime } from "./other-time.js";
 import { dayButton, filmCard } from "./programme-cards.js";
-import { films, programme } from "./programme.js";
+import { films, hallsToNameByPlan, programme } from "./programme.js";
+import { SeatCounts } from "./seat-counts.js";
 import { search } from "../shared/search.js";
-import { Problem, pause, pollIn } from "../shared/session.js";
+import { pause } from "../shared/session.js";
 import { number } from "../shared/words.js";
 
 /**
  * @typedef {import("./programme.js").Entry} Entry
- * @typedef {{words: any, tag: string, status: any, isShown: boolean, view: string}} Page
+ * @typedef {{words: any, tag: string, status: any, isShown: boolean, showsShowing: boolean, view: string}} Page
  */
 
 /** One event with up to this many showings opens on its first, and has no search. */
@@ -20,9 +22,6 @@ const PAGE_SIZE = 100;
 /** Seats left are requested for whole blocks of this many listed times. Visitors with different screens and scroll
  * positions then share a few URLs, which a proxy can cache. */
 const BLOCK_SIZE = 20;
-const SEAT_COUNT_POLL_MS = 5_000;
-/** Waiting visitors reload the seats left this many times less often than the status. */
-const WAITING_POLL_FACTOR = 4;
 const DEBOUNCE_MS = 200;
 /** How soon a showing leaves the programme after its sale has ended. */
 const EXPIRY_CHECK_MS = 5_000;
@@ -33,12 +32,16 @@ export class ProgrammeView {
    * @type {import("../venues/venue-programme.js").VenueProgramme | null} */
   venues = null;
   /** @type {Page} */
-  #page = { words: null, tag: "en", status: null, isShown: false, view: "" };
+  #page = { words: null, tag: "en", status: null, isShown: false, showsShowing: false, view: "" };
   /** Whether the visitor has asked for the programme, although a showing is selected. */
   #isRequested = history.state === "programme";
   /** Whether the visitor has seen a seat map in this visit. Showings that are added later must not take it away. */
   #hasSeenMap = false;
   #day = "";
+  /** Whether the listed day stays although it is sold out, because the visitor chose it or has seen seats on it. */
+  #keepsDay = false;
+  /** The entries of all days that match the visitor's cinema and search. @type {Entry[]} */
+  #matches = [];
   #limit = PAGE_SIZE;
   /** Cached, because the page renders every second and may have thousands of showings.
    * @type {{showings?: object[], entries: Entry[], offered: Entry[], filmCount: number, checkedAt: number}} */
@@ -58,8 +61,8 @@ export class ProgrammeView {
   });
   /** The showings of the latest poll; empty while polling is stopped. @type {string[]} */
   #polledShowings = [];
-  /** @type {Map<string, {seats_left: number, available: number}>} */
-  #seatsLeft = new Map();
+  #counts;
+  #otherTime;
   #pollController = new AbortController();
 
   /**
@@ -71,6 +74,8 @@ export class ProgrammeView {
     this.auditorium = auditorium;
     this.onChange = onChange;
     this.onPick = onPick;
+    this.#counts = new SeatCounts(auditorium);
+    this.#otherTime = new OtherTime(auditorium, { onChange, onPick: (showing) => this.#pickOtherTime(showing) });
     addEventListener("popstate", ({ state }) => {
       if (state === "programme") this.#open();
       else if (state === "hall") this.#close();
@@ -105,6 +110,10 @@ export class ProgrammeView {
   /** Shows the programme instead of the selected showing, without moving the focus. */
   request() {
     this.#isRequested = true;
+    this.#keepsDay = false;
+    // The counts on a waiting page can be minutes old.
+    this.#polledShowings = [];
+    this.#pollIfUncovered();
   }
 
   /** Prepares for a new visit. */
@@ -123,6 +132,7 @@ export class ProgrammeView {
     document.body.classList.toggle("has-programme", page.isShown);
     if (page.isShown) this.#renderLists();
     else this.#polledShowings = [];
+    this.#otherTime.render(page);
   }
 
   get #current() {
@@ -140,6 +150,7 @@ export class ProgrammeView {
 
   #open() {
     this.#isRequested = true;
+    this.#keepsDay = false;
     const { auditorium } = this;
     this.#day = this.#current.offered.find(({ showing }) => showing.showing === auditorium.showing)?.day ?? this.#day;
     this.onChange();
@@ -164,6 +175,13 @@ export class ProgrammeView {
   #pick(showing) {
     this.auditorium.pick(showing);
     this.#close();
+    if (this.#counts.usable(showing) !== 0) this.onPick();
+  }
+
+  /** @param {string} showing */
+  #pickOtherTime(showing) {
+    this.auditorium.pick(showing);
+    $("headline").focus();
     this.onPick();
   }
 
@@ -174,6 +192,7 @@ export class ProgrammeView {
 
   /** @param {string} day */
   #chooseDay(day) {
+    this.#keepsDay = true;
     this.#show(day);
     // The dates stick to the top, so the list may be scrolled far down.
     const isScrolled =
@@ -202,14 +221,16 @@ export class ProgrammeView {
     field.setAttribute("aria-label", words.search);
 
     const matches = search(venues?.entries ?? offered, query);
+    this.#matches = matches;
     const day = this.#renderDays([...new Set(matches.map((entry) => entry.day))].sort());
     const ofDay = matches.filter((entry) => entry.day === day);
     const listed = films(ofDay, tag, this.#limit, venues?.rankOf);
     setText($("programme-none"), listed.length === 0 ? words.noShowings : null);
     setText($("programme-more"), ofDay.length > this.#limit ? words.showMore : null);
     const onPick = (/** @type {string} */ showing) => this.#pick(showing);
+    const unnamedHalls = hallsToNameByPlan(offered);
     renderIfChanged($("programme-films"), [tag, listed, current, poster], () =>
-      listed.map((film) => filmCard({ tag, opening: status, poster, current, onPick }, film)),
+      listed.map((film) => filmCard({ tag, opening: status, poster, current, onPick, unnamedHalls }, film)),
     );
     this.#listedShowings = listed.flatMap(({ places }) => places.flat().map(({ showing }) => showing.showing));
     this.#renderSeatCounts();
@@ -238,9 +259,8 @@ export class ProgrammeView {
   #renderSeatCounts() {
     const { words, tag } = this.#page;
     for (const choice of $("programme-films").querySelectorAll("button")) {
-      const seats = this.#seatsLeft.get(choice.value);
-      const left = seats && (this.venues?.seats.usable(seats) ?? seats.seats_left);
-      const none = seats?.seats_left ? words.kinds.wheelchair : words.soldOut;
+      const left = this.#counts.usable(choice.value);
+      const none = this.#counts.hasFreeSeats(choice.value) ? words.kinds.wheelchair : words.soldOut;
       const text = left === undefined ? "" : left > 0 ? words.left(number(tag, left)) : none;
       const count = /** @type {Element} */ (choice.lastElementChild);
       if (count.textContent !== text) count.textContent = text;
@@ -273,21 +293,28 @@ export class ProgrammeView {
     while (!signal.aborted) {
       this.#polledShowings = this.#visibleShowings;
       if (this.#polledShowings.length === 0) return;
-      await this.#loadSeatCounts(signal);
-      const factor = this.#page.view === "programme" ? 1 : WAITING_POLL_FACTOR;
-      await pause(pollIn(Math.max(SEAT_COUNT_POLL_MS, factor * this.auditorium.pollAfterMs)), signal);
+      await this.#counts.load(this.#polledShowings, signal);
+      this.#renderSeatCounts();
+      await this.#skipSoldOutDays(signal);
+      await this.#counts.untilDue(this.#page.view === "programme", signal);
     }
   }
 
-  /** @param {AbortSignal} signal */
-  async #loadSeatCounts(signal) {
-    const left = await this.auditorium.seatsLeft(this.#polledShowings).catch((problem) => {
-      if (!(problem instanceof Problem)) throw problem;
-      return null;
-    });
-    if (signal.aborted) return;
-    // Earlier counts stay, so that scrolling back shows them until they are reloaded. A failure clears all counts.
-    this.#seatsLeft = new Map(left && [...this.#seatsLeft, ...left]);
-    this.#renderSeatCounts();
+  /** Moves on to the first day that has seats, if the visitor has landed on one without. @param {AbortSignal} signal */
+  async #skipSoldOutDays(signal) {
+    const left = this.#polledShowings.map((showing) => this.#counts.usable(showing));
+    if (left.some(Boolean)) this.#keepsDay = true;
+    if (this.#keepsDay || left.includes(undefined) || this.#page.status.sold_out) return;
+
+    const matches = this.#matches;
+    const found = await this.#counts.firstWithSeats(
+      matches.map(({ showing }) => showing),
+      signal,
+    );
+    const day = matches.find(({ showing }) => showing === found)?.day;
+    if (!day || this.#keepsDay || matches !== this.#matches) return;
+
+    this.#keepsDay = true;
+    this.#show(day);
   }
 }

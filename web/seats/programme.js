@@ -65,6 +65,15 @@ export function programme(showings) {
     });
 }
 
+/** The showings whose hall has no name, at venues with several halls. Only their plan's name tells them apart.
+ * @param {Entry[]} entries @returns {Set<Showing>} */
+export function hallsToNameByPlan(entries) {
+  const atLargerVenues = groups(entries, ({ venue }) => venue).filter((atVenue) =>
+    atVenue.some(({ showing }) => showing.plan !== atVenue[0].showing.plan),
+  );
+  return new Set(atLargerVenues.flat().flatMap(({ showing }) => (showing.hall ? [] : [showing])));
+}
+
 /** @param {Entry[]} entries @param {(entry: Entry) => string} keyOf */
 function groups(entries, keyOf) {
   /** @type {Map<string, Entry[]>} */

@@ -48,6 +48,11 @@ export function choice({ words, tag, hall, chosen, fareOf, orphans, instead, mos
   send.onclick = hold;
 }
 
+/** Says why no further seat can be chosen. */
+export function limit(text) {
+  say($("seat-limit") ?? $("choosing").appendChild(element("p", { id: "seat-limit", class: "warning" })), text);
+}
+
 /** Without a hall, only the best seats can be had. */
 export function bestOnly(most) {
   for (const id of ["choice", "conflict", "prices"]) $(id).hidden = true;

@@ -22,7 +22,6 @@ import { SectionMap } from "./section-map.js";
 import { showTickets } from "./ticket-panel.js";
 import { Wallet } from "./wallet.js";
 import { WheelchairSetting, isSpace } from "./wheelchair.js";
-import { importWithRetry } from "../shared/lazy-import.js";
 import { money } from "../shared/money.js";
 import { filmTitle } from "../shared/showing-name.js";
 import { clock, localMoment, time } from "../shared/words.js";
@@ -42,6 +41,8 @@ export class SeatWindow {
   #begun = false;
   /** Whether the map is shown, and not what is held and booked. */
   #chooses = true;
+  /** The id of the hold that the visitor has last taken or looked at. */
+  #shownHold = null;
   /** The section of a large hall that is looked at. */
   #section = null;
   #drawn = {};
@@ -103,8 +104,15 @@ export class SeatWindow {
   get isEmpty() { return this.wallet.current.length === 0 && !this.isAsking && !this.hadSlowPayment && !this.#holds.all.some(({ wasPaying, booking }) => wasPaying && !booking); }
   /** Whether nothing is left of what was booked. */
   get allCancelled() { return this.wallet.current.length > 0 && this.booked.length === 0; }
-  /** Whose seats the hall shows alone: what is held last, or the next ticket. */
-  get own() { return this.#holds.live.at(-1) ?? this.booked[0] ?? null; }
+  /** Whose seats the hall shows alone: the current hold, or the next ticket. */
+  get own() { return this.#currentHold ?? this.booked[0] ?? null; }
+  get #activeHolds() { return this.scene === "inside" ? this.#holds.live : this.#holds.slow; }
+  /** The one hold that both the header and the main button are about. */
+  get #currentHold() {
+    const holds = this.#activeHolds;
+    const ofShowing = holds.filter(({ showing }) => showing === this.auditorium.showing);
+    return holds.find(({ hold }) => hold === this.#shownHold) ?? ofShowing.at(-1) ?? holds.at(-1);
+  }
 
   /** A visitor who gets in line again keeps their tickets, but is done with cancelled bookings. */
   startOver() {
@@ -117,8 +125,7 @@ export class SeatWindow {
   #loadSaved() {
     if (this.#loadsSaved) return;
     this.#loadsSaved = true;
-    const load = (attempt) => (attempt ? import(`../seats/saved-tickets.js?retry=${attempt}`) : import("./saved-tickets.js"));
-    importWithRetry(load).then(({ SavedTickets }) => {
+    import("./saved-tickets.js").then(({ SavedTickets }) => {
       this.#saved = new SavedTickets(this.session);
       this.update();
     });
@@ -165,13 +172,13 @@ export class SeatWindow {
 
   /** What the screen says in the seat window, and whether the map is there. */
   get view() {
-    if (this.scene === "paying") return { name: "mine", ...this.#holdScreen(this.#holds.slow.at(-1)) };
+    if (this.scene === "paying") return { name: "mine", ...this.#holdScreen(this.#currentHold) };
     if (this.scene !== "inside") return { name: "" };
     const isOpen = this.status.state !== "closed" && !this.status.ended && !this.holdDeadline.isOver;
     const chooses = (this.#chooses && isOpen) || !this.own;
     const next = chooses ? this.own && this.words.mySeats : isOpen && this.room > 0 && this.words.chooseMore;
     const second = next ? { second: { does: "turnOver", text: next } } : {};
-    const kept = this.#holds.live.at(-1);
+    const kept = this.#currentHold;
     if (chooses) return { name: this.programme.isOpen ? "programme" : "map", ...second };
     return { name: "mine", ...second, ...(kept ? this.#holdScreen(kept) : { headline: this.filmIn(this.tag) }) };
   }
@@ -192,6 +199,7 @@ export class SeatWindow {
   /** From the map to one's seats, or back. */
   turnOver() {
     this.#chooses = !this.#chooses;
+    if (!this.#chooses) this.#shownHold = null;
     this.onChange();
   }
 
@@ -203,21 +211,24 @@ export class SeatWindow {
     const { hall } = auditorium;
     this.#holds.noteCancelledShowings(auditorium);
     const context = { words, tag, status, now: this.session.now(), auditorium, checkout, changesOf: this.#news.changesOf, isPast: this.wallet.isPast, keepingControls: this.#saved?.keepingControls };
-    const holds = this.scene === "inside" ? this.#holds.live : this.#holds.slow;
+    const holds = this.#activeHolds;
+    const current = ["map", "programme"].includes(this.view.name) ? undefined : this.#currentHold;
+    if (current && !this.isAsking) this.#shownHold = current.hold;
     const tickets = showTickets(context, this.#holds.booked, this.wallet);
     if (tickets.length > 0) this.#loadSaved();
     this.#saved?.update(status, tickets, (ticket) => this.#holds.isGone(ticket));
-    showHeld(context, holds, this.#payment.isBeingPaid);
+    showHeld(context, holds, { current, isBeingPaid: this.#payment.isBeingPaid, onShow: (kept) => this.onHeld(kept) });
     this.#news.render(holds);
     this.wheelchair.render(words);
     const isMap = this.view.name === "map" && !auditorium.isOff;
     $("seat-window").hidden = !isMap;
     $("seat-window").classList.toggle("no-map", !hall);
-    $("choosing").hidden = !isMap || !(hall || auditorium.isMapUnavailable) || Boolean(hall && this.programme.venues && auditorium.free === 0);
+    $("choosing").hidden = !isMap || !(hall || auditorium.isMapUnavailable) || Boolean(hall && auditorium.free === 0);
     $("legend").hidden = !isMap || !hall;
     if (!isMap) return;
     say($("map-loading"), hall ? null : auditorium.isMapUnavailable ? words.noMap : words.loading);
     this.best.render({ words, hall, most: this.room, busy: checkout.busy });
+    panels.limit(this.room === 0 ? words.enough(status.rules.max_seats) : null);
     if (!hall) return panels.bestOnly(this.room);
     this.#draw(hall);
     this.#dropWithdrawnTypes();
@@ -363,7 +374,7 @@ export class SeatWindow {
       // A link to another showing must not lead to the button that books this one.
       this.#chooses = Boolean(this.linkedShowing) && !this.#holds.live.some(({ showing }) => showing === this.linkedShowing);
       // A screen reader has only been told to choose seats so far.
-      if (!this.#news.announced) this.say(this.words.heldNow(new Purchase(this, this.#holds.live.at(-1), this.auditorium).names));
+      if (!this.#news.announced) this.say(this.words.heldNow(new Purchase(this, this.#currentHold ?? this.#holds.live.at(-1), this.auditorium).names));
     }
     for (const kept of [...this.#holds.live, ...this.#holds.booked]) this.checkout.loadHall(kept.showing);
   }
@@ -477,6 +488,7 @@ export class SeatWindow {
     this.#types.clear();
     this.#forgetClash();
     this.#chooses = false;
+    this.#shownHold = hold;
     this.update();
     $(`held-${hold}`)?.focus();
   }

@@ -23,7 +23,7 @@ function deadlinesOf({ name, figure, label, action, deadline }, ticket, holds, w
   const ofHolds = holds.map(({ hold, expiresAt, paying }) => ({
     at: expiresAt,
     advice: paying ? words.payingNote : words.toKeep,
-    control: find(`[name="extend-${hold}"]`) ?? find(`[data-hold="${hold}"] .main`),
+    control: find(`[name="extend-${hold}"]`) ?? find(`[data-hold="${hold}"] :is(.main, [name^=show-])`),
   }));
   if (document.body.dataset.view === "mine") return ofHolds;
 

@@ -56,8 +56,10 @@ export class HallView {
     $("hall").classList.toggle("own", Boolean(ownHall));
     const isOff = !showsOwnSeats && auditorium.isOff;
     for (const id of ["lights", "caption"]) $(id).toggleAttribute("hidden", view === "map" || isOff);
-    this.programme.render({ words, tag, status, isShown: showsProgramme, view });
-    this.#renderShowing({ tag, words, hidden: showsOwnSeats || !isVisible });
+    const showsShowing = isVisible && !showsOwnSeats;
+    document.body.classList.toggle("showing-sold-out", auditorium.isSoldOut);
+    this.programme.render({ words, tag, status, isShown: showsProgramme, showsShowing, view });
+    this.#renderShowing({ tag, words, hidden: !showsShowing });
     if (!isVisible || view === "map" || isOff) return false;
     if (ownHall) {
       const seats = ownHall.seatsOf(ownPurchase.seats);
@@ -73,7 +75,8 @@ export class HallView {
       this.#setCaption(scene.unit, "");
       return true;
     } else {
-      this.#setCaption("", auditorium.free > 0 ? words.left(number(tag, auditorium.free)) : words.soldOut);
+      const none = auditorium.free > 0 ? words.kinds.wheelchair : words.soldOut;
+      this.#setCaption("", auditorium.isSoldOut ? none : words.left(number(tag, auditorium.free)));
     }
     this.lights.seats(hall, auditorium.stateOf);
     return false;

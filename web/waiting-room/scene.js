@@ -204,11 +204,11 @@ export function scene(model, words, language, now) {
     }
     case "open": {
       const isFree = status.state === "open" && status.waiting === 0 && !isWindowFull(status) && !model.onward && !status.rules.presale;
-      const action = isFree && !busy ? { ...join, text: words.chooseSeats } : join;
+      const action = isFree && !busy && !model.isShowingGone ? { ...join, text: words.chooseSeats } : join;
       const entry = admission(model, words, language, action);
       const isOnlyTurn = hasClaim && hasOneTurn(status.rules);
       const entersOnPick = isFree && entry.action === action && !entry.access && !isOnlyTurn;
-      const text = !isFree ? words.openText : model.hasProgramme ? null : words.noLine;
+      const text = !isFree ? words.openText : model.hasProgramme || model.isShowingGone ? null : words.noLine;
       return { ...shown, headline: words.openTitle, text, entersOnPick, ...entry };
     }
     case "entering":

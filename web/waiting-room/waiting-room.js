@@ -28,11 +28,10 @@ import { ProgrammeView } from "../seats/programme-view.js";
 import { SeatWindow } from "../seats/seats.js";
 import { Wishes } from "../seats/wishes.js";
 import { languageMenu } from "../shared/language.js";
-import { importWithRetry } from "../shared/lazy-import.js";
 import { signOut } from "../shared/member.js";
 import { goOn, onward, ticketCode } from "../shared/onward.js";
 import { dress } from "../shared/organiser.js";
-import { Problem } from "../shared/session.js";
+import { Problem, stored } from "../shared/session.js";
 import { called } from "../shared/words.js";
 
 const DOUBLE_MS = 1_000;
@@ -66,7 +65,7 @@ const programme = new ProgrammeView(auditorium, render, () => entersOnPick && ac
 const hallView = new HallView(auditorium, changes, programme);
 const wishes = new Wishes(session, render);
 const seatWindow = new SeatWindow({ session, auditorium, changes, programme, onTrouble: trouble, onTicket: (asOf) => visit.refreshTicket(asOf), onChange: render, sure, linkedShowing: entryLink.showing });
-const venueLoader = new VenueLoader({ visit, auditorium, programme, onChange: render });
+const venueLoader = new VenueLoader({ visit, auditorium, programme, onChange: render, onNewPlace });
 const model = { get status() { return visit.status; }, missing: false, busy: false, isDrawn: false, isEntering: false, onward: gate !== null || onward("continue") !== null };
 const offers = { canSignIn: onward("sign-in") !== null, hasWaitlistPage: onward("waitlist") !== null };
 const $ = (id) => document.getElementById(id);
@@ -80,6 +79,7 @@ let lastProblem = null;
 let hindrance = null;
 let drawVerdict = null;
 let changedAt = 0;
+let shownPurchase = null;
 /** Whether the visitor saw their seat wish when they joined. One from an earlier visit must not hold seats unasked. */
 let holdsWishAtOnce = false;
 let isEntryPending = false;
@@ -198,8 +198,8 @@ function hindered(problem) {
   trouble(problem);
 }
 
-async function beginAnew() {
-  await session.beginAnew();
+async function beginAnew(secret) {
+  await session.beginAnew(secret);
   seatWindow.startOver();
   programme.startOver();
   place.forget();
@@ -215,6 +215,13 @@ const joinByTap = () => visit.join(hindered, () => {
   if (!gate) directEntry.expect(Date.now());
 });
 
+/** Continues with the queue ticket that `secret` has already joined with. */
+async function onNewPlace(secret) {
+  await beginAnew(secret);
+  holdsWishAtOnce = false;
+  await joinByTap();
+}
+
 /** Enters without a second tap, once the join has finished. */
 async function enterDirectly() {
   await (holdsWishAtOnce ? acts.enterAndHold() : acts.enter());
@@ -225,7 +232,7 @@ async function enterDirectly() {
 
 /** In, and on to the organiser's site if the seats are chosen there. */
 async function enter() {
-  const pass = await visit.enter(hindered);
+  const pass = await visit.enter(hindered, auditorium.ownVenue);
   const address = onward("continue", { opening, language: tag });
   if (gate && pass) gate.enter(pass);
   else if (address && pass) goOn(address, pass);
@@ -234,7 +241,7 @@ async function enter() {
 const mostWished = () => Math.max(seatWindow.room, 1);
 
 function currentWish() {
-  const wish = model.onward || !auditorium.showing || auditorium.isOff || programme.needsChoice || seatWindow.wheelchair.lacksSpace || venueLoader.room?.isShowingSoldOut ? null : wishes.of(auditorium.hall);
+  const wish = model.onward || !auditorium.showing || auditorium.isOff || programme.isOpen || seatWindow.wheelchair.lacksSpace || auditorium.isSoldOut ? null : wishes.of(auditorium.hall);
   return wish && { ...wish, count: Math.min(wish.count, mostWished()) };
 }
 
@@ -294,6 +301,7 @@ const acts = {
   },
   waitForVenue: () => venueLoader.room.confirmWait(sure, (start) => doing(() => start(hindered))),
   resume: () => visit.resume(),
+  newPlace: () => doing(() => venueLoader.room.takeNewPlace(hindered)),
   leaveWindow,
   endVisit,
 };
@@ -320,7 +328,7 @@ function endVisit() {
 
 /** Few visitors open their history, so the crowd does not download its script. */
 async function openStory() {
-  const { StoryDialog } = await importWithRetry((attempt) => (attempt ? import(`../waiting-room/story.js?retry=${attempt}`) : import("./story.js")));
+  const { StoryDialog } = await import("./story.js");
   if ($("story").open) return;
 
   const dialog = new StoryDialog(session, receipts, (showing) => auditorium.hallOf(showing));
@@ -377,7 +385,7 @@ function render() {
     hasVenue: Boolean(venues?.venue),
     hasProgramme: programme.isOpen,
     isHallEmpty: ticket?.state === "inside" && (programme.isOpen || auditorium.isEmpty),
-    isShowingGone: !programme.needsChoice && (auditorium.isOff || (Boolean(auditorium.hall) && auditorium.free === 0)),
+    isShowingGone: !programme.needsChoice && (auditorium.isOff || auditorium.isSoldOut),
   };
   const shown = scene({ ...model, ...known, ...access, ...kept, ...found, ...showings }, words, tag, session.now());
   if (!gate) membership.offerSignOut(shown, words);
@@ -397,9 +405,13 @@ function render() {
   const { name: view, ...more } = seatWindow.view;
   Object.assign(shown, more);
   document.body.dataset.view = view;
+  // After a booking, another hold's button can appear in the same spot.
+  if (shownPurchase && shownPurchase !== seatWindow.own) changedAt = Date.now();
+  shownPurchase = seatWindow.own;
   const isAtTicket = shown.name === "done" || (view === "mine" && !seatWindow.hasHolds) || (shown.name === "loading" && savedTicket);
   document.body.classList.toggle("at-ticket", Boolean(isAtTicket && (kept.booked || savedTicket)));
   const inLights = hallView.render({ shown, view, own: seatWindow.own, status, tag, words: said.seats });
+  entryLink.render(auditorium, { view, tag, words: said.seats });
   const title = called(tag, status ?? savedTicket ?? { title: opening });
   say("title", title);
   $("title").classList.toggle("repeated", title === shown.headline);
@@ -513,7 +525,8 @@ async function start() {
     refusal.clear();
     render();
   });
-  addEventListener("pageshow", render);
+  // A page that Back restores has missed the storage events of the pages after it.
+  addEventListener("pageshow", () => (session.isSaved && stored(session.key) !== session.secret ? location.reload() : render()));
   // The address may have changed while the page was starting.
   membership.followAddress();
   // Another tab may have begun a new place.

@@ -1,0 +1,68 @@
+// @ts-check
+// The seats left in showings whose seat maps are not loaded.
+
+import { Problem, pause, pollIn } from "../shared/session.js";
+
+/** @typedef {import("./showings.js").Showing} Showing */
+
+const POLL_MS = 5_000;
+/** Waiting visitors reload the seats left this many times less often than the status. */
+const WAITING_POLL_FACTOR = 4;
+/** A search for seats reads one request's worth of showings at a time, and gives up after a large cinema's week. */
+const SEARCH_STEP = 100;
+const MAX_SEARCHED = 500;
+
+export class SeatCounts {
+  #auditorium;
+  /** @type {Map<string, {seats_left: number, available: number}>} */
+  #byShowing = new Map();
+
+  /** @param {import("./auditorium.js").Auditorium} auditorium */
+  constructor(auditorium) {
+    this.#auditorium = auditorium;
+  }
+
+  /** How many seats this visitor may hold; undefined if that is unknown. @param {string} showing */
+  usable(showing) {
+    const seats = this.#byShowing.get(showing);
+    return /** @type {any} */ (this.#auditorium).session.recall("wheelchair") ? seats?.seats_left : seats?.available;
+  }
+
+  /** Whether any seat is free, even if it is reserved for wheelchair users. @param {string} showing */
+  hasFreeSeats(showing) {
+    return Boolean(this.#byShowing.get(showing)?.seats_left);
+  }
+
+  /** Returns whether the counts have arrived. @param {string[]} showings @param {AbortSignal} signal */
+  async load(showings, signal) {
+    const left = await this.#auditorium.seatsLeft(showings).catch((problem) => {
+      if (!(problem instanceof Problem)) throw problem;
+      return null;
+    });
+    if (signal.aborted) return false;
+
+    // Earlier counts stay, so that scrolling back shows them until they are reloaded. A failure clears all counts.
+    this.#byShowing = new Map(left && [...this.#byShowing, ...left]);
+    return Boolean(left);
+  }
+
+  /** Reloads the counts until it finds a showing with seats. @param {Showing[]} showings @param {AbortSignal} signal */
+  async firstWithSeats(showings, signal) {
+    for (let start = 0; start < Math.min(showings.length, MAX_SEARCHED); start += SEARCH_STEP) {
+      const part = showings.slice(start, start + SEARCH_STEP);
+      // Sorted, so that visitors with different preferences share a cacheable URL.
+      const hasLoaded = await this.load(part.map(({ showing }) => showing).sort(), signal);
+      if (!hasLoaded) break;
+
+      const found = part.find(({ showing }) => this.usable(showing));
+      if (found) return found;
+    }
+    return undefined;
+  }
+
+  /** Waits until the next poll is due. @param {boolean} isInside @param {AbortSignal} signal */
+  untilDue(isInside, signal) {
+    const factor = isInside ? 1 : WAITING_POLL_FACTOR;
+    return pause(pollIn(Math.max(POLL_MS, factor * this.#auditorium.pollAfterMs)), signal);
+  }
+}
