@@ -208,7 +208,7 @@ export function scene(model, words, language, now) {
       const entry = admission(model, words, language, action);
       const isOnlyTurn = hasClaim && hasOneTurn(status.rules);
       const entersOnPick = isFree && entry.action === action && !entry.access && !isOnlyTurn;
-      const text = !isFree ? words.openText : model.hasProgramme || model.isShowingGone ? null : words.noLine;
+      const text = !isFree ? words.openText : model.hasProgramme ? null : words.noLine;
       return { ...shown, headline: words.openTitle, text, entersOnPick, ...entry };
     }
     case "entering":

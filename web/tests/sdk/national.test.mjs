@@ -31,6 +31,25 @@ test("a visitor waits for a venue through a reload and other venues' releases, u
   assert.deepEqual([number, awaitedVenue], [1, null]);
 });
 
+test("waiting states the venue, and so does an entry that names one or follows a wait", async (t) => {
+  const { opening, booking } = await nationalSale(service);
+  const requests = interceptFetch(t, (_, send) => send());
+  const { queue } = await enterSeatWindow(t, { baseUrl, opening });
+  await queue.enter({ venue: "별빛 호수" });
+  await queue.waitForVenue({ venue: "Riverside" });
+  await service.operate("DELETE", `${opening}/bookings/${booking}`);
+  await phaseIs(queue, "admitted");
+  await queue.enter();
+
+  const stated = requests.calls.flatMap(({ arguments: [url] }) => String(url).match(/\/(?:entry|admission).*/) ?? []);
+  assert.deepEqual(stated.map(decodeURIComponent), [
+    "/entry",
+    "/entry?venue=별빛 호수",
+    "/admission?away=true&venue=Riverside",
+    "/entry?venue=Riverside",
+  ]);
+});
+
 test("only her own hall is watched if the venue's other halls have seats, and she can resume at any time", async (t) => {
   const { opening } = await nationalSale(service);
   const { showing, ...otherHall } = { ...showingAt("other-hall", "Riverside", 50), plan: "small" };
@@ -57,7 +76,7 @@ test("waiting for a venue is an ordinary decline if usher is an older release", 
   const { queue } = await enterSeatWindow(t, { baseUrl, opening });
   const realFetch = fetch;
   t.mock.method(globalThis, "fetch", async (/** @type {string} */ url, /** @type {RequestInit} */ options) =>
-    url.includes("/venues") ? Response.json({}, { status: 404 }) : realFetch(url.replace("?away=true", ""), options),
+    url.includes("/venues") ? Response.json({}, { status: 404 }) : realFetch(url.replace(/\?away=true.*/, ""), options),
   );
 
   await queue.waitForVenue({ venue: "Riverside" });

@@ -117,3 +117,7 @@ type MerchantMembers =
 export const queueWrapper: Queue = queue as Pick<Queue, StoreMethods | QueueMethods>;
 export const seatsWrapper: Seats = seats as Pick<Seats, StoreMethods | SeatsMethods>;
 export const wrapMerchant = (merchant: Pick<Merchant, MerchantMembers>): Merchant => merchant;
+
+// 0.8.0
+
+export const enterOnClick: (event: MouseEvent) => unknown = createQueue(options).enter;

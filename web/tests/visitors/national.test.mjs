@@ -100,7 +100,6 @@ test("a fan waits for her sold-out cinema through a reload and 50 releases elsew
   assert.equal((await getJson(service, `${opening}/tickets/${laterFan.ticket}`)).state, "waiting");
 
   await page.click("[data-does=enter]");
-  for (const day of await page.locator("#programme [name=day]").all()) await day.click();
   await page.click("#programme [value=extra]");
   await page.click("#best-take");
   await confirmHold(page);
