@@ -1,26 +1,30 @@
 // @ts-check
-// Says that the selected showing is sold out, and leads to a time at the same venue that has seats.
+// Says that the selected showing is sold out, and leads to a time that has seats.
 
 import { button, element, fill as renderIfChanged } from "./element.js";
 import { SeatCounts } from "./seat-counts.js";
 import { beginning as formatStart } from "./showings.js";
+import { chosenVenue } from "../shared/chosen-venue.js";
 import { isSameName, showingName } from "../shared/showing-name.js";
 import { sentences } from "../shared/words.js";
 
 /** @typedef {import("./showings.js").Showing} Showing */
 
 /**
- * The other showings at a showing's venue: those of the same film first, and then the closest in time.
- * @param {Showing} selected @param {Showing[]} onSale
+ * The other showings at a showing's venue or the visitor's own cinema: those of the same film first, then those at the
+ * same venue, and then the closest in time.
+ * @param {Showing} selected @param {Showing[]} onSale @param {string} home
  */
-export function otherTimes(selected, onSale) {
+export function otherTimes(selected, onSale, home) {
+  const isElsewhere = (/** @type {Showing} */ { venue }) => Number(!isSameName(venue ?? "", selected.venue ?? ""));
+  const isAtHome = (/** @type {Showing} */ { venue }) => venue && isSameName(venue, home);
   const isOtherFilm = (/** @type {Showing} */ { title }) => Number(title !== selected.title);
   const distance = (/** @type {Showing} */ { starts_at: at }) =>
     Math.abs(Date.parse(at) - Date.parse(selected.starts_at));
 
   return onSale
-    .filter(({ showing, venue }) => showing !== selected.showing && isSameName(venue ?? "", selected.venue ?? ""))
-    .sort((a, b) => isOtherFilm(a) - isOtherFilm(b) || distance(a) - distance(b));
+    .filter((other) => other.showing !== selected.showing && (!isElsewhere(other) || isAtHome(other)))
+    .sort((a, b) => isOtherFilm(a) - isOtherFilm(b) || isElsewhere(a) - isElsewhere(b) || distance(a) - distance(b));
 }
 
 export class OtherTime {
@@ -96,7 +100,7 @@ export class OtherTime {
 
     while (!signal.aborted) {
       const onSale = auditorium.showings.filter((details) => !auditorium.isOver(details));
-      const found = await this.#counts.firstWithSeats(otherTimes(selected, onSale), signal);
+      const found = await this.#counts.firstWithSeats(otherTimes(selected, onSale, chosenVenue()), signal);
       if (signal.aborted) return;
 
       // A default that was sold out from the start is nobody's choice, so it is replaced without asking.

@@ -110,6 +110,11 @@ export class ProgrammeView {
   /** Shows the programme instead of the selected showing, without moving the focus. */
   request() {
     this.#isRequested = true;
+    this.#lookForSeats();
+  }
+
+  /** Lets the next counts decide the day, as when the visitor first saw the programme. */
+  #lookForSeats() {
     this.#keepsDay = false;
     // The counts on a waiting page can be minutes old.
     this.#polledShowings = [];
@@ -127,7 +132,9 @@ export class ProgrammeView {
     // A visitor who browsed while waiting and then held seats is done with the programme.
     if (page.view === "mine") this.#isRequested = false;
     if (page.view === "map" && this.auditorium.hall) this.#hasSeenMap = true;
+    const hasEntered = page.view === "programme" && this.#page.view === "";
     this.#page = page;
+    if (hasEntered) this.#lookForSeats();
     $("programme").hidden = !page.isShown;
     document.body.classList.toggle("has-programme", page.isShown);
     if (page.isShown) this.#renderLists();
@@ -213,6 +220,7 @@ export class ProgrammeView {
     setText($("programme-title"), venues?.title ?? words.changeShowing);
     const sources = [offered, tag, query, venues?.entries, this.#day, this.#limit, current, poster];
     if (sources.every((source, index) => source === this.#renderedFrom[index])) return;
+    if (!this.#renderedFrom.includes(venues?.entries ?? offered)) this.#keepsDay = false;
     this.#renderedFrom = sources;
 
     const field = $("programme-search");

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { otherTimes } from "../../seats/other-time.js";
 import {
   DESKTOP,
   HOUR_S,
@@ -99,6 +100,26 @@ test("a fan whose earlier hold uses up her limit is told so, and can have as man
   await page.click(".other-hold [name^=release]");
   await waitForText(page, "#best-take", "Best 2 together");
   await closeContexts(context);
+});
+
+test("the time that replaces a sold-out one is of the same film if possible, and at the same cinema or her own", () => {
+  const [selected, ...others] = [
+    ["selected", "Dune", "Riverside", 19],
+    ["other film", "Paper Moons", "Riverside", 19],
+    ["at home", "Dune", "North Gate", 19],
+    ["far away", "Dune", "Jeju", 19],
+    ["morning", "Dune", "Riverside", 10],
+    ["late", "Dune", "Riverside", 22],
+  ].map(([showing, title, venue, hour]) => ({
+    showing: String(showing),
+    title: String(title),
+    venue: String(venue),
+    plan: "small",
+    starts_at: `2035-03-01T${hour}:00:00Z`,
+  }));
+
+  const ranked = otherTimes(selected, [selected, ...others], "north gate").map(({ showing }) => showing);
+  assert.deepEqual(ranked, ["late", "morning", "at home", "other film"]);
 });
 
 test("a fan lands on a time with seats, and is offered the next when hers sells out", async () => {
