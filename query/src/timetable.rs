@@ -5,8 +5,10 @@
 
 mod films;
 mod index;
+mod on_sale;
 mod onsales;
 mod showings;
+mod titles;
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::{Arc, Weak};
@@ -90,6 +92,11 @@ impl Positions {
 }
 
 impl QueryState {
+    /// Whether a response at `as_of` has reached `after` in every partition.
+    fn is_recent_enough(&self, as_of: &AsOf, after: &AfterParam) -> bool {
+        (0..self.config.partitions).all(|partition| as_of.covers(partition, after.position(partition)))
+    }
+
     /// Waits until the openings' statuses can reach `after`.
     async fn wait_for_statuses(&self, after: &AfterParam) -> Result<(), Problem> {
         for partition in 0..self.config.partitions {

@@ -9,8 +9,6 @@ use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use usher_events::internal::BusinessDay;
 use usher_events::plan::Titles;
-use usher_events::time::Timestamp;
-use usher_halls::internal::without_format;
 use usher_http::as_of::AsOf;
 use usher_http::body::Query;
 use usher_http::problem::Problem;
@@ -18,16 +16,18 @@ use utoipa::{IntoParams, ToSchema};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::cacheable;
-use super::index::{Index, Run};
+use super::index::Index;
+use super::on_sale::RunOnSale;
+use super::titles::film_title;
+use super::{Positions, cacheable};
 use crate::response::PreparedResponse;
 use crate::state::QueryState;
 use crate::views::after::AfterParam;
 use crate::views::cache::Freshness;
 
 const PAGE_SIZE: usize = 200;
-/// A change to the showings makes a new index. Otherwise the list changes only as showings end.
-const FRESHNESS: Freshness = Freshness { at_least: 0, max_staleness: Duration::from_secs(60) };
+/// A change to the showings makes a new index. Otherwise the list changes only as their sales end.
+const FRESHNESS: Freshness = Freshness { at_least: 0, max_staleness: Duration::from_secs(5) };
 
 pub(super) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(list_films))
@@ -46,7 +46,7 @@ struct FilmsParams {
 
 /// A film in all its formats, or an event whose showings are named after their halls.
 #[derive(Debug, Serialize, ToSchema)]
-pub(super) struct Film {
+struct Film {
     /// Identifies the film in the timetable.
     #[schema(example = "papermoons")]
     film: String,
@@ -57,7 +57,7 @@ pub(super) struct Film {
     #[serde(skip_serializing_if = "Titles::is_empty")]
     #[schema(value_type = BTreeMap<String, String>, required = false, example = json!({"ko": "종이 달"}))]
     titles: Titles,
-    /// How many of its showings have not ended.
+    /// How many of its showings are on sale, or will be.
     #[schema(example = 420)]
     showings: usize,
     /// The regions that show it.
@@ -82,26 +82,32 @@ struct FilmsDocument<'a> {
     as_of: AsOf,
 }
 
+/// All films that are on, ordered by `film`.
+#[derive(Debug)]
+pub(super) struct FilmList {
+    films: Vec<Film>,
+    as_of: AsOf,
+}
+
 impl QueryState {
-    async fn read_films(&self, index: &Index) -> Result<Vec<Film>, Problem> {
-        let now = Timestamp::now();
-        let mut runs_by_film = BTreeMap::<_, Vec<&Run>>::new();
-        for run in index.venues.values().flat_map(|venue| &venue.runs) {
-            if run.upcoming(now).next().is_some() {
-                runs_by_film.entry(&run.film).or_default().push(run);
-            }
+    async fn read_films(&self, index: &Index, as_of: &AsOf, after: &AfterParam) -> Result<FilmList, Problem> {
+        let mut positions = Positions::new(as_of);
+        let all_runs = index.venues.values().flat_map(|venue| &venue.runs).map(AsRef::as_ref).collect();
+        let mut runs_by_film = BTreeMap::<_, Vec<_>>::new();
+        for on_sale in self.runs_on_sale(all_runs, after, &mut positions).await? {
+            runs_by_film.entry(&on_sale.run.film).or_default().push(on_sale);
         }
 
         let mut films = Vec::new();
         for (film, runs) in runs_by_film {
-            let days = runs.iter().flat_map(|run| run.upcoming(now)).map(|screening| screening.day);
-            let regions = runs.iter().filter_map(|run| index.venues[&run.venue_key].region.clone());
-            let Some(longest) = runs.iter().min_by_key(|run| std::cmp::Reverse(run.upcoming(now).count()))
+            let Some(longest) = runs.iter().min_by_key(|run| std::cmp::Reverse(run.screenings().count()))
             else {
                 continue;
             };
-            let (title, titles) = self.film_titles(longest, now).await?;
+            let (title, titles) = self.film_titles(longest).await?;
 
+            let days = runs.iter().flat_map(RunOnSale::screenings).map(|screening| screening.day);
+            let regions = runs.iter().filter_map(|it| index.venues[&it.run.venue_key].region.clone());
             films.push(Film {
                 film: film.0.clone(),
                 title,
@@ -112,11 +118,12 @@ impl QueryState {
                 last_day: days.max().unwrap_or_default(),
             });
         }
-        Ok(films)
+        Ok(FilmList { films, as_of: positions.into_as_of() })
     }
 
     /// Returns the title of a run's film, with its translations.
-    async fn film_titles(&self, run: &Run, now: Timestamp) -> Result<(String, Titles), Problem> {
+    async fn film_titles(&self, on_sale: &RunOnSale<'_>) -> Result<(String, Titles), Problem> {
+        let run = on_sale.run;
         let partition = self.partition_of(&run.opening);
         self.wait_for_status(partition, run.position).await?;
         let cached = self.status(&run.opening, partition, Freshness::at_least(run.position)).await?;
@@ -128,18 +135,17 @@ impl QueryState {
             return Ok((status.queue().title.clone(), status.queue().titles.clone()));
         };
 
-        let showings = run.upcoming(now).filter_map(|it| status.showings()?.value.get(&it.showing));
+        let showings = on_sale.screenings().filter_map(|it| status.showings()?.value.get(&it.showing));
         let translations = showings.flat_map(|showing| &showing.titles);
-        let titles =
-            translations.map(|(language, title)| (language.clone(), without_format(title).to_owned()));
+        let titles = translations.map(|(language, title)| (language.clone(), film_title(title).to_owned()));
         Ok((title.clone(), titles.collect()))
     }
 }
 
 /// List the films that are on.
 ///
-/// A film is on while an opening that has not closed has an upcoming showing of it. Titles are one film if they differ
-/// only in case, spaces or a final bracket of format words, such as `(3D)`. Rehearsals and cancelled showings are left out.
+/// A film is on while an opening that has not closed still sells a showing of it, or will. Titles are one film if they
+/// differ only in case, spaces or a final bracket of format words, such as `(3D)`. Rehearsals are left out.
 #[utoipa::path(
     get, path = "/v1/films", operation_id = "films", tag = "openings",
     params(FilmsParams),
@@ -153,15 +159,23 @@ async fn list_films(
     Query(FilmsParams { cursor, after }): Query<FilmsParams>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let (index, current) = state.timetable_index(&AfterParam::new(after)).await?;
-    let read = |_| async { Ok::<_, Problem>((state.read_films(&index).await?, 0)) };
-    let all = index.films.get(FRESHNESS, read).await?;
+    let after = AfterParam::new(after);
+    let (index, current) = state.timetable_index(&after).await?;
 
-    let start = cursor.map_or(0, |cursor| all.value.partition_point(|film| film.film <= cursor));
-    let rest = &all.value[start..];
+    let read =
+        |_| async { Ok::<_, Problem>((state.read_films(&index, &current.value.as_of, &after).await?, 0)) };
+    let mut cached = index.films.get(FRESHNESS, read).await?;
+    if !state.is_recent_enough(&cached.value.as_of, &after) {
+        index.films.invalidate();
+        cached = index.films.get(Freshness::latest(0), read).await?;
+    }
+
+    let all = &cached.value.films;
+    let start = cursor.map_or(0, |cursor| all.partition_point(|film| film.film <= cursor));
+    let rest = &all[start..];
     let films = &rest[..rest.len().min(PAGE_SIZE)];
     let next = films.last().filter(|_| rest.len() > PAGE_SIZE).map(|film| film.film.as_str());
 
-    let document = FilmsDocument { films, next, as_of: current.value.as_of.clone() };
+    let document = FilmsDocument { films, next, as_of: cached.value.as_of.clone() };
     cacheable(&PreparedResponse::with_weak_etag(&document, &(films, next))?, &headers)
 }

@@ -1,19 +1,19 @@
 //! An index of the upcoming showings by venue and film. It reads an opening from the directory again only when that
 //! opening's showings have changed.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use serde::Deserialize;
 use usher_events::ids::{OpeningId, ShowingId};
-use usher_events::internal::{BusinessDay, MAX_SHOWINGS, business_day_at, film_key, film_spelling};
+use usher_events::internal::{BusinessDay, MAX_SHOWINGS, business_day_at, film_spelling};
 use usher_events::time::Timestamp;
-use usher_halls::internal::{ASSUMED_LENGTH_MS, names_hall, venue_key, without_format};
+use usher_halls::internal::{ASSUMED_LENGTH_MS, hall_key, venue_key};
 use usher_http::problem::Problem;
 use usher_log::record::Offset;
 use usher_projector::internal::{DirectoryEntries, NamedVenue, SlotFilter, TimetableSlot};
 
-use super::films::Film;
+use super::films::FilmList;
+use super::titles::{FilmId, film_title, is_named_after_hall};
 use crate::directory::CurrentOpenings;
 use crate::state::{QueryState, view_unavailable};
 use crate::views::after::AfterParam;
@@ -21,21 +21,6 @@ use crate::views::cache::{CacheSlot, Cached};
 
 /// Keeps each query short when a new process reads a whole chain's programme.
 const OPENINGS_PER_READ: usize = 16;
-
-/// Identifies a film in all its formats and spellings. A title and the id itself give the same id.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
-#[serde(from = "String")]
-pub(super) struct FilmId(pub(super) String);
-
-impl From<String> for FilmId {
-    fn from(title: String) -> Self {
-        let mut film = title.as_str();
-        while without_format(film) != film {
-            film = without_format(film);
-        }
-        Self(film_key(film))
-    }
-}
 
 #[derive(Debug)]
 pub(super) struct Screening {
@@ -68,6 +53,7 @@ pub(super) struct Run {
     /// `None` if the opening is one event, whose showings are named after their halls.
     pub(super) title: Option<String>,
     screenings: Vec<Screening>,
+    hall_keys: BTreeSet<String>,
 }
 
 impl Run {
@@ -80,11 +66,11 @@ impl Run {
 /// Groups an opening's showings.
 fn runs_of(opening: &OpeningId, position: Offset, mut slots: Vec<TimetableSlot>) -> Vec<Arc<Run>> {
     slots.sort_by(|one, other| (one.starts_at, &one.showing).cmp(&(other.starts_at, &other.showing)));
-    let is_one_event = slots.iter().all(|slot| names_hall(&slot.title, &slot.hall));
+    let is_one_event = slots.iter().all(|slot| is_named_after_hall(&slot.title, &slot.hall));
 
     let mut runs = BTreeMap::new();
     for slot in &slots {
-        let title = (!is_one_event).then(|| film_spelling(without_format(&slot.title)));
+        let title = (!is_one_event).then(|| film_spelling(film_title(&slot.title)));
         let film = FilmId::from(title.clone().unwrap_or_else(|| format!("opening:{opening}")));
         let venue_key = venue_key(slot.venue.as_ref());
 
@@ -95,8 +81,10 @@ fn runs_of(opening: &OpeningId, position: Offset, mut slots: Vec<TimetableSlot>)
             film,
             title,
             screenings: Vec::new(),
+            hall_keys: BTreeSet::new(),
         });
         run.screenings.push(slot.into());
+        run.hall_keys.insert(hall_key(&slot.hall));
     }
     runs.into_values().map(Arc::new).collect()
 }
@@ -105,6 +93,7 @@ fn runs_of(opening: &OpeningId, position: Offset, mut slots: Vec<TimetableSlot>)
 pub(super) struct IndexedVenue {
     pub(super) region: Option<String>,
     pub(super) region_key: String,
+    pub(super) has_several_halls: bool,
     pub(super) runs: Vec<Arc<Run>>,
 }
 
@@ -120,7 +109,7 @@ pub(super) struct Index {
     pub(super) openings: BTreeMap<OpeningId, IndexedOpening>,
     /// By normalised name.
     pub(super) venues: BTreeMap<String, IndexedVenue>,
-    pub(super) films: CacheSlot<Vec<Film>>,
+    pub(super) films: CacheSlot<FilmList>,
 }
 
 impl Index {
@@ -128,6 +117,12 @@ impl Index {
         let mut venues = BTreeMap::<_, IndexedVenue>::new();
         for run in openings.values().flat_map(|opening| opening.runs.iter()) {
             venues.entry(run.venue_key.clone()).or_default().runs.push(Arc::clone(run));
+        }
+
+        for venue in venues.values_mut() {
+            let mut halls = venue.runs.iter().flat_map(|run| &run.hall_keys);
+            let first = halls.next();
+            venue.has_several_halls = halls.any(|hall| Some(hall) != first);
         }
 
         // The first opening that names a venue's region decides, as in the list of venues.

@@ -1,6 +1,7 @@
 //! The route for the sales that a visitor cannot find by choosing a venue, or that lead a start page.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use axum::extract::State;
 use axum::http::HeaderMap;
@@ -14,12 +15,14 @@ use usher_http::as_of::AsOf;
 use usher_http::body::Query;
 use usher_http::problem::Problem;
 use usher_projector::internal::DirectoryEntries;
+use usher_projector::queue::OpeningStatus;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::Positions;
 use super::index::Index;
+use super::on_sale::RunOnSale;
 use crate::response::PreparedResponse;
 use crate::state::QueryState;
 use crate::status::StatusDocument;
@@ -32,7 +35,7 @@ pub(super) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(list_onsales))
 }
 
-/// A summary of an opening's showings that have not ended.
+/// A summary of an opening's showings that are on sale, or will be.
 #[derive(Serialize, ToSchema)]
 struct OnsaleProgramme {
     #[schema(value_type = String, format = Date, example = "2026-03-14")]
@@ -46,15 +49,16 @@ struct OnsaleProgramme {
 }
 
 impl OnsaleProgramme {
-    fn of(index: &Index, opening: &OpeningId, now: Timestamp) -> Option<Self> {
-        let runs = index.openings.get(opening)?.runs.iter().filter(|run| run.upcoming(now).next().is_some());
-        let days = runs.clone().flat_map(|run| run.upcoming(now)).map(|screening| screening.day);
-        let venues = runs.clone().map(|run| &run.venue_key).filter(|key| !key.is_empty());
+    fn of(index: &Index, opening: &OpeningId, status: &Arc<OpeningStatus>, now: Timestamp) -> Option<Self> {
+        let all_runs = index.openings.get(opening)?.runs.iter();
+        let runs = Vec::from_iter(all_runs.filter_map(|run| RunOnSale::new(run, status, now)));
+        let days = runs.iter().flat_map(RunOnSale::screenings).map(|screening| screening.day);
+        let venues = runs.iter().map(|it| &it.run.venue_key).filter(|key| !key.is_empty());
 
         Some(Self {
             first_day: days.clone().min()?,
             last_day: days.max()?,
-            films: BTreeSet::from_iter(runs.map(|run| &run.film)).len(),
+            films: BTreeSet::from_iter(runs.iter().map(|it| &it.run.film)).len(),
             venues: BTreeSet::from_iter(venues).len(),
         })
     }
@@ -118,7 +122,7 @@ impl QueryState {
                 continue;
             };
 
-            let programme = OnsaleProgramme::of(index, id, now);
+            let programme = OnsaleProgramme::of(index, id, status, now);
             ranked.push(((programme.is_none(), status.opens_at.0.abs_diff(now.0)), id, programme));
         }
 
@@ -186,7 +190,7 @@ async fn list_onsales(
     let slot = &state.timetable.onsales;
     let read = |_| async { Ok::<_, Problem>((state.prepare_onsales(&after).await?, 0)) };
     let mut cached = slot.get(Freshness { at_least: 0, max_staleness: CACHE_TTL }, read).await?;
-    if !(0..state.config.partitions).all(|it| cached.value.as_of.covers(it, after.position(it))) {
+    if !state.is_recent_enough(&cached.value.as_of, &after) {
         slot.invalidate();
         cached = slot.get(Freshness::latest(0), read).await?;
     }

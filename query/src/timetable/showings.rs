@@ -19,7 +19,9 @@ use utoipa::{IntoParams, ToSchema};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::index::{FilmId, Index, IndexedVenue, Run, Screening};
+use super::index::{Index, IndexedVenue, Run, Screening};
+use super::on_sale::RunOnSale;
+use super::titles::FilmId;
 use super::{Positions, cacheable};
 use crate::directory::VenueKey;
 use crate::response::PreparedResponse;
@@ -101,6 +103,10 @@ struct DayShowing<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "Hall 1")]
     hall: Option<&'a str>,
+    /// True if the venue's upcoming showings, of any film and day, are in more than one hall; otherwise omitted.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false, example = true)]
+    several_halls: bool,
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-02T10:00:00Z")]
     starts_at: Timestamp,
@@ -166,10 +172,11 @@ struct Candidate<'a> {
     screening: &'a Screening,
 }
 
-fn candidates_on<'a>(runs: &[&'a Run], day: BusinessDay, now: Timestamp) -> Vec<Candidate<'a>> {
+fn candidates_on<'a>(runs: &[RunOnSale<'a>], day: BusinessDay) -> Vec<Candidate<'a>> {
     let mut candidates = Vec::new();
-    for run in runs {
-        for screening in run.upcoming(now).filter(|screening| screening.day == day) {
+    for on_sale in runs {
+        let run = on_sale.run;
+        for screening in on_sale.screenings().filter(|screening| screening.day == day) {
             let Screening { starts_at, showing, .. } = screening;
             let sort_key = format!("{},{:015},{},{showing}", run.venue_key, starts_at.0, run.opening);
             candidates.push(Candidate { sort_key, run, screening });
@@ -202,7 +209,7 @@ impl<'a> OpeningReader<'a> {
         Ok(())
     }
 
-    /// Returns a showing of a loaded opening, unless its sale is over.
+    /// Returns a showing of a loaded opening, unless its sale has ended since the candidates were chosen.
     fn on_sale(&self, candidate: &Candidate<'_>) -> Option<(&SeatCounter<'a>, &Showing)> {
         let counter = self.counters.get(&candidate.run.opening)?.as_ref()?;
         let showing = counter.halls.showings.value.get(&candidate.screening.showing)?;
@@ -210,32 +217,16 @@ impl<'a> OpeningReader<'a> {
         let is_open = counter.status.state != OpeningState::Closed;
         (is_open && is_on_sale(showing, &counter.status.policy, self.now)).then_some((counter, showing))
     }
-
-    /// Returns the days with showings. Only its opening knows when a showing's sale ends, so the first day is left out if
-    /// its last showings are no longer sold.
-    async fn days(&mut self, runs: &[&'a Run]) -> Result<Vec<BusinessDay>, Problem> {
-        let now = self.now;
-        let mut days = BTreeSet::new();
-        days.extend(runs.iter().flat_map(|run| run.upcoming(now)).map(|screening| screening.day));
-        let Some(&first_day) = days.first() else { return Ok(Vec::new()) };
-
-        let mut candidates = candidates_on(runs, first_day, now);
-        candidates.sort_by_key(|candidate| std::cmp::Reverse(candidate.screening.starts_at));
-        let mut is_sold = false;
-        for candidate in candidates.iter().take(PAGE_SIZE) {
-            self.load(&candidate.run.opening).await?;
-            is_sold = self.on_sale(candidate).is_some();
-            if is_sold {
-                break;
-            }
-        }
-
-        Ok(days.into_iter().skip(usize::from(!is_sold)).take(MAX_DAYS).collect())
-    }
 }
 
 impl<'a> DayShowing<'a> {
-    fn new(run: &'a Run, counter: &'a SeatCounter<'_>, showing: &'a Showing, seats: SeatCount) -> Self {
+    fn new(
+        index: &Index,
+        run: &'a Run,
+        counter: &'a SeatCounter<'_>,
+        showing: &'a Showing,
+        seats: SeatCount,
+    ) -> Self {
         Self {
             opening: &run.opening,
             showing: &showing.showing,
@@ -244,6 +235,7 @@ impl<'a> DayShowing<'a> {
             titles: &showing.titles,
             venue: showing.venue.as_deref(),
             hall: counter.halls.showings.value.hall_name(&showing.plan),
+            several_halls: index.venues[&run.venue_key].has_several_halls,
             starts_at: showing.starts_at,
             ends_at: showing.ends_at,
             time_zone: showing.time_zone.as_deref(),
@@ -269,30 +261,31 @@ impl<'a> From<&'a SeatCounter<'_>> for SellingOpening<'a> {
 async fn prepare_day(state: &QueryState, mut params: DayParams) -> Result<PreparedResponse, Problem> {
     let after = AfterParam::new(params.after.take());
     let (index, current) = state.timetable_index(&after).await?;
-    let runs = params.matching_runs(&index);
-    let now = Timestamp::now();
+    let mut positions = Positions::new(&current.value.as_of);
 
     let permit = state.timetable_permit().await?;
-    let mut reader = OpeningReader { state, after: &after, now, counters: BTreeMap::new() };
-    let days = reader.days(&runs).await?;
+    let runs = state.runs_on_sale(params.matching_runs(&index), &after, &mut positions).await?;
+    let days = BTreeSet::from_iter(runs.iter().flat_map(RunOnSale::screenings).map(|it| it.day));
+    let days = Vec::from_iter(days.into_iter().take(MAX_DAYS));
     let day = params.day.or(days.first().copied());
 
-    let mut candidates = day.map(|day| candidates_on(&runs, day, now)).unwrap_or_default();
+    let mut candidates = day.map(|day| candidates_on(&runs, day)).unwrap_or_default();
     candidates.retain(|it| params.cursor.as_ref().is_none_or(|cursor| it.sort_key > *cursor));
     let page = &candidates[..candidates.len().min(PAGE_SIZE)];
     let next = page.last().filter(|_| candidates.len() > PAGE_SIZE).map(|last| last.sort_key.as_str());
+
+    let mut reader = OpeningReader { state, after: &after, now: Timestamp::now(), counters: BTreeMap::new() };
     for candidate in page {
         reader.load(&candidate.run.opening).await?;
     }
 
     let mut showings = Vec::new();
     let mut openings = BTreeMap::new();
-    let mut positions = Positions::new(&current.value.as_of);
     for candidate in page {
         let Some((counter, showing)) = reader.on_sale(candidate) else { continue };
         let (seats, position) = counter.count(showing, after.position(counter.partition)).await?;
 
-        showings.push(DayShowing::new(candidate.run, counter, showing, seats));
+        showings.push(DayShowing::new(&index, candidate.run, counter, showing, seats));
         openings.entry(counter.opening).or_insert_with(|| SellingOpening::from(counter));
         positions.include(counter.partition, position);
     }

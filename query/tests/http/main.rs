@@ -28,6 +28,7 @@ mod test_app;
 mod tickets;
 mod till;
 mod timetable;
+mod timetable_agreement;
 mod updates;
 mod venue_payments;
 mod venues;

@@ -152,21 +152,27 @@ async fn a_booking_leaves_the_list_of_films_valid_but_a_new_showing_and_a_closed
 }
 
 #[tokio::test]
-async fn a_day_whose_showings_are_no_longer_sold_is_not_the_first() {
-    let running = Showing {
-        starts_at: Timestamp(Timestamp::now().0 - 60_000),
-        ends_at: Some(Timestamp::now().plus_s(3_600)),
-        ..film_at("Jeju", "running", "Paper Moons", 0)
+async fn a_showing_says_whether_its_venue_has_several_halls_also_if_its_film_is_in_one() {
+    let mut imax = hall();
+    imax.seating.name = "IMAX".into();
+    let in_imax = Showing { plan: "imax".parse().unwrap(), ..film_at("Gangnam", "large", "Dune (IMAX)", 2) };
+    let mut opening = OpeningScheduled {
+        showings: vec![
+            in_imax.clone(),
+            film_at("Gangnam", "small", "Harbour", 5),
+            film_at("Jeju", "only", "Dune", 2),
+        ],
+        ..opening_scheduled()
     };
+    opening.plans.insert(in_imax.plan, imax);
+    let app = TestApp::with_events([opening.into()]).await;
 
-    for (sold_until_s, first) in [(0, "next"), (1_800, "running")] {
-        let showings = vec![running.clone(), film_at("Jeju", "next", "Paper Moons", 2)];
-        let policy = Policy { sold_until_s, ..Policy::default() };
-        let app =
-            TestApp::with_events([OpeningScheduled { showings, policy, ..opening_scheduled() }.into()]).await;
-
-        assert_eq!(values(&read(&app, "/v1/timetable").await["showings"], "/showing"), [first]);
-    }
+    let showings = read(&app, "/v1/timetable?film=Dune").await["showings"].take();
+    assert_eq!(values(&showings, "/showing"), ["large", "only"]);
+    assert_eq!(
+        [showings[0].get("several_halls"), showings[1].get("several_halls")],
+        [Some(&json!(true)), None]
+    );
 }
 
 #[tokio::test]

@@ -8,6 +8,7 @@ import { STAFF_TICKET, takingsPart } from "../../console/bookings/takings.js";
 import { wallClock } from "../../console/localization/venue-time.js";
 import { bandKey, looseBandKey } from "../../console/prices/band-names.js";
 import { tillDays } from "../../console/report/till-days.js";
+import { namesFilms } from "../../shared/showing-name.js";
 import { businessDay, showingEnd } from "../../shared/venue-calendar.js";
 
 const cases = JSON.parse(readFileSync(new URL("../../../tests/rules/cases.json", import.meta.url), "utf8"));
@@ -32,6 +33,10 @@ test("a booking's price is in one part of the takings", () => {
     };
     assert.equal(takingsPart(booking, row.ended), row.part, JSON.stringify(row));
   }
+});
+
+test("a title names either its hall or a film", () => {
+  for (const row of cases.hall_titles) assert.equal(!namesFilms([row]), row.names_hall, JSON.stringify(row));
 });
 
 test("price bands differ by their words, symbols and open ends", () => {
