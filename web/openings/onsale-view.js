@@ -16,6 +16,7 @@ import { nameKey } from "../venues/venue-name.js";
  * @typedef {object} Context
  * @property {number} now
  * @property {string[]} venues The names of all cinemas.
+ * @property {string[]} places The openings in which the visitor has a place.
  * @property {string} home The visitor's cinema; empty if there is none.
  * @property {import("../shared/timetable.js").ListedShowing} [onlyShowing] Set if nothing else is on sale.
  *
@@ -98,13 +99,17 @@ function displayOf(language, { status, programme, sold_out_venues: soldOut }, { 
 
 /** The button says "Get in line" only where it does so. @param {Language} language @param {any} status
  * @param {Context} context */
-function actionOf({ tag, messages }, status, { onlyShowing }) {
+function actionOf({ tag, messages }, status, { onlyShowing, places }) {
   const path = openingPath(status.opening);
-  const state = displayedState(status);
-  const hasLine = ["scheduled", "paused"].includes(state) || (state === "open" && status.waiting > 0);
+  if (places.includes(status.opening)) return { href: path, text: startMessages[tag].toPlace };
 
+  const state = displayedState(status);
+  const details = { href: path, text: startMessages[tag].details };
+  if (state !== "scheduled" && onlyShowing?.available === 0) return details;
+
+  const hasLine = ["scheduled", "paused"].includes(state) || (state === "open" && status.waiting > 0);
   if (hasLine) return { href: `${path}?join=true`, text: messages.page.join };
-  if (state !== "open" || status.seats.free === 0) return { href: path, text: startMessages[tag].details };
+  if (state !== "open" || status.seats.free === 0) return details;
   return { href: onlyShowing ? `${path}?showing=${onlyShowing.showing}` : path, text: messages.page.chooseSeats };
 }
 

@@ -1,8 +1,9 @@
 // @ts-check
-// The start page: the tickets saved on this device, the onsales, and a day's times by cinema or by film.
+// The start page: the visitor's places and tickets on this device, the onsales, and a day's times by cinema or by film.
 
 import { MemberLookup } from "./member-lookup.js";
 import { fetchOpenings, readerAt } from "./opening-list.js";
+import { PlaceLoader } from "./place-loader.js";
 import { ShowtimesView } from "./showtimes-view.js";
 import { Showtimes } from "./showtimes.js";
 import { StartView } from "./start-view.js";
@@ -38,7 +39,8 @@ const choice = new VenueChoice(() => {
   void loadChoice().then(findMemberTickets);
 });
 const showtimes = new Showtimes(timetable, choice);
-const view = new StartView(showtimes, new ShowtimesView(showtimes, choice, loadChoice), choice);
+const places = new PlaceLoader(render);
+const view = new StartView(showtimes, new ShowtimesView(showtimes, choice, loadChoice), choice, places);
 
 /** @param {unknown} error @returns {Problem} */
 function asProblem(error) {
@@ -52,7 +54,9 @@ function render() {
   const isChecking = lookup?.state === "checking";
 
   const trouble = sentences([lookup?.state === "failed" && signInFailed, isOtherMember() && otherMember]);
-  const tickets = isChecking || isMemberHidden() ? [] : storedTickets(Date.now());
+  const isHidden = isChecking || isMemberHidden();
+  const tickets = isHidden ? [] : storedTickets(Date.now());
+  places.render(language, isHidden);
   view.renderOwn(language, tickets, {
     notice: isChecking ? loading : trouble,
     isSignedIn: Boolean(currentSignIns()?.id),
@@ -82,6 +86,7 @@ const onsaleStatuses = () => listing.onsales.onsales.map(({ status }) => status)
 async function loadPage() {
   latestLoad += 1;
   listing.state = "loading";
+  showtimes.forgetFilms();
   render();
 
   const [venues, onsales] = await Promise.all([
@@ -130,8 +135,28 @@ async function refresh(read) {
   render();
 }
 
-const refreshOnsales = () => refresh(async () => void (listing.onsales = await timetable.onsales()));
-const refreshTimes = () => refresh(async () => (showtimes.isLoading ? undefined : showtimes.load()));
+const refreshTimes = () =>
+  refresh(async () => {
+    showtimes.forgetFilms();
+    if (!showtimes.isLoading) await showtimes.load();
+  });
+
+/** What the times must agree with. */
+const salesSummary = () =>
+  JSON.stringify(
+    listing.onsales.onsales.map(({ status, sold_out_venues: venues }) => [
+      status.state,
+      status.sold_out,
+      status.showings_version,
+      venues,
+    ]),
+  );
+
+async function refreshOnsales() {
+  const before = salesSummary();
+  await refresh(async () => void (listing.onsales = await timetable.onsales()));
+  if (salesSummary() !== before) await refreshTimes();
+}
 
 /** @param {() => number} intervalMs @param {() => Promise<void>} task */
 async function poll(intervalMs, task) {
@@ -144,6 +169,8 @@ async function poll(intervalMs, task) {
 followAddress();
 addEventListener("hashchange", followAddress);
 followMember(render);
+// Another tab may have joined, entered or booked.
+addEventListener("storage", render);
 
 applyBranding();
 await languageMenu((tag, messages) => {
@@ -159,7 +186,11 @@ addEventListener("pageshow", ({ persisted }) => {
   followAddress();
   void loadPage();
 });
-document.addEventListener("visibilitychange", () => Promise.all([refreshOnsales(), refreshTimes()]));
+document.addEventListener("visibilitychange", () => {
+  render();
+  void refreshOnsales();
+  void refreshTimes();
+});
 
 setInterval(() => language && view.renderTop(language, listing, api.now()), 1_000);
 void poll(() => Math.max(MIN_ONSALES_POLL_MS, onsaleStatuses()[0]?.poll_after_ms ?? 0), refreshOnsales);

@@ -53,7 +53,7 @@ export class ShowtimesView {
     this.#more = this.area.appendChild(button("more", "", showMore, { class: "link" }));
   }
 
-  /** @param {Language} language @param {{now: number, lead?: string}} page */
+  /** @param {Language} language @param {{now: number, lead?: string, hasPlace: boolean}} page */
   render(language, page) {
     const words = startMessages[language.tag];
     const { isByFilm, isLoading, result } = this.#showtimes;
@@ -63,7 +63,8 @@ export class ShowtimesView {
     setText(this.#byFilm, words.byFilm);
     this.#byCinema.setAttribute("aria-pressed", String(!isByFilm));
     this.#byFilm.setAttribute("aria-pressed", String(isByFilm));
-    setText(this.#hint, !isOffered && page.lead && result?.showings.length ? words.hint : null);
+    const hasSeats = result?.showings.some(({ available }) => available > 0);
+    setText(this.#hint, !isOffered && page.lead && !page.hasPlace && hasSeats ? words.hint : null);
     setText(this.#more, result?.next ? language.messages.seats.showMore : null);
 
     this.#cards.setAttribute("aria-busy", String(isLoading));
@@ -73,8 +74,8 @@ export class ShowtimesView {
   }
 
   get #film() {
-    const { films, query, result } = this.#showtimes;
-    return films.find(({ film }) => film === (result?.showings[0]?.film ?? query.film));
+    const { films, query } = this.#showtimes;
+    return films.find(({ film }) => film === query.film);
   }
 
   /** @param {Language} language */
@@ -84,6 +85,7 @@ export class ShowtimesView {
     if (this.#menus.hidden) return;
 
     const titles = films.map((film) => [film.film, titleInLanguage(tag, film)]);
+    if (!this.#film) titles.unshift(["", startMessages[tag].chooseFilm]);
     renderMenu(this.#filmMenu, startMessages[tag].film, titles, this.#film?.film ?? "");
 
     const regions = (this.#film?.regions ?? []).map((region) => [region, region]);

@@ -26,7 +26,10 @@ export class Showtimes {
   query = {};
   /** @type {Day | null} */
   result = null;
+  /** The choice that has no showing, if any. @type {"film" | "region" | "day" | undefined} */
+  missing;
   isLoading = false;
+  #areFilmsCurrent = false;
   #timetable;
   #choice;
   #pageCount = 1;
@@ -43,10 +46,8 @@ export class Showtimes {
   /** @returns {Choices} */
   get #choices() {
     const params = new URLSearchParams(location.search);
-    const day = params.get("day");
-    const isDate = new Date(day ?? "").toJSON()?.slice(0, 10) === day;
 
-    return { film: params.get("film"), region: params.get("region"), day: isDate ? day : null };
+    return { film: params.get("film"), region: params.get("region"), day: params.get("day") };
   }
 
   get isByFilm() {
@@ -71,37 +72,67 @@ export class Showtimes {
     this.#pageCount += 1;
   }
 
+  /** Makes the next `load` that needs the films read them again. */
+  forgetFilms() {
+    this.#areFilmsCurrent = false;
+  }
+
   /** Reads the showings for the present choices. */
   async load() {
     const load = ++this.#latestLoad;
 
     try {
-      const query = await this.#currentQuery();
-      const result = query && (await this.#read(query));
+      let found = await this.#find();
+      // The list of films offered a film or region whose last showing has gone since.
+      if (found.film && found.result?.days.length === 0) {
+        this.forgetFilms();
+        found = await this.#find();
+      }
       if (load !== this.#latestLoad) return;
 
-      this.query = query ?? {};
-      this.result = result;
+      this.query = found.query ?? {};
+      this.result = found.result;
+      this.missing = found.missing;
       this.isLoading = false;
     } catch (problem) {
       if (load === this.#latestLoad) throw problem;
     }
   }
 
-  /** @returns {Promise<DayQuery | null>} Null if there is nothing to ask for yet. */
-  async #currentQuery() {
-    if (!this.isByFilm) return this.#choice.needsChoice ? null : { venue: this.#choice.venue };
-
+  async #find() {
     const wanted = this.#choices;
-    const isTranslation = (/** @type {Film} */ { titles = {} }) =>
-      Object.values(titles).some((title) => nameKey(title) === nameKey(wanted.film));
-    const find = () => this.films.find(({ film }) => film === wanted.film) ?? this.films.find(isTranslation);
-    if (!find()) this.films = await this.#timetable.films();
+    const { isByFilm } = this;
+    const film = isByFilm || wanted.film ? await this.#filmNamed(wanted.film) : undefined;
 
-    // A link can name a film by its title, or one that is no longer on.
-    const film = wanted.film ? find() : this.films[0];
-    if (!film) return wanted.film ? { film: wanted.film, region: wanted.region } : null;
-    return { film: film.film, region: this.#regionFor(film, wanted.region) };
+    /** @type {DayQuery | null} */
+    let query = this.#choice.needsChoice ? null : { venue: this.#choice.venue };
+    if (isByFilm) query = film ? { film: film.film, region: this.#regionFor(film, wanted.region) } : null;
+    const result = query && (await this.#read(query));
+
+    /** @type {Showtimes["missing"]} */
+    let missing;
+    if (wanted.film && !film) missing = "film";
+    else if (query?.film && wanted.region && nameKey(wanted.region) !== nameKey(query.region)) missing = "region";
+    else if (wanted.day && result?.day && result.day !== wanted.day) missing = "day";
+    return { film, query, result, missing };
+  }
+
+  /** @param {string | null | undefined} name An id, a title or a translation. If empty, the film with the most showings. */
+  async #filmNamed(name) {
+    if (!this.#areFilmsCurrent) {
+      this.films = await this.#timetable.films();
+      this.#areFilmsCurrent = true;
+    }
+
+    const withId = (/** @type {string | null | undefined} */ id) => this.films.find(({ film }) => film === id);
+    // A refresh must not replace the film that the visitor is looking at.
+    if (!name) return withId(this.query.film) ?? this.films[0];
+
+    const hasTitle = (/** @type {Film} */ { title, titles = {} }) =>
+      [title, ...Object.values(titles)].some((each) => nameKey(each) === nameKey(name));
+    // Only the server knows which brackets in a title are formats.
+    const askServer = async () => withId((await this.#timetable.showings({ film: name })).showings[0]?.film);
+    return withId(name) ?? this.films.find(hasTitle) ?? askServer();
   }
 
   /** The chosen region if it shows the film, or else that of the visitor's cinema, or else the largest that does.
@@ -118,7 +149,9 @@ export class Showtimes {
 
   /** @param {DayQuery} query */
   async #read(query) {
-    const { day } = this.#choices;
+    const wanted = this.#choices.day ?? "";
+    const day = new Date(wanted).toJSON()?.slice(0, 10) === wanted ? wanted : null;
+
     let result = await this.#timetable.showings({ ...query, day });
     if (day && !result.days.includes(day)) result = await this.#timetable.showings(query);
 

@@ -32,6 +32,14 @@ const en = {
   upTo: (count) => `up to ${count}`,
   details: "See details",
   everything: "Everything on sale",
+  toPlace: "Back to your place",
+  chooseFilm: "Choose a film",
+  missing: {
+    film: "That film has no showing on sale.",
+    venue: "That cinema has no showing on sale.",
+    region: "That region has no showing of this film on sale.",
+    day: "That day has no showing on sale here.",
+  },
 };
 
 /** @type {typeof en} */
@@ -58,6 +66,14 @@ const ko = {
   upTo: (count) => `최대 ${count}석`,
   details: "자세히 보기",
   everything: "전체 예매 목록",
+  toPlace: "대기 화면으로",
+  chooseFilm: "영화 선택",
+  missing: {
+    film: "해당 영화는 예매할 수 있는 상영이 없습니다.",
+    venue: "해당 극장은 예매할 수 있는 상영이 없습니다.",
+    region: "해당 지역에는 이 영화의 상영이 없습니다.",
+    day: "해당 날짜에는 예매할 수 있는 상영이 없습니다.",
+  },
 };
 
 /** @type {typeof en} */
@@ -84,6 +100,14 @@ const ja = {
   upTo: (count) => `${count}席まで`,
   details: "詳細を見る",
   everything: "販売中の一覧",
+  toPlace: "待機ページに戻る",
+  chooseFilm: "作品を選ぶ",
+  missing: {
+    film: "その作品に販売中の上映はありません。",
+    venue: "その劇場に販売中の上映はありません。",
+    region: "その地域にこの作品の上映はありません。",
+    day: "その日付に販売中の上映はありません。",
+  },
 };
 
 /** @type {typeof en} */
@@ -110,6 +134,14 @@ const zh = {
   upTo: (count) => `最多${count}座`,
   details: "查看详情",
   everything: "全部在售",
+  toPlace: "返回排队页面",
+  chooseFilm: "选择影片",
+  missing: {
+    film: "该影片没有在售的场次。",
+    venue: "该影院没有在售的场次。",
+    region: "该地区没有本片的在售场次。",
+    day: "该日期没有在售的场次。",
+  },
 };
 
 /** @type {typeof en} */
@@ -136,6 +168,14 @@ const de = {
   upTo: (count) => `bis zu ${count}`,
   details: "Details ansehen",
   everything: "Alles im Verkauf",
+  toPlace: "Zurück zur Schlange",
+  chooseFilm: "Film wählen",
+  missing: {
+    film: "Für den Film ist keine Vorstellung im Verkauf.",
+    venue: "Für das Kino ist keine Vorstellung im Verkauf.",
+    region: "Für die Region ist keine Vorstellung des Films im Verkauf.",
+    day: "Für den Tag ist hier keine Vorstellung im Verkauf.",
+  },
 };
 
 /** @type {typeof en} */
@@ -162,6 +202,14 @@ const es = {
   upTo: (count) => `hasta ${count}`,
   details: "Ver detalles",
   everything: "Todo lo que está a la venta",
+  toPlace: "Volver a la cola",
+  chooseFilm: "Elige una película",
+  missing: {
+    film: "Esa película no tiene ninguna sesión a la venta.",
+    venue: "Ese cine no tiene ninguna sesión a la venta.",
+    region: "Esa región no tiene ninguna sesión de esta película a la venta.",
+    day: "Ese día no hay ninguna sesión a la venta aquí.",
+  },
 };
 
 /** @type {Record<string, typeof en>} */

@@ -26,19 +26,22 @@ export class StartView {
   #showtimes;
   #showtimesView;
   #choice;
+  #places;
   #list = $("list");
   #paper = /** @type {HTMLElement} */ (this.#list.parentElement);
   #onsaleView = new OnsaleView($("title"));
   #facts = element("dl", { id: "facts" });
   #signInNotice = element("p", { id: "sign-in-notice", class: "message", role: "status", hidden: true });
+  #linkNotice = element("p", { id: "link-notice", class: "message", role: "status", hidden: true });
   #signOutButton = button("sign-out", "", signOut, { class: "link", hidden: true });
 
   /** @param {import("./showtimes.js").Showtimes} showtimes @param {import("./showtimes-view.js").ShowtimesView} showtimesView
-   * @param {import("./venue-choice.js").VenueChoice} choice */
-  constructor(showtimes, showtimesView, choice) {
+   * @param {import("./venue-choice.js").VenueChoice} choice @param {import("./place-loader.js").PlaceLoader} places */
+  constructor(showtimes, showtimesView, choice, places) {
     this.#showtimes = showtimes;
     this.#showtimesView = showtimesView;
     this.#choice = choice;
+    this.#places = places;
 
     document.body.classList.add("start");
     this.#paper.className = "paper";
@@ -46,6 +49,7 @@ export class StartView {
     this.#paper.prepend(
       this.#signInNotice,
       element("header", {}, $("list-title"), showtimesView.switcher),
+      this.#linkNotice,
       choice.area,
       showtimesView.area,
       this.#facts,
@@ -89,9 +93,12 @@ export class StartView {
     this.#choice.render(tag, !isSingle && !(hasTimes && this.#showtimes.isByFilm));
     this.#showtimesView.switcher.hidden = !hasTimes || !this.#choice.isOffered;
     this.#showtimesView.area.hidden = !hasTimes || state === "failed";
-    this.#showtimesView.render(language, { now, lead: lead?.status.opening });
+    const hasPlace = this.#places.openings.length > 0;
+    this.#showtimesView.render(language, { now, lead: lead?.status.opening, hasPlace });
     this.#renderFacts(language, isSingle ? lead?.status : undefined);
 
+    const missing = state === "ready" && !plainList && this.#missingChoice;
+    setText(this.#linkNotice, missing ? words.missing[missing] : null);
     setText($("none"), this.#notice(language, listing, isSingle));
     setText($("retry"), state === "failed" ? messages.list.retry : null);
   }
@@ -106,7 +113,13 @@ export class StartView {
     if (hasLead) {
       const { venue: home, venues } = this.#choice;
       const onlyShowing = this.#isSingleEvent(listing) ? this.#showtimes.result?.showings[0] : undefined;
-      const context = { now, home, venues: venues.map(({ venue }) => venue), onlyShowing };
+      const context = {
+        now,
+        home,
+        venues: venues.map(({ venue }) => venue),
+        onlyShowing,
+        places: this.#places.openings,
+      };
       return this.#onsaleView.render(this.#list, language, onsales, context);
     }
 
@@ -116,6 +129,14 @@ export class StartView {
       [language.tag, plainList],
       () => plainList?.map((it) => openingRow(language, it)) ?? [],
     );
+  }
+
+  /** What the page's address asks for in vain, if anything. */
+  get #missingChoice() {
+    const { isByFilm, isLoading, missing } = this.#showtimes;
+    if (isLoading) return undefined;
+
+    return this.#choice.isLinkUnknown && !isByFilm ? "venue" : missing;
   }
 
   /** Whether the onsales are all there is: they have no showing, or there is one with one showing. @param {Listing} listing */
@@ -150,8 +171,8 @@ export class StartView {
     if (state !== "ready") return state === "loading" ? messages.page.loading : messages.list.failed;
     if (plainList) return plainList.length === 0 ? words.nothing : null;
 
-    const { result, isByFilm, isLoading } = this.#showtimes;
-    if (isSingle || isLoading || result?.showings.length || (!result && !isByFilm)) return null;
+    const { result, isByFilm, isLoading, missing } = this.#showtimes;
+    if (isSingle || isLoading || result?.showings.length || (!result && (!isByFilm || missing))) return null;
     return result && this.#choice.isOffered ? words.noTimes : words.nothing;
   }
 }

@@ -64,12 +64,14 @@ function availability(context, showing) {
 function remarks({ language: { tag }, day, filmTitle: film }, showing, row) {
   const title = titleInLanguage(tag, showing);
   const format = film && nameKey(title) !== nameKey(film) && /[([（]([^([（]+)[)\]）]\s*$/.exec(title)?.[1];
-  const hasTwin = row.some((other) => other !== showing && other.starts_at === showing.starts_at);
+  // Releases before 0.9.0 do not send `several_halls`.
+  const hall = (showing.several_halls || row.some((other) => other.hall !== showing.hall)) && showing.hall;
+  const isFormatInHall = format && hall && nameKey(hall).includes(nameKey(format));
 
   // A showing after midnight is listed under the evening before, so it names its own date.
   const date = dateAt(Date.parse(showing.starts_at), showing);
   const ownDate = new Date(date).toLocaleDateString(tag, { timeZone: "UTC", month: "short", day: "numeric" });
-  return [date !== day.day && ownDate, format, hasTwin && showing.hall].filter(Boolean).join(" · ");
+  return [date !== day.day && ownDate, !isFormatInHall && format, hall].filter(Boolean).join(" · ");
 }
 
 /** @param {Context} context @param {Showing} showing @param {Showing[]} row */

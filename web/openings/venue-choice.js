@@ -12,6 +12,8 @@ const MAX_VENUES_WITHOUT_CHOICE = 2;
 export class VenueChoice {
   /** @type {Venue[]} */
   venues = [];
+  /** Whether the page's address names a cinema that is not among `venues`. */
+  isLinkUnknown = false;
   /** @type {Venue | undefined} */
   #chosen;
   #chooser;
@@ -20,6 +22,7 @@ export class VenueChoice {
   constructor(onChange) {
     this.#chooser = new VenueChooser((venue) => {
       this.#choose(venue);
+      this.isLinkUnknown = false;
       // Otherwise a reload would return to the link's cinema.
       const url = new URL(location.href);
       url.searchParams.delete("venue");
@@ -48,8 +51,11 @@ export class VenueChoice {
 
   /** Starts at the cinema in the page's address, or else at the remembered one. @param {Venue[]} venues */
   offer(venues) {
+    const linked = new URLSearchParams(location.search).get("venue");
+
     this.venues = venues;
-    this.#choose(findVenue(venues, new URLSearchParams(location.search).get("venue") || chosenVenue()));
+    this.#choose(findVenue(venues, linked || chosenVenue()));
+    this.isLinkUnknown = Boolean(linked) && !this.#chosen;
     this.#chooser.isOpen = this.needsChoice;
   }
 

@@ -14,6 +14,7 @@ import {
   eventually,
   joinQueue,
   newContext,
+  oneSmallHall,
   openPage,
   pollOpening,
   selectLanguage,
@@ -69,6 +70,25 @@ test("one event fills the page with its countdown, and one tap gets a fan into i
   await page.click("#onsale-action");
   await waitForScene(page, "lobby");
   assert.equal(page.url(), `${service.base}/openings/${opening}`);
+  await service.operate("POST", `${opening}/close`);
+  await pollOpening(service, opening, "", ({ state }) => state === "closed");
+  await closeContexts(context);
+});
+
+test("a showing that sells out while the page is open is offered nowhere on it", async () => {
+  const opening = await publish(service, "One night", [showingOf("Gangnam", "A Winter Orchard", 5, 19)]);
+  const context = await newContext(browser, PHONE);
+  const page = await openPage(context, service.base);
+  await waitForText(page, "#onsale-action", "Choose seats");
+
+  const { seats } = await pollOpening(service, opening, "/showings/gangnam-5-19/seats");
+  for (const { seat } of seats) {
+    await service.operate("PUT", `${opening}/holds/${randomUUID()}`, { showing: "gangnam-5-19", seats: [seat] });
+  }
+  await waitForText(page, "#onsale-state", "Sold out");
+  await waitForText(page, "#onsale-action", "See details");
+  await page.waitForSelector("#facts", { state: "hidden" });
+
   await service.operate("POST", `${opening}/close`);
   await pollOpening(service, opening, "", ({ state }) => state === "closed");
   await closeContexts(context);
@@ -224,6 +244,59 @@ test("a fan goes by film to its times in her region, by keyboard and with four r
   assert.equal(await page.inputValue("#film"), "papermoons");
   await page.goto(`${service.base}/?film=종이달&day=2027-02-30`);
   await page.waitForSelector("#times [href$=gangnam-2-13]");
+  await closeContexts(context);
+});
+
+test("a link to a film, cinema, region or day without showings says so, and the next choice ends that", async () => {
+  const context = await newContext(browser, PHONE);
+  const page = await context.newPage();
+
+  for (const [query, notice, headings] of /** @type {[string, string, string[]][]} */ ([
+    ["venue=Atlantis", "That cinema has no showing", []],
+    [`venue=Jeju&day=${dateIn(-3)}`, "That day has no showing", ["Paper Moons"]],
+    ["film=The+Last+Tram&region=Islands", "That region has no showing", ["Gangnam", "Hongdae"]],
+    ["film=A+Winter+Orchard", "That film has no showing", []],
+  ])) {
+    await page.goto(`${service.base}/?${query}`);
+    await waitForText(page, "#link-notice", notice);
+    await expectTexts(page, "#times h3", headings);
+  }
+  await assertAccessible(page, "start-unknown-film-phone");
+
+  await page.selectOption("#film", "papermoons");
+  await expectTexts(page, "#times h3", ["Jeju"]);
+  assert.ok(await page.isHidden("#link-notice"));
+  await closeContexts(context);
+});
+
+test("a film in a hall named after its format is listed, its times name their halls, and it goes with its sale", async () => {
+  const { plans } = oneSmallHall();
+  const showings = [
+    { ...showingOf("Yongsan", "Dune (IMAX)", 4, 19), plan: "imax" },
+    { ...showingOf("Yongsan", "Harbour (IMAX)", 4, 13), plan: "imax" },
+  ];
+  const halls = { plans: { imax: { ...plans.small, name: "IMAX" } }, showings };
+  const imaxWeek = await publish(service, "IMAX week", showings, { halls });
+  const otherWeek = await publish(service, "Yongsan's week", [showingOf("Yongsan", "Dune (2D)", 5, 19)]);
+
+  const context = await newContext(browser, PHONE);
+  const page = await openPage(context, `${service.base}/?venue=Yongsan`);
+  await expectTexts(page, "#times h3", ["Dune (IMAX)", "Harbour (IMAX)"]);
+  await expectTexts(page, "#times a span", ["IMAX", "IMAX"]);
+  await page.goto(`${service.base}/?film=Dune`);
+  await expectTexts(page, "#times a span", ["IMAX"]);
+  await page.click(`[name=day][value="${dateIn(5)}"]`);
+  await expectTexts(page, "#times a span", [`2D · ${plans.small.name}`]);
+  await assertAccessible(page, "start-halls-phone");
+
+  for (const opening of [imaxWeek, otherWeek]) {
+    await service.operate("POST", `${opening}/close`);
+    const { as_of: asOf } = await pollOpening(service, opening, "", ({ state }) => state === "closed");
+    await fetch(`${service.base}/v1/films?after=${asOf}`);
+  }
+  await page.selectOption("#film", "harbour");
+  await waitForText(page, "#link-notice", "That film has no showing");
+  await expectTexts(page, "#film option", ["Choose a film", "Paper Moons", "The Last Tram"]);
   await closeContexts(context);
 });
 

@@ -1,0 +1,125 @@
+// @ts-check
+// The messages about a visitor's own place. They are not in start-messages.js, which every visitor downloads.
+
+const en = {
+  unknown: "Your place in line",
+  unknownNote: "Go back to see where you stand, and to stay in line.",
+  lobbyNote: "Go back before tickets open, or you may miss your turn.",
+  waiting: "You are in line",
+  waitingNote: "Go back to stay in line. This page does not keep you there, so you may miss your turn.",
+  away: "Your number is kept for now",
+  awayNote: "Go back to stay in line. You are not called until you do.",
+  /** @param {string} venue */
+  watching: (venue) => `Waiting for ${venue}`,
+  watchingNote: "Go back to stay in line. This page does not watch for seats there.",
+  turnNote: "Go back and enter before the time is up.",
+  insideNote: "Go back and choose your seats before the time is up.",
+  heldNote: "Go back and book before the time is up.",
+  left: "You are no longer in line",
+  toTurn: "Back to your turn",
+  toSeats: "Back to your seats",
+  toTicket: "See your ticket",
+};
+
+/** @type {typeof en} */
+const ko = {
+  unknown: "내 대기 순서",
+  unknownNote: "대기 화면으로 돌아가야 순서를 확인하고 대기를 이어갈 수 있습니다.",
+  lobbyNote: "티켓 오픈 전에 대기 화면으로 돌아가세요. 차례를 놓칠 수 있습니다.",
+  waiting: "대기 중입니다",
+  waitingNote: "대기를 이어가려면 대기 화면으로 돌아가세요. 이 페이지에 있으면 차례를 놓칠 수 있습니다.",
+  away: "대기 번호는 아직 유지되고 있습니다",
+  awayNote: "대기를 이어가려면 대기 화면으로 돌아가세요. 돌아가기 전에는 호출되지 않습니다.",
+  watching: (venue) => `${venue} 좌석을 기다리는 중`,
+  watchingNote: "대기를 이어가려면 대기 화면으로 돌아가세요. 이 페이지는 취소표를 확인하지 않습니다.",
+  turnNote: "시간이 끝나기 전에 돌아가서 입장하세요.",
+  insideNote: "시간이 끝나기 전에 돌아가서 좌석을 선택하세요.",
+  heldNote: "시간이 끝나기 전에 돌아가서 예매를 마치세요.",
+  left: "대기가 종료되었습니다",
+  toTurn: "내 차례로 돌아가기",
+  toSeats: "내 좌석으로 돌아가기",
+  toTicket: "티켓 보기",
+};
+
+/** @type {typeof en} */
+const ja = {
+  unknown: "あなたの順番",
+  unknownNote: "順番を確認して並び続けるには、待機ページに戻ってください。",
+  lobbyNote: "販売開始前に待機ページに戻ってください。順番を逃すことがあります。",
+  waiting: "列に並んでいます",
+  waitingNote: "並び続けるには待機ページに戻ってください。このページにいると順番を逃すことがあります。",
+  away: "番号はまだ有効です",
+  awayNote: "並び続けるには待機ページに戻ってください。戻るまでは呼び出されません。",
+  watching: (venue) => `${venue}の空席待ち`,
+  watchingNote: "並び続けるには待機ページに戻ってください。このページでは空席を確認しません。",
+  turnNote: "時間内に戻って入場してください。",
+  insideNote: "時間内に戻って座席を選んでください。",
+  heldNote: "時間内に戻って予約を完了してください。",
+  left: "現在は列に並んでいません",
+  toTurn: "自分の順番に戻る",
+  toSeats: "確保中の座席に戻る",
+  toTicket: "チケットを見る",
+};
+
+/** @type {typeof en} */
+const zh = {
+  unknown: "您的排队位置",
+  unknownNote: "请返回排队页面查看进度并继续排队。",
+  lobbyNote: "请在开售前返回排队页面，否则可能过号。",
+  waiting: "您正在排队",
+  waitingNote: "请返回排队页面以继续排队。停留在本页可能过号。",
+  away: "您的号码暂时保留",
+  awayNote: "请返回排队页面以继续排队。返回之前不会叫到您。",
+  watching: (venue) => `正在等待${venue}的座位`,
+  watchingNote: "请返回排队页面以继续排队。本页不会为您查看余票。",
+  turnNote: "请在时间结束前返回并进入。",
+  insideNote: "请在时间结束前返回选座。",
+  heldNote: "请在时间结束前返回并完成预订。",
+  left: "您已不在队列中",
+  toTurn: "返回并继续购票",
+  toSeats: "返回我的座位",
+  toTicket: "查看电子票",
+};
+
+/** @type {typeof en} */
+const de = {
+  unknown: "Ihr Platz in der Schlange",
+  unknownNote: "Gehen Sie zurück, um Ihren Stand zu sehen und in der Schlange zu bleiben.",
+  lobbyNote: "Gehen Sie vor dem Verkaufsstart zurück, sonst können Sie Ihren Aufruf verpassen.",
+  waiting: "Sie stehen in der Schlange",
+  waitingNote: "Gehen Sie zurück, um in der Schlange zu bleiben. Auf dieser Seite können Sie Ihren Aufruf verpassen.",
+  away: "Ihre Nummer bleibt vorerst erhalten",
+  awayNote: "Gehen Sie zurück, um in der Schlange zu bleiben. Vorher werden Sie nicht aufgerufen.",
+  watching: (venue) => `Sie warten auf ${venue}`,
+  watchingNote: "Gehen Sie zurück, um in der Schlange zu bleiben. Diese Seite sucht dort nicht nach Plätzen.",
+  turnNote: "Gehen Sie zurück und treten Sie ein, bevor die Zeit abläuft.",
+  insideNote: "Gehen Sie zurück und wählen Sie Plätze, bevor die Zeit abläuft.",
+  heldNote: "Gehen Sie zurück und buchen Sie, bevor die Zeit abläuft.",
+  left: "Sie stehen nicht mehr in der Schlange",
+  toTurn: "Zurück zu Ihrem Aufruf",
+  toSeats: "Zurück zu Ihren Plätzen",
+  toTicket: "Ticket ansehen",
+};
+
+/** @type {typeof en} */
+const es = {
+  unknown: "Tu lugar en la cola",
+  unknownNote: "Vuelve para ver cómo vas y seguir en la cola.",
+  lobbyNote: "Vuelve antes de que empiece la venta, o puedes perder tu turno.",
+  waiting: "Estás en la cola",
+  waitingNote: "Vuelve para seguir en la cola. En esta página puedes perder tu turno.",
+  away: "Por ahora conservas tu número",
+  awayNote: "Vuelve para seguir en la cola. Hasta entonces no te llamaremos.",
+  watching: (venue) => `Esperando asientos en ${venue}`,
+  watchingNote: "Vuelve para seguir en la cola. Esta página no comprueba si allí quedan asientos.",
+  turnNote: "Vuelve y entra antes de que se acabe el tiempo.",
+  insideNote: "Vuelve y elige tus asientos antes de que se acabe el tiempo.",
+  heldNote: "Vuelve y reserva antes de que se acabe el tiempo.",
+  left: "Ya no estás en la cola",
+  toTurn: "Volver a tu turno",
+  toSeats: "Volver a tus asientos",
+  toTicket: "Ver tu entrada",
+};
+
+/** @type {Record<string, typeof en>} */
+export const placeMessages = { en, ko, ja, zh, de, es };
