@@ -3,6 +3,8 @@
 
 #[path = "src/pages/bundle.rs"]
 mod bundle;
+#[path = "src/pages/module.rs"]
+mod module;
 #[path = "src/pages/private_names.rs"]
 mod private_names;
 #[path = "src/pages/strip.rs"]
@@ -10,29 +12,24 @@ mod strip;
 #[path = "src/pages/urls.rs"]
 mod urls;
 
-use std::collections::BTreeMap;
 use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
 use brotli::enc::BrotliEncoderParams;
 
+use self::module::Files;
+
 /// The folders of `web/`, except its tests.
 const FOLDERS: [&str; 8] =
     ["console", "languages", "openings", "qr", "seats", "shared", "venues", "waiting-room"];
-/// The scripts that the pages start with or import on demand.
-const ENTRY_SCRIPTS: [&str; 6] = [
-    "console/console.js",
-    "openings/openings.js",
-    "waiting-room/waiting-room.js",
-    "waiting-room/story.js",
-    "seats/saved-tickets.js",
-    "venues/venue-room.js",
-];
+const PAGE_SCRIPTS: [&str; 3] = ["console/console.js", "openings/openings.js", WAITING_ROOM_SCRIPT];
+const WAITING_ROOM_SCRIPT: &str = "waiting-room/waiting-room.js";
+const WAITING_ROOM_PAGE: &str = "waiting-room/waiting-room.html";
+/// What the pages of 0.8.0 and older import on demand. They expect each to be complete in itself.
+const SCRIPTS_FOR_OLDER_PAGES: [&str; 3] =
+    ["waiting-room/story.js", "seats/saved-tickets.js", "venues/venue-room.js"];
 const BROTLI_QUALITY: i32 = 11;
-
-/// The text of each file by its name. The order is fixed, so that equal sources get the same version hash.
-type Files = BTreeMap<String, String>;
 
 fn main() -> Result<(), Box<dyn Error>> {
     let mut sources = Files::new();
@@ -51,25 +48,36 @@ fn main() -> Result<(), Box<dyn Error>> {
     let modules: Files =
         files.iter().map(|(name, text)| (name.clone(), private_names::shorten(text))).collect();
     let mut bundles = Files::new();
-    for entry in ENTRY_SCRIPTS {
-        match bundle::bundle(entry, &|name| modules.get(name).map(String::as_str)) {
-            Ok(text) => _ = bundles.insert(entry.to_owned(), strip::compact_script(&text)),
+    for entry in PAGE_SCRIPTS.into_iter().chain(SCRIPTS_FOR_OLDER_PAGES) {
+        match bundle::bundle(entry, &modules) {
+            Ok(bundle::Bundle { script, parts }) => {
+                if entry == WAITING_ROOM_SCRIPT {
+                    files.entry(WAITING_ROOM_PAGE.to_owned()).and_modify(|html| list_parts(html, &parts));
+                }
+                bundles.insert(entry.to_owned(), strip::compact_script(&script));
+                files.extend(parts.into_iter().map(|(name, text)| (name, strip::compact_script(&text))));
+            }
             Err(error) => println!("cargo::error={error}"),
         }
     }
 
     // Only the files that a crowd downloads are worth the build time. The server compresses the others.
     let is_for_visitors = |name: &str| !name.starts_with("console/");
-    for (_, text) in files.iter_mut().filter(|(name, _)| name.starts_with("languages/")) {
-        *text = strip::compact_script(text);
-    }
-
     let out_dir = PathBuf::from(env::var("OUT_DIR")?);
-    write_table(&out_dir.join("bundles"), &bundles, is_for_visitors)?;
+    write_table(&out_dir.join("bundles"), &bundles, |name| {
+        is_for_visitors(name) && PAGE_SCRIPTS.contains(&name)
+    })?;
     write_table(&out_dir.join("files"), &files, |name| {
-        is_for_visitors(name) && (name.ends_with(".css") || name.starts_with("languages/"))
+        is_for_visitors(name) && (name.ends_with(".css") || name.starts_with("parts/"))
     })?;
     Ok(())
+}
+
+/// Links `parts` in a template, from which browsers download nothing. The ticket worker of every release stores what
+/// the HTML links, so that a saved ticket opens offline.
+fn list_parts(html: &mut String, parts: &Files) {
+    let links: String = parts.keys().map(|name| format!("<link href=\"/web/{name}\">")).collect();
+    *html = html.replace("</head>", &format!("<template>{links}</template>\n</head>"));
 }
 
 /// Adds the files in `folder` and its subfolders to `sources`, each under its path relative to `web/`.

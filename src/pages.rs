@@ -6,6 +6,8 @@ mod embedded;
 #[cfg(test)]
 mod bundle;
 #[cfg(test)]
+mod module;
+#[cfg(test)]
 mod private_names;
 #[cfg(test)]
 mod strip;
@@ -161,7 +163,7 @@ pub(crate) fn router(settings: &Pages) -> Router {
 
 /// Serves a file under `/web/`. During a rolling release, a page from another release requests its own
 /// version. It gets this release's file, but not as immutable, so that no cache stores it under the wrong
-/// hash.
+/// hash. A part has a hash of its own in its name, so it is right under any version.
 async fn send_asset(Path(path): Path<String>, headers: HeaderMap) -> Result<Response, Problem> {
     let (version, name) =
         path.split_once('/').filter(|(first, _)| first.starts_with("v-")).unwrap_or(("", &path));
@@ -175,7 +177,7 @@ async fn send_asset(Path(path): Path<String>, headers: HeaderMap) -> Result<Resp
     };
     let file = file.ok_or_else(|| Problem::not_found("there is no such page"))?;
     let mut response = send_file(file, &headers).await?;
-    if version == *ASSET_VERSION {
+    if version == *ASSET_VERSION || name.starts_with("parts/") {
         response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static(CACHE_IMMUTABLE));
     }
     Ok(response)
@@ -290,6 +292,16 @@ mod tests {
             assert_eq!(response.status(), StatusCode::OK, "{path}");
             assert_eq!(response.headers()[header::CACHE_CONTROL], CACHE_REVALIDATE, "{path}");
         }
+    }
+
+    #[tokio::test]
+    async fn a_part_is_immutable_under_any_version_and_another_releases_part_is_not_found() {
+        let part = STATIC_FILES.iter().find(|file| file.name.starts_with("parts/en.")).unwrap();
+        let own = get_path(&format!("/web/v-another/{}", part.name), None).await;
+        let foreign = get_path("/web/v-another/parts/en.0123456789.js", None).await;
+
+        assert_eq!(own.headers()[header::CACHE_CONTROL], CACHE_IMMUTABLE);
+        assert_eq!(foreign.status(), StatusCode::NOT_FOUND);
     }
 
     #[test]

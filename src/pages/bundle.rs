@@ -1,258 +1,251 @@
-//! Joins an ES module and everything it imports into one module, so that a page loads one script.
+//! Joins a page's modules into one script, and into parts that the script downloads when it needs them.
 //!
-//! Each module becomes a block, numbered in the order in which a browser would run them. This is not a JavaScript parser. It
-//! reads lines that start with `import` or `export`, and refuses all but these forms. A list of names may span lines.
+//! The target of each `import()` starts a part. Every module is in exactly one file: in the script, if that imports it,
+//! and otherwise in a file with the other modules that the same parts need. `web/shared/part-loader.js` loads those.
 //!
-//! ```js
-//! import { a, b as c } from "./file.js";
-//! import * as all from "../folder/file.js";
-//! import a from "./file.js";
-//! export { a, b };
-//! export default ...
-//! export const a = ...      // one name; also `class`, `function` and `async function`
-//! ```
+//! A part's file name has a hash of its text, so a release with another text responds with 404, and never with its own.
 
-use std::fmt;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::hash::{DefaultHasher, Hasher};
 
-/// Why a module cannot be bundled.
-#[derive(Debug, PartialEq, Eq)]
-pub(super) enum BundleError {
-    Missing { module: String },
-    Cycle { module: String },
-    Unsupported { module: String, line: String },
+use super::module::{BundleError, Files, Module, index_of};
+
+const LOADER: &str = "shared/part-loader.js";
+
+pub(super) struct Bundle {
+    /// A module with the entry's exports and no static imports.
+    pub(super) script: String,
+    /// Named `parts/TARGET.HASH.js`, or `parts/TARGET.TARGET.HASH.js` if two parts share the file.
+    pub(super) parts: Files,
 }
 
-impl fmt::Display for BundleError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Missing { module } => write!(f, "{module} is imported, but is not in web/"),
-            Self::Cycle { module } => write!(f, "{module} imports itself indirectly; break the cycle"),
-            Self::Unsupported { module, line } => {
-                write!(f, "{module}: rewrite `{line}` in a form that src/pages/bundle.rs lists")
+/// The entry, or the target of an `import()`.
+struct Root {
+    module: String,
+    /// The root whose code imports this one.
+    parent: Option<usize>,
+    /// All modules that have run once this one has, including the parent's. Each comes after its imports.
+    needs: Vec<String>,
+}
+
+pub(super) fn bundle(entry: &str, files: &Files) -> Result<Bundle, BundleError> {
+    let mut graph = Graph { files, modules: BTreeMap::new() };
+    let roots = graph.roots(entry)?;
+
+    let mut parts = Files::new();
+    let mut files_by_root = vec![Vec::new(); roots.len()];
+    for (users, modules) in group_by_users(&roots) {
+        let text = format!("export default ($modules) => {{\n{}}};\n", graph.blocks(modules));
+        let file = file_name(&roots, &users, &text);
+        for user in users {
+            files_by_root[user].push(file.clone());
+        }
+        parts.insert(format!("parts/{file}"), text);
+    }
+
+    let mut table = String::new();
+    for (root, names) in roots.iter().zip(files_by_root).skip(1) {
+        table += &format!("{}: {names:?}, ", index_of(&root.module, files)?);
+    }
+    Ok(Bundle { script: graph.script(&roots[0], &table)?, parts })
+}
+
+/// Groups the modules that the script lacks by the indexes of the roots that need them. A module's imports have at least
+/// its own users, so groups with more users come first.
+fn group_by_users(roots: &[Root]) -> Vec<(Vec<usize>, Vec<&String>)> {
+    let mut groups: BTreeMap<Vec<usize>, Vec<&String>> = BTreeMap::new();
+    for (index, root) in roots.iter().enumerate().skip(1) {
+        for module in &root.needs {
+            let users: Vec<_> = (0..roots.len()).filter(|&user| roots[user].needs.contains(module)).collect();
+            if users.first() == Some(&index) {
+                groups.entry(users).or_default().push(module);
             }
         }
     }
+
+    let mut groups: Vec<_> = groups.into_iter().collect();
+    groups.sort_by_key(|(users, _)| Reverse(users.len()));
+    groups
 }
 
-impl std::error::Error for BundleError {}
+/// Names a file after those of its `users` that do not get it from their parent.
+fn file_name(roots: &[Root], users: &[usize], text: &str) -> String {
+    let targets: String = users
+        .iter()
+        .map(|&user| &roots[user])
+        .filter(|root| root.parent.is_none_or(|parent| !users.contains(&parent)))
+        .filter_map(|root| root.module.rsplit('/').next()?.strip_suffix("js"))
+        .collect();
 
-/// Bundles `entry` into a module with the same exports and no static imports. Modules are named
-/// `folder/file.js`.
-pub(super) fn bundle<'a>(
-    entry: &str,
-    source: &dyn Fn(&str) -> Option<&'a str>,
-) -> Result<String, BundleError> {
-    let mut bundle = Bundle::new(source);
-    let exports = bundle.add(entry)?;
-    let index = bundle.added_modules.len() - 1;
-
-    // Bind the entry's exports to `$`-prefixed aliases, so that other modules cannot see their names.
-    let each = |form: fn(&str) -> String| exports.iter().map(|name| form(name)).collect::<String>();
-    let locals = each(|name| format!("{name}: ${name}, "));
-    let aliases = each(|name| format!("${name} as {name}, "));
-    Ok(format!("{}const {{ {locals}}} = $modules[{index}];\nexport {{ {aliases}}};\n", bundle.text))
+    let mut hasher = DefaultHasher::new();
+    hasher.write(text.as_bytes());
+    format!("{targets}{:010x}.js", hasher.finish() >> 24)
 }
 
-struct Bundle<'s, 'a> {
-    load_source: &'s dyn Fn(&str) -> Option<&'a str>,
-    text: String,
-    /// The chain of imports that led to the current module.
-    import_chain: Vec<String>,
-    added_modules: Vec<String>,
+struct Graph<'a> {
+    files: &'a Files,
+    modules: BTreeMap<String, Module>,
 }
 
-impl<'s, 'a> Bundle<'s, 'a> {
-    fn new(load_source: &'s dyn Fn(&str) -> Option<&'a str>) -> Self {
-        let text = "const $modules = [];\n".to_owned();
-        Self { load_source, text, import_chain: Vec::new(), added_modules: Vec::new() }
-    }
+impl Graph<'_> {
+    /// Finds the entry's root, which comes first, and those of its parts.
+    fn roots(&mut self, entry: &str) -> Result<Vec<Root>, BundleError> {
+        let mut needs = Vec::new();
+        self.add(LOADER, &mut needs, &[])?;
+        self.add(entry, &mut needs, &[])?;
+        let mut roots = vec![Root { module: entry.to_owned(), parent: None, needs }];
 
-    /// Makes `module` available in the bundle, and returns the statement that binds its exports to `pattern`.
-    fn import(&mut self, pattern: &str, module: &str) -> Result<String, BundleError> {
-        let index = match self.added_modules.iter().position(|added| added == module) {
-            Some(index) => index,
-            None => self.add(module).map(|_| self.added_modules.len() - 1)?,
-        };
-        Ok(format!("const {pattern} = $modules[{index}];"))
-    }
+        let mut parent = 0;
+        while let Some(Root { needs: inherited, .. }) = roots.get(parent) {
+            let inherited = inherited.clone();
+            let targets: Vec<_> =
+                inherited.iter().flat_map(|module| self.modules[module].lazy_imports.clone()).collect();
 
-    /// Appends `module` after its imports, and returns the names that it exports.
-    fn add(&mut self, module: &str) -> Result<Vec<String>, BundleError> {
-        if self.import_chain.iter().any(|importer| importer == module) {
-            return Err(BundleError::Cycle { module: module.to_owned() });
-        }
-        let source =
-            (self.load_source)(module).ok_or_else(|| BundleError::Missing { module: module.to_owned() })?;
-
-        let folder = module.split('/').next().unwrap_or_default();
-        let mut block = vec!["{".to_owned()];
-        let mut exports = Vec::new();
-        self.import_chain.push(module.to_owned());
-        for line in logical_lines(source) {
-            let line = line.as_str();
-            let unsupported =
-                || BundleError::Unsupported { module: module.to_owned(), line: line.to_owned() };
-            // `var` and `import.meta` would change their meaning inside a block of a shared file.
-            if line.starts_with("var ") || line.contains("import.meta") {
-                return Err(unsupported());
-            }
-
-            if let Some(rest) = line.strip_prefix("import ") {
-                let (pattern, imported) = parse_import(rest, folder).ok_or_else(unsupported)?;
-                block.push(self.import(&pattern, &imported)?);
-            } else if let Some(value) = line.strip_prefix("export default ") {
-                exports.push("default".to_owned());
-                block.push(format!("const $default = {value}"));
-            } else if let Some(rest) = line.strip_prefix("export ") {
-                let (names, declaration) = parse_export(rest).ok_or_else(unsupported)?;
-                exports.extend(names.into_iter().map(str::to_owned));
-                block.push(declaration.to_owned());
-            } else {
-                block.push(line.to_owned());
-            }
-        }
-        let index = self.added_modules.len();
-        self.added_modules.extend(self.import_chain.pop());
-
-        let properties: Vec<_> =
-            exports.iter().map(|name| if name == "default" { "default: $default" } else { name }).collect();
-        block.push(format!("$modules[{index}] = {{ {} }};\n}}\n", properties.join(", ")));
-        // Rewrite dynamic imports, because in the bundle they are relative to the entry's folder.
-        self.text += &block.join("\n").replace("import(\"./", &format!("import(\"../{folder}/"));
-        Ok(exports)
-    }
-}
-
-/// The lines of `source`, with each multi-line `import {` or `export {` joined into one.
-fn logical_lines(source: &str) -> impl Iterator<Item = String> {
-    let mut lines = source.lines();
-    std::iter::from_fn(move || {
-        let mut joined = lines.next()?.to_owned();
-        if matches!(joined.as_str(), "import {" | "export {") {
-            for line in lines.by_ref() {
-                if line.starts_with('}') {
-                    return Some(format!("{} {line}", joined.trim_end_matches(',')));
+            for module in targets {
+                if roots.iter().all(|root| root.module != module) {
+                    let mut needs = inherited.clone();
+                    self.add(&module, &mut needs, &[])?;
+                    roots.push(Root { module, parent: Some(parent), needs });
                 }
-                joined = format!("{joined} {}", line.trim());
+            }
+            parent += 1;
+        }
+        Ok(roots)
+    }
+
+    /// Appends `name` to `order` after its imports. `importers` is the chain of imports that led to it.
+    fn add(&mut self, name: &str, order: &mut Vec<String>, importers: &[&str]) -> Result<(), BundleError> {
+        if importers.contains(&name) {
+            return Err(BundleError::Cycle { module: name.to_owned() });
+        }
+        if order.iter().any(|added| added == name) {
+            return Ok(());
+        }
+
+        let module = Module::read(name, self.files)?;
+        for import in &module.imports {
+            self.add(import, order, &[importers, &[name]].concat())?;
+        }
+        order.push(name.to_owned());
+        self.modules.insert(name.to_owned(), module);
+        Ok(())
+    }
+
+    fn blocks<'m>(&self, modules: impl IntoIterator<Item = &'m String>) -> String {
+        modules.into_iter().map(|module| self.modules[module].block.as_str()).collect()
+    }
+
+    /// `table` lists the files of each part by its target's index.
+    fn script(&self, entry: &Root, table: &str) -> Result<String, BundleError> {
+        let mut text = "const $modules = [];\n".to_owned();
+        for module in &entry.needs {
+            text += &self.modules[module].block;
+            if module == LOADER {
+                let loader = format!("$modules[{}].partLoader", index_of(LOADER, self.files)?);
+                text += &format!("$modules.load = {loader}($modules, {{ {table}}}, import.meta.url);\n");
             }
         }
-        Some(joined)
-    })
-}
 
-/// Parses an import statement into its binding pattern and the imported module's name.
-fn parse_import(statement: &str, folder: &str) -> Option<(String, String)> {
-    let (bindings, path) = statement.strip_suffix("\";")?.split_once(" from \"")?;
-    let pattern = match bindings.strip_prefix("* as ") {
-        Some(name) => name.to_owned(),
-        // Refuse comments in an import list: once its lines are joined, `//` would hide the rest.
-        None if bindings.starts_with('{') && !bindings.contains('/') => bindings.replace(" as ", ": "),
-        None if bindings.chars().all(is_in_name) => format!("{{ default: {bindings} }}"),
-        None => return None,
-    };
-    match path.split_once('/')? {
-        (".", file) => Some((pattern, format!("{folder}/{file}"))),
-        ("..", module) => Some((pattern, module.to_owned())),
-        _ => None,
+        // Bind the entry's exports to `$`-prefixed aliases, so that other modules cannot see their names.
+        let exports = &self.modules[&entry.module].exports;
+        let each = |form: fn(&str) -> String| exports.iter().map(|name| form(name)).collect::<String>();
+        let locals = each(|name| format!("{name}: ${name}, "));
+        let aliases = each(|name| format!("${name} as {name}, "));
+        let index = index_of(&entry.module, self.files)?;
+        Ok(format!("{text}const {{ {locals}}} = $modules[{index}];\nexport {{ {aliases}}};\n"))
     }
-}
-
-fn is_in_name(letter: char) -> bool {
-    letter.is_alphanumeric() || matches!(letter, '_' | '$')
-}
-
-/// Parses an export statement into its exported names and the declaration without `export`.
-fn parse_export(statement: &str) -> Option<(Vec<&str>, &str)> {
-    let (names, declaration) = if let Some(list) = statement.strip_prefix('{') {
-        (list.strip_suffix("};")?.split(',').map(str::trim).collect(), "")
-    } else {
-        let keywords = ["const ", "class ", "function ", "async function "];
-        let declared = keywords.iter().find_map(|keyword| statement.strip_prefix(keyword))?;
-        (vec![declared.split(|letter| !is_in_name(letter)).next()?], statement)
-    };
-    names.iter().all(|name| !name.is_empty() && name.chars().all(is_in_name)).then_some((names, declaration))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn bundle_with_entry(entry: &'static str) -> Result<String, BundleError> {
-        bundle("a/entry.js", &|name| match name {
-            "a/entry.js" => Some(entry),
-            "a/one.js" => Some("import * as two from \"../b/two.js\";\nconst x = two.later;\nexport { x };"),
-            "b/two.js" => Some("export const later = () => import(\"./lazy.js\");"),
-            _ => None,
-        })
-    }
-
-    #[test]
-    fn modules_appear_once_after_their_imports_and_the_entry_keeps_its_exports() {
-        let entry =
-            "import { x as y } from \"./one.js\";\nimport { later } from \"../b/two.js\";\nexport class Z {}";
-        let expected = r#"const $modules = [];
-{
-const later = () => import("../b/lazy.js");
-$modules[0] = { later };
-}
-{
-const two = $modules[0];
-const x = two.later;
-
-$modules[1] = { x };
-}
-{
-const { x: y } = $modules[1];
-const { later } = $modules[0];
-class Z {}
-$modules[2] = { Z };
-}
-const { Z: $Z, } = $modules[2];
-export { $Z as Z, };
-"#;
-        assert_eq!(bundle_with_entry(entry).unwrap(), expected);
-    }
-
-    #[test]
-    fn a_default_export_is_bound_to_the_name_that_imports_it() {
-        let source = |name: &str| match name {
-            "a/entry.js" => Some("import texts from \"./en.js\";"),
-            _ => Some("export default {\n};"),
-        };
-        let text = bundle("a/entry.js", &source).unwrap();
-        assert!(text.contains("const $default = {\n};\n$modules[0] = { default: $default };"), "{text}");
-        assert!(text.contains("const { default: texts } = $modules[0];"), "{text}");
-    }
-
-    #[test]
-    fn import_and_export_lists_may_span_several_lines() {
-        let wrapped = "import {\n  x as y,\n  z,\n} from \"./one.js\";\nexport {\n  y,\n  z,\n};";
-        let unwrapped = "import { x as y, z } from \"./one.js\";\nexport { y, z };";
-        assert_eq!(bundle_with_entry(wrapped).unwrap(), bundle_with_entry(unwrapped).unwrap());
-    }
-
-    #[test]
-    fn unsupported_syntax_cycles_and_missing_modules_are_rejected() {
-        for line in [
-            "import one, { x } from \"./one.js\";",
-            "import {",
-            "import {\n  x, // a comment\n} from \"./one.js\";",
-            "export let x = 1;",
-            "export const { x } = y;",
-            "export { x as y };",
-            "export { x } from \"./one.js\";",
-            "var x;",
-            "const url = import.meta.url;",
-        ] {
-            assert!(matches!(bundle_with_entry(line), Err(BundleError::Unsupported { .. })), "{line}");
+    /// Bundles modules that are given as their name, static imports and dynamic imports.
+    fn bundle_of(modules: &[(&str, &[&str], &[&str])]) -> Result<Bundle, BundleError> {
+        let mut files = Files::from([(LOADER.to_owned(), String::new())]);
+        for (name, imports, lazy_imports) in modules {
+            let imports =
+                imports.iter().map(|import| format!("import * as {import} from \"./{import}.js\";\n"));
+            let calls = lazy_imports.iter().map(|import| format!("f(import(\"./{import}.js\"));\n"));
+            let text: String = imports.chain(calls).collect();
+            files.insert(format!("a/{name}.js"), format!("{text}run_{name}();\nexport class Z {{}}"));
         }
-        assert!(matches!(
-            bundle_with_entry("import { x } from \"./entry.js\";"),
-            Err(BundleError::Cycle { .. })
-        ));
-        assert!(matches!(
-            bundle_with_entry("import { x } from \"./none.js\";"),
-            Err(BundleError::Missing { .. })
-        ));
+        bundle("a/page.js", &files)
+    }
+
+    fn modules_in(text: &str) -> Vec<&str> {
+        text.lines().filter_map(|line| line.strip_prefix("run_")?.strip_suffix("();")).collect()
+    }
+
+    fn shop() -> Bundle {
+        bundle_of(&[
+            ("page", &["words"], &["seats", "films"]),
+            ("seats", &["words", "map", "search"], &["saved"]),
+            ("films", &["search"], &[]),
+            ("saved", &["map"], &[]),
+            ("search", &["words"], &[]),
+            ("map", &[], &[]),
+            ("words", &[], &[]),
+        ])
+        .unwrap()
+    }
+
+    #[test]
+    fn every_module_is_in_one_file_after_its_imports() {
+        let Bundle { script, parts } = shop();
+        let contents: Vec<_> = parts
+            .iter()
+            .map(|(name, text)| (name.rsplitn(3, '.').last().unwrap(), modules_in(text)))
+            .collect();
+
+        assert_eq!(modules_in(&script), ["words", "page"]);
+        assert_eq!(
+            contents,
+            [
+                ("parts/films", vec!["films"]),
+                ("parts/saved", vec!["saved"]),
+                ("parts/seats", vec!["map", "seats"]),
+                ("parts/seats.films", vec!["search"]),
+            ]
+        );
+    }
+
+    #[test]
+    fn a_part_lists_shared_files_before_its_own() {
+        let Bundle { script, parts } = shop();
+        let file = |module| {
+            let (name, _) = parts.iter().find(|(_, text)| modules_in(text).contains(&module)).unwrap();
+            name.strip_prefix("parts/").unwrap()
+        };
+
+        for modules in [&["search", "films"][..], &["search", "seats"], &["search", "seats", "saved"]] {
+            let files: Vec<_> = modules.iter().copied().map(file).collect();
+            assert!(script.contains(&format!(": {files:?},")), "expected {files:?} in {script}");
+        }
+    }
+
+    #[test]
+    fn the_script_keeps_the_entrys_exports() {
+        let script = bundle_of(&[("page", &[], &[])]).unwrap().script;
+        assert!(script.ends_with("const { Z: $Z, } = $modules[0];\nexport { $Z as Z, };\n"), "{script}");
+    }
+
+    #[test]
+    fn a_part_with_another_text_has_another_name() {
+        let names = |imports| {
+            let modules =
+                [("page", &["words"][..], &["seats"][..]), ("seats", imports, &[]), ("words", &[], &[])];
+            bundle_of(&modules).unwrap().parts.into_keys().collect::<Vec<_>>()
+        };
+
+        assert_eq!(names(&[]), names(&[]));
+        assert_ne!(names(&[]), names(&["words"]));
+    }
+
+    #[test]
+    fn a_cycle_of_static_imports_is_rejected() {
+        let result = bundle_of(&[("page", &["one"], &[]), ("one", &["page"], &[])]);
+        assert!(matches!(result, Err(BundleError::Cycle { .. })));
     }
 }

@@ -14,6 +14,7 @@ pub(super) struct EmbeddedFile {
     pub(super) brotli: Option<&'static [u8]>,
 }
 
+/// Each source file, and the parts of the bundles.
 pub(super) static FILES: &[EmbeddedFile] = include!(concat!(env!("OUT_DIR"), "/files/table.rs"));
 
 /// Each entry script bundled with its imports, under the entry script's name.

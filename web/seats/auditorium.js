@@ -34,14 +34,14 @@ export class Auditorium {
 
   /** Calls `onHall` when another hall is selected and again when it has loaded, `onShowings` when the list of showings
    * changes, and `onSeats` with the seats that changed. Calls `onTrouble` with each failure, and with null on
-   * recovery. */
-  constructor(session, feed, { onHall, onShowings, onSeats, onTrouble }) {
-    Object.assign(this, { session, feed, onHall, onSeats, onTrouble });
+   * recovery. `offersChoice` says whether the visitor is asked to choose a showing. */
+  constructor(session, feed, { onHall, onShowings, onSeats, onTrouble, offersChoice = () => false }) {
+    Object.assign(this, { session, feed, onHall, onSeats, onTrouble, offersChoice });
     this.#showings = new Showings(session, {
       onShowings: () => {
         this.#showingsById = new Map(this.showings.map((details) => [details.showing, details]));
         this.#applyShowingChanges();
-        this.#selectShowing();
+        this.selectShowing();
         onShowings();
       },
       onTrouble,
@@ -82,7 +82,7 @@ export class Auditorium {
     this.#status = status;
     this.#needsHall = needsHall;
     this.#showings.follow(status);
-    if (!needsHall || !this.showing) this.#selectShowing();
+    if (!needsHall || !this.showing) this.selectShowing();
     else if (hasRecovered && !this.hall) this.#seatFeed.wake();
   }
 
@@ -113,7 +113,7 @@ export class Auditorium {
 
   /** Keeps the selected showing, even if it is no longer on sale, because only the visitor may change the selection.
    * Defaults to the first showing on sale if none is selected, or if a default from an earlier page load is past. */
-  #selectShowing() {
+  selectShowing() {
     const recalled = this.showingOf(this.session.recall("showing"));
     const isStaleDefault =
       recalled && !recalled.cancelled && this.isOver(recalled) && recalled.showing !== this.session.recall("picked");
@@ -121,11 +121,16 @@ export class Auditorium {
     this.look(this.#needsHall ? (previous ?? this.#defaultShowing?.showing ?? null) : null);
   }
 
-  /** The first showing on sale, at the visitor's cinema if it has one. */
+  /** The first showing on sale, at the visitor's cinema if it has one. A visitor who is still to choose among several
+   * cinemas gets none, because the first one's hall would be loaded in vain. */
   get #defaultShowing() {
     const home = chosenVenue();
     const onSale = this.showings.filter((details) => !this.isOver(details));
-    return onSale.find(({ venue }) => venue && isSameName(venue, home)) ?? onSale[0] ?? this.showings[0];
+    const atHome = onSale.find(({ venue }) => venue && isSameName(venue, home));
+    if (atHome) return atHome;
+
+    const hasSeveralVenues = onSale.some(({ venue }) => venue !== onSale[0].venue);
+    return hasSeveralVenues && this.offersChoice() ? undefined : (onSale[0] ?? this.showings[0]);
   }
 
   /** The free seats of each of `showingIds`. Releases before 0.8.0 do not say how many of them are available to anybody.

@@ -2,7 +2,7 @@
 // selected category.
 
 import { element, fill as renderIfChanged } from "./element.js";
-import { sample } from "./seat-map.js";
+import { sample } from "./seat-figure.js";
 import { categoryName } from "./seat-names.js";
 import { money } from "../shared/money.js";
 

@@ -19,6 +19,7 @@ import { localMoment as formatLocalDateTime } from "../shared/words.js";
  */
 
 const WORKER_URL = "/web/seats/ticket-worker.js";
+/** What the page of 0.8.0 and older loads on demand. After a rollback, that is the page that the worker stores. */
 const LAZY_IMPORTS = ["seats/saved-tickets.js", ...Object.keys(LANGUAGES).map((tag) => `languages/${tag}.js`)];
 
 /** @template {Ticket} Item @param {Item} ticket */

@@ -3,7 +3,7 @@
 
 import { button, element, fill, say } from "./element.js";
 import { cost, typeMenu } from "./purchase.js";
-import { sample } from "./seat-map.js";
+import { sample } from "./seat-figure.js";
 import { categoryName, seatList } from "./seat-names.js";
 
 const $ = (id) => document.getElementById(id);

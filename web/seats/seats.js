@@ -21,7 +21,7 @@ import * as panels from "./seat-panels.js";
 import { SectionMap } from "./section-map.js";
 import { showTickets } from "./ticket-panel.js";
 import { Wallet } from "./wallet.js";
-import { WheelchairSetting, isSpace } from "./wheelchair.js";
+import { isSpace } from "./wheelchair.js";
 import { money } from "../shared/money.js";
 import { filmTitle } from "../shared/showing-name.js";
 import { clock, localMoment, time } from "../shared/words.js";
@@ -58,8 +58,8 @@ export class SeatWindow {
 
   /** `onTicket` hears that the ticket may be something else, as of when; `onChange`
    * that the page shows something else; `sure` asks before what cannot be taken back. */
-  constructor({ session, auditorium, changes, programme, onTrouble, onTicket, onChange, sure, linkedShowing }) {
-    Object.assign(this, { session, auditorium, changes, programme, onTrouble, onTicket, onChange, sure, linkedShowing });
+  constructor({ session, auditorium, changes, programme, wheelchair, onTrouble, onTicket, onChange, sure, linkedShowing }) {
+    Object.assign(this, { session, auditorium, changes, programme, wheelchair, onTrouble, onTicket, onChange, sure, linkedShowing });
     this.checkout = new Checkout(session, this);
     this.holdDeadline = new HoldDeadline(session, onChange);
     this.allowance = new Allowance(session, this.#holds, auditorium);
@@ -67,13 +67,11 @@ export class SeatWindow {
     this.#holds.followOtherTabs((asOf) => this.checkout.followOtherTab(asOf));
     if (session.recall("tickets")?.length || session.guest?.recall("tickets")?.length) this.#loadSaved();
     this.best = new Best((best) => this.takeBest({ ...best, category: this.prices.nameIn(this.auditorium.hall) }));
-    this.wheelchair = new WheelchairSetting(session, auditorium, {
-      onChange: () => {
-        this.update();
-        if (this.wheelchair.isOn && this.#chosen.length === 0) this.map?.reveal?.(this.wheelchair.spaces);
-      },
-      onFind: (space) => this.#open(auditorium.hall.isLarge ? auditorium.hall.sectionOf.get(space) : null, space),
-    });
+    this.onWheelchair = () => {
+      this.update();
+      if (wheelchair.isOn && this.#chosen.length === 0) this.map?.reveal?.(wheelchair.spaces);
+    };
+    this.showSpace = (space) => this.#open(auditorium.hall.isLarge ? auditorium.hall.sectionOf.get(space) : null, space);
     this.prices = new Prices(() => this.update());
     $("zoom-in").addEventListener("click", () => this.map?.zoom?.nearer());
     $("zoom-out").addEventListener("click", () => this.map?.zoom?.farther());

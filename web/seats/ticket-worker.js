@@ -51,7 +51,8 @@ function download(url) {
 
 /**
  * Caches the current release's files, and only then deletes those of the previous release.
- * @param {{path: string, imports: string[]}} message `imports` are the files that the page loads on demand.
+ * @param {{path: string, imports: string[]}} message `imports` are the files that the page of 0.8.0 and older loads on
+ *   demand. A later page links its parts.
  */
 async function cachePage({ path, imports }) {
   const [cache, response] = await Promise.all([caches.open(TICKET_CACHE), download(path)]);
@@ -59,7 +60,8 @@ async function cachePage({ path, imports }) {
   const linked = [...(await response.clone().text()).matchAll(/(?:src|href)="([^"]+)"/g)]
     .map(([, name]) => name)
     .filter((name) => VERSIONED_FILE_PATTERN.test(name));
-  const files = new Set([...linked, ...imports.map((name) => `${linked[0].match(VERSIONED_FILE_PATTERN)}${name}`)]);
+  const unlinked = linked.some((name) => name.includes("/parts/")) ? [] : imports;
+  const files = new Set([...linked, ...unlinked.map((name) => `${linked[0].match(VERSIONED_FILE_PATTERN)}${name}`)]);
   const cachedPaths = (await cache.keys()).map(({ url }) => normalizedPath(url));
   await Promise.all(
     [...files]

@@ -3,7 +3,7 @@
 // visitor is admitted.
 
 import { element, fill as renderIfChanged, say as setText } from "./element.js";
-import { sample } from "./seat-map.js";
+import { sample } from "./seat-figure.js";
 import { categoryName } from "./seat-names.js";
 import { money } from "../shared/money.js";
 import { number } from "../shared/words.js";

@@ -1,10 +1,17 @@
 // @ts-check
 // Language selection. Each language's messages are in one file in `languages/`, and a visitor loads only one.
 
-import { importWithRetry } from "./lazy-import.js";
-
 /** The languages of the visitors' pages: each tag with the language's native name. @type {Record<string, string>} */
 export const LANGUAGES = { ko: "한국어", en: "English", ja: "日本語", zh: "中文", de: "Deutsch", es: "Español" };
+/** @type {Record<string, () => Promise<{default: object}>>} */
+const MESSAGE_LOADERS = {
+  ko: () => import("../languages/ko.js"),
+  en: () => import("../languages/en.js"),
+  ja: () => import("../languages/ja.js"),
+  zh: () => import("../languages/zh.js"),
+  de: () => import("../languages/de.js"),
+  es: () => import("../languages/es.js"),
+};
 const STORAGE_KEY = "usher:language";
 
 /** The first supported language among `?lang=`, the saved choice and the browser's languages; else English.
@@ -39,9 +46,7 @@ export async function languageMenu(onChange) {
   const menu = /** @type {HTMLSelectElement} */ (document.getElementById("language"));
   const applyLanguage = async () => {
     const tag = menu.value;
-    const { default: messages } = await importWithRetry((attempt) =>
-      attempt ? import(`../languages/${tag}.js?retry=${attempt}`) : import(`../languages/${tag}.js`),
-    );
+    const { default: messages } = await MESSAGE_LOADERS[tag]();
     if (tag !== menu.value) return;
     document.documentElement.lang = tag;
     onChange(tag, messages);

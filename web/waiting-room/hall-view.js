@@ -51,7 +51,8 @@ export class HallView {
     const hasUnsoldSeats = scene.name === "closed" && !auditorium.isOff;
     const isAboutSeats = !showsOwnSeats && !hasUnsoldSeats && !SCENES_WITHOUT_HALL.includes(scene.name);
     const showsProgramme = isAboutSeats && scene.name !== "closed" && this.programme.isOpen;
-    const isVisible = !showsProgramme && (view === "map" || Boolean(ownHall) || (isAboutSeats && Boolean(hall)));
+    const hasHall = Boolean(hall) && !this.programme.isPending;
+    const isVisible = !showsProgramme && (view === "map" || Boolean(ownHall) || (isAboutSeats && hasHall));
     $("hall").hidden = !isVisible;
     $("hall").classList.toggle("own", Boolean(ownHall));
     const isOff = !showsOwnSeats && auditorium.isOff;

@@ -1,8 +1,5 @@
 // @ts-check
-// Loads the script for a sale at several venues, so that other sales do not download it. The page works without it,
-// because an older release does not serve it.
-
-import { importWithRetry } from "../shared/lazy-import.js";
+// Loads the script for a sale at several venues, so that other sales do not download it. The page sells without it.
 
 export class VenueLoader {
   /** @type {import("../venues/venue-room.js").VenueRoom | null} */
@@ -12,7 +9,7 @@ export class VenueLoader {
   /** @type {unknown} */
   #checkedShowings;
 
-  /** @param {import("../venues/venue-room.js").Page} page */
+  /** @param {Omit<import("../venues/venue-room.js").Page, "programme"> & {programme: import("./programme-loader.js").ProgrammeLoader}} page */
   constructor(page) {
     this.#page = page;
   }
@@ -31,11 +28,12 @@ export class VenueLoader {
 
   async #load() {
     this.#isRequested = true;
-    const { VenueRoom } = await importWithRetry((attempt) =>
-      attempt ? import(`../venues/venue-room.js?retry=${attempt}`) : import("../venues/venue-room.js"),
-    );
+    const [{ VenueRoom }, programme] = await Promise.all([
+      import("../venues/venue-room.js"),
+      this.#page.programme.load(),
+    ]);
 
-    this.room = new VenueRoom(this.#page);
+    this.room = new VenueRoom({ ...this.#page, programme });
     this.#page.onChange();
   }
 }

@@ -11,10 +11,12 @@ import { HallView } from "./hall-view.js";
 import { LastVisit } from "./last-visit.js";
 import { Membership } from "./membership.js";
 import { askToConfirm, keepFocusInSight, renderAccess, renderAction, renderFacts, renderOnSaleLink, renderPoster, speak } from "./page-parts.js";
+import { ProgrammeLoader } from "./programme-loader.js";
 import { ReceiptKeeper } from "./receipt.js";
 import { Refusal } from "./refusal.js";
 import { Removal } from "./removal.js";
 import { REFUSED, scene } from "./scene.js";
+import { EmptySeatWindow, SeatWindowLoader } from "./seat-window-loader.js";
 import { troubleNotice } from "./trouble.js";
 import { VenueLoader } from "./venue-loader.js";
 import { Visit } from "./visit.js";
@@ -24,8 +26,7 @@ import { Auditorium } from "../seats/auditorium.js";
 import { Changes } from "../seats/changes.js";
 import { say as setText } from "../seats/element.js";
 import { showNotice } from "../seats/notice.js";
-import { ProgrammeView } from "../seats/programme-view.js";
-import { SeatWindow } from "../seats/seats.js";
+import { WheelchairSetting } from "../seats/wheelchair.js";
 import { Wishes } from "../seats/wishes.js";
 import { languageMenu } from "../shared/language.js";
 import { signOut } from "../shared/member.js";
@@ -59,12 +60,15 @@ const drawCheck = new DrawCheck(session, sayDraw);
 const receipts = new ReceiptKeeper(session);
 const auditorium = new Auditorium(session, feed, {
   onHall: () => { seatWindow.onShowing(); render(); }, onShowings: () => { seatWindow.review(); render(); }, onSeats, onTrouble: seatTrouble,
+  offersChoice: () => programme.needsChoice,
 });
 const changes = new Changes(session, auditorium);
-const programme = new ProgrammeView(auditorium, render, () => entersOnPick && acts.join(false));
+const programme = new ProgrammeLoader(auditorium, render, () => entersOnPick && acts.join(false));
 const hallView = new HallView(auditorium, changes, programme);
 const wishes = new Wishes(session, render);
-const seatWindow = new SeatWindow({ session, auditorium, changes, programme, onTrouble: trouble, onTicket: (asOf) => visit.refreshTicket(asOf), onChange: render, sure, linkedShowing: entryLink.showing });
+const wheelchair = new WheelchairSetting(session, auditorium, { onChange: () => seatWindow.onWheelchair(), onFind: (space) => seatWindow.showSpace(space) });
+let seatWindow = new EmptySeatWindow({ session, auditorium, programme, wheelchair, onChange: render });
+const seatWindowLoader = new SeatWindowLoader(session, createSeatWindow, render);
 const venueLoader = new VenueLoader({ visit, auditorium, programme, onChange: render, onNewPlace });
 const model = { get status() { return visit.status; }, missing: false, busy: false, isDrawn: false, isEntering: false, onward: gate !== null || onward("continue") !== null };
 const offers = { canSignIn: onward("sign-in") !== null, hasWaitlistPage: onward("waitlist") !== null };
@@ -87,6 +91,11 @@ let needsHall = true;
 let entersOnPick = false;
 
 // --- what is known -----------------------------------------------------------
+
+async function createSeatWindow() {
+  const [{ SeatWindow }, programmeView] = await Promise.all([import("../seats/seats.js"), programme.load()]);
+  seatWindow = new SeatWindow({ session, auditorium, changes, programme: programmeView, wheelchair, onTrouble: trouble, onTicket: (asOf) => visit.refreshTicket(asOf), onChange: render, sure, linkedShowing: entryLink.showing });
+}
 
 function onTicket() {
   lastVisit.follow(place, Date.now());
@@ -241,7 +250,7 @@ async function enter() {
 const mostWished = () => Math.max(seatWindow.room, 1);
 
 function currentWish() {
-  const wish = model.onward || !auditorium.showing || auditorium.isOff || programme.isOpen || seatWindow.wheelchair.lacksSpace || auditorium.isSoldOut ? null : wishes.of(auditorium.hall);
+  const wish = model.onward || !auditorium.showing || auditorium.isOff || programme.isOpen || programme.isPending || wheelchair.lacksSpace || auditorium.isSoldOut ? null : wishes.of(auditorium.hall);
   return wish && { ...wish, count: Math.min(wish.count, mostWished()) };
 }
 
@@ -291,6 +300,7 @@ const acts = {
   enterAndHold: async () => {
     const wish = currentWish();
     await doing(enter);
+    if (wish) await seatWindowLoader.load();
     if (wish && place.ticket.state === "inside") await seatWindow.takeBest(wish);
   },
   onward: () => doing(enter),
@@ -350,7 +360,7 @@ function say(id, text) {
 }
 
 function render() {
-  if (!words) return;
+  if (seatWindowLoader.loadForPurchases() || !words) return;
   const { served, estimatedNumber } = place;
   const { status } = model;
   if (status && !model.onward) membership.findTickets(status, () => seatWindow.checkout.findMemberTickets(), render);
@@ -358,7 +368,7 @@ function render() {
   if (status && needsHall !== (!place.isOver || !ticket)) followHall(status);
   if (directEntry.isDue({ ticket, status, isVisible: document.visibilityState === "visible", now: Date.now() })) model.isEntering = isEntryPending = true;
   const { holdDeadline } = seatWindow;
-  if (!model.onward) holdDeadline.follow(place.ticket, seatWindow.checkout.holds.live.length);
+  if (!model.onward) holdDeadline?.follow(place.ticket, seatWindow.checkout.holds.live.length);
   const venues = model.onward ? null : venueLoader.follow();
   const isDeviceOnly = !model.onward && status && membership.continuesWithoutClaim(status.rules);
   // A member who has not come to buy may be at the door with what they booked as a guest.
@@ -368,7 +378,7 @@ function render() {
   const access = {
     ...offers, isDeviceOnly, renewsClaim: needsRenewal(), refused: refusal.kind, mayDefer: refusal.mayDefer, isDeferred: refusal.isDeferred, wasSignedIn: session.wasSignedIn,
     removedFor: removal.reason, isWaitlisted: place.isWaitlisted, isWaitlistRefused: place.isWaitlistRefused, hasDeclined: place.hasDeclined, mayRejoin: mayRejoin(), isReturning: ticket !== place.ticket,
-    isWatching: place.isWatching, abandonedText: removal.isAbandoned && said.story.events.TicketsAbandoned(), holdBy: holdDeadline.at, isTooLate: holdDeadline.isOver,
+    isWatching: place.isWatching, abandonedText: removal.isAbandoned && said.story.events.TicketsAbandoned(), holdBy: holdDeadline?.at, isTooLate: holdDeadline?.isOver,
   };
   const { allCancelled: cancelled, awaitsPayment, hadSlowPayment, hasHolds, hasHeldSeats, hasOnlyPastTickets, isAsking, savedTicket } = seatWindow;
   const hasNoShowings = Boolean(status) && !status.seats_unknown && auditorium.showings.length === 0 && Object.values(status.seats).every((count) => count === 0);
@@ -398,7 +408,9 @@ function render() {
     if (shown.call || shown.light === "still") scrollTo(0, 0);
   }
   entersOnPick = shown.entersOnPick;
-  wakeLock.set(isNearFront(shown.name, place, status, session.now()));
+  const isNear = isNearFront(shown.name, place, status, session.now());
+  wakeLock.set(isNear);
+  if (status && !model.onward) seatWindowLoader.loadForTurn({ scene: shown.name, status, hasPlace: place.isLive, isNear });
   document.body.dataset.scene = shown.name;
   if (status && !model.onward) seatWindow.render(hasNoShowings ? "" : shown.name, status, tag, said.seats);
   seatWindow.renderSaved(tag, said.seats);
@@ -473,7 +485,7 @@ const joinOffer = ({ action, second }) => [action?.does, second?.does].find((doe
 
 function renderWishes(name) {
   const { hall } = auditorium;
-  $("wishes").hidden = !hall || model.onward || auditorium.isOff || !WISHES.includes(name) || programme.isOpen;
+  $("wishes").hidden = !hall || model.onward || auditorium.isOff || !WISHES.includes(name) || programme.isOpen || programme.isPending;
   if (!$("wishes").hidden) wishes.render({ words: said.seats, tag, hall, left: auditorium.left, most: mostWished() });
 }
 
@@ -490,6 +502,7 @@ function renderWords() {
 // --- start -------------------------------------------------------------------
 
 async function start() {
+  seatWindowLoader.loadForPurchases();
   dress();
   keepFocusInSight();
   await languageMenu((chosen, all) => {

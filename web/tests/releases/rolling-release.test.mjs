@@ -14,10 +14,6 @@ const RELEASES = readdirSync(URL_LISTS_FOLDER)
   .filter((name) => name.endsWith(".txt"))
   .map((name) => basename(name, ".txt"));
 assert.notDeepEqual(RELEASES, []);
-/** The pages work without these files, as visitors/national.test.mjs shows, and load them once an instance has them. */
-const OPTIONAL_PATHS = ["/web/venues/venue-room.js"];
-/** Every release serves this module, but the pages of those before 0.8.0 have it in their bundle. */
-const UNLISTED_PATHS = ["/web/waiting-room/story.js"];
 
 /** @type {Service} */
 let service;
@@ -62,10 +58,11 @@ for (const release of RELEASES) {
   });
 
   test(`the pages of this build need only URLs that ${release} serves`, async () => {
-    const served = new Set([...lines.map(unversionedPath), ...OPTIONAL_PATHS, ...UNLISTED_PATHS]);
+    const served = new Set(lines.map(unversionedPath));
     const requested = (await pageUrls(service.base)).map(unversionedPath);
     assert.deepEqual(
-      requested.filter((path) => !served.has(path)),
+      // Only a page's own release has its parts: see served/parts.test.mjs.
+      requested.filter((path) => !served.has(path) && !path.startsWith("/web/parts/")),
       [],
     );
   });

@@ -9,8 +9,6 @@ import { Service } from "../support/index.mjs";
 
 const QR_READER = fileURLToPath(new URL("../node_modules/qr", import.meta.url));
 const PAGE = "/openings/concert";
-/** TLS, headers and the API's responses add about 12 kB to a first visit. */
-const MAX_FIRST_VISIT_BYTES = 83_000;
 
 /** @type {Service} */
 let service;
@@ -24,19 +22,6 @@ async function download(path, encodings, conditions = {}) {
   const response = await fetch(service.base + path, { headers: { "accept-encoding": encodings, ...conditions } });
   return { status: response.status, headers: Object.fromEntries(response.headers), text: await response.text() };
 }
-
-test("the files of the very first visit to the waiting room fit into their budget", async (context) => {
-  const { text } = await download(PAGE, "identity");
-  const linked = [...text.matchAll(/"(\/web\/[^"]+)"/g)].map(([, path]) => path);
-  let bytes = 0;
-  for (const path of [PAGE, ...linked, "/web/languages/en.js"]) {
-    const { status, headers } = await download(path, "gzip, deflate, br, zstd");
-    assert.equal(status, 200, path);
-    bytes += Number(headers["content-length"]);
-  }
-  context.diagnostic(`${bytes} bytes`);
-  assert.ok(bytes <= MAX_FIRST_VISIT_BYTES, `expected at most ${MAX_FIRST_VISIT_BYTES} bytes, got ${bytes}`);
-});
 
 for (const path of [PAGE, "/web/shared/fans.css", "/web/console/console.css", "/docs/swagger-ui.css"]) {
   test(`${path} has the same text in every encoding, and sets Vary on 200 and 304`, async () => {

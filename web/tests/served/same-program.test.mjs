@@ -11,18 +11,22 @@ import { parse as parseStyles } from "postcss";
 import { Service } from "../support/index.mjs";
 
 const WEB = new URL("../../", import.meta.url);
-/** Every script and style sheet, with its path in the repository and the URL at which it is served. */
+/** Every file, with its path in the repository and the URL at which it is served. */
 const SOURCES = readdirSync(WEB, { withFileTypes: true })
   .filter((folder) => folder.isDirectory() && folder.name !== "tests")
   .flatMap(({ name: folder }) =>
     readdirSync(new URL(folder, WEB), { recursive: true, encoding: "utf8" })
-      .filter((file) => /\.(js|css)$/.test(file))
+      .filter((file) => /\.(js|css|html|svg)$/.test(file))
       .map((file) => {
         const text = readFileSync(new URL(`${folder}/${file}`, WEB), "utf8");
         const name = text.match(/@served-as (\S+)/)?.[1] ?? posix.basename(file);
         return { path: `/web/${folder}/${file}`, url: `/web/${folder}/${name}`, text };
       }),
   );
+/** The URL of every file, in the order of their indexes in a bundle: by name, with the console's last. */
+const INDEXED_URLS = SOURCES.map(({ url }) => url)
+  .sort()
+  .sort((a, b) => Number(a.startsWith("/web/console/")) - Number(b.startsWith("/web/console/")));
 /** The console's other modules are served only inside its bundle. */
 const SERVED_SCRIPT_PATTERN = /^\/web\/(?!console\/).*\.js$|\/console\/(console|door-worker|reload)\.js$/;
 
@@ -62,9 +66,8 @@ function sourceStatements(url) {
   });
 }
 
-/** The expression that holds a module's exports in a bundle. It is added last, unless `blocks` has it.
- * @param {string} url @param {Map<string, object>} blocks */
-const exportsOf = (url, blocks) => `$modules[${[...blocks.keys(), url].indexOf(url)}]`;
+/** The expression that holds a module's exports in a bundle. @param {string} url */
+const exportsOf = (url) => `$modules[${INDEXED_URLS.indexOf(url)}]`;
 
 /** Renames the private class members in a module's block by their first occurrence, because bundles shorten them.
  * @param {object} block */
@@ -78,25 +81,23 @@ function withNumberedPrivateNames(block) {
   return JSON.parse(json);
 }
 
-/** The declaration that replaces an import in a bundle. @param {any} statement @param {Map<string, object>} blocks */
-function bundledImport({ specifiers, source }, blocks) {
+/** The declaration that replaces an import in a bundle. @param {any} statement */
+function bundledImport({ specifiers, source }) {
   const bindings = specifiers.map(
     (/** @type {any} */ { imported, local }) => `${imported?.name ?? "default"}: ${local.name}`,
   );
   const pattern = specifiers[0].type === "ImportNamespaceSpecifier" ? specifiers[0].local.name : `{ ${bindings} }`;
-  return statementsOf(`const ${pattern} = ${exportsOf(source.path, blocks)};`);
+  return statementsOf(`const ${pattern} = ${exportsOf(source.path)};`);
 }
 
-/** Adds the block of the module at `url` after those of its imports, and returns the names that it exports.
- * @param {string} url @param {Map<string, object>} blocks */
-function addModule(url, blocks) {
+/** The block that src/pages/module.rs describes, built from a syntax tree instead of lines. @param {string} url */
+function blockOf(url) {
   const body = [];
   const names = [];
   for (const statement of sourceStatements(url)) {
-    const { type, declaration, specifiers, source } = statement;
+    const { type, declaration, specifiers } = statement;
     if (type === "ImportDeclaration") {
-      if (!blocks.has(source.path)) addModule(source.path, blocks);
-      body.push(...bundledImport(statement, blocks));
+      body.push(...bundledImport(statement));
     } else if (type === "ExportDefaultDeclaration") {
       const [constant] = statementsOf("const $default = null;");
       constant.declarations[0].init = declaration;
@@ -112,19 +113,27 @@ function addModule(url, blocks) {
     }
   }
   const properties = names.map((name) => (name === "default" ? "default: $default" : name));
-  body.push(...statementsOf(`${exportsOf(url, blocks)} = { ${properties} };`));
-  blocks.set(url, { type: "BlockStatement", body });
-  return names;
+  body.push(...statementsOf(`${exportsOf(url)} = { ${properties} };`));
+  return JSON.parse(JSON.stringify({ type: "BlockStatement", body }), (_, node) =>
+    node?.type === "ImportExpression" && node.source.path
+      ? statementsOf(`$modules.load(${INDEXED_URLS.indexOf(node.source.path)})`)[0].expression
+      : node,
+  );
 }
 
-/** The bundle that src/pages/bundle.rs describes, built from syntax trees instead of lines. @param {string} entry */
-function bundleStatements(entry) {
-  const blocks = new Map();
-  const names = addModule(entry, blocks);
-  const footer = `const { ${names.map((name) => `${name}: $${name}`)} } = ${exportsOf(entry, blocks)};
-    export { ${names.map((name) => `$${name} as ${name}`)} };`;
-  return [...statementsOf("const $modules = [];"), ...blocks.values(), ...statementsOf(footer)];
+/** Compares each block among `statements` with its module, and returns the modules' URLs. @param {any[]} statements */
+function assertSameModules(statements) {
+  return statements
+    .filter(({ type }) => type === "BlockStatement")
+    .map((block) => {
+      const url = INDEXED_URLS[block.body.at(-1).expression.left.property.raw];
+      assertSameStatements([withNumberedPrivateNames(block)], [withNumberedPrivateNames(blockOf(url))]);
+      return url;
+    });
 }
+
+/** @param {string} url @param {string} text */
+const servedStatements = (url, text) => statementsOf(text, (reference) => posix.resolve(posix.dirname(url), reference));
 
 /** Compares one statement at a time, so that a failure prints that statement instead of a whole bundle.
  * @param {any[]} actual @param {any[]} expected */
@@ -149,11 +158,25 @@ for (const { url } of SOURCES.filter((file) => SERVED_SCRIPT_PATTERN.test(file.u
   test(`${url} is the same program as its source`, async () => {
     // An entry script is bundled if its URL has a version.
     for (const text of new Set([await download(url), await download(url.replace("/web/", "/web/v-any/"))])) {
-      const served = statementsOf(text, (reference) => posix.resolve(posix.dirname(url), reference));
-      if (!text.startsWith("const $modules")) assertSameStatements(served, sourceStatements(url));
-      else
-        assertSameStatements(served.map(withNumberedPrivateNames), bundleStatements(url).map(withNumberedPrivateNames));
+      const served = servedStatements(url, text);
+      if (text.startsWith("const $modules")) assert.equal(assertSameModules(served).at(-1), url);
+      else assertSameStatements(served, sourceStatements(url));
     }
+  });
+}
+
+for (const entry of ["waiting-room/waiting-room.js", "openings/openings.js"]) {
+  test(`the parts of ${entry} are the same programs as their sources, and repeat no module`, async () => {
+    const script = await download(`/web/v-any/${entry}`);
+    const modules = assertSameModules(servedStatements(`/web/${entry}`, script));
+    const parts = new Set(script.match(/[\w.-]+\.[0-9a-f]{10}\.js/g));
+    assert.notEqual(parts.size, 0);
+
+    for (const url of [...parts].map((name) => `/web/parts/${name}`)) {
+      const [{ declaration }] = servedStatements(url, await download(url));
+      modules.push(...assertSameModules(declaration.body.body));
+    }
+    assert.deepEqual(modules, [...new Set(modules)]);
   });
 }
 

@@ -222,11 +222,13 @@ test("a fan is offered the waitlist only once the sale is no longer wide, which 
   await closeContexts(context);
 });
 
-test("a fan can buy while an older release lacks the script, its styles or the counts of the venues", async () => {
-  for (const missing of [/\/web\/.*\/venues\//, /\/venues(\?|$)|venues\.css/]) {
+test("a fan can buy without the script, the styles or the counts of the venues", async () => {
+  for (const missing of [/\/parts\/venue-room\./, /\/venues(\?|$)|venues\.css/]) {
     const { opening } = await nationalSale(service);
     const context = await newContext(browser, SMALL_PHONE);
-    await context.route(missing, (/** @type {Route} */ route) => route.fulfill({ status: 404 }));
+    await context.route(missing, (/** @type {Route} */ route) =>
+      route.fulfill({ status: missing.test("/venues") ? 404 : 503 }),
+    );
     const page = await openPage(context, `${service.base}/openings/${opening}`);
 
     await page.fill("#programme-search", "jeju");

@@ -67,7 +67,12 @@ impl Page {
     /// Loads the page, and keeps it up to date until the task is aborted.
     pub(super) async fn run(self: Arc<Self>, due_at: Instant) {
         let seats_version = self.load(due_at).await;
-        tokio::join!(self.listen(), self.poll_seats(seats_version), self.poll_seats_left());
+        tokio::join!(
+            self.listen(),
+            self.poll_seats(seats_version),
+            self.poll_seats_left(),
+            self.load_seat_window()
+        );
     }
 
     /// Reloads the page until all of its requests succeed. Returns the seat map's version.
@@ -100,6 +105,12 @@ impl Page {
         }
         let (has_plan, seats_version) = tokio::join!(self.fetch(&urls.plan), self.fetch_seats(&urls.seats));
         seats_version.filter(|_| has_plan)
+    }
+
+    /// The page waits for one status interval after the join.
+    async fn load_seat_window(&self) {
+        sleep(jittered(Duration::from_millis(self.site.poll_after_ms.load(Ordering::Relaxed)))).await;
+        join_all(self.site.urls.seat_window.iter().map(|path| self.fetch(path))).await;
     }
 
     async fn listen(&self) -> Option<()> {

@@ -13,8 +13,11 @@ use crate::request_factory::basic_request;
 
 pub(super) const RECEIPT_KEYS: &str = "/.well-known/usher-receipts.json";
 const PAGE_SCRIPT: &str = "waiting-room/waiting-room.js";
-/// The script imports the visitor's language, so the HTML does not name it.
+/// What the script of 0.8.0 and older imports for the visitor's language. It has no parts.
 const LANGUAGE_SCRIPT: &str = "languages/en.js";
+const LANGUAGE_PART: &str = "en";
+const PROGRAMME_PART: &str = "programme-view";
+const SEAT_WINDOW_PART: &str = "seats";
 /// With more showings than this, or several films, a waiting page shows the programme.
 const FEW_SHOWINGS: usize = 8;
 /// A programme that has not been scrolled asks for the seats left of this many showings.
@@ -26,6 +29,8 @@ pub(crate) struct PageUrls {
     pub(super) address: Address,
     /// The requests of a first visit up to the hall. Those of one step are concurrent.
     pub(super) load_steps: Vec<Vec<String>>,
+    /// The files that the page loads once the visitor has a place.
+    pub(super) seat_window: Vec<String>,
     pub(super) plan: String,
     pub(super) seats: String,
     pub(super) updates: String,
@@ -48,10 +53,16 @@ struct Showing {
 impl PageUrls {
     pub(crate) async fn discover(address: &Address, opening: &OpeningId) -> Result<Self, RehearsalError> {
         let page = format!("/openings/{opening}");
-        let files = linked_files(&String::from_utf8_lossy(&get(address, &page).await?));
+        let linked = linked_files(&String::from_utf8_lossy(&get(address, &page).await?));
+        let (mut parts, files): (Vec<_>, Vec<_>) =
+            linked.into_iter().partition(|file| file.contains("/parts/"));
         let script_folder = files.iter().find_map(|file| file.strip_suffix(PAGE_SCRIPT));
         let script_folder = script_folder.ok_or_else(|| unavailable(&page, "it is not usher's page"))?;
-        let language = format!("{script_folder}{LANGUAGE_SCRIPT}");
+        let language = if parts.is_empty() {
+            vec![format!("{script_folder}{LANGUAGE_SCRIPT}")]
+        } else {
+            take_files_of(&[LANGUAGE_PART], &mut parts)
+        };
 
         let api = format!("/v1/openings/{opening}");
         let programme = format!("{api}/showings");
@@ -61,13 +72,16 @@ impl PageUrls {
         let shows_programme =
             showings.len() > FEW_SHOWINGS || showings.iter().any(|other| other.title != first.title);
         let status = format!("{api}?compact=true");
+        let programme_files =
+            if showings.len() > 1 { take_files_of(&[PROGRAMME_PART], &mut parts) } else { Vec::new() };
         Ok(Self {
             address: address.clone(),
+            seat_window: take_files_of(&[SEAT_WINDOW_PART, PROGRAMME_PART], &mut parts),
             plan: format!("{api}/plans/{}", first.plan),
             seats: format!("{programme}/{}/seats", first.showing),
             updates: format!("{api}/updates?compact=true&showing={}", first.showing),
             seats_left: shows_programme.then(|| seats_left_url(&programme, &showings)),
-            load_steps: vec![vec![page], files, vec![language], vec![status], vec![programme]],
+            load_steps: vec![vec![page], files, language, vec![status], vec![programme], programme_files],
         })
     }
 }
@@ -81,6 +95,11 @@ fn seats_left_url(programme: &str, showings: &[Showing]) -> String {
 fn linked_files(html: &str) -> Vec<String> {
     let names = html.split("=\"/web/").skip(1).filter_map(|rest| rest.split('"').next());
     names.map(|name| format!("/web/{name}")).collect()
+}
+
+/// Removes the files of the `wanted` parts from `files`. A file's name lists the parts that need it, between dots.
+fn take_files_of(wanted: &[&str], files: &mut Vec<String>) -> Vec<String> {
+    files.extract_if(.., |file| file.split(['/', '.']).any(|name| wanted.contains(&name))).collect()
 }
 
 async fn get(address: &Address, path: &str) -> Result<Bytes, RehearsalError> {
