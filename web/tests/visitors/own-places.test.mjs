@@ -2,14 +2,18 @@
 // A fan who leaves an opening's page finds her place, her turn or her hold first on the start page.
 
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 import { chromium } from "playwright-core";
 import { ticketOf } from "../../shared/session.js";
 import {
   DESKTOP,
+  HOUR_S,
+  MERCHANT_KEY,
   assertAccessible,
   closeContexts,
   eventually,
+  inHours,
   newContext,
   openPage,
   pollOpening,
@@ -219,6 +223,47 @@ test("a member's place is hidden while another claim is checked, from the next m
   await waitForCard(page, "waiting");
   await page.click("[name=sign-out]");
   await page.waitForSelector("#places", { state: "hidden" });
+  await closeContexts(context);
+});
+
+test("a fan in the lobby is told to go back before tickets open", async (t) => {
+  const opening = await publish(service, "One night", SHOWINGS.slice(0, 1), { opensInS: 900 });
+  t.after(() => close(opening));
+  const context = await newContext(browser, SMALL_PHONE);
+  const page = await openPage(context, service.base);
+  await page.click("#onsale-action");
+  await waitForScene(page, "lobby");
+
+  await page.goBack();
+  await waitForText(page, "#places [data-kind=lobby]", "Go back before tickets open");
+  await page.setViewportSize(DESKTOP.viewport);
+  await assertAccessible(page, "start-lobby-desktop");
+  await closeContexts(context);
+});
+
+test("a hold that waits for a slow payment is shown after the visit, and leads to the ticket once it is paid", async (t) => {
+  const policy = { payment: "merchant", max_payment_s: 72 * HOUR_S };
+  const opening = await publish(service, "Film week", SHOWINGS, { policy });
+  t.after(() => close(opening));
+  const context = await newContext(browser, SMALL_PHONE);
+  const page = await openPage(context, `${service.base}/openings/${opening}?showing=gangnam-2-16`);
+  await page.click("#best-take");
+
+  const hold = await page.getAttribute("#held section", "data-hold");
+  const payment = `${opening}/holds/${hold}/payments/${randomUUID()}`;
+  await service.operate("PUT", payment, { pay_by: inHours(20) }, MERCHANT_KEY);
+  await waitForText(page, "#figure-label", "Pay by");
+  await page.click("#main-action");
+  await page.click("#confirm-go");
+  await waitForScene(page, "paying");
+
+  await page.goto(service.base);
+  await waitForText(page, "#places [data-kind=held]", /Film 16.*Pay by/s);
+  await service.settle(opening, hold);
+  await page.click("#places [data-kind=booked] a");
+  await waitForScene(page, "done");
+  await page.waitForSelector(".code");
+  assert.deepEqual((await requestsOfStartPage(page)).filter(isAboutPlace), []);
   await closeContexts(context);
 });
 
