@@ -1,10 +1,9 @@
 // @ts-check
 // Signs a member in on the start page, and saves the tickets that they booked on other devices.
 
-import { seatList, seatOfPlace } from "../seats/seat-names.js";
 import { currentSession, memberOf } from "../shared/member.js";
 import { Problem } from "../shared/session.js";
-import { fetchMemberCodes, identityOf, isInvalidClaim, listOf, mayCarryTo, signIn } from "../shared/sign-in.js";
+import { identityOf, isInvalidClaim, mayCarryTo, signIn } from "../shared/sign-in.js";
 import { settleClaim } from "../shared/tab-claim.js";
 
 /** @typedef {import("../shared/listing.js").Listed} Listed */
@@ -13,43 +12,6 @@ import { settleClaim } from "../shared/tab-claim.js";
 const OPTIONS = { retryForMs: 10_000 };
 /** Keeps a list without cinemas below the member's rate limit. */
 const MAX_OPENINGS = 50;
-
-/** Saves enough of each ticket to list it and to open the door. The opening's page adds the rest.
- * @param {Listed} listed @param {string} claim @param {Language} language */
-async function saveTickets({ opening, title, titles }, claim, { tag, words }) {
-  const session = currentSession(opening, OPTIONS);
-  const tickets = await fetchMemberCodes(session, claim);
-  if (!tickets) return;
-
-  const copies = listOf(session, "tickets");
-  for (const { id, isLink } of listOf(session, "codes").items) {
-    const copy = copies.get(id);
-    if (copy && !isLink && !tickets.some(({ booking }) => booking === id))
-      copies.put({ ...copy, isCancelled: true, code: null });
-  }
-
-  const changed = tickets.filter(({ booking, code }) => copies.get(booking)?.code?.code !== code);
-  if (changed.length === 0) return;
-
-  const { showings } = await session.showings();
-  for (const { booking: id, reference, showing, places, code, qr, qr_size: size } of changed) {
-    const seats = seatList(tag, places.map(seatOfPlace));
-    copies.put({
-      id,
-      reference,
-      opening,
-      title,
-      titles,
-      seats,
-      showing: showings.find((/** @type {any} */ each) => each.showing === showing),
-      isCancelled: false,
-      changes: [],
-      facts: [[words.seats, seats]],
-      code: { code, qr, size },
-      savedAt: session.now(),
-    });
-  }
-}
 
 export class MemberLookup {
   #record;
@@ -66,6 +28,9 @@ export class MemberLookup {
 
   /** @param {Listed[]} openings @param {Language} language @param {() => void} onChange */
   async search(openings, language, onChange) {
+    // Loading can reload the page, so it must precede the sign-in, which uses up the claim.
+    const { saveTickets } = await import("./ticket-copies.js");
+
     const { claim, attempt } = this.#record;
     const identity = identityOf(claim);
     const { id } = identity;
@@ -85,7 +50,7 @@ export class MemberLookup {
         this.#acceptedIn = opening;
         this.state = "accepted";
         onChange();
-        if (state !== "scheduled") await saveTickets(listed, claim, language);
+        if (state !== "scheduled") await saveTickets(currentSession(opening, OPTIONS), listed, claim, language);
       } catch (problem) {
         if (!(problem instanceof Problem)) throw problem;
         isRefused = isInvalidClaim(problem);

@@ -1,0 +1,42 @@
+// @ts-check
+// Copies a member's tickets from other devices to this one. Only a visit with a claim loads this script.
+
+import { seatList, seatOfPlace } from "../seats/seat-names.js";
+import { fetchMemberCodes, listOf } from "../shared/sign-in.js";
+
+/** Saves enough of each ticket to list it and to open the door. The opening's page adds the rest.
+ * @param {import("../shared/session.js").Session} session @param {import("../shared/listing.js").Listed} listed
+ * @param {string} claim @param {import("./member-lookup.js").Language} language */
+export async function saveTickets(session, { opening, title, titles }, claim, { tag, words }) {
+  const tickets = await fetchMemberCodes(session, claim);
+  if (!tickets) return;
+
+  const copies = listOf(session, "tickets");
+  for (const { id, isLink } of listOf(session, "codes").items) {
+    const copy = copies.get(id);
+    if (copy && !isLink && !tickets.some(({ booking }) => booking === id))
+      copies.put({ ...copy, isCancelled: true, code: null });
+  }
+
+  const changed = tickets.filter(({ booking, code }) => copies.get(booking)?.code?.code !== code);
+  if (changed.length === 0) return;
+
+  const { showings } = await session.showings();
+  for (const { booking: id, reference, showing, places, code, qr, qr_size: size } of changed) {
+    const seats = seatList(tag, places.map(seatOfPlace));
+    copies.put({
+      id,
+      reference,
+      opening,
+      title,
+      titles,
+      seats,
+      showing: showings.find((/** @type {any} */ each) => each.showing === showing),
+      isCancelled: false,
+      changes: [],
+      facts: [[words.seats, seats]],
+      code: { code, qr, size },
+      savedAt: session.now(),
+    });
+  }
+}
