@@ -68,8 +68,9 @@ export class PlaceReader {
       this.#accept(await this.#read());
     } catch (problem) {
       this.reading = null;
-      minWaitMs = Math.max(MIN_RETRY_MS, /** @type {Problem} */ ((problem).retryAfterS ?? 0) * 1_000);
-      if (!(problem instanceof Problem)) throw problem;
+      const isProblem = problem instanceof Problem;
+      minWaitMs = Math.max(MIN_RETRY_MS, isProblem ? (problem.retryAfterS ?? 0) * 1_000 : 0);
+      if (!isProblem) throw problem;
     } finally {
       const intervalMs = Math.max(minWaitMs, this.status?.poll_after_ms ?? 0);
       this.#dueAt = Date.now() + pollIn(intervalMs, this.status?.poll_jitter);

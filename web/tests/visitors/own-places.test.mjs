@@ -58,7 +58,7 @@ async function busySale(t) {
  * Returns a function that makes her leave. @param {TestContext} t @param {Page} page @param {string} opening */
 async function keepInLine(t, page, opening) {
   await waitForScene(page, "waiting");
-  const secret = await page.evaluate((/** @type {string} */ id) => localStorage.getItem(`usher:${id}`), opening);
+  const secret = await page.evaluate((/** @type {string} */ id) => localStorage[`usher:${id}`], opening);
   const path = `${opening}/tickets/${await ticketOf(secret)}`;
 
   // A heartbeat is refused once the queue ticket has ended.
