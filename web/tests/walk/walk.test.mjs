@@ -1,0 +1,26 @@
+// @ts-check
+// A fan walks through the pages at random while a sale goes on, and every page must agree with the server.
+//
+// WALK_SEEDS=7 or WALK_SEEDS=1-50  runs these seeds
+// WALK_RULES='^button'             counts only the violations that match this pattern
+// WALK_PATIENCE_S=5                gives up sooner on a page that is wrong
+// WALK_TRACE=1                     prints each step, and the page's header after it
+
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { launchBrowser, seeds } from "../support/index.mjs";
+import { walk } from "./walk.mjs";
+
+/** @param {string} range */
+function seedsIn(range) {
+  assert.match(range, /^[1-9]\d*(-\d+)?$/, "WALK_SEEDS must be a seed, or a range such as 1-50");
+  const [first, last = first] = range.split("-").map(Number);
+  return Array.from({ length: last - first + 1 }, (_, index) => first + index);
+}
+
+const browser = await launchBrowser();
+after(() => browser.close());
+
+for (const seed of process.env.WALK_SEEDS?.split(",").flatMap(seedsIn) ?? seeds(4, 200)) {
+  test(`the pages tell a wandering fan the truth, and do what they say (seed ${seed})`, () => walk(browser, seed));
+}
