@@ -18,7 +18,7 @@
  * @typedef {object} View
  * @property {string} path
  * @property {string} headline
- * @property {string} header All text above the page's details: the headline, its figure, and the showing.
+ * @property {string} header The headline, its figure, and the showing, without the notices between them.
  * @property {string[]} lines Every paragraph, heading and row of facts outside the controls and dialogs.
  * @property {string[]} cards The text of each hold, ticket and notice with a button.
  * @property {string} dialog
@@ -76,7 +76,7 @@ export function readPage() {
   return {
     path: location.pathname,
     headline: textOf(document.querySelector("h1")),
-    header: textOf(document.querySelector(".room")),
+    header: all(".room > :not([role=status])").map(textOf).join(" "),
     lines: blocks.map(textOf).filter(Boolean),
     cards: all(CARDS).map(textOf),
     dialog: textOf(dialog),

@@ -23,7 +23,8 @@ const WAYS_FORWARD = {
  * @param {Moment} moment */
 function* checkWait({ view, truth }) {
   const { admitted, inside, rate } = truth.status;
-  const isHeldUpByOthers = admitted + inside >= rate.capacity;
+  const room = Math.min(rate.capacity, Math.max(seatsLeft(truth), 1));
+  const isHeldUpByOthers = admitted + inside >= room;
   const explains = view.lines.some((line) => /seats? (has |have )?comes? back|watches for seats/.test(line));
   if (!isHeldUpByOthers && !explains) yield "she waits with nobody in her way, and the page does not say for what";
 }
