@@ -2,18 +2,19 @@
 // What the other fans, the box office and the staff do during a walk.
 
 import { randomUUID } from "node:crypto";
-import { joinQueue } from "../support/index.mjs";
+import { joinQueue, waitUntil } from "../support/index.mjs";
 import { namedVenue } from "./names.mjs";
 import { liveHolds } from "./world.mjs";
 
 /**
  * @import { Action } from "./walk.mjs"
- * @import { Showing, Truth, World } from "./world.mjs"
+ * @import { QueueTicket, Showing, Truth, World } from "./world.mjs"
  * @typedef {Awaited<ReturnType<typeof joinQueue>>} Rival
  */
 
 const MAX_SHOWINGS = 12;
 const MAX_RIVALS = 3;
+const SHORTEST_TURN_S = 5;
 /** The server marks a visitor at the front as away after three times as long. */
 const HEARTBEAT_MS = 10_000;
 
@@ -52,7 +53,7 @@ export class Others {
     const { status, showings } = truth;
     const onScreen = namedVenue(view.header);
     const weightAt = (/** @type {string} */ venue) => (venue === onScreen ? 4 : 1);
-    const isWaiting = ["waiting", "away"].includes(truth.places[0]?.state);
+    const isWaiting = truth.places[0]?.state === "waiting";
     const onSale = showings.filter(({ cancelled }) => !cancelled);
 
     const atShowings = onSale.flatMap((showing) => {
@@ -101,6 +102,19 @@ export class Others {
       }));
 
     return [...atShowings, ...atVenues, ...inQueue, ...onHolds].filter((action) => action !== false);
+  }
+
+  /** Everybody else leaves the queue, and a turn that the fan gets by this expires. */
+  async letHerTurnPass() {
+    const { world } = this;
+    await world.operate("PATCH", "policy", { enter_within_s: SHORTEST_TURN_S });
+    while (this.#rivals.length > 0) await this.#finish();
+    await world.truth();
+    await world.operate("PATCH", "policy", { enter_within_s: world.policy.enter_within_s });
+
+    const endsSoon = (/** @type {QueueTicket} */ { enter_by: at }) =>
+      Date.parse(at ?? "") < Date.now() + SHORTEST_TURN_S * 1_000;
+    await waitUntil("her turn has expired", async () => !(await world.truth()).places.some(endsSoon), 250);
   }
 
   /** @param {Showing} showing @param {string[]} seats */

@@ -82,12 +82,12 @@ class Walk {
     const { phone, shares } = this;
     // A fan who waits has little to tap, and the sale goes on without her.
     const isWaiting = view.path !== "/" && !view.dialog && ["waiting", "away"].includes(truth.places[0]?.state);
-    const freeze = { name: "her phone freezes the page", weight: 1, run: () => this.#freeze(view) };
+    const freezes = this.#freezes({ view, truth });
     const actions = [
       ...withShare(controlActions(phone, view), isWaiting ? shares.controls / 6 : shares.controls),
       ...withShare(await browserActions(phone, this.startPage), isWaiting ? shares.browser / 2 : shares.browser),
       ...withShare(this.others.actions(truth, view), isWaiting ? 40 : shares.others),
-      ...withShare([freeze], shares.freeze),
+      ...withShare(freezes, isWaiting ? 2 * shares.freeze : shares.freeze),
     ];
 
     for (const action of this.#shuffle(actions)) {
@@ -98,15 +98,29 @@ class Walk {
     throw new Error("no action could be done");
   }
 
+  /** @param {Moment} moment @returns {Action[]} */
+  #freezes({ view, truth }) {
+    const { phone, others } = this;
+    const briefly = {
+      name: "her page is frozen",
+      weight: 2,
+      run: () => phone.freeze(() => this.#goOnWithoutHer(view)),
+    };
+    const long = {
+      name: "her page is frozen through her turn",
+      weight: 1,
+      run: () => phone.freeze(() => others.letHerTurnPass()),
+    };
+    return truth.places[0]?.state === "waiting" ? [briefly, long] : [briefly];
+  }
+
   /** @param {View} view */
-  async #freeze(view) {
-    await this.phone.freeze(async () => {
-      for (const round of [1, 2]) {
-        const [action] = this.#shuffle(this.others.actions(await this.world.truth(), view), round);
-        this.steps.push(`${this.steps.pop()}; ${action.name}`);
-        await action.run();
-      }
-    });
+  async #goOnWithoutHer(view) {
+    for (const round of [1, 2]) {
+      const [action] = this.#shuffle(this.others.actions(await this.world.truth(), view), round);
+      this.steps.push(`${this.steps.pop()}; ${action.name}`);
+      await action.run();
+    }
   }
 
   /** A weighted random order. Each action draws by its own name, so a seed takes the same path through pages that differ

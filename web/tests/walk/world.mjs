@@ -11,7 +11,7 @@ import { HOUR_S, OPERATOR_KEY, joinQueue, krw } from "../support/index.mjs";
  * @typedef {Slot & {cancelled: boolean, left: number, free: string[]}} Showing
  * @typedef {{hold?: string, booking?: string, ticket: string, showing: string, seats: string[], state: string,
  *   reference?: string}} Purchase A hold or a booking.
- * @typedef {{ticket: string, state: string, number: number, ahead: number | null}} QueueTicket
+ * @typedef {{ticket: string, state: string, number: number, ahead: number | null, enter_by?: string}} QueueTicket
  *
  * @typedef {object} Truth
  * @property {string} asOf
