@@ -39,7 +39,8 @@ export class ProgrammeLoader {
 
   /** @param {import("../seats/programme-view.js").Page} page */
   render(page) {
-    if (this.isPending) void this.load();
+    // The part also says that a showing is sold out, even the only one.
+    if (this.isPending || (page.view === "map" && this.#auditorium.isSoldOut)) void this.load();
     this.#view?.render(page);
   }
 

@@ -140,6 +140,19 @@ test("a fan lands on a time with seats, and is offered the next when hers sells 
   await closeContexts(context);
 });
 
+test("when the only showing sells out during her turn, the seat window says so and offers no seats", async () => {
+  const { opening, url } = await scheduleDays([{}]);
+  const context = await newContext(browser, SMALL_PHONE);
+  const page = await openPage(context, url);
+  await joinAndEnter(page);
+  await page.waitForSelector("#best-take");
+
+  await sellOut(opening, "day0");
+  await waitForText(page, "#other-time", /^This showing is sold out\.$/);
+  assert.ok(await page.isHidden("#best-take"));
+  await closeContexts(context);
+});
+
 test("a link to a sold-out showing keeps it selected, and offers none of its seats", async () => {
   const { opening, url } = await scheduleDays([{}, {}]);
   await sellOut(opening, "day0");
