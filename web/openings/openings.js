@@ -6,6 +6,7 @@ import { fetchOpenings, readerAt } from "./opening-list.js";
 import { PlaceLoader } from "./place-loader.js";
 import { ShowtimesView } from "./showtimes-view.js";
 import { Showtimes } from "./showtimes.js";
+import { loadStartMessages } from "./start-messages.js";
 import { StartView } from "./start-view.js";
 import { storedTickets } from "./stored-tickets.js";
 import { VenueChoice } from "./venue-choice.js";
@@ -173,10 +174,16 @@ followMember(render);
 addEventListener("storage", render);
 
 applyBranding();
-await languageMenu((tag, messages) => {
-  language = { tag, messages };
-  render();
-});
+await new Promise((onFirstRender) =>
+  languageMenu(async (tag, messages) => {
+    await loadStartMessages(tag);
+    if (tag !== document.documentElement.lang) return;
+
+    language = { tag, messages };
+    render();
+    onFirstRender(null);
+  }),
+);
 
 document.getElementById("retry")?.addEventListener("click", loadPage);
 // Reload when the back button restores this page from the browser's cache, since it may predate a booking.

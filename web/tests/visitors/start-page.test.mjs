@@ -134,6 +134,10 @@ test("one cinema has no chooser, and its start page finds a member's tickets fro
 
   await selectLanguage(page, "ko");
   await expectTexts(page, "#tickets b", ["마지막 전차", "마지막 전차"]);
+  await selectLanguage(page, "de");
+  await waitForText(page, "#list-title", "Spielzeiten");
+  await page.reload();
+  await waitForText(page, "#list-title", "Spielzeiten");
   await selectLanguage(page, "en");
 
   await page.goto(`${service.base}/#claim=${service.frontend.claim("ben", { expiresInS: -300 })}`);
