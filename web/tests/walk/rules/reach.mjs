@@ -57,6 +57,12 @@ export function* checkReach(moment) {
   // `checkWayForward` requires the page to say that the event is cancelled.
   if (truth.showings.every(({ cancelled }) => cancelled)) return;
 
+  for (const booking of truth.bookings.filter(({ state }) => state === "booked")) {
+    const isShown = view.cards.some((card) => card.includes(String(booking.reference)));
+    const isOffered = view.controls.some(({ text }) => text === "My seats");
+    if (!isShown && !isOffered) yield `nothing leads to her ticket for ${describePurchase(booking, truth)}`;
+  }
+
   if (truth.places.length > 1) yield `she has ${truth.places.length} places, and a page shows only one`;
   if (truth.places.length > 0) yield* view.path === "/" ? checkStartPage(moment) : checkWaitingRoom(moment);
 }

@@ -11,6 +11,8 @@ import { statesOfHeadline } from "./headlines.mjs";
  * @import { Truth } from "../world.mjs"
  */
 
+/** A countdown can be drawn between a jump of the page's clock and the response that corrects it. */
+const COUNTDOWN_ERROR_MINUTES = 10;
 const VENUE = `(${VENUES.join("|")})`;
 const pattern = (/** @type {string} */ source) => new RegExp(source.replace("VENUE", VENUE));
 const stateOf = (/** @type {Truth} */ { places }) => places[0]?.state;
@@ -39,6 +41,7 @@ const SENTENCES = [
   [/A seat comes back only if somebody cancels/, ({ truth }) => truth.status.seats.held === 0],
   [/^This showing is cancelled\. Please/, ({ truth, view }) => namedShowing(view.header, truth)?.cancelled],
   [/^This showing is sold out/, ({ truth, view }) => namedShowing(view.header, truth)?.left === 0],
+  [/^There are not so many free seats side by side/, (moment) => !hasSeatsTogether(moment)],
   [/^This event is cancelled/, ({ truth }) => truth.showings.every(({ cancelled }) => cancelled)],
   [/(\d+) in line/, ({ truth }, count) => truth.status.waiting === Number(count)],
   [/Nobody is waiting/, ({ truth }) => truth.status.waiting === 0],
@@ -58,6 +61,16 @@ const SENTENCES = [
   [/^Your hold on (.*) was released/, ({ truth }, seats) => hasEndedHold(truth, namedSeats(seats))],
   [/No connection|The service is (interrupted|busy)|This could not be done/, () => false],
 ];
+
+/** Whether the showing has as many free seats side by side as the button asks for. @param {Moment} moment */
+function hasSeatsTogether({ view, truth }) {
+  const button = view.controls.find(({ text }) => text.startsWith("Best "));
+  const count = Number(/\d/.exec(button?.text ?? "") ?? 1);
+  const { free = [] } = namedShowing(view.header, truth) ?? {};
+  const startsRun = (/** @type {string} */ [row, number]) =>
+    Array.from({ length: count }, (_, index) => `${row}${Number(number) + index}`).every((seat) => free.includes(seat));
+  return Boolean(button) && free.some(startsRun);
+}
 
 const seatsOwned = (/** @type {Truth} */ { bookings }) =>
   bookings.filter(({ state }) => state === "booked").flatMap(({ seats }) => seats).length;
@@ -91,8 +104,23 @@ function* checkHeader({ view, truth }) {
     yield `the page says that ${ahead} are ahead of her, but ${truth.places[0].ahead} are`;
   }
 
-  const isHeld = liveHolds(truth).some((hold) => namesPurchase(header, hold, truth));
-  if (headline === "These seats are held for you" && !isHeld) yield `she holds no such seats: "${header}"`;
+  const showing = namedShowing(header, truth);
+  if (showing && ![showing.title, showing.venue, showing.hall].every((name) => header.includes(name))) {
+    yield `the header mixes up showings: "${header}"`;
+  }
+}
+
+/** @param {Moment} moment */
+function* checkHoldHeader({ view: { headline, header }, truth }) {
+  if (headline !== "These seats are held for you") return;
+
+  const hold = liveHolds(truth).find((each) => namesPurchase(header, each, truth));
+  if (!hold) return yield `the header names none of her holds: "${header}"`;
+
+  const [, hours = 0, minutes] = /for you (?:(\d+):)?(\d+):\d\d /.exec(header) ?? [];
+  const leftMinutes = (Date.parse(hold.expires_at ?? "") - Date.now()) / 60_000;
+  const isRight = Math.abs(Number(hours) * 60 + Number(minutes) - leftMinutes) < COUNTDOWN_ERROR_MINUTES;
+  if (!isRight) yield `her hold has ${Math.floor(leftMinutes)} minutes left: "${header}"`;
 }
 
 /** The number of seats that a time's, a cinema's or a price's control is about.
@@ -118,6 +146,13 @@ function isTrueOfControl(control, moment) {
   const { view, truth } = moment;
   if (kind === "seat") return isTrueOfSeat(control, moment);
   if (card.includes("This time has seats")) return Boolean(namedShowing(text, truth)?.left);
+  if (text === "Choose seats") return seatsLeft(truth) > 0;
+  if (/^\d+:\d\d [AP]M/.test(text) && namedShowing(text, truth)?.cancelled) return false;
+  if (/^Take .* instead/.test(text)) {
+    return namedSeats(text)
+      .split(" ")
+      .every((seat) => namedShowing(view.header, truth)?.free.includes(seat));
+  }
   if (/^(Best |Hold |Go in and hold)/.test(text)) return Boolean(namedShowing(view.header, truth)?.left);
 
   const [, region, venues] = /^(Seoul|Islands) (?:(\d+) with seats|Sold out)/.exec(text) ?? [];
@@ -125,8 +160,8 @@ function isTrueOfControl(control, moment) {
 
   // The programme reloads only the counts on the screen.
   const [count, left = 0] = /(\d+) left|Sold out/.exec(text) ?? [];
-  if (!count || !isOnScreen) return true;
-  return seatsBehind(control, moment) === Number(left) && !namedShowing(text, truth)?.cancelled;
+  if (!count || (!isOnScreen && view.path !== "/")) return true;
+  return seatsBehind(control, moment) === Number(left);
 }
 
 /** @param {string} card @param {Moment} moment */
@@ -149,6 +184,7 @@ export function* checkStatements(moment) {
   const { controls, cards } = moment.view;
 
   yield* checkHeader(moment);
+  yield* checkHoldHeader(moment);
   yield* checkLines(moment);
   for (const control of controls) if (!isTrueOfControl(control, moment)) yield `the page offers "${control.text}"`;
   for (const card of cards) if (!isTrueOfCard(card, moment)) yield `the page shows "${card}"`;
