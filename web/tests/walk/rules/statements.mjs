@@ -115,7 +115,10 @@ function* checkHoldHeader({ view: { headline, header }, truth }) {
   if (headline !== "These seats are held for you") return;
 
   const hold = liveHolds(truth).find((each) => namesPurchase(header, each, truth));
-  if (!hold) return yield `the header names none of her holds: "${header}"`;
+  if (!hold) {
+    yield `the header names none of her holds: "${header}"`;
+    return;
+  }
 
   const [, hours = 0, minutes] = /for you (?:(\d+):)?(\d+):\d\d /.exec(header) ?? [];
   const leftMinutes = (Date.parse(hold.expires_at ?? "") - Date.now()) / 60_000;
