@@ -11,6 +11,7 @@ import {
   forward,
   listen,
   newContext,
+  oneSmallHall,
   openPage,
   selectLanguage,
   startBrowserAndService,
@@ -64,7 +65,7 @@ for (const [change, before, after] of /** @type {const} */ ([
   for (const moment of ["before the join", "in the seat window"]) {
     test(`a page that is open through ${change} ${moment} books, and its ticket opens offline`, async (t) => {
       const { site, context, open } = await startVisitor(t, () => before);
-      const opening = await service.schedule({ opensInS: 600 });
+      const opening = await service.schedule({ opensInS: 600, halls: oneSmallHall() });
       const page = await open(opening);
       await waitForScene(page, "before");
       if (moment === "before the join") site.choose = () => after;
