@@ -9,9 +9,9 @@ export class Best {
   #wanted = 2;
   #most = 1;
 
-  /** `take` holds what is asked for: `{count, relax?}`. */
-  constructor(take) {
-    this.take = take;
+  /** `take` holds what is asked for: `{count, relax?}`; `onCount` hears of another count. */
+  constructor(take, onCount) {
+    Object.assign(this, { take, onCount });
     $("best-fewer").addEventListener("click", () => this.#set(this.#count - 1));
     $("best-more").addEventListener("click", () => this.#set(this.#count + 1));
     $("best").addEventListener("submit", (event) => {
@@ -26,6 +26,7 @@ export class Best {
   #set(count) {
     this.#wanted = Math.min(Math.max(count, 1), this.#most);
     this.#show();
+    this.onCount();
   }
 
   #take(relax) {

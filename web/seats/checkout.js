@@ -56,7 +56,6 @@ export class Checkout {
     const texts = {
       "sale-over": () => words.saleOver,
       "too-many-seats": () => words.enough(problem.document.max_seats),
-      "no-such-choice": () => (this.page.wheelchair.lacksSpace && words.noSpace) || words.bestNone,
       "refund-due": () => words.refund,
       "too-late-to-hold": () => words.tooLate,
       "too-many-choices": () => words.tooOften,
@@ -227,6 +226,7 @@ export class Checkout {
     this.holds.adopt(asOf);
     await Promise.all([this.review(this.page.wallet.isPast), this.page.onTicket(asOf)]);
     if (this.holds.live.some((holdRecord) => !known.has(holdRecord))) this.page.onHeldElsewhere();
+    for (const { showing } of [...this.holds.live, ...this.holds.booked]) this.loadHall(showing);
     this.page.showAll();
     this.page.update();
   }

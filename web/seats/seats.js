@@ -50,6 +50,8 @@ export class SeatWindow {
   #news = new PurchaseNews(this);
   /** Makes the notice from a language's words, so that it follows a change of language. */
   #notice = null;
+  /** Whether the notice says that no seats fit the request for the best ones. */
+  #isBestRefused = false;
   /** The showing that the notice is about. */
   #noticeOf = null;
   /** The `SavedTickets`, once they are loaded. */
@@ -66,7 +68,7 @@ export class SeatWindow {
     this.wallet = new Wallet(session, this.#holds, auditorium);
     this.#holds.followOtherTabs((asOf) => this.checkout.followOtherTab(asOf));
     if (session.recall("tickets")?.length || session.guest?.recall("tickets")?.length) this.#loadSaved();
-    this.best = new Best((best) => this.takeBest({ ...best, category: this.prices.nameIn(this.auditorium.hall) }));
+    this.best = new Best((best) => this.takeBest({ ...best, category: this.prices.nameIn(this.auditorium.hall) }), () => this.#dropBestRefusal());
     this.onWheelchair = () => {
       this.update();
       if (wheelchair.isOn && this.#chosen.length === 0) this.map?.reveal?.(wheelchair.spaces);
@@ -356,6 +358,7 @@ export class SeatWindow {
 
   say(text) { $("seat-live").textContent = text; }
   notice(textIn) {
+    if (textIn !== this.#notice) this.#isBestRefused = false;
     this.#notice = textIn;
     showNotice($("seat-notice"), textIn?.(this.words));
   }
@@ -397,6 +400,7 @@ export class SeatWindow {
   onSeats(changed) {
     if (this.scene !== "inside") return;
     const { isFree, hall, showing } = this.auditorium;
+    if (changed.some(isFree)) this.#dropBestRefusal();
     const gone = this.#chosen.filter((seat) => !isFree(seat));
     // Somebody took seats that were only chosen.
     if (gone.length > 0 && !this.checkout.busy && !this.#isRefused) this.#clashes(this.#chosen, gone);
@@ -480,6 +484,19 @@ export class SeatWindow {
     return this.#hold({ best: { ...best, ...(category ? { category } : {}) } });
   }
 
+  #showBestRefusal(problem) {
+    const { lacksSpace } = this.wheelchair;
+    if (!this.best.refused(problem, this.words)) this.notice((words) => (lacksSpace ? words.noSpace : words.bestNone));
+    this.#isBestRefused = true;
+    return true;
+  }
+
+  /** The refusal says nothing about another count, or about seats that have come back since. */
+  #dropBestRefusal() {
+    if (this.#isBestRefused) this.notice(null);
+    this.#isBestRefused = false;
+  }
+
   /** A hold is there: it is what matters now. */
   onHeld({ hold }) {
     this.#chosen = [];
@@ -498,7 +515,7 @@ export class SeatWindow {
     const { auditorium } = this;
     const wanted = this.#chosen;
     return this.checkout.doing(() => this.checkout.take({ showing: auditorium.showing, ...what, ...this.wheelchair.request }), async (problem) => {
-      if (problem.kind === "no-such-choice") return this.best.refused(problem, this.words);
+      if (problem.kind === "no-such-choice") return this.#showBestRefusal(problem);
       const { document } = problem;
       if (wanted.length === 0 || !["seats-taken", "place-rule"].includes(problem.kind)) return false;
       this.#isRefused = true;

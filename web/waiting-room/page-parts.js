@@ -81,8 +81,16 @@ export function renderOnSaleLink(text, { venues, isSaleOver, isMain }) {
   setText(link, text);
 }
 
+/** What the page is showing, and the visitor's holds. */
+function situation() {
+  const { scene, view } = document.body.dataset;
+  const holds = [...document.querySelectorAll("#held [data-hold]")].map((hold) => hold.getAttribute("data-hold"));
+  return [scene, view, ...holds].join();
+}
+
 /**
- * Asks before something that cannot be taken back.
+ * Asks before something that cannot be taken back. The question is withdrawn when the page behind it moves on, because
+ * the visitor would then give up something else, such as a turn that has just come or another tab's hold.
  * @param {{title: string, text: string, stay: string, go: string}} texts
  * @returns {Promise<boolean>}
  */
@@ -91,8 +99,17 @@ export function askToConfirm(texts) {
   for (const [part, text] of Object.entries(texts)) setText($(`confirm-${part}`), text);
   dialog.returnValue = "stay";
   dialog.showModal();
+
+  const askedIn = situation();
+  const observer = new MutationObserver(() => situation() === askedIn || dialog.close("stay"));
+  observer.observe(document.body, { attributeFilter: ["data-scene", "data-view"] });
+  observer.observe($("held"), { childList: true });
+
   return new Promise((resolve) => {
-    dialog.addEventListener("close", () => resolve(dialog.returnValue === "leave"), { once: true });
+    dialog.onclose = () => {
+      observer.disconnect();
+      resolve(dialog.returnValue === "leave");
+    };
   });
 }
 

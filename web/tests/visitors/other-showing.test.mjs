@@ -102,6 +102,41 @@ test("a fan whose earlier hold uses up her limit is told so, and can have as man
   await closeContexts(context);
 });
 
+test("a hold in another tab withdraws the question about leaving, and gets its showing into the header", async () => {
+  const { url } = await scheduleDays([{}, { title: "Paper Moons", plan: "annex" }]);
+  const context = await newContext(browser, SMALL_PHONE);
+  const page = await openPage(context, `${url}?showing=day0`);
+  await page.click("[data-does=leaveWindow]");
+  await page.waitForSelector("#confirm-leave[open]");
+
+  await holdSeat(await openPage(context, `${url}?showing=day1`), "B2");
+  await waitForText(page, "#caption", /Paper Moons.*B2/);
+  assert.ok(await page.isHidden("#confirm-leave"));
+  await closeContexts(context);
+});
+
+test("a refusal of the best seats goes when she asks for fewer, or when seats come back", async () => {
+  const { opening, url } = await scheduleDays([{}]);
+  const seatsPath = `${opening}/showings/day0/seats`;
+  await service.operate("PATCH", seatsPath, { block: ALL_SEATS.slice(1), reason: "stage" });
+  const context = await newContext(browser, SMALL_PHONE);
+  const page = await openPage(context, `${url}?showing=day0`);
+  const askForTwo = async () => {
+    await page.click("#best-take:has-text('2')");
+    await waitForText(page, "#seat-notice", "not so many free seats");
+  };
+
+  await askForTwo();
+  await page.click("#best-fewer");
+  assert.ok(await page.isHidden("#seat-notice"));
+
+  await page.click("#best-more");
+  await askForTwo();
+  await service.operate("PATCH", seatsPath, { free: ["A2"] });
+  await page.waitForSelector("#seat-notice", { state: "hidden" });
+  await closeContexts(context);
+});
+
 test("the time that replaces a sold-out one is of the same film if possible, and at the same cinema or her own", () => {
   const [selected, ...others] = [
     ["selected", "Dune", "Riverside", 19],
