@@ -81,37 +81,8 @@ export function renderOnSaleLink(text, { venues, isSaleOver, isMain }) {
   setText(link, text);
 }
 
-/** What the page is showing, and the visitor's holds. */
-function situation() {
-  const { scene, view } = document.body.dataset;
-  const holds = [...document.querySelectorAll("#held [data-hold]")].map((hold) => hold.getAttribute("data-hold"));
-  return [scene, view, ...holds].join();
-}
-
-/**
- * Asks before something that cannot be taken back. The question is withdrawn when the page behind it moves on, because
- * the visitor would then give up something else, such as a turn that has just come or another tab's hold.
- * @param {{title: string, text: string, stay: string, go: string}} texts
- * @returns {Promise<boolean>}
- */
-export function askToConfirm(texts) {
-  const dialog = /** @type {HTMLDialogElement} */ ($("confirm-leave"));
-  for (const [part, text] of Object.entries(texts)) setText($(`confirm-${part}`), text);
-  dialog.returnValue = "stay";
-  dialog.showModal();
-
-  const askedIn = situation();
-  const observer = new MutationObserver(() => situation() === askedIn || dialog.close("stay"));
-  observer.observe(document.body, { attributeFilter: ["data-scene", "data-view"] });
-  observer.observe($("held"), { childList: true });
-
-  return new Promise((resolve) => {
-    dialog.onclose = () => {
-      observer.disconnect();
-      resolve(dialog.returnValue === "leave");
-    };
-  });
-}
+/** @type {typeof import("./confirmation.js").showConfirmation} */
+export const askToConfirm = async (texts) => (await import("./confirmation.js")).showConfirmation(texts);
 
 /** Scrolls a control that gets the keyboard's focus out from behind the sticky bars (WCAG 2.4.11). */
 export function keepFocusInSight() {
