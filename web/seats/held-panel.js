@@ -77,7 +77,7 @@ function otherHoldSection(context, holdRecord, onShow) {
       "p",
       { id: `other-hold-${hold}` },
       element("b", {}, words.stillHeld(names)),
-      " ",
+      element("br"),
       showing ? `${formatStart(tag, showing)} · ${showingName(tag, showing)}` : "",
     ),
     element(
