@@ -61,6 +61,10 @@ fn main() -> Result<(), Box<dyn Error>> {
         }
     }
 
+    for (_, html) in files.iter_mut().filter(|(name, _)| name.ends_with(".html")) {
+        *html = html.lines().flat_map(|line| [line.trim_start(), "\n"]).collect();
+    }
+
     // Only the files that a crowd downloads are worth the build time. The server compresses the others.
     let is_for_visitors = |name: &str| !name.starts_with("console/");
     let out_dir = PathBuf::from(env::var("OUT_DIR")?);

@@ -80,7 +80,7 @@ fn file_name(roots: &[Root], users: &[usize], text: &str) -> String {
 
     let mut hasher = DefaultHasher::new();
     hasher.write(text.as_bytes());
-    format!("{targets}{:010x}.js", hasher.finish() >> 24)
+    format!("{targets}{:08x}.js", hasher.finish() >> 32)
 }
 
 struct Graph<'a> {

@@ -399,8 +399,7 @@ function render() {
   };
   const shown = scene({ ...model, ...known, ...access, ...kept, ...found, ...showings }, words, tag, session.now());
   if (!gate) membership.offerSignOut(shown, words);
-  // The language files of 0.7.0 lack the text.
-  if (!model.onward && place.isLive && membership.hasGuestsPlace && words.guestsPlace) shown.access = ["", words.guestsPlace];
+  if (!model.onward && place.isLive && membership.hasGuestsPlace) shown.access = ["", words.guestsPlace];
   venues?.render(shown, tag, words);
   if (document.body.dataset.scene !== shown.name) {
     changedAt = Date.now();

@@ -169,7 +169,7 @@ for (const entry of ["waiting-room/waiting-room.js", "openings/openings.js"]) {
   test(`the parts of ${entry} are the same programs as their sources, and repeat no module`, async () => {
     const script = await download(`/web/v-any/${entry}`);
     const modules = assertSameModules(servedStatements(`/web/${entry}`, script));
-    const parts = new Set(script.match(/[\w.-]+\.[0-9a-f]{10}\.js/g));
+    const parts = new Set(script.match(/[\w.-]+\.[0-9a-f]{8}\.js/g));
     assert.notEqual(parts.size, 0);
 
     for (const url of [...parts].map((name) => `/web/parts/${name}`)) {
