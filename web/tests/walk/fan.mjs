@@ -74,6 +74,7 @@ export async function browserActions(phone, startPage) {
   return [
     hasBack && { name: "she goes back", weight: 8, run: () => page.goBack() },
     hasForward && { name: "she goes forward", weight: 2, run: () => page.goForward() },
+    { name: "she waits a minute", weight: 2, run: () => phone.letPollsRun() },
     { name: "she reloads", weight: 3, run: () => page.reload() },
     isAlone && { name: "she opens this page in a second tab", weight: 1, run: () => phone.openTab(page.url()) },
     isAlone && { name: "she opens the start page in a second tab", weight: 1, run: () => phone.openTab(startPage) },

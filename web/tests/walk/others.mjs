@@ -4,11 +4,10 @@
 import { randomUUID } from "node:crypto";
 import { joinQueue, waitUntil } from "../support/index.mjs";
 import { namedVenue } from "./names.mjs";
-import { liveHolds } from "./world.mjs";
 
 /**
  * @import { Action } from "./walk.mjs"
- * @import { QueueTicket, Showing, Truth, World } from "./world.mjs"
+ * @import { Purchase, QueueTicket, Showing, Truth, World } from "./world.mjs"
  * @typedef {Awaited<ReturnType<typeof joinQueue>>} Rival
  */
 
@@ -93,15 +92,14 @@ export class Others {
         },
       this.#rivals.length > 0 && { name: "another fan is done", weight: isWaiting ? 20 : 3, run: () => this.#finish() },
     ];
-    const onHolds = liveHolds(truth)
-      .slice(0, 1)
-      .map(({ hold }) => ({
-        name: "staff release her hold",
-        weight: 1,
-        run: () => world.operate("DELETE", `holds/${hold}`),
-      }));
+    const hers = truth.bookings.filter(({ state }) => state === "booked");
+    const onTickets = hers.length > 0 && {
+      name: "staff cancel a booking of hers",
+      weight: 4,
+      run: () => this.#takeBack(hers),
+    };
 
-    return [...atShowings, ...atVenues, ...inQueue, ...onHolds].filter((action) => action !== false);
+    return [...atShowings, ...atVenues, ...inQueue, onTickets].filter((action) => action !== false);
   }
 
   /** Everybody else leaves the queue, and a turn that the fan gets by this expires. */
@@ -124,9 +122,10 @@ export class Others {
     await this.world.operate("PUT", `bookings/${randomUUID()}`, { hold, payment_reference: hold });
   }
 
-  /** @param {import("./world.mjs").Purchase[]} bookings */
+  /** @param {Purchase[]} bookings */
   async #takeBack(bookings) {
-    const [{ booking }] = bookings.toSorted((a, b) => a.seats[0].localeCompare(b.seats[0]));
+    const keyOf = (/** @type {Purchase} */ { showing, seats }) => `${showing} ${seats}`;
+    const [{ booking }] = bookings.toSorted((a, b) => keyOf(a).localeCompare(keyOf(b)));
     await this.world.operate("DELETE", `bookings/${booking}`);
   }
 

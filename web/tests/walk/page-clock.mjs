@@ -3,7 +3,8 @@
 
 /**
  * @typedef {object} PageClock
- * @property {() => Promise<boolean>} idle Resolves once no request or short timer is pending; false if the page unloads.
+ * @property {() => Promise<boolean>} idle Waits until no request or short timer is pending. False if that takes over
+ *   a second, or the page unloads.
  * @property {(aheadMs: number) => void} advance Sets the clock so far ahead of the real one, and fires the due timers.
  * @property {(isHidden: boolean) => void} setHidden
  */
@@ -73,8 +74,11 @@ export function installPageClock(seed) {
   /** @type {PageClock} */
   const pageClock = {
     async idle() {
+      const deadline = real.now() + LONG_MS;
+
       // The second frame delivers what the first one's layout has caused, such as an intersection.
       for (let calmFrames = 0; calmFrames < 2; calmFrames = pending.size > 0 ? 0 : calmFrames + 1) {
+        if (real.now() > deadline && pending.size > 0) return false;
         await new Promise((resolve) => real.setTimeout.call(window, resolve, 10));
         if (pending.size === 0) await new Promise(requestAnimationFrame);
       }

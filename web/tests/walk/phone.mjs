@@ -3,7 +3,7 @@
 
 import { PHONE, newContext, waitUntil } from "../support/index.mjs";
 import { installPageClock } from "./page-clock.mjs";
-import { aimAt, readPage } from "./reading.mjs";
+import { aimAt, hasMissed, readPage } from "./reading.mjs";
 
 /**
  * @import { Browser, BrowserContext, CDPSession, Page, Request } from "playwright-core"
@@ -11,12 +11,20 @@ import { aimAt, readPage } from "./reading.mjs";
  * @typedef {{page: Page, devTools: CDPSession, loading: Set<Request>}} Tab
  */
 
+/** Longer than the interval of every poll. */
+const POLL_ROUND_MS = 80_000;
 /** What Playwright reports when a page navigates during a call. */
 const NAVIGATED = /Execution context was destroyed|Cannot find context/;
 
 /** @param {Tab} tab @param {keyof import("./page-clock.mjs").PageClock} method @param {unknown} [value] */
 const callClock = ({ page }, method, value) =>
   page.evaluate(([name, argument]) => Reflect.get(window, "pageClock")[String(name)](argument), [method, value]);
+
+/** @param {Error} error */
+function unlessNavigated(error) {
+  if (!NAVIGATED.test(error.message)) throw error;
+  return false;
+}
 
 export class Phone {
   /** The tab in front is the last. @type {Tab[]} */
@@ -109,20 +117,15 @@ export class Phone {
       const wasLoading = tab.loading.size > 0;
       return (await callClock(tab, "idle")) && !wasLoading && tab.loading.size === 0;
     };
-    const unlessNavigated = (/** @type {Error} */ error) => {
-      if (!NAVIGATED.test(error.message)) throw error;
-      return false;
-    };
 
     const probe = () => Promise.all(this.tabs.map((tab) => isIdle(tab).catch(unlessNavigated)));
     await waitUntil("the fan's tabs are idle", async () => (await probe()).every(Boolean), 10);
   }
 
-  /** @param {number} ms */
-  async passTime(ms) {
-    this.#aheadMs += ms;
+  /** Moves the clock of every tab past its next polls. */
+  async letPollsRun() {
+    this.#aheadMs += POLL_ROUND_MS;
     for (const tab of this.tabs) await callClock(tab, "advance", this.#aheadMs);
-    await this.idle();
   }
 
   read() {
@@ -132,8 +135,10 @@ export class Phone {
   /** Returns false if no finger can hit the control. @param {Control} control */
   async tap({ index }) {
     const point = await this.page.evaluate(aimAt, index);
-    if (point) await this.page.mouse.click(point.x, point.y);
-    return Boolean(point);
+    if (!point) return false;
+
+    await this.page.mouse.click(point.x, point.y);
+    return !(await this.page.evaluate(hasMissed).catch(unlessNavigated));
   }
 
   /** @param {Control} control */

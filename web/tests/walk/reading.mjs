@@ -97,5 +97,20 @@ export function aimAt(index) {
   }
 
   if (!aim()) element.scrollIntoView({ block: "center", inline: "center", behavior: "instant" });
-  return aim();
+  const point = aim();
+
+  // If the page moves before the tap lands, the rules would judge it by the wrong control.
+  const cancelMiss = (/** @type {Event} */ event) => {
+    const isMiss = !element.contains(/** @type {Node} */ (event.target));
+    Reflect.set(window, "walkMissed", isMiss);
+    if (!isMiss) return;
+
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  };
+  if (point) addEventListener("click", cancelMiss, { capture: true, once: true });
+  return point;
 }
+
+/** Whether the last tap was cancelled, because it did not hit the control that it was aimed at. */
+export const hasMissed = () => Boolean(Reflect.get(window, "walkMissed"));

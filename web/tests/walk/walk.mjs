@@ -1,50 +1,23 @@
 // @ts-check
-// One seeded walk: chooses each step, lets the page catch up, and applies the rules.
+// One seeded walk: chooses each step, and has the rules applied after it.
 
-import { setTimeout as sleep } from "node:timers/promises";
-import { Service, TIMEOUT_MS, seededRandom } from "../support/index.mjs";
+import { Service, seededRandom } from "../support/index.mjs";
+import { catchUp } from "./catch-up.mjs";
 import { browserActions, controlActions } from "./fan.mjs";
 import { Others } from "./others.mjs";
 import { Phone } from "./phone.mjs";
-import { report } from "./report.mjs";
-import { checkButton } from "./rules/button.mjs";
-import { checkWayForward } from "./rules/forward.mjs";
-import { checkReach } from "./rules/reach.mjs";
-import { checkPromises } from "./rules/promises.mjs";
-import { checkStatements } from "./rules/statements.mjs";
 import { World } from "./world.mjs";
 
 /**
+ * @import { Moment } from "./catch-up.mjs"
  * @import { Control, View } from "./reading.mjs"
- * @import { Truth } from "./world.mjs"
  * @typedef {{name: string, weight: number, control?: Control, run: () => Promise<unknown>}} Action A `run` that returns
  *   false could not be done.
- * @typedef {{view: View, truth: Truth}} Moment
- * @typedef {Moment & {before?: Moment, control?: Control}} Evidence Has the moment before the step, and what she tapped.
- * @typedef {{rule: string, message: string}} Violation
  */
 
 const STEPS = 40;
-/** Longer than the interval of every poll. */
-const POLL_ROUND_MS = 80_000;
-/** A page gets one round of polls after each of these waits. The server's caches and its scan for visitors who have
- * returned run on the real clock. */
-const REAL_WAITS_MS = [0, 1_200, 4_500, Number(process.env.WALK_PATIENCE_S) * 1_000 || TIMEOUT_MS];
-const RECHECK_MS = 200;
-/** A page that answers each change with another never catches up. */
-const MAX_CHANGES = 10;
-
-/** @type {Record<string, (evidence: Evidence) => Iterable<string>>} */
-const RULES = {
-  button: checkButton,
-  statements: checkStatements,
-  promises: checkPromises,
-  reach: checkReach,
-  forward: checkWayForward,
-};
-
-/** Only the violations whose "rule: message" matches count. */
-const SELECTED = new RegExp(process.env.WALK_RULES ?? "");
+/** Dates and booking references differ between two runs of a seed. */
+const VARYING_TEXT = /\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun),? \w+ \d+(, \d{4})?|\b[A-Z\d]{3}-[A-Z\d]{4}\b/g;
 
 class Walk {
   /** @type {string[]} */
@@ -68,12 +41,13 @@ class Walk {
     await this.others.arriveFirst();
     await this.phone.openTab(this.startPage);
     this.steps.push("she opens the start page");
-    let moment = await this.#catchUp();
+    let moment = await catchUp(this.world, this.phone, {});
 
     while (this.steps.length <= STEPS) {
       await this.others.stayPresent();
       const { control } = await this.#step(moment);
-      moment = await this.#catchUp(moment, control);
+      moment = await catchUp(this.world, this.phone, { before: moment, control });
+      if (process.env.WALK_TRACE) console.log(`${this.seed}: ${this.steps.at(-1)} -> ${moment.view.lines.join(" | ")}`);
     }
   }
 
@@ -127,58 +101,12 @@ class Walk {
    * in other controls. @param {Action[]} actions */
   #shuffle(actions, round = 0) {
     const rankOf = (/** @type {Action} */ { name, weight }) => {
-      const key = name.replace(/\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun),? \w+ \d+(, \d{4})?|\b[A-Z\d]{4}-?[A-Z\d]{4}\b/g, "");
+      const key = name.replace(VARYING_TEXT, "");
       const draw = seededRandom(`${this.seed} ${this.steps.length} ${round} ${key}`).below(2 ** 32);
       return -Math.log((draw + 1) / 2 ** 32) / weight;
     };
     const ranked = actions.map((action) => ({ action, rank: rankOf(action) }));
     return ranked.sort((a, b) => a.rank - b.rank).map(({ action }) => action);
-  }
-
-  /**
-   * Waits until the page has polled since the server's last change, and obeys the rules.
-   * @param {Moment} [before] @param {Control} [control] What she has tapped in `before`.
-   */
-  async #catchUp(before, control) {
-    const look = async () => {
-      await this.phone.idle();
-      const evidence = { truth: await this.world.truth(), view: await this.phone.read(), before, control };
-      return { ...evidence, violations: this.#violations(evidence) };
-    };
-
-    let seen = await look();
-    let polledAsOf = before?.truth.asOf;
-    let rounds = 0;
-
-    for (let changes = 0; seen.truth.asOf !== polledAsOf || seen.violations.length > 0;) {
-      if (seen.truth.asOf !== polledAsOf) [rounds, changes] = [0, changes + 1];
-      if (changes > MAX_CHANGES) seen.violations.push({ rule: "forward", message: "the page keeps sending commands" });
-      if (changes > MAX_CHANGES || rounds === REAL_WAITS_MS.length) throw new Error(report(this, seen));
-
-      polledAsOf = seen.truth.asOf;
-      const deadline = Date.now() + REAL_WAITS_MS[rounds++];
-      while (Date.now() < deadline && seen.truth.asOf === polledAsOf && seen.violations.length > 0) {
-        await sleep(RECHECK_MS);
-        seen = await look();
-      }
-
-      polledAsOf = seen.truth.asOf;
-      await this.phone.passTime(POLL_ROUND_MS);
-      seen = await look();
-    }
-
-    if (process.env.WALK_TRACE)
-      console.log(`${this.seed}.${this.steps.length} ${this.steps.at(-1)} -> ${seen.view.header}`);
-    return seen;
-  }
-
-  /** @param {Evidence} evidence @returns {Violation[]} */
-  #violations(evidence) {
-    const errors = this.phone.context.faults.map((message) => ({ rule: "script error", message }));
-    const broken = Object.entries(RULES).flatMap(([rule, check]) =>
-      [...check(evidence)].map((message) => ({ rule, message })),
-    );
-    return [...errors, ...broken].filter(({ rule, message }) => SELECTED.test(`${rule}: ${message}`));
   }
 }
 
@@ -186,6 +114,15 @@ class Walk {
 function withShare(actions, share) {
   const sum = actions.reduce((total, { weight }) => total + weight, 0);
   return actions.map((action) => ({ ...action, weight: (action.weight * share) / sum }));
+}
+
+/** @param {Error} error @param {Walk} walk */
+function withSteps(error, { seed, steps }) {
+  const replay = `Replay: WALK_SEEDS=${seed} node --test web/tests/walk/walk.test.mjs`;
+  const lines = [error.message, replay, ...steps.map((step, index) => `  ${index + 1}. ${step}`)];
+  return Object.assign(new Error(lines.join("\n")), {
+    stack: error.stack?.replace(error.message, () => lines.join("\n")),
+  });
 }
 
 /** Two seeds in three are a national sale, and the third a single cinema.
@@ -197,7 +134,11 @@ export async function walk(browser, seed) {
 
   try {
     const phone = await Phone.start(browser, seed, (ticket) => world.fanTickets.add(ticket));
-    await new Walk(seed, world, phone).run().finally(() => phone.context.close());
+    const one = new Walk(seed, world, phone);
+    await one
+      .run()
+      .catch((error) => Promise.reject(withSteps(error, one)))
+      .finally(() => phone.context.close());
   } finally {
     await service.stop();
   }

@@ -4,10 +4,10 @@
 // WALK_SEEDS=7 or WALK_SEEDS=1-50  runs these seeds
 // WALK_RULES='^button'             counts only the violations that match this pattern
 // WALK_PATIENCE_S=5                gives up sooner on a page that is wrong
-// WALK_TRACE=1                     prints each step, and the page's header after it
+// WALK_TRACE=1                     prints each step, and the page's text after it
 
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after, describe, it } from "node:test";
 import { launchBrowser, seeds } from "../support/index.mjs";
 import { walk } from "./walk.mjs";
 
@@ -21,6 +21,9 @@ function seedsIn(range) {
 const browser = await launchBrowser();
 after(() => browser.close());
 
-for (const seed of process.env.WALK_SEEDS?.split(",").flatMap(seedsIn) ?? seeds(4, 200)) {
-  test(`the pages tell a wandering fan the truth, and do what they say (seed ${seed})`, () => walk(browser, seed));
-}
+// A walk spends half of its time waiting for frames and for the server's timers.
+describe("the pages tell a wandering fan the truth, and do what they say", { concurrency: 3 }, () => {
+  for (const seed of process.env.WALK_SEEDS?.split(",").flatMap(seedsIn) ?? seeds(6, 200)) {
+    it(`seed ${seed}`, () => walk(browser, seed));
+  }
+});

@@ -5,7 +5,7 @@ import { describePurchase, namedSeats, namedShowing, namedVenue, namesPurchase, 
 import { liveHolds } from "../world.mjs";
 
 /**
- * @import { Evidence, Moment } from "../walk.mjs"
+ * @import { Evidence, Moment } from "../catch-up.mjs"
  * @import { Purchase } from "../world.mjs"
  * @typedef {Moment & {tapped: Moment & {control: import("../reading.mjs").Control}}} Tap
  */

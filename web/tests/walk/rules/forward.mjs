@@ -4,7 +4,7 @@
 import { namedShowing } from "../names.mjs";
 import { seatsLeft } from "../world.mjs";
 
-/** @import { Moment } from "../walk.mjs" */
+/** @import { Moment } from "../catch-up.mjs" */
 
 const IS_BUSY = /^(One moment…|Opening the door…|The hall is being drawn…|Getting you in line…|Holding…|Booking…)/;
 const NOTHING_TO_BUY = /Sold out|seats have just gone|cancelled|Cancelled|Nothing is on sale|have ended|Sales ended/;
@@ -27,6 +27,11 @@ function* checkWait({ view, truth }) {
   const isHeldUpByOthers = admitted + inside >= room;
   const explains = view.lines.some((line) => /seats? (has |have )?comes? back|watches for seats/.test(line));
   if (!isHeldUpByOthers && !explains) yield "she waits with nobody in her way, and the page does not say for what";
+
+  const offersNewPlace = view.controls.some(({ text }) => text === "Take a new place");
+  if (!isHeldUpByOthers && view.headline === "You are back in line" && !offersNewPlace) {
+    yield "a newcomer would get in before her, and the page offers no new place";
+  }
 }
 
 /** @param {Moment} moment */

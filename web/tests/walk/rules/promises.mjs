@@ -3,7 +3,7 @@
 
 import { seatsLeft } from "../world.mjs";
 
-/** @param {import("../walk.mjs").Evidence} evidence */
+/** @param {import("../catch-up.mjs").Evidence} evidence */
 export function* checkPromises({ view, truth, before }) {
   if (before?.view.headline !== view.headline) return;
 

@@ -4,7 +4,7 @@
 import { describePurchase, namesPurchase } from "../names.mjs";
 import { liveHolds } from "../world.mjs";
 
-/** @import { Moment } from "../walk.mjs" */
+/** @import { Moment } from "../catch-up.mjs" */
 
 /** How the start page may tell her of each state. @type {Record<string, RegExp>} */
 const ON_START_PAGE = {

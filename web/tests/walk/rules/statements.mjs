@@ -7,7 +7,7 @@ import { statesOfHeadline } from "./headlines.mjs";
 
 /**
  * @import { Control } from "../reading.mjs"
- * @import { Moment } from "../walk.mjs"
+ * @import { Moment } from "../catch-up.mjs"
  * @import { Truth } from "../world.mjs"
  */
 

@@ -1,13 +1,11 @@
 // @ts-check
-// Describes a failed walk.
+// Describes what the page and the server said when a rule was broken.
 
 import { describePurchase } from "./names.mjs";
 
-/**
- * @param {{seed: number, steps: string[], world: import("./world.mjs").World}} walk
- * @param {import("./walk.mjs").Moment & {violations: import("./walk.mjs").Violation[]}} failure
- */
-export function report({ seed, steps, world }, { view, truth, violations }) {
+/** @param {import("./world.mjs").World} world @param {import("./catch-up.mjs").Moment} moment
+ * @param {string[]} violations */
+export function describeFailure({ policy }, { view, truth }, violations) {
   const purchases = (/** @type {import("./world.mjs").Purchase[]} */ list) =>
     list.map((purchase) => `${describePurchase(purchase, truth)} (${purchase.state})`).join(", ");
   const showings = truth.showings.map(
@@ -16,15 +14,13 @@ export function report({ seed, steps, world }, { view, truth, violations }) {
   const { waiting, admitted, inside } = truth.status;
 
   return [
-    ...violations.map(({ rule, message }) => `${rule}: ${message}`),
-    `Replay: WALK_SEEDS=${seed} node --test web/tests/walk/walk.test.mjs`,
-    ...steps.map((step, index) => `  ${index + 1}. ${step}`),
+    ...violations,
     `The page at ${view.path} says: ${[...view.lines, view.dialog].filter(Boolean).join(" | ")}`,
     `Its controls: ${view.controls.map(({ text }) => text).join(" | ")}`,
     `Her place: ${truth.places.map(({ state, number }) => `${state}, number ${number}`).join("; ")}`,
     `Her holds: ${purchases(truth.holds)}`,
     `Her bookings: ${purchases(truth.bookings)}`,
     `Seats left: ${showings.join(", ")}`,
-    `The sale: ${JSON.stringify({ waiting, admitted, inside, ...world.policy })}`,
+    `The sale: ${JSON.stringify({ waiting, admitted, inside, ...policy })}`,
   ].join("\n");
 }
