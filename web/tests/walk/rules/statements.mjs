@@ -178,8 +178,10 @@ function isTrueOfCard(card, { view, truth }) {
   const booking = truth.bookings.find(({ reference }) => reference && card.includes(reference));
   if (!booking) return !/Show this at the door|This booking was cancelled/.test(card);
   if (card.includes("This booking was cancelled")) return booking.state === "cancelled";
-  // The start page lists saved copies, and says that they may have changed.
-  return isAsNamed(booking) && (booking.state === "booked" || view.path === "/");
+  // The start page reads no bookings. It lists the copies on the device, and says so.
+  const isSavedCopy = view.lines.includes("Open a ticket to see whether anything has changed.");
+  if (isSavedCopy) return truth.holds.some((hold) => hold.state === "booked" && isAsNamed(hold));
+  return booking.state === "booked" && isAsNamed(booking);
 }
 
 /** @param {Moment} moment */
