@@ -374,6 +374,7 @@ export class SeatWindow {
     if (this.#holds.live.length > 0) {
       // A link to another showing must not lead to the button that books this one.
       this.#chooses = Boolean(this.linkedShowing) && !this.#holds.live.some(({ showing }) => showing === this.linkedShowing);
+      this.update();
       // A screen reader has only been told to choose seats so far.
       if (!this.#news.announced) this.say(this.words.heldNow(new Purchase(this, this.#currentHold ?? this.#holds.live.at(-1), this.auditorium).names));
     }

@@ -389,7 +389,7 @@ test("a reload keeps what is held, and a hold whose answer was lost is found aga
   await page.waitForSelector("#trouble:not([hidden])");
   await page.unroute(/\/holds\//);
   await page.reload();
-  await says(page, "held", "G7 and G8");
+  await says(page, "held", "Held for you: G7 and G8");
   assert.equal(await page.locator("#held h2").count(), 1);
   await page.click("#held [name^=extend]");
   await page.waitForSelector("#held [name^=extend]", { state: "detached" });
