@@ -23,6 +23,9 @@ export class Best {
   /** A release gives back the seats that an earlier hold took from the limit. */
   get #count() { return Math.min(this.#wanted, this.#most); }
 
+  /** Shows the count of a request that was made elsewhere, because a refusal refers to it. */
+  adopt(count) { this.#wanted = count; }
+
   #set(count) {
     this.#wanted = Math.min(Math.max(count, 1), this.#most);
     this.#show();

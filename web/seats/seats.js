@@ -482,6 +482,7 @@ export class SeatWindow {
 
   /** Has the service choose, and hold, the best seats together. */
   takeBest({ category, ...best }) {
+    this.best.adopt(best.count);
     return this.#hold({ best: { ...best, ...(category ? { category } : {}) } });
   }
 
