@@ -20,8 +20,13 @@ const WEIGHTS = [
   [/^(Zoom|Whole hall|History|Play a sound|Sound|Notify|Save|Send|Add to|Put the|Language)/, 0.3],
 ];
 
-/** @param {Control} control */
-function weightOf({ text, isMain, kind }) {
+/** A fan who is picky would rather wait than take the seats that are there. */
+const WAITS = /^(Wait for |Get back in line|Take a new place)/;
+
+/** @param {Control} control @param {boolean} isPicky */
+function weightOf({ text, isMain, kind }, isPicky) {
+  if (isPicky && WAITS.test(text)) return 200;
+
   const [, weight] = WEIGHTS.find(([pattern]) => pattern.test(text)) ?? [];
   if (isMain && /^(Leave|Stay|Keep|Book now)/.test(text)) return weight ?? 0;
   return isMain ? 24 : (weight ?? (kind === "seat" ? 2 : 1.5));
@@ -39,10 +44,9 @@ async function tryOption(phone, menu, value) {
   }
 }
 
-/** @param {Phone} phone @param {Control} control @returns {Action[]} */
-function usesOf(phone, control) {
+/** @param {Phone} phone @param {Control} control @param {number} weight @returns {Action[]} */
+function usesOf(phone, control, weight) {
   const { kind, text, options } = control;
-  const weight = weightOf(control);
 
   if (kind === "menu") {
     return options.map((value) => ({
@@ -61,9 +65,11 @@ function usesOf(phone, control) {
   return [{ name: `she taps "${text}"`, weight, control, run: () => phone.tap(control) }];
 }
 
-/** @param {Phone} phone @param {View} view */
-export const controlActions = (phone, view) =>
-  view.controls.filter((it) => it.isEnabled && !it.isBehindDialog).flatMap((control) => usesOf(phone, control));
+/** @param {Phone} phone @param {View} view @param {boolean} isPicky */
+export const controlActions = (phone, view, isPicky) =>
+  view.controls
+    .filter((it) => it.isEnabled && !it.isBehindDialog)
+    .flatMap((control) => usesOf(phone, control, weightOf(control, isPicky)));
 
 /** @param {Phone} phone @param {string} startPage @returns {Promise<Action[]>} */
 export async function browserActions(phone, startPage) {

@@ -56,9 +56,11 @@ class Walk {
     const { phone, shares } = this;
     // A fan who waits has little to tap, and the sale goes on without her.
     const isWaiting = view.path !== "/" && !view.dialog && ["waiting", "away"].includes(truth.places[0]?.state);
+    const isPicky = this.seed % 4 === 0;
+    const waitingShare = shares.controls / (isPicky ? 2 : 6);
     const freezes = this.#freezes({ view, truth });
     const actions = [
-      ...withShare(controlActions(phone, view), isWaiting ? shares.controls / 6 : shares.controls),
+      ...withShare(controlActions(phone, view, isPicky), isWaiting ? waitingShare : shares.controls),
       ...withShare(await browserActions(phone, this.startPage), isWaiting ? shares.browser / 2 : shares.browser),
       ...withShare(this.others.actions(truth, view), isWaiting ? 40 : shares.others),
       ...withShare(freezes, isWaiting ? 2 * shares.freeze : shares.freeze),

@@ -156,6 +156,8 @@ function isTrueOfControl(control, moment) {
       .split(" ")
       .every((seat) => namedShowing(view.header, truth)?.free.includes(seat));
   }
+  const [, wished] = /^Go in and hold (\d)/.exec(text) ?? [];
+  if (wished) return (namedShowing(view.header, truth)?.left ?? 0) >= Number(wished);
   if (/^(Best |Hold |Go in and hold)/.test(text)) return Boolean(namedShowing(view.header, truth)?.left);
 
   const [, region, venues] = /^(Seoul|Islands) (?:(\d+) with seats|Sold out)/.exec(text) ?? [];
