@@ -251,7 +251,8 @@ const mostWished = () => Math.max(seatWindow.room, 1);
 
 function currentWish() {
   const wish = model.onward || !auditorium.showing || auditorium.isOff || programme.isOpen || programme.isPending || wheelchair.lacksSpace || auditorium.isSoldOut ? null : wishes.of(auditorium.hall);
-  return wish && { ...wish, count: Math.min(wish.count, mostWished()) };
+  const count = Math.min(wish?.count, mostWished());
+  return !wish || (auditorium.hall && auditorium.free < count) ? null : { ...wish, count };
 }
 
 /** A gate joins without a tap, and issues no tickets. */
