@@ -82,6 +82,17 @@ async function runThreeSeatPolls(page) {
   });
 }
 
+/** Advances the clock through twelve polls of the status, which outlast one interval of the seats left. A page without a
+ * cinema polls no hall. @param {Page} page */
+async function runTwelveStatusPolls(page) {
+  const statusPolls = () => responsesTo(/openings\/[^/]+\?compact=true/).length;
+  const expected = statusPolls() + 12;
+  await waitUntil("the status is polled twelve times", async () => {
+    await page.clock.fastForward(1_000);
+    return statusPolls() >= expected;
+  });
+}
+
 /** Scrolls a showing to the middle of the screen, and waits for its count. @param {Page} page @param {string} showing */
 async function scrollToShowing(page, showing) {
   const selector = `#programme [value=${showing}]`;
@@ -120,9 +131,9 @@ test("seats left are not polled while the tab is hidden or the programme is off 
   for (const { name, hide, show } of cases) {
     await hide();
     // Lets a request that was already sent arrive.
-    await runThreeSeatPolls(page);
+    await runTwelveStatusPolls(page);
     const before = countRequests().length;
-    await runThreeSeatPolls(page);
+    await runTwelveStatusPolls(page);
     assert.equal(countRequests().length, before, `no count may be requested while ${name}`);
     await show();
     await waitUntil(`polling resumes after being ${name}`, () => countRequests().length > before);
