@@ -29,9 +29,10 @@ const SCENES_WITH_SEATS = ["open", "waiting", "queued", "estimated", "paused", "
 const MAX_NAMED_VENUES = 5;
 const $ = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
-/** @param {import("./venue-watcher.js").Wait} wait @param {string} scene */
-const isReturning = ({ phase, hasLostSeats }, scene) =>
-  (phase === "resumed" || hasLostSeats) && ["away", "sold-out"].includes(scene);
+/** That every cinema is sold out matters more than her return, so the page's own scene stays.
+ * @param {import("./venue-watcher.js").Wait} wait @param {string} scene @param {{sold_out: boolean}} status */
+const isReturning = ({ phase, hasLostSeats }, scene, status) =>
+  (phase === "resumed" || hasLostSeats) && (scene === "away" || (scene === "sold-out" && !status.sold_out));
 
 export class VenueRoom {
   #page;
@@ -110,7 +111,7 @@ export class VenueRoom {
     const wait = this.#page.visit.place.awaited;
 
     if (wait && shown.name === "watching") this.#showWatching(shown, wait, pageWords);
-    else if (wait && isReturning(wait, shown.name)) this.#showReturning(shown, wait);
+    else if (wait && isReturning(wait, shown.name, this.#page.visit.status)) this.#showReturning(shown, wait);
     else if (SCENES_WITH_SEATS.includes(shown.name)) this.#showVenue(shown);
 
     // A cinema whose showings are all cancelled is no longer one of the sale's.

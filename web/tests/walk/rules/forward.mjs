@@ -30,7 +30,9 @@ function* checkWait({ view, truth }) {
 
   const offersNewPlace = view.controls.some(({ text }) => text === "Take a new place");
   if (!isHeldUpByOthers && view.headline === "You are back in line" && !offersNewPlace) {
-    yield "a newcomer would get in before her, and the page offers no new place";
+    yield seatsLeft(truth) > 0
+      ? "a newcomer would get in before her, and the page offers no new place"
+      : "everything is sold out, and the page does not say so";
   }
 }
 
