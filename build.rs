@@ -1,14 +1,15 @@
-//! Prepares the files in `web/` for `src/pages/embedded.rs`: rewrites their URLs, then bundles, strips and compresses
+//! Prepares the files in `web/` for `src/pages/embedded.rs`: rewrites their URLs, then bundles, minifies and compresses
 //! them. Brotli's best quality takes seconds in an unoptimised build, which no start or request should wait for.
 
 #[path = "src/pages/bundle.rs"]
 mod bundle;
+#[cfg(feature = "minify")]
+#[path = "src/pages/minify.rs"]
+mod minify;
 #[path = "src/pages/module.rs"]
 mod module;
-#[path = "src/pages/private_names.rs"]
-mod private_names;
-#[path = "src/pages/strip.rs"]
-mod strip;
+#[path = "src/pages/styles.rs"]
+mod styles;
 #[path = "src/pages/urls.rs"]
 mod urls;
 
@@ -18,6 +19,8 @@ use std::{env, fs, io};
 
 use brotli::enc::BrotliEncoderParams;
 
+#[cfg(feature = "minify")]
+use self::minify::minify;
 use self::module::Files;
 
 /// The folders of `web/`, except its tests.
@@ -29,6 +32,8 @@ const WAITING_ROOM_PAGE: &str = "waiting-room/waiting-room.html";
 /// What the pages of 0.8.0 and older import on demand. They expect each to be complete in itself.
 const SCRIPTS_FOR_OLDER_PAGES: [&str; 3] =
     ["waiting-room/story.js", "seats/saved-tickets.js", "venues/venue-room.js"];
+/// What visitors download outside the bundles. Other modules are served as they are written.
+const STANDALONE_SCRIPTS: [&str; 2] = ["shared/file-retry.js", "seats/ticket-worker.js"];
 const BROTLI_QUALITY: i32 = 11;
 
 fn main() -> Result<(), Box<dyn Error>> {
@@ -45,8 +50,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         }
     }
 
-    let modules: Files =
-        files.iter().map(|(name, text)| (name.clone(), private_names::shorten(text))).collect();
+    let modules = files.clone();
     let mut bundles = Files::new();
     for entry in PAGE_SCRIPTS.into_iter().chain(SCRIPTS_FOR_OLDER_PAGES) {
         match bundle::bundle(entry, &modules) {
@@ -54,15 +58,28 @@ fn main() -> Result<(), Box<dyn Error>> {
                 if entry == WAITING_ROOM_SCRIPT {
                     files.entry(WAITING_ROOM_PAGE.to_owned()).and_modify(|html| list_parts(html, &parts));
                 }
-                bundles.insert(entry.to_owned(), strip::compact_script(&script));
-                files.extend(parts.into_iter().map(|(name, text)| (name, strip::compact_script(&text))));
+                bundles.insert(entry.to_owned(), script);
+                files.extend(parts);
             }
             Err(error) => println!("cargo::error={error}"),
         }
     }
 
-    for (_, html) in files.iter_mut().filter(|(name, _)| name.ends_with(".html")) {
-        *html = html.lines().flat_map(|line| [line.trim_start(), "\n"]).collect();
+    for (name, text) in &mut files {
+        if name.ends_with(".css") {
+            *text = styles::compact(text);
+        } else if name.ends_with(".html") {
+            *text = text.lines().flat_map(|line| [line.trim_start(), "\n"]).collect();
+        }
+    }
+
+    let is_minified = |name: &str| name.starts_with("parts/") || STANDALONE_SCRIPTS.contains(&name);
+    for (name, text) in files.iter_mut().filter(|(name, _)| is_minified(name)).chain(&mut bundles) {
+        // The console labels some buttons with the names of their functions.
+        match minify(text, name.starts_with("console/")) {
+            Ok(minified) => *text = minified,
+            Err(error) => println!("cargo::error={name}: {error}"),
+        }
     }
 
     // Only the files that a crowd downloads are worth the build time. The server compresses the others.
@@ -75,6 +92,12 @@ fn main() -> Result<(), Box<dyn Error>> {
         is_for_visitors(name) && (name.ends_with(".css") || name.starts_with("parts/"))
     })?;
     Ok(())
+}
+
+/// `cargo usher` does not wait for the minifier to compile.
+#[cfg(not(feature = "minify"))]
+fn minify(source: &str, _keeps_function_names: bool) -> Result<String, String> {
+    Ok(source.to_owned())
 }
 
 /// Links `parts` in a template, from which browsers download nothing. The ticket worker of every release stores what
@@ -116,9 +139,7 @@ fn content_type(name: &str) -> Option<&'static str> {
 /// Writes the served form of `files` into `folder`, and `table.rs`, a slice of `EmbeddedFile` that includes them.
 fn write_table(folder: &Path, files: &Files, precompress: impl Fn(&str) -> bool) -> io::Result<()> {
     let mut rows = String::new();
-    for (name, source) in files {
-        let is_code = name.ends_with(".js") || name.ends_with(".css");
-        let text = if is_code { &strip::strip(source) } else { source };
+    for (name, text) in files {
         let path = folder.join(name);
         fs::create_dir_all(path.parent().unwrap_or(folder))?;
         fs::write(path, text)?;

@@ -8,9 +8,7 @@ mod bundle;
 #[cfg(test)]
 mod module;
 #[cfg(test)]
-mod private_names;
-#[cfg(test)]
-mod strip;
+mod styles;
 #[cfg(test)]
 mod urls;
 
@@ -146,7 +144,7 @@ pub(crate) fn router(settings: &Pages) -> Router {
         });
         Router::new().route(LOGO_PATH, handler)
     });
-    // The QR reader is not stripped, because its comments include its licence.
+    // The QR reader is not minified, because its comments include its licence.
     let configured_routes = settings.qr_scripts().into_iter().fold(logo, |router, (name, text)| {
         router.route(&format!("/web/qr/{name}"), configured_file(name, JS_CONTENT_TYPE, text))
     });
@@ -368,7 +366,7 @@ mod tests {
         };
         for path in ["/web/console/console.js", "/web/v-another/console/console.js"] {
             let text = text_at(path).await;
-            assert!(text.contains("class Shell") && !text.contains("\nimport "), "{path}");
+            assert!(text.contains("usher-console") && !text.contains("\nimport "), "{path}");
         }
         for path in ["/web/console/hall.js", "/web/v-another/console/desk.js"] {
             assert_eq!(text_at(path).await, embedded::text(CONSOLE_RELOAD_SCRIPT).unwrap(), "{path}");

@@ -9,7 +9,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hasher};
 
-use super::module::{BundleError, Files, Module, index_of};
+use super::module::{Bindings, BundleError, ExportArrays, Files, Import, Module, index_of};
 
 const LOADER: &str = "shared/part-loader.js";
 
@@ -32,11 +32,13 @@ struct Root {
 pub(super) fn bundle(entry: &str, files: &Files) -> Result<Bundle, BundleError> {
     let mut graph = Graph { files, modules: BTreeMap::new() };
     let roots = graph.roots(entry)?;
+    let blocks = graph.blocks(&roots)?;
 
     let mut parts = Files::new();
     let mut files_by_root = vec![Vec::new(); roots.len()];
     for (users, modules) in group_by_users(&roots) {
-        let text = format!("export default ($modules) => {{\n{}}};\n", graph.blocks(modules));
+        let body: String = modules.iter().map(|module| blocks[module.as_str()].as_str()).collect();
+        let text = format!("export default ($modules) => {{\n{body}}};\n");
         let file = file_name(&roots, &users, &text);
         for user in users {
             files_by_root[user].push(file.clone());
@@ -48,7 +50,7 @@ pub(super) fn bundle(entry: &str, files: &Files) -> Result<Bundle, BundleError> 
     for (root, names) in roots.iter().zip(files_by_root).skip(1) {
         table += &format!("{}: {names:?}, ", index_of(&root.module, files)?);
     }
-    Ok(Bundle { script: graph.script(&roots[0], &table)?, parts })
+    Ok(Bundle { script: graph.script(&roots[0], &blocks, &table)?, parts })
 }
 
 /// Groups the modules that the script lacks by the indexes of the roots that need them. A module's imports have at least
@@ -125,22 +127,60 @@ impl Graph<'_> {
 
         let module = Module::read(name, self.files)?;
         for import in &module.imports {
-            self.add(import, order, &[importers, &[name]].concat())?;
+            self.add(&import.module, order, &[importers, &[name]].concat())?;
         }
         order.push(name.to_owned());
         self.modules.insert(name.to_owned(), module);
         Ok(())
     }
 
-    fn blocks<'m>(&self, modules: impl IntoIterator<Item = &'m String>) -> String {
-        modules.into_iter().map(|module| self.modules[module].block.as_str()).collect()
+    fn blocks(&self, roots: &[Root]) -> Result<BTreeMap<&str, String>, BundleError> {
+        let arrays = self.export_arrays(roots)?;
+        self.modules
+            .iter()
+            .map(|(name, module)| Ok((name.as_str(), module.block(&arrays, self.files)?)))
+            .collect()
+    }
+
+    /// An array has only the exports that are imported, so that the minifier drops the others. Roots, the loader and
+    /// the targets of `import *` need their names.
+    fn export_arrays(&self, roots: &[Root]) -> Result<ExportArrays<'_>, BundleError> {
+        let mut uses: BTreeMap<&str, BTreeMap<&str, usize>> = BTreeMap::new();
+        let mut named: Vec<_> = roots.iter().map(|root| root.module.as_str()).chain([LOADER]).collect();
+
+        for Import { module, bindings } in self.modules.values().flat_map(|module| &module.imports) {
+            let Bindings::Named(names) = bindings else {
+                named.push(module);
+                continue;
+            };
+            for (name, _) in names {
+                if !self.modules[module].exports.contains(name) {
+                    return Err(BundleError::NotExported { module: module.clone(), name: name.clone() });
+                }
+                *uses.entry(module).or_default().entry(name).or_default() += 1;
+            }
+        }
+
+        // The most used come first, so that patterns skip few elements.
+        let mut arrays = ExportArrays::new();
+        for (module, counts) in uses.into_iter().filter(|(module, _)| !named.contains(module)) {
+            let mut names: Vec<_> = counts.keys().copied().collect();
+            names.sort_by_key(|name| Reverse(counts[name]));
+            arrays.insert(module, names);
+        }
+        Ok(arrays)
     }
 
     /// `table` lists the files of each part by its target's index.
-    fn script(&self, entry: &Root, table: &str) -> Result<String, BundleError> {
+    fn script(
+        &self,
+        entry: &Root,
+        blocks: &BTreeMap<&str, String>,
+        table: &str,
+    ) -> Result<String, BundleError> {
         let mut text = "const $modules = [];\n".to_owned();
         for module in &entry.needs {
-            text += &self.modules[module].block;
+            text += &blocks[module.as_str()];
             if module == LOADER {
                 let loader = format!("$modules[{}].partLoader", index_of(LOADER, self.files)?);
                 text += &format!("$modules.load = {loader}($modules, {{ {table}}}, import.meta.url);\n");
@@ -241,6 +281,22 @@ mod tests {
 
         assert_eq!(names(&[]), names(&[]));
         assert_ne!(names(&[]), names(&["words"]));
+    }
+
+    #[test]
+    fn a_module_exports_only_what_is_imported_and_a_missing_export_is_rejected() {
+        let with_import = |name| {
+            let files = [
+                (LOADER, String::new()),
+                ("a/one.js", "export const x = 1;\nexport const y = 2;".to_owned()),
+                ("a/page.js", format!("import {{ {name} }} from \"./one.js\";")),
+            ];
+            bundle("a/page.js", &files.map(|(name, text)| (name.to_owned(), text)).into())
+        };
+
+        let script = with_import("y").unwrap().script;
+        assert!(script.contains("$modules[0] = [y];\n}\n{\nconst [y] = $modules[0];"), "{script}");
+        assert!(matches!(with_import("z"), Err(BundleError::NotExported { .. })));
     }
 
     #[test]

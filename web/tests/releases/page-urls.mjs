@@ -11,7 +11,7 @@ import { Service } from "../support/index.mjs";
 
 const PAGES = ["/", "/console", "/openings/concert"];
 /** Matches static and dynamic imports, and the absolute paths in HTML links and service worker registrations. */
-const REFERENCE_PATTERN = /(?:from |import ?\(?)["`](\.\.?\/[^"`]+)["`]|"(\/web\/[^"]+)"/g;
+const REFERENCE_PATTERN = /(?:from |import ?\(?)["`](\.\.?\/[^"`]+)["`]|["`](\/web\/[^"`]+)["`]/g;
 
 /** The paths that the file at `url` refers to. @param {URL} url @param {string} text */
 function referencedPaths(url, text) {

@@ -24,7 +24,7 @@ import {
 import { nationalSale } from "../visitors/national-sale.mjs";
 
 /** TLS, headers and the API's responses add 11.6 kB to a first visit. */
-const MAX_FIRST_VISIT_BYTES = 63_400;
+const MAX_FIRST_VISIT_BYTES = 53_400;
 const SEAT_WINDOW = /\/parts\/seats\.\w+\.js/;
 const PROGRAMME = /\/parts\/programme-view\.\w+\.js/;
 const FREE_SEAT = "#map [data-seat=G7][data-state=free]";
