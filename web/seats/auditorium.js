@@ -193,6 +193,8 @@ export class Auditorium {
     const linked = picked?.showing === this.session.recall("linked") ? picked : undefined;
     const home = chosenVenue();
     const atHome = this.showings.find(({ venue }) => venue && isSameName(venue, home));
+    // Her turn can come before the showings. usher ignores a cinema that does not take part.
+    if (this.showings.length === 0) return home;
     return linked?.venue ?? atHome?.venue ?? picked?.venue ?? undefined;
   }
 
