@@ -70,8 +70,8 @@ export interface paths {
         };
         /**
          * List the films that are on.
-         * @description A film is on while an opening that has not closed has an upcoming showing of it. Titles are one film if they differ
-         *     only in case, spaces or a final bracket of format words, such as `(3D)`. Rehearsals and cancelled showings are left out.
+         * @description A film is on while an opening that has not closed still sells a showing of it, or will. Titles are one film if they
+         *     differ only in case, spaces or a final bracket of format words, such as `(3D)`. Rehearsals are left out.
          */
         get: operations["films"];
         put?: never;
@@ -906,7 +906,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get the free, held and booked seats of each venue, for staff.
+         * Get the free, held and booked seats of each venue, and the fans who asked to wait for it, for staff.
          * @description Cancelled showings, and those that name no venue, are left out. The data can be up to a second old, unless `after`
          *     requires newer data.
          */
@@ -2563,6 +2563,11 @@ export interface components {
              * @example 212
              */
             seats_left: number;
+            /**
+             * @description True if the venue's upcoming showings, of any film and day, are in more than one hall; otherwise omitted.
+             * @example true
+             */
+            several_halls?: boolean;
             /** @example gangnam-1-1900 */
             showing: string;
             /**
@@ -2877,7 +2882,7 @@ export interface components {
              */
             regions: string[];
             /**
-             * @description How many of its showings have not ended.
+             * @description How many of its showings are on sale, or will be.
              * @example 420
              */
             showings: number;
@@ -3953,7 +3958,7 @@ export interface components {
             /** @description The compact status. */
             status: components["schemas"]["StatusDocument"];
         };
-        /** @description A summary of an opening's showings that have not ended. */
+        /** @description A summary of an opening's showings that are on sale, or will be. */
         OnsaleProgramme: {
             /** @example 1 */
             films: number;
@@ -7663,6 +7668,13 @@ export interface components {
         VenueSales: {
             /**
              * Format: int64
+             * @description How many fans asked to wait for this venue, and have neither held seats nor lost their place since. Their pages
+             *     may be closed by now. `null` while the count is unavailable.
+             * @example 96
+             */
+            asked_to_wait?: number | null;
+            /**
+             * Format: int64
              * @example 236
              */
             booked: number;
@@ -7690,6 +7702,11 @@ export interface components {
              * @example 58
              */
             seats_left: number;
+            /**
+             * @description Whether it has seats, and none is left that anybody may hold. Reserved wheelchair spaces may still be free.
+             * @example false
+             */
+            sold_out?: boolean;
             /** @example Lumen Gangnam */
             venue: string;
         };
@@ -7697,6 +7714,13 @@ export interface components {
         VenueSalesDocument: {
             /** @example 3.1042 */
             as_of: string;
+            /**
+             * Format: int64
+             * @description How many other fans asked to wait: their client stated no venue, or one that is no longer listed. `null` while the
+             *     count is unavailable.
+             * @example 4
+             */
+            others_asked_to_wait?: number | null;
             /** @description Ordered by name. */
             venues: components["schemas"]["VenueSales"][];
         };
@@ -15466,6 +15490,8 @@ export interface operations {
             query?: {
                 /** @description `true`: in a wide sale, also mark the visitor away until their next heartbeat */
                 away?: boolean;
+                /** @description The venue that the visitor waits for. It is recorded for reports, and decides nothing. A name that is not one of the opening's venues is ignored */
+                venue?: string;
             };
             header?: never;
             path: {
@@ -15678,7 +15704,10 @@ export interface operations {
     };
     enter: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description The venue that the visitor came for. It is recorded for reports, and decides nothing. A name that is not one of the opening's venues is ignored */
+                venue?: string;
+            };
             header?: never;
             path: {
                 opening: string;
