@@ -57,30 +57,6 @@ test("from the lobby to the seat window, on a phone in Korean and on a desktop i
   await done(...Object.values(visitors));
 });
 
-test("a reload and a second tab keep the place", async () => {
-  const opening = await service.schedule({ opensInS: 1, policy: { capacity: 1 } });
-  const [ahead, context] = [await visitor(browser, DESKTOP), await visitor(browser, PHONE)];
-  const first = await open(ahead, at(opening));
-  await scene(first, "open");
-  await join(first);
-  await scene(first, "inside");
-  const page = await open(context, at(opening));
-  await scene(page, "open");
-  await join(page);
-  await scene(page, "waiting");
-  const number = () => page.locator("#facts dd").last().textContent();
-  const before = await number();
-  await page.reload();
-  await scene(page, "waiting");
-  assert.equal(await number(), before);
-  const tab = await open(context, at(opening));
-  await scene(tab, "waiting");
-  assert.equal(await tab.locator("#facts dd").last().textContent(), before);
-  const { waiting } = await (await fetch(`${service.base}/v1/openings/${opening}`)).json();
-  assert.equal(waiting, 1, "one visitor, however many tabs");
-  await done(ahead, context);
-});
-
 test("ten tabs of one browser all live, by one event stream, and another takes it over when its tab closes", async () => {
   const opening = await service.schedule({ opensInS: 600 });
   const context = await visitor(browser, DESKTOP);

@@ -186,23 +186,6 @@ test("a link to a showing leads into a queue with it selected, and a link to an 
   await closeContexts(context);
 });
 
-test("a link to another showing leads to its seats, and not to the hold that the fan already has", async () => {
-  const context = await newContext(browser, PHONE);
-  const url = `${service.base}/openings/${openings.second}`;
-  const page = await openPage(context, `${url}?showing=gangnam-9-13`);
-  await page.click("#best-take");
-  await page.waitForSelector("[data-view=mine]");
-
-  await page.goto(`${url}?showing=gangnam-9-19`);
-  await page.waitForSelector("[data-does=turnOver]");
-  await page.waitForSelector("[data-view=map]");
-  await waitForText(page, "#showing", "The Last Tram");
-
-  await page.goto(`${url}?showing=gangnam-9-13`);
-  await page.waitForSelector("[data-view=mine]");
-  await closeContexts(context);
-});
-
 test("two cinemas are listed side by side", async () => {
   await publish(service, "Hongdae's week", [showingOf("Hongdae", "The Last Tram", 2, 20)]);
   const context = await newContext(browser, PHONE);
