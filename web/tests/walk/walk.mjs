@@ -37,6 +37,16 @@ class Walk {
   }
 
   async run() {
+    try {
+      await this.#takeSteps();
+    } catch (error) {
+      throw withSteps(/** @type {Error} */ (error), this);
+    } finally {
+      await this.phone.context.close();
+    }
+  }
+
+  async #takeSteps() {
     await this.world.open();
     await this.others.arriveFirst();
     await this.phone.openTab(this.startPage);
@@ -136,11 +146,7 @@ export async function walk(browser, seed) {
 
   try {
     const phone = await Phone.start(browser, seed, (ticket) => world.fanTickets.add(ticket));
-    const one = new Walk(seed, world, phone);
-    await one
-      .run()
-      .catch((error) => Promise.reject(withSteps(error, one)))
-      .finally(() => phone.context.close());
+    await new Walk(seed, world, phone).run();
   } finally {
     await service.stop();
   }
