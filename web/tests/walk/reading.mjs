@@ -99,18 +99,20 @@ export function aimAt(index) {
   if (!aim()) element.scrollIntoView({ block: "center", inline: "center", behavior: "instant" });
   const point = aim();
 
-  // If the page moves before the tap lands, the rules would judge it by the wrong control.
-  const cancelMiss = (/** @type {Event} */ event) => {
-    const isMiss = !element.contains(/** @type {Node} */ (event.target));
-    Reflect.set(window, "walkMissed", isMiss);
-    if (!isMiss) return;
+  // The page can move or redraw the control before the tap lands. The rules must not judge a tap that it never got.
+  const tap = { hasHit: false };
+  const onClick = (/** @type {Event} */ event) => {
+    if (Reflect.get(window, "walkTap") !== tap) return;
+    tap.hasHit = element.contains(/** @type {Node} */ (event.target));
+    if (tap.hasHit) return;
 
     event.preventDefault();
     event.stopImmediatePropagation();
   };
-  if (point) addEventListener("click", cancelMiss, { capture: true, once: true });
+  Reflect.set(window, "walkTap", tap);
+  addEventListener("click", onClick, { capture: true, once: true });
   return point;
 }
 
-/** Whether the last tap was cancelled, because it did not hit the control that it was aimed at. */
-export const hasMissed = () => Boolean(Reflect.get(window, "walkMissed"));
+/** Whether the last tap on this page did not reach the control that it was aimed at. */
+export const hasMissed = () => Reflect.get(window, "walkTap")?.hasHit === false;

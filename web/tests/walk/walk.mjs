@@ -145,7 +145,7 @@ export async function walk(browser, seed) {
   const world = new World(service, seededRandom(seed), seed % 3 !== 0);
 
   try {
-    const phone = await Phone.start(browser, seed, (ticket) => world.fanTickets.add(ticket));
+    const phone = await Phone.start(browser, seed, (ticket) => world.noteFanTicket(ticket));
     await new Walk(seed, world, phone).run();
   } finally {
     await service.stop();

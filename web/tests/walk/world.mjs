@@ -59,11 +59,13 @@ export const seatsOf = (/** @type {Slot} */ { plan }) =>
 export class World {
   opening = "walk";
   /** The queue tickets that the fan's browser has asked for. @type {Set<string>} */
-  fanTickets = new Set();
+  #fanTickets = new Set();
   /** @type {Slot[]} */
   #slots = [];
   /** @type {Truth | undefined} */
   #truth;
+  /** The log position, and the number of her queue tickets, that `#truth` was read with. */
+  #truthKey = "";
   /** The queue ticket of a visitor who has left. */
   #formerTicket = "";
 
@@ -127,6 +129,11 @@ export class World {
     return { ...showing, starts_at: startsAt.toISOString(), time_zone: "UTC" };
   }
 
+  /** @param {string} ticket */
+  noteFanTicket(ticket) {
+    this.#fanTickets.add(ticket);
+  }
+
   /** @param {string} method @param {string} path @param {object} [body] */
   operate(method, path, body) {
     return this.service.operate(method, `${this.opening}/${path}`, body);
@@ -137,9 +144,12 @@ export class World {
     for (;;) {
       // A repeated join changes nothing, and its response has the writer's position.
       const { as_of: asOf } = await this.operate("PUT", `tickets/${this.#formerTicket}`);
-      if (this.#truth && this.#truth.asOf === asOf) return this.#truth;
+      // On a busy machine, the browser can report her join after the server has recorded it.
+      const key = `${asOf} ${this.#fanTickets.size}`;
+      if (this.#truth && this.#truthKey === key) return this.#truth;
 
       [this.#truth] = await Promise.all([this.#readTruth(asOf), sleep(ADMISSION_BATCH_MS)]);
+      this.#truthKey = key;
     }
   }
 
@@ -157,12 +167,12 @@ export class World {
   /** @param {string} asOf @returns {Promise<Truth>} */
   async #readTruth(asOf) {
     const paths = ["", "/showings?seats_left=true", "/holds", "/bookings"];
-    const ticketPaths = [...this.fanTickets].map((ticket) => `/tickets/${ticket}`);
+    const ticketPaths = [...this.#fanTickets].map((ticket) => `/tickets/${ticket}`);
     const [status, programme, { holds }, { bookings }, ...tickets] = await Promise.all(
       [...paths, ...ticketPaths].map((path) => this.read(path, asOf)),
     );
 
-    const isHers = (/** @type {Purchase} */ { ticket }) => this.fanTickets.has(ticket);
+    const isHers = (/** @type {Purchase} */ { ticket }) => this.#fanTickets.has(ticket);
     const taken = [...holds, ...bookings].filter(({ hold, state }) => state === (hold ? "live" : "booked"));
     const showings = this.#slots.map((slot) => {
       const { cancelled = false } = programme.showings.find((/** @type {Slot} */ it) => it.showing === slot.showing);
