@@ -30,8 +30,17 @@ const PAGE_SCRIPTS: [&str; 3] = ["console/console.js", "openings/openings.js", W
 const WAITING_ROOM_SCRIPT: &str = "waiting-room/waiting-room.js";
 const WAITING_ROOM_PAGE: &str = "waiting-room/waiting-room.html";
 /// What the pages of 0.8.0 and older import on demand. They expect each to be complete in itself.
-const SCRIPTS_FOR_OLDER_PAGES: [&str; 3] =
-    ["waiting-room/story.js", "seats/saved-tickets.js", "venues/venue-room.js"];
+const SCRIPTS_FOR_OLDER_PAGES: [&str; 9] = [
+    "waiting-room/story.js",
+    "seats/saved-tickets.js",
+    "venues/venue-room.js",
+    "languages/de.js",
+    "languages/en.js",
+    "languages/es.js",
+    "languages/ja.js",
+    "languages/ko.js",
+    "languages/zh.js",
+];
 /// What visitors download outside the bundles. Other modules are served as they are written.
 const STANDALONE_SCRIPTS: [&str; 2] = ["shared/file-retry.js", "seats/ticket-worker.js"];
 const BROTLI_QUALITY: i32 = 11;

@@ -1,5 +1,7 @@
 // The Chinese messages of the visitors' pages.
 
+import { historyMessages } from "./history/history-zh.js";
+
 const waitingRoomMessages = {
   joinEarly: "进入候场区",
   opensIn: "距开票",
@@ -383,61 +385,6 @@ const seatWindowMessages = {
   leaveSure: "不预订就离开？",
   leaveText: "座位将开放给其他人，您的位置也会用掉。",
   stay: "留下",
-};
-
-const historyMessages = {
-  why: "记录",
-  title: "您的排队记录",
-  close: "关闭",
-  loading: "请稍候…",
-  unavailable: "暂时无法读取。您的位置保留，请稍后再试。",
-  notYet: (serving, own) =>
-    `还没有叫到您：最后叫到的号码是${serving}，您的号码是${own}。没有人会先于在场的更小号码被叫到。`,
-  receipt: {
-    checked: "本设备保存了您位置的签名凭据，签名正确。日后若记录被更改，任何人都可凭它证明。",
-    unchecked: "本设备保存了您位置的签名凭据。此浏览器无法核对签名。",
-    broken: "您位置的凭据签名不正确。请保存并告知主办方。",
-  },
-  noReceipt: "您有号码后不久，签名凭据会保存在这里。",
-  save: "保存凭据",
-  events: {
-    VisitorJoined: ({ number }) => (number ? `您以${number}号加入队伍。` : "您进入了候场区，早到并无优势。"),
-    TicketMoved: ({ state }) => (state === "left" ? null : "您换了设备，位置不变。"),
-    DrawHeld: ({ number, of }) => number && `抽签结果：${of}人中的第${number}号。`,
-    OpeningOpened: () => "开始售票。",
-    OpeningPaused: () => "主办方暂停了入场，其间没有叫号。",
-    OpeningResumed: () => "已恢复。",
-    OpeningDrained: () => "队伍停止接受新的访客。",
-    OpeningClosed: () => "售票结束。",
-    VisitorsWentAway: () => "您在等待所选影院，或此页面长时间没有响应。您被跳过，但位置保留。",
-    VisitorsReturned: () => "您回到了原来的位置。",
-    VisitorsAdmitted: ({ until }) => `轮到您，可在${until}前入场。在场的更小号码都已先被叫到。`,
-    AdmissionsExpired: ({ state }) =>
-      state === "spent" ? "您再次未及时入场，机会已用完。" : "您未及时入场。位置为您保留到您回来。",
-    VisitorEntered: ({ until }) => `您入场选座，时间到${until}。`,
-    VisitsEnded: ({ state }) => (state === "done" ? "您的选座已结束。" : "您的选座时间已过。"),
-    VisitorsRequeued: () => "您回到了原来的排队位置，等待其他座位。",
-    TicketsAbandoned: () => "您长时间未在线，为让同一网络的其他人排队，您的排队已结束。",
-    VisitorWaitlisted: () => "您加入了候补名单。",
-    TicketsRemoved: ({ reason }) => `主办方已将您移出队伍。原因：${reason}`,
-    VisitorLeft: () => "您放弃了位置。",
-    SeatsHeld: ({ seats, until }) => `座位${seats}为您保留到${until}。`,
-    HoldSwapped: ({ seats }) => `您更改了座位或票种：${seats}。`,
-    HoldExtended: ({ until }) => `付款时间延长到${until}。`,
-    PaymentStarted: () => "您开始付款。",
-    PaymentEnded: () => "付款未完成。",
-    HoldReleased: ({ seats }) => `您释放了${seats}。`,
-    HoldsExpired: ({ seats }) => `付款时间已过，${seats}重新开放。`,
-    BookingConfirmed: ({ seats, reference }) => `座位${seats}已预订${reference && `，编号${reference}`}。`,
-    BookingMoved: ({ seats }) => `座位已改为${seats}。`,
-    CheckedIn: () => "已检票入场。",
-    CheckInUndone: () => "工作人员撤销了一次检票。",
-    CodeReplaced: () => "入场码和预订编号已更换，旧的已失效。",
-    BookingPaid: () => "已在现场付款。",
-    RefundPaid: () => "已退款。",
-    BookingCancelled: ({ seats }) => `座位${seats}已取消。`,
-    RefundDue: () => "付款未能成为预订，款项将退还。",
-  },
 };
 
 /** These override the messages about tickets and seats when the waiting room is for a site behind the gate. */

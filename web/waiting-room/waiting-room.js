@@ -4,6 +4,7 @@
 import { Attention } from "./attention.js";
 import { DeadlineNotice } from "./deadline-notice.js";
 import { DirectEntry } from "./direct-entry.js";
+import { guardAgainstDoubleTaps } from "./double-tap.js";
 import { DrawCheck } from "./draw-check.js";
 import { EntryLink } from "./entry-link.js";
 import { Gate } from "./gate.js";
@@ -35,7 +36,6 @@ import { dress } from "../shared/organiser.js";
 import { Problem, stored } from "../shared/session.js";
 import { called } from "../shared/words.js";
 
-const DOUBLE_MS = 1_000;
 /** For so long a number that was just drawn stands alone. */
 const DRAWN_MS = 15_000;
 /** Where one may still wish for seats. */
@@ -52,6 +52,7 @@ const wakeLock = new WakeLock();
 const directEntry = new DirectEntry();
 const deadlineNotice = new DeadlineNotice();
 const attention = new Attention();
+const markChange = guardAgainstDoubleTaps();
 const visit = new Visit(session, { onStatus, onStoredStatus, onTicket, onHeartbeat: render, onViewHealth, onTrouble: trouble });
 const { place, heartbeat, feed } = visit;
 const refusal = new Refusal(session, () => doing(join));
@@ -82,7 +83,6 @@ let words = null;
 let lastProblem = null;
 let hindrance = null;
 let drawVerdict = null;
-let changedAt = 0;
 let shownPurchase = null;
 /** Whether the visitor saw their seat wish when they joined. One from an earlier visit must not hold seats unasked. */
 let holdsWishAtOnce = false;
@@ -224,7 +224,7 @@ const joinByTap = () => visit.join(hindered, () => {
   if (!gate) directEntry.expect(Date.now());
 });
 
-/** Continues with the queue ticket that `secret` has already joined with. */
+/** Takes a new place, or continues with the one that `secret` has already joined with. */
 async function onNewPlace(secret) {
   await beginAnew(secret);
   holdsWishAtOnce = false;
@@ -291,11 +291,7 @@ const acts = {
   again: () => {
     if (needsRenewal()) return membership.requestClaim(tag, render, { holdsWish: false });
     membership.stopLeaving();
-    return doing(async () => {
-      await beginAnew();
-      holdsWishAtOnce = false;
-      await joinByTap();
-    });
+    return doing(() => onNewPlace());
   },
   enter: () => doing(enter),
   enterAndHold: async () => {
@@ -403,7 +399,7 @@ function render() {
   if (!model.onward && place.isLive && membership.hasGuestsPlace) shown.access = ["", words.guestsPlace];
   venues?.render(shown, tag, words);
   if (document.body.dataset.scene !== shown.name) {
-    changedAt = Date.now();
+    markChange();
     // The visitor may be far down in the programme or a ticket.
     if (shown.call || shown.light === "still") scrollTo(0, 0);
   }
@@ -418,7 +414,7 @@ function render() {
   Object.assign(shown, more);
   document.body.dataset.view = view;
   // After a booking, another hold's button can appear in the same spot.
-  if (shownPurchase && shownPurchase !== seatWindow.own) changedAt = Date.now();
+  if (shownPurchase && shownPurchase !== seatWindow.own) markChange();
   shownPurchase = seatWindow.own;
   const isAtTicket = shown.name === "done" || (view === "mine" && !seatWindow.hasHolds) || (shown.name === "loading" && savedTicket);
   document.body.classList.toggle("at-ticket", Boolean(isAtTicket && (kept.booked || savedTicket)));
@@ -515,12 +511,6 @@ async function start() {
   for (const id of ["main-action", "second-action"]) {
     $(id).addEventListener("click", (event) => acts[event.currentTarget.dataset.does]?.());
   }
-  // The second tap of a double one is for what is not there any more.
-  document.addEventListener("click", (event) => {
-    if (event.detail < 2 || Date.now() - changedAt > DOUBLE_MS) return;
-    event.preventDefault();
-    event.stopPropagation();
-  }, { capture: true });
   $("leave").addEventListener("click", leave);
   $("why").addEventListener("click", openStory);
   $("sound").addEventListener("click", async () => {

@@ -5,9 +5,10 @@ import { readdirSync } from "node:fs";
 import { test } from "node:test";
 
 const languagesFolder = new URL("../../languages/", import.meta.url);
+const languageFiles = readdirSync(languagesFolder).filter((name) => name.endsWith(".js"));
 const translations = Object.fromEntries(
   await Promise.all(
-    readdirSync(languagesFolder).map(async (file) => [
+    languageFiles.map(async (file) => [
       file.replace(".js", ""),
       (await import(new URL(file, languagesFolder))).default,
     ]),
