@@ -124,6 +124,7 @@ why-waited-for-venue = The visitor was waiting for a venue by choice for { $dura
 why-abandoned-while-waiting = The ticket ended during the wait for a venue, under the limit per address.
 why-still-waiting = Until then, the visitor was still waiting for { $venue }.
 why-still-waiting-unstated = Until then, the visitor was still waiting for a venue.
+why-venue-off-sale = From { $time }, nothing was on sale at { $venue }: its showings were over, cancelled, or listed under another venue.
 why-none-came-back = No seats became free at { $venue } during the wait.
 why-came-back =
     { $times ->

@@ -108,6 +108,7 @@ why-waited-for-venue = { $duration } 동안은 본인의 선택으로 극장의 
 why-abandoned-while-waiting = 극장의 좌석을 기다리는 사이 접속지별 한도에 따라 대기표가 종료되었습니다.
 why-still-waiting = 그때까지 { $venue }의 좌석을 기다리고 있었습니다.
 why-still-waiting-unstated = 그때까지 원하는 극장의 좌석을 기다리고 있었습니다.
+why-venue-off-sale = { $time }부터 { $venue }에는 판매 중인 회차가 없었습니다. 회차가 끝났거나 취소되었거나 다른 극장 이름으로 바뀌었습니다.
 why-none-came-back = 기다리는 동안 { $venue }에는 새로 나온 좌석이 없었습니다.
 why-came-back = 기다리는 동안 { $venue }에 좌석이 { $times }번 나왔고, 처음 나온 시각은 { $time }입니다.
 why-came-back-peak = 그때 남은 좌석은 최대 { $free }석이었습니다.

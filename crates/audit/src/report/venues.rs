@@ -39,6 +39,8 @@ pub(super) struct VenueFigures {
     asked_to_wait: u64,
     queuing: u64,
     left_queue: u64,
+    #[serde(skip)]
+    has_showings: bool,
 }
 
 impl VenueFigures {
@@ -46,7 +48,8 @@ impl VenueFigures {
     /// is empty if the sale had only one venue, and nobody chose to wait.
     pub(super) fn all(history: &History) -> Vec<Self> {
         let mut venues = Vec::from_iter(history.venue_totals().iter().filter_map(Self::of));
-        if count_named(&venues) < 2 && history.wait_counts().started == 0 {
+        let named = venues.iter().filter(|it| it.venue.is_some()).count();
+        if named < 2 && history.wait_counts().started == 0 {
             return Vec::new();
         }
 
@@ -72,6 +75,7 @@ impl VenueFigures {
             asked_to_wait: fans(FanOutcome::AskedToWait),
             queuing: fans(FanOutcome::Queuing),
             left_queue: fans(FanOutcome::Left),
+            has_showings: totals.has_showings,
         };
 
         (totals.has_showings || figures.fans > 0 || figures.sold_out_at.is_some()).then_some(figures)
@@ -91,17 +95,15 @@ impl VenueFigures {
     }
 }
 
-fn count_named(venues: &[VenueFigures]) -> usize {
-    venues.iter().filter(|it| it.venue.is_some()).count()
-}
-
 impl ReportPage<'_> {
     /// States how many venues sold out, and how many visitors still waited for one.
     pub(super) fn venues_summary(&self) -> Option<String> {
-        let sold_out = self.venues.iter().filter(|it| it.sold_out_at.is_some()).count();
+        // A renamed venue keeps a row under its former name, but must not count twice.
+        let current = || self.venues.iter().filter(|it| it.venue.is_some() && it.has_showings);
+        let sold_out = current().filter(|it| it.sold_out_at.is_some()).count();
 
         (!self.venues.is_empty()).then(|| {
-            let venues = t!(self, "lead-venues", sold_out = sold_out, venues = count_named(self.venues));
+            let venues = t!(self, "lead-venues", sold_out = sold_out, venues = current().count());
             format!("{venues} {}", t!(self, "lead-still-waiting", n = self.still_waiting_count()))
         })
     }

@@ -102,9 +102,22 @@ impl LocalizedExplainer<'_> {
 
         let series = self.seats_of_venue(venue, from, until);
         let venue = self.venue_name(venue);
+        let off_sale_from = series.iter().rev().take_while(|seats| !seats.is_on_sale).last();
+        let off_sale = off_sale_from.map(|seats| {
+            say!(
+                language,
+                "why-venue-off-sale",
+                venue = venue.as_str(),
+                time = self.format_time(seats.when.at, until.at)
+            )
+        });
+
         let Some((first, peak)) = increases(&series).next().zip(increases(&series).max_by_key(|it| it.all()))
         else {
-            return Some(say!(language, "why-none-came-back", venue = venue));
+            return Some(join_sentences([
+                Some(say!(language, "why-none-came-back", venue = venue)),
+                off_sale,
+            ]));
         };
 
         let times = increases(&series).count();
@@ -113,6 +126,7 @@ impl LocalizedExplainer<'_> {
             Some(say!(language, "why-came-back", venue = venue, times = times, time = time)),
             Some(say!(language, "why-came-back-peak", free = peak.all())),
             (peak.reserved > 0).then(|| say!(language, "why-came-back-reserved", reserved = peak.reserved)),
+            off_sale,
         ]))
     }
 

@@ -57,6 +57,11 @@ impl ChainSale {
         self.sale.submit(staff(), Command::AddShowing { showing: serde_json::from_value(showing).unwrap() });
     }
 
+    /// Changes Gangnam's only showing.
+    fn change_gangnam(&mut self, patch: ShowingPatch) {
+        self.sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    }
+
     /// Adds a statement to the last record.
     fn state(&mut self, venue: Option<&str>) {
         set_venue(self.sale.log.last_mut().unwrap(), venue);

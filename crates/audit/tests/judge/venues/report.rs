@@ -6,6 +6,7 @@ use usher_audit::report::ReportOptions;
 use usher_audit::what_if::{RuleOverrides, SaleOutcome};
 use usher_events::ids::Ticket;
 use usher_log::record::StoredRecord;
+use usher_opening::ShowingPatch;
 use usher_testing::small_sale::small_sale;
 
 use super::{ChainSale, sale_with_every_outcome};
@@ -141,4 +142,15 @@ fn what_if_frees_the_slot_of_a_fan_who_chose_to_wait_without_entering() {
     let history = valid_history(&chain.log());
     let simulated = SaleOutcome::simulate(&history, &RuleOverrides::default());
     assert_eq!(simulated.most_waited_ms, SaleOutcome::actual(&history).most_waited_ms);
+}
+
+#[test]
+fn a_sold_out_venue_that_is_renamed_counts_once() {
+    let mut chain = sale_with_every_outcome();
+    chain.change_gangnam(ShowingPatch {
+        venue: Some(Some("Gangnam Central".to_owned())),
+        ..ShowingPatch::default()
+    });
+
+    assert_contains_all(&reports(&chain.log())[0], &["1 of 3 venues sold out."]);
 }

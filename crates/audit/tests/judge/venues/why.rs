@@ -262,3 +262,15 @@ fn explanations_of_seats_and_bookings_name_the_venue_and_the_film_beside_the_sho
     assert_contains_all(&booking, &["A5 (evening: Gangnam, Dune)"]);
     assert_contains_all(&ambiguous, &["evening/A1 (Gangnam, Dune), s2/A1 (Hongdae, Dune)"]);
 }
+
+#[test]
+fn a_wait_for_a_venue_whose_showings_are_cancelled_says_that_nothing_was_on_sale() {
+    let (mut chain, _) = ChainSale::with_gangnam_sold_out(json!({}));
+    let fan = chain.arrive_and_wait(GANGNAM);
+    assert_story(&chain, fan, &["!nothing was on sale"]);
+
+    chain.sale.wait(10);
+    chain.change_gangnam(ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() });
+
+    assert_story(&chain, fan, &["Chose to wait for Gangnam", "nothing was on sale at Gangnam"]);
+}
