@@ -3,6 +3,7 @@
 import { HoldSchedule } from "./hold-schedule.js";
 import { Holds } from "./holds.js";
 import { Purchase } from "./purchase.js";
+import { seatsInNotice } from "./purchase-news.js";
 import { Problem } from "../shared/session.js";
 import { clearFragment, redirectWithPass, ticketCode } from "../shared/onward.js";
 
@@ -25,10 +26,6 @@ export class Checkout {
   /** Whether tickets that this device has only a code for are still to be loaded. */
   get isFinding() {
     return !this.#hasFoundAll && Boolean(ticketCode() || this.session.recall("codes")?.length);
-  }
-
-  #seatNames(holdRecord) {
-    return new Purchase(this.page, holdRecord, this.page.auditorium).names;
   }
 
   /** Runs `action` unless another one is in progress. A refusal is shown as a notice, unless `onRefused` handles it. */
@@ -117,7 +114,7 @@ export class Checkout {
     this.#loadDoorCode(holdRecord);
     await this.page.onTicket(holdRecord.booking.as_of ?? holdRecord.asOf);
     this.page.update();
-    const bookedNow = (words) => words.bookedNow(this.#seatNames(holdRecord));
+    const bookedNow = (words) => words.bookedNow(seatsInNotice(this.page, holdRecord));
     // The page goes on to the next hold, which must not look like a booking that failed.
     if (this.holds.live.length > 0) this.page.notice(bookedNow);
     else this.page.say(bookedNow(this.page.words));
@@ -217,7 +214,7 @@ export class Checkout {
       sinceExpiryMs < -MAX_CLOCK_SKEW_MS || this.page.auditorium.showingOf(holdRecord.showing)?.cancelled;
     if (holdRecord.state === "released" || isCutShort) this.holds.rememberLost(holdRecord);
     else if (previousState === "live" || holdRecord.wasPaying)
-      this.page.notice((words) => words.expired(this.#seatNames(holdRecord)));
+      this.page.notice((words) => words.expired(seatsInNotice(this.page, holdRecord)));
   }
 
   /** Takes over what another tab has held, booked or released. */

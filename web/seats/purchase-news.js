@@ -13,6 +13,20 @@ import { called as titleInLanguage } from "../shared/words.js";
 
 const $ = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
+/** @param {string} tag @param {any} showing */
+const filmAndTime = (tag, showing) => `${titleInLanguage(tag, showing)} · ${formatStart(tag, showing)}`;
+
+/** Names a hold's seats in a notice. Another showing's hold may have seats of the same names, so then the showing follows.
+ * @param {any} page The seat window's controller. @param {HoldRecord} record */
+export function seatsInNotice(page, record) {
+  const { auditorium, checkout, tag } = page;
+  const { names } = new Purchase(page, record, auditorium);
+  const showing = auditorium.showingOf(record.showing);
+  const hasOthers = checkout.holds.live.some((/** @type {HoldRecord} */ hold) => hold.showing !== record.showing);
+
+  return showing && hasOthers ? `${names} (${filmAndTime(tag, showing)})` : names;
+}
+
 export class PurchaseNews {
   #page;
   /** What screen readers were last told. */
@@ -46,10 +60,9 @@ export class PurchaseNews {
     if (!lost) return setText($("hold-lost"), null);
     // In the seat window, the hall itself reports a cancelled showing.
     const isCancelled = scene !== "inside" && auditorium.showingOf(lost.showing)?.cancelled;
-    const { names } = new Purchase(this.#page, lost, auditorium);
     const sentences = [
       isCancelled && words.showingCancelled,
-      words.holdLost(names),
+      words.holdLost(seatsInNotice(this.#page, lost)),
       lost.wasPaying && words.payingLate,
     ];
     showNotice($("hold-lost"), sentences.filter(Boolean).join(" "));
@@ -63,7 +76,7 @@ export class PurchaseNews {
     const records = isInHeadline ? [] : wallet.cancelledByOthers;
     const names = records.map(({ showing: id, booking }) => {
       const showing = auditorium.showingOf(id);
-      return showing ? `${titleInLanguage(tag, showing)} · ${formatStart(tag, showing)}` : booking.reference;
+      return showing ? filmAndTime(tag, showing) : booking.reference;
     });
     const dismiss = () => {
       for (const record of wallet.cancelledByOthers) wallet.dismiss(record);

@@ -30,6 +30,8 @@ const en = {
   /** @param {string} venue */
   cancelled: (venue) => `All showings at ${venue} are cancelled`,
   /** @param {string} venue */
+  unlisted: (venue) => `${venue} is no longer listed under this name`,
+  /** @param {string} venue */
   seatsBack: (venue) => `${venue} has seats again`,
   backInLine: "You are back in line",
   returningText:
@@ -66,6 +68,7 @@ const ko = {
   resume: "대기열로 돌아가기",
   resumeText: "다른 극장을 고르려면 대기열에 복귀하세요. 기존 번호로는 어느 극장에서든 새 좌석이 나와야 호출됩니다.",
   cancelled: (venue) => `${venue} 상영이 모두 취소되었습니다`,
+  unlisted: (venue) => `${venue} 이름의 극장은 더 이상 목록에 없습니다`,
   seatsBack: (venue) => `${venue}에 좌석이 나왔습니다`,
   backInLine: "대기열에 복귀했습니다",
   returningText: "기존 번호 그대로입니다. 어느 극장에서든 새 좌석이 나오면 호출됩니다. 화면을 켜 두세요.",
@@ -100,6 +103,7 @@ const ja = {
   resume: "列に戻る",
   resumeText: "ほかの劇場を選ぶ場合は列に戻れます。今の番号では、いずれかの劇場で席が戻るまで呼ばれません。",
   cancelled: (venue) => `${venue}の上映はすべて中止になりました`,
+  unlisted: (venue) => `${venue}という名前の劇場は一覧にありません`,
   seatsBack: (venue) => `${venue}に空席が出ました`,
   backInLine: "列に戻りました",
   returningText: "元の番号のままです。いずれかの劇場で座席が戻るとお呼びします。画面をつけたままにしてください。",
@@ -132,6 +136,7 @@ const zh = {
   resume: "回到队列",
   resumeText: "您可以回到队列改选其他影院。使用现有号码，要等任一影院有座位退回才会轮到您。",
   cancelled: (venue) => `${venue}的所有场次已取消`,
+  unlisted: (venue) => `列表中已没有名为${venue}的影院`,
   seatsBack: (venue) => `${venue}又有座位了`,
   backInLine: "您已回到队列",
   returningText: "您的号码不变。任一影院有座位退回时就会叫到您。请保持屏幕常亮。",
@@ -164,6 +169,7 @@ const de = {
   resumeText:
     "Sie können sich wieder für jedes Kino anstellen. Mit Ihrer Nummer werden Sie erst aufgerufen, wenn irgendwo ein Platz frei wird.",
   cancelled: (venue) => `Alle Vorstellungen im ${venue} sind abgesagt`,
+  unlisted: (venue) => `${venue} wird unter diesem Namen nicht mehr geführt`,
   seatsBack: (venue) => `${venue} hat wieder Plätze`,
   backInLine: "Sie stehen wieder an",
   returningText:
@@ -200,6 +206,7 @@ const es = {
   resumeText:
     "Puedes volver a la cola para cualquier cine. Con tu número, solo te llamaremos cuando se libere un asiento en alguno.",
   cancelled: (venue) => `Se han cancelado todas las sesiones de ${venue}`,
+  unlisted: (venue) => `${venue} ya no figura con este nombre`,
   seatsBack: (venue) => `Vuelve a haber asientos en ${venue}`,
   backInLine: "Vuelves a estar en la cola",
   returningText:

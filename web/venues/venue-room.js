@@ -1,12 +1,13 @@
 // @ts-check
-// What the waiting room adds in a sale at several venues: the state of the visitor's cinema, and waiting for it. This
-// script is bundled on its own, so it shares no module state or class with the page.
+// What the waiting room adds in a sale at several venues: the state of the visitor's cinema, and waiting for it. The page
+// of 0.8.0 gets this script as a bundle of its own, so it must share no module state or class with the page.
 
 import { ADMISSION_DELAY_MS, isNewcomerFaster, noteReturn, swapPlace } from "./new-place.js";
 import { roomMessages } from "./room-messages.js";
+import { nameKey } from "./venue-name.js";
 import { VenueProgramme } from "./venue-programme.js";
 import { VenueSeats } from "./venue-seats.js";
-import { VenueWatcher } from "./venue-watcher.js";
+import { VenueWatcher, seatsFor } from "./venue-watcher.js";
 import { returningScene, watchingScene } from "./wait-scenes.js";
 import { element, fill as renderIfChanged } from "../seats/element.js";
 import { chooseVenue } from "../shared/chosen-venue.js";
@@ -132,6 +133,7 @@ export class VenueRoom {
     const { venue = "" } = this.venue ?? {};
     const showing = programme.isOpen ? undefined : auditorium.showingOf(auditorium.showing);
     const target = { venue, hall: showing?.hall ?? showing?.plan ?? null, wheelchair: this.#seats.wheelchair };
+    const wasSoldOut = Boolean(this.venue && this.#isSoldOut(this.venue));
 
     if (
       !(await confirm(
@@ -145,7 +147,13 @@ export class VenueRoom {
 
     // The programme opens at the visitor's cinema when they are called for it.
     chooseVenue(venue);
-    run(async (onRetry) => this.#watcher.start(target, await this.#watcher.read(venue), onRetry));
+    run(async (onRetry) => {
+      const counts = await this.#watcher.read(venue);
+
+      // Seats that came back while she read the question would not end her wait, so she keeps her turn for them.
+      if (wasSoldOut && counts && seatsFor(counts, { ...target, hall: null }) > 0) return void this.#seats.reload();
+      await this.#watcher.start(target, counts, onRetry);
+    });
   }
 
   /** Swaps a skipped guest's number for a new place. @param {OnRetry} onRetry */
@@ -168,11 +176,15 @@ export class VenueRoom {
     const { visit, onChange } = this.#page;
     const { awaited: wait, ticket, hasDeclined } = visit.place;
     const hasAsked = wait?.phase === "resumed" && !wait.hasSeats && !wait.hasLostSeats;
+    if (!ticket) return;
 
-    if (!hasAsked || !hasDeclined || ticket?.state !== "waiting") {
+    if (!hasAsked || !hasDeclined || ticket.state !== "waiting") {
       this.#returned = null;
+      if (visit.session.recall("returned")) visit.session.forget("returned");
     } else if (!this.#returned) {
-      this.#returned = noteReturn(visit.status, Date.now());
+      // A reload must not forget who has passed her since.
+      this.#returned = visit.session.recall("returned") ?? noteReturn(visit.status, Date.now());
+      visit.session.remember("returned", this.#returned);
       setTimeout(() => visit.refreshTicket().then(onChange), ADMISSION_DELAY_MS);
     }
   }
@@ -233,7 +245,7 @@ export class VenueRoom {
 
   /** @param {Venue | undefined} venue @param {string} scene */
   #renderNews(venue, scene) {
-    const { programme, visit } = this.#page;
+    const { auditorium, programme, visit } = this.#page;
     const words = roomMessages[this.#tag];
     const isShown = Boolean(venue && this.#isSoldOut(venue) && !visit.status.sold_out);
     const isAboveProgramme = programme.isOpen && scene !== "watching";
@@ -247,7 +259,10 @@ export class VenueRoom {
     const { venues, region } = this.#seats.alternativesTo(venue);
     const count = number(this.#tag, venues.length);
     const soldOut = this.#seats.hasSpaces(venue) ? words.onlySpaces : words.soldOut;
-    const title = (this.#seats.find(venue.venue) ? soldOut : words.cancelled)(venue.venue);
+    // No showing names a venue that staff have renamed.
+    const isNamed = auditorium.showings.some((showing) => nameKey(showing.venue) === nameKey(venue.venue));
+    const gone = isNamed ? words.cancelled : words.unlisted;
+    const title = (this.#seats.find(venue.venue) ? soldOut : gone)(venue.venue);
     const others = region ? words.othersIn(count, region) : words.others(count);
     const text = [!["open", "inside"].includes(scene) && words.placeCounts, others].filter(Boolean).join(" ");
     // While the visitor waits for their cinema, no programme names the others.

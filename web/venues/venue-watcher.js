@@ -42,7 +42,7 @@ const MAX_MISSING_ROUTES = 10;
 export const usableSeats = (seats, wheelchair) => (wheelchair ? seats?.seats_left : seats?.available) ?? 0;
 
 /** @param {Counts} counts @param {Target} target */
-function seatsFor({ venues: [venue] }, { hall, wheelchair }) {
+export function seatsFor({ venues: [venue] }, { hall, wheelchair }) {
   const seats = hall ? venue?.halls.find((each) => nameKey(each.hall) === nameKey(hall)) : venue;
   return usableSeats(seats, wheelchair);
 }

@@ -9,6 +9,7 @@ import {
   getJson,
   newContext,
   openPage,
+  pollOpening,
   startBrowserAndService,
   waitForScene,
   waitForState,
@@ -21,9 +22,9 @@ import { SMALL_PHONE } from "./phone-fixtures.mjs";
 
 const { service, browser } = await startBrowserAndService();
 
-/** Enters for Riverside and waits for it. `stated` collects her entries and declines.
+/** Enters for Riverside, and taps the button to wait for it. `stated` collects her entries and declines.
  * @param {string} opening @param {string} [fragment] */
-async function waitForRiverside(opening, fragment = "") {
+async function askToWait(opening, fragment = "") {
   const context = await newContext(browser, { ...SMALL_PHONE, reducedMotion: "reduce" });
   const page = /** @type {Page} */ (
     await openPage(context, `${service.base}/openings/${opening}?showing=riverside&join=false${fragment}`)
@@ -46,10 +47,43 @@ async function waitForRiverside(opening, fragment = "") {
   const { ticket } = await (await joined).json();
   await waitForScene(page, "inside");
   await page.click("[data-does=waitForVenue]");
-  await page.click("#confirm-go");
-  await waitForScene(page, "watching");
+  await page.waitForSelector("#confirm-go");
   return { context, page, stated, ticketPath: `/tickets/${ticket}` };
 }
+
+/** @param {string} opening @param {string} [fragment] */
+async function waitForRiverside(opening, fragment) {
+  const fan = await askToWait(opening, fragment);
+  await fan.page.click("#confirm-go");
+  await waitForScene(fan.page, "watching");
+  return fan;
+}
+
+test("a fan keeps her turn if seats come back to her cinema before she confirms that she will wait", async () => {
+  const { opening, booking } = await nationalSale(service, { capacity: 1 });
+  const { context, page, stated } = await askToWait(opening);
+  await service.operate("DELETE", `${opening}/bookings/${booking}`);
+  await pollOpening(service, opening, "/venues?venue=Riverside", ({ venues }) => venues[0].available > 0);
+
+  const counted = page.waitForResponse(/venues\?venue=Riverside/);
+  await page.click("#confirm-go");
+  await counted;
+  await page.waitForSelector("#venue-news", { state: "hidden" });
+  await page.waitForSelector("[data-does=waitForVenue]", { state: "hidden" });
+
+  assert.deepEqual(stated, ["entry?venue=Riverside"]);
+  await closeContexts(context);
+});
+
+test("a fan who waits for a cinema that is renamed is not told that its showings are cancelled", async () => {
+  const { opening } = await nationalSale(service, { capacity: 1 });
+  const { context, page } = await waitForRiverside(opening);
+
+  await service.operate("PATCH", `${opening}/showings/riverside`, { venue: "Riverside Central" });
+
+  await waitForText(page, "#venue-news", "Riverside is no longer listed under this name");
+  await closeContexts(context);
+});
 
 test("a fan whose returned seats are sold before her turn goes back to waiting for her cinema", async () => {
   const { opening, booking } = await nationalSale(service, { capacity: 1 });

@@ -79,7 +79,7 @@ test("with holds in two showings, the only main button books the one that the he
   await waitForText(secondTab, "#caption", /Paper Moons.*B2/);
 
   await page.click("#held [name^=confirm]");
-  await waitForText(page, "#seat-notice", "Booked: B2");
+  await waitForText(page, "#seat-notice", "Booked: B2 (Paper Moons");
   const { bookings } = await pollOpening(service, opening, "/bookings", (found) => found.bookings.length > 0);
   assert.deepEqual(
     bookings.map((/** @type {any} */ { showing }) => showing),
