@@ -80,7 +80,7 @@ impl Sale {
     fn hold(&mut self, showing: &str, seats: &[&str]) {
         self.log(
             "SeatsHeld",
-            json!({"hold": ID, "ticket": ANN, "showing": showing, "seats": seats, "expires_at": 0}),
+            json!({"hold": ID, "ticket": ANN, "showing": showing, "seats": seats, "expires_at": 0, "leave_by": 0}),
         );
     }
 

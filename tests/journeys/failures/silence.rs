@@ -11,7 +11,7 @@ use crate::support::roles::RoleProcesses;
 use crate::support::sale::opening_per_partition;
 use crate::support::servers::Deployment;
 
-const POSTGRES_VIEW_COUNT: usize = 7;
+const POSTGRES_VIEW_COUNT: usize = 8;
 
 /// Starts roles whose database connections stall when the views commit a join. Also returns that join's
 /// partition and position.

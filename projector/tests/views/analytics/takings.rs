@@ -146,7 +146,8 @@ async fn the_documented_query_finds_the_sell_out_of_a_hall_whose_house_seats_sta
 
     // One of the five seats is sold, and the query allows for four house seats.
     let database = database_with(&sale).await;
-    let found = run_documented_query(&database, "apart from its house seats?", &["showing", "minutes"]).await;
-    assert_eq!(found, json!([["evening", 2]]));
+    let found =
+        run_documented_query(&database, "apart from its house seats?", &["showing", "within_minutes"]).await;
+    assert_eq!(found, json!([["evening", 3]]));
     database.remove().await;
 }
