@@ -54,7 +54,7 @@ fn random_showing(rng: &mut StdRng, id: &str) -> Showing {
     Showing {
         title: TITLES.choose(rng).unwrap().0.into(),
         region: region.map(Into::into),
-        plan: PlanName::new(*HALLS.choose(rng).unwrap()).unwrap(),
+        plan: PlanName::new(HALLS.choose(rng).unwrap()).unwrap(),
         starts_at,
         ends_at: Some(starts_at.plus_s(7_200)),
         ..showing_at(venue, id, 0)
