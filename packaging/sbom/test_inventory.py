@@ -29,7 +29,9 @@ class InventoryTest(unittest.TestCase):
         pinned = json.loads((REPOSITORY / "packaging/package.json").read_text())["devDependencies"]
         for crate in crates:
             for library in rules.libraries_in(crate):
-                self.assertRegex(library.read_version(crate), r"^\d+\.\d+\.\d+")
+                # zlib leaves out a patch number of 0.
+                version = r"^\d+\.\d+" if library.name == "zlib" else r"^\d+\.\d+\.\d+"
+                self.assertRegex(library.read_version(crate), version)
                 self.assertEqual(set(library.notices) - set(crate.files), set())
                 if library.npm:
                     self.assertEqual(pinned[library.npm], library.read_version(crate), "update packaging/package.json")
