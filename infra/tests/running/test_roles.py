@@ -65,7 +65,10 @@ def test_rate_limit_is_per_client_address_and_ignores_a_spoofed_forwarded_for(op
 
 def test_cost_model_matches_the_real_size_of_the_waiting_room_page(prod: Deployment) -> None:
     page = request("GET", f"{prod.url}/openings/concert").body
-    paths = ["/openings/concert", *set(re.findall(r'(?:src|href)="(/web/[^"]+)"', page.decode()))]
+    linked = set(re.findall(r'(?:src|href)="(/web/[^"]+)"', page.decode()))
+    # The page links all its parts, of which a waiting visitor loads one language and the seat window.
+    loaded = [path for path in linked if not re.search(r"/parts/(?!(en|seats|programme-view)\.)", path)]
+    paths = ["/openings/concert", *loaded]
     sent = [request("GET", prod.url + path, headers={"Accept-Encoding": "br"}).body for path in paths]
     measured = (len(sent), sum(map(len, sent)) / 1000)
     modelled = re.search(r"PAGE_REQUESTS, PAGE_KB = (\d+), (\d+)", (INFRA / "costs").read_text())
