@@ -34,7 +34,7 @@ locals {
     for role, mib in local.memory_needed : "tasks.${role}.memory to at least ${mib}" if var.sizes[role].memory < mib
   ]
   # The cost model's peak for a crowd that arrives within ten minutes: the last arrivals, plus the polls of everyone else.
-  edge_requests_per_second = ceil(0.07 * local.visitors)
+  edge_requests_per_second = ceil(0.08 * local.visitors)
 }
 
 check "database_has_enough_connections" {
