@@ -6,6 +6,7 @@ use std::convert::identity;
 use std::io;
 use std::time::Duration;
 
+use sqlx::pool::PoolConnectionMetadata;
 use sqlx::postgres::{PgConnectOptions, PgConnection, PgPool, PgPoolOptions};
 use sqlx::{Connection, Error, Row};
 use tokio::time::{Instant, sleep, timeout};
@@ -13,15 +14,17 @@ use usher_reach::database::{Database, connect_options, timeout_error, with_respo
 use usher_reach::internal::PooledConnection;
 use usher_reach::rotation::Rotating;
 
-/// Timeout for the ping before a connection is used. It is short so that a caller can discard several dead
+/// Timeout for the check before a connection is used. It is short so that a caller can discard several dead
 /// connections and still succeed.
-const ACQUIRE_PING_TIMEOUT: Duration = Duration::from_secs(2);
-/// Timeout for the ping after a connection was used, when the server may still be rolling back.
-const RELEASE_PING_TIMEOUT: Duration = Duration::from_secs(5);
-/// How long a connection to a read-only server stays in the pool. After a failover that server may be the demoted
-/// primary, and only a new connection finds the promoted one. Such connections are not rejected outright, because a
-/// process that only reads may be given a replica on purpose.
-const READ_ONLY_LIFETIME: Duration = Duration::from_secs(5);
+const CHECK_TIMEOUT: Duration = Duration::from_secs(2);
+/// sqlx pings a connection when it returns to the pool. It is pinged again only if it has been idle for this long.
+const MAX_UNCHECKED_IDLE_TIME: Duration = Duration::from_millis(500);
+/// How often a connection is asked whether its server is read-only. After a failover that server may be the demoted
+/// primary, and only a new connection finds the promoted one. A new connection is not asked, because a process that
+/// only reads may be given a replica on purpose.
+const READ_ONLY_CHECK_INTERVAL: Duration = Duration::from_secs(5);
+/// How long a read-only check stays due, for a connection that was in use when it became due.
+const READ_ONLY_CHECK_WINDOW: Duration = Duration::from_millis(250);
 
 /// How many times two connections are asked for their backend process id to detect a pooler. Another client
 /// can distort a single probe.
@@ -48,9 +51,7 @@ pub fn database(server: Rotating<PgConnectOptions>, connections: u32) -> Databas
         })
         // Ping with our own timeout below, because the pool's built-in connection test has none.
         .test_before_acquire(false)
-        .before_acquire(|connection, metadata| Box::pin(is_reusable(connection, metadata.age)))
-        // For callers that take sqlx's own connection type instead of a `PooledConnection`.
-        .after_release(|connection, _| Box::pin(responds_to_ping(connection, RELEASE_PING_TIMEOUT)));
+        .before_acquire(|connection, metadata| Box::pin(is_reusable(connection, metadata)));
     Database::new(server, pool)
 }
 
@@ -87,18 +88,39 @@ async fn backend_pid(connection: &mut PgConnection) -> Result<String, Error> {
     sqlx::raw_sql("SELECT pg_backend_pid()::text").fetch_one(connection).await?.try_get(0)
 }
 
-/// Checks an idle connection of the given `age`, in one round trip.
-async fn is_reusable(connection: &mut PgConnection, age: Duration) -> Result<bool, Error> {
-    if age < READ_ONLY_LIFETIME {
-        return responds_to_ping(connection, ACQUIRE_PING_TIMEOUT).await;
+/// Checks a connection before it is used, in at most one round trip.
+async fn is_reusable(connection: &mut PgConnection, metadata: PoolConnectionMetadata) -> Result<bool, Error> {
+    match ConnectionCheck::due(metadata.age, metadata.idle_for) {
+        None => Ok(true),
+        Some(ConnectionCheck::Ping) => {
+            Ok(matches!(timeout(CHECK_TIMEOUT, connection.ping()).await, Ok(Ok(()))))
+        }
+        Some(ConnectionCheck::ReadOnly) => {
+            let setting = sqlx::raw_sql("SHOW transaction_read_only").fetch_all(connection);
+            let Ok(Ok(rows)) = timeout(CHECK_TIMEOUT, setting).await else { return Ok(false) };
+            Ok(rows.first().is_some_and(|row| matches!(row.try_get::<&str, _>(0), Ok("off"))))
+        }
     }
-    let setting = sqlx::raw_sql("SHOW transaction_read_only").fetch_all(connection);
-    let Ok(Ok(rows)) = timeout(ACQUIRE_PING_TIMEOUT, setting).await else { return Ok(false) };
-    Ok(rows.first().is_some_and(|row| matches!(row.try_get::<&str, _>(0), Ok("off"))))
 }
 
-async fn responds_to_ping(connection: &mut PgConnection, within: Duration) -> Result<bool, Error> {
-    Ok(matches!(timeout(within, connection.ping()).await, Ok(Ok(()))))
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum ConnectionCheck {
+    Ping,
+    ReadOnly,
+}
+
+impl ConnectionCheck {
+    /// sqlx keeps no state of ours with a connection, so the read-only check is due whenever the connection's `age`
+    /// reaches a multiple of the interval.
+    fn due(age: Duration, idle_for: Duration) -> Option<Self> {
+        let since_multiple_ms = age.as_millis() % READ_ONLY_CHECK_INTERVAL.as_millis();
+        let is_read_only_due = since_multiple_ms < (idle_for + READ_ONLY_CHECK_WINDOW).as_millis();
+
+        if age >= READ_ONLY_CHECK_INTERVAL && is_read_only_due {
+            return Some(Self::ReadOnly);
+        }
+        (idle_for >= MAX_UNCHECKED_IDLE_TIME).then_some(Self::Ping)
+    }
 }
 
 /// A connection's session on the server, for work that may take longer than any response timeout.
@@ -165,6 +187,43 @@ impl Drop for CancellableConnection {
     fn drop(&mut self) {
         if !self.is_released {
             self.connection.close_on_drop();
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the checks, with their times, of a connection that is used for `busy_ms` after each `idle_ms`.
+    fn checks_in_a_minute(busy_ms: u64, idle_ms: u64) -> Vec<(u64, Option<ConnectionCheck>)> {
+        let times = (1..).map(|nth| nth * (busy_ms + idle_ms)).take_while(|at| *at <= 60_000);
+        let check = |at| ConnectionCheck::due(Duration::from_millis(at), Duration::from_millis(idle_ms));
+        times.map(|at| (at, check(at))).collect()
+    }
+
+    #[test]
+    fn a_busy_connection_is_rarely_checked() {
+        let checks = checks_in_a_minute(1, 9);
+        let checked = checks.iter().filter(|(_, check)| check.is_some()).count();
+        assert!(checked * 15 < checks.len(), "{checked} of {}", checks.len());
+    }
+
+    #[test]
+    fn a_connection_that_has_been_idle_is_always_checked() {
+        for idle_ms in [500, 1_000, 7_000] {
+            assert!(checks_in_a_minute(1, idle_ms).iter().all(|(_, check)| check.is_some()), "{idle_ms}");
+        }
+    }
+
+    #[test]
+    fn every_connection_is_asked_about_a_demoted_primary_at_its_first_use_after_five_seconds() {
+        for (busy_ms, idle_ms) in [(1, 0), (200, 0), (3, 94), (1, 999), (10, 3_000), (1, 7_000)] {
+            let checks = checks_in_a_minute(busy_ms, idle_ms);
+            for due_at in (5_000..50_000).step_by(5_000) {
+                let (_, check) = checks.iter().find(|(at, _)| *at >= due_at).unwrap();
+                assert_eq!(*check, Some(ConnectionCheck::ReadOnly), "{busy_ms} + {idle_ms} at {due_at}");
+            }
         }
     }
 }
