@@ -1,8 +1,10 @@
 //! Routes for door codes: the signed QR codes that guests show at the door.
 
+use std::fmt::Write;
+
 use axum::extract::State;
 use axum::response::{ErrorResponse, Response};
-use qrcode::{Color, EcLevel, QrCode};
+use fast_qr::{ECL, QRBuilder, QRCode};
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{BookingId, OpeningId, SeatId, ShowingId};
 use usher_events::plan::{Money, SeatLabel};
@@ -72,9 +74,8 @@ fn sign_door_code(
 fn render_qr(code: &str) -> Result<(String, usize), Problem> {
     // Use the lowest error correction: a screen cannot be damaged like paper, and a smaller code scans
     // faster.
-    let drawn = QrCode::with_error_correction_level(code, EcLevel::L).map_err(Problem::internal)?;
-    let size = drawn.width();
-    Ok((qr_svg_path(&drawn.to_colors(), size), size))
+    let drawn = QRBuilder::new(code).ecl(ECL::L).build().map_err(Problem::internal)?;
+    Ok((qr_svg_path(&drawn), drawn.size))
 }
 
 /// A booking's door code.
@@ -95,13 +96,14 @@ struct DoorCodeResponse {
 }
 
 /// Builds an SVG path with one horizontal line for each run of dark QR modules.
-fn qr_svg_path(modules: &[Color], size: usize) -> String {
+fn qr_svg_path(code: &QRCode) -> String {
     let mut path = String::new();
-    for (y, row) in modules.chunks(size).enumerate() {
+    for y in 0..code.size {
         let mut x = 0;
-        for run in row.chunk_by(|a, b| a == b) {
-            if run[0] == Color::Dark {
-                path.push_str(&format!("M{x} {y}.5h{}", run.len()));
+        for run in code[y].chunk_by(|a, b| a.value() == b.value()) {
+            if run[0].value() {
+                // Writing to a string cannot fail.
+                let _ = write!(path, "M{x} {y}.5h{}", run.len());
             }
             x += run.len();
         }
