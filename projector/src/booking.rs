@@ -7,7 +7,7 @@ mod description;
 mod filter;
 mod hall;
 pub mod memory;
-mod names;
+pub(crate) mod names;
 pub(crate) mod payments;
 #[cfg(feature = "servers")]
 pub mod postgres;
@@ -254,6 +254,30 @@ pub trait BookingReader: Send + Sync + 'static {
         partition: Partition,
         hold: HoldId,
     ) -> Result<AsOf<Option<HoldView>>, ViewError>;
+
+    /// Like [`Self::hold`], with the plan that the hold's seats belong to, even if its showing has moved to another one
+    /// since. Any release may change this method.
+    #[doc(hidden)]
+    async fn hold_with_plan(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        hold: HoldId,
+    ) -> Result<AsOf<Option<(HoldView, Option<PlanName>)>>, ViewError> {
+        names::read_hold_with_plan(self, opening, partition, hold).await
+    }
+
+    /// Like [`Self::booking`], with its showing's plan. Any release may change this method.
+    #[doc(hidden)]
+    async fn booking_with_plan(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        booking: BookingId,
+    ) -> Result<AsOf<Option<(BookingView, Option<PlanName>)>>, ViewError> {
+        let found = self.booking(opening, partition, booking).await?;
+        names::with_plan_of_booking(self, opening, partition, found).await
+    }
 
     /// Returns a booking by id.
     async fn booking(

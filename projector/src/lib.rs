@@ -61,6 +61,7 @@ pub const ANALYST: &str = "usher_analyst";
 /// Items for the workspace's other crates. Any release may change them.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::booking::names::with_plan_of_booking;
     pub use crate::booking::payments::{refund_payment_place, sale_payment};
     #[cfg(feature = "servers")]
     pub use crate::demand::PostgresDemand;

@@ -11,7 +11,7 @@ use usher_events::prices::Fares;
 use usher_log::Partition;
 use usher_log::partition::partition_of;
 
-use super::{BookingReader, HoldView, RefundFilter, RefundView};
+use super::{BookingReader, BookingView, HoldView, RefundFilter, RefundView};
 use crate::page::Paging;
 use crate::store::{AsOf, ViewError};
 
@@ -146,16 +146,7 @@ impl SeatNames {
         opening: &OpeningId,
         hold: &HoldView,
     ) -> Result<Option<Arc<NamedHall>>, ViewError> {
-        let partition = self.partition_of(opening);
-        let plan = match &hold.former_plan {
-            Some(plan) => Some(plan.clone()),
-            None => {
-                let current = self.bookings.plan_of(opening, partition, &hold.showing).await?.value;
-                // The showing may have moved after `hold` was read. If so, the hold now names its former plan.
-                let reread = self.bookings.hold(opening, partition, hold.hold).await?.value;
-                reread.and_then(|hold| hold.former_plan.or(current))
-            }
-        };
+        let plan = plan_of_hold(&*self.bookings, opening, self.partition_of(opening), hold).await?;
         match plan {
             Some(plan) => self.hall(opening, &plan).await.map(Some),
             None => Ok(None),
@@ -198,4 +189,50 @@ impl SeatNames {
         cache.halls.insert(key, Arc::clone(&hall));
         Ok(hall)
     }
+}
+
+/// Returns the plan that the seats of `hold` belong to.
+async fn plan_of_hold(
+    bookings: &(impl BookingReader + ?Sized),
+    opening: &OpeningId,
+    partition: Partition,
+    hold: &HoldView,
+) -> Result<Option<PlanName>, ViewError> {
+    if let Some(plan) = &hold.former_plan {
+        return Ok(Some(plan.clone()));
+    }
+
+    let current = bookings.plan_of(opening, partition, &hold.showing).await?.value;
+    // The showing may have moved after `hold` was read. If so, the hold now names its former plan.
+    let reread = bookings.hold(opening, partition, hold.hold).await?.value;
+    Ok(reread.and_then(|hold| hold.former_plan.or(current)))
+}
+
+/// Reads a hold and then its plan, for views in which a read is cheap.
+pub(super) async fn read_hold_with_plan(
+    bookings: &(impl BookingReader + ?Sized),
+    opening: &OpeningId,
+    partition: Partition,
+    hold: HoldId,
+) -> Result<AsOf<Option<(HoldView, Option<PlanName>)>>, ViewError> {
+    let found = bookings.hold(opening, partition, hold).await?;
+    let plan = match &found.value {
+        Some(hold) => plan_of_hold(bookings, opening, partition, hold).await?,
+        None => None,
+    };
+    Ok(found.map(|hold| hold.map(|hold| (hold, plan))))
+}
+
+/// Adds its showing's plan to a booking. A later plan is as good, because it keeps the seats of every booking.
+pub async fn with_plan_of_booking(
+    bookings: &(impl BookingReader + ?Sized),
+    opening: &OpeningId,
+    partition: Partition,
+    found: AsOf<Option<BookingView>>,
+) -> Result<AsOf<Option<(BookingView, Option<PlanName>)>>, ViewError> {
+    let plan = match &found.value {
+        Some(booking) => bookings.plan_of(opening, partition, &booking.showing).await?.value,
+        None => None,
+    };
+    Ok(found.map(|booking| booking.map(|booking| (booking, plan))))
 }

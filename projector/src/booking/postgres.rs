@@ -3,6 +3,7 @@
 mod hall_history;
 mod halls;
 mod lists;
+mod purchases;
 mod read;
 mod seats;
 mod showings;

@@ -7,7 +7,7 @@ use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::de::{Error, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
-use usher_events::ids::{BookingId, HoldId, OpeningId, PaymentReference, SeatId, ShowingId};
+use usher_events::ids::{BookingId, HoldId, OpeningId, PaymentReference, PlanName, SeatId, ShowingId};
 use usher_events::plan::{Money, SeatLabel};
 use usher_events::reference::{BookingReference, InvalidReference};
 use usher_events::states::{BookingState, HoldState};
@@ -15,6 +15,7 @@ use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
+use usher_projector::internal::with_plan_of_booking;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -22,7 +23,7 @@ use utoipa_axum::routes;
 use crate::response::private_json;
 use crate::staff::lists::bookings::CheckInDocument;
 use crate::state::{QueryState, view_unavailable};
-use crate::views::after::{AfterParam, RequiredViews};
+use crate::views::after::AfterParam;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(get_hold)).routes(routes!(get_booking))
@@ -81,15 +82,16 @@ async fn get_hold(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let caller = state.api_keys.caller(&headers)?;
-    let (partition, _) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
+    let partition = state.partition_of(&opening);
 
-    let read = state.bookings.hold(&opening, partition, hold);
-    let found = state.rebuild_guard.checked_read(partition, RequiredViews::Booking, read).await?;
-    let readable = found.value.filter(|view| caller.can_read(&opening, &view.ticket));
-    let Some(view) = readable else { return Err(state.not_found_as_of("hold", partition, found.position)) };
+    let read = || state.bookings.hold_with_plan(&opening, partition, hold);
+    let found = after.read_booking_view(&state, partition, read).await?;
+    let readable = found.value.filter(|(view, _)| caller.can_read(&opening, &view.ticket));
+    let Some((view, plan)) = readable else {
+        return Err(state.not_found_as_of("hold", partition, found.position));
+    };
 
-    let hall = state.seat_names.hall_of_hold(&opening, &view).await.map_err(view_unavailable)?;
-    let places = hall.map(|hall| hall.labels(&view.seats));
+    let places = seat_labels(&state, &opening, plan, &view.seats).await?;
     private_json(&HoldDocument {
         hold,
         expires_at: view.deadline(found.takeover),
@@ -97,7 +99,7 @@ async fn get_hold(
         state: view.state,
         showing: view.showing,
         seats: view.seats,
-        places: view.fares.priced(places.unwrap_or_default()),
+        places: view.fares.priced(places),
         booking: view.booking,
         channel: view.ticket.channel(),
         as_of: AsOf::one(partition, found.position),
@@ -204,23 +206,26 @@ async fn get_booking(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let caller = state.api_keys.caller(&headers)?;
-    let (partition, _) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
+    let partition = state.partition_of(&opening);
 
-    let read = match &key {
-        BookingKey::Id(booking) => state.bookings.booking(&opening, partition, *booking),
-        BookingKey::Reference(reference) => state.bookings.booking_called(&opening, partition, reference),
+    let read = || async {
+        match &key {
+            BookingKey::Id(booking) => state.bookings.booking_with_plan(&opening, partition, *booking).await,
+            BookingKey::Reference(reference) => {
+                let found = state.bookings.booking_called(&opening, partition, reference).await?;
+                with_plan_of_booking(&*state.bookings, &opening, partition, found).await
+            }
+        }
     };
-    let found = state.rebuild_guard.checked_read(partition, RequiredViews::Booking, read).await?;
-    let readable = found.value.filter(|view| {
+    let found = after.read_booking_view(&state, partition, read).await?;
+    let readable = found.value.filter(|(view, _)| {
         caller.authorize_guest_list_read(&opening).is_ok() || caller.can_read(&opening, &view.ticket)
     });
-    let Some(view) = readable else {
+    let Some((view, plan)) = readable else {
         return Err(state.not_found_as_of("booking", partition, found.position));
     };
 
-    let places =
-        state.seat_names.labels(&opening, &view.showing, &view.seats).await.map_err(view_unavailable)?.value;
-    let places = view.fares.priced(places.unwrap_or_default());
+    let places = view.fares.priced(seat_labels(&state, &opening, plan, &view.seats).await?);
     private_json(&BookingDocument {
         due: view.amount_due(&places),
         paid_at: view.paid_at,
@@ -237,4 +242,14 @@ async fn get_booking(
         check_ins: view.check_ins.into_iter().map(Into::into).collect(),
         as_of: AsOf::one(partition, found.position),
     })
+}
+
+async fn seat_labels(
+    state: &QueryState,
+    opening: &OpeningId,
+    plan: Option<PlanName>,
+    seats: &[SeatId],
+) -> Result<Vec<SeatLabel>, Problem> {
+    let Some(plan) = plan else { return Ok(Vec::new()) };
+    Ok(state.seat_names.hall(opening, &plan).await.map_err(view_unavailable)?.labels(seats))
 }

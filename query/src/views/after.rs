@@ -78,6 +78,29 @@ impl AfterParam {
         }
         Ok((partition, position))
     }
+
+    /// Returns what `read` finds in the booking view at the requested position or later. It reads before it waits,
+    /// because the view has usually reached that position, and each result states the view's position anyway.
+    pub(crate) async fn read_booking_view<T, F>(
+        &self,
+        state: &QueryState,
+        partition: Partition,
+        read: impl Fn() -> F,
+    ) -> Result<store::AsOf<T>, Problem>
+    where
+        F: Future<Output = Result<store::AsOf<T>, ViewError>>,
+    {
+        let views = RequiredViews::Booking;
+        state.require_filled(partition, views).await?;
+        let found = state.rebuild_guard.checked_read(partition, views, read()).await?;
+
+        let position = self.position(partition);
+        if found.position >= position {
+            return Ok(found);
+        }
+        Box::pin(state.wait_for_position(partition, position, views)).await?;
+        state.rebuild_guard.checked_read(partition, views, read()).await
+    }
 }
 
 /// Returns the 503 problem for a view that has not reached the requested position.

@@ -26,9 +26,9 @@ use super::super::{
     MAX_SEAT_HISTORY_ENTRIES, MAX_STAFF_ACTIONS, RefundFilter, RefundView, SeatChanges, SeatCounts,
     SeatHistoryEntry, SeatMap, SeatView, SettlementView, StaffAction,
 };
-use super::PostgresBookings;
 use super::halls::hall_from_row;
 use super::lists::{ListQueries, booking_sale_from_row, guest_counts_from_row, refund_from_row};
+use super::{PostgresBookings, purchases};
 use crate::checkpoints::{from_bigint, to_bigint, view_error};
 use crate::directory::DirectoryReader;
 use crate::page::{Page, Paging};
@@ -60,7 +60,7 @@ pub(super) fn json_or_default<T: DeserializeOwned + Default>(
     row.try_get::<Option<&str>, _>(column)?.map_or_else(|| Ok(T::default()), decode_json)
 }
 
-fn hold_from_row(row: &PgRow) -> Result<HoldView, sqlx::Error> {
+pub(super) fn hold_from_row(row: &PgRow) -> Result<HoldView, sqlx::Error> {
     Ok(HoldView {
         hold: HoldId(row.try_get("hold")?),
         ticket: decode_ticket(row)?,
@@ -283,17 +283,17 @@ impl BookingReader for PostgresBookings {
         partition: Partition,
         hold: HoldId,
     ) -> Result<AsOf<Option<HoldView>>, ViewError> {
-        let query = with_checkpoint!(
-            "SELECT true AS found, ticket, showing, seats::text AS seats, state, expires_at, given, booking,
-                    hold, former_plan, fares::text AS fares, slow, changed
-             FROM holds
-             LEFT JOIN (SELECT opening, hold, booking FROM settlements WHERE refund IS NULL) AS booked
-                       USING (opening, hold)
-             WHERE opening = $2 AND hold = $3"
-        );
-        let rows =
-            self.fetch(query.bind(partition.cast_signed()).bind(opening.as_str()).bind(hold.0)).await?;
-        decode_rows(rows, |rows| rows.first().map(hold_from_row).transpose())
+        let found = self.hold_with_plan(opening, partition, hold).await?;
+        Ok(found.map(|found| found.map(|(hold, _)| hold)))
+    }
+
+    async fn hold_with_plan(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        hold: HoldId,
+    ) -> Result<AsOf<Option<(HoldView, Option<PlanName>)>>, ViewError> {
+        purchases::read_hold(&self.checkpoints.pool, opening, partition, hold).await
     }
 
     async fn booking(
@@ -302,16 +302,17 @@ impl BookingReader for PostgresBookings {
         partition: Partition,
         booking: BookingId,
     ) -> Result<AsOf<Option<BookingView>>, ViewError> {
-        let query = with_checkpoint!(
-            "booking",
-            concat!(
-                "SELECT true AS found, ",
-                booking_columns!(),
-                " FROM bookings WHERE opening = $2 AND booking = $3"
-            )
-        );
-        let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(booking.0);
-        decode_rows(self.fetch(query).await?, |rows| rows.first().map(booking_from_row).transpose())
+        let found = self.booking_with_plan(opening, partition, booking).await?;
+        Ok(found.map(|found| found.map(|(booking, _)| booking)))
+    }
+
+    async fn booking_with_plan(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        booking: BookingId,
+    ) -> Result<AsOf<Option<(BookingView, Option<PlanName>)>>, ViewError> {
+        purchases::read_booking(&self.checkpoints.pool, opening, partition, booking).await
     }
 
     async fn booking_called(

@@ -90,10 +90,13 @@ impl QuerySet {
             for hold in &ids.holds {
                 lines.push(format!(
                     "{opening} {hold} {:?}",
-                    view.hold(opening, PARTITION, *hold).await.unwrap()
+                    view.hold_with_plan(opening, PARTITION, *hold).await.unwrap()
                 ));
             }
             for booking in &ids.bookings {
+                let with_plan = view.booking_with_plan(opening, PARTITION, *booking).await.unwrap();
+                lines.push(format!("{:?}", with_plan.value.map(|(_, plan)| plan)));
+
                 let result = view.booking(opening, PARTITION, *booking).await.unwrap();
                 let reference = result.value.as_ref().and_then(|booking| booking.reference.clone());
                 if let Some(reference) = reference {
