@@ -9,6 +9,7 @@ use sqlx::postgres::{PgConnection, PgRow};
 use sqlx::{Connection, Postgres, Row, Transaction};
 use usher_events::time::Timestamp;
 use usher_log::Partition;
+use usher_log::record::Offset;
 use usher_log::tenure::Cursor;
 use usher_reach::database::{Database, timeout_error};
 use usher_reach::internal::PooledConnection;
@@ -23,7 +24,7 @@ use crate::store::{
     ViewError,
 };
 
-/// The timeout for reading one checkpoint. An idle projection does that every second, so this is how soon it notices a
+/// The timeout for reading checkpoints. An idle projection does that every second, so this is how soon it notices a
 /// lost server.
 const READ_TIMEOUT: Duration = Duration::from_secs(10);
 
@@ -82,6 +83,10 @@ fn partition_column(partition: Partition) -> i32 {
     partition.cast_signed()
 }
 
+async fn with_read_timeout<T>(read: impl Future<Output = Result<T, sqlx::Error>>) -> Result<T, sqlx::Error> {
+    tokio::time::timeout(READ_TIMEOUT, read).await.map_err(|_| timeout_error(READ_TIMEOUT))?
+}
+
 impl Checkpoints {
     pub(crate) fn new(pool: Database, projection: &'static str) -> Self {
         Self { pool, projection, protection: None }
@@ -94,9 +99,17 @@ impl Checkpoints {
             " FROM places WHERE projection = $1 AND partition = $2"
         ));
         let read = query.bind(self.projection).bind(partition_column(partition)).fetch_optional(&self.pool);
-        let row =
-            tokio::time::timeout(READ_TIMEOUT, read).await.map_err(|_| timeout_error(READ_TIMEOUT))??;
-        row.as_ref().map_or(Ok(Checkpoint::default()), checkpoint_from_row)
+        with_read_timeout(read).await?.as_ref().map_or(Ok(Checkpoint::default()), checkpoint_from_row)
+    }
+
+    /// Returns the position of each of the log's `partitions`, in order.
+    pub(crate) async fn positions(&self, partitions: u32) -> Result<Vec<Offset>, sqlx::Error> {
+        let query = sqlx::query_scalar(
+            "SELECT COALESCE(position, 0) FROM generate_series(0, $2 - 1) AS nth
+             LEFT JOIN places ON projection = $1 AND partition = nth ORDER BY nth",
+        );
+        let read = query.bind(self.projection).bind(partition_column(partitions)).fetch_all(&self.pool);
+        Ok(with_read_timeout(read).await?.into_iter().map(from_bigint).collect())
     }
 
     /// Begins a batch's transaction by advancing, and thereby locking, the checkpoint. Refuses a batch that

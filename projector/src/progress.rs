@@ -68,6 +68,12 @@ pub trait ProgressReader: Send + Sync + 'static {
     /// Returns the progress of each projection of `partition`.
     async fn progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError>;
 
+    /// Like [`Self::progress`], for all of the log's `partitions`, in order. Any release may change this method.
+    #[doc(hidden)]
+    async fn progress_by_partition(&self, partitions: u32) -> Result<Vec<Vec<Progress>>, ViewError> {
+        try_join_all((0..partitions).map(|partition| self.progress(partition))).await
+    }
+
     /// Returns the progress of at least the queue view, without depending on the other views' store.
     async fn queue_progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError> {
         self.progress(partition).await

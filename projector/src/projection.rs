@@ -1,6 +1,8 @@
 //! The loop that keeps one view of one partition up to date with the log.
 
 mod defer;
+mod outage;
+mod stored_positions;
 mod verify;
 
 use std::collections::BTreeSet;
@@ -11,15 +13,17 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
 use futures::FutureExt;
+use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::{AbortOnDropHandle, TaskTracker};
 use tracing::{debug, error, info, warn};
 use usher_events::time::Timestamp;
 use usher_log::record::{Offset, StoredRecord};
 use usher_log::{Log, Partition, ReadError};
-use usher_reach::backoff::Backoff;
 use usher_trace::internal::{LogContext, spawn_in_context};
 
+use self::outage::Outage;
+use self::stored_positions::StoredPositions;
 use crate::dead_letter::{DeadLetter, DeadLetters};
 use crate::lag::{self, LagTracker, LagTrackers};
 use crate::metadata::BatchMetadata;
@@ -32,9 +36,6 @@ pub use crate::admin::{ProjectionStatus, inspect, resume, skip};
 pub use crate::announcer::Announcer;
 pub use crate::deprecated::projection::*;
 
-/// Initial and maximum delay between retries while the log or store is unavailable.
-const RETRY_BACKOFF: Backoff =
-    Backoff::new(Duration::from_millis(100), Duration::from_secs(5)).with_jitter(0.5, 1.5);
 /// How often a halted projection checks whether it was resumed, and an idle one whether its stored checkpoint
 /// has changed.
 const STORE_POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -51,6 +52,7 @@ pub struct Projections {
     stop: CancellationToken,
     tasks: TaskTracker,
     trackers: LagTrackers,
+    started_at: Instant,
 }
 
 impl Projections {
@@ -70,6 +72,7 @@ impl Projections {
             stop: CancellationToken::new(),
             tasks: TaskTracker::new(),
             trackers: LagTrackers::default(),
+            started_at: Instant::now(),
         };
         stores.into_iter().for_each(|store| projections.add(&store));
         let polling = lag::poll_log_ends(Arc::clone(log), Arc::clone(&projections.trackers));
@@ -80,6 +83,7 @@ impl Projections {
     /// Starts the projection loops for an additional store.
     pub fn add(&self, store: &Arc<dyn Store>) {
         let failing_partitions = Arc::new(AtomicUsize::new(0));
+        let stored_positions = Arc::new(StoredPositions::new(self.partition_count, self.started_at));
         for partition in 0..self.partition_count {
             let tracker = lag::register_tracker(&mut self.trackers.lock(), store.projection(), partition);
             let projection = Projection {
@@ -92,6 +96,7 @@ impl Projections {
                 partition_count: self.partition_count,
                 tracker,
                 failing_partitions: Arc::clone(&failing_partitions),
+                stored_positions: Arc::clone(&stored_positions),
                 is_replacing_foreign_view: AtomicBool::new(false),
             };
             self.tasks.spawn(LogContext::projection(store.projection(), partition).scope(projection.run()));
@@ -151,6 +156,7 @@ struct Projection {
     tracker: Arc<LagTracker>,
     /// Number of this projection's partitions that currently cannot be updated.
     failing_partitions: Arc<AtomicUsize>,
+    stored_positions: Arc<StoredPositions>,
     /// Whether the view is being rebuilt because it came from another log. Only that rebuild is reported as a halt:
     /// one that an operator requested must not make a supervisor replace the process.
     is_replacing_foreign_view: AtomicBool,
@@ -195,29 +201,6 @@ enum HaltError {
     DeadLetter(String),
     #[error(transparent)]
     Store(#[from] StoreError),
-}
-
-/// Retry state of an outage, so that only its start and end are logged rather than every attempt.
-#[derive(Default)]
-struct Outage {
-    is_logged: bool,
-    had_checkpoint_mismatch: bool,
-    failure_count: u32,
-}
-
-impl Outage {
-    fn reset(&mut self) -> bool {
-        self.failure_count = 0;
-        self.had_checkpoint_mismatch = false;
-        std::mem::take(&mut self.is_logged)
-    }
-
-    /// Returns the next retry delay, with exponential backoff and jitter.
-    fn next_retry_delay(&mut self) -> Duration {
-        let wait = RETRY_BACKOFF.jittered(self.failure_count, rand::random());
-        self.failure_count = self.failure_count.saturating_add(1);
-        wait
-    }
 }
 
 impl Projection {
@@ -401,17 +384,23 @@ impl Projection {
         prefetcher: &mut Prefetcher,
         checkpoint: &mut Checkpoint,
     ) -> Result<(), Interruption> {
+        let idle_since = Instant::now();
+        let check_at = self.stored_positions.next_check(idle_since);
         tokio::select! {
             step = prefetcher.next() => self.apply(step?, checkpoint).await,
             () = self.stop.cancelled() => Err(Interruption::Cancelled),
-            () = tokio::time::sleep(STORE_POLL_INTERVAL) => self.check_stored_position(checkpoint).await,
+            () = tokio::time::sleep_until(check_at) => self.check_stored_position(checkpoint, idle_since).await,
         }
     }
 
-    /// Detects, while no records arrive, that the store has lost its latest writes.
-    async fn check_stored_position(&self, checkpoint: &Checkpoint) -> Result<(), Interruption> {
-        let stored = self.store.position(self.partition).await?;
-        if stored == checkpoint.position { Ok(()) } else { Err(Interruption::CheckpointMismatch) }
+    /// Detects that the store has lost its latest writes, if this loop has applied nothing `since`.
+    async fn check_stored_position(
+        &self,
+        checkpoint: &Checkpoint,
+        since: Instant,
+    ) -> Result<(), Interruption> {
+        let stored = self.stored_positions.get(&*self.store, self.partition, since).await?;
+        if stored == Some(checkpoint.position) { Ok(()) } else { Err(Interruption::CheckpointMismatch) }
     }
 
     async fn apply(&self, step: PrefetchedBatch, checkpoint: &mut Checkpoint) -> Result<(), Interruption> {

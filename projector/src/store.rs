@@ -263,6 +263,16 @@ pub trait Store: Send + Sync + 'static {
         Ok(self.checkpoint(partition).await?.position)
     }
 
+    /// Like [`Self::position`], for all of the log's `partitions`, in order. Any release may change this method.
+    #[doc(hidden)]
+    async fn positions(&self, partitions: u32) -> Result<Vec<Offset>, StoreError> {
+        let mut positions = Vec::new();
+        for partition in 0..partitions {
+            positions.push(self.position(partition).await?);
+        }
+        Ok(positions)
+    }
+
     /// Applies a batch and stores its checkpoint atomically. A batch with a poison event is applied up to
     /// that event, or not at all.
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError>;

@@ -5,6 +5,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 use sqlx::{AssertSqlSafe, PgConnection};
 use usher_log::Partition;
+use usher_log::record::Offset;
 use usher_reach::database::{timeout_error, with_response_timeout};
 use usher_reach::internal::PooledConnection;
 
@@ -195,6 +196,10 @@ impl<T: Tables> Store for T {
 
     async fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
         self.checkpoints().get(partition).await.map_err(store_error)
+    }
+
+    async fn positions(&self, partitions: u32) -> Result<Vec<Offset>, StoreError> {
+        self.checkpoints().positions(partitions).await.map_err(store_error)
     }
 
     fn repair(&self) -> Repair<'_> {

@@ -1,5 +1,7 @@
 //! The progress that projectors store in Redis and Postgres.
 
+use std::ops::Range;
+
 use async_trait::async_trait;
 use usher_events::time::Timestamp;
 use usher_log::Partition;
@@ -21,7 +23,7 @@ pub struct StoredProgress {
 #[async_trait]
 impl ProgressReader for StoredProgress {
     async fn queue_progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError> {
-        Ok(vec![self.queues.progress(partition).await?])
+        self.queues.progress(partition..partition + 1).await
     }
 
     async fn deferred(&self, partition: Partition) -> Result<Vec<String>, ViewError> {
@@ -32,21 +34,36 @@ impl ProgressReader for StoredProgress {
     }
 
     async fn progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError> {
-        let query = sqlx::query_as(
-            "SELECT projection, COALESCE(places.position, 0) AS position, log_end, seen_at
-             FROM places FULL JOIN log_ends USING (projection, partition)
-             WHERE partition = $1 ORDER BY projection",
-        );
-        let rows: Vec<(String, i64, Option<i64>, Option<i64>)> =
-            query.bind(partition.cast_signed()).fetch_all(&self.pool).await.map_err(view_error)?;
+        Ok(self.read(partition..partition + 1).await?.concat())
+    }
 
-        let mut progress = vec![self.queues.progress(partition).await?];
-        for (projection, position, log_end, seen_at) in rows {
+    async fn progress_by_partition(&self, partitions: u32) -> Result<Vec<Vec<Progress>>, ViewError> {
+        self.read(0..partitions).await
+    }
+}
+
+impl StoredProgress {
+    /// Returns the progress of each of `partitions`, with one request to each store.
+    async fn read(&self, partitions: Range<Partition>) -> Result<Vec<Vec<Progress>>, ViewError> {
+        type Row = (i32, String, i64, Option<i64>, Option<i64>);
+        let query = sqlx::query_as(
+            "SELECT partition - $1, projection, COALESCE(places.position, 0) AS position, log_end, seen_at
+             FROM places FULL JOIN log_ends USING (projection, partition)
+             WHERE partition >= $1 AND partition < $2 ORDER BY projection",
+        );
+        let query = query.bind(partitions.start.cast_signed()).bind(partitions.end.cast_signed());
+        let rows: Vec<Row> = query.fetch_all(&self.pool).await.map_err(view_error)?;
+
+        let queues = self.queues.progress(partitions).await?;
+        let mut all: Vec<_> = queues.into_iter().map(|queue| vec![queue]).collect();
+        for (index, projection, position, log_end, seen_at) in rows {
             let end = log_end
                 .zip(seen_at)
                 .map(|(offset, at)| EndOffset { offset: from_bigint(offset), at: Timestamp(at) });
-            progress.push(Progress { projection, position: from_bigint(position), end });
+            if let Some(progress) = all.get_mut(index.cast_unsigned() as usize) {
+                progress.push(Progress { projection, position: from_bigint(position), end });
+            }
         }
-        Ok(progress)
+        Ok(all)
     }
 }

@@ -1,5 +1,6 @@
 //! Pauses a non-essential projection while its partition has a burst of writes (a stampede).
 
+use tokio::time::Instant;
 use tracing::info;
 
 use super::{Interruption, Projection, STORE_POLL_INTERVAL};
@@ -25,7 +26,7 @@ impl Projection {
     async fn wait_for_stampede_end(&self, checkpoint: &Checkpoint) -> Result<(), Interruption> {
         while self.tracker.should_defer() {
             // Query the store before renewing the pause, so that pausing cannot hide an unresponsive store.
-            self.check_stored_position(checkpoint).await?;
+            self.check_stored_position(checkpoint, Instant::now()).await?;
             self.store.note_deferred(self.partition).await?;
             self.tracker.renew_deferral();
             self.pause(STORE_POLL_INTERVAL).await;

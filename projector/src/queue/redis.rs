@@ -405,6 +405,11 @@ impl Store for RedisQueues {
         self.read_position(partition).await.map_err(store_error)
     }
 
+    async fn positions(&self, partitions: u32) -> Result<Vec<Offset>, StoreError> {
+        let progress = self.progress_of(0..partitions).await;
+        Ok(progress.map_err(store_error)?.into_iter().map(|progress| progress.position).collect())
+    }
+
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {
         let mut by_opening: HashMap<&OpeningId, Vec<&PositionedEvent>> = HashMap::new();
         for located in &batch.events {

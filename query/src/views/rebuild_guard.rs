@@ -132,6 +132,11 @@ impl RebuildGuard {
         self.0.get(partition as usize)
     }
 
+    /// The booking view's position at the last poll, if it has been read.
+    pub(crate) fn booking_position(&self, partition: Partition) -> Option<Offset> {
+        Some(self.partition_state(partition)?.progress.lock().booking?.position)
+    }
+
     /// Returns 503 if a view is being refilled, or its position has not been read yet.
     fn check(&self, partition: Partition, views: RequiredViews) -> Result<(), Problem> {
         let Some(slot) = self.partition_state(partition) else { return Ok(()) };
@@ -236,16 +241,31 @@ impl QueryServices {
         let progress = progress.ok().and_then(Result::ok).unwrap_or_default();
         self.rebuild_guard.record_progress(partition, &progress, Instant::now())
     }
+
+    /// Like [`Self::refresh_progress`], for all partitions. They are read together unless that fails.
+    async fn refresh_all_progress(&self) -> bool {
+        let partitions = self.config.partitions;
+        let read = async { self.progress.progress_by_partition(partitions).await.map_err(view_unavailable) };
+        let all = tokio::time::timeout(PROGRESS_TIMEOUT, self.booking_view_breaker.guard(read)).await;
+
+        let mut is_filled = true;
+        if let Ok(Ok(all)) = all {
+            for (partition, progress) in (0..).zip(all) {
+                is_filled &= self.rebuild_guard.record_progress(partition, &progress, Instant::now());
+            }
+        } else {
+            for partition in 0..partitions {
+                is_filled &= self.refresh_progress(partition).await;
+            }
+        }
+        is_filled
+    }
 }
 
 /// Polls the views' positions until the query state is dropped.
 pub(crate) async fn poll_progress(services: Weak<QueryServices>) {
     while let Some(services) = services.upgrade() {
-        let mut is_filled = true;
-        for partition in 0..services.config.partitions {
-            is_filled &= services.refresh_progress(partition).await;
-        }
-        let wait = if is_filled { POLL_INTERVAL } else { REFILL_POLL_INTERVAL };
+        let wait = if services.refresh_all_progress().await { POLL_INTERVAL } else { REFILL_POLL_INTERVAL };
         drop::<Arc<QueryServices>>(services);
         tokio::time::sleep(wait).await;
     }

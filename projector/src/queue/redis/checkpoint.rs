@@ -1,5 +1,7 @@
 //! Stores the queue projection's checkpoints, halts and operator actions in Redis.
 
+use std::ops::Range;
+
 use ::redis::{AsyncCommands, ErrorKind, Pipeline, RedisError, RedisResult};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
@@ -81,14 +83,25 @@ impl RedisQueues {
         pipeline.query_async(&mut self.connection.clone()).await
     }
 
-    /// Returns the queue view's position and the last observed end of `partition`.
-    pub(crate) async fn progress(&self, partition: Partition) -> Result<Progress, ViewError> {
+    /// Returns the queue view's position and the last observed end of each of `partitions`.
+    pub(crate) async fn progress(&self, partitions: Range<Partition>) -> Result<Vec<Progress>, ViewError> {
+        self.progress_of(partitions).await.map_err(view_error)
+    }
+
+    pub(super) async fn progress_of(&self, partitions: Range<Partition>) -> RedisResult<Vec<Progress>> {
         type ProgressFields = (Option<Offset>, Option<Offset>, Option<i64>);
-        let fields = ["position", "log_end", "seen_at"];
-        let found = self.connection.clone().hmget(self.checkpoint_key(partition), &fields).await;
-        let (position, offset, at): ProgressFields = found.map_err(view_error)?;
-        let end = offset.zip(at).map(|(offset, at)| EndOffset { offset, at: Timestamp(at) });
-        Ok(Progress { projection: "queue".to_owned(), position: position.unwrap_or(0), end })
+        let mut pipeline = Pipeline::new();
+        for partition in partitions {
+            pipeline.hmget(self.checkpoint_key(partition), &["position", "log_end", "seen_at"]);
+        }
+        let found: Vec<ProgressFields> = pipeline.query_async(&mut self.connection.clone()).await?;
+
+        let progress = |(position, offset, at): ProgressFields| Progress {
+            projection: "queue".to_owned(),
+            position: position.unwrap_or(0),
+            end: offset.zip(at).map(|(offset, at)| EndOffset { offset, at: Timestamp(at) }),
+        };
+        Ok(found.into_iter().map(progress).collect())
     }
 
     /// Advances the partition's checkpoint after a batch has been applied to its openings.
