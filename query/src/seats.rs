@@ -192,7 +192,7 @@ fn apply_changes(map: &Arc<SeatMap>, changes: SeatChanges) -> Arc<SeatMap> {
 
 impl QueryState {
     /// Returns a showing's seat map with the requested freshness; `None` if there is no such showing. A
-    /// refresh reads only the changed seats.
+    /// refresh reads only the changed seats, and nothing if the queue view has recorded no change to this showing.
     pub(crate) async fn seats(
         &self,
         opening: &OpeningId,
@@ -202,6 +202,14 @@ impl QueryState {
     ) -> Result<Arc<Cached<Option<CachedSeatMap>>>, Problem> {
         let read = |cached: Option<Arc<Cached<Option<CachedSeatMap>>>>| async move {
             let old = cached.as_ref().and_then(|cached| cached.value.as_ref());
+            if let (Some(cached), Some(old)) = (&cached, old)
+                && let Some(position) =
+                    self.seats_unchanged_until(opening, partition, showing, cached.position).await
+                && position >= freshness.at_least
+            {
+                let as_of = AsOf::one(partition, position);
+                return Ok((Some(CachedSeatMap::new(Arc::clone(&old.map), Some(old), as_of)), position));
+            }
             self.read_seats(opening, partition, showing, old).await
         };
         self.booking_view_breaker.guard(self.seat_maps.get(opening, showing.clone(), freshness, read)).await
@@ -337,14 +345,21 @@ async fn get_plan(
 ) -> Result<Response, Problem> {
     let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
     let read = |_| async {
+        count_booking_view_read("plan");
         let found = async { state.bookings.plan(&opening, partition, &plan).await.map_err(view_unavailable) };
         let found = state.booking_view_breaker.guard(found).await?;
         let as_of = AsOf::one(partition, found.position);
         let ready = found.value.map(|body| render_plan(&plan, &body, as_of));
         Ok::<_, Problem>((ready.unwrap_or_else(|| Ok(PreparedResponse::missing()))?, found.position))
     };
+
+    // A plan never changes, so only a missing one is read again, or one whose `as_of` is too early for the caller.
     let document = DocumentKey::Plan(plan.clone());
-    let cached = state.documents.get(&opening, document, Freshness::at_least(at_least), read).await?;
+    let known = state.documents.peek(&opening, &document);
+    let cached = match known.filter(|known| known.value.body.is_some() && known.position >= at_least) {
+        Some(known) => known,
+        None => state.documents.get(&opening, document, Freshness::at_least(at_least), read).await?,
+    };
     cached
         .value
         .to_response(&headers)

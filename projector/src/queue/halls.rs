@@ -4,10 +4,12 @@
 //! that watches hundreds of showings reloads only those whose seats changed, and nothing after a join.
 
 use std::collections::BTreeMap;
+use std::{iter, slice};
 
 use serde::{Deserialize, Serialize};
-use usher_events::event::Event;
+use usher_events::event::{Event, HallChanged, HouseSeatsReleased, ShowingAdded, ShowingChanged};
 use usher_events::ids::ShowingId;
+use usher_events::plan::Showing;
 use usher_log::record::Offset;
 
 use crate::store::PositionedEvent;
@@ -19,7 +21,8 @@ pub struct HallChanges {
     /// The position after the last addition or change of a showing. `None` means unknown, so anything may
     /// have changed.
     pub listed: Option<Offset>,
-    /// For each showing, the position after the last change of its seats.
+    /// For each showing, the position after the last change of it or its seats. A showing that is missing may have
+    /// changed at `listed`.
     pub seats: BTreeMap<ShowingId, Offset>,
 }
 
@@ -33,28 +36,35 @@ pub enum HallChangeScope {
 }
 
 impl HallChangeScope {
-    /// Returns what an event changes: the list of showings, or the seats of distinct showings.
+    /// Returns what an event changes: the seats of distinct showings, and perhaps the list of showings.
     pub(super) fn from_event(located: &PositionedEvent) -> Vec<Self> {
         // These events can carry whole halls, so their seats are not enumerated.
-        let changes_list = |event: &Event| {
-            matches!(
-                event,
-                Event::OpeningScheduled(_)
-                    | Event::ShowingAdded(_)
-                    | Event::ShowingChanged(_)
-                    | Event::HallChanged(_)
-                    | Event::HouseSeatsReleased(_)
-            )
-        };
-        if changes_list(&located.event) {
-            return vec![Self::List];
+        if let Some(showings) = listed_showings(&located.event) {
+            let seats = showings.iter().map(|showing| Self::Seats(showing.showing.clone()));
+            return iter::once(Self::List).chain(seats).collect();
         }
+
         let seats = located.event.seats().into_iter();
         let mut scope: Vec<Self> = seats.map(|(showing, ..)| Self::Seats(showing.clone())).collect();
         scope.sort_unstable();
         scope.dedup();
         scope
     }
+}
+
+/// Returns the showings that an event adds to the list or changes in it; `None` if it leaves the list as it is.
+fn listed_showings(event: &Event) -> Option<&[Showing]> {
+    if let Event::OpeningScheduled(event) = event {
+        return Some(&event.showings);
+    }
+    let (Event::ShowingAdded(ShowingAdded { showing, .. })
+    | Event::ShowingChanged(ShowingChanged { showing, .. })
+    | Event::HallChanged(HallChanged { showing, .. })
+    | Event::HouseSeatsReleased(HouseSeatsReleased { showing, .. })) = event
+    else {
+        return None;
+    };
+    Some(slice::from_ref(showing))
 }
 
 impl HallChanges {

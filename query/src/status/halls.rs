@@ -5,8 +5,9 @@ use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures::TryFutureExt;
 use parking_lot::RwLock;
-use tokio::time::Instant;
+use tokio::time::{Instant, timeout};
 use usher_events::ids::{OpeningId, ShowingId};
 use usher_events::policy::Policy;
 use usher_events::states::SeatState;
@@ -25,6 +26,9 @@ use crate::views::cache::{Cached, Freshness};
 /// The booking view is checked at least this often, because recorded changes may be missing while the queue
 /// projection is stalled.
 pub(crate) const FORCED_REFRESH_INTERVAL: Duration = Duration::from_secs(10);
+
+/// How long a seat map waits for the queue view before it reads the booking view instead.
+const CHANGE_LOG_TIMEOUT: Duration = Duration::from_millis(100);
 
 /// Increments the metric for reads of the booking view whose result is shared between requests.
 pub(crate) fn count_booking_view_read(query_kind: &'static str) {
@@ -105,8 +109,11 @@ impl HallSummary {
 pub(crate) struct HallChangeLog {
     /// Whether the queue view currently tracks changes to the opening's showings and seats.
     is_tracked: bool,
-    /// The position of the last change to the list of showings. Anything read earlier may be stale.
+    /// The position of the last change to the list of showings.
     list_changed_at: Offset,
+    /// The position of the last such change that named no showing, as in projectors up to 0.8.0. Any seat may have
+    /// changed then.
+    all_changed_at: Offset,
     /// When each showing's seats last changed. Shared between copies of this log, so an older copy may see a
     /// change early, which only causes an extra read.
     seat_changes: Arc<RwLock<SeatChangePositions>>,
@@ -139,12 +146,20 @@ impl HallChangeLog {
         let seats = Arc::clone(&self.seat_changes);
         // A view that is being rebuilt reports earlier positions than before, so take the maximum.
         let from = self.list_changed_at.max(since.listed.unwrap_or(0));
+        let seats_changed_at = self.seats_changed_at.max(newest);
         Self {
             is_tracked: since.listed.is_some(),
             list_changed_at: from,
+            all_changed_at: if seats_changed_at < from { from } else { self.all_changed_at },
             seat_changes: seats,
-            seats_changed_at: self.seats_changed_at.max(newest),
+            seats_changed_at,
         }
+    }
+
+    /// Returns a log of only the changes in `all`. After an opening's queue is archived, the view starts its record
+    /// anew, and what was merged before may then lack a change.
+    fn replaced_with(&self, all: HallChanges) -> Self {
+        Self { all_changed_at: self.all_changed_at, ..Self::default() }.merged_with(all)
     }
 
     /// Whether the list of showings is unchanged since `position`.
@@ -159,14 +174,13 @@ impl HallChangeLog {
 
     /// Whether the seats of `showing` are unchanged since `position`.
     pub(crate) fn are_seats_unchanged_since(&self, showing: &ShowingId, position: Offset) -> bool {
-        self.is_list_unchanged_since(position)
-            && self.seat_changes.read().by_showing.get(showing).is_none_or(|at| *at <= position)
+        self.last_seat_change(showing).is_some_and(|at| at <= position)
     }
 
-    /// The position after the latest change to the seats of `showing`, or to the list. `None` if changes are not tracked.
+    /// The position after the latest change to `showing` or its seats. `None` if changes are not tracked.
     pub(crate) fn last_seat_change(&self, showing: &ShowingId) -> Option<Offset> {
-        let own = self.seat_changes.read().by_showing.get(showing).copied().unwrap_or(0);
-        self.is_tracked.then(|| own.max(self.list_changed_at))
+        let own = self.seat_changes.read().by_showing.get(showing).copied();
+        self.is_tracked.then(|| own.unwrap_or(self.list_changed_at).max(self.all_changed_at))
     }
 
     /// The showings whose seats changed after `position`.
@@ -187,16 +201,39 @@ impl QueryState {
     ) -> Result<Arc<Cached<HallChangeLog>>, Problem> {
         let read = |cached: Option<Arc<Cached<HallChangeLog>>>| async move {
             let since = cached.as_ref().map_or(0, |cached| cached.position);
-            let found =
-                self.queues.hall_changes(opening, partition, since).await.map_err(view_unavailable)?;
+            let read_since =
+                |since| self.queues.hall_changes(opening, partition, since).map_err(view_unavailable);
+            let found = read_since(since).await?;
+
             let change_log = match cached {
-                Some(cached) => cached.value.merged_with(found.value),
-                None => HallChangeLog::default().merged_with(found.value),
+                Some(cached) if found.value.listed > Some(cached.value.list_changed_at) => {
+                    read_since(0).await?.map(|all| cached.value.replaced_with(all))
+                }
+                Some(cached) => found.map(|changes| cached.value.merged_with(changes)),
+                None => found.map(|all| HallChangeLog::default().merged_with(all)),
             };
             // Never lower the position: changes already seen remain valid while the view is rebuilt.
-            Ok((change_log, found.position.max(since)))
+            Ok::<_, Problem>((change_log.value, change_log.position.max(since)))
         };
         self.hall_changes.get(opening, (), freshness, read).await
+    }
+
+    /// Returns the position up to which the seats of `showing` are as they were at `read_at`. `None` if they have changed,
+    /// or if the queue view cannot tell: it is unavailable, or behind the booking view.
+    pub(crate) async fn seats_unchanged_until(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        showing: &ShowingId,
+        read_at: Offset,
+    ) -> Option<Offset> {
+        let booking_position = self.rebuild_guard.booking_position(partition)?;
+        let read = self.hall_change_log(opening, partition, Freshness::latest(booking_position));
+        let change_log = timeout(CHANGE_LOG_TIMEOUT, read).await.ok()?.ok()?;
+
+        let is_unchanged = change_log.position >= booking_position
+            && change_log.value.are_seats_unchanged_since(showing, read_at);
+        is_unchanged.then(|| change_log.position.max(read_at))
     }
 
     /// Returns an opening's seat counts and showings as of log position `at_least`, reusing the unchanged
@@ -331,6 +368,20 @@ mod tests {
             unchanged_since(&later.merged_with(hall_changes(Some(12), &[])), 11),
             [false, false, false]
         );
+    }
+
+    #[test]
+    fn change_to_one_showing_leaves_the_seats_of_the_others_valid() {
+        let scheduled = HallChangeLog::default().merged_with(hall_changes(Some(3), &[("evening", 3)]));
+        let added = scheduled.replaced_with(hall_changes(Some(9), &[("evening", 3), ("extra", 9)]));
+        assert_eq!(unchanged_since(&added, 3), [true, false, false]);
+    }
+
+    #[test]
+    fn showing_is_stale_if_the_view_has_started_its_record_anew() {
+        let known = HallChangeLog::default().merged_with(hall_changes(Some(3), &[("evening", 5)]));
+        let after_archiving = known.replaced_with(hall_changes(Some(9), &[("matinee", 9)]));
+        assert_eq!(unchanged_since(&after_archiving, 8), [false, false, false]);
     }
 
     #[test]

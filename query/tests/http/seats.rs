@@ -1,9 +1,14 @@
 //! A showing's seat map, its changes, and seating plans.
 
 use serde_json::{Value, json};
+use usher_events::event::{HallChanged, ShowingAdded};
+use usher_events::ids::ShowingId;
+use usher_events::plan::Showing;
+use usher_testing::until;
 
 use crate::fixtures::*;
 use crate::requests::get;
+use crate::staff::{get_as_operator, select_fields};
 use crate::test_app::{PREMIERE_PATH, TestApp, partition};
 
 const SEATS_PATH: &str = "/v1/openings/premiere/showings/evening/seats";
@@ -128,4 +133,34 @@ async fn plan_is_returned_as_it_was_added() {
         "a plan with only rows must have no front and no drawn stage"
     );
     world.send(&get(format!("{PREMIERE_PATH}/plans/hall-2"))).await.expect_problem(404, "not-found");
+}
+
+#[tokio::test]
+async fn added_showing_or_reset_hall_does_not_make_screens_reload_the_other_showings() {
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let seats_changed_after = async |events| {
+        let as_of = world.apply_events("premiere", events).await;
+        let sales = get_as_operator(&world, &format!("sales?after={as_of}")).await;
+        select_fields(&sales["showings"], &["seats_changed"])
+    };
+    let before = seats_changed_after(Vec::new()).await;
+    let matinee = opening_scheduled().showings.remove(1);
+
+    let showing = Showing { showing: ShowingId::new("extra").unwrap(), ..matinee.clone() };
+    let added = seats_changed_after(vec![ShowingAdded { at: at(200), showing }.into()]).await;
+    assert_eq!([0, 1].map(|showing| added[showing] == before[showing]), [true, true]);
+
+    let reset =
+        seats_changed_after(vec![HallChanged { at: at(201), showing: matinee, fresh: true }.into()]).await;
+    assert_eq!([0, 1, 2].map(|showing| reset[showing] == added[showing]), [true, false, true]);
+}
+
+#[tokio::test]
+async fn seat_map_follows_the_booking_view_while_the_queue_view_is_stalled() {
+    let world = TestApp::with_events(events_until_hold(ANN)).await;
+    let version = async || world.send(&get(SEATS_PATH)).await.expect_status(200)["version"].clone();
+    assert_eq!(version().await, 1);
+
+    world.apply_to_booking_view("premiere", &[hold_released(ANN, hold_id(1), &["A1", "A2"])]).await;
+    until("the released seats to show", async || version().await == 2).await;
 }
