@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 
 use tokio::sync::{Semaphore, watch};
+use tokio::time::Instant;
 use tracing::{error, warn};
 use usher_events::time::Timestamp;
 use usher_log::continuity::CheckedReader;
@@ -106,6 +107,7 @@ impl Followers {
 pub(super) fn spawn_followers(log: &Arc<dyn Log>, inboxes: &[Sender]) -> Followers {
     let mut states = Vec::with_capacity(inboxes.len());
     let has_group_contact = watch::Sender::new(true);
+    let started_at = Instant::now();
     for (partition, inbox) in (0..).zip(inboxes) {
         let (instruction, instructions) =
             watch::channel(FollowInstruction { generation: 0, start_offset: None, previous_token: None });
@@ -118,8 +120,14 @@ pub(super) fn spawn_followers(log: &Arc<dyn Log>, inboxes: &[Sender]) -> Followe
             stop_signal,
         });
 
-        let follower =
-            Follower { partition, log: Arc::clone(log), inbox: inbox.clone(), instructions, applied_offset };
+        let follower = Follower {
+            partition,
+            log: Arc::clone(log),
+            inbox: inbox.clone(),
+            instructions,
+            applied_offset,
+            started_at,
+        };
         let polling =
             poll_end_without_group(partition, Arc::clone(log), inbox.clone(), has_group_contact.subscribe());
         tokio::spawn(async move {
@@ -157,6 +165,8 @@ struct Follower {
     inbox: Sender,
     instructions: watch::Receiver<FollowInstruction>,
     applied_offset: Arc<AtomicU64>,
+    /// When all followers started. They poll at whole intervals after that, so that one request to Kafka serves all.
+    started_at: Instant,
 }
 
 impl Follower {
@@ -259,7 +269,10 @@ impl Follower {
     }
 
     async fn next_end_offset_report(&self) -> WriterInput {
-        tokio::time::sleep(END_OFFSET_POLL_INTERVAL).await;
+        let into_interval_ms = self.started_at.elapsed().as_millis() % END_OFFSET_POLL_INTERVAL.as_millis();
+        let into_interval = Duration::from_millis(u64::try_from(into_interval_ms).unwrap_or(0));
+        tokio::time::sleep(END_OFFSET_POLL_INTERVAL.saturating_sub(into_interval)).await;
+
         let confirmed = self.applied_offset.load(Ordering::Relaxed);
         let asked_at = Timestamp::now();
         let mut lookup = self.log.end(self.partition);
