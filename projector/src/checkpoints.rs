@@ -1,7 +1,7 @@
 //! Stores projections' checkpoints, halts and operator actions in Postgres.
 
 mod migrations;
-mod rebuild;
+pub(crate) mod rebuild;
 
 use std::time::Duration;
 

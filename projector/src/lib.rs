@@ -64,6 +64,8 @@ pub mod internal {
     pub use crate::booking::names::with_plan_of_booking;
     pub use crate::booking::payments::{refund_payment_place, sale_payment};
     #[cfg(feature = "servers")]
+    pub use crate::checkpoints::rebuild::read_generations;
+    #[cfg(feature = "servers")]
     pub use crate::demand::PostgresDemand;
     #[cfg(feature = "servers")]
     pub use crate::directory::postgres::PostgresDirectory;

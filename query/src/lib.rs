@@ -25,6 +25,12 @@ use utoipa_axum::router::OpenApiRouter;
 
 pub use state::{QueryConfig, QueryState, Readers};
 
+/// Items for the workspace's other crates. Any release may change them.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::views::rebuilds::watch_rebuilds_together;
+}
+
 /// Returns the query routes and their OpenAPI document.
 pub fn router(state: QueryState) -> (Router, utoipa::openapi::OpenApi) {
     let (router, mut openapi) = OpenApiRouter::new()

@@ -5,14 +5,15 @@ use std::sync::Arc;
 use tracing::info;
 use usher_config::Config;
 use usher_http::server::{ApiGate, Readiness};
-use usher_projector::analytics::PostgresAnalytics;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::internal::{PostgresDemand, PostgresDirectory, PostgresTill};
+use usher_projector::internal::read_generations;
 use usher_projector::progress::StoredProgress;
 use usher_projector::projection::Announcer;
 use usher_projector::queue::redis::{self, RedisQueues};
+use usher_query::internal::watch_rebuilds_together;
 use usher_query::{QueryState, Readers};
+use usher_reach::database::Database;
 use usher_runtime::listener::ServerLayers;
 use usher_runtime::shutdown::Shutdown;
 use usher_runtime::{RoleError, connect, key_rings, listener, metrics};
@@ -45,26 +46,16 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let checking = check_partitions(queues.clone(), config.log.partitions);
     let staff = StaffRoutes::with_database(Some(pool.clone()), "query", keys.clone(), &config)?;
 
-    let histories = PostgresHistory::new(pool.clone());
-    let analytics = PostgresAnalytics::new(pool.clone());
-    let till = PostgresTill::new(pool.clone());
-    let directory = PostgresDirectory::new(pool.clone());
-    let demand = PostgresDemand::new(pool.clone());
     let readers = Readers {
         queues: Arc::new(queues.clone()),
-        bookings: Arc::new(bookings.clone()),
-        histories: Arc::new(histories.clone()),
-        progress: Arc::new(StoredProgress { queues: queues.clone(), pool }),
+        bookings: Arc::new(bookings),
+        histories: Arc::new(PostgresHistory::new(pool.clone())),
+        progress: Arc::new(StoredProgress { queues: queues.clone(), pool: pool.clone() }),
     };
     let state = QueryState::new(readers, announcer, keys, shared::query_config(&config), stop.clone());
 
     state.watch_rebuilds(queues, readiness.clone());
-    state.watch_rebuilds(bookings, readiness.clone());
-    state.watch_rebuilds(histories, readiness.clone());
-    state.watch_rebuilds(analytics, readiness.clone());
-    state.watch_rebuilds(till, readiness.clone());
-    state.watch_rebuilds(directory, readiness.clone());
-    state.watch_rebuilds(demand, readiness.clone());
+    watch_postgres_rebuilds(&state, pool, config.log.partitions, readiness.clone());
 
     let staff = StaffRoutes { views: Some(state.clone()), ..staff };
     let (routes, mut openapi) = usher_query::router(state);
@@ -91,6 +82,16 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     served.and(checked)?;
     info!("stopped");
     Ok(())
+}
+
+/// Follows the rebuilds of the Postgres views that queries read.
+fn watch_postgres_rebuilds(state: &QueryState, pool: Database, partitions: u32, readiness: Readiness) {
+    const VIEWS: &[&str] = &["booking", "history", "analytics", "till", "directory", "demand"];
+    let read = move || {
+        let pool = pool.clone();
+        async move { read_generations(&pool, VIEWS, partitions).await }
+    };
+    watch_rebuilds_together(state, VIEWS.to_vec(), read, readiness);
 }
 
 /// Waits until Redis has the partition count of the log that the views were built from, and fails if it is

@@ -7,6 +7,7 @@ use sqlx::{AssertSqlSafe, Connection, PgConnection};
 use usher_events::ids::OpeningId;
 use usher_log::Partition;
 use usher_log::partition::partition_of;
+use usher_reach::database::Database;
 use uuid::Uuid;
 
 use super::{Checkpoints, partition_column, store_error, to_bigint};
@@ -172,13 +173,7 @@ impl Rebuild for Checkpoints {
     }
 
     async fn generations(&self, partitions: u32) -> Result<Vec<Generation>, StoreError> {
-        let query = sqlx::query_as(
-            "SELECT generation, COALESCE(rebuilding, false) FROM generate_series(0, $2 - 1) AS nth
-             LEFT JOIN rebuilds ON projection = $1 AND partition = nth ORDER BY nth",
-        );
-        let rows = query.bind(self.projection).bind(partition_column(partitions)).fetch_all(&self.pool);
-        let rows = rows.await.map_err(store_error)?;
-        Ok(rows.into_iter().map(|(id, rebuilding)| Generation { id, rebuilding }).collect())
+        Ok(read_generations(&self.pool, &[self.projection], partitions).await?.concat())
     }
 
     async fn is_protected(&self, partition: Partition) -> Result<bool, StoreError> {
@@ -268,4 +263,24 @@ impl ClearOnRequest for Checkpoints {
         held.release();
         Ok(())
     }
+}
+
+/// Returns [`Rebuild::generations`] for each of the views that `projections` write in Postgres, with one statement.
+pub async fn read_generations(
+    pool: &Database,
+    projections: &[&str],
+    partitions: u32,
+) -> Result<Vec<Vec<Generation>>, StoreError> {
+    let query = sqlx::query_as("SELECT projection, partition, generation, rebuilding FROM rebuilds");
+    let rows: Vec<(String, i32, Option<Uuid>, bool)> = query.fetch_all(pool).await.map_err(store_error)?;
+
+    let mut all = vec![vec![Generation::default(); partitions as usize]; projections.len()];
+    for (projection, partition, id, rebuilding) in rows {
+        let view = projections.iter().position(|name| *name == projection);
+        if let Some(generation) = view.and_then(|view| all[view].get_mut(partition.cast_unsigned() as usize))
+        {
+            *generation = Generation { id, rebuilding };
+        }
+    }
+    Ok(all)
 }

@@ -5,13 +5,14 @@ use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Weak};
 
+use futures::TryFutureExt;
 use parking_lot::RwLock;
 use usher_events::ids::OpeningId;
 use usher_http::problem::{Problem, ProblemType};
 use usher_http::server::Readiness;
 use usher_log::Partition;
 use usher_projector::repair::{Generation, POLL_INTERVAL, Repair};
-use usher_projector::store::Store;
+use usher_projector::store::{Store, StoreError};
 
 use crate::state::{QueryServices, QueryState};
 use crate::views::after::RequiredViews;
@@ -78,7 +79,30 @@ impl RebuildTracker {
 impl QueryState {
     /// Follows the rebuilds of a view that another process maintains, and reports them in `readiness`.
     pub fn watch_rebuilds(&self, store: impl Store, readiness: Readiness) {
-        tokio::spawn(poll_for_rebuilds(Arc::downgrade(&self.0), store, readiness));
+        let services = Arc::downgrade(&self.0);
+        let partitions = self.config.partitions;
+        tokio::spawn(async move {
+            let Repair::Rebuild(view) = store.repair() else { return };
+            let read = || view.generations(partitions).map_ok(|generations| vec![generations]);
+            poll_for_rebuilds(services, vec![store.projection()], read, readiness).await;
+        });
+    }
+
+    /// Drops what was cached from the partitions of `view` whose generation has changed.
+    async fn drop_rebuilt_data(&self, view: &'static str, before: &[Generation], now: &[Generation]) {
+        if before == now {
+            return;
+        }
+
+        if RequiredViews::Both.projections().contains(&view) {
+            for (partition, (before, now)) in (0..).zip(before.iter().zip(now)) {
+                if before != now {
+                    self.drop_caches(partition).await;
+                }
+            }
+        }
+        self.reports.remove_openings(|_| true);
+        self.rebuild_tracker.generation_changes.fetch_add(1, Ordering::Release);
     }
 
     async fn drop_caches(&self, partition: Partition) {
@@ -103,28 +127,40 @@ impl QueryState {
     }
 }
 
-async fn poll_for_rebuilds(services: Weak<QueryServices>, store: impl Store, readiness: Readiness) {
-    let Repair::Rebuild(view) = store.repair() else { return };
-    let name = store.projection();
-    let mut previous = Vec::new();
+/// Like [`QueryState::watch_rebuilds`], for several `views` of one store. `read` returns their generations in order.
+pub fn watch_rebuilds_together<F>(
+    state: &QueryState,
+    views: Vec<&'static str>,
+    read: impl Fn() -> F + Send + 'static,
+    readiness: Readiness,
+) where
+    F: Future<Output = Result<Vec<Vec<Generation>>, StoreError>> + Send + 'static,
+{
+    tokio::spawn(poll_for_rebuilds(Arc::downgrade(&state.0), views, read, readiness));
+}
+
+async fn poll_for_rebuilds<F>(
+    services: Weak<QueryServices>,
+    views: Vec<&'static str>,
+    read: impl Fn() -> F,
+    readiness: Readiness,
+) where
+    F: Future<Output = Result<Vec<Vec<Generation>>, StoreError>>,
+{
+    let mut known = vec![Vec::new(); views.len()];
 
     while let Some(state) = services.upgrade().map(QueryState) {
-        match view.generations(state.config.partitions).await {
-            Ok(generations) => {
-                for (partition, (before, now)) in (0..).zip(previous.iter().zip(&generations)) {
-                    if before != now && RequiredViews::Both.projections().contains(&name) {
-                        state.drop_caches(partition).await;
-                    }
+        let reading = read();
+        match reading.await {
+            Ok(all) => {
+                for (index, generations) in all.into_iter().enumerate() {
+                    state.drop_rebuilt_data(views[index], &known[index], &generations).await;
+                    state.rebuild_tracker.update(views[index], &generations, &readiness);
+                    known[index] = generations;
                 }
-                if previous != generations {
-                    state.reports.remove_openings(|_| true);
-                    state.rebuild_tracker.generation_changes.fetch_add(1, Ordering::Release);
-                }
-                previous = generations;
-                state.rebuild_tracker.update(name, &previous, &readiness);
             }
             // Log only at debug level, because the store's own readiness check reports the outage.
-            Err(error) => tracing::debug!(view = name, %error, "cannot check for rebuilds"),
+            Err(error) => tracing::debug!(?views, %error, "cannot check for rebuilds"),
         }
 
         drop(state);
