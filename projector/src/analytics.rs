@@ -16,7 +16,7 @@ use usher_reach::database::Database;
 
 use crate::checkpoints::Checkpoints;
 use crate::store::Batch;
-use crate::tables::{REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
+use crate::tables::{BUSY_REPORTING_BATCH_INTERVAL, REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
 
 pub use crate::ANALYST;
 pub use analyst::{AnalystError, AnalystWriteAccess, analysts_without_temp_file_limit, grant_analyst_access};
@@ -43,6 +43,7 @@ impl PostgresAnalytics {
 #[async_trait]
 impl Tables for PostgresAnalytics {
     const STEP_INTERVAL: Duration = REPORTING_BATCH_INTERVAL;
+    const BUSY_STEP_INTERVAL: Duration = BUSY_REPORTING_BATCH_INTERVAL;
     const IS_DEFERRABLE: bool = true;
 
     fn checkpoints(&self) -> &Checkpoints {

@@ -16,7 +16,9 @@ use usher_reach::database::Database;
 use crate::checkpoints::{Checkpoints, from_bigint};
 use crate::metadata::BatchMetadata;
 use crate::store::{AsOf, Batch, ViewError};
-use crate::tables::{REPORTING_BATCH_INTERVAL, TableWriteError, Tables, clear_before_replay};
+use crate::tables::{
+    BUSY_REPORTING_BATCH_INTERVAL, REPORTING_BATCH_INTERVAL, TableWriteError, Tables, clear_before_replay,
+};
 use crate::view_queries::{decode_rows, fetch_rows, with_checkpoint};
 
 pub(crate) const DEMAND_TABLES: &[&str] = &[
@@ -46,6 +48,7 @@ impl PostgresDemand {
 #[async_trait]
 impl Tables for PostgresDemand {
     const STEP_INTERVAL: Duration = REPORTING_BATCH_INTERVAL;
+    const BUSY_STEP_INTERVAL: Duration = BUSY_REPORTING_BATCH_INTERVAL;
     const IGNORED_EVENTS: &'static [&'static str] =
         &["VisitorsAdmitted", "VisitorsReturned", "VisitorWaitlisted"];
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::sync::mpsc;
-use tokio::time::{MissedTickBehavior, interval, sleep};
+use tokio::time::{Instant, sleep, sleep_until};
 use tokio_util::task::AbortOnDropHandle;
 use usher_log::record::StoredRecord;
 use usher_log::{Log, Partition, ReadError};
@@ -23,6 +23,40 @@ const SMALL_READ_RECORDS: usize = 512;
 /// Pause after a small read of events that the view ignores. Without it, a flood of joins would cost the
 /// booking view hundreds of transactions a second that only move its checkpoint.
 const IGNORED_EVENTS_DELAY: Duration = Duration::from_millis(20);
+
+/// A view pauses between batches for this fraction of the time for which records have kept arriving.
+const BUSY_TIME_PER_INTERVAL: u32 = 10;
+
+/// Spaces out small batches. A few commands in a row reach the view quickly, and a sale is applied in larger batches.
+struct Pace {
+    interval: Duration,
+    busy_interval: Duration,
+    /// When the last pause ended.
+    resumed_at: Option<Instant>,
+    /// Since when no read has waited for longer than `busy_interval`.
+    busy_since: Instant,
+}
+
+impl Pace {
+    fn new(interval: Duration, busy_interval: Duration) -> Self {
+        Self { interval, busy_interval, resumed_at: None, busy_since: Instant::now() }
+    }
+
+    fn record_read(&mut self, now: Instant) {
+        if self.resumed_at.is_none_or(|at| now - at > self.busy_interval) {
+            self.busy_since = now;
+        }
+    }
+
+    /// When to read again after a small batch.
+    fn next_read_at(&mut self, now: Instant) -> Instant {
+        let interval =
+            ((now - self.busy_since) / BUSY_TIME_PER_INTERVAL).min(self.busy_interval).max(self.interval);
+        let read_at = self.resumed_at.map_or(now, |at| now.max(at + interval));
+        self.resumed_at = Some(read_at);
+        read_at
+    }
+}
 
 /// Raw log records and the result of validating them.
 pub(crate) struct PrefetchedBatch {
@@ -44,10 +78,9 @@ impl Prefetcher {
         store: &dyn Store,
     ) -> Self {
         let (sender, batches) = mpsc::channel(MAX_PREFETCHED_BATCHES);
-        let interval_between_batches = store.step_interval();
+        let pace = Pace::new(store.step_interval(), store.busy_step_interval());
         let ignored = store.ignored_events();
-        let reading =
-            read_batches(Arc::clone(log), partition, from, interval_between_batches, ignored, sender);
+        let reading = read_batches(Arc::clone(log), partition, from, pace, ignored, sender);
         Self { batches, _reader_task: AbortOnDropHandle::new(spawn_in_context(reading)) }
     }
 
@@ -62,19 +95,18 @@ async fn read_batches(
     log: Arc<dyn Log>,
     partition: Partition,
     mut checkpoint: Checkpoint,
-    interval_between_batches: Duration,
+    mut pace: Pace,
     ignored: &[&str],
     steps: mpsc::Sender<Result<PrefetchedBatch, ReadError>>,
 ) {
     let mut reader = log.read(partition, checkpoint.position);
-    let mut pace = interval(interval_between_batches);
-    pace.set_missed_tick_behavior(MissedTickBehavior::Delay);
 
     loop {
         let mut remaining = match reader.next().await {
             Ok(records) => records,
             Err(error) => return drop(steps.send(Err(error)).await),
         };
+        pace.record_read(Instant::now());
 
         let is_small_read = remaining.len() < SMALL_READ_RECORDS;
         let mut only_ignored = false;
@@ -94,7 +126,12 @@ async fn read_batches(
             if only_ignored {
                 sleep(IGNORED_EVENTS_DELAY).await;
             }
-            pace.tick().await;
+            let now = Instant::now();
+            let read_at = pace.next_read_at(now);
+            // Even a timer that is due waits for the runtime's next millisecond.
+            if read_at > now {
+                sleep_until(read_at).await;
+            }
         }
     }
 }
@@ -102,4 +139,33 @@ async fn read_batches(
 /// Whether `records` include an opening's event that follows `checkpoint`.
 fn has_new_events(records: &[StoredRecord], checkpoint: Checkpoint) -> bool {
     records.iter().any(|stored| stored.offset >= checkpoint.position && stored.record.key.is_some())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the pauses, in milliseconds, after reads that each waited for this long for their records.
+    fn pauses_ms(waits_ms: impl IntoIterator<Item = u64>) -> Vec<u128> {
+        let mut pace = Pace::new(Duration::from_millis(100), Duration::from_millis(500));
+        let mut now = Instant::now();
+        let pause = |wait_ms| {
+            let read_at = now + Duration::from_millis(wait_ms);
+            pace.record_read(read_at);
+            now = pace.next_read_at(read_at);
+            (now - read_at).as_millis()
+        };
+        waits_ms.into_iter().map(pause).collect()
+    }
+
+    #[test]
+    fn a_few_records_in_a_row_are_applied_at_the_short_interval() {
+        assert_eq!(pauses_ms([60_000, 0, 0, 0]), [0, 100, 100, 100]);
+    }
+
+    #[test]
+    fn the_interval_grows_while_records_keep_arriving_and_is_short_again_after_a_lull() {
+        let pauses = pauses_ms([0; 40].into_iter().chain([600, 0]));
+        assert_eq!(pauses[39..], [500, 0, 100]);
+    }
 }

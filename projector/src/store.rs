@@ -221,6 +221,12 @@ pub trait Store: Send + Sync + 'static {
         DEFAULT_BATCH_INTERVAL
     }
 
+    /// What [`Self::step_interval`] grows to while records keep arriving. Any release may change this method.
+    #[doc(hidden)]
+    fn busy_step_interval(&self) -> Duration {
+        self.step_interval()
+    }
+
     /// Event types that change nothing in this view unless staff caused them. They are not decoded, and are left
     /// out of its batches. Any type that is not listed, such as a new one, is applied.
     fn ignored_events(&self) -> &'static [&'static str] {

@@ -43,6 +43,9 @@ pub(crate) trait Tables: Send + Sync + 'static {
     /// The minimum time between the view's batches; see [`Store::step_interval`].
     const STEP_INTERVAL: Duration = DEFAULT_BATCH_INTERVAL;
 
+    /// What that time grows to during a sale; see [`Store::busy_step_interval`].
+    const BUSY_STEP_INTERVAL: Duration = Self::STEP_INTERVAL;
+
     /// The event types that the view skips; see [`Store::ignored_events`].
     const IGNORED_EVENTS: &'static [&'static str] = &[];
 
@@ -95,6 +98,8 @@ pub(crate) trait Tables: Send + Sync + 'static {
 /// Minimum time between batches for views that the sale does not depend on. Fewer, larger transactions leave
 /// more CPU for the sale.
 pub(crate) const REPORTING_BATCH_INTERVAL: Duration = Duration::from_millis(100);
+/// The same while records keep arriving, for views that no public route waits for.
+pub(crate) const BUSY_REPORTING_BATCH_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Frequent queue event types that affect no seat, hold or booking, so seat views can skip them.
 pub(crate) const FREQUENT_QUEUE_EVENTS: &[&str] = &[
@@ -176,6 +181,10 @@ impl<T: Tables> Store for T {
 
     fn step_interval(&self) -> Duration {
         T::STEP_INTERVAL
+    }
+
+    fn busy_step_interval(&self) -> Duration {
+        T::BUSY_STEP_INTERVAL
     }
 
     fn ignored_events(&self) -> &'static [&'static str] {

@@ -25,7 +25,8 @@ use crate::checkpoints::{Checkpoints, to_bigint};
 use crate::json_rows::{TableRow, insert_rows};
 use crate::store::{AsOf, Batch, ViewError};
 use crate::tables::{
-    FREQUENT_QUEUE_EVENTS, REPORTING_BATCH_INTERVAL, TableWriteError, Tables, clear_before_replay,
+    BUSY_REPORTING_BATCH_INTERVAL, FREQUENT_QUEUE_EVENTS, REPORTING_BATCH_INTERVAL, TableWriteError, Tables,
+    clear_before_replay,
 };
 use crate::view_queries::{decode_id, decode_json, decode_rows, fetch_rows, id_texts, with_checkpoint};
 
@@ -53,6 +54,7 @@ impl PostgresTill {
 #[async_trait]
 impl Tables for PostgresTill {
     const STEP_INTERVAL: Duration = REPORTING_BATCH_INTERVAL;
+    const BUSY_STEP_INTERVAL: Duration = BUSY_REPORTING_BATCH_INTERVAL;
     const IGNORED_EVENTS: &'static [&'static str] = FREQUENT_QUEUE_EVENTS;
 
     fn checkpoints(&self) -> &Checkpoints {

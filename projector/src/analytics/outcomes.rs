@@ -21,7 +21,9 @@ use super::outcome_rows::{
 use crate::checkpoints::{Checkpoints, to_bigint};
 use crate::json_rows::{execute_with_rows, insert_rows};
 use crate::store::{Batch, PositionedEvent};
-use crate::tables::{REPORTING_BATCH_INTERVAL, TableWriteError, Tables, clear_before_replay};
+use crate::tables::{
+    BUSY_REPORTING_BATCH_INTERVAL, REPORTING_BATCH_INTERVAL, TableWriteError, Tables, clear_before_replay,
+};
 
 const OUTCOME_TABLES: [&str; 7] = [
     "analytics.statuses",
@@ -264,6 +266,7 @@ const MOVE_CHECK_INS_SQL: &str = "
 #[async_trait]
 impl Tables for PostgresOutcomes {
     const STEP_INTERVAL: Duration = REPORTING_BATCH_INTERVAL;
+    const BUSY_STEP_INTERVAL: Duration = BUSY_REPORTING_BATCH_INTERVAL;
     const IGNORED_EVENTS: &'static [&'static str] = &["VisitorJoined"];
 
     fn checkpoints(&self) -> &Checkpoints {

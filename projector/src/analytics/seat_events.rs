@@ -18,7 +18,8 @@ use crate::checkpoints::{Checkpoints, store_error, to_bigint};
 use crate::progress::EndOffsets;
 use crate::store::{Batch, PositionedEvent, StoreError};
 use crate::tables::{
-    FREQUENT_QUEUE_EVENTS, REPORTING_BATCH_INTERVAL, TableWriteError, Tables, clear_before_replay,
+    BUSY_REPORTING_BATCH_INTERVAL, FREQUENT_QUEUE_EVENTS, REPORTING_BATCH_INTERVAL, TableWriteError, Tables,
+    clear_before_replay,
 };
 
 /// The row limit of one insert: each value is a bind parameter, and Postgres allows 65,535.
@@ -161,6 +162,7 @@ fn rows_with_events<T>(batch: &Batch, rows: fn(&Event) -> Vec<T>) -> Vec<(&Posit
 #[async_trait]
 impl Tables for PostgresSeatEvents {
     const STEP_INTERVAL: Duration = REPORTING_BATCH_INTERVAL;
+    const BUSY_STEP_INTERVAL: Duration = BUSY_REPORTING_BATCH_INTERVAL;
     const IGNORED_EVENTS: &'static [&'static str] = FREQUENT_QUEUE_EVENTS;
 
     fn checkpoints(&self) -> &Checkpoints {

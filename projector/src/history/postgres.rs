@@ -18,7 +18,7 @@ use super::{
 use crate::checkpoints::{Checkpoints, from_bigint, to_bigint, view_error};
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Batch, PositionedEvent, ViewError};
-use crate::tables::{REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
+use crate::tables::{BUSY_REPORTING_BATCH_INTERVAL, REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
 use crate::view_queries::{
     decode_json, decode_page, decode_rows, decode_ticket, fetch_rows, id_texts, paged, with_checkpoint,
 };
@@ -185,6 +185,7 @@ impl<'a> HistoryColumns<'a> {
 #[async_trait]
 impl Tables for PostgresHistory {
     const STEP_INTERVAL: Duration = REPORTING_BATCH_INTERVAL;
+    const BUSY_STEP_INTERVAL: Duration = BUSY_REPORTING_BATCH_INTERVAL;
     const IS_DEFERRABLE: bool = true;
 
     fn checkpoints(&self) -> &Checkpoints {
