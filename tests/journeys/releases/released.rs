@@ -35,6 +35,8 @@ const SHOP_JWKS: &str = r#"{"keys":[{"kty":"OKP","crv":"Ed25519","kid":"a","alg"
 pub(crate) const CLAIM_OF_ANN: &str = "eyJhbGciOiJFZERTQSIsInR5cCI6IkpXVCIsImtpZCI6ImEifQ.eyJpc3MiOiJzaG9wIiwiYXVkIjoiY2xhaW1zIiwic3ViIjoiYW5uIiwiZXhwIjo0MTAyNDQ0ODAwfQ.TQcNPejTBwxxdSMgUBDoQRSwmc7S8CQZx-50JylhlgEDYSB40_OKclUc1L0hP5DF7twhUIGF2rwChI_ZxP2YBQ";
 /// The backup files of a release. Restored in this order, they give the same log as its data directory.
 pub(crate) const BACKUP_FILES: [&str; 2] = ["full.usher", "incremental.usher"];
+/// The roles' database, as gzipped SQL.
+const DATABASE_DUMP: &str = "database.sql.gz";
 /// The timeout for the draw and for pending webhook deliveries.
 const TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -289,6 +291,17 @@ pub(crate) fn unpack_archive(archive: &Path, into: &Path) {
     run_program("tar", &["-xzf", archive.to_str().unwrap(), "-C", into.to_str().unwrap()]);
 }
 
+fn dump_database(url: &str, folder: &Path) {
+    let dump = folder.join(DATABASE_DUMP).display().to_string();
+    run_program("pg_dump", &["--no-owner", "--inserts", "--compress=9", "--file", &dump, url]);
+}
+
+fn restore_database(url: &str, folder: &Path) {
+    let dump = folder.join(DATABASE_DUMP).display().to_string();
+    let script = r#"gzip --decompress --stdout "$1" | psql --quiet --set ON_ERROR_STOP=1 "$2""#;
+    run_program("bash", &["-o", "pipefail", "-c", script, "bash", &dump, url]);
+}
+
 /// Unpacks the data directory of the release in `folder` below `into`, and returns its path.
 pub(crate) fn unpack_data_directory(folder: &Path, into: &Path) -> PathBuf {
     unpack_archive(&folder.join("serve.tar.gz"), into);
@@ -368,27 +381,12 @@ async fn topics_and_databases_of_earlier_releases_open_intact_and_keep_working()
         }
         write_recorded(&folder, "roles.json", &recorded);
         raw_topic::save(&deployment, &folder.join("topic.jsonl"));
-        let sql = folder.join("database.sql").display().to_string();
-        run_program(
-            "pg_dump",
-            &["--no-owner", "--inserts", "--file", &sql, deployment.setting("USHER_POSTGRES__URL")],
-        );
+        dump_database(deployment.setting("USHER_POSTGRES__URL"), &folder);
     }
     for folder in release_folders() {
         let (deployment, shop) = deployment().await;
         raw_topic::restore(&deployment, &folder.join("topic.jsonl")).await;
-        let sql = folder.join("database.sql").display().to_string();
-        run_program(
-            "psql",
-            &[
-                "--quiet",
-                "--set",
-                "ON_ERROR_STOP=1",
-                "--file",
-                &sql,
-                deployment.setting("USHER_POSTGRES__URL"),
-            ],
-        );
+        restore_database(deployment.setting("USHER_POSTGRES__URL"), &folder);
         let roles = start(binary(), &deployment).await;
         let recorded = read_recorded(&folder, "roles.json");
         let at = |opening: &str| ApiClient::new(vec![roles[0].url()], roles[2].url(), opening);
