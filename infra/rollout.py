@@ -4,7 +4,17 @@ from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
-from tasks import DeployError, call_with_definition, log_location, run, usher_container, wait, when_visible
+from tasks import (
+    DeployError,
+    TaskFailedError,
+    WaitTimeoutError,
+    call_with_definition,
+    log_location,
+    run,
+    usher_container,
+    wait,
+    when_visible,
+)
 
 # Log readers are updated first, so that they understand the formats that new writers produce.
 ORDER = ("projector", "watch", "command", "query")
@@ -36,8 +46,11 @@ def release(  # noqa: PLR0913, the options are keywords
     if migrations:
         try:
             migrate(ecs, cluster, image)
-        except DeployError as error:
-            raise DeployError(f"{error}. To go back to 0.5.0 or earlier, add --skip-migrations") from error
+        except WaitTimeoutError as error:
+            raise DeployError(f"{error}. Release again when the task has ended") from error
+        except TaskFailedError as error:
+            remedy = "Fix the cause, and release again. Only to go back to 0.5.0 or earlier, add --skip-migrations"
+            raise DeployError(f"{error}. {remedy}") from error
     # Update the follower after `migrate`: in the first release, it cannot start until that has created the topic.
     update_backup(ecs, cluster, image)
     if snapshots:

@@ -24,6 +24,14 @@ class DeployError(Exception):
     """A deployment step failed."""
 
 
+class TaskFailedError(DeployError):
+    """A task has stopped without success."""
+
+
+class WaitTimeoutError(DeployError):
+    """Something was not done in time, and may still be going on."""
+
+
 def select_region() -> None:
     """Terraform and the AWS CLI read AWS_REGION, but boto3 reads only AWS_DEFAULT_REGION."""
     if region := os.environ.get("AWS_REGION"):
@@ -33,7 +41,10 @@ def select_region() -> None:
 
 
 def run(ecs: Any, service: Any, definition: str, command: list[str] | None = None, timeout_s: int = TIMEOUT_S) -> None:
-    """Runs a task in the service's cluster and network, waits for it to exit, and raises if it failed."""
+    """Runs a task in the service's cluster and network, waits for it to exit, and raises if it failed.
+
+    A task that outlasts `timeout_s` keeps running, because stopping it would discard work such as an index build.
+    """
     cluster, role = service["clusterArn"].rsplit("/", 1)[1], service["serviceName"]
     containers = [{"name": "usher", "command": command}] if command else []
     started = call_with_definition(
@@ -47,6 +58,7 @@ def run(ecs: Any, service: Any, definition: str, command: list[str] | None = Non
     if not started["tasks"]:
         raise DeployError(f"{role} could not be started: {started['failures']}")
     task = started["tasks"][0]["taskArn"]
+    what = " ".join(command or [role])
 
     def find_task() -> Any:
         return next(iter(ecs.describe_tasks(cluster=cluster, tasks=[task])["tasks"]), None)
@@ -57,11 +69,15 @@ def run(ecs: Any, service: Any, definition: str, command: list[str] | None = Non
             return False
         codes = [container.get("exitCode") for container in status["containers"] if container["name"] == "usher"]
         if codes != [0]:
-            what, log = " ".join(command or [role]), log_location(ecs, definition)
-            raise DeployError(f"{what} failed: {status.get('stoppedReason')}. Its log is in {log}")
+            log = log_location(ecs, definition)
+            raise TaskFailedError(f"{what} failed: {status.get('stoppedReason')}. Its log is in {log}")
         return True
 
-    wait(has_succeeded, role, timeout_s)
+    try:
+        wait(has_succeeded, what, timeout_s)
+    except WaitTimeoutError as error:
+        log = log_location(ecs, definition)
+        raise WaitTimeoutError(f"{error}, but its task {task} keeps running. Its log is in {log}") from error
 
 
 def call_with_definition(call: Callable[..., T], **request: Any) -> T:
@@ -102,9 +118,9 @@ def when_visible(read: Callable[[], T | None], failure: str, polls: int = MAX_ST
 
 
 def wait(done: Callable[[], bool], what: str, timeout_s: int = TIMEOUT_S) -> None:
-    """Polls until `done` returns true. Raises DeployError after `timeout_s`."""
+    """Polls until `done` returns true. Raises WaitTimeoutError after `timeout_s`."""
     deadline = time.monotonic() + timeout_s
     while not done():
         if time.monotonic() > deadline:
-            raise DeployError(f"{what} is not done after {timeout_s // 60} minutes")
+            raise WaitTimeoutError(f"{what} is not done after {timeout_s // 60} minutes")
         time.sleep(POLL_INTERVAL_S)

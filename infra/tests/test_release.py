@@ -1,6 +1,7 @@
 """A release migrates, builds snapshots, updates the services one at a time, and reports failures."""
 
 import io
+import itertools
 import json
 import os
 import runpy
@@ -63,6 +64,20 @@ def test_failed_migration_leaves_all_services_unchanged() -> None:
     ecs = Ecs(failing="migrate")
     with pytest.raises(tasks.DeployError, match=r"migrate failed.*/usher-prod/migrate"):
         rollout.release(ecs, CLUSTER, NEW)
+    assert ecs.steps == ["migrate"] and deployed("command") == (OLD, "old", "logs")
+
+
+def test_slow_migration_stops_the_release_and_names_the_task_that_keeps_running() -> None:
+    ecs = Ecs()
+    clock = SimpleNamespace(monotonic=itertools.count(step=600).__next__, sleep=lambda _: None)
+    with (
+        mock.patch.object(ecs, "describe_tasks", return_value={"tasks": [{"lastStatus": "RUNNING"}]}),
+        mock.patch.object(tasks, "time", clock),
+        pytest.raises(tasks.DeployError, match=r"45 minutes.*keeps running.*/usher-prod/migrate.*again") as raised,
+    ):
+        rollout.release(ecs, CLUSTER, NEW)
+
+    assert "--skip-migrations" not in str(raised.value), "the new image must not run on half-migrated tables"
     assert ecs.steps == ["migrate"] and deployed("command") == (OLD, "old", "logs")
 
 
