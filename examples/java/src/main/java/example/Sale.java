@@ -104,7 +104,7 @@ public final class Sale {
     var deadline = Instant.now().plus(Checks.PATIENCE);
     while (Instant.now().isBefore(deadline)) {
       try {
-        var pass = queue.enter(opening, ticket, Map.of()).getPass();
+        var pass = queue.enter(opening, ticket, Map.of(), null).getPass();
         return new Visitor(ticket, joined.secret(), pass, queue, new SeatsApi(Clients.connect(url, pass)));
       } catch (Exception failure) {
         var problem = Clients.problemOf(failure);
