@@ -2,7 +2,8 @@
 
 use std::process::{Command, Stdio};
 
-use usher_testing::Process;
+use serde_json::Value;
+use usher_testing::{OPERATOR_KEY, Process};
 
 use crate::support::machine;
 
@@ -32,9 +33,10 @@ pub(crate) fn run_shell(lines: &str, environment: &[(&str, &str)]) -> String {
 }
 
 /// The tutorial's section that needs only the API.
-pub(crate) const TUTORIAL_PURCHASE: &str = "From the lobby to two seats";
+pub(crate) const TUTORIAL_PURCHASE: &str = "From the queue to two seats";
 
-/// Runs `sections` of the tutorial against `url`, after the shell line `setup`. They must book G7 and G8.
+/// Runs `sections` of the tutorial against `url`, after the shell line `setup`. They must move up the
+/// queue, and book G7 and G8.
 pub(crate) fn run_tutorial(setup: &str, sections: &[&str], url: &str) -> String {
     let blocks = sections.iter().flat_map(|section| shell_blocks("docs/start/booking.md", section));
     let lines = Vec::from_iter(blocks).join("\n");
@@ -44,7 +46,12 @@ pub(crate) fn run_tutorial(setup: &str, sections: &[&str], url: &str) -> String 
     let script = format!("{setup}\n{}", lines.replace(written, &format!("URL={url}")));
     let output = tokio::task::block_in_place(|| run_shell(&script, &[]));
 
-    assert!(output.contains(r#""ahead":"#) && output.contains(r#"{"seat":"G8","state":"free"}"#), "{output}");
+    let documents: Vec<Value> = output.lines().filter_map(|line| serde_json::from_str(line).ok()).collect();
+    let positions = Vec::from_iter(documents.iter().filter_map(|document| document["position"].as_u64()));
+    assert_eq!(positions, [3, 2, 1], "{output}");
+
+    let g7 = documents.iter().filter(|document| document["seat"] == "G7");
+    assert_eq!(Vec::from_iter(g7.map(|seat| &seat["state"])), ["free", "held", "booked"], "{output}");
     let booked = output.lines().find(|line| line.contains(r#""state":"booked""#));
     assert!(booked.is_some_and(|line| line.contains(r#""seats":["G7","G8"]"#)), "{output}");
     output
@@ -54,8 +61,11 @@ pub(crate) fn run_tutorial(setup: &str, sections: &[&str], url: &str) -> String 
 async fn tutorial_books_seats_g7_and_g8_on_serve() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
-    let settings = [("USHER_DATA__DIR".to_owned(), dir.path().display().to_string())];
+    let settings = [
+        ("USHER_DATA__DIR".to_owned(), dir.path().display().to_string()),
+        ("USHER_AUTH__OPERATOR_KEY".to_owned(), OPERATOR_KEY.to_owned()),
+    ];
     let usher = Process::start(&["serve", "--sample"], &settings);
     usher.ready().await;
-    run_tutorial("", &[TUTORIAL_PURCHASE], &usher.url());
+    run_tutorial(&format!("USHER_AUTH__OPERATOR_KEY={OPERATOR_KEY}"), &[TUTORIAL_PURCHASE], &usher.url());
 }
