@@ -6,6 +6,8 @@
 # minute later; the console's API key is below. `down --volumes` stops everything and deletes the data. compose/demo
 # runs the same deployment without Docker.
 #
+# If a port is taken, set its DEMO_*_PORT variable in the environment or in compose/.env.
+#
 # To start only the servers, with the same settings as compose/stack (which runs them natively, and also supports three
 # brokers):
 #
@@ -29,7 +31,7 @@ x-usher: &usher
   security_opt: ["no-new-privileges:true"]
   environment: &settings
     USHER_KAFKA__BROKERS: kafka:19092
-    # The public events (docs/integrate/events-kafka.md).
+    # The public events (docs/integrate/events.md).
     USHER_KAFKA__EVENTS_TOPIC: usher-events
     USHER_REDIS__URL: redis://redis:6379/0
     USHER_POSTGRES__URL: postgres://usher:usher@postgres:5432/usher
@@ -40,7 +42,7 @@ x-usher: &usher
     # Signs QR codes and receipts.
     USHER_RECEIPT__KEYS: '[{id = "compose-receipts", secret = "cmVjZWlwdC1rZXktZm9yLXRyeWluZy11c2hlci1vdXQ"}]'
     # To protect a site, add USHER_GATE__SITES (docs/integrate/gate.md).
-    USHER_GATE__ROOM_URL: http://127.0.0.1:8080
+    USHER_GATE__ROOM_URL: http://127.0.0.1:${DEMO_HTTP_PORT:-8080}
     # For sign-in, add USHER_CLAIMS__ISSUERS (docs/integrate/claims.md). "true" then shows members their tickets.
     USHER_CLAIMS__MEMBER_TICKETS: "false"
     # To send webhooks, add USHER_WEBHOOKS__RECEIVERS with an https URL (docs/integrate/webhooks.md).
@@ -48,6 +50,8 @@ x-usher: &usher
 services:
   migrate:
     <<: *usher
+    # Builds on every `up`, which would otherwise run an earlier checkout's image. An unchanged checkout is cached.
+    pull_policy: build
     build:
       context: ..
       args:
@@ -84,7 +88,7 @@ services:
 
   proxy:
     image: caddy:2.8-alpine
-    ports: ["127.0.0.1:8080:8080"]
+    ports: ["127.0.0.1:${DEMO_HTTP_PORT:-8080}:8080"]
     volumes: ["./Caddyfile:/etc/caddy/Caddyfile:ro"]
     # Each visitor and each event stream takes a file, and Docker's default can be as low as 1,024.
     ulimits: {nofile: 65536}
@@ -92,7 +96,7 @@ services:
 
   kafka:
     image: apache/kafka:4.3.1
-    ports: ["127.0.0.1:9092:9092"]
+    ports: ["127.0.0.1:${DEMO_KAFKA_PORT:-9092}:9092"]
     environment:
       KAFKA_HEAP_OPTS: -Xmx512m
       KAFKA_PROCESS_ROLES: broker,controller
@@ -100,7 +104,7 @@ services:
       # The image formats its storage with static voters.
       KAFKA_CONTROLLER_QUORUM_VOTERS: 1@localhost:9093
       KAFKA_LISTENERS: BROKER://0.0.0.0:19092,HOST://0.0.0.0:9092,CONTROLLER://localhost:9093
-      KAFKA_ADVERTISED_LISTENERS: BROKER://kafka:19092,HOST://127.0.0.1:9092
+      KAFKA_ADVERTISED_LISTENERS: BROKER://kafka:19092,HOST://127.0.0.1:${DEMO_KAFKA_PORT:-9092}
       KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: BROKER:PLAINTEXT,HOST:PLAINTEXT,CONTROLLER:PLAINTEXT
       KAFKA_INTER_BROKER_LISTENER_NAME: BROKER
       KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
@@ -135,7 +139,7 @@ services:
   redis:
     image: redis:7.2.5-bookworm
     command: redis-server --appendonly yes --appendfsync everysec --save ""
-    ports: ["127.0.0.1:6379:6379"]
+    ports: ["127.0.0.1:${DEMO_REDIS_PORT:-6379}:6379"]
     volumes: ["redis:/data"]
     healthcheck:
       test: redis-cli ping | grep -q PONG
@@ -146,7 +150,7 @@ services:
   postgres:
     image: postgres:15.13-bookworm
     command: postgres -c max_connections=200
-    ports: ["127.0.0.1:5432:5432"]
+    ports: ["127.0.0.1:${DEMO_POSTGRES_PORT:-5432}:5432"]
     environment:
       POSTGRES_USER: usher
       POSTGRES_PASSWORD: usher

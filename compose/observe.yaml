@@ -16,13 +16,13 @@ services:
 
   prometheus:
     image: prom/prometheus:v3.13.7
-    ports: ["127.0.0.1:9090:9090"]
+    ports: ["127.0.0.1:${DEMO_PROMETHEUS_PORT:-9090}:9090"]
     extra_hosts: ["host.docker.internal:host-gateway"]
     volumes: ["./prometheus:/etc/prometheus:ro"]
 
   grafana:
     image: grafana/grafana:13.4.1
-    ports: ["127.0.0.1:3000:3000"]
+    ports: ["127.0.0.1:${DEMO_GRAFANA_PORT:-3000}:3000"]
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_DISABLE_LOGIN_FORM: "true"

@@ -1,6 +1,9 @@
-# Scrapes the roles that compose/compose.yaml runs. To scrape `usher serve` on the host, replace the three targets with
-# host.docker.internal:8080. `serve` has no metrics for the alert WebhooksFailing. The alert RuleBroken needs `usher
-# audit watch`: run it, and add it as a target.
+# Scrapes the roles that compose/compose.yaml runs. The alert RuleBroken needs `usher audit watch`: run it, and add it as
+# a target.
+#
+# To scrape `usher serve` on the host, replace the three targets with host.docker.internal:8080. On Linux, containers
+# cannot reach the host's 127.0.0.1, so `serve` must listen on Docker's bridge, usually with `--listen 172.17.0.1:8080`.
+# `serve` has no metrics for the alert WebhooksFailing.
 global:
   scrape_interval: 5s
   evaluation_interval: 5s

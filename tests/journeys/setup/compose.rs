@@ -16,9 +16,19 @@ fn read_compose_file(name: &str) -> String {
     std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("compose").join(name)).unwrap()
 }
 
+/// Replaces each `${VARIABLE:-default}` with its default, as Compose does if no variable is set.
+fn with_defaults(text: &str) -> String {
+    let mut parts = text.split("${");
+    let start = parts.next().unwrap().to_owned();
+    parts.fold(start, |done, part| {
+        let (_, rest) = part.split_once(":-").expect("every variable must have a default");
+        done + &rest.replacen('}', "", 1)
+    })
+}
+
 /// Returns the services of `compose.yaml`, by name.
 fn compose_services() -> Value {
-    let mut file: Value = serde_norway::from_str(&read_compose_file("compose.yaml")).unwrap();
+    let mut file: Value = serde_norway::from_str(&with_defaults(&read_compose_file("compose.yaml"))).unwrap();
     file.apply_merge().unwrap();
     file["services"].clone()
 }
@@ -53,16 +63,31 @@ fn service_environment(service: &Value, deployment: &Deployment, data: &Path) ->
 }
 
 #[test]
-fn one_service_builds_the_image_and_the_others_do_not_pull_it() {
+fn one_service_builds_the_image_on_every_start_and_the_others_do_not_pull_it() {
     let services = compose_services();
     let users = services.as_mapping().unwrap().values().filter(|service| service["image"] == "usher");
     let (builders, others): (Vec<_>, Vec<_>) = users.partition(|service| service.get("build").is_some());
     assert_eq!(builders, [&services["migrate"]]);
+    assert_eq!(services["migrate"]["pull_policy"], "build");
     for service in others {
         assert!(
             service["pull_policy"] == "never" && service["depends_on"].get("migrate").is_some(),
             "{service:?}"
         );
+    }
+}
+
+#[test]
+fn every_port_on_the_host_comes_from_a_variable_that_the_manual_lists() {
+    let files = ["compose.yaml", "observe.yaml"].map(read_compose_file).concat();
+    let settings = files.lines().filter(|line| !line.trim_start().starts_with('#'));
+    let ports = Vec::from_iter(settings.filter_map(|line| Some(line.split_once("127.0.0.1:")?.1)));
+    assert!(!ports.is_empty());
+
+    for port in ports {
+        let variable = port.strip_prefix("${").and_then(|rest| rest.split_once(":-"));
+        let (name, _) = variable.unwrap_or_else(|| panic!("{port} must be a variable with a default"));
+        assert!(include_str!("../../../docs/start/demo.md").contains(&format!("`{name}`")), "{name}");
     }
 }
 
@@ -108,6 +133,15 @@ async fn compose_roles_sell_the_sample_and_pass_the_smoke_test_behind_the_proxy(
     };
     // With `--save`, the smoke test creates and revokes API keys, which every role must learn of.
     smoke.assert_passes(target, &["--save", saved.to_str().unwrap()]).await;
-    readme::run_tutorial("", &[readme::TUTORIAL_PURCHASE], &proxy.url());
+    let key = services["command"]["environment"]["USHER_AUTH__OPERATOR_KEY"].as_str().unwrap();
+    assert!(
+        include_str!("../../../docs/start/demo.md").contains(key),
+        "the manual must give the console's key"
+    );
+    readme::run_tutorial(
+        &format!("USHER_AUTH__OPERATOR_KEY={key}"),
+        &[readme::TUTORIAL_PURCHASE],
+        &proxy.url(),
+    );
     Subscriber::new(&deployment).wait_for(1).await;
 }
