@@ -99,7 +99,7 @@ enum Role {
     VerifyDraw(VerifyDraw),
     /// Validate and preview seating plans.
     Plan(Box<PlanCommand>),
-    /// Import showings from a spreadsheet.
+    /// Import showings from a spreadsheet, and change standard prices.
     Schedule {
         #[command(subcommand)]
         act: Box<ScheduleCommand>,

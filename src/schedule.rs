@@ -1,8 +1,9 @@
 //! `usher schedule`: imports a schedule file into an opening's JSON file, or into a published opening through the API,
-//! and writes templates for it.
+//! writes templates for it, and changes standard prices.
 
 mod api;
 mod halls_from;
+mod reprice;
 
 use std::collections::BTreeMap;
 use std::io::Write as _;
@@ -31,6 +32,7 @@ use usher_text::terminal::{fail, print};
 use usher_text::text_file;
 
 use self::api::{Api, PublishedOpening};
+use self::reprice::RepriceArgs;
 
 /// A larger draft is written without indentation, because a request to publish it may have at most 16 MiB.
 const MAX_INDENTED_DRAFT_BYTES: usize = 15 * 1024 * 1024;
@@ -42,6 +44,11 @@ pub(crate) enum ScheduleCommand {
     /// Importing the same file again changes nothing. A showing is cancelled only with --remove-omitted, and only if
     /// nothing is sold. The operator key comes from the settings, e.g. USHER_AUTH__OPERATOR_KEY.
     Import(Box<ImportArgs>),
+    /// Preview new standard prices for halls of published openings, and set them with --apply (see docs/run/prices.md).
+    ///
+    /// Only the upcoming showings that have the old standard prices change, and only their prices. Running the same
+    /// command again changes nothing, or finishes an interrupted run.
+    Reprice(Box<RepriceArgs>),
     /// Write an opening's halls, showings and prices as CSV files, to edit and import.
     Template(TemplateArgs),
 }
@@ -147,6 +154,12 @@ enum CommandError {
     OlderServer(String),
     #[error("{0}\nThe schedule may be imported in part. Run the same command again to import the rest.")]
     Interrupted(Box<Self>),
+    #[error("`{0}`: {1}")]
+    InOpening(OpeningId, ScheduleError),
+    #[error("`{0}` has closed, so its standard prices cannot change; name the openings that are on sale")]
+    Closed(OpeningId),
+    #[error("{0}\nThe prices may be changed in part. Run the same command again to change the rest.")]
+    RepricingInterrupted(Box<Self>),
 }
 
 impl ScheduleCommand {
@@ -157,6 +170,7 @@ impl ScheduleCommand {
                 Some(draft) => import_into_draft(key, draft, &args).await,
                 None => import_into_published(key, &args).await,
             },
+            Self::Reprice(args) => reprice::run(key, &args).await,
             Self::Template(args) => write_templates(key, &args).await,
         };
         result.map_or_else(|error| fail(&error.to_string()), |output| print(&output))

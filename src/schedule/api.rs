@@ -190,22 +190,28 @@ impl Api {
     pub(super) async fn other_openings(
         &self,
         own: Option<&OpeningId>,
-        mut venues: BTreeSet<Option<&str>>,
+        venues: BTreeSet<Option<&str>>,
         warnings: &mut Vec<String>,
     ) -> Vec<OtherOpening> {
+        let mut openings = self.openings_at_venues(venues).await.unwrap_or_else(|error| {
+            warnings.push(format!("could not check whether other openings sell the same seats: {error}"));
+            Vec::new()
+        });
+        openings.retain(|other| Some(&other.opening) != own);
+        openings
+    }
+
+    pub(super) async fn openings_at_venues(
+        &self,
+        mut venues: BTreeSet<Option<&str>>,
+    ) -> Result<Vec<OtherOpening>, CommandError> {
         // A showing without a venue may be at any.
         if venues.contains(&None) {
             venues.retain(Option::is_none);
         }
 
         let reads = Vec::from_iter(venues.into_iter().map(|venue| self.openings_at(venue)));
-        let found = stream::iter(reads).buffered(MAX_CONCURRENT_REQUESTS).try_concat().await;
-        let mut openings = found.unwrap_or_else(|error| {
-            warnings.push(format!("could not check whether other openings sell the same seats: {error}"));
-            Vec::new()
-        });
-        openings.retain(|other| Some(&other.opening) != own);
-        openings
+        stream::iter(reads).buffered(MAX_CONCURRENT_REQUESTS).try_concat().await
     }
 
     async fn openings_at(&self, venue: Option<&str>) -> Result<Vec<OtherOpening>, CommandError> {

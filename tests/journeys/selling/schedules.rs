@@ -219,11 +219,10 @@ async fn a_rise_is_previewed_first_and_an_earlier_draft_learns_of_it_and_of_a_bl
     cinema.publish().await;
     cinema.run(&documented("Starting the next opening"));
 
-    let rise = documented("Changing the standard prices");
+    let rise = shell_blocks("docs/run/prices.md", "A rise or a cut from the command line").concat();
     let output = cinema.run(&rise);
-    assert!(output.starts_with("Prices:\n"), "{output}");
     assert!(output.contains("from now on:\n  Standard Adult 14000 KRW -> 14500 KRW in Star"), "{output}");
-    assert!(cinema.run(&rise).ends_with("Nothing to import.\n"));
+    assert!(cinema.run(&rise).ends_with("Nothing to change.\n"));
     let acts = cinema.api.query("/acts", OPERATOR_KEY).await.body;
     assert!(acts["acts"][0]["detail"].as_str().unwrap().starts_with("standard prices of Star"), "{acts}");
 
@@ -239,9 +238,15 @@ async fn a_rise_is_previewed_first_and_an_earlier_draft_learns_of_it_and_of_a_bl
     );
 
     let close = cinema.api.client.post(format!("{}/v1/openings/march/close", cinema.usher.url()));
-    send_validated(close.bearer_auth(OPERATOR_KEY).header("Idempotency-Key", Uuid::new_v4().to_string()))
-        .await;
-    let output = cinema.run(&rise.replace("14500", "14900"));
+    let close = close.bearer_auth(OPERATOR_KEY).header("Idempotency-Key", Uuid::new_v4().to_string());
+    let closed = send_validated(close).await.1;
+    cinema.api.caught_up(closed["as_of"].as_str().unwrap()).await;
+    let refusal = cinema.run(&format!("! {{ {}\n}} 2>&1", rise.replace("14500", "14900")));
+    assert!(refusal.contains("`march` has closed"), "{refusal}");
+
+    let import = "import schedule.csv --url $URL --opening march --prices raised.csv --new-standard --apply";
+    let output = cinema.run(&format!("usher schedule {import}"));
+    assert!(output.starts_with("Prices:\n"), "{output}");
     assert!(output.contains("warning: a hall's standard prices were not recorded"), "{output}");
 }
 

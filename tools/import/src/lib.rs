@@ -30,6 +30,7 @@ pub mod internal {
     pub use crate::schedule::other_openings::OtherOpening;
     pub use crate::schedule::prepared_halls::ScheduledHalls;
     pub use crate::schedule::programme_check::{PriceChange, ProgrammeChanges, ProgrammeCheck};
+    pub use crate::schedule::repricing::{PlannedRepricing, Repricing, RepricingOptions};
     pub use crate::schedule::requests::{PlannedRequest, RequestMethod, RequestPurpose};
     pub use crate::schedule::size::{SizeError, check_programme_size};
     pub use crate::schedule::template::limits::{TemplateError, check_time_zone, checked_templates};

@@ -20,6 +20,7 @@ pub(crate) mod other_openings;
 pub(crate) mod prepared_halls;
 mod preview;
 pub(crate) mod programme_check;
+pub(crate) mod repricing;
 pub(crate) mod requests;
 mod rows;
 pub(crate) mod size;

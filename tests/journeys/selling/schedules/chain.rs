@@ -4,6 +4,7 @@ mod blocks;
 mod month;
 mod national;
 mod prices;
+mod repricing;
 
 use std::ops::RangeInclusive;
 

@@ -79,7 +79,8 @@ pub(super) fn set_prices(plan: &mut Plan, prices: Prices) {
 
 /// The price table given with `--prices`, which applies to all halls.
 pub(super) struct SharedPrices<'a> {
-    files: &'a ImportFiles,
+    hints: &'a PriceHints,
+    mapping: &'a TableMapping,
     table: Option<(&'a Path, Vec<u8>)>,
     /// The price categories of all halls together, because the shared price table may name a category that only some
     /// halls have.
@@ -88,16 +89,18 @@ pub(super) struct SharedPrices<'a> {
 
 impl<'a> SharedPrices<'a> {
     pub(super) fn read<'p>(
-        files: &'a ImportFiles,
+        file: Option<&'a Path>,
+        hints: &'a PriceHints,
+        mapping: &'a TableMapping,
         plans: impl Iterator<Item = &'p Plan>,
     ) -> Result<Self, ScheduleError> {
-        let table = match files.prices.as_deref() {
+        let table = match file {
             Some(file) => Some((file, read_file(file)?)),
             None => None,
         };
         let categories = plans.flat_map(|plan| &plan.seating.categories);
         let categories = categories.map(|category| (category.name.clone(), category.clone())).collect();
-        Ok(Self { files, table, categories })
+        Ok(Self { hints, mapping, table, categories })
     }
 
     /// Gives `hall` the prices of each band, with the standard ones under the empty name. What the table omits keeps
@@ -113,7 +116,7 @@ impl<'a> SharedPrices<'a> {
         set_prices(&mut widened, current.merged_over(&plan.details.prices()));
         widened.seating.categories = self.categories.values().cloned().collect();
         let json = serde_json::to_vec(&widened)?;
-        let ImportFiles { hints, mapping, .. } = self.files;
+        let Self { hints, mapping, .. } = *self;
         let mut result = ImportResult::with_mapping(json, Some(table), hints, mapping);
         let standard = hall.restricted(valid_plan(&mut result, file)?.details.prices());
 

@@ -207,6 +207,8 @@ impl ReadImport<'_> {
             halls.set_region(region, &mut check);
         }
         halls.check_prices(&check, answers.table_purpose(), now);
+        halls.notes.extend(halls.unused_files(&check));
+        halls.notes.extend(preview::left_out_of_new_standard(&check, &halls.programme, now));
         halls.notes.extend(check.notes.iter().map(preview::warning));
 
         let summary = preview::summary(&check, &halls, answers, now);

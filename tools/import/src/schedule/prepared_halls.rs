@@ -252,7 +252,8 @@ impl PreparedHalls {
             answers.check_needs_no_table()?;
         }
 
-        let table = SharedPrices::read(files, self.plans.values())?;
+        let table =
+            SharedPrices::read(files.prices.as_deref(), &files.hints, &files.mapping, self.plans.values())?;
         let standards = Standards::new(&self.programme, now);
         let current = Vec::from_iter(self.programme.halls.iter().map(|hall| {
             let standard = standards.at(&hall.plan, hall.venue.as_ref());
@@ -294,26 +295,28 @@ impl PreparedHalls {
             || check.showings.iter().any(|it| it.is_imported() && it.showing.plan == hall.plan)
     }
 
-    /// Returns the preview's lines about the halls of `--hall` that the opening lacks.
+    /// Returns the preview's lines about the halls of `--hall` that the import adds.
     pub(super) fn describe_files(&self, check: &ScheduleCheck) -> String {
-        let describe = |hall: &Hall| {
-            let name = sanitize(&hall.place_name());
-            if self.is_added(hall, check) {
-                return format!(
-                    "hall `{name}`: new, with {} seats\n",
-                    seat_ids(&self.plans[&hall.plan]).count()
-                );
-            }
+        let added = self.programme.halls.iter().filter(|it| it.is_from_file() && self.is_added(it, check));
+        String::from_iter(added.map(|hall| {
+            let seats = seat_ids(&self.plans[&hall.plan]).count();
+            format!("hall `{}`: new, with {seats} seats\n", sanitize(&hall.place_name()))
+        }))
+    }
 
+    /// Returns a note for each hall of `--hall` that the opening lacks and the import does not add.
+    pub(super) fn unused_files(&self, check: &ScheduleCheck) -> Vec<String> {
+        let unused = self.programme.halls.iter().filter(|it| it.is_from_file() && !self.is_added(it, check));
+        Vec::from_iter(unused.map(|hall| {
             let remedy = match hall.venue {
                 Some(_) => "check its spelling",
                 None => {
                     "check its spelling, and if several venues have such a hall, write --hall VENUE/NAME=FILE"
                 }
             };
-            format!("hall `{name}`: not added, because no imported showing uses it\n  {remedy}\n")
-        };
-        self.programme.halls.iter().filter(|hall| hall.is_from_file()).map(describe).collect()
+            let name = sanitize(&hall.place_name());
+            format!("hall `{name}`: not added, because no imported showing uses it\n  {remedy}")
+        }))
     }
 
     /// Returns the plans to write. In a draft, a new hall gets its new standard prices in its plan, so its showings in

@@ -1,5 +1,6 @@
 //! Describes an import, or its errors, for a terminal.
 
+mod repricing;
 mod summary;
 
 use std::collections::{BTreeSet, HashMap};
@@ -9,7 +10,8 @@ use std::path::Path;
 use usher_events::prices::Prices;
 use usher_halls::internal::{price_differences, price_list};
 
-pub(super) use self::summary::summary;
+pub(super) use self::repricing::describe_repricing;
+pub(super) use self::summary::{left_out_of_new_standard, summary};
 use super::next_opening::SINGLE_BLOCK_REMEDY;
 use super::times::wall_clock;
 use super::warnings::{Warning, WarningKind};
@@ -36,7 +38,15 @@ struct Preview<'a> {
     before: HashMap<&'a String, &'a ScheduledShowing>,
 }
 
-impl Preview<'_> {
+impl<'a> Preview<'a> {
+    fn new(programme: &'a Programme) -> Self {
+        Self {
+            programme,
+            halls: programme.halls.iter().map(|hall| (&hall.plan, hall)).collect(),
+            before: programme.showings.iter().map(|showing| (&showing.showing, showing)).collect(),
+        }
+    }
+
     fn prices(&self, showing: &ScheduledShowing) -> Prices {
         let hall = self.halls.get(&showing.plan);
         hall.map_or_else(|| showing.prices.clone(), |hall| showing.prices.merged_over(&hall.prices))
@@ -158,11 +168,7 @@ fn unused_bands<'a>(check: &ScheduleCheck, preview: &Preview<'a>) -> BTreeSet<&'
 }
 
 pub(super) fn describe(check: &ScheduleCheck, programme: &Programme, notes: &[String]) -> String {
-    let preview = Preview {
-        programme,
-        halls: programme.halls.iter().map(|hall| (&hall.plan, hall)).collect(),
-        before: programme.showings.iter().map(|showing| (&showing.showing, showing)).collect(),
-    };
+    let preview = Preview::new(programme);
     let removed = if programme.is_published() { "cancelled" } else { "removed" };
 
     let mut entries = Vec::new();

@@ -5,11 +5,11 @@ use serde_json::json;
 use super::{Chain, NEXT_WEEK, Row, assert_says, daily, evening, film, table};
 use crate::support::machine;
 
-fn imax(day: i8) -> Row {
+pub(super) fn imax(day: i8) -> Row {
     Row { hall: "IMAX", ..film(day) }
 }
 
-fn morning(row: Row, band: &'static str) -> Row {
+pub(super) fn morning(row: Row, band: &'static str) -> Row {
     Row { hour: 9, band, ..row }
 }
 
@@ -21,7 +21,7 @@ impl Chain {
         self.price(&next, film(day)).await
     }
 
-    async fn with_imax() -> Self {
+    pub(super) async fn with_imax() -> Self {
         let chain = Self::with_first_week().await;
         chain.write("imax.csv", &table(20_000));
         let flags = "--hall IMAX=hall.csv --prices imax.csv --new-standard";
@@ -29,7 +29,7 @@ impl Chain {
         chain
     }
 
-    async fn reprice(&self, rows: &[Row], amount: u64) {
+    pub(super) async fn reprice(&self, rows: &[Row], amount: u64) {
         let prices = json!({"category_prices": {"Standard": {"amount": amount, "currency": "KRW"}}});
         self.patch("jeju-w1", rows, "", json!({"prices": prices})).await;
     }

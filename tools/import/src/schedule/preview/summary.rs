@@ -14,9 +14,12 @@ use crate::schedule::answers::TablePurpose;
 use crate::schedule::blocks::{self, is_passed_on};
 use crate::schedule::other_openings::Occupancy;
 use crate::schedule::prepared_halls::PreparedHalls;
+use crate::schedule::standard_changes::StandardChange;
 use crate::schedule::standards::{HallStandard, ShowingsByHall, Standards};
 use crate::schedule::{Hall, Programme, ScheduleAnswers, ScheduleCheck, ScheduledShowing};
 use crate::text::sanitize;
+
+pub(super) const NEW_STANDARD_HEADING: &str = "Standard prices from now on";
 
 pub(in crate::schedule) fn summary(
     check: &ScheduleCheck,
@@ -29,10 +32,11 @@ pub(in crate::schedule) fn summary(
     let used = standards.group(imported.map(|line| &line.showing));
     let blocked =
         used.iter().flat_map(|(it, _)| blocked_seats(it.hall, &halls.plans[&it.hall.plan], answers));
+    let changes = standard_changes(check, &standards);
 
     let sections = [
         ("Prices", price_lists(&used, check, answers)),
-        ("Standard prices from now on", standard_changes(check, &standards, &halls.programme, now)),
+        (NEW_STANDARD_HEADING, changed_standards(changes.map(|(standard, change)| (standard.hall, change)))),
         ("Blocked seats", blocked.collect()),
     ];
     String::from_iter(sections.into_iter().filter(|(_, lines)| !lines.is_empty()).map(|(heading, lines)| {
@@ -125,9 +129,33 @@ fn price_lists(used: &ShowingsByHall<'_>, check: &ScheduleCheck, answers: &Sched
     }))
 }
 
-fn standard_changes(
+fn standard_changes<'s>(
+    check: &'s ScheduleCheck,
+    standards: &'s Standards<'s>,
+) -> impl Iterator<Item = (&'s HallStandard<'s>, &'s StandardChange)> {
+    check.standard_changes.iter().filter_map(|it| Some((standards.at(&it.plan, it.venue.as_ref())?, it)))
+}
+
+/// Returns a line for each distinct change, with the halls that it applies to.
+pub(super) fn changed_standards<'s>(
+    changes: impl Iterator<Item = (&'s Hall, &'s StandardChange)>,
+) -> Vec<String> {
+    let mut halls = BTreeMap::<_, Vec<_>>::new();
+    for (hall, change) in changes {
+        let differences = Some(price_differences(&change.before, &change.after)).filter(|it| !it.is_empty());
+        let amounts = differences.unwrap_or_else(|| format!("{} (confirmed)", price_list(&change.after)));
+        halls.entry(amounts).or_default().push(hall.place_name());
+    }
+
+    halls
+        .into_iter()
+        .map(|(amounts, halls)| format!("{amounts} in {}", short_list(halls.into_iter())))
+        .collect()
+}
+
+/// Returns a note for each kind of thing that new standard prices do not reach: showings, halls and openings.
+pub(in crate::schedule) fn left_out_of_new_standard(
     check: &ScheduleCheck,
-    standards: &Standards<'_>,
     programme: &Programme,
     now: Timestamp,
 ) -> Vec<String> {
@@ -135,46 +163,39 @@ fn standard_changes(
         return Vec::new();
     }
 
+    let standards = Standards::new(programme, now);
     let occupancy = Occupancy::new(&programme.other_openings);
     let listed = check.showings.iter().map(|line| &line.showing).chain(&check.removed);
     let listed = HashSet::<_>::from_iter(listed.map(|it| &it.showing));
-    let mut changes = BTreeMap::<_, Vec<_>>::new();
+    let mut changed = HashSet::new();
     let mut openings = BTreeSet::new();
     let mut unlisted = 0;
-    for change in &check.standard_changes {
-        let Some(standard) = standards.at(&change.plan, change.venue.as_ref()) else { continue };
-        let differences = Some(price_differences(&change.before, &change.after)).filter(|it| !it.is_empty());
-        let amounts = differences.unwrap_or_else(|| format!("{} (confirmed)", price_list(&change.after)));
-        changes.entry(amounts).or_default().push(standard.hall.place_name());
+    for (standard, _) in standard_changes(check, &standards) {
+        changed.insert(standard.hall.place_name());
         openings.extend(occupancy.openings_in(&standard.hall.room(), now));
         unlisted += standard.upcoming(now).filter(|it| !listed.contains(&it.showing)).count();
     }
 
-    let changed = HashSet::<_>::from_iter(changes.values().flatten());
     let is_used = |hall: &Hall| check.table_differences.iter().any(|it| it.is_about(hall));
     let differing = standards.all().filter(|it| it.table_difference().is_some() && !is_used(it.hall));
     let other_halls =
         short_list(differing.map(|it| it.hall.place_name()).filter(|name| !changed.contains(name)));
     let openings = short_list(openings.iter().map(|id| format!("`{id}`")));
 
-    let mut lines = Vec::from_iter(
-        changes.into_iter().map(|(amounts, halls)| format!("{amounts} in {}", short_list(halls.into_iter()))),
-    );
+    let mut left_out = Vec::new();
     if unlisted > 0 {
-        lines.push(format!(
-            "not changed: {} that the file does not list",
+        left_out.push(format!(
+            "{} that the file does not list",
             count_with_noun(unlisted, "showing", "showings")
         ));
     }
     if !other_halls.is_empty() {
-        lines.push(format!("not changed: {other_halls}, which the file does not use"));
+        left_out.push(format!("{other_halls}, which the file does not use"));
     }
     if !openings.is_empty() {
-        lines.push(format!(
-            "not changed: {openings}; if one of them needs these prices, import its schedule with this table"
-        ));
+        left_out.push(format!("{openings}; if one of them needs these prices, use `usher schedule reprice`"));
     }
-    lines
+    left_out.iter().map(|what| format!("the new standard prices do not change {}", sanitize(what))).collect()
 }
 
 fn blocked_seats(hall: &Hall, plan: &Plan, answers: &ScheduleAnswers) -> Vec<String> {

@@ -1,0 +1,139 @@
+//! `usher schedule reprice`, on a hall that plays daily at 14,000 won.
+
+use serde_json::{Value, json};
+use usher_testing::OPERATOR_KEY;
+
+use super::prices::{imax, morning};
+use super::{Chain, NEXT_WEEK, Outcome, Row, assert_says, daily, documented, evening, film, table};
+use crate::support::machine;
+
+const BANDS_ONLY: &str = "--prices prices.csv --bands-only";
+
+fn documented_rise() -> String {
+    documented("Changing a published week", "schedule reprice").trim_end().to_owned()
+}
+
+impl Chain {
+    /// Runs `command` on `jeju-w1`, with a weekly table whose standard price is `price`.
+    fn with_table(&self, price: u64, command: &str) -> Outcome {
+        self.write("prices.csv", &table(price));
+        self.run("jeju-w1", command)
+    }
+
+    async fn prices(&self, rows: &[Row]) -> Vec<u64> {
+        let mut prices = Vec::new();
+        for row in rows {
+            prices.push(self.price("jeju-w1", *row).await);
+        }
+        prices
+    }
+
+    async fn showings_without_prices(&self) -> Value {
+        let mut showings = self.api("jeju-w1").query("/showings", OPERATOR_KEY).await.body["showings"].take();
+        for showing in showings.as_array_mut().unwrap() {
+            showing.as_object_mut().unwrap().retain(|field, _| !["prices", "version"].contains(&&**field));
+        }
+        showings
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_documented_rise_changes_only_the_prices_of_upcoming_showings_at_the_old_standard() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_imax().await;
+    let [gala, replaced, postponed, cancelled, started, ordinary] = [1, 2, 3, 4, 5, 6].map(film);
+    let banded = morning(film(7), "Morning");
+    let seat_price = json!({"A1": {"amount": 5_000, "currency": "KRW"}});
+    let change = async |row, body| chain.patch("jeju-w1", &[row], "", body).await;
+
+    chain.amend("jeju-w1", &[banded], BANDS_ONLY).unwrap();
+    chain.reprice(&[gala], 40_000).await;
+    change(replaced, json!({"title": "Winter Train"})).await;
+    change(postponed, json!({"starts_at": "2036-04-03T11:00:00Z", "ends_at": "2036-04-03T12:00:00Z"})).await;
+    change(cancelled, json!({"cancelled": true})).await;
+    change(ordinary, json!({"prices": {"seat_prices": seat_price}})).await;
+    let (started_path, _) = chain.showing("jeju-w1", started).await;
+    let an_hour_ago = jiff::Timestamp::now() - jiff::SignedDuration::from_hours(1);
+    change(started, json!({"starts_at": an_hour_ago.to_string(), "ends_at": null})).await;
+    let before = chain.showings_without_prices().await;
+
+    let preview = chain.with_table(15_000, &documented_rise().replace(" --apply", "")).unwrap();
+    assert!(preview.contains("4 repriced, 2 kept\nNothing was changed."), "{preview}");
+    assert_says(&preview, "note", &["bands are not used", "`Morning`"]);
+    assert_eq!(chain.price("jeju-w1", ordinary).await, 14_000);
+
+    chain.with_table(15_000, &documented_rise()).unwrap();
+    assert_eq!(chain.showings_without_prices().await, before);
+    assert_eq!(chain.prices(&[replaced, evening(3), ordinary]).await, [15_000; 3]);
+    assert_eq!(chain.prices(&[gala, banded, cancelled, imax(1)]).await, [40_000, 9_000, 14_000, 20_000]);
+    assert_eq!(chain.showing("jeju-w1", ordinary).await.1["prices"]["seat_prices"], seat_price);
+    let started = chain.api("jeju-w1").query(&started_path, "").await.body;
+    assert_eq!(started["effective_prices"]["category_prices"]["Standard"]["amount"], 14_000);
+
+    chain.reprice(&[replaced], 14_000).await;
+    let again = chain.with_table(15_000, &documented_rise()).unwrap();
+    assert!(again.ends_with("0 repriced, 0 kept\nNothing to change.\n"), "{again}");
+
+    chain.publish("jeju-w2", &[film(8)], &format!("{NEXT_WEEK} {BANDS_ONLY}")).await.unwrap();
+    assert_eq!(chain.price("jeju-w2", film(8)).await, 15_000);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_second_run_finishes_a_rise_that_stopped_among_the_showings_or_before_its_record() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_first_week().await;
+
+    for (price, last_day, totals) in [(15_000, 3, "4 repriced"), (13_000, 7, "0 repriced")] {
+        chain.reprice(&daily(1..=last_day), price).await;
+
+        let output = chain.with_table(price, &documented_rise()).unwrap();
+        assert!(output.contains(totals) && output.ends_with("Changed.\n"), "{output}");
+        assert_eq!(chain.prices(&daily(1..=7)).await, [price; 7]);
+        let halls = chain.api("jeju-w1").query("/halls", OPERATOR_KEY).await.body;
+        assert_eq!(halls["halls"][0]["standard"]["source"], "change", "{halls}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_rise_names_the_weeks_that_it_leaves_out_and_changes_several_only_if_all_are_valid() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_first_week().await;
+    chain.publish("jeju-w2", &[film(8)], NEXT_WEEK).await.unwrap();
+    let rise = |more: &str| chain.with_table(15_000, &format!("{} {more}", documented_rise()));
+
+    let stop = rise("--opening jeju-w9").unwrap_err();
+    assert!(stop.contains("jeju-w9"), "{stop}");
+    assert_eq!(chain.price("jeju-w1", film(1)).await, 14_000);
+
+    assert_says(&rise("").unwrap(), "note", &["other openings", "`jeju-w2`", "--opening"]);
+    assert_eq!(chain.price("jeju-w2", film(8)).await, 14_000);
+
+    let both = rise("--opening jeju-w2").unwrap();
+    assert!(!both.contains("other openings"), "{both}");
+    assert_eq!(chain.price("jeju-w2", film(8)).await, 15_000);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_unclear_hall_or_a_doubtful_standard_stops_a_strict_rise_before_any_change() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_imax().await;
+    let seoul = Row { venue: "Seoul", ..film(1) };
+    chain.amend("jeju-w1", &[seoul], "--hall 'Seoul/Hall 1=hall.csv' --prices prices.csv").unwrap();
+    let rise = |halls: &str| chain.with_table(15_000, &documented_rise().replace("--hall \"Hall 1\"", halls));
+
+    let unknown = rise("--hall IMX").unwrap_err();
+    assert!(unknown.contains("no hall `IMX`; choose from `Jeju/Hall 1`, `Jeju/IMAX`"), "{unknown}");
+    let ambiguous = rise("--hall 1관").unwrap_err();
+    assert!(ambiguous.contains("choose from `Jeju/Hall 1`, `Seoul/Hall 1`"), "{ambiguous}");
+    assert_says(
+        &rise("--all-halls").unwrap_err(),
+        "warning",
+        &["prices differ", "IMAX (Standard Adult 20000"],
+    );
+
+    chain.reprice(&[imax(1), imax(2)], 40_000).await;
+    assert_says(&rise("--hall IMAX").unwrap_err(), "warning", &["may be one-off", "40000 KRW"]);
+
+    rise("--hall 'Seoul/Hall 1'").unwrap();
+    assert_eq!(chain.prices(&[seoul, film(1), imax(1)]).await, [15_000, 14_000, 40_000]);
+}

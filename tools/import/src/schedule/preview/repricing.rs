@@ -1,0 +1,35 @@
+//! The preview of new standard prices: the amounts, and the showings that get them or keep their own.
+
+use std::fmt::Write as _;
+
+use super::Preview;
+use super::summary::{NEW_STANDARD_HEADING, changed_standards};
+use crate::schedule::standard_changes::StandardChange;
+use crate::schedule::standards::HallStandard;
+use crate::schedule::{Programme, ScheduledShowing};
+use crate::text::sanitize;
+
+pub(in crate::schedule) fn describe_repricing(
+    programme: &Programme,
+    changes: &[(&HallStandard<'_>, StandardChange)],
+    repriced: &[ScheduledShowing],
+    kept: &[&ScheduledShowing],
+) -> String {
+    if changes.is_empty() {
+        return "The halls have these standard prices already.\n".to_owned();
+    }
+
+    let preview = Preview::new(programme);
+    let mut text = format!("{NEW_STANDARD_HEADING}:\n");
+    for line in changed_standards(changes.iter().map(|(standard, change)| (standard.hall, change))) {
+        let _ = writeln!(text, "  {}", sanitize(&line));
+    }
+    for showing in repriced {
+        let _ = writeln!(text, "repriced: {}", sanitize(&preview.summary(showing)));
+    }
+    for showing in kept {
+        let _ = writeln!(text, "kept: {}", sanitize(&preview.summary(showing)));
+        let _ = writeln!(text, "  prices: {}", sanitize(&preview.price_list(showing)));
+    }
+    text
+}

@@ -1,0 +1,314 @@
+//! Gives halls of a published opening new standard prices, for `usher schedule reprice`. It reads no schedule, so it
+//! cannot undo what staff have changed since the import.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+
+use usher_events::prices::Prices;
+use usher_events::time::Timestamp;
+use usher_halls::internal::{
+    StandardSource, StatedHall, have_conflicting_amounts, price_differences, price_list, short_list,
+};
+
+use super::halls::venue_key;
+use super::inputs::SharedPrices;
+use super::names::{hall_key, name_key};
+use super::other_openings::{Occupancy, OtherOpening};
+use super::prepared_halls::PreparedHalls;
+use super::requests::{self, PlannedRequest};
+use super::standards::{HallStandard, Standards};
+use super::{Hall, OpeningContent, Programme, ScheduleError, ScheduledShowing, preview};
+use crate::prices::{HallMapping, PriceHints, TableMapping};
+use crate::text::sanitize;
+
+/// The halls and the price table of `usher schedule reprice`.
+#[derive(Debug, clap::Args)]
+#[command(mut_args(hide_if_for_plan_files))]
+pub struct RepricingOptions {
+    /// A hall that gets the new prices, by its name or its plan's. Repeatable.
+    #[arg(long = "hall", value_name = "[VENUE/]NAME", required_unless_present = "all_halls")]
+    halls: Vec<String>,
+    /// Give all halls the new prices. Warns if their present standard prices differ.
+    #[arg(long, conflicts_with = "halls")]
+    all_halls: bool,
+    /// Price table with the new standard prices. Its bands are not used.
+    #[arg(long, value_name = "FILE")]
+    prices: PathBuf,
+    #[command(flatten, next_help_heading = "Reading the price table")]
+    hints: PriceHints,
+    #[command(flatten)]
+    mapping: TableMapping,
+}
+
+/// `TableMapping` also has the flags for plan files, which this command does not read.
+fn hide_if_for_plan_files(arg: clap::Arg) -> clap::Arg {
+    let of_plans = <HallMapping as clap::Args>::augment_args(clap::Command::new("plan"));
+    let is_for_plans = of_plans.get_arguments().any(|it| it.get_id() == arg.get_id());
+    arg.hide(is_for_plans)
+}
+
+/// What new standard prices do to one opening.
+#[derive(Debug, Default)]
+pub struct PlannedRepricing {
+    /// The new amounts, and a line for each upcoming showing in the halls that change.
+    pub preview: String,
+    /// The number of showings that get the new prices.
+    pub repriced: usize,
+    /// The number of upcoming showings in the same halls that keep their prices.
+    pub kept: usize,
+    pub notes: Vec<String>,
+    pub warnings: Vec<String>,
+    /// The records come last. Until then the old standard applies, so a second run finds the remaining showings.
+    pub requests: Vec<PlannedRequest>,
+}
+
+/// An opening whose chosen halls have read the price table.
+pub struct Repricing {
+    programme: Programme,
+    all_halls: bool,
+    now: Timestamp,
+}
+
+impl Repricing {
+    /// Fails if the opening lacks one of the halls, or the table does not fit one.
+    pub fn new(
+        content: OpeningContent,
+        bookings: BTreeMap<String, u64>,
+        stated: Vec<StatedHall>,
+        options: &RepricingOptions,
+        now: Timestamp,
+    ) -> Result<Self, ScheduleError> {
+        let prepared = PreparedHalls::published(content, stated);
+        let plans = prepared.plans;
+        let mut programme = Programme { bookings, ..prepared.programme };
+        programme.halls.retain(|hall| !hall.is_spare());
+
+        let standards = Standards::new(&programme, now);
+        let table =
+            SharedPrices::read(Some(&options.prices), &options.hints, &options.mapping, plans.values())?;
+        let mut priced = Vec::new();
+        for standard in options.chosen_halls(&standards)? {
+            let mut hall = standard.hall.clone();
+            table.read_for(&mut hall, &plans[&standard.hall.plan], &standard.overrides())?;
+            check_fully_priced(&hall)?;
+            priced.push(hall);
+        }
+
+        for hall in priced {
+            let own = programme.halls.iter_mut().find(|it| it.plan == hall.plan && it.venue == hall.venue);
+            if let Some(own) = own {
+                *own = hall;
+            }
+        }
+        Ok(Self { programme, all_halls: options.all_halls, now })
+    }
+
+    pub fn venues(&self) -> BTreeSet<Option<&str>> {
+        let chosen = self.programme.halls.iter().filter(|hall| hall.table_standard().is_some());
+        chosen.map(|hall| hall.venue.as_deref()).collect()
+    }
+
+    /// Works out the change. `other_openings` are those at the same venues that this command does not change.
+    pub fn plan(&self, other_openings: &[OtherOpening]) -> PlannedRepricing {
+        let standards = Standards::new(&self.programme, self.now);
+        let mut planned = PlannedRepricing::default();
+        let mut changed = Vec::new();
+        let mut repriced = Vec::new();
+        let mut kept = Vec::new();
+
+        for standard in standards.all() {
+            let Some(table) = standard.hall.table_standard() else { continue };
+            let Some(change) = standard.change_to(table) else { continue };
+            for old in standard.upcoming(self.now) {
+                match with_new_standard(old, standard, table) {
+                    Some(showing) => repriced.push(showing),
+                    None => kept.push(old),
+                }
+            }
+
+            // Unlike an import's, this record is the purpose of the command, so its failure is an error.
+            let record = requests::record_request(standard.hall.record(change.after.clone()));
+            planned.requests.push(PlannedRequest { purpose: None, ..record });
+            changed.push((standard, change));
+        }
+        planned.requests.splice(..0, repriced.iter().map(requests::prices_request));
+
+        let halls = Vec::from_iter(changed.iter().map(|(standard, _)| *standard));
+        planned.preview = preview::describe_repricing(&self.programme, &changed, &repriced, &kept);
+        planned.repriced = repriced.len();
+        planned.kept = kept.len();
+        planned.notes = self.notes(&halls, &standards, other_openings);
+        planned.warnings = self.warnings(&halls, &standards);
+        planned
+    }
+
+    fn notes(
+        &self,
+        changed: &[&HallStandard<'_>],
+        standards: &Standards<'_>,
+        other_openings: &[OtherOpening],
+    ) -> Vec<String> {
+        let halls = || changed.iter().map(|it| it.hall);
+        let occupancy = Occupancy::new(other_openings);
+        let openings = halls().flat_map(|hall| occupancy.openings_in(&hall.room(), self.now));
+        let other_layouts = standards.all().filter(|other| {
+            other.hall.table_standard().is_none()
+                && other.upcoming(self.now).next().is_some()
+                && halls().any(|hall| hall.room() == other.hall.room())
+        });
+        let bands = halls().flat_map(|hall| hall.bands.keys()).filter(|band| !band.is_empty());
+
+        let notes = [
+            list_with_remedy(
+                "the price table omits these amounts, so they stay",
+                halls().map(|hall| price_list(&hall.inherited)).filter(|amounts| !amounts.is_empty()),
+                "to change them, add them to the table",
+            ),
+            list_with_remedy(
+                "the table's bands are not used",
+                bands.map(|band| format!("`{band}`")),
+                "to change a band in this opening, import its rows with --bands-only",
+            ),
+            list_with_remedy(
+                "the halls' plans with other prices are not changed",
+                other_layouts.map(|it| format!("`{}`", it.hall.plan)),
+                "if one of them needs these prices, name it with --hall",
+            ),
+            list_with_remedy(
+                "the other openings that use the halls are not changed",
+                openings.map(|id| format!("`{id}`")),
+                "if one of them needs these prices, name it with --opening",
+            ),
+        ];
+        notes.into_iter().flatten().collect()
+    }
+
+    fn warnings(&self, changed: &[&HallStandard<'_>], standards: &Standards<'_>) -> Vec<String> {
+        let described = |it: &&HallStandard<'_>| {
+            format!("{} ({})", it.hall.place_name(), price_list(&it.standard.prices))
+        };
+        let chosen = standards.all().filter(|it| it.hall.table_standard().is_some());
+        let are_mixed = self.all_halls && have_conflicting_amounts(chosen.map(|it| &it.standard.prices));
+        // A run that was interrupted just before its record leaves such a standard too, but with the table's amounts.
+        let inferred = changed.iter().filter(|it| {
+            let table = it.hall.table_standard();
+            it.standard.source == StandardSource::Repricing
+                && table.is_some_and(|table| !price_differences(&it.standard.prices, table).is_empty())
+        });
+
+        let warnings = [
+            list_with_remedy(
+                "the halls' standard prices differ, and these would all be replaced",
+                changed.iter().filter(|_| are_mixed).map(described),
+                "name the halls that you mean with --hall",
+            ),
+            list_with_remedy(
+                "these standard prices come from repricing all upcoming showings, and may be one-off prices",
+                inferred.map(described),
+                "if the showings are meant to get the table's prices, run the command without --strict",
+            ),
+        ];
+        warnings.into_iter().flatten().collect()
+    }
+}
+
+/// Returns `None` if there are no `items`.
+fn list_with_remedy(cause: &str, items: impl Iterator<Item = String>, remedy: &str) -> Option<String> {
+    let items = short_list(BTreeSet::from_iter(items).into_iter());
+    (!items.is_empty()).then(|| format!("{cause}: {}\n  {remedy}", sanitize(&items)))
+}
+
+/// Returns the showing with the `table`'s prices, if it has the hall's standard ones and they differ.
+fn with_new_standard(
+    old: &ScheduledShowing,
+    standard: &HallStandard<'_>,
+    table: &Prices,
+) -> Option<ScheduledShowing> {
+    if !standard.is_standard(&old.prices) {
+        return None;
+    }
+
+    let standard_seats = &standard.standard.prices.seat_prices;
+    let mut own_seats = old.prices.seat_prices.clone();
+    own_seats.retain(|seat, price| standard_seats.get(seat) != Some(price));
+
+    let mut prices = standard.hall.overrides(table);
+    prices.seat_prices.extend(own_seats);
+    (prices != old.prices).then(|| ScheduledShowing { prices, ..old.clone() })
+}
+
+fn check_fully_priced(hall: &Hall) -> Result<(), ScheduleError> {
+    match hall.table_standard() {
+        Some(table) if !hall.is_priced_with(table) => {
+            Err(ScheduleError::Invalid(sanitize(&hall.unpriced_seats_error(table).to_string())))
+        }
+        _ => Ok(()),
+    }
+}
+
+impl Hall {
+    /// Returns the price table's standard prices, if this hall has read one.
+    fn table_standard(&self) -> Option<&Prices> {
+        self.bands.get("")
+    }
+
+    /// Returns whether `text` is this hall's `NAME` or `VENUE/NAME`.
+    fn is_called(&self, text: &str) -> bool {
+        let has_name = |name: &str| hall_key(self.name_or_plan()) == hall_key(name);
+        let is_at = |venue: &str| venue_key(self.venue.as_ref()) == name_key(venue);
+        has_name(text) || text.split_once('/').is_some_and(|(venue, name)| is_at(venue) && has_name(name))
+    }
+}
+
+impl RepricingOptions {
+    fn chosen_halls<'s, 'a>(
+        &self,
+        standards: &'s Standards<'a>,
+    ) -> Result<Vec<&'s HallStandard<'a>>, ScheduleError> {
+        if self.all_halls {
+            return Ok(standards.all().filter(|it| is_usual_layout(it, standards)).collect());
+        }
+
+        let mut chosen = Vec::new();
+        for name in &self.halls {
+            chosen.extend(find_hall(name, standards)?);
+        }
+        Ok(chosen)
+    }
+}
+
+/// Returns false for a plan such as a concert layout, whose prices differ from those of the plan that its hall uses most.
+fn is_usual_layout(standard: &HallStandard<'_>, standards: &Standards<'_>) -> bool {
+    standard.is_current || {
+        let room = standard.hall.room();
+        let current = standards.all().filter(|it| it.is_current && it.hall.room() == room);
+        !have_conflicting_amounts(current.chain([standard]).map(|it| &it.standard.prices))
+    }
+}
+
+/// Returns the plans of the one physical hall that `name` means.
+fn find_hall<'s, 'a>(
+    name: &str,
+    standards: &'s Standards<'a>,
+) -> Result<Vec<&'s HallStandard<'a>>, ScheduleError> {
+    let found =
+        Vec::from_iter(standards.all().filter(|it| {
+            it.hall.plan == name || (it.hall.is_called(name) && is_usual_layout(it, standards))
+        }));
+    let arguments = |halls: &[&HallStandard<'_>]| {
+        let argument = |it: &&HallStandard<'_>| match &it.hall.venue {
+            Some(venue) => format!("`{venue}/{}`", it.hall.name_or_plan()),
+            None => format!("`{}`", it.hall.name_or_plan()),
+        };
+        short_list(BTreeSet::from_iter(halls.iter().map(argument)).into_iter())
+    };
+
+    let cause = match BTreeSet::from_iter(found.iter().map(|it| it.hall.room())).len() {
+        1 => return Ok(found),
+        0 => {
+            format!("there is no hall `{name}`; choose from {}", arguments(&Vec::from_iter(standards.all())))
+        }
+        _ => format!("several venues have a hall `{name}`; choose from {}", arguments(&found)),
+    };
+    Err(ScheduleError::Invalid(format!("--hall: {}", sanitize(&cause))))
+}
