@@ -110,7 +110,9 @@ impl Month {
     }
 
     fn play_second_week(&mut self) {
-        self.amend("busan-w2", "hall-1", &main_hall("Busan", 2), "prices.csv", 15_000);
+        self.chain.write("prices.csv", &table(15_000));
+        self.chain.run("busan-w2", &documented(CHANGES, "schedule reprice")).unwrap();
+        self.intend("busan-w2", &main_hall("Busan", 2), 15_000);
 
         let last_night = Row { venue: "Jeju", hall: "Hall 1", day: 14, hour: 20, band: "" };
         self.amend("jeju-w2", "opera", &[last_night], "opera-prices.csv", 40_000);
