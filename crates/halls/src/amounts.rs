@@ -67,15 +67,20 @@ pub fn price_list(prices: &Prices) -> String {
     short_list(named_amounts(prices))
 }
 
-/// Lists the amounts that differ, as in `Prime 15.00 EUR -> 16.00 EUR`. Empty if none does.
-pub fn price_differences(before: &Prices, after: &Prices) -> String {
+/// Describes each amount that differs, as in `Prime 15.00 EUR -> 16.00 EUR`, by what it is for.
+pub fn changed_amounts(before: &Prices, after: &Prices) -> BTreeMap<String, String> {
     let before = amounts(before.clone());
     let after = amounts(after.clone());
     let shown = |price: Option<&Money>| price.map_or("none".to_owned(), Money::to_string);
 
     let names = BTreeSet::from_iter(before.keys().chain(after.keys()));
     let changed = names.into_iter().filter(|name| before.get(*name) != after.get(*name));
-    short_list(
-        changed.map(|name| format!("{name} {} -> {}", shown(before.get(name)), shown(after.get(name)))),
-    )
+    BTreeMap::from_iter(changed.map(|name| {
+        (name.clone(), format!("{name} {} -> {}", shown(before.get(name)), shown(after.get(name))))
+    }))
+}
+
+/// Lists the amounts that differ. Empty if none does.
+pub fn price_differences(before: &Prices, after: &Prices) -> String {
+    short_list(changed_amounts(before, after).into_values())
 }

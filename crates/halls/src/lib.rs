@@ -21,7 +21,8 @@ mod titles;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::amounts::{
-        has_lower_amount, have_conflicting_amounts, named_amounts, price_differences, price_list, short_list,
+        changed_amounts, has_lower_amount, have_conflicting_amounts, named_amounts, price_differences,
+        price_list, short_list,
     };
     pub use crate::blocks::{Block, BlockScope, BlockedSeat, SeatLabels};
     pub use crate::history::{HallHistory, HallStep, SeatStatement};

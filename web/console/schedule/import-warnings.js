@@ -44,5 +44,5 @@ export function importWarnings(lines, zone) {
   return [
     close.length > 0 && messages.closeStarts(shortList(close)),
     bands.length > 0 && messages.unusedBands(shortList(bands)),
-  ].map((text) => text && html("p", {}, html("b", {}, text)));
+  ].flatMap((text) => (text ? html("p", {}, html("b", {}, text)) : []));
 }

@@ -213,7 +213,6 @@ export function scheduleImport(shell, target) {
             choose: choosePurpose,
             hints: messages.purposeHints,
           }),
-        ...importWarnings(lines, target.zone),
         schedulePreview(target, lines, {
           summary: saleSummary(lines.filter(isImported), {
             // Without an answer, these are only the server's guess.
@@ -226,7 +225,7 @@ export function scheduleImport(shell, target) {
             [messages.ignored, ignoredText(ignored)],
           ],
           warnings: warningElements(check.warnings, check.showings, remedy),
-          notes: noteElements(check.notes),
+          notes: [...importWarnings(lines, target.zone), ...noteElements(check.notes)],
           confirm: messages.importShowings,
           apply: () => apply(check),
           discard,

@@ -9,7 +9,7 @@ import { units } from "../localization/messages/units.messages.js";
 
 /**
  * @typedef {{is_from_repricing: boolean, standard: string, other: string}} PriceDoubt
- * @typedef {{kind: string, message: string, showings: string[], opening?: string, band?: string, doubt?: PriceDoubt, seats?: string, amounts?: string, otherHasVenue?: boolean}} Warning
+ * @typedef {{kind: string, message: string, showings: string[], opening?: string, band?: string, similar_band?: string, doubt?: PriceDoubt, seats?: string, amounts?: string, otherHasVenue?: boolean}} Warning
  * @typedef {import("./schedule-preview.js").ScheduledShowing} ScheduledShowing
  * @typedef {(warning: Warning, showings: ScheduledShowing[]) => import("../widgets/markup.js").Child} Remedy
  */
@@ -21,7 +21,8 @@ export const doubtText = ({ is_from_repricing: isFromRepricing, standard, other 
   isFromRepricing ? messages.repricedStandard(standard, other) : messages.unusedStandard(standard, other);
 
 /** @param {Warning} warning */
-export function warningText({ kind, message, showings, opening = "", band = "", doubt, seats = "", amounts = "" }) {
+export function warningText(warning) {
+  const { kind, message, showings, opening = "", band = "", doubt, seats = "", amounts = "" } = warning;
   const count = units.showings(showings.length);
   switch (kind) {
     case "other-opening":
@@ -38,6 +39,8 @@ export function warningText({ kind, message, showings, opening = "", band = "", 
       return messages.outdatedTable;
     case "shared-band":
       return messages.sharedBand(band, amounts);
+    case "mistyped-band":
+      return messages.mistypedBand(band, warning.similar_band ?? "", amounts);
     case "single-block":
       return messages.singleBlock(seats, count);
     case "outdated-band":

@@ -228,6 +228,22 @@ test("only the bands of a weekly table leave a premium hall its prices, and a sh
   await closeContexts(context);
 });
 
+test("a band that is mistyped in one row of the table is a warning below the showings", async () => {
+  const { context, page } = await importWithTable("mistyped", 14_000);
+  await waitForText(page, "[data-summary=prices]", "₩9,000");
+
+  const rows = [
+    ["Band", "Category", "Price"],
+    ["", "Front", 14_000],
+    ["", "Standard", 14_000],
+    ["Morning", "Standard", 9_000],
+    ["Mornign", "Front", 10_000],
+  ];
+  await page.setInputFiles("[name=band-prices]", csvFile("prices.csv", rows));
+  await waitForText(page, ".schedule-lines ~ [data-warning=mistyped-band]", /“Morning” lacks .*“Mornign” has .*Front/);
+  await closeContexts(context);
+});
+
 test("a block in the last showing is a note of an import and of a copy, and stops neither", async () => {
   await publishWeek("noted");
   await block("noted", "B2", [12], "camera");

@@ -36,7 +36,7 @@ pub(crate) fn mentions_band(text: &str) -> bool {
     band_words(text).iter().any(|word| is_band(word) || is_band(&String::from_iter(word.chars().take(2))))
 }
 
-pub(super) fn is_band_name(text: &str) -> bool {
+pub(crate) fn is_band_name(text: &str) -> bool {
     let (bands, others): (Vec<_>, Vec<_>) =
         band_words(text).into_iter().partition(|word| is_in_word_list(word, BAND_WORDS));
     !bands.is_empty()

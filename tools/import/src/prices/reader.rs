@@ -19,7 +19,7 @@ use crate::sheet::{Row, Sheet};
 
 /// Maximum number of ticket types, the same as a plan may have.
 const MAX_TICKET_TYPES: usize = 20;
-const MAX_BANDS: usize = 50;
+pub(crate) const MAX_BANDS: usize = 50;
 /// The limit on the number of bands times the number of seat prices, because each band stores a copy of all seat
 /// prices.
 const MAX_PRICES_IN_BANDS: usize = 1_000_000;

@@ -2,6 +2,7 @@
 //! entered by hand is recognised whatever its id.
 
 mod decisions;
+mod mistyped_bands;
 mod omitted;
 mod overlaps;
 mod planning;

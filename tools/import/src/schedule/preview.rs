@@ -234,6 +234,7 @@ pub(super) fn warning(warning: &Warning) -> String {
         }
         WarningKind::OutdatedTable => "update the table, or give the halls its prices with --new-standard",
         WarningKind::SharedBand => "give a premium hall bands of its own, such as `IMAX Morning`",
+        WarningKind::MistypedBand => "spell the band the same way in all rows of the price table",
         WarningKind::SingleBlock => SINGLE_BLOCK_REMEDY,
         WarningKind::LowerPrices => "check that the price table is up to date",
         WarningKind::OmittedDay => {

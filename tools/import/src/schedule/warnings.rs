@@ -35,6 +35,7 @@ pub(super) enum WarningKind {
     OneOffPrices,
     OutdatedTable,
     SharedBand,
+    MistypedBand,
 }
 
 /// A warning or a note about some showings.
@@ -49,9 +50,12 @@ pub(super) struct Warning {
     /// For `other-opening`, the opening that uses the same hall.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) opening: Option<String>,
-    /// For `outdated-band` and `shared-band`, the band's name.
+    /// For `outdated-band`, `shared-band` and `mistyped-band`, the band's name.
     #[serde(skip_serializing_if = "Option::is_none")]
     band: Option<String>,
+    /// For `mistyped-band`, the unused band with nearly the same name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    similar_band: Option<String>,
     /// For `uncertain-prices`, the cause and both amounts.
     #[serde(skip_serializing_if = "Option::is_none")]
     doubt: Option<PriceDoubt>,
@@ -59,7 +63,7 @@ pub(super) struct Warning {
     #[serde(skip_serializing_if = "Option::is_none")]
     seats: Option<String>,
     /// For `new-standard`, `one-off-prices` and `outdated-table`, the standard prices and then the table's. For
-    /// `shared-band`, the halls' standard prices.
+    /// `shared-band`, the halls' standard prices. For `mistyped-band`, the prices that apply and then the similar band's.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "Prime 15.00 EUR -> 16.00 EUR")]
     amounts: Option<String>,
@@ -72,6 +76,7 @@ pub(super) enum Concern {
     HallInUse,
     AfterSaleEnd(Timestamp),
     UncertainPrices(PriceDoubt),
+    MistypedBand { band: String, similar: String, amounts: String },
     OutdatedTable(String),
     SharedBand { band: String, amounts: String },
     NewStandard(String),
@@ -101,6 +106,7 @@ impl Concern {
             showings,
             opening: None,
             band: None,
+            similar_band: None,
             doubt: None,
             seats: None,
             amounts: None,
@@ -126,6 +132,14 @@ impl Concern {
             Self::UncertainPrices(doubt) => {
                 let cause = format!("{doubt}. The standard applies to {count}");
                 Warning { doubt: Some(doubt), ..new(WarningKind::UncertainPrices, cause) }
+            }
+            Self::MistypedBand { band, similar, amounts } => {
+                let cause = format!(
+                    "the band `{band}` lacks prices that the unused band `{similar}` has ({amounts}), so the standard \
+                     ones apply to {count}"
+                );
+                let warning = new(WarningKind::MistypedBand, cause);
+                Warning { band: Some(band), similar_band: Some(similar), amounts: Some(amounts), ..warning }
             }
             Self::OutdatedTable(amounts) => {
                 let cause = format!(

@@ -175,6 +175,9 @@ export const en = {
   /** @param {string} band @param {string} amounts */
   sharedBand: (band, amounts) =>
     `The band “${band}” is used in halls with different standard prices (${amounts}). A premium hall needs bands of its own.`,
+  /** @param {string} band @param {string} similar @param {string} amounts */
+  mistypedBand: (band, similar, amounts) =>
+    `The band “${band}” lacks prices that the unused band “${similar}” has (${amounts}), so the standard prices apply. Check the band’s spelling in the price table.`,
   /** @param {string} showings */
   uncertainPrices: (showings) => `Check the prices of ${showings}.`,
   /** @param {string} standard @param {string} before */

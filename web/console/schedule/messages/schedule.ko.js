@@ -148,6 +148,8 @@ export const ko = {
     "가격표의 일반 가격과 같은 상영관이 없습니다. 요금대 가격이 예전 것이거나 다른 상영관의 것일 수 있습니다.",
   sharedBand: (band, amounts) =>
     `일반 가격이 서로 다른 상영관에 ${band} 요금대를 함께 씁니다(${amounts}). 특별관에는 별도의 요금대가 필요합니다.`,
+  mistypedBand: (band, similar, amounts) =>
+    `쓰지 않는 ${similar} 요금대에 있는 가격(${amounts})이 ${band} 요금대에는 없어 일반 가격을 적용합니다. 가격표에서 요금대 이름에 오타가 없는지 확인하세요.`,
   uncertainPrices: (showings) => `${showings}의 가격을 확인하세요.`,
   repricedStandard: (standard, before) =>
     `남은 회차의 가격이 모두 바뀌어 일반 가격도 바뀌었습니다: ${before} → ${standard}.`,

@@ -231,3 +231,27 @@ async fn a_purpose_without_a_table_is_refused_unless_an_earlier_release_accepted
     chain.amend("jeju-w1", &[film(8)], "--one-off-prices").unwrap();
     assert_eq!(chain.price("jeju-w1", film(8)).await, 14_000);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_mistyped_band_stops_the_week_and_the_preview_ends_with_its_notes_and_warnings() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_first_week().await;
+    chain.write("prime.csv", "Row,Seat,Category\nA,1,Standard\nB,1,Prime\n");
+    let rows = [morning(imax(8), "IMAX Weekend")];
+    let publish = async |band_of_prime: &str| {
+        let standard = "Band,Category,Price (KRW)\n,Standard,14000\n,Prime,16000";
+        chain.write(
+            "prices.csv",
+            &format!("{standard}\nIMAX Weekend,Standard,21000\n{band_of_prime},Prime,23000\n"),
+        );
+        let flags = "--prices prices.csv --bands-only --hall IMAX=prime.csv --hall Studio=hall.csv";
+        chain.publish("jeju-w2", &rows, &format!("{NEXT_WEEK} {flags}")).await
+    };
+
+    let stop = publish("IMAX Weeknd").await.unwrap_err();
+    let (_, end) = stop.rsplit_once("\nnew: ").unwrap();
+    assert_says(end, "warning", &["`IMAX Weekend` lacks", "`IMAX Weeknd`", "Prime 16000 KRW -> 23000 KRW"]);
+    assert_says(end, "note", &["`Studio`: not added"]);
+
+    publish("IMAX Weekday").await.unwrap();
+}

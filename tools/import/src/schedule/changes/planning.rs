@@ -7,6 +7,7 @@ use usher_events::time::Timestamp;
 use usher_halls::internal::{HallRecord, price_differences};
 
 use super::Comparison;
+use super::mistyped_bands::warn_of_mistyped_bands;
 use super::table::{PurposeGuess, warn_of_outdated_table, warn_of_shared_bands};
 use crate::schedule::answers::TablePurpose;
 use crate::schedule::size::SizeError;
@@ -29,6 +30,8 @@ impl Comparison<'_> {
         now: Timestamp,
     ) -> Result<(), SizeError> {
         let Self { programme, options, answers, .. } = *self;
+        warn_of_mistyped_bands(check, &self.standards, &mut self.warnings);
+
         let PlannedStandards { changes, table_differences, records } = if programme.accepts_records() {
             self.plan_standards(check, now)
         } else {

@@ -4,7 +4,9 @@ use super::corrections::answered;
 use super::season::{PLAN_PRICE, kinds};
 use super::standards::{recorded, stated};
 use super::*;
-use crate::schedule::warnings::WarningKind::{NewStandard, OneOffPrices, OutdatedTable, SharedBand};
+use crate::schedule::warnings::WarningKind::{
+    MistypedBand, NewStandard, OneOffPrices, OutdatedTable, SharedBand,
+};
 
 /// An opening whose first hall plays at its standard prices on `days` of March, and has a table with `price`.
 fn with_table(days: &[u8], price: u64) -> Value {
@@ -105,4 +107,34 @@ fn a_band_may_be_shared_by_halls_whose_common_categories_cost_the_same() {
     };
     assert_eq!(warnings("Prime", 20_000), []);
     assert_eq!(warnings("Standard", 20_000), [SharedBand]);
+}
+
+#[test]
+fn an_unused_band_with_a_similar_name_is_a_warning_only_if_it_has_just_what_the_used_band_lacks() {
+    let prices = |[standard, prime]: [u64; 2]| {
+        let money = |amount| json!({"amount": amount, "currency": "KRW"});
+        json!({"category_prices": {"Standard": money(standard), "Prime": money(prime)}})
+    };
+    let check = |used, unused, second_band: &str, categories: Value| {
+        let mut opening = published(json!([]));
+        opening["halls"][0]["categories"] = categories;
+        opening["halls"][0]["prices"] = prices([14_000, 16_000]);
+        opening["halls"][0]["bands"] = json!({"Gala": prices(used), "Galla": prices(unused)});
+
+        let file = format!(
+            "Film,Hall,Date,Start,Band\nA,1,2027-03-02,14:00,Gala\nA,1,2027-03-03,14:00,{second_band}"
+        );
+        kinds(&check(&file, &opening).warnings)
+    };
+    let both = || json!(["Standard", "Prime"]);
+
+    assert_eq!(check([21_000, 16_000], [14_000, 23_000], "", both()), [MistypedBand]);
+    assert_eq!(check([21_000, 16_000], [14_000, 23_000], "Galla", both()), [], "both bands are in use");
+    assert_eq!(
+        check([21_000, 16_000], [14_000, 23_000], "", json!(["Standard"])),
+        [],
+        "the hall has no Prime"
+    );
+    assert_eq!(check([21_000, 16_000], [22_000, 23_000], "", both()), [], "the unused band is a whole list");
+    assert_eq!(check([21_000, 22_000], [14_000, 23_000], "", both()), [], "the used band lacks nothing");
 }
