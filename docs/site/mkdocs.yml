@@ -25,6 +25,8 @@ plugins:
         docs/integrate/sdk-server.md: docs/integrate/sdk.md
         docs/operate/erasure.md: docs/operate/privacy.md
         docs/reference/log-copy.md: docs/operate/backup.md
+        docs/run/programme-changes.md: docs/run/import.md
+        docs/run/programme.md: docs/run/import.md
   - search:
       # Also split at underscores and dots, so that `max_seats` and `http.listen` are found by their parts.
       separator: '[\s\-_.,:!=\[\]()"`/]+'

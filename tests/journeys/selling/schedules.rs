@@ -48,7 +48,7 @@ impl Cinema {
 
     /// Publishes the sample schedule as documented, and waits for the views.
     async fn publish(&self) {
-        let output = self.run(&documented("Importing into a draft"));
+        let output = self.run(&documented("Setting up a week from the command line"));
         assert!(output.contains("5 new, 0 changed, 0 unchanged\nImported."), "{output}");
         let published: Value = serde_json::from_str(output.lines().last().unwrap()).unwrap();
         self.wait_for_sales(published["as_of"].as_str().unwrap()).await;
@@ -78,11 +78,11 @@ async fn documented_commands_publish_and_correct_a_schedule_and_repeating_them_c
     assert_eq!(morning["prices"]["ticket_types"][1]["category_prices"]["Prime"]["amount"], 9_000);
     assert_eq!(cinema.showing("hall-1-0315-0110").await["starts_at"], "2036-03-14T16:10:00Z");
 
-    let draft = documented("Importing into a draft");
+    let draft = documented("Setting up a week from the command line");
     let import = &draft[draft.find("usher schedule").unwrap()..draft.find("curl").unwrap()];
     assert_eq!(cinema.run(import), "0 new, 0 changed, 5 unchanged\nNothing to import.\n");
 
-    let correction = documented("Importing into a published opening");
+    let correction = documented("Correcting a published programme");
     let preview = cinema.run(&correction.replace(" --apply", ""));
     assert!(preview.contains("0 new, 1 changed, 4 unchanged\nNothing was changed."), "{preview}");
     assert_eq!(cinema.showing("hall-1-0314-1900").await["starts_at"], "2036-03-14T10:00:00Z");
@@ -105,7 +105,7 @@ async fn an_import_adds_a_hall_and_moves_a_showing_with_held_seats_only_when_tol
     assert_eq!((refused.status, &refused.body["seats"][0]["why"]), (409, &json!("held")), "{refused:?}");
     cinema.wait_for_sales(&hold.as_of()).await;
     cinema.run("echo 'Winter Train,,Star Cinema,3관,2036-03-15,14:00,,' >> schedule.csv");
-    let correction = documented("Importing into a published opening");
+    let correction = documented("Correcting a published programme");
     let import = |flags: &str| cinema.run(&format!("{correction} --hall 3관=hall.csv {flags}"));
 
     let unpriced = correction.replace("--prices prices.csv --bands-only", "");
