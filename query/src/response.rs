@@ -48,7 +48,10 @@ impl PreparedResponse {
         let body = self.body.as_ref()?;
         let is_not_modified = etag::matches(headers, &self.etag);
         let mut response = Response::new(Body::empty());
-        if !is_not_modified {
+        if is_not_modified {
+            // A cache replaces its stored `Vary` with that of a 304. Negotiating without `Accept-Encoding` sets only that.
+            self.gzip_cache.negotiate(&HeaderMap::new(), body, response.headers_mut());
+        } else {
             let body = self.gzip_cache.negotiate(headers, body, response.headers_mut());
             *response.body_mut() = Body::from(body);
         }

@@ -131,6 +131,18 @@ async fn a_showing_keeps_its_title_and_has_its_opening_and_seats_left() {
 }
 
 #[tokio::test]
+async fn a_304_varies_by_encoding_like_the_response_that_it_confirms() {
+    let app = TestApp::new();
+    let showings: [_; 40] = std::array::from_fn(|n| film_at("Jeju", &format!("s{n}"), "Paper Moons", 2));
+    app.apply_events("jeju-1", [scheduled(showings)]).await;
+
+    let full = app.send(&get("/v1/timetable")).await;
+    let confirmed = app.send(&get("/v1/timetable").header("if-none-match", full.header("etag"))).await;
+    assert!(full.header("vary").contains("accept-encoding"));
+    assert_eq!((confirmed.status, confirmed.header("vary")), (304, full.header("vary")));
+}
+
+#[tokio::test]
 async fn a_booking_leaves_the_list_of_films_valid_but_a_new_showing_and_a_closed_sale_do_not() {
     let app = chain().await;
     let films_after = async |opening, event: Event| {
