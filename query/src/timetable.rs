@@ -33,8 +33,10 @@ use crate::views::cache::CacheSlot;
 
 /// Each of these requests reads the views with one connection at a time, so the others remain for the seat maps.
 const MAX_CONCURRENT_REQUESTS: usize = 4;
-/// Nobody acts on a timetable within a second, and a crowd asks for many different ones.
-const CACHE_CONTROL: HeaderValue = HeaderValue::from_static("public, max-age=5, stale-while-revalidate=5");
+/// Nobody acts on a timetable within a second, and a crowd asks for many different ones. Without `stale-if-error`,
+/// CloudFront would answer for a failing server with its expired copy, whose seat counts look current.
+const CACHE_CONTROL: HeaderValue =
+    HeaderValue::from_static("public, max-age=5, stale-while-revalidate=5, stale-if-error=0");
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     onsales::routes().merge(films::routes()).merge(showings::routes())

@@ -150,7 +150,10 @@ async fn a_booking_leaves_the_list_of_films_valid_but_a_new_showing_and_a_closed
         app.send(&get(format!("/v1/films?after={as_of}"))).await
     };
     let first = app.send(&get("/v1/films")).await;
-    assert!(first.header("cache-control").starts_with("public, max-age=5"));
+    assert_eq!(
+        first.header("cache-control"),
+        "public, max-age=5, stale-while-revalidate=5, stale-if-error=0"
+    );
 
     let held = films_after("gangnam-1", held(Ticket::HOUSE, hold_id(1), &["A2"])).await;
     assert_eq!(held.header("etag"), first.header("etag"));
