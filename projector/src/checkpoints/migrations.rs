@@ -3,13 +3,14 @@
 
 mod indexes;
 
+use std::io;
 use std::sync::LazyLock;
 use std::time::Duration;
 
 use include_dir::{Dir, File, include_dir};
 use sqlx::migrate::{Migrate, MigrateError, Migration, MigrationType, Migrator};
 use sqlx::{Connection, Executor, PgConnection, PgPool, SqlSafeStr};
-use tracing::warn;
+use tracing::{info, warn};
 use usher_reach::backoff::Backoff;
 
 use crate::pool::Session;
@@ -23,6 +24,16 @@ const LOCK_TIMEOUT_SQL: &str = "SET lock_timeout = '30s'";
 /// build waits for that snapshot, and the two would deadlock.
 const TRY_LOCK_SQL: &str = "SELECT pg_try_advisory_lock(hashtext('usher migrate'))";
 const LOCK_POLL_INTERVAL: Duration = Duration::from_millis(100);
+const LOCK_HOLDER_SQL: &str = "
+    SELECT pid FROM pg_locks JOIN pg_database ON pg_database.oid = database
+    WHERE locktype = 'advisory' AND granted AND objid = hashtext('usher migrate')::oid AND datname = current_database()";
+
+/// Postgres otherwise notices a closed connection only after the statement, so an interrupted index build would go on and
+/// keep the lock.
+const WATCH_CLIENT_SQL: &str = "SET client_connection_check_interval = '1s'";
+
+const FULL_POOLER_REMEDY: &str = "check that Postgres is reachable. Behind PgBouncer, this command needs four free \
+    sessions: raise `default_pool_size` (see docs/operate/databases.md)";
 
 const DEADLOCK_SQLSTATE: &str = "40P01";
 const MAX_DEADLOCK_RETRIES: u32 = 8;
@@ -58,12 +69,11 @@ pub async fn migrate(pool: &PgPool) -> Result<(), MigrateError> {
 
 async fn apply_pending(pool: &PgPool) -> Result<(), MigrateError> {
     // The connection never returns to the pool, because it has other timeouts, and holds the lock until it closes.
-    let mut connection = pool.acquire().await?.detach();
+    let mut connection = pool.acquire().await.map_err(explain_timeout)?.detach();
     let session = Session::of(&mut connection).await?;
     let migrating = async {
-        while !sqlx::query_scalar::<_, bool>(TRY_LOCK_SQL).fetch_one(&mut connection).await? {
-            tokio::time::sleep(LOCK_POLL_INTERVAL).await;
-        }
+        stop_when_disconnected(&mut connection).await?;
+        wait_for_lock(&mut connection).await?;
 
         for migration in pending_on_existing_tables(&mut connection).await? {
             if indexes::are_concurrent(migration) {
@@ -74,9 +84,41 @@ async fn apply_pending(pool: &PgPool) -> Result<(), MigrateError> {
         }
         run(&mut connection, Step::ApplyUpTo(i64::MAX)).await
     };
-    let result = session.watch(pool, migrating).await?;
+    let result = session.watch(pool, migrating).await.map_err(explain_timeout)?;
     drop(connection.close().await);
     result
+}
+
+async fn stop_when_disconnected(connection: &mut PgConnection) -> Result<(), sqlx::Error> {
+    match connection.execute(WATCH_CLIENT_SQL).await {
+        // Postgres refuses the setting before version 14, and on Windows. It can migrate all the same.
+        Ok(_) | Err(sqlx::Error::Database(_)) => Ok(()),
+        Err(error) => Err(error),
+    }
+}
+
+async fn wait_for_lock(connection: &mut PgConnection) -> Result<(), sqlx::Error> {
+    let mut reported = None;
+    while !sqlx::query_scalar::<_, bool>(TRY_LOCK_SQL).fetch_one(&mut *connection).await? {
+        let holder = sqlx::query_scalar::<_, i32>(LOCK_HOLDER_SQL).fetch_optional(&mut *connection).await?;
+        if let Some(postgres_pid) = holder.filter(|_| holder != reported) {
+            info!(postgres_pid, "waiting for another `usher migrate` to finish");
+            reported = holder;
+        }
+
+        tokio::time::sleep(LOCK_POLL_INTERVAL).await;
+    }
+    Ok(())
+}
+
+/// A full PgBouncer accepts a connection and then stays silent, which looks like an unreachable server.
+fn explain_timeout(error: sqlx::Error) -> sqlx::Error {
+    let cause = match &error {
+        sqlx::Error::PoolTimedOut => error.to_string(),
+        sqlx::Error::Io(cause) if cause.kind() == io::ErrorKind::TimedOut => cause.to_string(),
+        _ => return error,
+    };
+    io::Error::new(io::ErrorKind::TimedOut, format!("{cause}; {FULL_POOLER_REMEDY}")).into()
 }
 
 /// Returns the migrations that have not been applied, or none if the database is new.

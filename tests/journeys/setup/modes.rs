@@ -1,7 +1,10 @@
 //! Tests that usher detects Redis and Postgres configurations that would damage its data.
 
+use std::str::FromStr;
 use std::time::{Duration, Instant};
 
+use sqlx::postgres::PgConnectOptions;
+use sqlx::{Connection, PgConnection};
 use usher_testing::{PgBouncer, Process, RedisServer, Visitor, Wait, succeeds};
 
 use crate::failures::outages::{wait_for_component_error, wait_for_component_health};
@@ -11,6 +14,7 @@ use crate::support::servers::Deployment;
 
 /// How long refilling a small view may take.
 const REFILL_TIMEOUT: Duration = Duration::from_secs(120);
+const PGBOUNCER_DEFAULT_POOL_SIZE: usize = 20;
 
 #[tokio::test]
 async fn redis_eviction_policy_is_reported_with_a_remedy_until_it_is_fixed() {
@@ -74,6 +78,37 @@ async fn transaction_pooler_fails_migration_and_makes_running_roles_unready() {
     for role in &roles {
         role.ready().await;
     }
+}
+
+#[tokio::test]
+async fn migrate_names_the_session_that_it_waits_for_and_a_pooler_that_may_be_full() {
+    let _permit = machine::light_permit().await;
+    let mut deployment = Deployment::with_empty_database().await;
+    let url = deployment.setting("USHER_POSTGRES__URL").to_owned();
+    let mut other = PgConnection::connect(&url).await.unwrap();
+    let lock = "SELECT pg_backend_pid() FROM pg_advisory_lock(hashtext('usher migrate'))";
+    let pid: i32 = sqlx::query_scalar(lock).fetch_one(&mut other).await.unwrap();
+
+    let mut migrate = Process::start(&["migrate"], &deployment.environment);
+    migrate.logged("waiting for another `usher migrate`").await;
+    assert!(migrate.output().contains(&pid.to_string()), "{}", migrate.output());
+    other.close().await.unwrap();
+    assert_eq!(migrate.exited().await, Some(0), "{}", migrate.output());
+
+    let pooler = PgBouncer::start("session");
+    let pooled_url = pooler.url(url.rsplit_once('/').unwrap().1);
+    let mut sessions = Vec::new();
+    for _ in 0..PGBOUNCER_DEFAULT_POOL_SIZE {
+        let options = PgConnectOptions::from_str(&pooled_url).unwrap().extra_float_digits(None);
+        let mut session = PgConnection::connect_with(&options).await.unwrap();
+        sqlx::raw_sql("SELECT 1").execute(&mut session).await.unwrap();
+        sessions.push(session);
+    }
+
+    deployment.configure(&[("USHER_POSTGRES__URL", pooled_url)]);
+    let mut migrate = Process::start(&["migrate"], &deployment.environment);
+    assert_ne!(migrate.exited().await, Some(0), "{}", migrate.output());
+    assert!(migrate.output().contains("raise `default_pool_size`"), "{}", migrate.output());
 }
 
 #[tokio::test]

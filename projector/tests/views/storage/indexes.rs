@@ -78,6 +78,23 @@ async fn a_rerun_replaces_the_index_of_an_interrupted_build() {
 }
 
 #[tokio::test]
+async fn postgres_stops_a_build_when_its_migrator_disconnects() {
+    let database = database_migrated_to(LAST_MIGRATION_BEFORE_INDEXES).await;
+    let writer = begin_writing(&database).await;
+
+    tokio::select! {
+        result = migrate(&database.pool) => panic!("the build must wait for the writer: {result:?}"),
+        () = until_a_build_waits(&database) => {}
+    }
+
+    let has_stopped =
+        async || sqlx::query(WAITING_BUILD_SQL).fetch_optional(&database.pool).await.unwrap().is_none();
+    until("the abandoned build to stop", has_stopped).await;
+    writer.commit().await.unwrap();
+    database.remove().await;
+}
+
+#[tokio::test]
 async fn a_seats_history_is_read_through_the_index_of_its_seat() {
     let database = PostgresDatabase::new().await;
     apply_remaining(&PostgresBookings::new(database.pool.clone()), &every_event().0).await;
