@@ -3,9 +3,11 @@
 
 mod nulls;
 
+use std::error::Error as _;
+
 use axum::body::Body;
 use axum::extract::path::ErrorKind;
-use axum::extract::rejection::PathRejection;
+use axum::extract::rejection::{PathRejection, QueryRejection};
 use axum::extract::{FromRequest, FromRequestParts, Request};
 use axum::http::{HeaderMap, header, request::Parts};
 use bytes::Bytes;
@@ -130,15 +132,25 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequestParts<S> for Query<T> {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
-        let query = parts.uri.query().unwrap_or_default();
-        let deserializer = serde_urlencoded::Deserializer::new(form_urlencoded::parse(query.as_bytes()));
-        serde_path_to_error::deserialize(deserializer).map(Self).map_err(|error| {
-            let problem = Problem::malformed(format!("query parameters: {}", error.inner()));
-            match error.path().to_string() {
-                whole if whole == "." => problem,
-                field => problem.with("field", field),
-            }
-        })
+        axum::extract::Query::try_from_uri(&parts.uri)
+            .map(|query| Self(query.0))
+            .map_err(|it| query_problem(&it))
+    }
+}
+
+/// axum's own message joins the field and the cause. Its source has them apart.
+fn query_problem(rejection: &QueryRejection) -> Problem {
+    let mut sources = std::iter::successors(rejection.source(), |&error| error.source());
+    let Some(error) =
+        sources.find_map(|it| it.downcast_ref::<serde_path_to_error::Error<serde::de::value::Error>>())
+    else {
+        return Problem::malformed(rejection.body_text());
+    };
+
+    let problem = Problem::malformed(format!("query parameters: {}", error.inner()));
+    match error.path().to_string() {
+        whole if whole == "." => problem,
+        field => problem.with("field", field),
     }
 }
 
