@@ -60,10 +60,10 @@ pub(crate) fn is_misspelling(one: &str, other: &str) -> bool {
         let shared = letter_runs(compared);
         String::from_iter(letter_runs(name).into_iter().filter(|word| !shared.contains(word)))
     };
-    match (words_only_in(one, other), words_only_in(other, one)) {
-        (first, second) if first.is_empty() && second.is_empty() => !letter_runs(one).is_empty(),
-        (first, second) => is_misspelt_word(&first, &second),
-    }
+    let only_in_one = words_only_in(one, other);
+    let only_in_other = words_only_in(other, one);
+    let have_same_words = only_in_one.is_empty() && only_in_other.is_empty() && !letter_runs(one).is_empty();
+    have_same_words || is_misspelt_word(&only_in_one, &only_in_other)
 }
 
 fn is_misspelt_word(one: &str, other: &str) -> bool {
@@ -73,10 +73,11 @@ fn is_misspelt_word(one: &str, other: &str) -> bool {
     }
 
     // Decomposed, a Korean syllable has one character for each key that was pressed.
-    let [one, other] = [one, other].map(|word| String::from_iter(word.nfd()));
-    let [one_length, other_length] = [&one, &other].map(|word| word.chars().count());
-    let max_edits = if one_length.min(other_length) < MIN_LETTERS_FOR_TWO_EDITS { 1 } else { 2 };
-    one_length.max(other_length) >= MIN_MISSPELT_LETTERS && strsim::osa_distance(&one, &other) <= max_edits
+    let one = Vec::from_iter(one.nfd());
+    let other = Vec::from_iter(other.nfd());
+    let max_edits = if one.len().min(other.len()) < MIN_LETTERS_FOR_TWO_EDITS { 1 } else { 2 };
+    one.len().max(other.len()) >= MIN_MISSPELT_LETTERS
+        && strsim::generic_damerau_levenshtein(&one, &other) <= max_edits
 }
 
 #[cfg(test)]
