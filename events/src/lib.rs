@@ -58,7 +58,9 @@ pub mod internal {
     pub use crate::merkle::{leaf_hash, parent_level};
     pub use crate::state_codes::TICKET_STATES_BY_CODE;
     pub use crate::takings::{BookingPayment, PaymentPlace, TakingsPart};
-    pub use crate::till::{KeyTill, KeyTillLine, SaleFacts, ShowingPayment, Till, TillLine, Venue};
+    pub use crate::till::{
+        KeyTill, KeyTillLine, SaleFacts, ShowingPayment, Till, TillByMethod, TillLine, TillPart, Venue,
+    };
     pub use crate::time::steady::SteadyClock;
     pub use crate::venues::{is_reserved_seat, is_wide_sale, name_key, showings_in};
 }

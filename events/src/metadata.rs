@@ -18,6 +18,22 @@ pub struct Metadata {
     /// showings spells it.
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "if_known")]
     pub venue: Option<String>,
+    /// How staff took a payment (`BookingConfirmed`, `BookingPaid`, `RefundDue`) or paid a refund (`RefundPaid`).
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "if_known")]
+    pub method: Option<PaymentMethod>,
+}
+
+/// How money changed hands at the venue.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum PaymentMethod {
+    /// Notes and coins.
+    Cash,
+    /// A card terminal.
+    Card,
+    /// Anything else, such as a voucher.
+    Other,
 }
 
 impl Metadata {
@@ -55,7 +71,7 @@ mod tests {
         let read = |json| serde_json::from_str::<Metadata>(json).unwrap();
 
         assert_eq!(read(r#"{"colour":"red","venue":"Jeju"}"#).venue.as_deref(), Some("Jeju"));
-        assert!(read(r#"{"venue":{"id":7}}"#).is_empty());
+        assert!(read(r#"{"venue":{"id":7},"method":"barter"}"#).is_empty());
     }
 
     #[test]

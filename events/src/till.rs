@@ -3,11 +3,15 @@
 //! A movement of money is added once, with the facts at the time of its event. No later event revisits it, so a day that
 //! is over never changes.
 
+mod by_method;
+
 use serde::{Deserialize, Serialize};
 
+pub use self::by_method::{TillByMethod, TillPart};
 use crate::calendar::{BusinessDay, business_day_at};
 use crate::ids::{RefundId, SeatId, ShowingId};
 use crate::ledger::{Cause, Entry};
+use crate::metadata::PaymentMethod;
 use crate::plan::{Money, Showing};
 use crate::prices::Fares;
 use crate::takings::PaymentPlace;
@@ -66,22 +70,53 @@ pub struct TillLine {
     pub taken: Money,
     /// The refunds that were marked as paid on that day.
     pub paid_out: Money,
+    /// `taken` and `paid_out` by the method that staff stated. Only for payments at the venue.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub by_method: Option<Box<TillByMethod>>,
 }
 
 impl TillLine {
-    /// Returns the money that `entry` moves at the time `at`, if any. `by_visitor` says whether a visitor caused it.
-    pub fn of(entry: &Entry<'_>, at: Timestamp, by_visitor: bool, facts: &impl SaleFacts) -> Option<Self> {
+    /// Returns the money that `entry` moves at the time `at`, if any. `by_visitor` says whether a visitor caused it,
+    /// and `method` is from its event's metadata.
+    pub fn of(
+        entry: &Entry<'_>,
+        at: Timestamp,
+        by_visitor: bool,
+        method: Option<PaymentMethod>,
+        facts: &impl SaleFacts,
+    ) -> Option<Self> {
         let payment = moved_payment(entry, by_visitor, facts)?;
         let money = payment.amount.filter(|money| money.amount > 0)?;
         let money_if = |applies| Money { amount: if applies { money.amount } else { 0 }, ..money.clone() };
         let venue = facts.venue(&payment.showing)?;
-        Some(Self {
+
+        let line = Self {
             day: business_day_at(at, venue.time_zone.as_deref()),
             venue: venue.name,
             payment_place: payment.place,
             taken: money_if(entry.cause != Cause::Refunded),
             paid_out: money_if(entry.cause == Cause::Refunded),
-        })
+            by_method: None,
+        };
+        let amounts = [line.taken.amount, line.paid_out.amount];
+        let stated = [PaymentMethod::Cash, PaymentMethod::Card, PaymentMethod::Other]
+            .map(|part| if method == Some(part) { amounts } else { [0, 0] });
+
+        Some(line.split(stated))
+    }
+
+    /// Sets `by_method` from what was taken and paid out in cash, by card and otherwise. The rest is not stated.
+    pub fn split(self, stated: [[u64; 2]; 3]) -> Self {
+        let is_at_venue = self.payment_place == PaymentPlace::Venue;
+        let by_method = is_at_venue.then(|| Box::new(TillByMethod::new(&self, stated)));
+
+        Self { by_method, ..self }
+    }
+
+    /// Returns a cell for each of [`TillByMethod::COLUMNS`]. They are empty for online payments.
+    pub fn method_amounts(&self) -> [Option<&Money>; TillByMethod::COLUMNS.len()] {
+        let mut amounts = self.by_method.iter().flat_map(|by_method| by_method.amounts());
+        std::array::from_fn(|_| amounts.next())
     }
 
     /// Attributes the money to the staff key that caused `entry`, if one did.
@@ -116,6 +151,9 @@ impl Summable for TillLine {
     fn add(&mut self, other: &Self) {
         self.taken.amount = self.taken.amount.saturating_add(other.taken.amount);
         self.paid_out.amount = self.paid_out.amount.saturating_add(other.paid_out.amount);
+        if let Some((sum, more)) = self.by_method.as_mut().zip(other.by_method.as_ref()) {
+            sum.add(more);
+        }
     }
 }
 

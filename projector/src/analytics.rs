@@ -15,6 +15,7 @@ use sqlx::PgConnection;
 use usher_reach::database::Database;
 
 use crate::checkpoints::Checkpoints;
+use crate::metadata::BatchMetadata;
 use crate::store::Batch;
 use crate::tables::{BUSY_REPORTING_BATCH_INTERVAL, REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
 
@@ -54,6 +55,7 @@ impl Tables for PostgresAnalytics {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
+        _: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         Ok(rows::write_changes(connection, batch, AnalyticsChanges::from_batch(batch), JoinWriteMode::Upsert)
             .await?)
@@ -63,6 +65,7 @@ impl Tables for PostgresAnalytics {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
+        _: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         Ok(rows::write_changes(connection, batch, AnalyticsChanges::from_batch(batch), JoinWriteMode::Insert)
             .await?)

@@ -14,6 +14,7 @@ pub mod postgres;
 mod record;
 mod refund;
 mod rows;
+pub(crate) mod scoped_lists;
 mod seat_history;
 mod staff_actions;
 
@@ -36,6 +37,7 @@ use usher_halls::internal::HallHistory;
 use usher_log::Partition;
 use usher_log::record::Offset;
 
+use self::scoped_lists::ScopedListReader;
 use crate::directory::DirectoryReader;
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Checkpoint, Deadline, Takeover, ViewError};
@@ -471,6 +473,12 @@ pub trait BookingReader: Send + Sync + 'static {
     /// Returns the view that answers questions across openings. Any release may change this method.
     #[doc(hidden)]
     fn directory(&self) -> Option<&dyn DirectoryReader> {
+        None
+    }
+
+    /// Returns the lists that can be limited to some showings. Any release may change this method.
+    #[doc(hidden)]
+    fn scoped_lists(&self) -> Option<&dyn ScopedListReader> {
         None
     }
 

@@ -60,14 +60,6 @@ impl Tables for PostgresDemand {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
-    ) -> Result<(), TableWriteError> {
-        self.write_with_metadata(connection, batch, BatchMetadata::default()).await
-    }
-
-    async fn write_with_metadata(
-        &self,
-        connection: &mut PgConnection,
-        batch: &Batch,
         metadata: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         clear_before_replay(connection, batch, DEMAND_TABLES).await?;

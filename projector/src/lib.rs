@@ -63,6 +63,7 @@ pub const ANALYST: &str = "usher_analyst";
 pub mod internal {
     pub use crate::booking::names::with_plan_of_booking;
     pub use crate::booking::payments::{refund_payment_place, sale_payment};
+    pub use crate::booking::scoped_lists::{BookingOrder, ListedShowings, ScopedListReader};
     #[cfg(feature = "servers")]
     pub use crate::checkpoints::rebuild::read_generations;
     #[cfg(feature = "servers")]

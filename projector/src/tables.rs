@@ -60,6 +60,7 @@ pub(crate) trait Tables: Send + Sync + 'static {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
+        metadata: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError>;
 
     /// Like [`Self::write_in_transaction`], but may assume that rows which are normally new do not exist, because
@@ -69,19 +70,9 @@ pub(crate) trait Tables: Send + Sync + 'static {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
+        metadata: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
-        self.write_in_transaction(connection, batch).await
-    }
-
-    /// The first attempt at a batch. A view that reads event metadata implements this, and must not cause a unique
-    /// violation, because the second attempt has none.
-    async fn write_with_metadata(
-        &self,
-        connection: &mut PgConnection,
-        batch: &Batch,
-        _: BatchMetadata<'_>,
-    ) -> Result<(), TableWriteError> {
-        self.write_optimistically(connection, batch).await
+        self.write_in_transaction(connection, batch, metadata).await
     }
 
     /// How the view recovers after the log was restored from a backup; see [`Store::repair`].
@@ -144,11 +135,11 @@ async fn write_in_transaction(
     metadata: BatchMetadata<'_>,
 ) -> Result<(), StoreError> {
     let mut transaction = tables.checkpoints().begin_batch(connection, batch).await?;
-    let mut written = tables.write_with_metadata(&mut transaction, batch, metadata).await;
+    let mut written = tables.write_optimistically(&mut transaction, batch, metadata).await;
     if written.as_ref().is_err_and(is_unique_violation) {
         transaction.rollback().await.map_err(store_error)?;
         transaction = tables.checkpoints().begin_batch(connection, batch).await?;
-        written = tables.write_in_transaction(&mut transaction, batch).await;
+        written = tables.write_in_transaction(&mut transaction, batch, metadata).await;
     }
     written.map_err(|write_error| match write_error {
         TableWriteError::Database(error) if is_data_error(&error) => poison_error(batch, error.to_string()),

@@ -3,26 +3,29 @@
 pub(crate) mod by_key;
 mod facts;
 mod films;
+pub(crate) mod rows;
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use serde::Serialize;
 use sqlx::postgres::PgRow;
 use sqlx::{PgConnection, Row};
 use usher_events::event::Event;
 use usher_events::ids::{OpeningId, PlanName};
-use usher_events::internal::{BusinessDay, PaymentPlace, Till, TillLine};
+use usher_events::internal::{BusinessDay, Till, TillLine};
 use usher_events::ledger::Entry;
+use usher_events::metadata::PaymentMethod;
 use usher_events::plan::Plan;
 use usher_log::Partition;
 use usher_reach::database::Database;
 
 use self::facts::{FactStore, FactTable};
-use crate::checkpoints::{Checkpoints, to_bigint};
-use crate::json_rows::{TableRow, insert_rows};
+use self::rows::{LineRow, StoredLine, add_to_sums};
+use crate::checkpoints::Checkpoints;
+use crate::json_rows::insert_rows;
+use crate::metadata::BatchMetadata;
 use crate::store::{AsOf, Batch, ViewError};
 use crate::tables::{
     BUSY_REPORTING_BATCH_INTERVAL, FREQUENT_QUEUE_EVENTS, REPORTING_BATCH_INTERVAL, TableWriteError, Tables,
@@ -31,12 +34,6 @@ use crate::tables::{
 use crate::view_queries::{decode_id, decode_json, decode_rows, fetch_rows, id_texts, with_checkpoint};
 
 pub(crate) const TILL_TABLES: &[&str] = &["analytics.till", "analytics.till_facts", "analytics.films"];
-
-/// The sums saturate, because early releases accepted any amount, and an overflow would halt the projection.
-const ADD_TO_SUMS: &str = "
-    (opening, day, venue, payment_place, currency) DO UPDATE
-    SET taken = least(till.taken::numeric + excluded.taken, 9223372036854775807),
-        paid_out = least(till.paid_out::numeric + excluded.paid_out, 9223372036854775807)";
 
 /// The projection of each day's money, and of the films by which it is settled. Cheap to clone.
 #[derive(Debug, Clone)]
@@ -65,11 +62,12 @@ impl Tables for PostgresTill {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
+        metadata: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         clear_before_replay(connection, batch, TILL_TABLES).await?;
 
         let mut tills = BTreeMap::<_, Till>::new();
-        for (opening, _, line) in movements(connection, batch, FactTable::Till).await? {
+        for (opening, _, line) in movements(connection, batch, metadata, FactTable::Till).await? {
             tills.entry(opening).or_default().extend([line]);
         }
 
@@ -77,7 +75,7 @@ impl Tables for PostgresTill {
             .iter()
             .flat_map(|(opening, till)| till.lines().iter().map(|line| LineRow::new(opening, line)));
         let rows = Vec::from_iter(rows);
-        insert_rows(connection, batch.partition.cast_signed(), &rows, ADD_TO_SUMS).await?;
+        insert_rows(connection, batch.partition.cast_signed(), &rows, &add_to_sums("till", "")).await?;
         Ok(films::write(connection, batch).await?)
     }
 }
@@ -89,28 +87,31 @@ type Movement<'a> = (&'a OpeningId, Entry<'a>, TillLine);
 async fn movements<'a>(
     connection: &mut PgConnection,
     batch: &'a Batch,
+    metadata: BatchMetadata<'_>,
     table: FactTable,
 ) -> Result<Vec<Movement<'a>>, TableWriteError> {
+    let methods = Vec::from_iter(batch.events.iter().map(|located| metadata.of(located).method));
+
     // One fact leads to the next, as from a showing to its plan's prices. So fold the batch, load all the facts that
     // were missing in one query, and start again. That takes at most three queries.
     let mut facts = FactStore::new(table);
-    let mut movements = fold(batch, &facts);
+    let mut movements = fold(batch, &methods, &facts);
     while facts.load_missing(connection).await? {
-        movements = fold(batch, &facts);
+        movements = fold(batch, &methods, &facts);
     }
 
     facts.save(connection, batch.partition.cast_signed()).await?;
     Ok(movements)
 }
 
-fn fold<'a>(batch: &'a Batch, store: &FactStore) -> Vec<Movement<'a>> {
+fn fold<'a>(batch: &'a Batch, methods: &[Option<PaymentMethod>], store: &FactStore) -> Vec<Movement<'a>> {
     let mut movements = Vec::new();
-    for located in &batch.events {
+    for (located, method) in batch.events.iter().zip(methods) {
         let facts = store.of(&located.opening);
         facts.record_setup(&located.event);
         for entry in located.ledger() {
             facts.record_entry(&entry, located.by_visitor);
-            let line = TillLine::of(&entry, located.event.at(), located.by_visitor, &facts);
+            let line = TillLine::of(&entry, located.event.at(), located.by_visitor, *method, &facts);
             movements.extend(line.map(|line| (&located.opening, entry, line)));
         }
     }
@@ -128,36 +129,6 @@ pub(crate) fn plans_in(event: &Event) -> Vec<(&PlanName, &Plan)> {
     }
 }
 
-#[derive(Serialize)]
-struct LineRow<'a> {
-    opening: &'a OpeningId,
-    day: BusinessDay,
-    /// Empty if the showing has no venue, because it is part of the primary key.
-    venue: &'a str,
-    payment_place: PaymentPlace,
-    currency: &'a str,
-    taken: i64,
-    paid_out: i64,
-}
-
-impl TableRow for LineRow<'_> {
-    const TABLE: &'static str = "analytics.till";
-}
-
-impl<'a> LineRow<'a> {
-    fn new(opening: &'a OpeningId, line: &'a TillLine) -> Self {
-        Self {
-            opening,
-            day: line.day,
-            venue: line.venue.as_deref().unwrap_or_default(),
-            payment_place: line.payment_place,
-            currency: &line.taken.currency,
-            taken: to_bigint(line.taken.amount),
-            paid_out: to_bigint(line.paid_out.amount),
-        }
-    }
-}
-
 /// See [`BookingReader::till`](crate::booking::BookingReader::till).
 pub(crate) async fn read(
     pool: &Database,
@@ -168,10 +139,7 @@ pub(crate) async fn read(
     // The days are compared as text, because Postgres cannot parse the earliest `BusinessDay`.
     let query = with_checkpoint!(
         "till",
-        r#"SELECT true AS found, opening, json_build_object(
-                  'day', day, 'venue', nullif(venue, ''), 'payment_place', payment_place,
-                  'taken', json_build_object('amount', taken, 'currency', currency),
-                  'paid_out', json_build_object('amount', paid_out, 'currency', currency))::text AS line
+        r#"SELECT true AS found, opening, to_json(till)::text AS line
            FROM analytics.till WHERE opening = ANY($2) AND to_char(day, 'YYYY-MM-DD') COLLATE "C" BETWEEN $3 AND $4"#
     );
     let query = query.bind(partition.cast_signed()).bind(id_texts(openings));
@@ -201,5 +169,6 @@ pub(crate) async fn read_openings(
 }
 
 fn line_from_row(row: &PgRow) -> Result<(OpeningId, TillLine), sqlx::Error> {
-    Ok((decode_id(OpeningId::new(row.try_get("opening")?))?, decode_json(row.try_get("line")?)?))
+    let line: StoredLine = decode_json(row.try_get("line")?)?;
+    Ok((decode_id(OpeningId::new(row.try_get("opening")?))?, line.into()))
 }

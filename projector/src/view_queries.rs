@@ -89,18 +89,18 @@ pub(crate) fn decode_rows<T>(
     Ok(AsOf { position, takeover, value: decode(value).map_err(view_error)? })
 }
 
-/// Decodes the result of a query built by [`paged`] into a page.
-pub(crate) fn decode_page<T, Id: Ord>(
+/// Decodes the result of a query built by [`paged`] into a page. `key` must order the rows as the query does.
+pub(crate) fn decode_page<T, Id, Key: Ord>(
     rows: AsOf<Vec<PgRow>>,
     paging: Paging<Id>,
     decode: impl Fn(&PgRow) -> Result<T, sqlx::Error>,
-    id: impl Fn(&T) -> Id,
+    key: impl Fn(&T) -> Key,
 ) -> Result<AsOf<Page<T>>, ViewError> {
     decode_rows(rows, |found| {
         let total: Option<i64> = found.first().map_or(Ok(None), |row| row.try_get("total"))?;
         let mut rows = found.iter().map(decode).collect::<Result<Vec<_>, _>>()?;
         // Sort the rows again, because the SQL join with the checkpoint does not preserve their order.
-        rows.sort_unstable_by_key(id);
+        rows.sort_unstable_by_key(key);
         Ok(Page { rows, total: paging.behind.is_none().then(|| total.map_or(0, from_bigint)) })
     })
 }

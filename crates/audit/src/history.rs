@@ -240,7 +240,7 @@ impl History {
             self.record_release(when, &headers.actor, entry);
             self.sales.apply((when, event.kind(), &headers.actor), entry, &self.halls, visitor);
             self.record_hold_change(when, &headers.actor, entry);
-            self.add_to_till(when.at, entry);
+            self.add_to_till(valid_record, entry);
         }
 
         // Record every block, unblock and cancellation, even if staff did not cause it, because it explains why a seat

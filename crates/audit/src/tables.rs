@@ -207,8 +207,10 @@ impl TableSource {
             bookings::bookings_table,
             |source| bookings::refunds_table(source).earlier_version("refunds_v1", &["payment_place"]),
             bookings::refunds_table,
-            |source| till::till_table(&source.history),
-            |source| till::key_till_table(&source.history),
+            |source| till::till_table(&source.history).earlier_version("till_v1", till::ADDED_IN_V2),
+            |source| {
+                till::key_till_table(&source.history).earlier_version("till_by_key_v1", till::ADDED_IN_V2)
+            },
             bookings::check_ins_table,
             |source| showings::showings_table(source).earlier_version("showings_v1", showings::ADDED_IN_V2),
             showings::showings_table,
@@ -225,6 +227,8 @@ impl TableSource {
             occupancy::occupancy_table,
             |source| venues::venue_demand_table(&source.history),
             |source| venues::visitor_venues_table(&source.history),
+            |source| till::till_table(&source.history),
+            |source| till::key_till_table(&source.history),
         ];
         history_tables(&self.history).into_iter().chain(more.into_iter().map(|table| table(self)))
     }

@@ -15,6 +15,7 @@ use usher_reach::database::Database;
 use uuid::Uuid;
 
 use crate::checkpoints::{Checkpoints, store_error, to_bigint};
+use crate::metadata::BatchMetadata;
 use crate::progress::EndOffsets;
 use crate::store::{Batch, PositionedEvent, StoreError};
 use crate::tables::{
@@ -173,6 +174,7 @@ impl Tables for PostgresSeatEvents {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
+        _: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         let partition = batch.partition.cast_signed();
         clear_before_replay(connection, batch, &SEAT_EVENT_TABLES).await?;

@@ -5,6 +5,7 @@ mod bookings;
 mod by_showing;
 mod directory;
 mod lists;
+mod pages;
 mod seats;
 mod shared_plans;
 mod till;
@@ -28,6 +29,7 @@ use usher_log::record::Offset;
 
 use self::bookings::Bookings;
 use self::shared_plans::PlanCache;
+use super::scoped_lists::{BookingOrder, ScopedListReader};
 use super::{
     BookingFilter, BookingReader, BookingSale, BookingView, Change, GuestCounts, HoldFilter, HoldView,
     RefundFilter, RefundView, SeatChanges, SeatCounts, SeatHistoryEntry, SeatMap, SettlementView,
@@ -67,7 +69,7 @@ impl PartitionState<Bookings> {
             opening.add_hall_step(located.offset, &located.event);
             let mut bumped = Vec::new();
             changes.into_iter().for_each(|change| opening.apply(change, located.offset, houses, &mut bumped));
-            opening.add_to_till(located);
+            opening.add_to_till(located, stated);
             opening.brief.directory.apply(located);
         }
 
@@ -228,14 +230,7 @@ impl BookingReader for MemoryBookings {
         filter: &BookingFilter,
         paging: Paging<BookingId>,
     ) -> Result<AsOf<Page<BookingView>>, ViewError> {
-        let read = |all: Option<&Bookings>| {
-            let from = paging.changed_from.unwrap_or(0);
-            let all = all.into_iter().flat_map(|all| all.candidates(filter.about.showing.as_ref(), from));
-            paging
-                .select_changing(all.filter(|booking| filter.matches(booking)), |it| (it.changed, it.booking))
-                .cloned()
-        };
-        self.store.read_opening(opening, partition, read).await
+        self.booking_page(opening, partition, None, filter, BookingOrder::Id, paging).await
     }
 
     async fn holds(
@@ -245,13 +240,7 @@ impl BookingReader for MemoryBookings {
         filter: &HoldFilter,
         paging: Paging<HoldId>,
     ) -> Result<AsOf<Page<HoldView>>, ViewError> {
-        let read = |all: Option<&Bookings>| {
-            let all = all.into_iter().flat_map(|all| all.holds.iter()).map(|(_, hold)| hold);
-            paging
-                .select_changing(all.filter(|hold| filter.matches(hold)), |it| (it.changed, it.hold))
-                .cloned()
-        };
-        self.store.read_opening(opening, partition, read).await
+        self.hold_page(opening, partition, None, filter, paging).await
     }
 
     async fn refunds(
@@ -261,11 +250,7 @@ impl BookingReader for MemoryBookings {
         filter: &RefundFilter,
         paging: Paging<RefundId>,
     ) -> Result<AsOf<Page<RefundView>>, ViewError> {
-        let read = |all: Option<&Bookings>| {
-            let all = all.into_iter().flat_map(|all| all.refund_views(filter.refund));
-            paging.select_changing(all.filter(|refund| filter.matches(refund)), |it| (it.changed, it.refund))
-        };
-        self.store.read_opening(opening, partition, read).await
+        self.refund_page(opening, partition, None, filter, paging).await
     }
 
     async fn guests(
@@ -393,6 +378,10 @@ impl BookingReader for MemoryBookings {
     }
 
     fn directory(&self) -> Option<&dyn DirectoryReader> {
+        Some(self)
+    }
+
+    fn scoped_lists(&self) -> Option<&dyn ScopedListReader> {
         Some(self)
     }
 

@@ -3,6 +3,7 @@
 mod hall_history;
 mod halls;
 mod lists;
+mod pages;
 mod purchases;
 mod read;
 mod seats;
@@ -18,6 +19,7 @@ use super::rows::BookingRows;
 use crate::checkpoints::Checkpoints;
 use crate::directory::postgres::PostgresDirectory;
 use crate::lost_records::ProtectedTopic;
+use crate::metadata::BatchMetadata;
 use crate::store::Batch;
 use crate::tables::{FREQUENT_QUEUE_EVENTS, TableWriteError, Tables};
 
@@ -59,6 +61,7 @@ impl Tables for PostgresBookings {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
+        _: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         hall_history::write_steps(connection, &batch.events).await?;
         for rows in BookingRows::from_events(&batch.events) {

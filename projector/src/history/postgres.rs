@@ -16,6 +16,7 @@ use super::{
     for_each_ticket_detail,
 };
 use crate::checkpoints::{Checkpoints, from_bigint, to_bigint, view_error};
+use crate::metadata::BatchMetadata;
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Batch, PositionedEvent, ViewError};
 use crate::tables::{BUSY_REPORTING_BATCH_INTERVAL, REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
@@ -196,6 +197,7 @@ impl Tables for PostgresHistory {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
+        _: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         insert_history(connection, batch, "ON CONFLICT DO NOTHING").await
     }
@@ -204,6 +206,7 @@ impl Tables for PostgresHistory {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
+        _: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         insert_history(connection, batch, "").await
     }

@@ -7,15 +7,12 @@ use serde::Serialize;
 use sqlx::PgConnection;
 use usher_events::internal::{KeyTill, KeyTillLine};
 
-use super::{FactTable, LineRow, movements};
+use super::rows::{LineRow, add_to_sums};
+use super::{FactTable, movements};
 use crate::json_rows::{TableRow, insert_rows};
+use crate::metadata::BatchMetadata;
 use crate::store::Batch;
 use crate::tables::TableWriteError;
-
-const ADD_TO_SUMS: &str = "
-    (opening, day, venue, payment_place, currency, key_name) DO UPDATE
-    SET taken = least(key_till.taken::numeric + excluded.taken, 9223372036854775807),
-        paid_out = least(key_till.paid_out::numeric + excluded.paid_out, 9223372036854775807)";
 
 #[derive(Serialize)]
 struct KeyLineRow<'a> {
@@ -28,9 +25,13 @@ impl TableRow for KeyLineRow<'_> {
     const TABLE: &'static str = "analytics.key_till";
 }
 
-pub(crate) async fn write(connection: &mut PgConnection, batch: &Batch) -> Result<(), TableWriteError> {
+pub(crate) async fn write(
+    connection: &mut PgConnection,
+    batch: &Batch,
+    metadata: BatchMetadata<'_>,
+) -> Result<(), TableWriteError> {
     let mut tills = BTreeMap::<_, KeyTill>::new();
-    for (opening, entry, line) in movements(connection, batch, FactTable::Directory).await? {
+    for (opening, entry, line) in movements(connection, batch, metadata, FactTable::Directory).await? {
         tills.entry(opening).or_default().extend(line.by_key(&entry));
     }
 
@@ -40,5 +41,6 @@ pub(crate) async fn write(connection: &mut PgConnection, batch: &Batch) -> Resul
             rows.push(KeyLineRow { key_name: key, line: LineRow::new(opening, line) });
         }
     }
-    Ok(insert_rows(connection, batch.partition.cast_signed(), &rows, ADD_TO_SUMS).await?)
+    Ok(insert_rows(connection, batch.partition.cast_signed(), &rows, &add_to_sums("key_till", ", key_name"))
+        .await?)
 }

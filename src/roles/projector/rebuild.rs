@@ -114,12 +114,12 @@ impl View {
             Self::SeatEvents | Self::Outcomes => &["incomplete: the SQL views in the schema analytics"],
             Self::Till => &[
                 "unavailable: GET /v1/till, and the till in reports",
-                "incomplete: the SQL views till_v1, refunds_v2 and booked_seats_v3",
+                "incomplete: the SQL views till_v1, till_v2, refunds_v2 and booked_seats_v3",
             ],
             Self::Directory => &[
                 "unavailable: the public timetable, GET /v1/venues, /v1/showings, /v1/search and /v1/overlaps, and the till by key",
                 "unavailable: GET /v1/openings with `venue` or `current`, and the start page's times",
-                "incomplete: the SQL view till_by_key_v1",
+                "incomplete: the SQL views till_by_key_v1 and till_by_key_v2",
             ],
             Self::Demand => &[
                 "unavailable: the Dashboard's counts of fans who asked to wait",

@@ -136,6 +136,7 @@ column-amount = Amount
 column-bookings = Bookings
 column-till-venue = At the venue
 column-till-online = Online
+column-till-method = At the venue, by method
 column-taken = Taken
 column-paid-out = Paid out
 column-count = Count
@@ -444,6 +445,11 @@ till-answer = { $n ->
    *[other] Payments or refunds were recorded on { $n } days.
 }
 till-note = A day runs from 05:00 to 05:00 in the time zone that the showing had at the time, or in UTC without one. A refund counts on the day when it was marked as paid, in the place where its payment was made.
+till-cash = Cash
+till-card = Card
+till-other = Other
+till-not-stated = Not stated
+till-method-note = Staff stated these methods. The log cannot prove them.
 
 ## Payments
 

@@ -133,6 +133,7 @@ column-amount = 금액
 column-bookings = 예매
 column-till-venue = 현장
 column-till-online = 온라인
+column-till-method = 현장 결제 수단
 column-taken = 입금
 column-paid-out = 출금
 column-count = 건수
@@ -422,6 +423,11 @@ takings-note = 금액은 취소되지 않은 좌석의 가격입니다. 판매 �
 till-question = 입금과 출금은 얼마인가?
 till-answer = 입출금이 기록된 영업일은 { $n }일입니다.
 till-note = 영업일은 당시 회차의 시간대(없으면 UTC)로 05:00부터 다음 날 05:00까지입니다. 환불은 환불 완료로 표시한 날에, 결제한 곳의 출금으로 집계합니다.
+till-cash = 현금
+till-card = 카드
+till-other = 기타
+till-not-stated = 밝히지 않음
+till-method-note = 결제 수단은 직원이 입력한 것이며, 로그로는 증명할 수 없습니다.
 
 ## Payments
 

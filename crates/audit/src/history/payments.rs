@@ -8,6 +8,7 @@ use usher_events::prices::Fares;
 use usher_events::time::Timestamp;
 
 use super::{Booking, BookingFollowUp, History, Sales};
+use crate::validation::ValidRecord;
 
 impl Sales {
     pub(crate) fn payment(&self, booking: &Booking) -> BookingPayment {
@@ -33,9 +34,11 @@ impl Sales {
 
 impl History {
     /// Adds the money that `entry` moves. The entry must have been applied to the sales.
-    pub(super) fn add_to_till(&mut self, at: Timestamp, entry: &Entry<'_>) {
+    pub(super) fn add_to_till(&mut self, valid_record: &ValidRecord<'_>, entry: &Entry<'_>) {
         let by_visitor = entry.actor.is_some_and(|actor| actor.kind == "visitor");
-        let line = TillLine::of(entry, at, by_visitor, &*self);
+        let method = valid_record.stored.record.metadata().method;
+
+        let line = TillLine::of(entry, valid_record.event.at(), by_visitor, method, &*self);
         self.key_till.extend(line.as_ref().and_then(|line| line.by_key(entry)));
         self.till.extend(line);
     }

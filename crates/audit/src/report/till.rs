@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use usher_events::internal::{PaymentPlace, TillLine};
 
 use super::ReportPage;
-use crate::history::currency_totals;
+use crate::history::{CurrencyTotals, add_totals, currency_totals};
 
 /// Maximum number of lines that each table lists. The JSON has all of them.
 const MAX_LISTED_LINES: usize = 400;
@@ -25,8 +25,38 @@ impl ReportPage<'_> {
                     (self.till_table("till-online", PaymentPlace::Online))
                 }
                 p.note { (t!(self, "till-note")) }
+                (self.till_methods())
             },
         )
+    }
+
+    /// The money at the venue by payment method, if staff stated any.
+    fn till_methods(&self) -> Markup {
+        let mut totals: [[CurrencyTotals; 2]; 4] = Default::default();
+        for by_method in self.history.till.lines().iter().filter_map(|line| line.by_method.as_ref()) {
+            for ([taken, paid_out], part) in totals.iter_mut().zip(by_method.parts()) {
+                add_totals(taken, &currency_totals(Some(&part.taken)));
+                add_totals(paid_out, &currency_totals(Some(&part.paid_out)));
+            }
+        }
+
+        let [stated @ .., _] = &totals;
+        if stated.iter().flatten().flat_map(CurrencyTotals::values).all(|amount| *amount == 0) {
+            return html! {};
+        }
+
+        let rows = ["till-cash", "till-card", "till-other", "till-not-stated"].into_iter().zip(&totals);
+        let row = |(name, [taken, paid_out]): (&str, &[CurrencyTotals; 2])| {
+            html! {
+                th scope="row" { (t!(self, name)) }
+                td.n { (self.format_amounts(taken)) }
+                td.n { (self.format_amounts(paid_out)) }
+            }
+        };
+        html! {
+            (self.table("sum", &["till-method", "taken", "paid-out"], totals.len(), rows, row))
+            p.note { (t!(self, "till-method-note")) }
+        }
     }
 
     fn till_table(&self, heading: &str, place: PaymentPlace) -> Markup {

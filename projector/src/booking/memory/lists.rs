@@ -6,6 +6,7 @@ use usher_events::ids::{RefundId, ShowingId, Ticket};
 use usher_events::ledger;
 use usher_log::record::Offset;
 
+use super::super::scoped_lists::ListedShowings;
 use super::super::{BookingSale, BookingView, GuestCounts, HoldView, Refund, RefundView, booked_seats};
 use super::bookings::Bookings;
 
@@ -51,16 +52,21 @@ impl Bookings {
         self.by_showing().bookings_if_changed(showing, from).iter().filter_map(|id| self.bookings.get(id))
     }
 
-    /// Returns at least those bookings that are of `showing` and changed at `from` or later, in arbitrary order.
+    /// Returns at least those bookings that are of `showing`, among `listed`, and changed at `from` or later, in arbitrary
+    /// order.
     pub(super) fn candidates<'a>(
         &'a self,
         showing: Option<&ShowingId>,
+        listed: ListedShowings<'a>,
         from: Offset,
     ) -> Box<dyn Iterator<Item = &'a BookingView> + 'a> {
-        match showing {
-            Some(showing) => Box::new(self.of_showing(showing, from)),
-            None if from == 0 => Box::new(self.bookings.iter().map(|(_, booking)| booking)),
-            None => Box::new(self.by_showing().changed_showings(from).flat_map(|it| self.of_showing(it, 0))),
+        match (showing, listed) {
+            (Some(showing), _) => Box::new(self.of_showing(showing, from)),
+            (None, Some(listed)) => Box::new(listed.iter().flat_map(move |it| self.of_showing(it, from))),
+            (None, None) if from == 0 => Box::new(self.bookings.iter().map(|(_, booking)| booking)),
+            (None, None) => {
+                Box::new(self.by_showing().changed_showings(from).flat_map(|it| self.of_showing(it, 0)))
+            }
         }
     }
 

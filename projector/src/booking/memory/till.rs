@@ -2,6 +2,7 @@
 
 use usher_events::ids::{PlanName, RefundId, SeatId, ShowingId};
 use usher_events::internal::{SaleFacts, ShowingPayment, TillLine, Venue};
+use usher_events::metadata::Metadata;
 use usher_events::plan::Money;
 use usher_events::prices::Fares;
 
@@ -12,9 +13,9 @@ use crate::store::PositionedEvent;
 
 impl Bookings {
     /// Adds the money that an event moves. Its other changes must have been applied.
-    pub(super) fn add_to_till(&mut self, located: &PositionedEvent) {
+    pub(super) fn add_to_till(&mut self, located: &PositionedEvent, stated: &Metadata) {
         for entry in located.ledger() {
-            let line = TillLine::of(&entry, located.event.at(), located.by_visitor, &*self);
+            let line = TillLine::of(&entry, located.event.at(), located.by_visitor, stated.method, &*self);
             self.brief.key_till.extend(line.as_ref().and_then(|line| line.by_key(&entry)));
             self.brief.till.extend(line);
         }

@@ -12,6 +12,7 @@ use usher_log::Partition;
 use usher_log::record::Offset;
 use uuid::Uuid;
 
+use super::super::scoped_lists::{BookingOrder, ListedShowings};
 use super::super::{
     BookedSeats, BookingFilter, BookingSale, CommonFilter, GuestCounts, HoldFilter, RefundFilter,
     RefundState, RefundView,
@@ -30,6 +31,23 @@ macro_rules! paged_by_id_or_change {
             None => paged!("booking", $id > $id_behind, $all),
             Some(_) => paged!("booking", $change > $change_behind, $all),
         }
+    };
+}
+
+/// The bookings that match a list's filters.
+macro_rules! matching_bookings {
+    () => {
+        concat!(
+            "SELECT ",
+            booking_columns!(),
+            " FROM bookings
+             WHERE opening = $2 AND ($5 IS NULL OR showing = $5) AND ($6 IS NULL OR ticket = $6)
+                   AND ($7 IS NULL OR seats ? $7) AND ($8 IS NULL OR cancelled = $8)
+                   AND ($9 IS NULL OR payment_reference = $9) AND ($10 IS NULL OR reference = $10)
+                   AND ($11 OR COALESCE(scans, jsonb_array_length(check_ins)) BETWEEN $12 AND $13)
+                   AND ($14 IS NULL OR changed >= $14) AND ($15 IS NULL OR substring(ticket FOR 2) = $15)
+                   AND (NOT $16 OR is_unpaid(bookings)) AND ($17 IS NULL OR showing = ANY($17))"
+        )
     };
 }
 
@@ -52,6 +70,10 @@ fn optional_text(value: &Option<impl ToString>) -> Option<String> {
     value.as_ref().map(ToString::to_string)
 }
 
+fn showing_texts(showings: ListedShowings<'_>) -> Option<Vec<&str>> {
+    showings.map(|showings| showings.iter().map(ShowingId::as_str).collect())
+}
+
 impl<'a> ListQueries<'a> {
     /// Binds the first seven parameters, which all list queries share.
     fn bind_common_params(
@@ -72,23 +94,28 @@ impl<'a> ListQueries<'a> {
             .bind(optional_text(&common.seat))
     }
 
-    pub(super) fn bookings(self, filter: &BookingFilter, paging: Paging<BookingId>) -> Query<'a> {
-        let query = paged_by_id_or_change!(
-            paging,
-            "booking" > "$4",
-            "changed, booking" > "$14, $4",
-            concat!(
-                "SELECT ",
-                booking_columns!(),
-                " FROM bookings
-             WHERE opening = $2 AND ($5 IS NULL OR showing = $5) AND ($6 IS NULL OR ticket = $6)
-                   AND ($7 IS NULL OR seats ? $7) AND ($8 IS NULL OR cancelled = $8)
-                   AND ($9 IS NULL OR payment_reference = $9) AND ($10 IS NULL OR reference = $10)
-                   AND ($11 OR COALESCE(scans, jsonb_array_length(check_ins)) BETWEEN $12 AND $13)
-                   AND ($14 IS NULL OR changed >= $14) AND ($15 IS NULL OR substring(ticket FOR 2) = $15)
-                   AND (NOT $16 OR is_unpaid(bookings))"
-            )
-        );
+    pub(super) fn bookings(
+        self,
+        showings: ListedShowings<'a>,
+        filter: &BookingFilter,
+        order: BookingOrder,
+        paging: Paging<BookingId>,
+    ) -> Query<'a> {
+        let query = match order {
+            BookingOrder::Id => paged_by_id_or_change!(
+                paging,
+                "booking" > "$4",
+                "changed, booking" > "$14, $4",
+                matching_bookings!()
+            ),
+            // The first expression is that of the index `bookings_newest_first`.
+            BookingOrder::Newest => paged!(
+                "booking",
+                "-coalesce(booked_at, 0), booking"
+                    > "SELECT -coalesce(booked_at, 0), booking FROM bookings WHERE opening = $2 AND booking = $4",
+                matching_bookings!()
+            ),
+        };
 
         self.bind_common_params(query, paging.limit, paging.behind.map(|booking| booking.0), &filter.about)
             .bind(filter.state.map(|state| state == BookingState::Cancelled))
@@ -100,9 +127,15 @@ impl<'a> ListQueries<'a> {
             .bind(paging.changed_from.map(to_bigint))
             .bind(filter.has_channel_prefix.then_some(Ticket::CHANNEL_PREFIX))
             .bind(filter.only_unpaid)
+            .bind(showing_texts(showings))
     }
 
-    pub(super) fn holds(self, filter: &HoldFilter, paging: Paging<HoldId>) -> Query<'a> {
+    pub(super) fn holds(
+        self,
+        showings: ListedShowings<'a>,
+        filter: &HoldFilter,
+        paging: Paging<HoldId>,
+    ) -> Query<'a> {
         let query = paged_by_id_or_change!(
             paging, "hold" > "$4", "changed, hold" > "$9, $4",
             "SELECT hold, ticket, showing, seats::text AS seats, state, expires_at, given, former_plan,
@@ -111,14 +144,21 @@ impl<'a> ListQueries<'a> {
                      WHERE opening = $2 AND hold = holds.hold AND refund IS NULL LIMIT 1) AS booking
              FROM holds
              WHERE opening = $2 AND ($5 IS NULL OR showing = $5) AND ($6 IS NULL OR ticket = $6)
-                   AND ($7 IS NULL OR seats ? $7) AND ($8 IS NULL OR state = $8) AND ($9 IS NULL OR changed >= $9)"
+                   AND ($7 IS NULL OR seats ? $7) AND ($8 IS NULL OR state = $8) AND ($9 IS NULL OR changed >= $9)
+                   AND ($10 IS NULL OR showing = ANY($10))"
         );
         self.bind_common_params(query, paging.limit, paging.behind.map(|hold| hold.0), &filter.about)
             .bind(filter.state.map(hold_state_code))
             .bind(paging.changed_from.map(to_bigint))
+            .bind(showing_texts(showings))
     }
 
-    pub(super) fn refunds(self, filter: &RefundFilter, paging: Paging<RefundId>) -> Query<'a> {
+    pub(super) fn refunds(
+        self,
+        showings: ListedShowings<'a>,
+        filter: &RefundFilter,
+        paging: Paging<RefundId>,
+    ) -> Query<'a> {
         let query = paged_by_id_or_change!(
             paging, "booking, seats_left" > "$4, $10", "changed, booking, seats_left" > "$11, $4, $10",
             "SELECT due.booking, seats_left, due.payment_reference, due_at, paid_at, reference, holds.ticket,
@@ -131,7 +171,8 @@ impl<'a> ListQueries<'a> {
              WHERE due.opening = $2 AND ($5 IS NULL OR holds.showing = $5) AND ($6 IS NULL OR holds.ticket = $6)
                    AND ($7 IS NULL OR COALESCE(due.cancelled, holds.seats) ? $7)
                    AND ($8 IS NULL OR (paid_at IS NULL) = $8) AND ($9 IS NULL OR due.payment_reference = $9)
-                   AND ($11 IS NULL OR due.changed >= $11) AND ($12 IS NULL OR (due.booking, seats_left) = ($12, $13))"
+                   AND ($11 IS NULL OR due.changed >= $11) AND ($12 IS NULL OR (due.booking, seats_left) = ($12, $13))
+                   AND ($14 IS NULL OR holds.showing = ANY($14))"
         );
 
         self.bind_common_params(
@@ -146,6 +187,7 @@ impl<'a> ListQueries<'a> {
         .bind(paging.changed_from.map(to_bigint))
         .bind(filter.refund.map(|refund| refund.booking.0))
         .bind(filter.refund.map(|refund| i64::from(refund.seats_left)))
+        .bind(showing_texts(showings))
     }
 
     pub(super) fn booking_sales(self, showings: &'a [ShowingId]) -> Query<'a> {

@@ -18,6 +18,7 @@ use super::super::{
 use super::PostgresDirectory;
 use crate::checkpoints::{to_bigint, view_error};
 use crate::store::ViewError;
+use crate::till::rows::StoredLine;
 use crate::view_queries::{Query, decode_json, id_texts};
 
 const PROGRESS_SQL: &str = "
@@ -49,10 +50,7 @@ const SEARCH_SQL: &str = "
 
 /// The days are compared as text, because Postgres cannot parse the earliest `BusinessDay`.
 const KEY_TILL_SQL: &str = r#"
-    SELECT json_build_object('key', key_name, 'line', json_build_object(
-               'day', day, 'venue', nullif(venue, ''), 'payment_place', payment_place,
-               'taken', json_build_object('amount', taken, 'currency', currency),
-               'paid_out', json_build_object('amount', paid_out, 'currency', currency)))::text
+    SELECT json_build_array(key_name, key_till)::text
     FROM analytics.key_till WHERE opening = ANY($1) AND to_char(day, 'YYYY-MM-DD') COLLATE "C" BETWEEN $2 AND $3"#;
 
 macro_rules! entries_where {
@@ -121,6 +119,8 @@ impl DirectoryReader for PostgresDirectory {
         days: &RangeInclusive<BusinessDay>,
     ) -> Result<Vec<KeyTillLine>, ViewError> {
         let query = sqlx::query(KEY_TILL_SQL).bind(id_texts(openings));
-        self.fetch(query.bind(days.start().to_string()).bind(days.end().to_string())).await
+        let rows: Vec<(String, StoredLine)> =
+            self.fetch(query.bind(days.start().to_string()).bind(days.end().to_string())).await?;
+        Ok(rows.into_iter().map(|(key, line)| KeyTillLine { key, line: line.into() }).collect())
     }
 }
