@@ -24,6 +24,7 @@ mod rate_limit;
 mod receipts;
 mod response;
 mod seating;
+mod sender;
 mod showing_fields;
 mod showings;
 mod sources;

@@ -21,6 +21,7 @@ use usher_projector::projection::Announcer;
 use usher_projector::queue::QueueReader;
 use usher_projector::store::{ViewChange, ViewError};
 
+use crate::callers::ApiKeys;
 use crate::directory::DirectoryCache;
 use crate::directory::overlaps::{self, OverlapCache};
 use crate::openings::listing::OpeningListCache;
@@ -85,7 +86,7 @@ pub struct QueryServices {
     pub(crate) histories: Arc<dyn HistoryReader>,
     pub(crate) progress: Arc<dyn ProgressReader>,
     pub(crate) announcer: Announcer,
-    pub(crate) api_keys: Keys,
+    pub(crate) api_keys: ApiKeys,
     pub(crate) config: QueryConfig,
     pub(crate) waiter_permits: Arc<Semaphore>,
     /// Lets one request at a time list an opening's halls, because it holds all their plans in memory.
@@ -140,7 +141,7 @@ impl QueryState {
             bookings,
             histories,
             progress,
-            api_keys: keys,
+            api_keys: keys.into(),
             config,
             waiter_permits: Arc::new(Semaphore::new(config.after_waiters)),
             hall_list_lock: Arc::default(),

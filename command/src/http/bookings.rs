@@ -6,7 +6,7 @@ use axum::extract::State;
 use axum::response::Response;
 use serde::Deserialize;
 use tracing::warn;
-use usher_events::ids::{Actor, BookingId, HoldId, OpeningId, PaymentReference, RefundId, SeatId};
+use usher_events::ids::{BookingId, HoldId, OpeningId, PaymentReference, RefundId, SeatId};
 use usher_events::plan::Money;
 use usher_http::body::{IdempotencyKey, Json, Path, Query};
 use usher_http::problem::Problem;
@@ -16,8 +16,10 @@ use utoipa_axum::routes;
 
 use super::callers::{BookingManager, BoxOffice, Cashier, Payer, Seller};
 use super::openapi::{BookingResponse, RefundPaidResponse};
+use super::sender::Sender;
+use super::stated::{MethodParam, Stated};
 use super::{SharedState, response};
-use crate::writer::{CustomDecision, Reply};
+use crate::writer::Reply;
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
@@ -62,7 +64,7 @@ struct BookingBody {
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/bookings/{booking}", operation_id = "confirm", tag = "seats",
     security(("merchant" = []), ("visitor" = []), ("operator" = []), ("channel" = [])),
-    params(("opening" = String, Path), ("booking" = uuid::Uuid, Path, description = "Client-generated id")),
+    params(("opening" = String, Path), ("booking" = uuid::Uuid, Path, description = "Client-generated id"), MethodParam),
     request_body = BookingBody,
     responses(
         (status = 201, description = "Booked", body = BookingResponse),
@@ -80,15 +82,16 @@ struct BookingBody {
 async fn confirm_booking(
     State(state): State<SharedState>,
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
-    Payer(actor): Payer,
+    Payer(sender): Payer,
+    stated: Stated,
     Json(body): Json<BookingBody>,
 ) -> Result<Response, Problem> {
     let BookingBody { hold, payment_reference, seats, paid } = body;
     let paid = paid.unwrap_or_default();
     let partition = state.writers.partition_of(&opening);
-    let seats_omitted = seats.is_none() && paid.is_empty() && matches!(actor, Actor::Merchant(_));
+    let seats_omitted = seats.is_none() && paid.is_empty() && sender.is_merchant();
     let command = Command::Confirm { booking, hold, payment_reference, seats, paid };
-    let reply = state.submit(&opening, None, actor, command)?.await;
+    let reply = sender.stating(stated).submit(&state, &opening, None, command).await?;
     if let Ok(Reply::Done { created: true, resource, .. }) = &reply
         && let CommandResult::Booking { swapped: true, .. } = **resource
         && seats_omitted
@@ -117,7 +120,7 @@ struct VenuePaymentBody {
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/bookings/{booking}/payment", tag = "seats",
     security(("operator" = [])),
-    params(("opening" = String, Path), ("booking" = uuid::Uuid, Path), ("Idempotency-Key" = uuid::Uuid, Header)),
+    params(("opening" = String, Path), ("booking" = uuid::Uuid, Path), ("Idempotency-Key" = uuid::Uuid, Header), MethodParam),
     request_body = VenuePaymentBody,
     responses(
         (status = 201, description = "Recorded", body = BookingResponse),
@@ -131,11 +134,12 @@ struct VenuePaymentBody {
 async fn record_payment(
     State(state): State<SharedState>,
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
-    Cashier(actor): Cashier,
+    Cashier(sender): Cashier,
+    stated: Stated,
     IdempotencyKey(id): IdempotencyKey,
     Json(VenuePaymentBody { amount }): Json<VenuePaymentBody>,
 ) -> Result<Response, Problem> {
-    state.decide(opening, Some(id), actor, Command::RecordPayment { booking, amount }).await
+    sender.stating(stated).decide(&state, opening, Some(id), Command::RecordPayment { booking, amount }).await
 }
 
 /// Cancel a booking and free its seats.
@@ -161,11 +165,11 @@ async fn record_payment(
 async fn cancel_booking(
     State(state): State<SharedState>,
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
-    BookingManager(actor): BookingManager,
+    BookingManager(sender): BookingManager,
     Query(params): Query<CancellationParams>,
 ) -> Result<Response, Problem> {
-    let command = params.into_command(&actor, booking, None)?;
-    response::created_as_ok(state.decide(opening, None, actor, command).await)
+    let command = params.into_command(&sender, booking, None)?;
+    response::created_as_ok(sender.decide(&state, opening, None, command).await)
 }
 
 #[derive(Deserialize)]
@@ -176,14 +180,14 @@ struct CancellationParams {
 impl CancellationParams {
     fn into_command(
         self,
-        actor: &Actor,
+        sender: &Sender,
         booking: BookingId,
         seat: Option<SeatId>,
     ) -> Result<Command, Problem> {
-        match (self.block, actor) {
+        match (self.block, sender.is_staff()) {
             (None, _) => Ok(Command::Cancel { booking, seat }),
-            (Some(reason), Actor::Operator(_)) => Ok(Command::CancelAndBlock { booking, seat, reason }),
-            (Some(_), _) => {
+            (Some(reason), true) => Ok(Command::CancelAndBlock { booking, seat, reason }),
+            (Some(_), false) => {
                 Err(Problem::invalid("block", "only an operator or the box office can block seats"))
             }
         }
@@ -211,11 +215,11 @@ impl CancellationParams {
 async fn cancel_seat(
     State(state): State<SharedState>,
     Path((opening, booking, seat)): Path<(OpeningId, BookingId, SeatId)>,
-    BookingManager(actor): BookingManager,
+    BookingManager(sender): BookingManager,
     Query(params): Query<CancellationParams>,
 ) -> Result<Response, Problem> {
-    let command = params.into_command(&actor, booking, Some(seat))?;
-    response::created_as_ok(state.decide(opening, None, actor, command).await)
+    let command = params.into_command(&sender, booking, Some(seat))?;
+    response::created_as_ok(sender.decide(&state, opening, None, command).await)
 }
 
 /// What to cancel on a visitor's behalf.
@@ -250,13 +254,11 @@ struct VisitorCancellationBody {
 async fn cancel_for_visitor(
     State(state): State<SharedState>,
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
-    Seller(actor): Seller,
+    Seller(sender): Seller,
     Json(VisitorCancellationBody { seat }): Json<VisitorCancellationBody>,
 ) -> Result<Response, Problem> {
-    let decision = CustomDecision::new(internal::decide_under_visitor_rules);
-    let command = Command::Cancel { booking, seat };
-    let reply = state.submit_with(&opening, None, actor, command, Some(decision))?.await;
-    response::created_as_ok(response::respond(&opening, state.writers.partition_of(&opening), reply))
+    let sender = sender.under_rules(internal::decide_under_visitor_rules);
+    response::created_as_ok(sender.decide(&state, opening, None, Command::Cancel { booking, seat }).await)
 }
 
 /// A booking's new seats.
@@ -292,12 +294,12 @@ struct MoveBody {
 async fn move_booking(
     State(state): State<SharedState>,
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
-    BoxOffice(actor): BoxOffice,
+    BoxOffice(sender): BoxOffice,
     IdempotencyKey(id): IdempotencyKey,
     Json(MoveBody { seats, block }): Json<MoveBody>,
 ) -> Result<Response, Problem> {
     response::created_as_ok(
-        state.decide(opening, Some(id), actor, Command::Move { booking, seats, block }).await,
+        sender.decide(&state, opening, Some(id), Command::Move { booking, seats, block }).await,
     )
 }
 
@@ -307,7 +309,7 @@ async fn move_booking(
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/refunds/{refund}/payment", operation_id = "pay_back", tag = "seats",
     security(("merchant" = []), ("operator" = []), ("channel" = [])),
-    params(("opening" = String, Path), ("refund" = String, Path, description = "Id from the list of refunds")),
+    params(("opening" = String, Path), ("refund" = String, Path, description = "Id from the list of refunds"), MethodParam),
     responses(
         (status = 201, description = "Marked", body = RefundPaidResponse),
         (status = 200, description = "Already marked as paid"),
@@ -317,7 +319,8 @@ async fn move_booking(
 async fn mark_refund_paid(
     State(state): State<SharedState>,
     Path((opening, refund)): Path<(OpeningId, RefundId)>,
-    Seller(actor): Seller,
+    Seller(sender): Seller,
+    stated: Stated,
 ) -> Result<Response, Problem> {
-    state.decide(opening, None, actor, Command::PayBack { refund }).await
+    sender.stating(stated).decide(&state, opening, None, Command::PayBack { refund }).await
 }

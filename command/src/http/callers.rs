@@ -1,16 +1,20 @@
 //! Extractors that authenticate and authorise a command's caller. They run before the body is read, so that
 //! an unauthorised request's body costs nothing.
+//!
+//! An extractor that returns a [`Sender`] accepts a key for one venue. One that returns an [`Actor`] refuses it.
 
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use serde::Deserialize;
 use usher_events::ids::{Actor, MAX_REASON_CHARS, OpeningId, Ticket};
 use usher_events::time::Timestamp;
-use usher_http::auth::{self, Caller, Scope};
+use usher_http::auth::{self, Caller, Right, Scope};
 use usher_http::body::{Path, Query};
+use usher_http::internal::authorize_at_venues;
 use usher_http::pass;
 use usher_http::problem::Problem;
 
+use super::sender::Sender;
 use super::{CommandState, SharedState};
 
 #[derive(Deserialize)]
@@ -42,6 +46,17 @@ async fn with_reason(parts: &mut Parts, actor: Actor) -> Result<Actor, Problem> 
     Ok(actor.with_reason(reason))
 }
 
+/// Checks that the caller is staff with `right` in `opening`, or at some of its venues.
+async fn authorize_staff(
+    parts: &mut Parts,
+    caller: &Caller,
+    right: Right,
+    opening: &OpeningId,
+) -> Result<Sender, Problem> {
+    let (name, venues) = authorize_at_venues(caller, right, opening)?;
+    Ok(Sender::at(venues, with_reason(parts, Actor::Operator(name.clone())).await?))
+}
+
 /// Authorises an operator of the opening in the path.
 pub(super) struct Operator(pub(super) Actor);
 
@@ -67,45 +82,45 @@ impl FromRequestParts<SharedState> for ReadOnlyStaff {
 }
 
 /// Authorises the box office or an operator of the opening in the path, who sell on the organiser's behalf.
-pub(super) struct BoxOffice(pub(super) Actor);
+pub(super) struct BoxOffice(pub(super) Sender);
 
 impl FromRequestParts<SharedState> for BoxOffice {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         let (caller, opening) = caller_and_opening(parts, state).await?;
-        Ok(Self(with_reason(parts, caller.box_office(&opening)?).await?))
+        authorize_staff(parts, &caller, Right::Sell, &opening).await.map(Self)
     }
 }
 
 /// Authorises a door key or an operator to check guests in for the opening in the path.
-pub(super) struct DoorStaff(pub(super) Actor);
+pub(super) struct DoorStaff(pub(super) Sender);
 
 impl FromRequestParts<SharedState> for DoorStaff {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         let (caller, opening) = caller_and_opening(parts, state).await?;
-        Ok(Self(with_reason(parts, caller.door(&opening)?).await?))
+        authorize_staff(parts, &caller, Right::CheckIn, &opening).await.map(Self)
     }
 }
 
 /// Authorises staff who collect payments at the venue: [`DoorStaff`] and the [`BoxOffice`].
-pub(super) struct Cashier(pub(super) Actor);
+pub(super) struct Cashier(pub(super) Sender);
 
 impl FromRequestParts<SharedState> for Cashier {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         let (caller, opening) = caller_and_opening(parts, state).await?;
-        let actor = caller.door(&opening).or_else(|_| caller.box_office(&opening))?;
-        Ok(Self(with_reason(parts, actor).await?))
+        let right = if caller.authorize(Right::CheckIn, None).is_ok() { Right::CheckIn } else { Right::Sell };
+        authorize_staff(parts, &caller, right, &opening).await.map(Self)
     }
 }
 
 /// Authenticates the caller who confirms a payment: a [`Seller`] or a visitor. The opening's rules then decide whether
 /// that caller is authorised.
-pub(super) struct Payer(pub(super) Actor);
+pub(super) struct Payer(pub(super) Sender);
 
 impl FromRequestParts<SharedState> for Payer {
     type Rejection = Problem;
@@ -113,7 +128,7 @@ impl FromRequestParts<SharedState> for Payer {
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         let (caller, opening) = caller_and_opening(parts, state).await?;
         match caller {
-            Caller::Visitor(_) => Ok(Self(caller.visitor()?.1)),
+            Caller::Visitor(_) => Ok(Self(Sender::anywhere(caller.visitor()?.1))),
             _ => authorize_seller(parts, &caller, &opening).await.map(Self),
         }
     }
@@ -121,7 +136,7 @@ impl FromRequestParts<SharedState> for Payer {
 
 /// Authenticates the caller who starts a payment for a hold: any [`Payer`], or the bearer of the visitor's
 /// pass.
-pub(super) struct PaymentStarter(pub(super) Actor);
+pub(super) struct PaymentStarter(pub(super) Sender);
 
 impl FromRequestParts<SharedState> for PaymentStarter {
     type Rejection = Problem;
@@ -129,8 +144,8 @@ impl FromRequestParts<SharedState> for PaymentStarter {
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         let Path(OpeningPath { opening }) = Path::from_request_parts(parts, state).await?;
         match ticket_from_pass(parts, state, &opening)? {
-            Some(ticket) => Ok(Self(Actor::Visitor(ticket))),
-            None => Payer::from_request_parts(parts, state).await.map(|Payer(actor)| Self(actor)),
+            Some(ticket) => Ok(Self(Sender::anywhere(Actor::Visitor(ticket)))),
+            None => Payer::from_request_parts(parts, state).await.map(|Payer(sender)| Self(sender)),
         }
     }
 }
@@ -150,7 +165,7 @@ fn ticket_from_pass(
 
 /// Authorises a caller to cancel or refund bookings of the opening in the path: the merchant, a sales channel or the
 /// [`BoxOffice`]. The opening's rules restrict a channel to its own bookings.
-pub(super) struct Seller(pub(super) Actor);
+pub(super) struct Seller(pub(super) Sender);
 
 impl FromRequestParts<SharedState> for Seller {
     type Rejection = Problem;
@@ -161,26 +176,30 @@ impl FromRequestParts<SharedState> for Seller {
     }
 }
 
-async fn authorize_seller(parts: &mut Parts, caller: &Caller, opening: &OpeningId) -> Result<Actor, Problem> {
+async fn authorize_seller(
+    parts: &mut Parts,
+    caller: &Caller,
+    opening: &OpeningId,
+) -> Result<Sender, Problem> {
     if let Some(ticket) = caller.channel_ticket(Scope::Write, opening)? {
-        return Ok(Actor::Channel(ticket));
+        return Ok(Sender::anywhere(Actor::Channel(ticket)));
     }
     match caller {
-        Caller::Operator(_) | Caller::Staff(_) => with_reason(parts, caller.box_office(opening)?).await,
-        _ => with_reason(parts, caller.merchant(opening)?).await,
+        Caller::Operator(_) | Caller::Staff(_) => authorize_staff(parts, caller, Right::Sell, opening).await,
+        _ => with_reason(parts, caller.merchant(opening)?).await.map(Sender::anywhere),
     }
 }
 
 /// Authenticates a caller who may act on a booking: its visitor or a [`Seller`].
-pub(super) struct BookingManager(pub(super) Actor);
+pub(super) struct BookingManager(pub(super) Sender);
 
 impl FromRequestParts<SharedState> for BookingManager {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         match state.keys.caller(&parts.headers)? {
-            caller @ Caller::Visitor(_) => Ok(Self(caller.visitor()?.1)),
-            _ => Seller::from_request_parts(parts, state).await.map(|Seller(actor)| Self(actor)),
+            caller @ Caller::Visitor(_) => Ok(Self(Sender::anywhere(caller.visitor()?.1))),
+            _ => Seller::from_request_parts(parts, state).await.map(|Seller(sender)| Self(sender)),
         }
     }
 }
@@ -189,7 +208,13 @@ impl FromRequestParts<SharedState> for BookingManager {
 /// which holds for the house.
 pub(super) struct Holder {
     pub(super) ticket: Ticket,
-    pub(super) actor: Actor,
+    pub(super) sender: Sender,
+}
+
+impl Holder {
+    pub(super) fn visitor(ticket: Ticket) -> Self {
+        Self { ticket, sender: Sender::anywhere(Actor::Visitor(ticket)) }
+    }
 }
 
 impl FromRequestParts<SharedState> for Holder {
@@ -198,20 +223,19 @@ impl FromRequestParts<SharedState> for Holder {
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         let Path(OpeningPath { opening }) = Path::from_request_parts(parts, state).await?;
         if let Some(ticket) = ticket_from_pass(parts, state, &opening)? {
-            return Ok(Self { ticket, actor: Actor::Visitor(ticket) });
+            return Ok(Self::visitor(ticket));
         }
         let caller = state.keys.caller(&parts.headers)?;
         if let Some(ticket) = caller.channel_ticket(Scope::Write, &opening)? {
-            return Ok(Self { ticket, actor: Actor::Channel(ticket) });
+            return Ok(Self { ticket, sender: Sender::anywhere(Actor::Channel(ticket)) });
         }
         if let Caller::Operator(_) | Caller::Staff(_) = caller {
             return Ok(Self {
                 ticket: Ticket::HOUSE,
-                actor: with_reason(parts, caller.box_office(&opening)?).await?,
+                sender: authorize_staff(parts, &caller, Right::Sell, &opening).await?,
             });
         }
-        let (ticket, actor) = caller.visitor()?;
-        Ok(Self { ticket, actor })
+        Ok(Self::visitor(caller.visitor()?.0))
     }
 }
 
@@ -230,7 +254,7 @@ impl FromRequestParts<SharedState> for HoldManager {
             // The house ticket is a placeholder: the opening looks up the hold's real ticket.
             return Ok(Self(Holder {
                 ticket: Ticket::HOUSE,
-                actor: with_reason(parts, caller.merchant(&opening)?).await?,
+                sender: Sender::anywhere(with_reason(parts, caller.merchant(&opening)?).await?),
             }));
         }
         Holder::from_request_parts(parts, state).await.map(Self)

@@ -84,7 +84,7 @@ enum UnpaidGuests {
 async fn check_in(
     State(state): State<SharedState>,
     Path((opening, check_in)): Path<(OpeningId, CheckInId)>,
-    DoorStaff(actor): DoorStaff,
+    DoorStaff(sender): DoorStaff,
     Query(CheckInParams { unpaid }): Query<CheckInParams>,
     Json(body): Json<CheckInBody>,
 ) -> Result<Response, Problem> {
@@ -114,12 +114,12 @@ async fn check_in(
         _ => return Err(Problem::invalid("reference", "expected `reference`, or `code`")),
     };
 
-    let door = body.door.unwrap_or_else(|| ActorHeader::parse(&actor.header()).name.to_owned());
+    let door = body.door.unwrap_or_else(|| ActorHeader::parse(&sender.actor_header()).name.to_owned());
     let seats = body.seats.unwrap_or_default();
     let refuses_unpaid = unpaid == Some(UnpaidGuests::Refuse);
     let arrival =
         Arrival { reference, showing: body.showing, door, seats, entered_at: body.at, refuses_unpaid };
-    state.decide(opening, None, actor, Command::CheckIn { check_in, arrival }).await
+    sender.decide(&state, opening, None, Command::CheckIn { check_in, arrival }).await
 }
 
 /// Undo a check-in, so that its guests can enter again.
@@ -135,9 +135,9 @@ async fn check_in(
 async fn undo_check_in(
     State(state): State<SharedState>,
     Path((opening, check_in)): Path<(OpeningId, CheckInId)>,
-    DoorStaff(actor): DoorStaff,
+    DoorStaff(sender): DoorStaff,
 ) -> Result<Response, Problem> {
-    response::created_as_ok(state.decide(opening, None, actor, Command::UndoCheckIn { check_in }).await)
+    response::created_as_ok(sender.decide(&state, opening, None, Command::UndoCheckIn { check_in }).await)
 }
 
 /// Converts a booking reference or id, as typed by a user, to its canonical form.

@@ -130,12 +130,12 @@ fn qr_svg_path(code: &QRCode) -> String {
 async fn get_door_code(
     State(state): State<SharedState>,
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
-    BookingManager(actor): BookingManager,
+    BookingManager(sender): BookingManager,
     Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, Problem> {
     let keys = receipts::receipt_keys_or_not_found(&state)?;
     let partition = state.writers.partition_of(&opening);
-    let reply = state.submit(&opening, None, actor, Command::AskBooking { booking })?.await;
+    let reply = sender.submit(&state, &opening, None, Command::AskBooking { booking }).await?;
     let Ok(Reply::Done { resource, position, .. }) = &reply else {
         return response::respond(&opening, partition, reply);
     };
@@ -166,10 +166,10 @@ async fn get_door_code(
 async fn replace_door_code(
     State(state): State<SharedState>,
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
-    Seller(actor): Seller,
+    Seller(sender): Seller,
     IdempotencyKey(id): IdempotencyKey,
 ) -> Result<Response, Problem> {
-    response::created_as_ok(state.decide(opening, Some(id), actor, Command::ReplaceCode { booking }).await)
+    response::created_as_ok(sender.decide(&state, opening, Some(id), Command::ReplaceCode { booking }).await)
 }
 
 /// A door code that was saved or sent to another device.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use serde::{Deserialize, Serialize};
-use usher_events::ids::{Actor, CommandId, ExtensionId, HoldId, OpeningId, SeatId, ShowingId};
+use usher_events::ids::{CommandId, ExtensionId, HoldId, OpeningId, SeatId, ShowingId};
 use usher_http::body::{IdempotencyKey, Json, Path};
 use usher_http::problem::Problem;
 use usher_opening::{BestSeatsRequest, Command, Relaxation};
@@ -15,6 +15,7 @@ use utoipa_axum::routes;
 use super::callers::{HoldManager, Holder};
 use super::forward::{ForwardToOwner, VisitorCommand};
 use super::openapi::HoldResponse;
+use super::sender::Sender;
 use super::tickets::EmptyBody;
 use super::{SharedState, response};
 
@@ -27,11 +28,11 @@ pub(super) fn routes() -> OpenApiRouter<SharedState> {
 async fn submit_seat_choice(
     state: &SharedState,
     opening: OpeningId,
-    (id, actor): (Option<CommandId>, Actor),
+    (id, sender): (Option<CommandId>, Sender),
     command: Command,
 ) -> Result<Response, Problem> {
     let partition = state.writers.partition_of(&opening);
-    let reply = match state.submit(&opening, id, actor, command)?.await {
+    let reply = match sender.submit(state, &opening, id, command).await? {
         Ok(reply) => Ok(state.alternative_seat_finder.add_alternative(reply).await),
         overloaded => overloaded,
     };
@@ -124,7 +125,7 @@ async fn hold(
     Json(body): Json<HoldBody>,
 ) -> Result<Response, Problem> {
     if let Some(address) = state.remote_owner_address(&opening) {
-        let command = matches!(holder.actor, Actor::Visitor(_)).then(|| VisitorCommand::Hold {
+        let command = holder.sender.is_visitor().then(|| VisitorCommand::Hold {
             ticket: holder.ticket,
             hold,
             body: Box::new(body),
@@ -138,7 +139,7 @@ pub(super) async fn hold_as(
     state: &SharedState,
     opening: OpeningId,
     hold: HoldId,
-    Holder { ticket, actor }: Holder,
+    Holder { ticket, sender }: Holder,
     body: HoldBody,
 ) -> Result<Response, Problem> {
     let HoldBody { showing, seats, best, wheelchair, ticket_types } = body;
@@ -154,7 +155,7 @@ pub(super) async fn hold_as(
         }
         _ => return Err(Problem::invalid("seats", "expected `seats` or `best`, and not both")),
     };
-    submit_seat_choice(state, opening, (None, actor), command).await
+    submit_seat_choice(state, opening, (None, sender), command).await
 }
 
 /// A hold's new seats.
@@ -202,14 +203,14 @@ struct SwapBody {
 async fn swap_seats(
     State(state): State<SharedState>,
     Path((opening, hold)): Path<(OpeningId, HoldId)>,
-    Holder { ticket, actor }: Holder,
+    Holder { ticket, sender }: Holder,
     IdempotencyKey(id): IdempotencyKey,
     Json(body): Json<SwapBody>,
 ) -> Result<Response, Problem> {
     let SwapBody { seats, wheelchair, ticket_types } = body;
     let command =
         Command::Swap { hold, ticket, seats, wheelchair, ticket_types: ticket_types.unwrap_or_default() };
-    response::created_as_ok(submit_seat_choice(&state, opening, (Some(id), actor), command).await)
+    response::created_as_ok(submit_seat_choice(&state, opening, (Some(id), sender), command).await)
 }
 
 /// Release a hold.
@@ -231,9 +232,9 @@ async fn swap_seats(
 async fn release_hold(
     State(state): State<SharedState>,
     Path((opening, hold)): Path<(OpeningId, HoldId)>,
-    HoldManager(Holder { ticket, actor }): HoldManager,
+    HoldManager(Holder { ticket, sender }): HoldManager,
 ) -> Result<Response, Problem> {
-    response::created_as_ok(state.decide(opening, None, actor, Command::Release { hold, ticket }).await)
+    response::created_as_ok(sender.decide(&state, opening, None, Command::Release { hold, ticket }).await)
 }
 
 /// Extend a hold.
@@ -262,8 +263,8 @@ async fn release_hold(
 async fn extend_hold(
     State(state): State<SharedState>,
     Path((opening, hold, extension)): Path<(OpeningId, HoldId, ExtensionId)>,
-    HoldManager(Holder { ticket, actor }): HoldManager,
+    HoldManager(Holder { ticket, sender }): HoldManager,
     Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, Problem> {
-    state.decide(opening, None, actor, Command::Extend { hold, ticket, extension }).await
+    sender.decide(&state, opening, None, Command::Extend { hold, ticket, extension }).await
 }

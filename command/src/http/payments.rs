@@ -57,10 +57,10 @@ struct PaymentBody {
 async fn start_payment(
     State(state): State<SharedState>,
     Path((opening, hold, payment)): Path<(OpeningId, HoldId, PaymentId)>,
-    PaymentStarter(actor): PaymentStarter,
+    PaymentStarter(sender): PaymentStarter,
     Json(PaymentBody { pay_by }): Json<PaymentBody>,
 ) -> Result<Response, Problem> {
-    state.decide(opening, None, actor, Command::StartPayment { hold, payment, pay_by }).await
+    sender.decide(&state, opening, None, Command::StartPayment { hold, payment, pay_by }).await
 }
 
 /// Report that a payment has failed permanently.
@@ -79,7 +79,7 @@ async fn start_payment(
 async fn end_payment(
     State(state): State<SharedState>,
     Path((opening, hold, payment)): Path<(OpeningId, HoldId, PaymentId)>,
-    Seller(actor): Seller,
+    Seller(sender): Seller,
 ) -> Result<Response, Problem> {
-    response::created_as_ok(state.decide(opening, None, actor, Command::EndPayment { hold, payment }).await)
+    response::created_as_ok(sender.decide(&state, opening, None, Command::EndPayment { hold, payment }).await)
 }

@@ -195,7 +195,7 @@ struct SeatChanges {
 async fn change_seats(
     State(state): State<SharedState>,
     Path((opening, showing)): Path<(OpeningId, ShowingId)>,
-    BoxOffice(actor): BoxOffice,
+    BoxOffice(sender): BoxOffice,
     IdempotencyKey(id): IdempotencyKey,
     Json(body): Json<SeatChanges>,
 ) -> Result<Response, Problem> {
@@ -208,5 +208,5 @@ async fn change_seats(
         }
         _ => return Err(Problem::invalid("free", "expected `free`, or `block` with a `reason`")),
     };
-    response::created_as_ok(state.decide(opening, Some(id), actor, command).await)
+    response::created_as_ok(sender.decide(&state, opening, Some(id), command).await)
 }

@@ -9,6 +9,17 @@ use usher_events::metadata::Metadata;
 /// The longest query string whose statements count. It bounds the writer's work, and any venue's name fits.
 const MAX_QUERY_BYTES: usize = 4 * 1024;
 
+/// Describes the query parameter `method`, which [`Stated`] reads.
+#[derive(utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+#[allow(dead_code, reason = "only describes a parameter")]
+pub(super) struct MethodParam {
+    /// Staff only: how the money changed hands, for the till. `cash`, `card` or `other`; any other value counts as not
+    /// stated. A retry cannot change it
+    #[param(example = "cash")]
+    method: Option<String>,
+}
+
 /// What a request's sender stated. It never refuses a request, because metadata decides nothing.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct Stated(pub(super) Metadata);

@@ -22,7 +22,7 @@ pub(super) type Decider<T> = fn(&T, &Opening, &Request) -> Result<Decision, Refu
 pub(super) type FollowUpFinder<T> = fn(&T, &Opening, &Request) -> Option<Command>;
 
 /// How a partition finds the metadata for the event that a request from the caller `T` produced.
-pub(super) type MetadataFinder<T> = fn(&T, &Opening, &Event) -> Metadata;
+pub(super) type MetadataFinder<T> = fn(&T, &Opening, &Request, &Event) -> Metadata;
 
 type FollowUp = fn(&Opening, &Request) -> Option<Command>;
 
@@ -72,9 +72,11 @@ impl ReplyTo {
         self.custom_decision.as_ref()?.follow_up?(opening, request)
     }
 
-    pub(super) fn metadata(&self, opening: &Opening, event: &Event) -> Metadata {
+    pub(super) fn metadata(&self, opening: &Opening, request: &Request, event: &Event) -> Metadata {
         let decision = self.custom_decision.as_ref();
-        decision.map(|decision| metadata::to_record(&decision.stated, opening, event)).unwrap_or_default()
+        decision
+            .map(|decision| metadata::to_record(&decision.stated, &request.actor, opening, event))
+            .unwrap_or_default()
     }
 }
 

@@ -1,17 +1,26 @@
 //! Decides which of a sender's statements enter the log.
 
 use usher_events::event::Event;
+use usher_events::ids::Actor;
 use usher_events::metadata::Metadata;
 use usher_opening::{Opening, internal};
 
 /// Returns the part of `stated` that is recorded with `event`. The rest is dropped without a refusal, because a stale
 /// page must not cost a visitor their turn.
-pub(super) fn to_record(stated: &Metadata, opening: &Opening, event: &Event) -> Metadata {
+pub(super) fn to_record(stated: &Metadata, actor: &Actor, opening: &Opening, event: &Event) -> Metadata {
     let mut recorded = Metadata::default();
 
     if matches!(event, Event::VisitorEntered(_) | Event::VisitorsRequeued(_)) {
         let venue = stated.venue.as_deref().and_then(|name| internal::venue_named(opening, name));
         recorded.venue = venue.map(str::to_owned);
+    }
+
+    let moves_money = matches!(
+        event,
+        Event::BookingConfirmed(_) | Event::RefundDue(_) | Event::BookingPaid(_) | Event::RefundPaid(_)
+    );
+    if moves_money && matches!(actor, Actor::Operator(_)) {
+        recorded.method = stated.method;
     }
 
     recorded

@@ -131,7 +131,7 @@ impl<T> Partition<T> {
             outputs: Outputs::new(),
             decider: |_, opening, request| opening.decide(request),
             follow_up_of: |_, _, _| None,
-            metadata_of: |_, _, _| Metadata::default(),
+            metadata_of: |_, _, _, _| Metadata::default(),
             log_context_of: |_| LogContext::default(),
         }
     }

@@ -4,6 +4,7 @@
 //! Keys are random, so a fast hash is enough.
 
 mod roles;
+pub(crate) mod venues;
 
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
@@ -39,7 +40,7 @@ pub struct KeyConfig {
     #[serde(default)]
     pub scopes: Vec<Scope>,
     /// Restricts the key to openings whose ids begin with one of these prefixes. If empty, it covers all
-    /// openings.
+    /// openings. A staff key's prefix may end in a venue, as in `national-@Jeju`, to cover only the showings there.
     #[serde(default)]
     pub prefixes: Vec<String>,
 }
@@ -54,9 +55,13 @@ impl KeyConfig {
         // Only an unrestricted key may manage keys, or its holder could create one without those
         // restrictions.
         let is_unrestricted = self.prefixes.is_empty() && self.has_scope(Scope::Read);
-        let rights = self.kind.rights().iter().copied();
-        rights
-            .filter(move |right| self.has_scope(right.scope()) && (*right != Right::Keys || is_unrestricted))
+        let has_whole_openings = self.covers_any_whole_opening();
+
+        self.kind.rights().iter().copied().filter(move |right| {
+            self.has_scope(right.scope())
+                && (*right != Right::Keys || is_unrestricted)
+                && (right.is_granted_by_venue() || has_whole_openings)
+        })
     }
 }
 
@@ -93,12 +98,12 @@ impl Key {
     }
 
     fn check_access(&self, scope: Scope, opening: Option<&OpeningId>) -> Result<(), Problem> {
-        let prefixes = &self.config.prefixes;
-        if let Some(opening) = opening
-            && !prefixes.is_empty()
-            && !prefixes.iter().any(|prefix| opening.as_str().starts_with(prefix.as_str()))
-        {
-            return Err(Problem::forbidden("this key is restricted to other openings"));
+        if let Some(opening) = opening.filter(|opening| !self.config.covers_whole(opening)) {
+            return Err(Problem::forbidden(if self.config.venues_in(opening).is_empty() {
+                "this key is restricted to other openings"
+            } else {
+                "this key covers only its venues' showings in this opening, and this request concerns all of it"
+            }));
         }
         if !self.config.has_scope(scope) {
             return Err(Problem::forbidden("this key lacks the required scope"));
@@ -136,6 +141,8 @@ impl Keys {
             if let Some(same) = keys.iter().find(|key| key.config.sha256 == config.sha256) {
                 return Err(KeyError::Twice(same.config.name.clone(), config.name));
             }
+            venues::warn_of_invalid_prefixes(&config);
+
             let name = config.name.as_str().into();
             keys.push(Arc::new(Key { config, name }));
         }

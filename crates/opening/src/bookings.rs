@@ -107,6 +107,19 @@ impl Bookings {
         if current.is_some_and(|current| current != reference) { Err(Refusal::CodeReplaced) } else { Ok(id) }
     }
 
+    pub(crate) fn showing_of(&self, id: BookingId) -> Option<ShowingIndex> {
+        self.by_id.get(&id).map(|booking| booking.showing)
+    }
+
+    /// The showing of the booking that has or had `reference`.
+    pub(crate) fn showing_of_reference(&self, reference: &str) -> Option<ShowingIndex> {
+        self.showing_of(*self.by_reference.get(reference)?)
+    }
+
+    pub(crate) fn showing_of_check_in(&self, check_in: CheckInId) -> Option<ShowingIndex> {
+        self.showing_of(*self.by_check_in.get(&check_in)?)
+    }
+
     /// Whether the showing has ever had a booking.
     pub(crate) fn has_booking_in(&self, showing: ShowingIndex) -> bool {
         self.by_id.values().any(|booking| booking.showing == showing)

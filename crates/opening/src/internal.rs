@@ -2,8 +2,9 @@
 //!
 //! They are functions because [`Command`] and its results are exhaustive, so a new variant would break other programs.
 
-use usher_events::ids::{Actor, Hash, Ticket};
+use usher_events::ids::{Actor, Hash, HoldId, Ticket};
 use usher_events::internal::name_key;
+use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 
 pub use crate::bookings::AdmissionTicket;
@@ -30,6 +31,45 @@ pub fn venue_named<'a>(opening: &'a Opening, name: &str) -> Option<&'a str> {
         let key = name_key(name);
         venues().find(|venue| name_key(venue) == key)
     })
+}
+
+/// The showings that `command` may change or reveal. An id that it creates counts too if it is in use already. Empty if
+/// the command names nothing that exists, or concerns the whole opening.
+pub fn affected_showings<'a>(opening: &'a Opening, command: &Command) -> Vec<&'a Showing> {
+    let Opening { inventory, holds, bookings, settlements, .. } = opening;
+    let of_hold = |hold: HoldId| holds.get(hold).map(|hold| hold.showing());
+
+    let (named, reused) = match command {
+        Command::BlockSeats { showing, .. } | Command::UnblockSeats { showing, .. } => {
+            (inventory.find(showing), None)
+        }
+        Command::Hold { hold, showing, .. } | Command::HoldBest { hold, showing, .. } => {
+            (inventory.find(showing), of_hold(*hold))
+        }
+        Command::Swap { hold, .. }
+        | Command::Extend { hold, .. }
+        | Command::StartPayment { hold, .. }
+        | Command::EndPayment { hold, .. }
+        | Command::Release { hold, .. } => (of_hold(*hold), None),
+        Command::Confirm { booking, hold, .. } => (of_hold(*hold), bookings.showing_of(*booking)),
+        Command::AskBooking { booking }
+        | Command::RecordPayment { booking, .. }
+        | Command::Cancel { booking, .. }
+        | Command::CancelAndBlock { booking, .. }
+        | Command::Move { booking, .. }
+        | Command::ReplaceCode { booking } => (bookings.showing_of(*booking), None),
+        Command::CheckIn { check_in, arrival } => {
+            (bookings.showing_of_reference(&arrival.reference), bookings.showing_of_check_in(*check_in))
+        }
+        Command::UndoCheckIn { check_in } => (bookings.showing_of_check_in(*check_in), None),
+        Command::PayBack { refund } => {
+            let unbooked = || of_hold(settlements.unbooked_hold(*refund)?);
+            (bookings.showing_of(refund.booking).or_else(unbooked), None)
+        }
+        _ => (None, None),
+    };
+
+    named.into_iter().chain(reused).map(|index| inventory.showing(index)).collect()
 }
 
 /// Whether `subject` joined with `ticket`. `None` if the queue ticket is unknown or has no pseudonym.

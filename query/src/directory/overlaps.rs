@@ -9,13 +9,12 @@ use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use usher_http::as_of::AsOf;
 use usher_http::body::Query;
 use usher_http::problem::Problem;
-use usher_projector::internal::DirectoryEntries;
+use usher_projector::internal::{DirectoryEntries, TimetableSlot};
 use utoipa::{IntoParams, ToSchema};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -23,6 +22,7 @@ use utoipa_axum::routes;
 use self::scan::{Overlap, VenueScan};
 use super::VenueKey;
 use super::timetable::TimetableShowing;
+use crate::callers::DeploymentStaff;
 use crate::response::private_json;
 use crate::state::{QueryServices, QueryState};
 use crate::views::after::AfterParam;
@@ -123,7 +123,7 @@ struct OverlapsDocument<'a> {
 
 /// List the showings that sell the same seats at the same time, for staff.
 ///
-/// Their venues and halls have equal names, and the key may read at least one of their openings. Rehearsals and cancelled
+/// Their venues and halls have equal names, and the key may read at least one of them. Rehearsals and cancelled
 /// showings are left out. Blocked seats do not count, nor do the free seats of a closed opening.
 #[utoipa::path(
     get, path = "/v1/overlaps", operation_id = "overlaps", tag = "console",
@@ -137,15 +137,13 @@ struct OverlapsDocument<'a> {
 async fn list_overlaps(
     State(state): State<QueryState>,
     Query(params): Query<OverlapsParams>,
-    headers: HeaderMap,
+    staff: DeploymentStaff,
 ) -> Result<Response, Problem> {
-    let caller = state.api_keys.caller(&headers)?;
-    caller.authorize_staff_read(None)?;
     let current = state.current_openings(&AfterParam::new(params.after)).await?;
 
     let mut overlaps = state.overlaps(&current.value.entries, params.venue.as_ref()).await?;
-    let may_read = |opening: &_| caller.authorize_staff_read(Some(opening)).is_ok();
-    overlaps.retain(|it| may_read(&it.earlier.opening) || may_read(&it.later.opening));
+    let may_read = |slot: &TimetableSlot| staff.covers(&slot.opening, slot.venue.as_deref());
+    overlaps.retain(|it| may_read(&it.earlier) || may_read(&it.later));
     overlaps.sort_by_key(|it| it.later.starts_at);
 
     let listed = overlaps.iter().take(MAX_LISTED_OVERLAPS);

@@ -1,22 +1,22 @@
 //! The route that finds a booking or a visitor in all current openings.
 
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{OpeningId, Ticket};
 use usher_events::plan::Titles;
 use usher_http::as_of::AsOf;
-use usher_http::auth::Right;
 use usher_http::body::Query;
+use usher_http::internal::VenueAccess;
 use usher_http::problem::Problem;
-use usher_projector::internal::BookingSearch;
+use usher_projector::internal::{BookingSearch, ListedShowings};
 use usher_projector::page::Paging;
 use utoipa::{IntoParams, ToSchema};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::VenueKey;
+use crate::callers::GuestListStaff;
 use crate::response::private_json;
 use crate::staff::lists::StaffList;
 use crate::staff::lists::bookings::{BookingList, ListedBooking};
@@ -71,6 +71,12 @@ struct OpeningMatches {
     has_visitor: bool,
 }
 
+impl OpeningMatches {
+    fn has_sales(&self) -> bool {
+        self.booking.is_some() || !self.paid_bookings.is_empty() || !self.refunds.is_empty()
+    }
+}
+
 /// The openings in which a search found something.
 #[derive(Serialize, ToSchema)]
 struct SearchDocument {
@@ -82,7 +88,8 @@ struct SearchDocument {
 
 /// Find a booking or a visitor in all current openings, for staff.
 ///
-/// It covers those that the key may read, except rehearsals. A door key finds only bookings.
+/// It covers those that the key may read, except rehearsals. A door key finds only bookings. A key for one venue
+/// finds only its bookings and refunds.
 #[utoipa::path(
     get, path = "/v1/search", operation_id = "search", tag = "console",
     security(("operator" = [])),
@@ -95,17 +102,16 @@ struct SearchDocument {
 async fn search(
     State(state): State<QueryState>,
     Query(SearchParams { q, opening: first, venue, after }): Query<SearchParams>,
-    headers: HeaderMap,
+    GuestListStaff(staff): GuestListStaff,
 ) -> Result<Response, Problem> {
-    let caller = state.api_keys.caller(&headers)?;
-    caller.authorize(Right::Guests, first.as_ref())?;
-    let sees_all = caller.authorize_staff_read(None).is_ok();
+    if let Some(first) = &first {
+        staff.venues_in(first)?;
+    }
+    let sees_all = staff.reads_more_than_guests();
     let current = state.current_openings(&AfterParam::new(after)).await?;
 
     let mut others = Vec::from_iter(current.value.entries.iter().filter(|(opening, entry)| {
-        !entry.is_rehearsal
-            && first.as_ref() != Some(opening)
-            && caller.authorize(Right::Guests, Some(opening)).is_ok()
+        !entry.is_rehearsal && first.as_ref() != Some(opening) && staff.venues_in(opening).is_ok()
     }));
     others.sort_by_key(|(_, entry)| venue.as_ref().is_some_and(|venue| !entry.is_listed_at(&venue.0)));
     let mut ids =
@@ -113,13 +119,24 @@ async fn search(
 
     let search = BookingSearch::new(q.trim());
     let booked = state.directory()?.openings_with(&ids, &search).await.map_err(view_unavailable)?;
-    let joined = if sees_all { state.openings_joined(&ids, q.trim()).await? } else { Vec::new() };
+    let sees_visitors = |opening: &&OpeningId| staff.venues_in(opening).is_ok_and(|venues| venues.is_all());
+    let with_visitors = Vec::from_iter(ids.iter().filter(sees_visitors).cloned());
+    let joined = if sees_all { state.openings_joined(&with_visitors, q.trim()).await? } else { Vec::new() };
     ids.retain(|opening| booked.contains(opening) || joined.contains(opening));
 
     let mut openings = Vec::new();
-    for opening in ids.into_iter().take(MAX_OPENINGS) {
+    for opening in ids {
         let has_visitor = joined.contains(&opening);
-        openings.push(OpeningMatches { has_visitor, ..state.matches_in(opening, &search, sees_all).await? });
+        let venues = staff.venues_in(&opening)?;
+        let matches = state.matches_in(opening, &venues, &search, sees_all).await?;
+
+        // The directory knows no venues, so all that it found may be at others.
+        if venues.is_all() || matches.has_sales() {
+            openings.push(OpeningMatches { has_visitor, ..matches });
+        }
+        if openings.len() == MAX_OPENINGS {
+            break;
+        }
     }
     private_json(&SearchDocument { openings, as_of: current.value.as_of.clone() })
 }
@@ -138,16 +155,18 @@ impl QueryState {
     async fn first_rows<L: StaffList>(
         &self,
         opening: &OpeningId,
+        showings: ListedShowings<'_>,
         list: Option<L>,
     ) -> Result<Vec<L::Row>, Problem> {
         let Some(list) = list else { return Ok(Vec::new()) };
-        let page = list.read_page(self, opening, Paging::first(MAX_ROWS_PER_LIST)).await;
+        let page = list.read_page(self, opening, showings, Paging::first(MAX_ROWS_PER_LIST)).await;
         Ok(page.map_err(view_unavailable)?.value.rows)
     }
 
     async fn matches_in(
         &self,
         opening: OpeningId,
+        venues: &VenueAccess,
         search: &BookingSearch,
         with_refunds: bool,
     ) -> Result<OpeningMatches, Problem> {
@@ -155,13 +174,16 @@ impl QueryState {
         let status = queue.value.status.clone().unwrap_or_default();
         let payment = search.payment.as_ref();
 
+        let showings = self.showings_at(&opening, venues, None).await.map_err(view_unavailable)?;
+        let showings = showings.as_ref().map(|it| &it.value);
+
         Ok(OpeningMatches {
             title: status.title.clone(),
             titles: status.titles.clone(),
-            booking: ListedBooking::find(self, &opening, search).await.map_err(view_unavailable)?,
-            paid_bookings: self.first_rows(&opening, payment.map(BookingList::for_payment)).await?,
+            booking: ListedBooking::find(self, &opening, showings, search).await.map_err(view_unavailable)?,
+            paid_bookings: self.first_rows(&opening, showings, payment.map(BookingList::for_payment)).await?,
             refunds: self
-                .first_rows(&opening, payment.filter(|_| with_refunds).map(RefundList::for_payment))
+                .first_rows(&opening, showings, payment.filter(|_| with_refunds).map(RefundList::for_payment))
                 .await?,
             has_visitor: false,
             opening,

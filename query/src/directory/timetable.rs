@@ -1,7 +1,6 @@
 //! The route for the showings of all openings, against which new ones are checked.
 
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{OpeningId, PlanName, ShowingId};
@@ -16,6 +15,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::VenueKey;
+use crate::callers::DeploymentStaff;
 use crate::response::private_json;
 use crate::state::{QueryState, view_unavailable};
 use crate::views::after::AfterParam;
@@ -153,9 +153,8 @@ struct TimetableDocument<'a> {
 async fn get_timetable(
     State(state): State<QueryState>,
     Query(mut params): Query<TimetableParams>,
-    headers: HeaderMap,
+    _: DeploymentStaff,
 ) -> Result<Response, Problem> {
-    state.api_keys.caller(&headers)?.authorize_staff_read(None)?;
     let current = state.current_openings(&AfterParam::new(params.after.take())).await?;
 
     let filter = params.into_filter(&current.value.entries);

@@ -15,6 +15,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::Prefixes;
+use crate::callers::StaffKey;
 use crate::response::PreparedResponse;
 use crate::state::QueryState;
 use crate::views::after::AfterParam;
@@ -69,13 +70,16 @@ struct VenuesDocument<'a> {
 async fn list_venues(
     State(state): State<QueryState>,
     Query(params): Query<VenuesParams>,
+    staff: Result<StaffKey, Problem>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let after = AfterParam::new(params.after);
     // A door decides from this list whether to ask for its venue, so staff must not get an outdated one.
-    let is_staff = state.api_keys.caller(&headers).is_ok_and(|caller| caller.staff().is_ok());
-    let current =
-        if is_staff { state.current_openings(&after).await? } else { state.recent_openings(&after).await? };
+    let current = if staff.is_ok() {
+        state.current_openings(&after).await?
+    } else {
+        state.recent_openings(&after).await?
+    };
 
     let openings = current.value.entries.iter().filter(|(opening, entry)| {
         !entry.is_rehearsal

@@ -1,7 +1,6 @@
 //! The route that returns an opening's full policy to operators.
 
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::Serialize;
 use usher_events::ids::OpeningId;
@@ -13,6 +12,7 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
+use crate::callers::VenueStaff;
 use crate::response::private_json;
 use crate::state::QueryState;
 use crate::views::after::{AfterParam, RequiredViews};
@@ -148,9 +148,8 @@ async fn get_policy(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
     Query(after): Query<AfterParam>,
-    headers: HeaderMap,
+    _: VenueStaff,
 ) -> Result<Response, Problem> {
-    state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
     let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Queue).await?;
     let queue_status = state.queue_status(&opening, partition, Freshness::at_least(at_least)).await?;
     let status = queue_status

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::Serialize;
 use usher_events::event::{RefundReason, TicketState};
@@ -19,6 +18,7 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
+use crate::callers::TicketReader;
 use crate::response::private_json;
 use crate::state::{QueryState, view_unavailable};
 use crate::views::after::{AfterParam, RequiredViews};
@@ -132,9 +132,8 @@ async fn get_history(
     State(state): State<QueryState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
     Query(after): Query<AfterParam>,
-    headers: HeaderMap,
+    _: TicketReader,
 ) -> Result<Response, Problem> {
-    state.api_keys.caller(&headers)?.authorize_ticket_read(&opening, &ticket)?;
     let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Queue).await?;
     let read = state.queues.ticket(&opening, partition, &ticket);
     let found = state.rebuild_guard.checked_read(partition, RequiredViews::Queue, read).await?;

@@ -3,7 +3,6 @@
 use std::fmt;
 
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::de::{Error, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
@@ -13,6 +12,7 @@ use usher_events::reference::{BookingReference, InvalidReference};
 use usher_events::states::{BookingState, HoldState};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
+use usher_http::auth::Right;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
 use usher_projector::internal::with_plan_of_booking;
@@ -20,6 +20,7 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
+use crate::callers::SaleReader;
 use crate::response::private_json;
 use crate::staff::lists::bookings::CheckInDocument;
 use crate::state::{QueryState, view_unavailable};
@@ -79,16 +80,17 @@ async fn get_hold(
     State(state): State<QueryState>,
     Path((opening, hold)): Path<(OpeningId, HoldId)>,
     Query(after): Query<AfterParam>,
-    headers: HeaderMap,
+    reader: SaleReader,
 ) -> Result<Response, Problem> {
-    let caller = state.api_keys.caller(&headers)?;
     let partition = state.partition_of(&opening);
 
     let read = || state.bookings.hold_with_plan(&opening, partition, hold);
     let found = after.read_booking_view(&state, partition, read).await?;
-    let readable = found.value.filter(|(view, _)| caller.can_read(&opening, &view.ticket));
-    let Some((view, plan)) = readable else {
-        return Err(state.not_found_as_of("hold", partition, found.position));
+    let (view, plan) = match found.value {
+        Some((view, plan)) if reader.may_read(&state, Right::See, &view.ticket, &view.showing).await? => {
+            (view, plan)
+        }
+        _ => return Err(state.not_found_as_of("hold", partition, found.position)),
     };
 
     let places = seat_labels(&state, &opening, plan, &view.seats).await?;
@@ -203,9 +205,8 @@ async fn get_booking(
     State(state): State<QueryState>,
     Path((opening, key)): Path<(OpeningId, BookingKey)>,
     Query(after): Query<AfterParam>,
-    headers: HeaderMap,
+    reader: SaleReader,
 ) -> Result<Response, Problem> {
-    let caller = state.api_keys.caller(&headers)?;
     let partition = state.partition_of(&opening);
 
     let read = || async {
@@ -218,11 +219,11 @@ async fn get_booking(
         }
     };
     let found = after.read_booking_view(&state, partition, read).await?;
-    let readable = found.value.filter(|(view, _)| {
-        caller.authorize_guest_list_read(&opening).is_ok() || caller.can_read(&opening, &view.ticket)
-    });
-    let Some((view, plan)) = readable else {
-        return Err(state.not_found_as_of("booking", partition, found.position));
+    let (view, plan) = match found.value {
+        Some((view, plan)) if reader.may_read(&state, Right::Guests, &view.ticket, &view.showing).await? => {
+            (view, plan)
+        }
+        _ => return Err(state.not_found_as_of("booking", partition, found.position)),
     };
 
     let places = view.fares.priced(seat_labels(&state, &opening, plan, &view.seats).await?);

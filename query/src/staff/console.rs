@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use usher_events::ids::OpeningId;
@@ -17,6 +16,7 @@ use usher_projector::progress::Progress;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
+use crate::callers::{OpeningStaff, StaffKey, VenueStaff};
 use crate::response::private_json;
 use crate::state::{QueryState, view_unavailable};
 use crate::views::after::{AfterParam, RequiredViews};
@@ -40,9 +40,9 @@ struct ConsoleDocument {
     #[schema(example = "box-office")]
     name: String,
     role: KeyKind,
-    /// The key's permissions.
+    /// The key's permissions. In an opening of which it covers only some venues, `manage` does not apply.
     may: Vec<Right>,
-    /// Opening id prefixes that the key is restricted to; empty if unrestricted.
+    /// Opening id prefixes that the key is restricted to, each optionally followed by `@` and a venue; empty if unrestricted.
     #[schema(example = json!(["concert-"]))]
     prefixes: Vec<String>,
 }
@@ -57,15 +57,11 @@ struct ConsoleDocument {
     )
 )]
 async fn get_calling_key(
-    State(state): State<QueryState>,
     Query(NoParams {}): Query<NoParams>,
-    headers: HeaderMap,
+    StaffKey(key): StaffKey,
 ) -> Result<Response, Problem> {
-    let caller = state.api_keys.caller(&headers)?;
-    let key = caller.staff()?.config();
-    let name = key.name.clone();
-    let prefixes = key.prefixes.clone();
-    private_json(&ConsoleDocument { name, role: key.kind, may: key.rights().collect(), prefixes })
+    let may = key.rights().collect();
+    private_json(&ConsoleDocument { name: key.name, role: key.kind, may, prefixes: key.prefixes })
 }
 
 /// A staff action.
@@ -111,9 +107,8 @@ async fn staff_actions(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
     Query(after): Query<AfterParam>,
-    headers: HeaderMap,
+    _: OpeningStaff,
 ) -> Result<Response, Problem> {
-    state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
     let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
     let found = state.bookings.operated(&opening, partition).await.map_err(view_unavailable)?;
     if found.value.is_empty() {
@@ -178,10 +173,8 @@ async fn view_lag(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
     Query(NoParams {}): Query<NoParams>,
-    headers: HeaderMap,
+    _: VenueStaff,
 ) -> Result<Response, Problem> {
-    state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
-
     let partition = state.partition_of(&opening);
     let progress = state.progress.progress(partition).await.map_err(view_unavailable)?;
     // A stalled queue view may lack the opening, and the caller then needs to see the lag. So respond 404 only if the

@@ -1,7 +1,6 @@
 //! The route for an opening's join and admission rates over time.
 
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::Serialize;
 use usher_events::event::TicketState;
@@ -16,6 +15,7 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
+use crate::callers::OpeningStaff;
 use crate::queue::admission_rate::{AdmissionRate, Eta};
 use crate::response::private_json;
 use crate::state::{QueryState, view_unavailable};
@@ -103,9 +103,8 @@ async fn get_flow_statistics(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
     Query(after): Query<AfterParam>,
-    headers: HeaderMap,
+    _: OpeningStaff,
 ) -> Result<Response, Problem> {
-    state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
     let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Queue).await?;
 
     let queue_status = state.queue_status(&opening, partition, Freshness::at_least(at_least)).await?;

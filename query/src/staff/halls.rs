@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::Serialize;
 use tokio::runtime::Handle;
@@ -18,6 +17,7 @@ use usher_http::problem::Problem;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
+use crate::callers::VenueStaff;
 use crate::response::private_json;
 use crate::state::{QueryState, view_unavailable};
 use crate::views::after::{AfterParam, RequiredViews};
@@ -53,9 +53,8 @@ async fn list_halls(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
     Query(after): Query<AfterParam>,
-    headers: HeaderMap,
+    VenueStaff(venues): VenueStaff,
 ) -> Result<Response, Problem> {
-    state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
     let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
     let guard = Arc::clone(&state.hall_list_lock).lock_owned().await;
 
@@ -90,11 +89,13 @@ async fn list_halls(
             }
         };
 
-        let halls =
+        let mut halls =
             stated_halls_with_sales(&plans, &showings.value, &history, &seat_states, Timestamp::now());
         if let Some(error) = failure.take() {
             return Err(view_unavailable(error));
         }
+
+        halls.retain(|hall| venues.includes(hall.venue.as_deref()));
         private_json(&HallsDocument { halls, as_of: AsOf::one(partition, showings.position) })
     });
     listing.await.map_err(Problem::internal)?

@@ -7,6 +7,7 @@ pub(crate) mod holds;
 pub(crate) mod refunds;
 mod routes;
 mod seat_details;
+mod visible;
 mod visitors;
 mod workbook;
 
@@ -20,17 +21,21 @@ use axum::response::Response;
 use futures::{StreamExt, stream};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use usher_events::ids::{OpeningId, Ticket};
+use usher_events::ids::{OpeningId, ShowingId, Ticket};
 use usher_http::as_of::AsOf;
-use usher_http::auth::{Caller, Scope};
+use usher_http::auth::Right;
 use usher_http::body::Query;
+use usher_http::internal::VenueAccess;
 use usher_http::problem::Problem;
 use usher_log::record::Offset;
+use usher_projector::internal::ListedShowings;
 use usher_projector::page::{Page, Paging};
 use usher_projector::store::{self, ViewError};
 use utoipa::IntoParams;
 
 pub(crate) use self::routes::routes;
+use self::visible::VisibleList;
+use crate::callers::SaleReader;
 use crate::response::private_json;
 use crate::staff::spreadsheet::{self, DecimalSeparator, ResponseFormat};
 use crate::state::{QueryState, view_unavailable};
@@ -59,11 +64,16 @@ pub(crate) trait StaffList: DeserializeOwned + Send + Sync + 'static {
     const COLUMNS: &'static [Column<Self::Row>];
     /// Returns the log offset of a row's last change. `None` if the list cannot be read in order of change.
     const LAST_CHANGE: Option<LastChange<Self::Row>> = None;
+    /// The permission with which staff may list the rows at their venues. `None` if the rows have no showing, so that the
+    /// list requires access to the whole opening.
+    const RIGHT_BY_VENUE: Option<Right> = None;
 
+    /// Reads a page of the rows that belong to `showings`.
     fn read_page(
         &self,
         state: &QueryState,
         opening: &OpeningId,
+        showings: ListedShowings<'_>,
         paging: Paging<Self::Id>,
     ) -> impl Future<Output = PageResult<Self::Row>> + Send;
 
@@ -73,6 +83,16 @@ pub(crate) trait StaffList: DeserializeOwned + Send + Sync + 'static {
     /// cannot be filtered by channel.
     fn owner_filter(&mut self) -> Option<&mut Option<Ticket>> {
         None
+    }
+
+    /// Returns the showing by which the list is filtered, if any.
+    fn showing_filter(&self) -> Option<&ShowingId> {
+        None
+    }
+
+    /// Whether the filters ask for an order of their own.
+    fn has_own_order(&self) -> bool {
+        false
     }
 }
 
@@ -104,8 +124,8 @@ struct ListParams {
 const COMMON_PARAM_NAMES: [&str; 7] =
     ["limit", "cursor", "changed_after", "channel", "format", "decimal", "after"];
 
-/// A list request: the list's filters and the common parameters.
-struct ListRequest<L: StaffList>(L, ListParams);
+/// An authorised list request: the list's filters and the common parameters.
+struct ListRequest<L: StaffList>(VisibleList<L>, ListParams);
 
 // Parse the list's filters and the common parameters separately. With `flatten`, serde would neither reject
 // an unknown parameter nor name an invalid one.
@@ -119,39 +139,35 @@ impl<L: StaffList> FromRequestParts<QueryState> for ListRequest<L> {
         let filters: Vec<_> = parts.uri.query().unwrap_or_default().split('&').filter(is_filter).collect();
         let rest = Request::get(format!("/?{}", filters.join("&"))).body(()).map_err(Problem::internal)?;
         let Query(list) = Query::from_request_parts(&mut rest.into_parts().0, state).await?;
-        Ok(Self(list, params))
+
+        Self::authorize(list, params, &SaleReader::from_request_parts(parts, state).await?)
     }
 }
 
 impl<L: StaffList> ListRequest<L> {
-    /// Applies the `channel` parameter. A sales channel may list its own rows, and any other caller must pass
-    /// `authorize`.
-    fn restricted_for(
-        mut self,
-        caller: &Caller,
-        opening: &OpeningId,
-        authorize: fn(&Caller, &OpeningId) -> Result<(), Problem>,
-    ) -> Result<Self, Problem> {
-        let own = caller.channel_ticket(Scope::Read, opening)?.filter(|_| self.0.owner_filter().is_some());
-        if own.is_none() {
-            authorize(caller, opening)?;
-        }
+    /// Applies the `channel` parameter, and authorises the caller. A sales channel may list its own rows.
+    fn authorize(mut list: L, params: ListParams, reader: &SaleReader) -> Result<Self, Problem> {
+        let own = reader.channel_ticket()?.filter(|_| list.owner_filter().is_some());
+        let venues = match (own, L::RIGHT_BY_VENUE) {
+            (Some(_), _) => VenueAccess::All,
+            (None, Some(right)) => reader.venues(right)?,
+            (None, None) => reader.authorize_whole_opening().map(|()| VenueAccess::All)?,
+        };
 
         let invalid = |problem| Problem::invalid("channel", problem);
-        if let Some(name) = &self.1.channel {
+        if let Some(name) = &params.channel {
             let ticket =
                 Ticket::for_channel(name).ok_or_else(|| invalid("expected the name of an API key"))?;
-            let filter =
-                self.0.owner_filter().ok_or_else(|| invalid("channels have no rows in this list"))?;
+            let filter = list.owner_filter().ok_or_else(|| invalid("channels have no rows in this list"))?;
             if filter.replace(ticket).is_some() {
                 return Err(invalid("send either `channel` or `ticket`"));
             }
         }
 
-        if let Some((own, filter)) = own.zip(self.0.owner_filter()) {
-            caller.authorize_ticket_read(opening, filter.get_or_insert(own))?;
+        if let Some((own, filter)) = own.zip(list.owner_filter()) {
+            reader.authorize_owner(filter.get_or_insert(own))?;
         }
-        Ok(self)
+        Ok(Self(VisibleList { list, venues }, params))
     }
 
     async fn respond<Document: Serialize>(
@@ -173,6 +189,9 @@ impl<L: StaffList> ListRequest<L> {
                 "changed_after",
                 "only bookings, holds and refunds can be read in order of change",
             ));
+        }
+        if changed_after.is_some() && list.list.has_own_order() {
+            return Err(Problem::invalid("order", "send either `order` or `changed_after`"));
         }
 
         let is_file = matches!(format, Some(ResponseFormat::Csv | ResponseFormat::Xlsx));
@@ -210,18 +229,24 @@ impl<L: StaffList> ListRequest<L> {
     }
 }
 
-/// Returns the first row of a list, if any.
+/// Returns the first row of a list, if any, at whichever venue it is.
 pub(crate) async fn first_row<L: StaffList>(
     list: L,
     state: &QueryState,
     opening: &OpeningId,
 ) -> Result<Option<L::Row>, Problem> {
-    Ok(list.read_page(state, opening, Paging::first(1)).await.map_err(view_unavailable)?.value.rows.pop())
+    Ok(list
+        .read_page(state, opening, None, Paging::first(1))
+        .await
+        .map_err(view_unavailable)?
+        .value
+        .rows
+        .pop())
 }
 
 /// Reads a file's next page. A view that was cleared meanwhile is an error, because the file would end early.
 async fn next_file_page<L: StaffList>(
-    list: &L,
+    list: &VisibleList<L>,
     state: &QueryState,
     opening: &OpeningId,
     paging: Paging<L::Id>,
@@ -238,7 +263,7 @@ async fn next_file_page<L: StaffList>(
 /// Streams all rows as CSV, page by page. An error aborts the response, so that a partial file is not
 /// mistaken for a complete one.
 fn csv_response<L: StaffList>(
-    list: L,
+    list: VisibleList<L>,
     state: QueryState,
     opening: OpeningId,
     first: &Page<L::Row>,

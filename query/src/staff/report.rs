@@ -7,7 +7,6 @@ mod totals;
 use std::cmp::Reverse;
 
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{OpeningId, ShowingId};
@@ -23,6 +22,7 @@ use utoipa_axum::routes;
 
 use self::download::{FigureSet, Grouping};
 use self::totals::{DayCollection, DaySales, FilmSales, by_day, by_film, collected_by_day};
+use crate::callers::OpeningStaff;
 use crate::response::private_json;
 use crate::seats::only::ShowingFilter;
 use crate::staff::sales::tickets::{ChannelSales, Subtotal, TicketTotals, TicketTypeSales};
@@ -173,9 +173,8 @@ async fn get_report(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
     Query(ReportParams { only, format, by, figures, decimal, after }): Query<ReportParams>,
-    headers: HeaderMap,
+    _: OpeningStaff,
 ) -> Result<Response, Problem> {
-    state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
     let (partition, at_least) =
         AfterParam::new(after).wait_for_views(&state, &opening, RequiredViews::Both).await?;
     let sales = state.sales(&opening, partition, at_least).await?;

@@ -11,7 +11,6 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::Serialize;
 use usher_events::ids::{OpeningId, ShowingId};
@@ -21,6 +20,7 @@ use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 use usher_http::as_of::AsOf;
 use usher_http::body::{Path, Query};
+use usher_http::internal::VenueAccess;
 use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
@@ -34,6 +34,7 @@ use utoipa_axum::routes;
 use self::counting::ShowingCount;
 use self::figures::{CategoryFigures, DoorFigures, Figures};
 use self::tickets::{ShowingTickets, Subtotal, TicketTotals, TicketTypeSales};
+use crate::callers::VenueStaff;
 use crate::response::private_json;
 use crate::seats::only::{ShowingFilter, ShowingFilterQuery};
 use crate::state::{QueryState, view_unavailable};
@@ -120,6 +121,23 @@ pub(crate) struct Sales {
 }
 
 impl Sales {
+    fn new(showings: Vec<ShowingSales>, as_of: AsOf) -> Self {
+        let total = SalesTotal {
+            figures: showings.iter().fold(Figures::default(), |sum, one| sum.add_figures(&one.total.figures)),
+            door: showings.iter().fold(DoorFigures::default(), |sum, one| sum.add_guest_counts(&one.guests)),
+        };
+        let remaining = showings.iter().filter(|sales| !sales.count.has_ended);
+        let seats_left = remaining.map(|sales| sales.total.figures.free).sum();
+
+        Self { total, seats_left, showings, as_of }
+    }
+
+    /// Returns the showings at `venues`, with totals of their own.
+    fn at(&self, venues: &VenueAccess) -> Self {
+        let showings = self.showings.iter().filter(|sales| venues.includes(sales.info.venue.as_deref()));
+        Self::new(showings.cloned().collect(), self.as_of.clone())
+    }
+
     /// Returns the same totals with only the selected showings.
     pub(crate) fn filtered(&self, only: &ShowingFilter) -> Self {
         let showings = self.showings.iter().filter(|sales| only.includes(&sales.showing)).cloned().collect();
@@ -130,6 +148,7 @@ impl Sales {
 /// Get seats, revenue and guests by showing, category and ticket type, for staff.
 ///
 /// The data can be up to a second old, unless `after` requires newer data. `takings` has the revenue of all sellers.
+/// A key for one venue gets that venue's showings and their totals.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/sales", tag = "seats",
     security(("operator" = [])),
@@ -148,12 +167,13 @@ async fn sales(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
     Query(ShowingFilterQuery { only, after }): Query<ShowingFilterQuery>,
-    headers: HeaderMap,
+    VenueStaff(venues): VenueStaff,
 ) -> Result<Response, Problem> {
-    state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
     let (partition, at_least) =
         AfterParam::new(after).wait_for_views(&state, &opening, RequiredViews::Both).await?;
-    private_json(&state.sales(&opening, partition, at_least).await?.value.filtered(&only))
+    let sales = &state.sales(&opening, partition, at_least).await?.value;
+
+    private_json(&if venues.is_all() { sales.filtered(&only) } else { sales.at(&venues).filtered(&only) })
 }
 
 impl QueryState {
@@ -229,14 +249,7 @@ impl QueryState {
         };
         let showings: Vec<_> = listed.value.into_iter().map(showing_sales).collect();
 
-        let total = SalesTotal {
-            figures: showings.iter().fold(Figures::default(), |sum, one| sum.add_figures(&one.total.figures)),
-            door: showings.iter().fold(DoorFigures::default(), |sum, one| sum.add_guest_counts(&one.guests)),
-        };
-        let remaining = showings.iter().filter(|sales| !sales.count.has_ended);
-        let seats_left = remaining.map(|sales| sales.total.figures.free).sum();
-        let as_of = AsOf::one(partition, listed.position);
-        Ok((Sales { total, seats_left, showings, as_of }, listed.position))
+        Ok((Sales::new(showings, AsOf::one(partition, listed.position)), listed.position))
     }
 
     /// Returns the opening's showings. They are read again only if one may have changed since `previous`.

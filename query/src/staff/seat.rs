@@ -1,7 +1,6 @@
 //! The staff route for one seat: its state, owner and history.
 
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::Serialize;
 use usher_events::ids::{BookingId, OpeningId, SeatId, ShowingId, Ticket};
@@ -10,12 +9,14 @@ use usher_events::states::SeatState;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
 use usher_http::body::{Path, Query};
+use usher_http::internal::VenueAccess;
 use usher_http::problem::Problem;
 use usher_projector::booking::SeatHistoryEntry;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
+use crate::callers::VenueStaff;
 use crate::response::private_json;
 use crate::staff::lists::bookings::{BookingList, ListedBooking};
 use crate::staff::lists::first_row;
@@ -117,9 +118,8 @@ async fn get_staff_seat(
     State(state): State<QueryState>,
     Path((opening, showing, seat)): Path<(OpeningId, ShowingId, SeatId)>,
     Query(after): Query<AfterParam>,
-    headers: HeaderMap,
+    VenueStaff(venues): VenueStaff,
 ) -> Result<Response, Problem> {
-    state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
     let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
     let cached = state.seats(&opening, partition, &showing, Freshness::latest(at_least)).await?;
     let not_found = |what| state.not_found_as_of(what, partition, cached.position);
@@ -130,6 +130,10 @@ async fn get_staff_seat(
 
     let listed = state.bookings.showings_of(&opening, partition, std::slice::from_ref(&showing)).await;
     let showing_info = listed.map_err(view_unavailable)?.value.pop().ok_or_else(|| not_found("showing"))?;
+    if !venues.includes(showing_info.venue.as_deref()) {
+        return Err(VenueAccess::denial());
+    }
+
     let is_released = showing_info.released.contains(&seat);
     let place = hall.with_current_price(&showing_info, place);
 

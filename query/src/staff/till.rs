@@ -1,10 +1,11 @@
 //! The route for the till of all openings. One drawer serves them all, and may refund a ticket of one that closed long ago.
 
-use std::collections::BTreeSet;
+mod download;
+
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::response::Response;
 use jiff::ToSpan;
 use serde::{Deserialize, Serialize};
@@ -24,8 +25,11 @@ use utoipa::{IntoParams, ToSchema};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
+use self::download::Grouping;
+use crate::callers::DeploymentStaff;
 use crate::directory::VenueKey;
 use crate::response::private_json;
+use crate::staff::spreadsheet::{DecimalSeparator, ResponseFormat};
 use crate::state::{QueryState, view_unavailable};
 use crate::views::after::{AfterParam, RequiredViews};
 use crate::views::cache::Freshness;
@@ -52,6 +56,15 @@ struct TillParams {
     /// Only this venue's lines. `by_key` then has all lines of the keys that moved money for it, and of the calling key
     #[param(value_type = Option<String>)]
     venue: Option<VenueKey>,
+    /// Response format: `json`, or `xlsx` or `csv` for a table with columns for each payment method
+    #[param(value_type = Option<String>)]
+    format: Option<ResponseFormat>,
+    /// The table's rows: `venue` (the default) for those of `till`, or `key` for those of `by_key`
+    #[param(value_type = Option<String>)]
+    by: Option<Grouping>,
+    /// Decimal separator for amounts in CSV: `point` or `comma`
+    #[param(value_type = Option<String>)]
+    decimal: Option<DecimalSeparator>,
     /// An `as_of` token: wait until the view reaches it
     #[param(value_type = Option<String>)]
     after: Option<AsOf>,
@@ -96,14 +109,16 @@ struct TillDocument {
 
 /// Get the money taken and paid out on each business day.
 ///
-/// It covers every opening that the key may read, including closed ones, but no rehearsal. A day that is over never
-/// changes. An opening's report has its own share.
+/// It covers every opening and venue that the key may read, including closed openings, but no rehearsal. A day that is
+/// over never changes. An opening's report has its own share.
 #[utoipa::path(
     get, path = "/v1/till", operation_id = "till", tag = "seats",
     security(("operator" = [])),
     params(TillParams),
     responses(
-        (status = 200, description = "The current state", body = TillDocument),
+        (status = 200, description = "The current state",
+         content((TillDocument = "application/json"), (String = "text/csv"),
+                 (String = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"))),
         (status = 403, description = "Problem `forbidden`"),
         (status = 422, description = "Problem `invalid`: `from` is after `to`, or too long before it")
     )
@@ -111,10 +126,8 @@ struct TillDocument {
 async fn get_till(
     State(state): State<QueryState>,
     Query(params): Query<TillParams>,
-    headers: HeaderMap,
+    staff: DeploymentStaff,
 ) -> Result<Response, Problem> {
-    let caller = state.api_keys.caller(&headers)?;
-    let own_key = caller.authorize_staff_read(None)?;
     let days = params.days()?;
     let after = AfterParam::new(params.after);
     for partition in 0..state.config.partitions {
@@ -131,29 +144,38 @@ async fn get_till(
             state.poll_until_position("till", partition, booked.position, read).await?;
         positions.push((partition, position));
 
-        openings.retain(|opening| caller.authorize_staff_read(Some(opening)).is_ok());
+        openings.retain(|opening| staff.venues_in(opening).is_ok());
         if !openings.is_empty() {
             lines.extend(state.till_lines(&openings, partition, &days, position).await?.value);
         }
     }
+    lines.retain(|(opening, line)| staff.covers(opening, line.venue.as_deref()));
 
     let has_directory = state.wait_for_directory(&after).await.is_ok();
     let with_money = BTreeSet::from_iter(lines.iter().map(|(opening, _)| opening.clone()));
     let openings = state.without_rehearsals(Vec::from_iter(with_money)).await?;
     lines.retain(|(opening, _)| openings.binary_search(opening).is_ok());
 
-    let mut by_key = if has_directory { Some(state.key_lines(&openings, &days).await?) } else { None };
+    let mut by_key =
+        if has_directory { Some(state.key_lines(&staff, &openings, &days).await?) } else { None };
     if let Some(VenueKey(venue)) = &params.venue {
         let is_at_venue = |line: &TillLine| venue_key(line.venue.as_ref()) == *venue;
         let keys = BTreeSet::from_iter(
             by_key.iter().flatten().filter(|it| is_at_venue(&it.line)).map(|it| it.key.clone()),
         );
         lines.retain(|(_, line)| is_at_venue(line));
-        by_key.iter_mut().for_each(|all| all.retain(|it| keys.contains(&it.key) || *it.key == **own_key));
+        by_key.iter_mut().for_each(|all| all.retain(|it| keys.contains(&it.key) || it.key == staff.key_name));
     }
 
     let till = lines.into_iter().map(|(_, line)| line).collect();
-    private_json(&TillDocument { till, by_key, as_of: AsOf::several(positions) })
+    let document = TillDocument { till, by_key, as_of: AsOf::several(positions) };
+
+    let table = |decimal| download::table(&document, params.by.unwrap_or_default(), decimal);
+    match params.format.unwrap_or(ResponseFormat::Json) {
+        ResponseFormat::Json => private_json(&document),
+        ResponseFormat::Csv => Ok(table(params.decimal.unwrap_or(DecimalSeparator::Point))?.into_csv()),
+        ResponseFormat::Xlsx => table(DecimalSeparator::Point)?.into_xlsx().await,
+    }
 }
 
 impl QueryState {
@@ -176,12 +198,23 @@ impl QueryState {
 
     async fn key_lines(
         &self,
+        staff: &DeploymentStaff,
         openings: &[OpeningId],
         days: &RangeInclusive<BusinessDay>,
     ) -> Result<Vec<KeyLineDocument>, Problem> {
-        let till =
-            KeyTill::from_iter(self.directory()?.key_till(openings, days).await.map_err(view_unavailable)?);
-        Ok(till
+        // The lines do not name their openings, so read those with the same venues together.
+        let mut by_venues = BTreeMap::<_, Vec<_>>::new();
+        for opening in openings {
+            by_venues.entry(staff.venues_in(opening)?).or_default().push(opening.clone());
+        }
+
+        let mut lines = Vec::new();
+        for (venues, openings) in by_venues {
+            let found = self.directory()?.key_till(&openings, days).await.map_err(view_unavailable)?;
+            lines.extend(found.into_iter().filter(|it| venues.includes(it.line.venue.as_deref())));
+        }
+
+        Ok(KeyTill::from_iter(lines)
             .lines()
             .iter()
             .cloned()

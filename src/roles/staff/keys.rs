@@ -10,9 +10,9 @@ use secrecy::ExposeSecret;
 use serde::{Deserialize, Serialize};
 use tracing::{info, warn};
 use usher_events::event::KeyAction;
-use usher_events::ids::OpeningId;
 use usher_http::auth::{self, KeyConfig, KeyKind, Keys, Right};
 use usher_http::body::{Path, Query, SMALL_LIMIT_BYTES};
+use usher_http::internal::check_prefix;
 use usher_http::problem::{Problem, ProblemType};
 use usher_keys::{KeyAuditEntry, KeyRegister, Registrar};
 use utoipa_axum::router::OpenApiRouter;
@@ -21,6 +21,8 @@ use utoipa_axum::routes;
 use super::{NoParams, read_json_body};
 
 const MAX_PREFIXES_PER_KEY: usize = 20;
+/// The maximum size of a key's prefixes as JSON. With it, a log record of 400 key changes stays below 1 MiB.
+const MAX_PREFIXES_BYTES: usize = 2_000;
 const MAX_ACTIVE_KEYS: usize = 5_000;
 /// The maximum number of keys ever created. Revoked keys are retained, so they count too.
 const MAX_CREATED_KEYS: usize = 100_000;
@@ -38,7 +40,7 @@ struct KeyDocument {
     name: String,
     role: KeyKind,
     may: Vec<Right>,
-    /// Opening id prefixes that the key is restricted to; empty if unrestricted.
+    /// Opening id prefixes that the key is restricted to, each optionally followed by `@` and a venue; empty if unrestricted.
     prefixes: Vec<String>,
     /// Who created the key, and when. Null if the key is defined in the settings.
     #[schema(required = true)]
@@ -72,7 +74,7 @@ impl KeysParams {
             keys.retain(|key| {
                 key.name.contains(word)
                     || key.role.name().contains(word)
-                    || key.prefixes.iter().any(|it| it.contains(word))
+                    || key.prefixes.iter().any(|it| it.to_lowercase().contains(word))
             });
         }
 
@@ -202,10 +204,29 @@ struct KeyBody {
     #[schema(example = "door-1")]
     name: String,
     role: KeyKind,
-    /// Opening id prefixes to restrict the key to. Without any, it is unrestricted.
+    /// Opening id prefixes to restrict the key to. Without any, it is unrestricted. A staff key's prefix may end in a
+    /// venue, as in `national-@Jeju`. In those openings the key then reaches only that venue's showings, and cannot manage.
     #[serde(default)]
     #[schema(value_type = Vec<String>, max_items = 20)]
-    prefixes: Vec<OpeningId>,
+    prefixes: Vec<String>,
+}
+
+fn check_prefixes(prefixes: &[String], role: KeyKind) -> Result<(), Problem> {
+    for (index, entry) in prefixes.iter().enumerate() {
+        check_prefix(entry, role)
+            .map_err(|error| Problem::invalid(&format!("prefixes[{index}]"), error.to_string()))?;
+    }
+
+    if prefixes.len() > MAX_PREFIXES_PER_KEY {
+        return Err(Problem::invalid("prefixes", format!("expected at most {MAX_PREFIXES_PER_KEY}")));
+    }
+    if serde_json::to_vec(prefixes).map_err(Problem::internal)?.len() > MAX_PREFIXES_BYTES {
+        return Err(Problem::invalid(
+            "prefixes",
+            format!("expected at most {MAX_PREFIXES_BYTES} bytes in all"),
+        ));
+    }
+    Ok(())
 }
 
 /// A newly created API key.
@@ -235,11 +256,10 @@ async fn create_key(
 ) -> Result<Response, Problem> {
     let by = authorize_key_manager(&state.keys, request.headers())?;
     let KeyBody { name, role, prefixes } = read_json_body::<_, SMALL_LIMIT_BYTES>(request).await?;
-    if prefixes.len() > MAX_PREFIXES_PER_KEY {
-        return Err(Problem::invalid("prefixes", format!("expected at most {MAX_PREFIXES_PER_KEY}")));
-    }
+    check_prefixes(&prefixes, role)?;
+
     let (key, config) = auth::generate_key(&name, role);
-    let config = KeyConfig { prefixes: prefixes.iter().map(ToString::to_string).collect(), ..config };
+    let config = KeyConfig { prefixes, ..config };
     Keys::new(vec![config.clone()]).map_err(|error| Problem::invalid("name", error.to_string()))?;
     state.change(|register| record_created_key(register, config, &state.keys, &by)).await?;
     // The key already works and cannot be shown again, so the request succeeds even if logging it fails.

@@ -172,7 +172,7 @@ async fn execute_command(
             tickets::enter_as(state, opening, ticket, Actor::Visitor(ticket), stated).await.into_response()
         }
         VisitorCommand::Hold { ticket, hold, body } => {
-            let holder = Holder { ticket, actor: Actor::Visitor(ticket) };
+            let holder = Holder::visitor(ticket);
             Box::pin(holds::hold_as(state, opening.clone(), hold, holder, *body)).await.into_response()
         }
     }

@@ -240,7 +240,7 @@ impl<T> Partition<T> {
     ) -> Result<(), AppendFailure> {
         let SubmittedCommand { opening, request, reply_to, .. } = submitted;
         let metadata_of = self.metadata_of;
-        let metadata = metadata_of(reply_to, &self.working_copy(opening).opening, &event);
+        let metadata = metadata_of(reply_to, &self.working_copy(opening).opening, request, &event);
 
         self.append(opening, request, event, &metadata)
     }

@@ -32,7 +32,7 @@ problem_types! {
         cause: "The credential is missing, unknown or revoked.",
         remedy: "Send a secret, pass or API key as `Authorization: Bearer`.";
     Forbidden = FORBIDDEN "forbidden" "Permission denied",
-        cause: "The credential is valid, but not for this action, opening or ticket.",
+        cause: "The credential is valid, but not for this action, opening or ticket. If `reason` is `other-venue`, the key is for another venue than the showing's.",
         remedy: "Use a credential with one of the route's roles.";
     PassRefused = UNAUTHORIZED "pass-refused" "Pass rejected",
         cause: "The pass has expired, is for another opening, or is not validly signed.",

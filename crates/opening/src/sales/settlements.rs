@@ -47,6 +47,17 @@ impl Settlements {
         self.payments.contains_key(&(hold, payment_reference.clone()))
     }
 
+    /// The hold that a payment was for, if that payment booked nothing and led to `refund`.
+    pub(crate) fn unbooked_hold(&self, refund: RefundId) -> Option<HoldId> {
+        // Such refunds are rare, so they have no index. An unknown id causes no scan.
+        let reference = &self.refunds.get(&refund)?.payment_reference;
+        let mut payments = self.payments.iter();
+
+        payments
+            .find(|((_, paid), settlement)| settlement.booking == refund.booking && paid == reference)
+            .map(|((hold, _), _)| *hold)
+    }
+
     /// Records that a refund was paid. Later reports change nothing, whoever sends them. A channel sees only its
     /// own refunds.
     pub(crate) fn record_refund_paid(

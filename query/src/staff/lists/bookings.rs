@@ -6,9 +6,10 @@ use usher_events::plan::Money;
 use usher_events::reference::{BookingReference, InvalidReference};
 use usher_events::states::BookingState;
 use usher_events::time::{Timestamp, rfc3339};
+use usher_http::auth::Right;
 use usher_log::record::Offset;
 use usher_projector::booking::{BookingFilter, BookingView, CheckIn, CheckInFilter, CommonFilter};
-use usher_projector::internal::BookingSearch;
+use usher_projector::internal::{BookingOrder, BookingSearch, ListedShowings};
 use usher_projector::page::{Page, Paging};
 use usher_projector::store::{AsOf, ViewError};
 use utoipa::{IntoParams, ToSchema};
@@ -45,6 +46,10 @@ pub(crate) struct BookingList {
     checked_in: Option<CheckInFilter>,
     /// If `true`, list only the bookings with an amount due at the venue
     unpaid: Option<bool>,
+    /// The order of the rows: `id` (the default), or `newest` for the latest `booked_at` first. Not with `changed_after`
+    #[serde(default)]
+    #[param(value_type = Option<String>)]
+    order: BookingOrder,
 }
 
 /// A booking in a list.
@@ -92,10 +97,11 @@ pub(crate) struct ListedBooking {
 }
 
 impl ListedBooking {
-    /// Returns the booking with the id or reference of `search`.
+    /// Returns the booking with the id or reference of `search`, if it belongs to one of `showings`.
     pub(crate) async fn find(
         state: &QueryState,
         opening: &OpeningId,
+        showings: ListedShowings<'_>,
         search: &BookingSearch,
     ) -> Result<Option<Self>, ViewError> {
         let partition = state.partition_of(opening);
@@ -107,7 +113,8 @@ impl ListedBooking {
                 }
                 (None, None) => AsOf { position: 0, takeover: None, value: None },
             };
-            Ok(found.map(|view| Page { rows: Vec::from_iter(view), total: None }))
+            let is_listed = |view: &BookingView| showings.is_none_or(|it| it.contains(&view.showing));
+            Ok(found.map(|view| Page { rows: Vec::from_iter(view.filter(is_listed)), total: None }))
         };
         Ok(Self::with_seats(state, opening, None, read_page).await?.value.rows.pop())
     }
@@ -210,6 +217,7 @@ impl BookingList {
         &self,
         state: &QueryState,
         opening: &OpeningId,
+        showings: ListedShowings<'_>,
         paging: Paging<BookingId>,
     ) -> PageResult<ListedBooking> {
         let about =
@@ -223,7 +231,21 @@ impl BookingList {
             only_unpaid: self.unpaid == Some(true),
             has_channel_prefix: false,
         };
-        let read_page = || state.bookings.bookings(opening, state.partition_of(opening), &filter, paging);
+
+        let partition = state.partition_of(opening);
+        let read_page = || async {
+            match (showings, self.order) {
+                (None, BookingOrder::Id) => {
+                    state.bookings.bookings(opening, partition, &filter, paging).await
+                }
+                (_, order) => {
+                    state
+                        .scoped_lists()?
+                        .booking_page(opening, partition, showings, &filter, order, paging)
+                        .await
+                }
+            }
+        };
         ListedBooking::with_seats(state, opening, self.showing.as_ref(), read_page).await
     }
 
@@ -234,11 +256,12 @@ impl BookingList {
         &self,
         state: &QueryState,
         opening: &OpeningId,
+        showings: ListedShowings<'_>,
         paging: Paging<BookingId>,
     ) -> PageResult<ListedBooking> {
         let mut page = Page { rows: Vec::new(), total: paging.behind.is_none().then_some(0) };
         let mut part = Paging { limit: EXPORT_PAGE_SIZE, ..paging };
-        let mut first_read = self.read_view_page(state, opening, part).await?;
+        let mut first_read = self.read_view_page(state, opening, showings, part).await?;
         let mut read = Page { rows: std::mem::take(&mut first_read.value.rows), total: None };
         loop {
             let next = cursor::next::<Self>(&read, part);
@@ -250,7 +273,7 @@ impl BookingList {
                 Some(next) => part = next,
                 None => return Ok(first_read.map(|_| page)),
             }
-            read = self.read_view_page(state, opening, part).await?.value;
+            read = self.read_view_page(state, opening, showings, part).await?.value;
         }
     }
 }
@@ -280,21 +303,31 @@ impl StaffList for BookingList {
         ("hall", |row, _| row.seated.hall.clone()),
     ];
     const LAST_CHANGE: Option<LastChange<ListedBooking>> = Some(|row| row.changed);
+    const RIGHT_BY_VENUE: Option<Right> = Some(Right::Guests);
 
     async fn read_page(
         &self,
         state: &QueryState,
         opening: &OpeningId,
+        showings: ListedShowings<'_>,
         paging: Paging<BookingId>,
     ) -> PageResult<ListedBooking> {
         match self.unpaid {
-            Some(true) => self.read_page_with_amounts_due(state, opening, paging).await,
-            Some(false) | None => self.read_view_page(state, opening, paging).await,
+            Some(true) => self.read_page_with_amounts_due(state, opening, showings, paging).await,
+            Some(false) | None => self.read_view_page(state, opening, showings, paging).await,
         }
     }
 
     fn owner_filter(&mut self) -> Option<&mut Option<Ticket>> {
         Some(&mut self.ticket)
+    }
+
+    fn showing_filter(&self) -> Option<&ShowingId> {
+        self.showing.as_ref()
+    }
+
+    fn has_own_order(&self) -> bool {
+        self.order != BookingOrder::Id
     }
 
     fn row_id(row: &ListedBooking) -> BookingId {

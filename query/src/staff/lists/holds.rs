@@ -4,8 +4,10 @@ use serde::{Deserialize, Serialize};
 use usher_events::ids::{BookingId, HoldId, OpeningId, SeatId, ShowingId, Ticket};
 use usher_events::states::HoldState;
 use usher_events::time::{Timestamp, rfc3339};
+use usher_http::auth::Right;
 use usher_log::record::Offset;
 use usher_projector::booking::{CommonFilter, HoldFilter, HoldView};
+use usher_projector::internal::ListedShowings;
 use usher_projector::page::Paging;
 use utoipa::{IntoParams, ToSchema};
 
@@ -93,17 +95,27 @@ impl StaffList for HoldList {
         ("channel", |row, _| format_cell(&row.channel)),
     ];
     const LAST_CHANGE: Option<LastChange<ListedHold>> = Some(|row| row.changed);
+    const RIGHT_BY_VENUE: Option<Right> = Some(Right::See);
 
     async fn read_page(
         &self,
         state: &QueryState,
         opening: &OpeningId,
+        showings: ListedShowings<'_>,
         paging: Paging<HoldId>,
     ) -> PageResult<ListedHold> {
         let about =
             CommonFilter { showing: self.showing.clone(), ticket: self.ticket, seat: self.seat.clone() };
         let filter = HoldFilter { about, state: self.state };
-        let read_page = || state.bookings.holds(opening, state.partition_of(opening), &filter, paging);
+        let partition = state.partition_of(opening);
+        let read_page = || async {
+            match showings {
+                None => state.bookings.holds(opening, partition, &filter, paging).await,
+                Some(_) => {
+                    state.scoped_lists()?.hold_page(opening, partition, showings, &filter, paging).await
+                }
+            }
+        };
 
         let row = |view: HoldView, seated, takeover| {
             let HoldView { hold, state, ticket, booking, changed, .. } = view;
@@ -135,6 +147,10 @@ impl StaffList for HoldList {
 
     fn owner_filter(&mut self) -> Option<&mut Option<Ticket>> {
         Some(&mut self.ticket)
+    }
+
+    fn showing_filter(&self) -> Option<&ShowingId> {
+        self.showing.as_ref()
     }
 
     fn row_id(row: &ListedHold) -> HoldId {

@@ -1,18 +1,18 @@
 //! The staff list of due and paid refunds, and the route for one of them.
 
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{BookingId, OpeningId, PaymentReference, RefundId, SeatId, ShowingId, Ticket};
 use usher_events::internal::PaymentPlace;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
+use usher_http::auth::Right;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
 use usher_log::record::Offset;
 use usher_projector::booking::{CommonFilter, RefundFilter, RefundState, RefundView};
-use usher_projector::internal::refund_payment_place;
+use usher_projector::internal::{ListedShowings, refund_payment_place};
 use usher_projector::page::{Page, Paging};
 use utoipa::{IntoParams, ToSchema};
 use utoipa_axum::router::OpenApiRouter;
@@ -20,6 +20,7 @@ use utoipa_axum::routes;
 
 use super::seat_details::PricedSeats;
 use super::{Column, LastChange, PageResult, StaffList};
+use crate::callers::SaleReader;
 use crate::response::private_json;
 use crate::staff::spreadsheet::{format_cell, format_time_cell};
 use crate::state::{QueryState, view_unavailable};
@@ -154,11 +155,13 @@ impl StaffList for RefundList {
         ("payment_place", |row, _| format_cell(&row.payment_place)),
     ];
     const LAST_CHANGE: Option<LastChange<ListedRefund>> = Some(|row| row.changed);
+    const RIGHT_BY_VENUE: Option<Right> = Some(Right::See);
 
     async fn read_page(
         &self,
         state: &QueryState,
         opening: &OpeningId,
+        showings: ListedShowings<'_>,
         paging: Paging<RefundId>,
     ) -> PageResult<ListedRefund> {
         let about =
@@ -171,7 +174,14 @@ impl StaffList for RefundList {
         };
 
         let partition = state.partition_of(opening);
-        let read_page = || state.bookings.refunds(opening, partition, &filter, paging);
+        let read_page = || async {
+            match showings {
+                None => state.bookings.refunds(opening, partition, &filter, paging).await,
+                Some(_) => {
+                    state.scoped_lists()?.refund_page(opening, partition, showings, &filter, paging).await
+                }
+            }
+        };
         let found = state
             .with_priced_seats(
                 opening,
@@ -193,6 +203,10 @@ impl StaffList for RefundList {
 
     fn owner_filter(&mut self) -> Option<&mut Option<Ticket>> {
         Some(&mut self.ticket)
+    }
+
+    fn showing_filter(&self) -> Option<&ShowingId> {
+        self.showing.as_ref()
     }
 
     fn row_id(row: &ListedRefund) -> RefundId {
@@ -228,13 +242,15 @@ async fn get_refund(
     State(state): State<QueryState>,
     Path((opening, refund)): Path<(OpeningId, RefundId)>,
     Query(after): Query<AfterParam>,
-    headers: HeaderMap,
+    reader: SaleReader,
 ) -> Result<Response, Problem> {
-    let caller = state.api_keys.caller(&headers)?;
     let (partition, _) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
     let list = RefundList { refund: Some(refund), ..RefundList::default() };
-    let mut found = list.read_page(&state, &opening, Paging::first(1)).await.map_err(view_unavailable)?;
-    let readable = found.value.rows.pop().filter(|row| caller.can_read(&opening, &row.ticket));
-    let refund = readable.ok_or_else(|| state.not_found_as_of("refund", partition, found.position))?;
+    let mut found =
+        list.read_page(&state, &opening, None, Paging::first(1)).await.map_err(view_unavailable)?;
+    let refund = match found.value.rows.pop() {
+        Some(row) if reader.may_read(&state, Right::See, &row.ticket, &row.seated.showing).await? => row,
+        _ => return Err(state.not_found_as_of("refund", partition, found.position)),
+    };
     private_json(&RefundDocument { refund, as_of: AsOf::one(partition, found.position) })
 }

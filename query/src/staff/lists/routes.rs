@@ -1,12 +1,10 @@
 //! The endpoints of the lists, which share one handler and one page format.
 
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::Serialize;
 use usher_events::ids::OpeningId;
 use usher_http::as_of::AsOf;
-use usher_http::auth::Caller;
 use usher_http::body::Path;
 use usher_http::problem::Problem;
 use usher_projector::page::Page;
@@ -35,7 +33,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
 macro_rules! endpoint {
     (
         $(#[$($summary:tt)*])*
-        $name:ident($List:ident), path = $path:tt, tag = $tag:tt, permission = $permission:ident $(, also = $role:literal)?;
+        $name:ident($List:ident), path = $path:tt, tag = $tag:tt $(, also = $role:literal)?;
         $(#[$($page_doc:tt)*])*
         $Document:ident($Row:ident)
     ) => {
@@ -71,9 +69,7 @@ macro_rules! endpoint {
             State(state): State<QueryState>,
             Path(opening): Path<OpeningId>,
             request: ListRequest<$List>,
-            headers: HeaderMap,
         ) -> Result<Response, Problem> {
-            let request = request.restricted_for(&state.api_keys.caller(&headers)?, &opening, Caller::$permission)?;
             let document = |Page { rows, total }, next, as_of| $Document { $name: rows, next, total, as_of };
             request.respond(state, opening, document).await
         }
@@ -82,28 +78,28 @@ macro_rules! endpoint {
 
 endpoint! {
     /// List an opening's bookings, for staff, doors and the shop.
-    bookings(BookingList), path = "/v1/openings/{opening}/bookings", tag = "seats", permission = authorize_guest_list_read, also = "channel";
+    bookings(BookingList), path = "/v1/openings/{opening}/bookings", tag = "seats", also = "channel";
     /// A page of bookings.
     BookingsDocument(ListedBooking)
 }
 
 endpoint! {
     /// List an opening's refunds: every cancellation, and every payment that booked nothing.
-    refunds(RefundList), path = "/v1/openings/{opening}/refunds", tag = "seats", permission = authorize_opening_read, also = "channel";
+    refunds(RefundList), path = "/v1/openings/{opening}/refunds", tag = "seats", also = "channel";
     /// A page of refunds.
     RefundsDocument(ListedRefund)
 }
 
 endpoint! {
     /// List an opening's holds, for staff and the shop.
-    holds(HoldList), path = "/v1/openings/{opening}/holds", tag = "seats", permission = authorize_opening_read, also = "channel";
+    holds(HoldList), path = "/v1/openings/{opening}/holds", tag = "seats", also = "channel";
     /// A page of holds.
     HoldsDocument(ListedHold)
 }
 
 endpoint! {
     /// List an opening's visitors. A visitor whose place was transferred to a new ticket is listed once.
-    visitors(VisitorList), path = "/v1/openings/{opening}/visitors", tag = "queue", permission = authorize_opening_read;
+    visitors(VisitorList), path = "/v1/openings/{opening}/visitors", tag = "queue";
     /// A page of visitors.
     VisitorsDocument(ListedVisitor)
 }

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use usher_events::event::TicketState;
 use usher_events::ids::{OpeningId, Ticket};
 use usher_projector::history::FunnelStage;
+use usher_projector::internal::ListedShowings;
 use usher_projector::page::{Page, Paging};
 use utoipa::{IntoParams, ToSchema};
 
@@ -57,6 +58,7 @@ impl StaffList for VisitorList {
         &self,
         state: &QueryState,
         opening: &OpeningId,
+        _: ListedShowings<'_>,
         paging: Paging<Ticket>,
     ) -> PageResult<ListedVisitor> {
         let partition = state.partition_of(opening);

@@ -5,7 +5,7 @@ use usher_events::ids::OpeningId;
 use usher_http::problem::Problem;
 use usher_projector::page::{Page, Paging};
 
-use super::{StaffList, cursor, next_file_page};
+use super::{StaffList, VisibleList, cursor, next_file_page};
 use crate::staff::spreadsheet::{DecimalSeparator, Table, check_xlsx_size};
 use crate::state::{QueryState, view_unavailable};
 
@@ -13,7 +13,7 @@ use crate::state::{QueryState, view_unavailable};
 const NUMERIC_COLUMNS: [&str; 3] = ["amount", "check_ins", "due"];
 
 pub(super) async fn xlsx_response<L: StaffList>(
-    list: L,
+    list: VisibleList<L>,
     state: QueryState,
     opening: OpeningId,
     mut page: Page<L::Row>,

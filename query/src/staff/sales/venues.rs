@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::Serialize;
 use usher_events::ids::OpeningId;
@@ -18,6 +17,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::ShowingSales;
+use crate::callers::VenueStaff;
 use crate::response::private_json;
 use crate::state::QueryState;
 use crate::views::after::{AfterParam, RequiredViews};
@@ -61,7 +61,7 @@ struct VenueSalesDocument<'a> {
     /// Ordered by name.
     venues: Vec<VenueSales<'a>>,
     /// How many other fans asked to wait: their client stated no venue, or one that is no longer listed. `null` while the
-    /// count is unavailable.
+    /// count is unavailable, and for a key that covers only some venues.
     #[schema(example = 4)]
     others_asked_to_wait: Option<u64>,
     #[schema(value_type = String, example = "3.1042")]
@@ -122,13 +122,13 @@ async fn venue_sales(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
     Query(after): Query<AfterParam>,
-    headers: HeaderMap,
+    VenueStaff(access): VenueStaff,
 ) -> Result<Response, Problem> {
-    state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
     let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Both).await?;
 
     let sales = &state.sales(&opening, partition, at_least).await?.value;
     let mut venues = by_venue(&sales.showings);
+    venues.retain(|_, sales| access.includes(Some(sales.venue)));
 
     let availability = state.availability(&opening, partition, at_least).await?;
     let unavailable = BTreeSet::from_iter(availability.value.sold_out_venues().iter().map(|it| name_key(it)));
@@ -143,7 +143,7 @@ async fn venue_sales(
 
     private_json(&VenueSalesDocument {
         venues: venues.into_values().collect(),
-        others_asked_to_wait: waiting.map(|others| others.values().sum()),
+        others_asked_to_wait: waiting.filter(|_| access.is_all()).map(|others| others.values().sum()),
         as_of: sales.as_of.clone(),
     })
 }

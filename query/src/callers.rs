@@ -1,0 +1,199 @@
+//! Extractors that authenticate and authorise a query's caller. Only this module can read the API keys.
+//!
+//! A key for one venue is refused unless the route's extractor returns a [`VenueAccess`]. Caches hold whole openings, so
+//! such a route narrows each response after it has read from them.
+
+use axum::extract::FromRequestParts;
+use axum::http::request::Parts;
+use serde::Deserialize;
+use usher_events::ids::{OpeningId, ShowingId, Ticket};
+use usher_http::auth::{Caller, KeyConfig, Keys, Right, Scope};
+use usher_http::body::Path;
+use usher_http::internal::{VenueAccess, authorize_at_venues};
+use usher_http::problem::Problem;
+
+use crate::state::{QueryState, view_unavailable};
+
+/// The valid API keys.
+pub(crate) struct ApiKeys(Keys);
+
+impl From<Keys> for ApiKeys {
+    fn from(keys: Keys) -> Self {
+        Self(keys)
+    }
+}
+
+fn caller(parts: &Parts, state: &QueryState) -> Result<Caller, Problem> {
+    state.api_keys.0.caller(&parts.headers)
+}
+
+#[derive(Deserialize)]
+struct OpeningPath {
+    opening: OpeningId,
+}
+
+async fn caller_and_opening(parts: &mut Parts, state: &QueryState) -> Result<(Caller, OpeningId), Problem> {
+    let Path(OpeningPath { opening }) = Path::from_request_parts(parts, state).await?;
+    Ok((caller(parts, state)?, opening))
+}
+
+/// Authenticates any staff key, whatever its permissions.
+pub(crate) struct StaffKey(pub(crate) KeyConfig);
+
+impl FromRequestParts<QueryState> for StaffKey {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &QueryState) -> Result<Self, Problem> {
+        Ok(Self(caller(parts, state)?.staff()?.config().clone()))
+    }
+}
+
+/// Authorises staff who may read all of the opening in the path.
+pub(crate) struct OpeningStaff;
+
+impl FromRequestParts<QueryState> for OpeningStaff {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &QueryState) -> Result<Self, Problem> {
+        let (caller, opening) = caller_and_opening(parts, state).await?;
+        caller.authorize_staff_read(Some(&opening)).map(|_| Self)
+    }
+}
+
+/// Authorises staff who may read the opening in the path, or some of its venues.
+pub(crate) struct VenueStaff(pub(crate) VenueAccess);
+
+impl FromRequestParts<QueryState> for VenueStaff {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &QueryState) -> Result<Self, Problem> {
+        let (caller, opening) = caller_and_opening(parts, state).await?;
+        Ok(Self(authorize_at_venues(&caller, Right::See, &opening)?.1))
+    }
+}
+
+/// Authorises staff for a question across openings. The route asks for the key's venues in each of them.
+pub(crate) struct DeploymentStaff {
+    caller: Caller,
+    right: Right,
+    pub(crate) key_name: String,
+}
+
+impl DeploymentStaff {
+    fn authorize(caller: Caller, right: Right) -> Result<Self, Problem> {
+        let key_name = caller.authorize(right, None)?.to_string();
+        Ok(Self { caller, right, key_name })
+    }
+
+    pub(crate) fn venues_in(&self, opening: &OpeningId) -> Result<VenueAccess, Problem> {
+        Ok(authorize_at_venues(&self.caller, self.right, opening)?.1)
+    }
+
+    /// Whether the key may read what belongs to `venue` in `opening`.
+    pub(crate) fn covers(&self, opening: &OpeningId, venue: Option<&str>) -> bool {
+        self.venues_in(opening).is_ok_and(|venues| venues.includes(venue))
+    }
+
+    /// Whether the key may read more than guest lists, which a door's may not.
+    pub(crate) fn reads_more_than_guests(&self) -> bool {
+        self.caller.authorize_staff_read(None).is_ok()
+    }
+}
+
+impl FromRequestParts<QueryState> for DeploymentStaff {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &QueryState) -> Result<Self, Problem> {
+        Self::authorize(caller(parts, state)?, Right::See)
+    }
+}
+
+/// Like [`DeploymentStaff`], but also authorises door keys.
+pub(crate) struct GuestListStaff(pub(crate) DeploymentStaff);
+
+impl FromRequestParts<QueryState> for GuestListStaff {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &QueryState) -> Result<Self, Problem> {
+        DeploymentStaff::authorize(caller(parts, state)?, Right::Guests).map(Self)
+    }
+}
+
+#[derive(Deserialize)]
+struct TicketPath {
+    opening: OpeningId,
+    ticket: Ticket,
+}
+
+/// Authorises the owner of the queue ticket in the path, the merchant, or staff who may read all of its opening.
+pub(crate) struct TicketReader;
+
+impl FromRequestParts<QueryState> for TicketReader {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &QueryState) -> Result<Self, Problem> {
+        let Path(TicketPath { opening, ticket }) = Path::from_request_parts(parts, state).await?;
+        caller(parts, state)?.authorize_ticket_read(&opening, &ticket).map(|()| Self)
+    }
+}
+
+/// Authenticates a caller who asks for holds, bookings or refunds. Whether they may read one depends on its owner and its
+/// venue.
+pub(crate) struct SaleReader {
+    caller: Caller,
+    opening: OpeningId,
+}
+
+impl FromRequestParts<QueryState> for SaleReader {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &QueryState) -> Result<Self, Problem> {
+        let (caller, opening) = caller_and_opening(parts, state).await?;
+        Ok(Self { caller, opening })
+    }
+}
+
+impl SaleReader {
+    /// Checks that the caller is the merchant or staff with `right`, and returns the venues whose sales they may read.
+    pub(crate) fn venues(&self, right: Right) -> Result<VenueAccess, Problem> {
+        match &self.caller {
+            Caller::Merchant(_) => {
+                self.caller.authorize_opening_read(&self.opening).map(|()| VenueAccess::All)
+            }
+            caller => Ok(authorize_at_venues(caller, right, &self.opening)?.1),
+        }
+    }
+
+    /// Checks that the caller is the merchant, or staff who may read all of the opening.
+    pub(crate) fn authorize_whole_opening(&self) -> Result<(), Problem> {
+        self.caller.authorize_opening_read(&self.opening)
+    }
+
+    /// The caller's own ticket, if the caller is a sales channel.
+    pub(crate) fn channel_ticket(&self) -> Result<Option<Ticket>, Problem> {
+        self.caller.channel_ticket(Scope::Read, &self.opening)
+    }
+
+    /// Checks that the caller may read all sales of `owner`.
+    pub(crate) fn authorize_owner(&self, owner: &Ticket) -> Result<(), Problem> {
+        self.caller.authorize_ticket_read(&self.opening, owner)
+    }
+
+    /// Whether the caller may read a sale of `owner` in `showing`. Staff need `right`.
+    pub(crate) async fn may_read(
+        &self,
+        state: &QueryState,
+        right: Right,
+        owner: &Ticket,
+        showing: &ShowingId,
+    ) -> Result<bool, Problem> {
+        if self.caller.can_read(&self.opening, owner) {
+            return Ok(true);
+        }
+        let Ok(venues) = self.venues(right) else { return Ok(false) };
+
+        let visible =
+            state.showings_at(&self.opening, &venues, Some(showing)).await.map_err(view_unavailable)?;
+        Ok(visible.is_none_or(|visible| visible.value.contains(showing)))
+    }
+}

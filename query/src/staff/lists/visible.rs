@@ -1,0 +1,70 @@
+//! Keeps a list to the venues that its caller may read.
+
+use std::collections::BTreeSet;
+
+use usher_events::ids::{OpeningId, ShowingId};
+use usher_http::internal::VenueAccess;
+use usher_projector::internal::ScopedListReader;
+use usher_projector::page::Paging;
+use usher_projector::store::{AsOf, ViewError};
+
+use super::{PageResult, StaffList};
+use crate::state::QueryState;
+
+/// A list, and the venues whose rows it may have.
+pub(super) struct VisibleList<L> {
+    pub(super) list: L,
+    pub(super) venues: VenueAccess,
+}
+
+impl<L: StaffList> VisibleList<L> {
+    pub(super) async fn read_page(
+        &self,
+        state: &QueryState,
+        opening: &OpeningId,
+        paging: Paging<L::Id>,
+    ) -> PageResult<L::Row> {
+        let showings = state.showings_at(opening, &self.venues, self.list.showing_filter()).await?;
+        let page = self.list.read_page(state, opening, showings.as_ref().map(|it| &it.value), paging).await?;
+
+        // The page lacks the rows of a showing that was added between the two reads, so it is complete only up to the first.
+        let position = showings.map_or(page.position, |showings| showings.position.min(page.position));
+        Ok(AsOf { position, ..page })
+    }
+}
+
+impl QueryState {
+    /// Returns the showings at `venues`, or `None` if all showings are visible. With `only`, it reads just that one.
+    pub(crate) async fn showings_at(
+        &self,
+        opening: &OpeningId,
+        venues: &VenueAccess,
+        only: Option<&ShowingId>,
+    ) -> Result<Option<AsOf<BTreeSet<ShowingId>>>, ViewError> {
+        if venues.is_all() {
+            return Ok(None);
+        }
+
+        let partition = self.partition_of(opening);
+        let found = match only {
+            Some(id) => self.bookings.showings_of(opening, partition, std::slice::from_ref(id)).await?,
+            None => self.bookings.showings(opening, partition).await?,
+        };
+
+        Ok(Some(found.map(|showings| {
+            showings
+                .into_iter()
+                .filter(|it| venues.includes(it.venue.as_deref()))
+                .map(|it| it.showing)
+                .collect()
+        })))
+    }
+
+    pub(super) fn scoped_lists(&self) -> Result<&dyn ScopedListReader, ViewError> {
+        let missing = || ViewError {
+            view: "list",
+            reason: "this booking view lists only whole openings by id".to_owned(),
+        };
+        self.bookings.scoped_lists().ok_or_else(missing)
+    }
+}
