@@ -125,7 +125,7 @@ public final class Sale {
 
     var payment = new BookingBody().hold(hold).paymentReference("order-1")
         .paid(Map.of("A1", won(14_000), "A2", won(9_000)));
-    var booking = shop.confirm(opening, randomUUID(), payment, null);
+    var booking = shop.confirm(opening, randomUUID(), payment, null, null);
     var stored = shop.booking(opening, booking.getBooking().toString(), booking.getAsOf());
     expect(List.of("Adult", "Youth"), stored.getPlaces().stream().map(Place::getTicketType).toList());
     expect(List.of(won(14_000), won(9_000)), stored.getPlaces().stream().map(Place::getPrice).toList());
@@ -136,12 +136,12 @@ public final class Sale {
   private String payTwice(BookingAnswer booking) throws Exception {
     var payment = new BookingBody().hold(booking.getHold()).paymentReference("order-2")
         .paid(Map.of("A1", won(15_000), "A2", won(10_000)));
-    var problem = refused("refund-due", () -> shop.confirm(opening, randomUUID(), payment, null));
+    var problem = refused("refund-due", () -> shop.confirm(opening, randomUUID(), payment, null, null));
     expect("already-booked", problem.getReason());
     expect("order-2", problem.getPaymentReference());
     expect(won(25_000), problem.getAmount());
 
-    var asOf = shop.payBack(opening, problem.getRefund(), null).getAsOf();
+    var asOf = shop.payBack(opening, problem.getRefund(), null, null).getAsOf();
     var listed = shop.refunds(opening, null, null, null, "paid", "order-2", null, null, null, null, null, null, asOf);
     expect(List.of(problem.getRefund()), listed.getRefunds().stream().map(ListedRefund::getRefund).toList());
     return problem.getRefund();
@@ -177,10 +177,11 @@ public final class Sale {
     var seats = new HoldBody().showing(SHOWING).addSeatsItem("A1");
     var hold = visitor.seats().hold(opening, randomUUID(), seats, null).getHold();
     var unpaid = new BookingBody().hold(hold).paymentReference("none-" + hold);
-    var booking = new SeatsApi(Clients.connect(url, visitor.secret())).confirm(opening, randomUUID(), unpaid, null);
+    var withSecret = new SeatsApi(Clients.connect(url, visitor.secret()));
+    var booking = withSecret.confirm(opening, randomUUID(), unpaid, null, null);
     expect(won(15_000), booking.getDue());
     var payment = new VenuePaymentBody().amount(booking.getDue());
-    expect(null, staff.recordPayment(opening, booking.getBooking(), randomUUID(), payment, null).getDue());
+    expect(null, staff.recordPayment(opening, booking.getBooking(), randomUUID(), payment, null, null).getDue());
   }
 
   /** No seat is left while sales are stopped, so a visitor can join the waitlist. */
