@@ -1,9 +1,9 @@
 // @ts-check
 // Keeps a visitor's holds and bookings up to date, and describes them as plain data.
 
-import { Changes } from "../../web/seats/changes.js";
 import { HoldSchedule } from "../../web/seats/hold-schedule.js";
 import { Holds } from "../../web/seats/holds.js";
+import { PurchaseChanges } from "../../web/seats/purchase-changes.js";
 import { hasEnded, inTicketOrder, usedSeats } from "../../web/seats/ticket-order.js";
 import { StoredList } from "../../web/shared/stored-list.js";
 import { UsherError } from "../errors.js";
@@ -32,10 +32,10 @@ export class Purchases {
     this.#queue = queue;
     this.#auditorium = auditorium;
     this.#onChange = onChange;
-    this.#changes = new Changes(queue.session, auditorium);
+    this.#changes = new PurchaseChanges(queue.session, auditorium);
     this.#copies = new StoredList(queue.session, "bookings", ({ id }) => id);
     this.holds = new Holds(queue.session, queue.onTrouble);
-    this.schedule = new HoldSchedule(queue.session, this.holds);
+    this.schedule = new HoldSchedule(queue.session, this.holds, auditorium);
   }
 
   /** @param {HoldRecord} record @returns {Hold} */
@@ -46,7 +46,7 @@ export class Purchases {
     expiresAt: record.expiresAt,
     isPaying: Boolean(record.paying),
     payBy: record.payBy ?? null,
-    changes: this.#changes.ofPurchase(record),
+    changes: this.#changes.of(record),
   });
 
   /** @param {HoldRecord} record @returns {Booking} */
@@ -63,7 +63,7 @@ export class Purchases {
       isFromOtherDevice: Boolean(record.isFound),
       code: code && booking.state === "booked" ? { text: code.code, qr: code.qr, size: code.size } : null,
       isPast: this.isPast(record),
-      changes: this.#changes.ofPurchase(record),
+      changes: this.#changes.of(record),
       isSavedCopy: false,
     };
   };

@@ -244,7 +244,8 @@ class SeatsController {
     if (purchases.schedule.isReviewDue(status))
       void purchases.review(store.isBusy, (record) => record.booking && purchases.isPast(record));
     if (store.isBusy) return;
-    for (const record of purchases.schedule.startPoll(status, this.#isInside)) void purchases.reload(record);
+    const visit = this.#isInside ? this.queue.ticket : null;
+    for (const record of purchases.schedule.startPoll(status, visit)) void purchases.reload(record);
   }
 
   /** @param {State} [previous] @returns {State} */

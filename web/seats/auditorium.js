@@ -8,9 +8,6 @@ import { chosenVenue } from "../shared/chosen-venue.js";
 import { Problem } from "../shared/session.js";
 import { isSameName } from "../shared/showing-name.js";
 
-/** The most showings that the `only` query parameter accepts. */
-const MAX_SHOWINGS_PER_REQUEST = 100;
-
 export class Auditorium {
   #halls = new Map();
   #hallRequests = new Map();
@@ -121,35 +118,14 @@ export class Auditorium {
     this.look(this.#needsHall ? (previous ?? this.#defaultShowing?.showing ?? null) : null);
   }
 
-  /** The first showing on sale, at the visitor's cinema if it has one. A visitor who is still to choose among several
-   * cinemas gets none, because the first one's hall would be loaded in vain. */
+  /** The first showing on sale, at the visitor's cinema if it has one. A visitor who is still to choose among the showings
+   * of several cinemas gets none, because its seats would be loaded in vain. */
   get #defaultShowing() {
     const home = chosenVenue();
     const onSale = this.showings.filter((details) => !this.isOver(details));
-    const atHome = onSale.find(({ venue }) => venue && isSameName(venue, home));
-    if (atHome) return atHome;
+    if (onSale.some(({ venue }) => venue !== onSale[0].venue) && this.offersChoice()) return undefined;
 
-    const hasSeveralVenues = onSale.some(({ venue }) => venue !== onSale[0].venue);
-    return hasSeveralVenues && this.offersChoice() ? undefined : (onSale[0] ?? this.showings[0]);
-  }
-
-  /** The free seats of each of `showingIds`. Releases before 0.8.0 do not say how many of them are available to anybody.
-   * @param {string[]} showingIds
-   * @returns {Promise<[string, {seats_left: number, available: number}][]>} */
-  async seatsLeft(showingIds) {
-    const isAll = showingIds.length === this.showings.length;
-    const step = isAll ? Infinity : MAX_SHOWINGS_PER_REQUEST;
-    const counts = [];
-
-    for (let first = 0; first < showingIds.length; first += step) {
-      const only = isAll ? "" : `&only=${showingIds.slice(first, first + step).join(",")}`;
-      const { seats_left: left, available = left } = await this.session.request(
-        "GET",
-        `${this.session.base}/showings?seats_left=true${only}`,
-      );
-      for (const id of Object.keys(left)) counts.push([id, { seats_left: left[id], available: available[id] }]);
-    }
-    return counts;
+    return onSale.find(({ venue }) => venue && isSameName(venue, home)) ?? onSale[0] ?? this.showings[0];
   }
 
   /** The shortest polling interval that the server allows a waiting page. */

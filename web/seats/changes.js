@@ -29,7 +29,7 @@ const DIFFERS = {
 const KINDS = /** @type {Kind[]} */ (Object.keys(DIFFERS));
 
 /** @param {Showing} showing @returns {Values} */
-const valuesOf = ({ title, titles, starts_at, ends_at, venue, hall }) => ({
+export const valuesOf = ({ title, titles, starts_at, ends_at, venue, hall }) => ({
   film: { title, titles },
   time: { starts_at, ends_at },
   venue: venue ?? "",
@@ -69,40 +69,22 @@ export class Changes {
 
   /** The changes to a showing since this device first displayed it. @param {Showing} showing */
   ofShowing(showing) {
-    return this.#compare(`showing:${showing.showing}`, valuesOf(showing));
-  }
-
-  /** The changes to a hold or booking. @param {any} record An element of `Holds.all` or `Holds.found`. */
-  ofPurchase({ hold, booking, showing, places, asOf, isFound }) {
-    if (booking?.state === "cancelled") return [];
-    const details = this.#auditorium.showingOf(showing);
-    const reference = (!isFound && booking?.reference) || undefined;
-    const current = { ...(details && valuesOf(details)), seats: places, reference };
-    return this.#compare(hold ?? booking.booking, current, {
-      asOf,
-      bookingId: booking?.booking,
-      areSeatsOwnChoice: !booking,
-    });
-  }
-
-  /** @param {string} [bookingId] @returns {Showing | undefined} */
-  #savedShowing(bookingId) {
-    const tickets = bookingId && this.#session.recall("tickets");
-    return Array.isArray(tickets) ? tickets.find((ticket) => ticket?.id === bookingId)?.showing : undefined;
+    return this.compare(`showing:${showing.showing}`, valuesOf(showing));
   }
 
   /**
+   * Stores the current values of a showing or a purchase, and returns how they differ from earlier ones.
    * @param {string} id
    * @param {Values} current
-   * @param {{asOf?: string, bookingId?: string, areSeatsOwnChoice?: boolean}} [purchase] Only the visitor can swap a
+   * @param {{asOf?: string, savedShowing?: () => Showing | undefined, areSeatsOwnChoice?: boolean}} [purchase] Only the visitor can swap a
    *   hold's seats.
    * @returns {Change[]}
    */
-  #compare(id, current, { asOf, bookingId, areSeatsOwnChoice } = {}) {
+  compare(id, current, { asOf, savedShowing, areSeatsOwnChoice } = {}) {
     const stored = this.#session.recall(`seen:${id}`) ?? this.#session.guest?.recall(`seen:${id}`) ?? {};
     const storedJson = JSON.stringify(stored);
     /** @type {Seen} */
-    const seen = stored.last ? stored : fromSnapshot(stored, this.#savedShowing(bookingId));
+    const seen = stored.last ? stored : fromSnapshot(stored, savedShowing?.());
     const { showingsAsOf } = this.#auditorium;
     const known = KINDS.filter((kind) => current[kind] !== undefined);
     // Another tab may have seen a newer state than this one, which must not count as a change back.

@@ -4,15 +4,23 @@ import { HoldSchedule } from "./hold-schedule.js";
 import { Holds } from "./holds.js";
 import { Purchase } from "./purchase.js";
 import { seatsInNotice } from "./purchase-news.js";
+import { TicketPoll } from "./ticket-poll.js";
+import { newest } from "../shared/as-of.js";
 import { Problem } from "../shared/session.js";
 import { clearFragment, redirectWithPass, ticketCode } from "../shared/onward.js";
 
 /** The largest expected error in the page's estimate of the server's time. */
 const MAX_CLOCK_SKEW_MS = 60_000;
+/** A booking that was read this shortly before the visit ended is not read again for that. */
+const JUST_READ_MS = 5_000;
 
 export class Checkout {
   busy = false;
+  /** Whether the visit has ended, and its holds are being read. */
+  isSettling = false;
   #schedule;
+  /** The holds whose booking the visitor has been told of. */
+  #announced = new WeakSet();
   #hasFoundAll = false;
   #lackedNewCode = false;
 
@@ -20,7 +28,8 @@ export class Checkout {
   constructor(session, page) {
     Object.assign(this, { session, page });
     this.holds = new Holds(session, page.onTrouble);
-    this.#schedule = new HoldSchedule(session, this.holds);
+    this.#schedule = new HoldSchedule(session, this.holds, page.auditorium);
+    this.ticketPoll = new TicketPoll(page.visit, this.#schedule);
   }
 
   /** Whether tickets that this device has only a code for are still to be loaded. */
@@ -86,8 +95,9 @@ export class Checkout {
 
   confirm(holdRecord) {
     return this.doing(async () => {
+      const endsVisit = this.#endsVisit(holdRecord);
       await this.holds.confirm(holdRecord);
-      await this.#handleBookedHold(holdRecord);
+      await this.#handleBookedHold(holdRecord, endsVisit);
     });
   }
 
@@ -109,10 +119,20 @@ export class Checkout {
     );
   }
 
-  async #handleBookedHold(holdRecord) {
+  #endsVisit(holdRecord) {
+    const isOfThisVisit = holdRecord.secret === this.session.secret && !this.holds.lost;
+    return isOfThisVisit && this.#schedule.endsVisit(holdRecord, this.page.status);
+  }
+
+  async #handleBookedHold(holdRecord, endsVisit) {
+    if (this.#announced.has(holdRecord)) return;
+    this.#announced.add(holdRecord);
+    // Nobody has removed a queue ticket whose visit ends with its booking, so `Removal` need not read its history.
+    if (endsVisit) this.session.remember("removal", { ticket: this.session.ticket, reason: null });
+
     this.page.wallet.chosen = holdRecord.booking.booking;
     this.#loadDoorCode(holdRecord);
-    await this.page.onTicket(holdRecord.booking.as_of ?? holdRecord.asOf);
+    if (!this.page.visit.place.isOver) await this.page.onTicket(holdRecord.booking.as_of ?? holdRecord.asOf);
     this.page.update();
     const bookedNow = (words) => words.bookedNow(seatsInNotice(this.page, holdRecord));
     // The page goes on to the next hold, which must not look like a booking that failed.
@@ -187,6 +207,7 @@ export class Checkout {
   async look(holdRecord) {
     const previousState = holdRecord.state;
     const hadBooking = Boolean(holdRecord.booking);
+    const endsVisit = this.#endsVisit(holdRecord);
     try {
       await this.holds.look(holdRecord);
     } catch (problem) {
@@ -197,7 +218,8 @@ export class Checkout {
     if (["expired", "released"].includes(holdRecord.state) && this.holds.all.includes(holdRecord))
       this.#handleEndedHold(holdRecord, previousState);
     if (previousState === "expired" && holdRecord.booking) this.page.notice(null);
-    if (previousState !== "unknown" && !hadBooking && holdRecord.booking) await this.#handleBookedHold(holdRecord);
+    if (previousState !== "unknown" && !hadBooking && holdRecord.booking)
+      await this.#handleBookedHold(holdRecord, endsVisit);
     else if (holdRecord.booking) this.#loadDoorCode(holdRecord);
     // The hold is booked, but the views cannot return the booking. Reload the queue ticket: the visit may be over.
     else if (previousState !== "booked" && holdRecord.state === "booked") await this.page.onTicket(holdRecord.asOf);
@@ -242,10 +264,28 @@ export class Checkout {
     ]);
   }
 
+  /** Finds out what has become of the holds of a visit that has just ended. */
+  async settle() {
+    const { live } = this.holds;
+    // The queue ticket's view can be ahead of the hold's.
+    for (const holdRecord of live) holdRecord.asOf = newest(holdRecord.asOf, this.page.visit.place.ticket?.as_of);
+
+    this.isSettling = live.length > 0;
+    await this.review(({ booking, checkedAt }) => booking && Date.now() - checkedAt < JUST_READ_MS);
+    this.isSettling = false;
+    this.page.update();
+  }
+
   /** Runs periodically: polls for expiry and for payments at the merchant's site. */
   tick(isInside) {
-    if (this.#schedule.isReviewDue(this.page.status)) this.review(this.page.wallet.isPast);
-    if (!this.busy) this.#schedule.startPoll(this.page.status, isInside).forEach((holdRecord) => this.look(holdRecord));
+    const { status, visit, wallet } = this.page;
+    const isPolled = ({ state }) => isInside && state === "live";
+    if (this.#schedule.isReviewDue(status)) this.review((record) => isPolled(record) || wallet.isPast(record));
+    void this.ticketPoll.run();
+    if (this.busy) return;
+
+    const due = this.#schedule.startPoll(status, isInside ? visit.place.ticket : null, this.ticketPoll.isActive);
+    for (const holdRecord of due) void this.look(holdRecord);
   }
 
   /** Starts the payment, which locks the hold's seats, and redirects to the organiser's site. */

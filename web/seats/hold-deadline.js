@@ -2,14 +2,17 @@
 // The last moment at which the visitor may hold seats. A hold prolongs the visit, but not that time, and only the
 // writer knows it.
 
-import { Problem } from "../shared/session.js";
+import { Problem, pause } from "../shared/session.js";
 
 /** Too little time to choose other seats. */
 const LAST_CHANCE_MS = 10_000;
+/** A hold often ends together with the visit, which the queue ticket shows a moment later. */
+const VISIT_END_WAIT_MS = 1_000;
 
 export class HoldDeadline {
   #askedFor = "";
   #holdCount = 0;
+  #wasAdmitted = false;
   /** Whether the writer has said that the time is over, although the visit goes on. */
   isOver = false;
 
@@ -38,6 +41,10 @@ export class HoldDeadline {
    * @param {{state: string, leave_by?: string | null} | null} ticket @param {number} holdCount The live holds. */
   follow(ticket, holdCount) {
     if (!ticket) return;
+
+    // Until a hold postpones it, the `leave_by` of an entry is the time itself.
+    const isFreshEntry = this.#wasAdmitted && Boolean(ticket.leave_by) && !this.session.recall("held");
+    this.#wasAdmitted = ticket.state === "admitted";
     if (ticket.state !== "inside") {
       this.#askedFor = "";
       this.isOver = false;
@@ -54,7 +61,8 @@ export class HoldDeadline {
     const isNew = occasion !== this.#askedFor && !(holdCount > this.#holdCount && this.#askedFor);
     this.#askedFor = occasion;
     this.#holdCount = holdCount;
-    if (isNew || hasHoldEnded) void this.#ask(ticket);
+    if (hasHoldEnded) void pause(VISIT_END_WAIT_MS).then(() => (this.#askedFor ? this.#ask(ticket) : undefined));
+    else if (isNew && !isFreshEntry) void this.#ask(ticket);
   }
 
   /** @param {string} at */

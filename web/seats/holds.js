@@ -26,6 +26,10 @@ export class Holds {
   /** The last hold that ended ahead of time, as `{showing, places, wasPaying}`, until the visitor moves on. */
   lost;
   #replacedLink = null;
+  /** For each hold, the read that is under way, and the one that follows it. */
+  #looks = new Map();
+  /** For each booking, the request for its door code that is under way. */
+  #codeRequests = new Map();
   #stored;
 
   constructor(session, onTrouble) {
@@ -99,7 +103,7 @@ export class Holds {
   // Nor whether one is being paid for.
   #told(kept, { state, showing, seats, places, expires_at: expiresAt, pay_by: payBy, extensions_left: left, paying, as_of: asOf }) {
     if (isOlder(asOf, kept.asOf)) return;
-    Object.assign(kept, { state, showing, seats, places, expiresAt, payBy, paying: paying ?? kept.paying, asOf: asOf ?? kept.asOf });
+    Object.assign(kept, { state, showing, seats, places, expiresAt, payBy, paying: paying ?? kept.paying, asOf: asOf ?? kept.asOf, checkedAt: Date.now() });
     this.extensionsLeft = left ?? this.extensionsLeft;
     if (payBy && kept.secret === this.session.secret) this.session.remember("slow-payment", true);
     if (kept.wasPaying || !(paying || payBy)) return;
@@ -111,7 +115,7 @@ export class Holds {
     const { showing, seats, places } = booking;
     // Only the view says when it was paid.
     kept.paidAt = booking.paid_at ?? kept.paidAt;
-    Object.assign(kept, { booking, state: "booked", showing, seats, places, asOf: booking.as_of });
+    Object.assign(kept, { booking, state: "booked", showing, seats, places, asOf: booking.as_of, checkedAt: Date.now() });
     const isCodeOutdated = kept.code && kept.code.of !== contentOf(booking);
     this.#keep(kept, { bookingId: booking.booking, isBooked: true, ...(isCodeOutdated && { code: undefined }) });
     // A late payment has booked the seats after all.
@@ -218,6 +222,12 @@ export class Holds {
   async showAtDoor(kept) {
     if (kept.code !== undefined || kept.booking.state === "cancelled") return;
     const of = contentOf(kept.booking);
+    const key = kept.hold + of;
+    if (!this.#codeRequests.has(key)) this.#codeRequests.set(key, this.#requestCode(kept, of).finally(() => this.#codeRequests.delete(key)));
+    await this.#codeRequests.get(key);
+  }
+
+  async #requestCode(kept, of) {
     try {
       const { code, qr, qr_size: size } = await this.#send(kept, "POST", `/bookings/${kept.bookingId}/code`, {});
       if (of === contentOf(kept.booking)) this.#keep(kept, { code: { code, qr, size, of } });
@@ -258,8 +268,23 @@ export class Holds {
   }
 
   /** Finds out what has become of a hold, and of its booking: from the view, and as far as
-   * possible from the writer while the view is down. */
-  async look(kept) {
+   * possible from the writer while the view is down. One payment can cause several calls, so they take turns, and
+   * the later ones are dropped once the booking is found. */
+  look(kept) {
+    const underWay = this.#looks.get(kept);
+    if (underWay) {
+      const { booking } = kept;
+      underWay.next ??= underWay.read.then(() => this.all.includes(kept) && (booking || !kept.booking) && this.look(kept));
+      return underWay.next;
+    }
+
+    kept.checkedAt = Date.now();
+    const read = this.#look(kept).finally(() => this.#looks.delete(kept));
+    this.#looks.set(kept, { read });
+    return read;
+  }
+
+  async #look(kept) {
     const { changes } = kept;
     const isCurrent = () => kept.changes === changes;
     // After a reload it is asked for again: it may never have been sent, and if
@@ -273,8 +298,11 @@ export class Holds {
     else if (written) kept.asOf = written.as_of;
     // Only the writer knows whether a payment is under way. Nobody must be asked to pay twice.
     else if (isUnknown) kept.paying = kept.wasPaying;
+    // The view knows no more about a live hold than the writer.
+    if (written?.state === "live") return;
     try {
       await this.#readView(kept, isCurrent);
+      kept.isDelayed = false;
     } catch (problem) {
       if (!problem.passing) throw problem;
       kept.isDelayed = true;

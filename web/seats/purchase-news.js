@@ -44,7 +44,7 @@ export class PurchaseNews {
     if (!showing) return [];
     if (showing.cancelled) return [words.showingCancelled];
     if (record.wasCalledOff && record.booking?.state === "cancelled") return [words.showingReinstated];
-    return changeNotices(this.#page, changes.ofPurchase(record), showing);
+    return changeNotices(this.#page, changes.of(record), showing);
   };
 
   /** @param {HoldRecord[]} holds The holds that are displayed. */

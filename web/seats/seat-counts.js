@@ -11,6 +11,8 @@ const WAITING_POLL_FACTOR = 4;
 /** A search for seats reads one request's worth of showings at a time, and gives up after a large cinema's week. */
 const SEARCH_STEP = 100;
 const MAX_SEARCHED = 500;
+/** The most showings that the `only` query parameter accepts. */
+const MAX_SHOWINGS_PER_REQUEST = 100;
 
 export class SeatCounts {
   #auditorium;
@@ -33,9 +35,26 @@ export class SeatCounts {
     return Boolean(this.#byShowing.get(showing)?.seats_left);
   }
 
+  /** Releases before 0.8.0 do not say how many of the free seats are available to anybody. @param {string[]} showingIds */
+  async #read(showingIds) {
+    const { session, showings } = /** @type {any} */ (this.#auditorium);
+    const isAll = showingIds.length === showings.length;
+    const step = isAll ? Infinity : MAX_SHOWINGS_PER_REQUEST;
+    /** @type {[string, {seats_left: number, available: number}][]} */
+    const counts = [];
+
+    for (let first = 0; first < showingIds.length; first += step) {
+      const only = isAll ? "" : `&only=${showingIds.slice(first, first + step).join(",")}`;
+      const url = `${session.base}/showings?seats_left=true${only}`;
+      const { seats_left: left, available = left } = await session.request("GET", url);
+      for (const id of Object.keys(left)) counts.push([id, { seats_left: left[id], available: available[id] }]);
+    }
+    return counts;
+  }
+
   /** Returns whether the counts have arrived. @param {string[]} showings @param {AbortSignal} signal */
   async load(showings, signal) {
-    const left = await this.#auditorium.seatsLeft(showings).catch((problem) => {
+    const left = await this.#read(showings).catch((problem) => {
       if (!(problem instanceof Problem)) throw problem;
       return null;
     });

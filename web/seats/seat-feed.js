@@ -3,7 +3,7 @@
 
 import { Problem, pause, spread } from "../shared/session.js";
 
-/** While events come, asking only makes sure. */
+/** A stream that is silent for this long has stalled, because the server sends an event every 20 seconds. */
 const SURE_MS = 30_000;
 const POLL_MS = 2_000;
 const SLOWEST_MS = 15_000;
@@ -12,6 +12,8 @@ export class SeatFeed {
   #stopped = false;
   #asking = null;
   #wake = new AbortController();
+  /** The latest version that the stream has told of, unless it may have left out a later one. */
+  #streamVersion = Infinity;
   /** What every seat is, by id. */
   states = new Map();
   version = -1;
@@ -25,8 +27,14 @@ export class SeatFeed {
 
   start() {
     this.feed.watch(this.showing, {
-      onSeats: (document) => this.#take(document),
-      onReset: () => this.#wake.abort(),
+      onSeats: (document) => {
+        this.#streamVersion = document.version;
+        this.#take(document);
+      },
+      onReset: () => {
+        this.#streamVersion = Infinity;
+        this.#wake.abort();
+      },
       // Waiting pages keep their timers, because a whole crowd can lose its streams at once.
       onDisconnect: () => { if (this.every() === 0) this.wake(); },
     });
@@ -39,7 +47,7 @@ export class SeatFeed {
   }
 
   /** Polls now, and takes the next interval from `every`. */
-  wake() { this.#wake.abort(); }
+  wake() { if (!this.#asking) this.#wake.abort(); }
 
   /** Asks what changed, true of `after` where it is given. */
   refresh(after) {
@@ -81,10 +89,13 @@ export class SeatFeed {
   async #poll() {
     let failed = 0;
     while (!this.#stopped) {
-      let wait = Math.max(this.feed.live ? SURE_MS : POLL_MS, 4 * this.every());
+      const silentMs = this.feed.live && this.#streamVersion <= this.version ? Date.now() - this.feed.heardAt : SURE_MS;
+      let wait;
       this.#wake = new AbortController();
       try {
-        await this.refresh();
+        if (silentMs >= SURE_MS) await this.refresh();
+        const untilStallMs = silentMs < SURE_MS ? SURE_MS - silentMs : SURE_MS;
+        wait = Math.max(POLL_MS, this.feed.live ? untilStallMs : 0, 4 * this.every());
         failed = 0;
         this.onTrouble(null);
       } catch (problem) {

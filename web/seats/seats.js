@@ -14,6 +14,7 @@ import { showNotice } from "./notice.js";
 import { PaymentReturn } from "./payment-return.js";
 import { Prices } from "./prices.js";
 import { Purchase } from "./purchase.js";
+import { PurchaseChanges } from "./purchase-changes.js";
 import { PurchaseNews } from "./purchase-news.js";
 import { SeatMap } from "./seat-map.js";
 import { categoryName, seatList, seatName } from "./seat-names.js";
@@ -58,10 +59,11 @@ export class SeatWindow {
   #saved = null;
   #loadsSaved = false;
 
-  /** `onTicket` hears that the ticket may be something else, as of when; `onChange`
-   * that the page shows something else; `sure` asks before what cannot be taken back. */
-  constructor({ session, auditorium, changes, programme, wheelchair, onTrouble, onTicket, onChange, sure, linkedShowing }) {
-    Object.assign(this, { session, auditorium, changes, programme, wheelchair, onTrouble, onTicket, onChange, sure, linkedShowing });
+  /** `onChange` hears that the page shows something else; `sure` asks before what cannot be taken back. */
+  constructor({ visit, auditorium, programme, wheelchair, onTrouble, onChange, sure, linkedShowing }) {
+    const { session } = visit;
+    const changes = new PurchaseChanges(session, auditorium);
+    Object.assign(this, { session, visit, auditorium, changes, programme, wheelchair, onTrouble, onChange, sure, linkedShowing });
     this.checkout = new Checkout(session, this);
     this.holdDeadline = new HoldDeadline(session, onChange);
     this.allowance = new Allowance(session, this.#holds, auditorium);
@@ -91,10 +93,12 @@ export class SeatWindow {
   get hasHeldSeats() { return this.hasHolds || this.#holds.hasHeldSeats; }
   get awaitsPayment() { return this.#holds.slow.length > 0; }
   get hadSlowPayment() { return this.#holds.hadSlowPayment; }
-  /** Whether it is not known yet what has become of a payment. */
-  get isLoading() { return this.#holds.all.some(({ wasPaying, state, booking }) => wasPaying && !booking && ["unknown", "booked"].includes(state)); }
+  /** Whether it is not known yet what has become of a payment, or of the holds of a visit that has ended. */
+  get isLoading() { return this.#isSettling || this.#holds.all.some(({ wasPaying, state, booking }) => wasPaying && !booking && ["unknown", "booked"].includes(state)); }
+  /** The queue ticket can tell of a visit's end before its holds are read. */
+  get #isSettling() { return this.visit.place.isOver && (this.checkout.isSettling || (this.scene === "inside" && this.holding)); }
   /** Whether a hold or its booking is still being fetched. */
-  get isAsking() { return this.#holds.all.some(({ state, booking }) => !booking && ["unknown", "booked"].includes(state)); }
+  get isAsking() { return this.#isSettling || this.#holds.all.some(({ state, booking }) => !booking && ["unknown", "booked"].includes(state)); }
   get isTicketDelayed() { return this.#holds.all.some(({ state, booking, isDelayed }) => isDelayed && !booking && state === "booked"); }
   get booked() { return this.wallet.upcoming; }
   get hasOnlyPastTickets() { return this.wallet.isAllPast && !this.isAsking && !this.awaitsPayment; }
@@ -147,6 +151,9 @@ export class SeatWindow {
   /** Asks what has become of holds and tickets. */
   review() { if (this.#begun) this.checkout.review(); }
 
+  /** Reloads the queue ticket, which may have changed at `asOf`. */
+  onTicket(asOf) { return this.visit.refreshTicket(asOf); }
+
   /** Called every second. */
   tick() { if (this.#begun) this.checkout.tick(this.scene === "inside"); }
 
@@ -162,10 +169,11 @@ export class SeatWindow {
       this.notice(this.#notice);
     }
     this.wallet.rules = status.rules;
-    if (hasLeft) this.review();
+    if (hasLeft && this.#begun) this.checkout.settle();
     if (hasLeft && !this.hasHeldSeats) this.notice(null);
     if (!this.#begun && this.auditorium.showings.length > 0) this.#begin();
-    this.auditorium.hurries = scene === "inside";
+    const awaitsSeats = this.holding && !this.checkout.ticketPoll.isActive;
+    this.auditorium.hurries = scene === "inside" && (this.view.name === "map" || awaitsSeats);
     if (scene !== "inside" || this.auditorium.isOff) this.#forget();
     this.#render();
   }

@@ -98,7 +98,10 @@ export class VenueProgramme {
     if (!isThere(auditorium.showingOf(auditorium.showing))) {
       const first = auditorium.showings.find((showing) => isThere(showing) && !auditorium.isOver(showing));
       visit.session.forget("picked");
-      if (first) void auditorium.look(first.showing);
+      visit.session.forget("showing");
+      void auditorium.look(first && !programme.needsChoice ? first.showing : null);
+      // The plan can be large, and is probably that of the time that the visitor will choose.
+      if (first) auditorium.hallOf(first.showing).catch(() => {});
     }
 
     programme.request();

@@ -87,7 +87,7 @@ export class VenueRoom {
     const state = visit.place.ticket?.state;
     if (state === "admitted" && this.#ticketState !== state) {
       this.#seats.reload();
-      void auditorium.refresh(visit.place.ticket.as_of);
+      if (!visit.feed.live) void auditorium.refresh(visit.place.ticket.as_of);
       if (visit.place.awaited) programme.request();
     }
     this.#ticketState = state;

@@ -22,6 +22,8 @@ export class Feed {
   #status = null;
   /** Whether the next poll was put off because events came. */
   #reliesOnEvents = false;
+  /** When the stream's latest event came. */
+  heardAt = 0;
 
   /** `onStatus` gets each status, `onTrouble` each failure and null when well;
    * `onBeat` hears every sign of the service's. */
@@ -72,7 +74,12 @@ export class Feed {
       const status = JSON.parse(event.data);
       this.#told(status, Date.parse(status.server_time));
     });
-    for (const name of ["status", "seats", "beat"]) source.addEventListener(name, () => this.onBeat());
+    for (const name of ["status", "seats", "beat"]) {
+      source.addEventListener(name, () => {
+        this.heardAt = Date.now();
+        this.onBeat();
+      });
+    }
     source.addEventListener("seats", (event) => watched?.onSeats(JSON.parse(event.data)));
     source.addEventListener("reset", () => {
       this.look();

@@ -3,9 +3,14 @@
 
 import { Problem } from "../shared/session.js";
 
+/** The shortest `enter_within_s`. Nobody can miss a turn sooner after joining. */
+const MIN_TURN_MS = 5_000;
+
 export class MissedTurns {
   /** Null until the server has answered for the present turn or absence. @type {number | null} */
   count = null;
+  /** When this page began to join with a new place. */
+  joinedAt = 0;
   #askedFor = "";
 
   /** @param {import("../shared/session.js").Session} session @param {() => void} onChange */
@@ -20,8 +25,8 @@ export class MissedTurns {
     const turn = ticket && ["admitted", "away"].includes(ticket.state) ? `${ticket.state} ${ticket.enter_by}` : "";
     if (turn === this.#askedFor) return;
     this.#askedFor = turn;
-    this.count = null;
-    if (!turn) return;
+    this.count = turn && Date.now() - this.joinedAt < MIN_TURN_MS ? 0 : null;
+    if (!turn || this.count === 0) return;
     try {
       const { missed } = await this.session.command("POST", "/details", { body: {} });
       if (turn !== this.#askedFor) return;

@@ -10,6 +10,8 @@ const OVER = ["done", "left", "spent"];
 const QUEUED = ["waiting", "away"];
 const UNDRAWN = ["scheduled", "drawing"];
 const AGAIN_MS = 5_000;
+/** The `poll_after_ms` of a visitor who is inside. */
+const INSIDE_POLL_MS = 10_000;
 /** For so long it is told why a position rose. */
 const RISEN_MS = 60_000;
 /** A visitor whose number arrives sooner than this is not shown an estimate. */
@@ -75,6 +77,11 @@ export class Place {
   /** Takes note of what a command's answer says of the ticket. */
   told(ticket) {
     this.#told += 1;
+    // The short interval of a turn is over.
+    if (ticket.state === "inside") {
+      this.#dueAt = Infinity;
+      this.#askIn(pollIn(INSIDE_POLL_MS));
+    }
     this.#take(ticket);
   }
 
@@ -242,7 +249,7 @@ export class Place {
       this.#defer();
     } else if (this.#deferral) {
       this.#askWhenDue();
-    } else if (number > this.#heeded && status.serving_number >= number) {
+    } else if (QUEUED.includes(this.ticket.state) && number > this.#heeded && status.serving_number >= number) {
       this.#heeded = status.serving_number;
       this.ask(status.as_of);
     } else if (changed || (this.#dueAt === Infinity && !this.#asking)) {

@@ -98,6 +98,8 @@ export class Visit {
    * @param {() => void} [onAccepted] Called before the new queue ticket is announced.
    */
   async join(onRetry, onAccepted) {
+    // A claim can take over an older place.
+    if (!this.session.hasClaim && !this.place.isLive) this.missedTurns.joinedAt = Date.now();
     const joined = await this.session.join(onRetry);
     onAccepted?.();
     this.place.told(joined);

@@ -94,7 +94,7 @@ let entersOnPick = false;
 
 async function createSeatWindow() {
   const [{ SeatWindow }, programmeView] = await Promise.all([import("../seats/seats.js"), programme.load()]);
-  seatWindow = new SeatWindow({ session, auditorium, changes, programme: programmeView, wheelchair, onTrouble: trouble, onTicket: (asOf) => visit.refreshTicket(asOf), onChange: render, sure, linkedShowing: entryLink.showing });
+  seatWindow = new SeatWindow({ visit, auditorium, programme: programmeView, wheelchair, onTrouble: trouble, onChange: render, sure, linkedShowing: entryLink.showing });
 }
 
 function onTicket() {
@@ -107,7 +107,6 @@ function onTicket() {
   }
   if (model.status) checkDraw();
   receipts.follow(place.ticket);
-  removal.follow(place.ticket);
   render();
 }
 
@@ -361,6 +360,7 @@ function render() {
   const { served, estimatedNumber } = place;
   const { status } = model;
   if (status && !model.onward) membership.findTickets(status, () => seatWindow.checkout.findMemberTickets(), render);
+  if (place.ticket && !seatWindow.isLoading) removal.follow(place.ticket);
   const ticket = isReturning() ? null : place.ticket;
   if (status && needsHall !== (!place.isOver || !ticket)) followHall(status);
   if (directEntry.isDue({ ticket, status, isVisible: document.visibilityState === "visible", now: Date.now() })) model.isEntering = isEntryPending = true;

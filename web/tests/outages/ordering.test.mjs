@@ -71,15 +71,18 @@ test("a stored place that the writer does not know is forgotten", async (t) => {
   assert.deepEqual([place.isLive, session.recall("place")], [false, null]);
 });
 
-test("a late response from the view does not revive a hold that has expired", async () => {
+test("an older response from another instance does not revive a hold that has expired", async () => {
   const responses = [];
   const session = { ...newSession(), request: () => new Promise((resolve) => responses.push(resolve)) };
   const [holds, hold] = [new Holds(session, () => {}), { hold: "h", state: "live", asOf: "3.5" }];
+  holds.all.push(hold);
   const [first, second] = [holds.look(hold), holds.look(hold)];
-  responses[1]({ state: "expired", as_of: "3.10" });
-  await second;
-  responses[0]({ state: "live", as_of: "3.9" });
+  assert.equal(responses.length, 1, "the reads of one hold must take turns");
+
+  responses[0]({ state: "expired", as_of: "3.10" });
   await first;
+  responses[1]({ state: "live", as_of: "3.9" });
+  await second;
   assert.equal(hold.state, "expired");
 });
 

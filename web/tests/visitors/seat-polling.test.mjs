@@ -163,14 +163,14 @@ test("a visitor who is choosing seats starts polling them when the stream ends",
   const opening = await service.schedule({ opensInS: 0, halls: oneSmallHall() });
   const context = await newContext(browser, ENGLISH_PHONE);
   await disableLongTimers(context, 20_000);
-  // Delays the first poll until the stream is open, so that the page relies on the stream from its second poll on.
+  // Delays the first poll until the stream is open, so that the page relies on the stream from then on.
   await context.route("**/seats", async (/** @type {Route} */ route) => {
     await waitUntil("the stream is open", () => seatStreams()[0]?.headersSent);
     await route.continue();
   });
   const page = await openPage(context, `${proxy.base}/openings/${opening}`);
-  await waitUntil("the seats are polled twice", () => seatPolls() >= 2);
   await joinAndEnter(page);
+  await page.waitForSelector("[data-seat=B1][data-state=free]");
   allowsStreams = false;
   for (const stream of seatStreams()) stream.destroy();
   for (const seat of ["B1", "C1"]) {
