@@ -7,21 +7,23 @@ mod urls;
 
 use std::collections::HashMap;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use rustix::process::{Resource, getrlimit};
 use tokio::sync::{Semaphore, mpsc};
 use tokio_util::task::AbortOnDropHandle;
 
-use self::page::{Page, Site};
+use self::page::{Fetch, Page, Site};
 pub(super) use self::urls::PageUrls;
 use super::address::Address;
 use super::connections::{CompletedRequest, PendingRequest};
 use super::error::RehearsalError;
 use super::options::Options;
 use super::page_event::PageEvent;
+use super::page_request::PageRequest;
 use super::request::{RequestKind, RequestOutcome};
+use super::request_factory::RequestFactory;
+use super::visitor::Visitor;
 
 /// The open files that a rehearsal needs besides its visitors' connections.
 const RESERVED_FILES: u64 = 100;
@@ -50,12 +52,21 @@ impl Browsers {
     pub(super) fn new(
         urls: PageUrls,
         max_loading_pages: usize,
+        skips_pauses: bool,
         events: mpsc::Sender<(u32, PageEvent)>,
         responses: mpsc::Sender<CompletedRequest>,
     ) -> Self {
         let loading_permits = Semaphore::new(max_loading_pages);
-        let site = Site { urls, loading_permits, poll_after_ms: AtomicU64::new(0), events };
+        let site = Site { urls: Arc::new(urls), loading_permits, skips_pauses, events };
         Self { site: Arc::new(site), pages: HashMap::new(), responses }
+    }
+
+    pub(super) fn urls(&self) -> Arc<PageUrls> {
+        Arc::clone(&self.site.urls)
+    }
+
+    pub(super) fn skips_pauses(&self) -> bool {
+        self.site.skips_pauses
     }
 
     pub(super) fn is_open(&self, visitor: u32) -> bool {
@@ -74,9 +85,25 @@ impl Browsers {
         self.pages.remove(&visitor);
     }
 
-    /// Passes on the status's polling interval, from which pages derive their own.
-    pub(super) fn set_poll_after_ms(&self, poll_after_ms: u64) {
-        self.site.poll_after_ms.store(poll_after_ms, Ordering::Relaxed);
+    /// Sends one of a page's own requests. [`PageEvent::Completed`] follows.
+    pub(super) fn fetch(&self, visitor: &Visitor, request: PageRequest, factory: &RequestFactory) {
+        let Some((page, _)) = self.pages.get(&visitor.index) else { return };
+        let urls = &self.site.urls;
+        let fetch = match request {
+            PageRequest::SeatWindowFiles => Fetch::Paths(urls.seat_window.clone()),
+            PageRequest::TicketFiles => Fetch::Paths(urls.ticket_files.clone()),
+            PageRequest::Stream(showing) => Fetch::Stream(urls.updates(showing)),
+            PageRequest::Plan(showing) => Fetch::Paths(vec![urls.plan(showing)]),
+            PageRequest::Seats { showing, since: None } => Fetch::Seats(urls.seats(showing)),
+            PageRequest::Seats { showing, since: Some(version) } => {
+                Fetch::Seats(format!("{}?since={version}", urls.seats(showing)))
+            }
+            PageRequest::SeatsLeft(at_venue_of) => Fetch::Paths(vec![urls.seats_left(at_venue_of)]),
+            PageRequest::Venues => Fetch::Paths(vec![urls.venues()]),
+            PageRequest::Own(read) => Fetch::Own(Box::new(factory.own_read(visitor, read))),
+        };
+
+        tokio::spawn(Arc::clone(page).complete(fetch));
     }
 
     /// Sends a request from its visitor's page, if that is open.

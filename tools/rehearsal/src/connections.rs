@@ -309,7 +309,12 @@ pub(super) fn parse_response(
     let status = head.status.as_u16();
     let mut data = match choice.filter(|_| status == 200) {
         Some(choice) => {
-            choose_seats(&body, choice).map(|chosen| ResponseData { chosen, ..ResponseData::default() })
+            let seats_version = super::request::seats_version(&body).unwrap_or(0);
+            choose_seats(&body, choice).map(|chosen| ResponseData {
+                chosen,
+                seats_version,
+                ..ResponseData::default()
+            })
         }
         None => serde_json::from_slice::<ResponseData>(&body),
     }

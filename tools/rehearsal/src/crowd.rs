@@ -93,7 +93,10 @@ pub(super) fn visitors(options: &Options) -> Vec<Visitor> {
             ticket.receives_events = true;
             return ticket;
         }
-        let (plan, rng) = VisitorPlan::from_options(index, options);
+        let (plan, rng) = match options.benchmark {
+            Some(pace) => VisitorPlan::for_benchmark(index, options, pace),
+            None => VisitorPlan::from_options(index, options),
+        };
         Visitor::new(index, plan, rng, habits)
     };
     (0..options.total_tickets()).map(visitor).collect()
@@ -140,9 +143,10 @@ impl<'a> Crowd<'a> {
     }
 
     /// Makes the fans whole visitors of the page at `urls`.
-    pub(super) fn with_browsers(self, urls: PageUrls, max_loading_pages: usize) -> Self {
+    pub(super) fn with_browsers(self, urls: PageUrls, max_loading_pages: usize, skips_pauses: bool) -> Self {
         let responses = self.connections.response_sender();
-        let browsers = Browsers::new(urls, max_loading_pages, self.event_sender.clone(), responses);
+        let browsers =
+            Browsers::new(urls, max_loading_pages, skips_pauses, self.event_sender.clone(), responses);
         Self { browsers: Some(browsers), ..self }
     }
 
@@ -204,6 +208,10 @@ impl<'a> Crowd<'a> {
         }
 
         self.listeners.values().for_each(AbortHandle::abort);
+        for visitor in self.visitors.iter_mut().filter(|visitor| visitor.is_at_ticket()) {
+            visitor.close_ticket();
+            *self.outcome_counts.entry(VisitorOutcome::Booked).or_default() += 1;
+        }
         let fans = self.visitors.iter().filter(|visitor| !visitor.is_script());
         CrowdResult {
             unfinished_count: fans.filter(|fan| fan.outcome().is_none()).count() as u64,
@@ -247,7 +255,14 @@ impl<'a> Crowd<'a> {
             visitor.stop_waiting();
         }
 
-        match visitor.step(now) {
+        let skips_pauses = self.browsers.as_ref().is_some_and(Browsers::skips_pauses);
+        match if skips_pauses { visitor.step_without_pause(now) } else { visitor.step(now) } {
+            NextAction::Fetch(request) => {
+                self.wake_times[index] = NO_WAKE_TIME;
+                if let Some(browsers) = &self.browsers {
+                    browsers.fetch(visitor, request, self.request_factory);
+                }
+            }
             NextAction::Send(kind) => {
                 self.wake_times[index] = NO_WAKE_TIME;
                 let mut browsers = self.browsers.as_mut().filter(|_| !visitor.is_script());
@@ -303,7 +318,8 @@ impl<'a> Crowd<'a> {
             timings.record_response(index, done.kind, *status, Instant::now());
         }
         let now = self.elapsed_ms();
-        self.visitors[index as usize].handle_outcome(now, done.kind, &done.outcome, &mut self.ledger);
+        let visitor = &mut self.visitors[index as usize];
+        visitor.handle_outcome(now + visitor.skipped_ms(), done.kind, &done.outcome, &mut self.ledger);
         self.wake(index as usize);
     }
 
@@ -314,9 +330,6 @@ impl<'a> Crowd<'a> {
         let Some(status) = status else { return };
         let now = self.elapsed_ms();
         self.stats.gauges = status.gauges;
-        if let Some((browsers, poll_after_ms)) = self.browsers.as_ref().zip(response.poll_after_ms) {
-            browsers.set_poll_after_ms(poll_after_ms);
-        }
         self.sellout_detector.observe_status(now, status);
         let fans = self.visitors.partition_point(|visitor| !visitor.is_script());
         let first = if self.sellout_detector.is_final() { 0 } else { fans };
@@ -363,6 +376,14 @@ impl<'a> Crowd<'a> {
         match event {
             PageEvent::Loaded(load) => {
                 self.stats.record_page_load(load);
+                if let Some(browsers) = &self.browsers {
+                    let has_shop = self.request_factory.has_merchant();
+                    visitor.open_page(now, browsers.urls(), load.seats_version, has_shop);
+                }
+                return self.wake(at);
+            }
+            PageEvent::Completed { seats_version } => {
+                visitor.note_seats_version(seats_version);
                 return self.wake(at);
             }
             PageEvent::Fetched(outcome) => return self.stats.record_outcome(&outcome),
@@ -378,7 +399,7 @@ impl<'a> Crowd<'a> {
             }
             PageEvent::Status(response) => {
                 self.stats.stream_event_count += 1;
-                visitor.handle_status(now, &response);
+                visitor.handle_status(now + visitor.skipped_ms(), &response);
             }
         }
 

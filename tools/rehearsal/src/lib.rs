@@ -24,6 +24,7 @@ pub mod load;
 mod local_server;
 mod options;
 mod page_event;
+mod page_request;
 mod plan;
 mod progress;
 mod rank;
@@ -50,6 +51,7 @@ use error::{LogError, RehearsalError};
 use identity::{ClaimIssuer, GroupAssignment};
 use local_server::{LocalServer, cpu_seconds, memory_mib};
 pub use options::Options;
+use options::Pace;
 use progress::Progress;
 use report::{
     EstimateAccuracy, GroupResults, PageStats, Report, RequestStats, ResourceUsage, RunParameters, Verdict,
@@ -211,7 +213,7 @@ async fn rehearse(
 
     unless_stopped(&stop, target.schedule(options, deployment.merchant_key.is_some())).await?;
     let page_urls = match options.whole_visitors {
-        true => Some(unless_stopped(&stop, find_page(&deployment, &target)).await?),
+        true => Some(unless_stopped(&stop, find_page(&deployment, &target, &script)).await?),
         false => None,
     };
 
@@ -280,7 +282,11 @@ async fn run_crowd(
     );
     let (mut crowd, page_events) = Crowd::new(script, crowd::visitors(options), connections, began)?;
     if let Some(urls) = page_urls {
-        crowd = crowd.with_browsers(urls, options.connections as usize);
+        crowd = crowd.with_browsers(
+            urls,
+            options.connections as usize,
+            options.benchmark == Some(Pace::NoPauses),
+        );
     }
 
     let usher = deployment.local_server.as_ref().and_then(LocalServer::process_id);
@@ -339,9 +345,10 @@ fn build_report(
 async fn find_page(
     deployment: &TargetDeployment,
     target: &TargetOpening,
+    script: &RequestFactory,
 ) -> Result<PageUrls, RehearsalError> {
     let address = deployment.query_addresses.first().ok_or(RehearsalError::NoAddress)?;
-    let urls = PageUrls::discover(address, &target.opening).await;
+    let urls = PageUrls::discover(address, &target.opening, &script.showings).await;
     if urls.is_err() {
         target.close().await?;
     }

@@ -81,7 +81,7 @@ impl Load {
         let query = Address::parse(&self.query)?;
         let page_urls = match transport {
             Transport::SharedConnections => None,
-            Transport::Browsers => Some(PageUrls::discover(&query, &self.opening).await?),
+            Transport::Browsers => Some(PageUrls::discover(&query, &self.opening, &self.showings).await?),
         };
 
         let commands = self.commands.iter().map(|url| Address::parse(url)).collect::<Result<Vec<_>, _>>()?;
@@ -105,7 +105,7 @@ impl Load {
         let environment = RunEnvironment { max_duration, stop, progress: None, memory_mib: &|| None };
         let (mut crowd, events) = Crowd::new(&request_factory, visitors, lines, Instant::now())?;
         if let Some(urls) = page_urls {
-            crowd = crowd.with_browsers(urls, self.connections);
+            crowd = crowd.with_browsers(urls, self.connections, false);
         }
         let CrowdResult { ledger, stats, .. } =
             crowd.with_timings(&mut timings).run(responses, events, environment).await;

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
-use clap::Args;
+use clap::{Args, ValueEnum};
 
 use super::draft::DraftOpening;
 
@@ -35,6 +35,9 @@ pub struct Options {
     /// a browser does. Use it with `--url` to find the limits of your proxy.
     #[arg(long, conflicts_with_all = ["commands", "queries", "listen", "listeners"])]
     pub(super) whole_visitors: bool,
+    /// For usher's own benchmarks: the draft is on sale at once under its own policy, and everybody buys at one pace.
+    #[arg(long, hide = true, value_name = "PACE", requires_all = ["whole_visitors", "draft"])]
+    pub(super) benchmark: Option<Pace>,
     /// Add a script that tries to get this many queue tickets from one address, and books as many seats as it can
     /// at once. The report says what it got.
     #[arg(long, value_name = "JOINS", default_value_t = 0, value_parser = clap::value_parser!(u32).range(0..=1_000_000))]
@@ -88,6 +91,15 @@ pub struct Options {
     /// Also write the report as a single HTML page with charts.
     #[arg(long, value_name = "FILE")]
     pub html: Option<PathBuf>,
+}
+
+/// How a benchmark's buyers arrive. Each spends half of `--visit` choosing, and half paying.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub(super) enum Pace {
+    /// At an even rate.
+    Steady,
+    /// `--connections` at a time. They send the same requests, but skip the time between them.
+    NoPauses,
 }
 
 /// The percentage of visitors with each behaviour.
@@ -159,7 +171,7 @@ impl Options {
 
     /// Returns when the lobby closes, in milliseconds since the start of the rehearsal.
     pub(super) fn opens_after_ms(&self) -> u64 {
-        u64::from(self.over) * 500
+        if self.benchmark.is_some() { 0 } else { u64::from(self.over) * 500 }
     }
 
     pub(super) fn expected_duration_s(&self) -> u32 {

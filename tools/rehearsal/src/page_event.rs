@@ -10,12 +10,16 @@ pub(super) enum PageEvent {
     Loaded(PageLoad),
     /// A request that the page makes by itself has ended.
     Fetched(Box<RequestOutcome>),
+    /// A `PageRequest` is over, so the visitor can go on. One for seats has their version.
+    Completed {
+        seats_version: Option<u64>,
+    },
     StreamConnected,
     /// The event stream delivered a status.
     Status(Box<ResponseData>),
     /// The event stream ended, or could not be opened.
     StreamDisconnected,
-    /// The event stream got an error response, so the page polls from now on.
+    /// The page polls, because it got no event stream. Each page reports this at most once.
     StreamRefused,
 }
 
@@ -26,4 +30,6 @@ pub(super) struct PageLoad {
     /// The part of the latency that was spent waiting for other pages to load.
     pub(super) queue_wait: Duration,
     pub(super) received_bytes: u64,
+    /// The version of the default showing's seat map; 0 if the page has none.
+    pub(super) seats_version: u64,
 }

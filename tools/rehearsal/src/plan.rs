@@ -1,7 +1,7 @@
 //! Each simulated visitor's behaviour, derived in advance from the seed alone, so that a rehearsal can be
 //! repeated.
 
-use super::options::{BehaviourMix, Options};
+use super::options::{BehaviourMix, Options, Pace};
 
 /// The splitmix64 increment, derived from the golden ratio. It also separates the random streams of different
 /// visitors.
@@ -202,6 +202,27 @@ impl VisitorPlan {
             is_script: false,
             rejoins_at_ms: None,
         }
+    }
+
+    /// The plan of a buyer under `--benchmark`, who enters at once and pays.
+    pub(super) fn for_benchmark(visitor: u32, options: &Options, pace: Pace) -> (Self, SeededRng) {
+        let mut rng = SeededRng::new(options.seed, visitor);
+        let arrives_at_ms = match pace {
+            Pace::Steady => {
+                u64::from(options.over) * 1_000 * u64::from(visitor) / u64::from(options.visitors)
+            }
+            Pace::NoPauses => 0,
+        };
+        let half_visit_ms = u64::from(options.visit) * 500;
+
+        let plan = Self {
+            entry_delay_ms: 0,
+            seat_choice_ms: half_visit_ms,
+            payment_delay_ms: half_visit_ms,
+            seat_count: 2,
+            ..Self::for_load(arrives_at_ms, 0, &mut rng)
+        };
+        (plan, rng)
     }
 
     /// The plan of a benchmark's visitor, who waits for their turn, chooses for up to `choose_within_ms`, and pays.

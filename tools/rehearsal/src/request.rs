@@ -183,6 +183,9 @@ pub(super) struct ResponseData {
     /// The seats chosen from a seat map response.
     #[serde(skip)]
     pub(super) chosen: Vec<Box<str>>,
+    /// That seat map's version.
+    #[serde(skip)]
+    pub(super) seats_version: u64,
     /// The lowest rank that the draw can plausibly have given the visitor.
     #[serde(skip)]
     pub(super) lowest_rank: Option<u32>,
@@ -237,6 +240,16 @@ struct Seat<'a> {
     seat: std::borrow::Cow<'a, str>,
     #[serde(borrow)]
     state: std::borrow::Cow<'a, str>,
+}
+
+/// Returns the version of a seat map, or of its changes.
+pub(super) fn seats_version(map: &[u8]) -> Option<u64> {
+    #[derive(Deserialize)]
+    struct Versioned {
+        version: u64,
+    }
+
+    serde_json::from_slice(map).ok().map(|Versioned { version }| version)
 }
 
 /// How full a hall is. Blocked seats do not count.

@@ -15,6 +15,7 @@ use usher_events::ids::{OpeningId, Ticket};
 use uuid::Uuid;
 
 use super::identity::{ClaimIssuer, GroupAssignment, VisitorGroup};
+use super::page_request::OwnRead;
 use super::request::{ApiRequest, RequestKind};
 use super::visitor::Visitor;
 
@@ -122,8 +123,7 @@ impl RequestFactory {
     pub(super) fn visitor_request(&self, visitor: &mut Visitor, kind: RequestKind) -> ApiRequest {
         let visitor_index = visitor.index;
         let ticket_path = |rest: &str| format!("/tickets/{}{rest}", self.ticket(visitor_index));
-        let after =
-            || visitor.min_log_position.as_deref().map(|after| format!("?after={after}")).unwrap_or_default();
+        let after = || after_query(visitor);
 
         let mut body = None;
         let (method, path) = match kind {
@@ -193,6 +193,30 @@ impl RequestFactory {
         }
     }
 
+    /// Builds a read of the visitor's own queue ticket, hold or booking, as their page sends it.
+    pub(super) fn own_read(&self, visitor: &Visitor, read: OwnRead) -> ApiRequest {
+        let index = visitor.index;
+        let after = after_query(visitor);
+        let (method, path) = match read {
+            OwnRead::TicketDetails => (Method::POST, format!("tickets/{}/details", self.ticket(index))),
+            OwnRead::History => (Method::GET, format!("tickets/{}/history{after}", self.ticket(index))),
+            OwnRead::Hold => (Method::GET, format!("holds/{}{after}", self.hold_id(index))),
+            OwnRead::Booking => (Method::GET, format!("bookings/{}{after}", self.booking_id(index))),
+            OwnRead::DoorCode => (Method::POST, format!("bookings/{}/code", self.booking_id(index))),
+        };
+
+        ApiRequest {
+            authorization: self.authorization(index),
+            body: (method == Method::POST).then(|| "{}".to_owned()),
+            ..basic_request(RequestKind::Status, method, format!("/v1/openings/{}/{path}", self.opening))
+        }
+    }
+
+    /// Whether a shop confirms the bookings, so that a visitor's page must find out about them.
+    pub(super) fn has_merchant(&self) -> bool {
+        self.merchant_authorization.is_some()
+    }
+
     fn entry_path(&self, visitor: &Visitor) -> String {
         match self.venues.get(self.showing(visitor)) {
             Some(venue) => format!("/entry?venue={}", String::from_iter(byte_serialize(venue.as_bytes()))),
@@ -237,6 +261,10 @@ impl RequestFactory {
         let count = u32::try_from(self.showings.len()).unwrap_or(u32::MAX);
         self.showings.get(visitor.showing(count) as usize).map_or("", String::as_str)
     }
+}
+
+fn after_query(visitor: &Visitor) -> String {
+    visitor.min_log_position.as_deref().map(|after| format!("?after={after}")).unwrap_or_default()
 }
 
 pub(super) fn basic_request(kind: RequestKind, method: Method, path: String) -> ApiRequest {

@@ -42,6 +42,11 @@ pub(super) fn showing_ids(options: &Options) -> Vec<String> {
 /// Returns the rehearsal's policy. Its deadlines are scaled to the rehearsal's length, so that missed ones
 /// expire during the run.
 pub(super) fn policy(options: &Options, merchant: bool) -> Value {
+    let payment = if merchant { "merchant" } else { "none" };
+    if options.benchmark.is_some() {
+        return json!({"payment": payment});
+    }
+
     let mut policy = json!({
         "capacity": options.capacity(),
         "admissions_per_minute": options.rate(),
@@ -50,7 +55,7 @@ pub(super) fn policy(options: &Options, merchant: bool) -> Value {
         "hold_for_s": options.hold_for_s(),
         "away_after_s": (options.expected_duration_s() / 2).clamp(10, 120),
         "max_seats": options.max_seats(),
-        "payment": if merchant { "merchant" } else { "none" },
+        "payment": payment,
     });
     // Omit these policy fields unless they are set, because earlier usher releases reject them.
     for (rule, value) in

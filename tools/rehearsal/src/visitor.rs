@@ -1,12 +1,13 @@
 //! The state machine of one simulated visitor. It does no I/O: it takes the time and responses, and returns
 //! the next request.
 //!
-//! While waiting, a visitor sends the same requests as the waiting room page (`waiting.rs`).
-//! `benches/mix.mjs` compares the two.
+//! While waiting, a visitor sends the same requests as the waiting room page (`waiting.rs`). A whole visitor does so up
+//! to the ticket (`whole.rs`). `benches/mix.mjs` compares both with the real page.
 
 mod end;
 mod page;
 mod waiting;
+mod whole;
 
 use std::time::Duration;
 
@@ -15,7 +16,9 @@ use usher_events::event::TicketState;
 use usher_reach::backoff::Backoff;
 
 use self::page::PageState;
+use self::whole::OpenPage;
 use super::ledger::{Acknowledgement, Inconsistency, ResponseLedger};
+use super::page_request::PageRequest;
 use super::plan::{SeededRng, VisitorPlan};
 use super::request::{RequestKind, RequestOutcome, ResponseData, SeatChoice};
 
@@ -32,6 +35,8 @@ const RETRY_BACKOFF: Backoff = Backoff::new(Duration::from_millis(500), Duration
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum NextAction {
     Send(RequestKind),
+    /// Only for a whole visitor.
+    Fetch(PageRequest),
     SleepUntil(u64),
     Finished,
 }
@@ -40,11 +45,30 @@ pub(super) enum NextAction {
 enum VisitorPhase {
     Arriving,
     Queueing,
-    Silent { until: u64 },
-    Admitted { enter_at: u64 },
-    Choosing { until: u64 },
+    Silent {
+        until: u64,
+    },
+    Admitted {
+        enter_at: u64,
+    },
+    Choosing {
+        until: u64,
+    },
+    /// A whole visitor looks at the seat map of the showing that they have picked.
+    Deciding {
+        until: u64,
+    },
     Holding,
-    Paying { until: u64 },
+    Paying {
+        until: u64,
+    },
+    /// A whole visitor's page has yet to notice the booking.
+    AwaitingTicket {
+        until: u64,
+    },
+    ViewingTicket {
+        until: u64,
+    },
     Leaving(VisitorOutcome),
     Finished(VisitorOutcome),
 }
@@ -75,6 +99,8 @@ pub(super) struct Visitor {
     joined_at_ms: u64,
     pub(super) number: Option<u32>,
     page: PageState,
+    /// Set for a whole visitor, once their page has loaded.
+    open_page: Option<Box<OpenPage>>,
     /// The log position that queries for this visitor must reflect.
     pub(super) min_log_position: Option<Box<str>>,
     /// A command to send again, and when: either its outcome is unknown, or it is repeated on purpose.
@@ -101,6 +127,7 @@ impl Visitor {
             joined_at_ms: 0,
             number: None,
             page: PageState::default(),
+            open_page: None,
             min_log_position: None,
             pending_command: None,
             is_repeating: false,
@@ -161,6 +188,16 @@ impl Visitor {
             return if at <= now { NextAction::Send(kind) } else { NextAction::SleepUntil(at) };
         }
 
+        if let Some(step) = self.take_page_step() {
+            return step;
+        }
+        match self.next_own_action(now) {
+            NextAction::SleepUntil(until) => self.next_page_action(now, until),
+            action => action,
+        }
+    }
+
+    fn next_own_action(&mut self, now: u64) -> NextAction {
         let due = |at: u64, kind| if at <= now { NextAction::Send(kind) } else { NextAction::SleepUntil(at) };
         match self.phase {
             VisitorPhase::Arriving => due(self.plan.arrives_at_ms, RequestKind::Join),
@@ -174,7 +211,19 @@ impl Visitor {
             }
             VisitorPhase::Admitted { enter_at } => due(enter_at, RequestKind::Entry),
             VisitorPhase::Choosing { until } => due(until, RequestKind::SeatMap),
+            VisitorPhase::Deciding { until } => due(until, RequestKind::Hold),
             VisitorPhase::Holding => NextAction::Send(RequestKind::Hold),
+            VisitorPhase::AwaitingTicket { until } | VisitorPhase::ViewingTicket { until } if until > now => {
+                NextAction::SleepUntil(until)
+            }
+            VisitorPhase::AwaitingTicket { .. } => {
+                self.show_ticket(now);
+                self.step(now)
+            }
+            VisitorPhase::ViewingTicket { .. } => {
+                self.close_ticket();
+                NextAction::Finished
+            }
             VisitorPhase::Paying { until } if until > now => NextAction::SleepUntil(until),
             VisitorPhase::Paying { .. } => self.next_payment_action(),
             // After a sell-out, leave the queue altogether. Leaving only the seat window would requeue the visitor.
@@ -235,7 +284,11 @@ impl Visitor {
                     return;
                 }
 
+                let was_queueing = self.phase == VisitorPhase::Queueing;
                 self.handle_response(now, kind, succeeded, response, ledger);
+                if succeeded {
+                    self.update_open_page(now, kind, was_queueing, response);
+                }
                 if succeeded && kind.is_command() && self.rng.chance(self.settings.repeat_percent) {
                     self.is_repeating = true;
                     self.pending_command = Some((kind, now + self.rng.below(500)));
@@ -277,6 +330,7 @@ impl Visitor {
                 None => self.phase = VisitorPhase::Finished(VisitorOutcome::TurnedAway),
             },
             (RequestKind::Status, true) => self.handle_polled_status(now, response),
+            (RequestKind::Place, true) if self.has_turn() => self.handle_place_during_turn(now, response),
             (RequestKind::Place, true) => self.handle_place_response(now, response, ledger),
             (RequestKind::Status | RequestKind::Place, false) => {
                 self.schedule_retry(now, kind, VIEW_LAG_RETRY_MS)

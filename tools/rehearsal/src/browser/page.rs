@@ -1,8 +1,8 @@
-//! The requests that a waiting room page makes by itself: its files, the hall and the event stream.
+//! One visitor's page: it loads its files and the hall, keeps an event stream, and sends what its visitor asks for.
 
 use std::io::Read;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
@@ -11,8 +11,7 @@ use futures::future::join_all;
 use hyper::Method;
 use hyper::header::{self, HeaderValue};
 use hyper::http::response::Parts;
-use serde::Deserialize;
-use tokio::sync::{Semaphore, mpsc};
+use tokio::sync::{Notify, Semaphore, SemaphorePermit, mpsc, watch};
 use tokio::time::{sleep, timeout};
 use usher_reach::backoff::Backoff;
 
@@ -24,7 +23,7 @@ use crate::connections::{
 };
 use crate::listen::{RECONNECT_DELAY, forward_statuses, stream_request};
 use crate::page_event::{PageEvent, PageLoad};
-use crate::request::{ApiRequest, NoResponse, RequestKind, RequestOutcome, ResponseData};
+use crate::request::{ApiRequest, NoResponse, RequestKind, RequestOutcome, ResponseData, seats_version};
 use crate::request_factory::basic_request;
 
 /// What browsers accept. Bodies in these encodings are downloaded, but not read.
@@ -33,50 +32,68 @@ const BROWSER_ENCODINGS: &str = "gzip, deflate, br, zstd";
 const RELOAD_BACKOFF: Backoff = Backoff::new(Duration::from_secs(3), Duration::from_secs(30));
 /// The page polls for good once its event stream has failed to connect this many times in a row.
 const MAX_STREAM_FAILURES: u32 = 3;
-/// A waiting page polls the hall and the programme once in this many status intervals.
-const STATUS_INTERVALS_PER_POLL: u64 = 4;
-const MIN_POLL_INTERVAL: Duration = Duration::from_secs(5);
-const MIN_SEAT_POLL_INTERVAL_WITH_STREAM: Duration = Duration::from_secs(30);
 
 /// What all pages of a run share.
 pub(super) struct Site {
-    pub(super) urls: PageUrls,
+    pub(super) urls: Arc<PageUrls>,
     pub(super) loading_permits: Semaphore,
-    pub(super) poll_after_ms: AtomicU64,
+    /// Whether visitors skip their pauses. A page then keeps its permit, or they would all be inside at once.
+    pub(super) skips_pauses: bool,
     pub(super) events: mpsc::Sender<(u32, PageEvent)>,
+}
+
+/// A `PageRequest` with its URLs.
+pub(super) enum Fetch {
+    Paths(Vec<String>),
+    Seats(String),
+    Stream(String),
+    Own(Box<ApiRequest>),
 }
 
 pub(super) struct Page {
     visitor: u32,
     site: Arc<Site>,
     client: BrowserClient,
-    has_stream: AtomicBool,
-}
-
-#[derive(Deserialize)]
-struct SeatMap {
-    version: u64,
+    stream_path: watch::Sender<Option<String>>,
+    /// Notified after each attempt to open the event stream.
+    stream_attempted: Notify,
+    was_refused: AtomicBool,
 }
 
 impl Page {
     pub(super) fn new(visitor: u32, site: Arc<Site>) -> Self {
-        let client = BrowserClient::new(site.urls.address.clone(), visitor);
-        Self { visitor, site, client, has_stream: AtomicBool::new(false) }
+        Self {
+            visitor,
+            client: BrowserClient::new(site.urls.address.clone(), visitor),
+            site,
+            stream_path: watch::Sender::new(None),
+            stream_attempted: Notify::new(),
+            was_refused: AtomicBool::new(false),
+        }
     }
 
-    /// Loads the page, and keeps it up to date until the task is aborted.
+    /// Loads the page, and follows its event stream until the task is aborted.
     pub(super) async fn run(self: Arc<Self>, due_at: Instant) {
-        let seats_version = self.load(due_at).await;
-        tokio::join!(
-            self.listen(),
-            self.poll_seats(seats_version),
-            self.poll_seats_left(),
-            self.load_seat_window()
-        );
+        let mut paths = self.stream_path.subscribe();
+        let _permit = self.load(due_at).await.filter(|_| self.site.skips_pauses);
+
+        loop {
+            let path = paths.borrow_and_update().clone();
+            let listen = async {
+                if let Some(path) = path {
+                    self.listen(&path).await;
+                }
+                std::future::pending::<()>().await;
+            };
+            tokio::select! {
+                () = listen => {}
+                _ = paths.changed() => {}
+            }
+        }
     }
 
-    /// Reloads the page until all of its requests succeed. Returns the seat map's version.
-    async fn load(&self, due_at: Instant) -> u64 {
+    /// Reloads the page until all of its requests succeed.
+    async fn load(&self, due_at: Instant) -> Option<SemaphorePermit<'_>> {
         let mut queue_wait = Duration::ZERO;
         let mut failures = 0;
         loop {
@@ -86,9 +103,9 @@ impl Page {
             let bytes_before = self.client.received_bytes();
             if let Some(seats_version) = self.try_load().await {
                 let received_bytes = self.client.received_bytes() - bytes_before;
-                let load = PageLoad { latency: due_at.elapsed(), queue_wait, received_bytes };
+                let load = PageLoad { latency: due_at.elapsed(), queue_wait, received_bytes, seats_version };
                 self.report(PageEvent::Loaded(load)).await;
-                return seats_version;
+                return permit.ok();
             }
             drop(permit);
             sleep(jittered(RELOAD_BACKOFF.delay(failures))).await;
@@ -96,67 +113,72 @@ impl Page {
         }
     }
 
+    /// Returns the seat map's version.
     async fn try_load(&self) -> Option<u64> {
         let urls = &self.site.urls;
         for step in &urls.load_steps {
-            if join_all(step.iter().map(|path| self.fetch(path))).await.contains(&false) {
+            if !self.fetch_all(step).await {
                 return None;
             }
         }
-        let (has_plan, seats_version) = tokio::join!(self.fetch(&urls.plan), self.fetch_seats(&urls.seats));
+
+        let Some(showing) = urls.default_showing() else { return Some(0) };
+        let plan = urls.plan(showing);
+        let seats = urls.seats(showing);
+        let (has_plan, seats_version) = tokio::join!(self.fetch(&plan), self.fetch_seats(&seats));
         seats_version.filter(|_| has_plan)
     }
 
-    /// The page waits for one status interval after the join.
-    async fn load_seat_window(&self) {
-        sleep(jittered(Duration::from_millis(self.site.poll_after_ms.load(Ordering::Relaxed)))).await;
-        join_all(self.site.urls.seat_window.iter().map(|path| self.fetch(path))).await;
+    pub(super) async fn complete(self: Arc<Self>, fetch: Fetch) {
+        let mut seats_version = None;
+        match fetch {
+            Fetch::Paths(paths) => {
+                self.fetch_all(&paths).await;
+            }
+            Fetch::Seats(path) => seats_version = self.fetch_seats(&path).await,
+            Fetch::Stream(path) => {
+                let attempted = self.stream_attempted.notified();
+                self.stream_path.send_replace(Some(path));
+                timeout(RESPONSE_TIMEOUT, attempted).await.ok();
+            }
+            Fetch::Own(request) => {
+                self.report_fetch(self.exchange(*request, BROWSER_ENCODINGS).await).await;
+            }
+        }
+
+        self.report(PageEvent::Completed { seats_version }).await;
     }
 
-    async fn listen(&self) -> Option<()> {
+    async fn listen(&self, path: &str) -> Option<()> {
         let mut last_event_id = None;
         let mut failures = 0;
         while failures < MAX_STREAM_FAILURES {
-            let request = stream_request(&self.site.urls.updates, last_event_id.as_ref())?;
+            let request = stream_request(path, last_event_id.as_ref())?;
             match timeout(RESPONSE_TIMEOUT, self.client.send(request)).await {
                 Ok(Ok(response)) if response.status().is_success() => {
                     failures = 0;
-                    self.has_stream.store(true, Ordering::Relaxed);
                     self.report(PageEvent::StreamConnected).await;
+                    self.stream_attempted.notify_waiters();
                     forward_statuses(self.visitor, response, &mut last_event_id, &self.site.events).await?;
-                    self.has_stream.store(false, Ordering::Relaxed);
-                    self.report(PageEvent::StreamDisconnected).await;
                 }
                 Ok(Ok(_)) => break,
                 Ok(Err(_)) | Err(_) => failures += 1,
             }
+            self.report(PageEvent::StreamDisconnected).await;
+            self.stream_attempted.notify_waiters();
             sleep(jittered(RECONNECT_DELAY)).await;
         }
-        self.report(PageEvent::StreamRefused).await;
+
+        self.report(PageEvent::StreamDisconnected).await;
+        if !self.was_refused.swap(true, Ordering::Relaxed) {
+            self.report(PageEvent::StreamRefused).await;
+        }
+        self.stream_attempted.notify_waiters();
         Some(())
     }
 
-    async fn poll_seats(&self, mut version: u64) {
-        loop {
-            let has_stream = self.has_stream.load(Ordering::Relaxed);
-            let minimum = if has_stream { MIN_SEAT_POLL_INTERVAL_WITH_STREAM } else { MIN_POLL_INTERVAL };
-            self.wait_for_next_poll(minimum).await;
-            let changes = format!("{}?since={version}", self.site.urls.seats);
-            version = self.fetch_seats(&changes).await.unwrap_or(version);
-        }
-    }
-
-    async fn poll_seats_left(&self) {
-        while let Some(path) = &self.site.urls.seats_left {
-            self.fetch(path).await;
-            self.wait_for_next_poll(MIN_POLL_INTERVAL).await;
-        }
-    }
-
-    async fn wait_for_next_poll(&self, minimum: Duration) {
-        let status_interval_ms = self.site.poll_after_ms.load(Ordering::Relaxed);
-        let interval = Duration::from_millis(status_interval_ms.saturating_mul(STATUS_INTERVALS_PER_POLL));
-        sleep(jittered(interval.max(minimum))).await;
+    async fn fetch_all(&self, paths: &[String]) -> bool {
+        !join_all(paths.iter().map(|path| self.fetch(path))).await.contains(&false)
     }
 
     /// Downloads `path` without reading it, and returns whether that succeeded.
@@ -168,7 +190,7 @@ impl Page {
     /// Downloads a seat map or its changes, and returns its version.
     async fn fetch_seats(&self, path: &str) -> Option<u64> {
         let body = self.report_fetch(self.exchange_decoded(get_request(path)).await).await?;
-        serde_json::from_slice(&body).ok().map(|SeatMap { version }| version)
+        seats_version(&body)
     }
 
     /// Reports how one of the page's own requests ended, and returns the body of a success.

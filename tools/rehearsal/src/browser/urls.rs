@@ -1,5 +1,7 @@
 //! Finds out once what the waiting room page loads, so that each visitor need not parse it.
 
+use std::collections::HashMap;
+
 use bytes::Bytes;
 use hyper::Method;
 use serde::Deserialize;
@@ -13,29 +15,34 @@ use crate::request_factory::basic_request;
 
 pub(super) const RECEIPT_KEYS: &str = "/.well-known/usher-receipts.json";
 const PAGE_SCRIPT: &str = "waiting-room/waiting-room.js";
-/// What the script of 0.8.0 and older imports for the visitor's language. It has no parts.
-const LANGUAGE_SCRIPT: &str = "languages/en.js";
-const LANGUAGE_PART: &str = "en";
-const PROGRAMME_PART: &str = "programme-view";
-const SEAT_WINDOW_PART: &str = "seats";
+const VENUE_STYLES: &str = "venues/venues.css";
+const SERVICE_WORKER: &str = "/web/seats/ticket-worker.js";
+/// What the page of 0.8.0 and older imports for a ticket, and what its service worker then stores.
+const OLD_TICKET_SCRIPTS: [&str; 6] =
+    ["seats/saved-tickets", "languages/de", "languages/es", "languages/ja", "languages/ko", "languages/zh"];
 /// With more showings than this, or several films, a waiting page shows the programme.
 const FEW_SHOWINGS: usize = 8;
 /// A programme that has not been scrolled asks for the seats left of this many showings.
 const SHOWINGS_IN_VIEW: usize = 20;
 
-/// The URLs that an opening's page requests by itself.
+/// An opening's page: how it behaves, and the URLs that it requests by itself. Showings are given by their index.
 #[derive(Debug)]
 pub(crate) struct PageUrls {
     pub(super) address: Address,
+    /// Whether this is the page of 0.8.0 or older, which has no parts and repeats many reads.
+    pub(crate) is_old: bool,
+    /// Whether the page shows the programme until the visitor has chosen a showing.
+    pub(crate) has_programme: bool,
+    /// Whether the page follows the seats left at several venues.
+    pub(crate) has_venues: bool,
     /// The requests of a first visit up to the hall. Those of one step are concurrent.
     pub(super) load_steps: Vec<Vec<String>>,
     /// The files that the page loads once the visitor has a place.
     pub(super) seat_window: Vec<String>,
-    pub(super) plan: String,
-    pub(super) seats: String,
-    pub(super) updates: String,
-    /// The seats left on the programme's first screen, if the page shows a programme.
-    pub(super) seats_left: Option<String>,
+    /// The files that the page loads for a ticket, and stores so that it opens offline.
+    pub(super) ticket_files: Vec<String>,
+    api: String,
+    showings: Vec<Showing>,
 }
 
 #[derive(Default, Deserialize)]
@@ -43,52 +50,161 @@ struct Programme {
     showings: Vec<Showing>,
 }
 
-#[derive(Deserialize)]
+#[derive(Debug, Deserialize)]
 struct Showing {
-    showing: String,
+    #[serde(rename = "showing")]
+    id: String,
     title: String,
     plan: String,
+    venue: Option<String>,
 }
 
-impl PageUrls {
-    pub(crate) async fn discover(address: &Address, opening: &OpeningId) -> Result<Self, RehearsalError> {
-        let page = format!("/openings/{opening}");
-        let linked = linked_files(&String::from_utf8_lossy(&get(address, &page).await?));
-        let (mut parts, files): (Vec<_>, Vec<_>) =
-            linked.into_iter().partition(|file| file.contains("/parts/"));
-        let script_folder = files.iter().find_map(|file| file.strip_suffix(PAGE_SCRIPT));
-        let script_folder = script_folder.ok_or_else(|| unavailable(&page, "it is not usher's page"))?;
-        let language = if parts.is_empty() {
-            vec![format!("{script_folder}{LANGUAGE_SCRIPT}")]
-        } else {
-            take_files_of(&[LANGUAGE_PART], &mut parts)
-        };
+/// The scripts that a page loads on demand, by occasion.
+struct LazyScripts {
+    language: Vec<String>,
+    programme: Vec<String>,
+    venues: Vec<String>,
+    seat_window: Vec<String>,
+    ticket: Vec<String>,
+}
 
-        let api = format!("/v1/openings/{opening}");
-        let programme = format!("{api}/showings");
-        let Programme { showings } =
-            serde_json::from_slice(&get(address, &programme).await?).unwrap_or_default();
-        let first = showings.first().ok_or_else(|| unavailable(&programme, "it lists no showing"))?;
-        let shows_programme =
-            showings.len() > FEW_SHOWINGS || showings.iter().any(|other| other.title != first.title);
-        let status = format!("{api}?compact=true");
-        let programme_files =
-            if showings.len() > 1 { take_files_of(&[PROGRAMME_PART], &mut parts) } else { Vec::new() };
-        Ok(Self {
-            address: address.clone(),
-            seat_window: take_files_of(&[SEAT_WINDOW_PART, PROGRAMME_PART], &mut parts),
-            plan: format!("{api}/plans/{}", first.plan),
-            seats: format!("{programme}/{}/seats", first.showing),
-            updates: format!("{api}/updates?compact=true&showing={}", first.showing),
-            seats_left: shows_programme.then(|| seats_left_url(&programme, &showings)),
-            load_steps: vec![vec![page], files, language, vec![status], vec![programme], programme_files],
-        })
+impl LazyScripts {
+    fn of_old_page(folder: &str) -> Self {
+        let script = |name: &str| format!("{folder}{name}.js");
+        Self {
+            language: vec![script("languages/en")],
+            programme: Vec::new(),
+            venues: vec![script("venues/venue-room")],
+            seat_window: Vec::new(),
+            ticket: OLD_TICKET_SCRIPTS.map(script).into(),
+        }
+    }
+
+    fn from_parts(mut parts: Vec<String>, has_choice: bool, has_venues: bool) -> Self {
+        let mut take = |is_needed: bool, names: &[&str]| {
+            if is_needed { take_files_of(names, &mut parts) } else { Vec::new() }
+        };
+        Self {
+            language: take(true, &["en"]),
+            programme: take(has_choice, &["programme-view"]),
+            venues: take(has_venues, &["venue-room"]),
+            seat_window: take(true, &["seats", "programme-view"]),
+            ticket: parts,
+        }
     }
 }
 
-fn seats_left_url(programme: &str, showings: &[Showing]) -> String {
-    let shown: Vec<&str> = showings.iter().take(SHOWINGS_IN_VIEW).map(|each| each.showing.as_str()).collect();
-    format!("{programme}?seats_left=true&only={}", shown.join(","))
+impl PageUrls {
+    /// `showing_ids` are the showings that visitors choose from, in the order of their indexes.
+    pub(crate) async fn discover(
+        address: &Address,
+        opening: &OpeningId,
+        showing_ids: &[String],
+    ) -> Result<Self, RehearsalError> {
+        let page = format!("/openings/{opening}");
+        let linked = linked_files(&String::from_utf8_lossy(&get(address, &page).await?));
+        let (parts, files): (Vec<_>, Vec<_>) = linked.into_iter().partition(|file| file.contains("/parts/"));
+        let folder = files.iter().find_map(|file| file.strip_suffix(PAGE_SCRIPT));
+        let folder = folder.ok_or_else(|| unavailable(&page, "it is not usher's page"))?.to_owned();
+
+        let api = format!("/v1/openings/{opening}");
+        let programme = format!("{api}/showings");
+        let showings = read_showings(address, &programme, showing_ids).await?;
+        let first = showings.first().ok_or_else(|| unavailable(&programme, "it lists no showing"))?;
+        let has_programme =
+            showings.len() > FEW_SHOWINGS || showings.iter().any(|other| other.title != first.title);
+        // Releases before 0.8.0 lack the route.
+        let has_venues = showings.iter().any(|other| other.venue != first.venue)
+            && get(address, &format!("{api}/venues")).await.is_ok();
+
+        let is_old = parts.is_empty();
+        let scripts = match is_old {
+            true => LazyScripts::of_old_page(&folder),
+            false => LazyScripts::from_parts(parts, showings.len() > 1, has_venues),
+        };
+        let ticket_files = [scripts.ticket, vec![SERVICE_WORKER.to_owned(), page.clone()]].concat();
+        let status = format!("{api}?compact=true");
+        let mut load_steps =
+            vec![vec![page], files, scripts.language, vec![status], vec![programme], scripts.programme];
+        if has_venues {
+            load_steps.extend([scripts.venues, vec![format!("{folder}{VENUE_STYLES}")]]);
+        }
+
+        Ok(Self {
+            address: address.clone(),
+            is_old,
+            has_programme,
+            has_venues,
+            load_steps,
+            seat_window: scripts.seat_window,
+            ticket_files,
+            api,
+            showings,
+        })
+    }
+
+    pub(crate) fn showing_count(&self) -> u32 {
+        u32::try_from(self.showings.len()).unwrap_or(u32::MAX)
+    }
+
+    /// Whether the visitor begins by choosing a cinema.
+    pub(crate) fn asks_for_venue(&self) -> bool {
+        self.has_programme && self.has_venues
+    }
+
+    /// The showing whose hall a first visit loads.
+    pub(crate) fn default_showing(&self) -> Option<u32> {
+        (self.is_old || !self.asks_for_venue()).then_some(0)
+    }
+
+    pub(crate) fn first_at_venue_of(&self, showing: u32) -> u32 {
+        let venue = &self.showing(showing).venue;
+        (0..showing).find(|other| self.showing(*other).venue == *venue).unwrap_or(showing)
+    }
+
+    pub(crate) fn have_same_plan(&self, one: u32, other: u32) -> bool {
+        self.showing(one).plan == self.showing(other).plan
+    }
+
+    pub(super) fn plan(&self, showing: u32) -> String {
+        format!("{}/plans/{}", self.api, self.showing(showing).plan)
+    }
+
+    pub(super) fn seats(&self, showing: u32) -> String {
+        format!("{}/showings/{}/seats", self.api, self.showing(showing).id)
+    }
+
+    pub(super) fn venues(&self) -> String {
+        format!("{}/venues", self.api)
+    }
+
+    pub(super) fn updates(&self, showing: Option<u32>) -> String {
+        let filter = showing.map(|showing| format!("&showing={}", self.showing(showing).id));
+        format!("{}/updates?compact=true{}", self.api, filter.unwrap_or_default())
+    }
+
+    /// The seats left on the programme's first screen: at the venue of a showing, or at all venues.
+    pub(super) fn seats_left(&self, at_venue_of: Option<u32>) -> String {
+        let venue = at_venue_of.map(|showing| &self.showing(showing).venue);
+        let listed = self.showings.iter().filter(|each| venue.is_none_or(|venue| each.venue == *venue));
+        let shown: Vec<&str> = listed.take(SHOWINGS_IN_VIEW).map(|each| each.id.as_str()).collect();
+        format!("{}/showings?seats_left=true&only={}", self.api, shown.join(","))
+    }
+
+    fn showing(&self, index: u32) -> &Showing {
+        &self.showings[index as usize]
+    }
+}
+
+async fn read_showings(
+    address: &Address,
+    path: &str,
+    ids: &[String],
+) -> Result<Vec<Showing>, RehearsalError> {
+    let Programme { showings } = serde_json::from_slice(&get(address, path).await?).unwrap_or_default();
+    let mut by_id: HashMap<_, _> = showings.into_iter().map(|each| (each.id.clone(), each)).collect();
+
+    ids.iter().map(|id| by_id.remove(id).ok_or_else(|| unavailable(path, "it lacks a showing"))).collect()
 }
 
 /// The files under `/web/` that the attributes of `html` name.

@@ -77,6 +77,11 @@ impl PageState {
             .unwrap_or((RequestKind::Status, NOT_SCHEDULED))
     }
 
+    pub(super) fn due_time(&self, kind: RequestKind) -> u64 {
+        let due_times = SCHEDULED_REQUEST_KINDS.into_iter().zip(self.due_times_ms);
+        due_times.filter(|(scheduled, _)| *scheduled == kind).map(|(_, at)| at).min().unwrap_or(NOT_SCHEDULED)
+    }
+
     pub(super) fn schedule(&mut self, kind: RequestKind, at: u64) {
         self.update_due_time(kind, |_| at);
     }

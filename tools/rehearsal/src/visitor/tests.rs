@@ -57,6 +57,7 @@ impl VisitorHarness {
             match self.next_action() {
                 NextAction::Send(kind) => return kind,
                 NextAction::SleepUntil(at) => self.now = at,
+                NextAction::Fetch(request) => panic!("only a whole visitor sends {request:?}"),
                 NextAction::Finished => {
                     panic!("expected a request, but the visitor finished with {:?}", self.visitor.outcome())
                 }

@@ -1,7 +1,6 @@
 //! The requests of a waiting visitor, on the same schedule as `web/waiting-room/`.
 //!
-//! Visitors that simulate a browser also load the page's files, the hall preview and the receipt keys. Those
-//! requests are in `browser/`.
+//! Whole visitors send further requests, which are in `whole.rs`.
 
 use usher_events::event::TicketState;
 
@@ -102,6 +101,8 @@ impl Visitor {
 
     /// Handles the opening's status, from a poll or a server-sent event.
     pub(crate) fn handle_status(&mut self, now: u64, response: &ResponseData) {
+        self.page.poll_after_ms = response.poll_after_ms.unwrap_or(self.page.poll_after_ms);
+        self.page.poll_within_ms = response.poll_within_ms.unwrap_or(self.page.poll_within_ms);
         if !matches!(self.phase, VisitorPhase::Queueing) {
             return;
         }
@@ -112,8 +113,6 @@ impl Visitor {
 
         let page = &mut self.page;
         page.serving_number = response.serving_number.unwrap_or(0);
-        page.poll_after_ms = response.poll_after_ms.unwrap_or(page.poll_after_ms);
-        page.poll_within_ms = response.poll_within_ms.unwrap_or(page.poll_within_ms);
         let is_first = page.opening_state.is_none();
         let is_new = page.opening_state != response.state;
         if is_new {
@@ -230,7 +229,7 @@ impl Visitor {
     }
 
     /// Stores the response's log position, so that later queries wait for it.
-    fn track_log_position(&mut self, response: &ResponseData) {
+    pub(super) fn track_log_position(&mut self, response: &ResponseData) {
         if response.as_of.is_some() {
             self.min_log_position.clone_from(&response.as_of);
         }
