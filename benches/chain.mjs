@@ -5,16 +5,14 @@
 //     PAGES_BINARY=target/release/usher compose/stack run -- node benches/chain.mjs roles
 
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { fileURLToPath } from "node:url";
 import { launchBrowser } from "../web/tests/support/index.mjs";
 import { ROUNDS, median, record } from "./chain/figures.mjs";
 import { measureJoins, measureOpenScreens, measureRequests, recordScreens } from "./chain/full-house.mjs";
 import { addYear, addYearOfShowings, daysRevenueSeconds, sellOrdinaryDay, tillMs } from "./chain/history.mjs";
 import { Installation, range, venueName } from "./chain/installation.mjs";
-import { sellOut } from "./chain/sale.mjs";
+import { buyAll, concertWishes } from "./chain/sale.mjs";
 import { SCREENS } from "./chain/screens.mjs";
-import { preparePostgres, resetStatements, slowestStatements, sql } from "./chain/servers.mjs";
+import { preparePostgres, sql } from "./chain/servers.mjs";
 
 const HAS_ROLES = process.argv[2] === "roles";
 const SMALL = 19;
@@ -66,43 +64,13 @@ async function measureWholeList(large) {
   record("The whole list of openings: added memory", after.megabytes - before.megabytes, "MB");
 }
 
-/** @returns {{perSecond: number, cpuMs: Record<string, number>} | null} */
-function sellOutWithRelease() {
-  const binary = process.env.USHER_BENCH_RELEASED;
-  if (!binary) return null;
-
-  const args = [fileURLToPath(new URL("chain/released-sale.mjs", import.meta.url)), process.argv[2], String(LARGE)];
-  const env = { ...process.env, PAGES_BINARY: binary };
-  return JSON.parse(
-    execFileSync(process.execPath, args, { env, encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] }),
-  );
-}
-
-/** @param {Installation} large @param {ReturnType<typeof sellOutWithRelease>} released */
-async function measureSale(large, released) {
-  await large.publishConcert();
-  if (HAS_ROLES) resetStatements();
-  const { purchases, perSecond, cpuMs } = await sellOut(large);
-  if (HAS_ROLES) console.log(slowestStatements());
-
-  const total = (/** @type {Record<string, number>} */ parts) => Object.values(parts).reduce((sum, it) => sum + it);
-  record("Purchases until the concert is sold out", perSecond, "/s", { baseline: released?.perSecond });
-  record(
-    "CPU time per purchase",
-    total(cpuMs),
-    "ms",
-    released ? { baseline: total(released.cpuMs), at_most: 0.85 } : {},
-  );
-  for (const [role, ms] of HAS_ROLES ? Object.entries(cpuMs) : [])
-    record(`Share of \`${role}\` in that`, ms, "ms", { baseline: released?.cpuMs[role] });
-  return purchases;
-}
-
-/** @param {Installation} large @param {ReturnType<typeof sellOutWithRelease>} released */
-async function measureFullHouse(large, released) {
+/** @param {Installation} large */
+async function measureFullHouse(large) {
   await sellOrdinaryDay(large);
   const revenueBefore = HAS_ROLES ? daysRevenueSeconds(large) : 0;
-  const purchases = await measureSale(large, released);
+  await large.publishConcert();
+  const purchases = await buyAll(large, concertWishes(range(LARGE)));
+  await large.catchUp();
   if (HAS_ROLES) {
     const what = "One day's revenue in SQL, with ten times the bookings on other days, against none";
     record(what, daysRevenueSeconds(large), "s", { baseline: revenueBefore, at_most: 1.5 });
@@ -124,7 +92,6 @@ async function measureFullHouse(large, released) {
 }
 
 try {
-  const released = sellOutWithRelease();
   const small = await start(SMALL, "small");
   const large = await start(LARGE, "large");
   await compareScreens(large, small);
@@ -139,7 +106,7 @@ try {
   await small.service.stop();
 
   await measureWholeList(large);
-  await measureFullHouse(large, released);
+  await measureFullHouse(large);
 } finally {
   await browser.close();
   await Promise.all(running.map(({ service }) => service.stop()));

@@ -1,12 +1,15 @@
 // @ts-check
 // Checks that the simulated visitors of `usher rehearse` send the same requests as the real waiting room page.
-// The onsale benchmark relies on that.
+// The benchmarks of the onsale and of whole buyers rely on that.
 //
-//     web/tests/run --install && PAGES_BINARY=target/dist/usher node benches/mix.mjs
+//     web/tests/run --install && PAGES_BINARY=target/dist/usher node benches/mix.mjs [SERVER_BINARY]
+//
+// With another release as the server, it checks that release's page, and so the baseline of `buyers`.
 //
 // Chromium and `usher rehearse` wait in the same opening, in real time, each behind a proxy that counts requests from
 // the lobby until after the draw. Event streams are refused, and all but one visitor stay in the queue. The proxies
 // lengthen the polling intervals, so that the time that a busy browser takes to respond matters little.
+// Then real and whole visitors buy, with the page's own intervals (buyers/compare.mjs).
 
 import assert from "node:assert/strict";
 import { text } from "node:stream/consumers";
@@ -24,6 +27,7 @@ import {
   newContext,
   waitForScene,
 } from "../web/tests/support/index.mjs";
+import { compareBuyers } from "./buyers/compare.mjs";
 
 const OPENING = "mix";
 const PAGE_COUNT = 6;
@@ -101,7 +105,7 @@ const countRequests = ({ requestLines }, openedIndex, kind) =>
     .slice(PERIODIC_KINDS.includes(kind) ? openedIndex : 0)
     .filter((requestLine) => REQUEST_KINDS[kind].test(requestLine)).length;
 
-const service = await Service.start();
+const service = await Service.start({}, { binary: process.argv[2] ?? BINARY });
 const [browser, rehearsalProxy] = [await launchBrowser(), await countingProxy(service.base, withLongLobby)];
 const disabledBehaviours = ["listen", "reload", "away", "leave", "no-show", "repeat", "cut"].map(
   (behaviour) => `--${behaviour}=0`,
@@ -170,6 +174,9 @@ try {
   );
   await closeContexts(...pages.map(({ context }) => context));
   pages.forEach((page) => page.close());
+  await rehearsalProcess.stop("SIGKILL");
+
+  if (!(await compareBuyers(browser, service))) process.exitCode = 1;
 } finally {
   await rehearsalProcess.stop("SIGKILL");
   rehearsalProxy.close();

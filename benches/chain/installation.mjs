@@ -21,6 +21,8 @@ export const SEATS_PER_ROW = 20;
 /** The opening that the benchmark sells out, with a hall of its own at every venue. */
 export const CONCERT = "national-live";
 export const SHOWINGS_PER_VENUE = 4;
+/** The keys that sign receipts and tickets, which only `serve` generates. */
+export const RECEIPT_KEYS = `[{id = "a", secret = "${"r".repeat(42)}A"}]`;
 
 export const range = (/** @type {number} */ count) => [...Array(count).keys()];
 /** Names a venue, and begins the ids of its openings. @param {number} index */
@@ -75,6 +77,26 @@ function weekOf(venue, week) {
   };
 }
 
+/** A concert that is on sale, and whose first showings begin within the hour. @param {number} venueCount */
+export function concert(venueCount) {
+  const venues = range(venueCount);
+  const showings = range(SHOWINGS_PER_VENUE).flatMap((slot) =>
+    venues.map((venue) => ({
+      ...showing(`${venueName(venue)}-${slot}`, venue, 8, 0.9 + 3 * slot),
+      plan: venueName(venue),
+    })),
+  );
+
+  return {
+    title: "Concert tonight",
+    opens_at: inHours(0),
+    closes_at: inHours(24),
+    policy: { capacity: 5_000, admissions_per_minute: null },
+    ...namedHalls(venues.map((venue) => [venueName(venue), "Hall 8"])),
+    showings,
+  };
+}
+
 /** Installations on the roles share the servers, so each needs its own database, topics and keys in Redis.
  * @param {string} name */
 function ownStores(name) {
@@ -86,8 +108,7 @@ function ownStores(name) {
     USHER_KAFKA__DEAD_LETTER_TOPIC: `${name}-dead`,
     USHER_KAFKA__GROUP: name,
     USHER_REDIS__PREFIX: name,
-    // Doors fetch the keys that verify tickets, which only `serve` generates.
-    USHER_RECEIPT__KEYS: `[{id = "a", secret = "${"r".repeat(42)}A"}]`,
+    USHER_RECEIPT__KEYS: RECEIPT_KEYS,
   };
 }
 
@@ -144,23 +165,8 @@ export class Installation {
     await pollOpening(this.service, "national", "/showings");
   }
 
-  /** Publishes a concert that is on sale, and whose first showings begin within the hour. */
   async publishConcert() {
-    const venues = range(this.venueCount);
-    const showings = range(SHOWINGS_PER_VENUE).flatMap((slot) =>
-      venues.map((venue) => ({
-        ...showing(`${venueName(venue)}-${slot}`, venue, 8, 0.9 + 3 * slot),
-        plan: venueName(venue),
-      })),
-    );
-    await this.service.operate("PUT", CONCERT, {
-      title: "Concert tonight",
-      opens_at: inHours(0),
-      closes_at: inHours(24),
-      policy: { capacity: 5_000, admissions_per_minute: null },
-      ...namedHalls(venues.map((venue) => [venueName(venue), "Hall 8"])),
-      showings,
-    });
+    await this.service.operate("PUT", CONCERT, concert(this.venueCount));
     await this.catchUp();
   }
 

@@ -76,25 +76,14 @@ export async function buyAll(chain, wishes) {
 export const seatPairs = () =>
   ROWS.flatMap((row) => range(SEATS_PER_ROW / 2).map((pair) => [1, 2].map((nth) => `${row}${2 * pair + nth}`)));
 
-/** Buys every seat of the concert, in random order. Its cost includes the time that the views need to catch up.
- * @param {Installation} chain */
-export async function sellOut(chain) {
+/** Every pair of seats of the concert at these venues, in random order. @param {number[]} venues */
+export function concertWishes(venues) {
   const random = seededRandom(1);
-  const showings = range(chain.venueCount).flatMap((venue) =>
-    range(SHOWINGS_PER_VENUE).map((slot) => `${venueName(venue)}-${slot}`),
-  );
-  const wishes = showings
+  const showings = venues.flatMap((venue) => range(SHOWINGS_PER_VENUE).map((slot) => `${venueName(venue)}-${slot}`));
+
+  return showings
     .flatMap((showing) =>
       seatPairs().map((seats) => ({ opening: CONCERT, showing, seats, order: random.below(2 ** 32) })),
     )
     .sort((a, b) => a.order - b.order);
-
-  const cpuUsed = chain.startCpuMeter();
-  const startedAt = performance.now();
-  const purchases = await buyAll(chain, wishes);
-  const perSecond = (wishes.length * 1_000) / (performance.now() - startedAt);
-  await chain.catchUp();
-
-  const cpuMs = Object.entries(cpuUsed()).map(([role, seconds]) => [role, (seconds * 1_000) / wishes.length]);
-  return { purchases, perSecond, cpuMs: /** @type {Record<string, number>} */ (Object.fromEntries(cpuMs)) };
 }

@@ -42,10 +42,10 @@ export async function freePort() {
 const surroundings = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("USHER_")));
 
 /** Runs a role of usher until it listens; `migrate` until it ends. */
-async function run(role, settings, port) {
+async function run(binary, role, settings, port) {
   port ??= await freePort();
   const env = { ...surroundings, USHER_HTTP__LISTEN: `127.0.0.1:${port}`, USHER_AUTH__OPERATOR_KEY: KEY, ...settings };
-  const child = spawn(BINARY, [role], { env, stdio: ["ignore", "ignore", "pipe"] });
+  const child = spawn(binary, [role], { env, stdio: ["ignore", "ignore", "pipe"] });
   let log = "";
   await new Promise((done, failed) => {
     child.stderr.on("data", (data) => {
@@ -58,7 +58,7 @@ async function run(role, settings, port) {
   const base = `http://127.0.0.1:${port}`;
   // Who listens still reads its log, and refuses commands until it has.
   while (role !== "migrate" && !(await fetch(`${base}/health/ready`)).ok) await new Promise((done) => setTimeout(done, 20));
-  return { role, base, child, log: () => log, again: () => run(role, settings, port) };
+  return { role, base, child, log: () => log, again: () => run(binary, role, settings, port) };
 }
 
 /** Waits until two `command` instances own half of the 16 partitions each, after which no owner changes. */
@@ -125,20 +125,20 @@ export class Service {
   #parts = [];
   #proxy = null;
 
-  static async start(settings = {}) {
+  static async start(settings = {}, { binary = BINARY } = {}) {
     const service = new Service();
     service.dir = mkdtempSync(join(tmpdir(), "usher-pages-"));
     const own = { USHER_DATA__DIR: service.dir, USHER_AUTH__MERCHANT_KEY: MERCHANT_KEY, ...service.frontend.settings(service.dir) };
     const port = await freePort();
     service.base = `http://127.0.0.1:${port}`;
     service.commands = [service.base];
-    service.#parts.push(await run("serve", { ...own, ...settingsAt(service.base, settings) }, port));
+    service.#parts.push(await run(binary, "serve", { ...own, ...settingsAt(service.base, settings) }, port));
     return service;
   }
 
   /** The roles over the servers of `compose/stack run`, behind a proxy that
    * tells commands from queries as the one in docs/operate/proxy.md does. */
-  static async startRoles(more = {}, { hasTwoCommands = false } = {}) {
+  static async startRoles(more = {}, { hasTwoCommands = false, binary = BINARY, querySettings = {} } = {}) {
     const service = new Service();
     const servers = ["USHER_KAFKA__BROKERS", "USHER_REDIS__URL", "USHER_POSTGRES__URL"].map((name) => [name, process.env[name]]);
     const ring = (secret) => `[{id = "a", secret = "${secret.repeat(42)}A"}]`;
@@ -150,10 +150,10 @@ export class Service {
     const settings = { ...Object.fromEntries(servers), ...keys, ...settingsAt(service.base, more) };
     // A failed start must not keep the tests' process alive.
     service.#proxy.unref();
-    await run("migrate", settings);
+    await run(binary, "migrate", settings);
     const roles = ["query", "projector", "command", ...hasTwoCommands ? ["command"] : []];
     service.dir = mkdtempSync(join(tmpdir(), "usher-pages-"));
-    service.#parts = await Promise.all(roles.map((role, at) => run(role, { ...settings, USHER_DATA__DIR: join(service.dir, `${at}`) })));
+    service.#parts = await Promise.all(roles.map((role, at) => run(binary, role, { ...settings, ...(role === "query" && querySettings), USHER_DATA__DIR: join(service.dir, `${at}`) })));
     service.commands = service.#parts.slice(2).map(({ base }) => base);
     if (hasTwoCommands) await shared(service.#parts.slice(2));
     return service;

@@ -52,6 +52,11 @@ export class Subprocess {
     );
   }
 
+  /** Resolves to the exit code. */
+  get exited() {
+    return this.#exitCode;
+  }
+
   /** Sends `signal`, waits for the process to exit, and returns its exit code. @param {NodeJS.Signals} [signal] */
   stop(signal) {
     this.#child.kill(signal);
