@@ -17,8 +17,8 @@ const LATE_PAYMENT_POLLED_FOR_MS = 600_000;
  */
 
 export class HoldSchedule {
-  /** The visit's deadline at the last poll. @type {string | undefined} */
-  #leaveBy;
+  /** The visit's deadline at the last poll. */
+  #leaveBy = NaN;
   #lastReviewAt = Date.now();
 
   /**
@@ -75,13 +75,14 @@ export class HoldSchedule {
    * @returns {HoldRecord[]}
    */
   startPoll(status, visit, isTicketPolled = false) {
-    const movedLeaveBy = visit?.leave_by === this.#leaveBy ? NaN : Date.parse(visit?.leave_by ?? "");
-    this.#leaveBy = visit?.leave_by;
+    const leaveBy = Date.parse(visit?.leave_by ?? "");
+    const isPostponed = leaveBy > this.#leaveBy;
+    this.#leaveBy = leaveBy;
 
     return this.holds.all.filter((hold) => {
       const isLive = Boolean(visit) && hold.state === "live";
       // An outage or the shop has postponed the visit's deadline, and probably the hold's.
-      if (isLive && movedLeaveBy > Date.parse(hold.expiresAt)) return true;
+      if (isLive && isPostponed && leaveBy > Date.parse(hold.expiresAt)) return true;
 
       const intervalMs = isLive ? this.#liveIntervalMs(hold, status, isTicketPolled) : this.#otherIntervalMs(hold);
       return Date.now() - (hold.checkedAt ?? 0) > intervalMs;
