@@ -142,6 +142,9 @@ async function measureWholeBuyers(idle) {
   compare(`Requests that reach usher per ${buyer}`, "requests", rounds, perBuyer("requests"), 0.6);
   if (HAS_ROLES)
     compare(`Postgres statements for the reads of a ${buyer}`, "statements", rounds, perBuyer("statements"), 0.25);
+  const failures = (/** @type {{seconds: {failures: number}[]}} */ { seconds }) =>
+    seconds.reduce((sum, second) => sum + second.failures, 0);
+  compare("Failed requests of those buyers", "requests", reports, failures, 0);
   compare(
     "Buyers who were refused an event stream",
     "%",
