@@ -276,6 +276,13 @@ impl ScriptedSale {
         self.submit(staff(), Command::RecordPayment { booking, amount });
     }
 
+    /// Repairs the hash chain after a test has edited the log, so that the sale can continue.
+    pub fn rechain(&mut self) {
+        rechain(&mut self.log);
+        let last = self.log.iter().rfind(|stored| stored.record.key.is_some());
+        self.chain_head = last.map_or(self.chain_head, |stored| stored.record.headers.chain);
+    }
+
     /// Marks visitors who were away as present.
     pub fn mark_returned(&mut self, tickets: &[Ticket]) {
         let indexes = tickets.iter().filter_map(|ticket| self.opening.queue().index_of(ticket)).collect();

@@ -26,8 +26,10 @@ async fn app_with_sales() -> TestApp {
 }
 
 fn till_with(won: u64) -> Value {
+    let part = |won| json!({"taken": money_in_krw(won), "paid_out": money_in_krw(0)});
     json!([{"day": "2027-01-15", "venue": null, "payment_place": "venue",
-            "taken": money_in_krw(won), "paid_out": money_in_krw(0)}])
+            "taken": money_in_krw(won), "paid_out": money_in_krw(0),
+            "by_method": {"cash": part(0), "card": part(0), "other": part(0), "not_stated": part(won)}}])
 }
 
 #[tokio::test]

@@ -40,8 +40,8 @@ pub(crate) async fn project_analytics(database: &PostgresDatabase, log: &[Stored
     let views = view_names(database).await;
     let later: [(_, &dyn Store); 3] = [
         ("venue_demand_v1", &PostgresDemand::new(pool())),
-        ("till_v1", &PostgresTill::new(pool())),
-        ("till_by_key_v1", &PostgresDirectory::new(pool())),
+        ("till_v2", &PostgresTill::new(pool())),
+        ("till_by_key_v2", &PostgresDirectory::new(pool())),
     ];
     let later =
         later.into_iter().filter(|(view, _)| views.iter().any(|it| it == view)).map(|(_, store)| store);

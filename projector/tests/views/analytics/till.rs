@@ -16,14 +16,14 @@ use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::booking::{BookingReader, RefundFilter};
 use usher_projector::checkpoints::{MIGRATIONS, migrate};
-use usher_projector::internal::{PostgresTill, refund_payment_place};
+use usher_projector::internal::{BatchMetadata, PostgresTill, refund_payment_place};
 use usher_projector::page::Paging;
 use usher_projector::store::Store;
 use usher_projector::validation::validate_records;
 use usher_testing::seed_count;
 use usher_testing::simulated_sale::{opening, staff};
 
-use self::cinema::{Cinema, Seller};
+use self::cinema::{Cinema, METHODS, Seller};
 use crate::analytics::booked_seats::database_with;
 use crate::analytics::numbers::{
     assert_export_matches_views, export_source, project_analytics, query_json_rows,
@@ -38,7 +38,10 @@ pub(crate) async fn catch_up(store: &dyn Store, log: &[StoredRecord]) {
     let checkpoint = store.checkpoint(0).await.unwrap();
     let new = &log[usize::try_from(checkpoint.position).unwrap()..];
     if !new.is_empty() {
-        store.apply(&validate_records(0, checkpoint, new).batch).await.unwrap();
+        store
+            .apply_with_metadata(&validate_records(0, checkpoint, new).batch, BatchMetadata::new(new))
+            .await
+            .unwrap();
     }
 }
 
@@ -60,11 +63,26 @@ async fn till_in_view(view: &dyn BookingReader, opening: OpeningId) -> Value {
 }
 
 async fn till_in_sql(database: &PostgresDatabase) -> Value {
-    let query = "SELECT business_day AS day, venue, payment_place,
-                        jsonb_build_object('amount', taken, 'currency', currency) AS taken,
-                        jsonb_build_object('amount', paid_out, 'currency', currency) AS paid_out
-                 FROM analytics.till_v1 ORDER BY 1, 2 NULLS FIRST, 3";
-    query_json_rows(database, query).await.into()
+    let query = "SELECT * FROM analytics.till_v2 ORDER BY business_day, venue NULLS FIRST, payment_place";
+    let to_line = |row: Value| {
+        let amounts = |prefix: &str| {
+            let money = |name| json!({"amount": row[format!("{prefix}{name}")], "currency": row["currency"]});
+            json!({"taken": money("taken"), "paid_out": money("paid_out")})
+        };
+
+        let mut line = amounts("");
+        for (field, column) in
+            [("day", "business_day"), ("venue", "venue"), ("payment_place", "payment_place")]
+        {
+            line[field] = row[column].clone();
+        }
+        for method in METHODS.into_iter().filter(|method| !row[format!("{method}_taken")].is_null()) {
+            line["by_method"][method] = amounts(&format!("{method}_"));
+        }
+        line
+    };
+
+    query_json_rows(database, query).await.into_iter().map(to_line).collect()
 }
 
 fn till_in_audit_report(log: &[StoredRecord]) -> Value {
@@ -125,7 +143,7 @@ async fn on_random_histories_every_output_equals_the_drawer_and_a_day_that_is_ov
         assert_eq!(till_in_sql(&database).await, drawer, "SQL after a replay, seed {seed}");
         let source = export_source(log);
         let tables =
-            source.tables().filter(|table| ["till_v1", "till_by_key_v1", "refunds_v2"].contains(&table.name));
+            source.tables().filter(|table| table.name.starts_with("till_") || table.name == "refunds_v2");
         assert_export_matches_views(&database, tables, &format!("seed {seed}")).await;
 
         catch_up(&postgres, log).await;
@@ -163,6 +181,24 @@ async fn after_an_upgrade_the_till_has_the_days_before_it() {
     assert_eq!(position, [json!({"as_of": "0.0"})], "the new views must show that they are not filled yet");
     catch_up(&PostgresTill::new(database.pool.clone()), &cinema.sale.log).await;
     assert_eq!(till_in_sql(&database).await, cinema.drawer());
+    database.remove().await;
+}
+
+#[tokio::test]
+async fn money_that_an_older_projector_added_counts_as_not_stated() {
+    let mut cinema = Cinema::new(0);
+    cinema.sell(Seller::Staff, 1);
+    let database = PostgresDatabase::new().await;
+    catch_up(&PostgresTill::new(database.pool.clone()), &cinema.sale.log).await;
+
+    sqlx::query("UPDATE analytics.till SET taken = taken + 500").execute(&database.pool).await.unwrap();
+
+    let mut expected = cinema.drawer();
+    for amount in ["/0/taken/amount", "/0/by_method/not_stated/taken/amount"] {
+        let amount = expected.pointer_mut(amount).unwrap();
+        *amount = json!(amount.as_u64().unwrap() + 500);
+    }
+    assert_eq!(till_in_view(&PostgresBookings::new(database.pool.clone()), opening()).await, expected);
     database.remove().await;
 }
 

@@ -24,18 +24,21 @@ const LAST_MIGRATION_BEFORE_REFUND_CAUSES: i64 = 26;
 const LAST_MIGRATION_BEFORE_BOOKED_SEATS: i64 = 27;
 const VENUE_PAYMENTS_MIGRATION: i64 = 30;
 const PAYMENT_TIMES_MIGRATION: i64 = 34;
+const PAYMENT_METHODS_MIGRATION: i64 = 48;
 pub(crate) const LAST_MIGRATION_BEFORE_INDEXES: i64 = 42;
 
 /// Applies only the migrations that add the tables of venue payments, so that the current projections can write to a database with an older
 /// schema.
 pub(crate) async fn add_venue_payment_tables(database: &PostgresDatabase) {
     for version in [VENUE_PAYMENTS_MIGRATION, PAYMENT_TIMES_MIGRATION] {
-        let migration = MIGRATIONS.iter().find(|it| it.version == version).unwrap();
-        sqlx::raw_sql(AssertSqlSafe(migration.sql.as_str().to_owned()))
-            .execute(&database.pool)
-            .await
-            .unwrap();
+        apply_early(database, version).await;
     }
+}
+
+/// Applies one migration without those before it, and without recording it.
+async fn apply_early(database: &PostgresDatabase, version: i64) {
+    let migration = MIGRATIONS.iter().find(|it| it.version == version).unwrap();
+    sqlx::raw_sql(AssertSqlSafe(migration.sql.as_str().to_owned())).execute(&database.pool).await.unwrap();
 }
 
 pub(crate) async fn database_migrated_to(version: i64) -> PostgresDatabase {
@@ -69,6 +72,9 @@ async fn rewritten_views_return_the_same_rows_as_before() {
 async fn views_that_start_from_the_showings_return_the_same_rows_as_before() {
     let before = database_migrated_to(LAST_MIGRATION_BEFORE_INDEXES).await;
     let after = PostgresDatabase::new().await;
+
+    // The till's projection supplies the films, and writes the columns of this migration.
+    apply_early(&before, PAYMENT_METHODS_MIGRATION).await;
 
     let logs = [random_log(5), random_log(11), random_log(23), pay_at_venue_sale().0.log];
     for log in logs.into_iter().chain([sale_with_a_reinstated_showing().log]) {

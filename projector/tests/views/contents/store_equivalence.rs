@@ -258,6 +258,8 @@ fn postgres_booking_view_matches_memory_for_random_histories() {
             let questions = QuerySet::for_history(&facts);
             let expected = questions.query_booking_view(&memory).await;
             assert_same_results("Postgres", &questions.query_booking_view(&postgres).await, &expected);
+            let expected = questions.query_scoped_lists(&memory).await;
+            assert_same_results("Postgres", &questions.query_scoped_lists(&postgres).await, &expected);
             fixture.remove().await;
         });
         Ok(())

@@ -6,8 +6,9 @@ use usher_events::event::Event;
 use usher_events::ids::{BookingId, HoldId, OpeningId, PaymentReference, PlanName, ShowingId, Ticket};
 use usher_events::plan::Showing;
 use usher_events::states::BookingState;
-use usher_projector::booking::{BookingFilter, BookingReader, SeatCounts};
+use usher_projector::booking::{BookingFilter, BookingReader, HoldFilter, RefundFilter, SeatCounts};
 use usher_projector::history::HistoryReader;
+use usher_projector::internal::BookingOrder;
 use usher_projector::page::Paging;
 use usher_projector::queue::{DrawList, QueueReader};
 
@@ -114,6 +115,15 @@ impl QuerySet {
         lines
     }
 
+    /// Returns the lists in orders that depend on times and offsets, which rows of the first releases lack.
+    pub(crate) async fn query_scoped_lists(&self, view: &dyn BookingReader) -> Vec<String> {
+        let mut lines = Vec::new();
+        for (opening, ids) in &self.0 {
+            Self::query_scoped_lists_of(view, opening, &ids.showings, &mut lines).await;
+        }
+        lines
+    }
+
     /// Returns each ticket's history, one per line.
     pub(crate) async fn query_history(&self, view: &dyn HistoryReader) -> Vec<String> {
         let mut lines = Vec::new();
@@ -146,6 +156,39 @@ impl QuerySet {
                 view.bookings(opening, PARTITION, &filter, Paging::first(1_000)).await
             ));
         }
+    }
+
+    /// Lists the rows of every other showing: bookings newest first in pages of two, and all lists in order of change.
+    async fn query_scoped_lists_of(
+        view: &dyn BookingReader,
+        opening: &OpeningId,
+        showings: &BTreeSet<ShowingId>,
+        lines: &mut Vec<String>,
+    ) {
+        let lists = view.scoped_lists().unwrap();
+        let showings = BTreeSet::from_iter(showings.iter().step_by(2).cloned());
+        let filter = BookingFilter::default();
+        let bookings =
+            |order, paging| lists.booking_page(opening, PARTITION, Some(&showings), &filter, order, paging);
+
+        let mut paging = Paging::first(2);
+        loop {
+            let page = bookings(BookingOrder::Newest, paging).await.unwrap();
+            lines.push(format!("{opening} newest {page:?}"));
+            let Some(last) = page.value.rows.get(1) else { break };
+            paging.behind = Some(last.booking);
+        }
+
+        fn by_change<Id>() -> Paging<Id> {
+            Paging { changed_from: Some(0), ..Paging::first(1_000) }
+        }
+        let holds =
+            lists.hold_page(opening, PARTITION, Some(&showings), &HoldFilter::default(), by_change()).await;
+        let refunds = lists
+            .refund_page(opening, PARTITION, Some(&showings), &RefundFilter::default(), by_change())
+            .await;
+        lines.push(format!("{opening} changed {:?}", bookings(BookingOrder::Id, by_change()).await.unwrap()));
+        lines.push(format!("{opening} changed {:?} {:?}", holds.unwrap(), refunds.unwrap()));
     }
 
     async fn query_seats(

@@ -8,7 +8,9 @@ use rand::{Rng, SeedableRng};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, RefundId, SeatId, ShowingId, Ticket};
+use usher_events::metadata::Metadata;
 use usher_events::time::Timestamp;
+use usher_log::internal::described_value;
 use usher_opening::{Command, ShowingPatch};
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, seats, shop, staff};
 
@@ -18,6 +20,11 @@ const VENUES: [(Option<&str>, Option<&str>, i64); 3] = [
     (Some("Gangnam"), Some("Asia/Seoul"), 9),
     (Some("Waikiki"), Some("Pacific/Honolulu"), -10),
 ];
+
+pub(super) const METHODS: [&str; 4] = ["cash", "card", "other", "not_stated"];
+
+/// The won taken and paid out with each of [`METHODS`].
+type Counted = [[u64; 2]; METHODS.len()];
 
 #[derive(Debug, Clone, Copy, PartialEq, Deserialize)]
 #[serde(rename_all = "lowercase")]
@@ -43,8 +50,9 @@ pub(crate) struct Cinema {
     /// Where each refund's payment was made.
     pub(super) refund_places: BTreeMap<String, &'static str>,
     rng: StdRng,
-    /// The won taken and paid out, by day, venue and place.
-    drawer: BTreeMap<(String, Option<&'static str>, &'static str), [u64; 2]>,
+    /// The money by day, venue and place.
+    drawer: BTreeMap<(String, Option<&'static str>, &'static str), Counted>,
+    payments: usize,
     purchases: Vec<Purchase>,
     owed: Vec<(RefundId, u64)>,
     free_seats: Vec<SeatId>,
@@ -75,6 +83,7 @@ impl Cinema {
             refund_places: BTreeMap::new(),
             rng: StdRng::seed_from_u64(seed),
             drawer: BTreeMap::new(),
+            payments: 0,
             purchases: Vec::new(),
             owed: Vec::new(),
             free_seats: seats("A1 A2 A3 A4 A5"),
@@ -86,9 +95,15 @@ impl Cinema {
 
     /// Returns the drawer in the form of the API's `till`.
     pub(super) fn drawer(&self) -> Value {
-        let won = |amount: &u64| json!({"amount": amount, "currency": "KRW"});
-        let lines = self.drawer.iter().map(|((day, venue, place), [taken, paid_out])| {
-            json!({"day": day, "venue": venue, "payment_place": place, "taken": won(taken), "paid_out": won(paid_out)})
+        let won = |amount: u64| json!({"amount": amount, "currency": "KRW"});
+        let lines = self.drawer.iter().map(|((day, venue, place), counted)| {
+            let [taken, paid_out] = [0, 1].map(|side| won(counted.iter().map(|part| part[side]).sum()));
+            let mut line = json!({"day": day, "venue": venue, "payment_place": place, "taken": taken, "paid_out": paid_out});
+
+            for (method, [taken, paid_out]) in METHODS.iter().zip(*counted).filter(|_| *place == "venue") {
+                line["by_method"][method] = json!({"taken": won(taken), "paid_out": won(paid_out)});
+            }
+            line
         });
         lines.collect()
     }
@@ -123,9 +138,19 @@ impl Cinema {
         self.sale.advance_to(self.sale.now.ms_since(OPENS_AT) / 1_000 + seconds);
     }
 
+    /// Counts the money of the last record. Staff state each of the methods in turn, and nobody else states any.
     fn count(&mut self, place: &'static str, taken: u64, paid_out: u64) {
+        let record = &mut self.sale.log.last_mut().unwrap().record;
+        let is_by_staff = record.headers.actor.starts_with("operator:");
+        let method = if is_by_staff { self.payments % METHODS.len() } else { METHODS.len() - 1 };
+        self.payments += usize::from(is_by_staff);
+
+        let stated = Metadata::from_members([("method", METHODS[method])]);
+        record.value = described_value(record.event().unwrap(), &stated).unwrap();
+        self.sale.rechain();
+
         let (venue, _, hours) = VENUES[self.venue];
-        let sums = self.drawer.entry((day_at(self.sale.now, hours), venue, place)).or_default();
+        let sums = &mut self.drawer.entry((day_at(self.sale.now, hours), venue, place)).or_default()[method];
         sums[0] += taken;
         sums[1] += paid_out;
     }
