@@ -13,4 +13,5 @@ pub(crate) mod speed_up;
 pub(crate) mod staff;
 pub(crate) mod turns;
 pub(crate) mod updates;
+pub(crate) mod venue_keys;
 pub(crate) mod webhooks;

@@ -6,10 +6,13 @@ use std::time::Duration;
 
 use reqwest::Method;
 use serde_json::json;
-use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait, binary, succeeds, until};
+use usher_testing::{
+    ApiClient, OPERATOR_KEY, Process, Visitor, Wait, binary, send_validated, succeeds, until,
+};
 use uuid::Uuid;
 
 use crate::failures::outages::wait_for_component_error;
+use crate::selling::embedded::environment;
 use crate::support::crowd::VisitorLoad;
 use crate::support::roles::RoleProcesses;
 use crate::support::sale::{STATED_VENUE, Sale, fill_lobbies, latest_takeovers, opening_per_partition};
@@ -208,6 +211,45 @@ async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_bf73471c(
 async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_96cd86d9() {
     let _permit = machine::exclusive_permit().await;
     upgrade_and_roll_back_during_a_sale(&released_binary(&["96cd86d9", "release"]), "0.8.0").await;
+}
+
+/// The old release must also keep the entry when it rewrites the key register, or the key would lose its restriction.
+#[tokio::test]
+#[ignore = "trial: needs the binary of release 96cd86d9"]
+async fn after_a_rollback_to_release_96cd86d9_a_venues_key_is_refused_in_a_shared_opening() {
+    let _permit = machine::light_permit().await;
+    let old = released_binary(&["96cd86d9", "release"]);
+    let dir = tempfile::tempdir().unwrap();
+    let mut usher = Process::start(&["serve"], &environment(&dir));
+    usher.ready().await;
+    let [own, shared] = ["jeju-w1", "national-lights"].map(|opening| ApiClient {
+        calls_older_release: true,
+        ..ApiClient::new(vec![usher.url()], usher.url(), opening)
+    });
+
+    for api in [&own, &shared] {
+        api.schedule(5, 5).await;
+        assert_eq!(api.patch("/showings/evening", OPERATOR_KEY, json!({"venue": "Jeju"})).await.status, 200);
+    }
+    let create_key = async |name: &str, prefixes: &[&str]| {
+        let request = own.client.post(format!("{}/v1/keys", own.query)).bearer_auth(OPERATOR_KEY);
+        let wanted = json!({"name": name, "role": "box-office", "prefixes": prefixes});
+        send_validated(request.json(&wanted)).await.1["key"].as_str().unwrap().to_owned()
+    };
+    let key = create_key("jeju-box-office", &["jeju-", "national-@Jeju"]).await;
+
+    for (name, program, in_shared) in [("old", old.as_str(), 403), ("new", binary(), 200)] {
+        usher.replace_with(program).await;
+        usher.ready().await;
+        create_key(name, &[]).await;
+
+        for (api, status) in [(&own, 200), (&shared, in_shared)] {
+            let block = json!({"block": ["S1"], "reason": "broken"});
+            assert_eq!(api.patch("/showings/evening/seats", &key, block).await.status, status, "{name}");
+            assert_eq!(api.query("/bookings", &key).await.status, status, "{name}");
+        }
+        assert_eq!(shared.query("/report", &key).await.status, 403, "{name}");
+    }
 }
 
 /// Gives each of the sale's openings a showing at the venue that its visitors state.
