@@ -184,7 +184,7 @@ impl HallChangeLog {
     }
 
     /// The showings whose seats changed after `position`.
-    fn showings_changed_since(&self, position: Offset) -> Vec<ShowingId> {
+    pub(crate) fn showings_changed_since(&self, position: Offset) -> Vec<ShowingId> {
         let seats = self.seat_changes.read();
         let newer = seats.by_position.iter().rev().take_while(|(at, _)| *at > position);
         newer.map(|(_, showing)| showing.clone()).collect()

@@ -11,6 +11,7 @@ use usher_events::ids::{OpeningId, ShowingId};
 use usher_http::as_of::AsOf;
 use usher_http::problem::Problem;
 use usher_log::Partition;
+use usher_log::record::Offset;
 
 use super::hub::Topic;
 use super::stream::{EventStream, InitialState, SeatBaseline, StatusUpdate};
@@ -23,7 +24,7 @@ use crate::views::cache::Freshness;
 const MIN_STATUS_INTERVAL: Duration = Duration::from_secs(1);
 /// Minimum time between two reads of the views, and thus between seat events.
 const MIN_READ_INTERVAL: Duration = Duration::from_millis(100);
-/// How often the views are polled when no change notification arrives.
+/// How often all streams are checked, even without a change notification.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Rate limiter for checking the views for changes: whether a check is pending, and when it may run.
@@ -102,6 +103,8 @@ impl Broadcaster {
         let mut status = ThrottledCheck::with_delay(MIN_STATUS_INTERVAL);
         let mut seats = ThrottledCheck::with_delay(MIN_READ_INTERVAL);
         let mut poll_at = Instant::now() + POLL_INTERVAL;
+        // The booking view's position before all showings were last checked; `None` if that is due again.
+        let mut all_checked_at = None;
         loop {
             let wake_at = status.wake_time(poll_at).min(seats.wake_time(poll_at)).min(poll_at);
             let notified = tokio::select! {
@@ -115,16 +118,22 @@ impl Broadcaster {
                 return state.update_streams.close_streams(&self.opening);
             }
 
-            if notified || Instant::now() >= poll_at {
-                (status.is_pending, seats.is_pending) = (true, true);
+            let is_poll = Instant::now() >= poll_at;
+            if is_poll {
                 poll_at = Instant::now() + POLL_INTERVAL;
+                all_checked_at = None;
+            }
+            if notified || is_poll {
+                (status.is_pending, seats.is_pending) = (true, true);
             }
             if !self.reset_streams_if_rebuilt(&state, &mut epoch).await {
                 (status.is_pending, seats.is_pending) = (false, false);
             }
 
             if seats.is_due() {
-                self.publish_seats(&state).await;
+                let booking_position = state.rebuild_guard.booking_position(self.partition);
+                self.publish_seats(&state, all_checked_at).await;
+                all_checked_at = all_checked_at.or(booking_position);
                 seats = ThrottledCheck::with_delay(MIN_READ_INTERVAL);
             }
             if status.is_due() {
@@ -136,7 +145,7 @@ impl Broadcaster {
                 });
             }
 
-            if !state.update_streams.heartbeat_and_prune(&self.opening) {
+            if is_poll && !state.update_streams.heartbeat_and_prune(&self.opening) {
                 return;
             }
         }
@@ -186,19 +195,24 @@ impl Broadcaster {
         published
     }
 
-    /// Publishes seat changes for the subscribed showings, reading only those with a recorded change.
-    async fn publish_seats(&self, state: &QueryState) {
-        let streams = state.update_streams.streams(&self.opening);
-        let watched =
-            streams.iter().filter_map(|(topic, stream)| Some((topic, topic.showing.as_ref()?, stream)));
-        let watched: Vec<_> = watched.collect();
-        if watched.is_empty() {
+    /// Publishes seat changes for the subscribed showings, reading only those with a recorded change. A national sale has
+    /// hundreds of streams, so those whose showing is unchanged since `all_checked_at` are not even visited.
+    async fn publish_seats(&self, state: &QueryState, all_checked_at: Option<Offset>) {
+        if !state.update_streams.has_seat_streams(&self.opening) {
             return;
         }
 
         let change_log =
             state.hall_change_log(&self.opening, self.partition, Freshness::latest(0)).await.ok();
-        for (topic, showing, stream) in watched {
+        let streams = match change_log.as_ref().zip(all_checked_at) {
+            Some((change_log, at)) if change_log.value.is_list_unchanged_since(at) => {
+                state.update_streams.seat_streams(&self.opening, &change_log.value.showings_changed_since(at))
+            }
+            _ => state.update_streams.streams(&self.opening),
+        };
+
+        for (topic, stream) in &streams {
+            let Some(showing) = &topic.showing else { continue };
             let is_unchanged_since = |at| {
                 change_log
                     .as_ref()

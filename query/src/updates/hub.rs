@@ -110,6 +110,29 @@ impl StreamHub {
         streams.map(|(topic, stream)| (topic.clone(), Arc::clone(stream))).collect()
     }
 
+    /// Like [`Self::streams`], for those that carry the seats of one of `showings`.
+    pub(super) fn seat_streams(
+        &self,
+        opening: &OpeningId,
+        showings: &[ShowingId],
+    ) -> Vec<(Topic, Arc<EventStream>)> {
+        let all = self.streams_by_opening.lock();
+        let Some(watched) = all.get(opening) else { return Vec::new() };
+
+        let topics = |showing: &ShowingId| {
+            [false, true].map(|compact| Topic { showing: Some(showing.clone()), compact })
+        };
+        let with_stream =
+            |topic: Topic| watched.streams.get(&topic).map(|stream| (topic, Arc::clone(stream)));
+        showings.iter().flat_map(topics).filter_map(with_stream).collect()
+    }
+
+    /// Whether any stream of `opening` carries a showing's seats.
+    pub(super) fn has_seat_streams(&self, opening: &OpeningId) -> bool {
+        let all = self.streams_by_opening.lock();
+        all.get(opening).is_some_and(|watched| watched.streams.keys().any(|topic| topic.showing.is_some()))
+    }
+
     /// Sends keep-alives on idle streams of `opening`, and removes streams without recent subscribers.
     /// Returns whether any remain; later subscribers create new ones.
     pub(super) fn heartbeat_and_prune(&self, opening: &OpeningId) -> bool {
