@@ -3,7 +3,7 @@
 
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { forward, listen, waitForState } from "../../web/tests/support/index.mjs";
+import { forward, listen, serviceAt, waitForState } from "../../web/tests/support/index.mjs";
 import { concert, range } from "../chain/installation.mjs";
 import { Fan } from "./fan.mjs";
 import { Rehearsal, WAITS_S } from "./rehearsal.mjs";
@@ -82,7 +82,7 @@ async function realBuyer(browser, service, scenario) {
   const hold = await fan.hold();
   const shown = await fan.watchForTicket();
   await wait(WAITS_S.paying);
-  await service.settle(opening, hold);
+  await serviceAt(proxy.base).settle(opening, hold);
   await shown();
   await sleep(WAITS_S.ticket * 1_000);
 

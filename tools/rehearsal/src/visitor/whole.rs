@@ -23,6 +23,8 @@ const PAYING_TICKET_POLL_MS: u64 = 1_800;
 const EVENT_DELAY_MS: u64 = 200;
 /// A page does not ask for missed turns this soon after its join.
 const MIN_TURN_MS: u64 = 5_000;
+/// How often the order of its responses makes the old page repeat further reads after a booking, as recorded in Chromium.
+const OLD_PAGE_RACE_PERCENT: f64 = 33.0;
 
 #[derive(Debug, Clone, Copy)]
 enum Poll {
@@ -355,7 +357,10 @@ impl Visitor {
             page.steps.push_back(NextAction::Send(RequestKind::Place));
         }
 
-        self.send_poll(now, Poll::Venues);
+        if has_venues {
+            self.send_poll(now, Poll::Venues);
+            self.send_poll(now, Poll::SeatsLeft);
+        }
         if has_venues && (is_old || !self.receives_events) {
             self.send_poll(now, Poll::Seats);
         }
@@ -380,7 +385,7 @@ impl Visitor {
             self.schedule_ticket_poll(now, INSIDE_TICKET_POLL_MS);
         }
         self.send_poll(now, Poll::SeatsLeft);
-        if !self.receives_events {
+        if is_old || !self.receives_events {
             self.send_poll(now, Poll::Seats);
         }
     }
@@ -443,6 +448,9 @@ impl Visitor {
         page.steps.push_back(NextAction::Send(RequestKind::Place));
         if page.urls.is_old {
             page.read(&[OwnRead::History, OwnRead::Booking]);
+            if self.rng.chance(OLD_PAGE_RACE_PERCENT) {
+                page.read(&[OwnRead::DoorCode, OwnRead::TicketDetails]);
+            }
         }
 
         page.selected = None;
