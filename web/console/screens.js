@@ -24,6 +24,7 @@ import { ko } from "./shell/messages/shell.ko.js";
  * @typedef {object} Screen
  * @property {[string, string]} name In English and in Korean
  * @property {string} right The permission that a key needs to open the screen
+ * @property {boolean} [needsWholeOpening] Whether a key that reaches only its venue's showings cannot use the screen
  * @property {Mount} mount
  * @property {string} [hides] The parts of the frame to hide: `call` (the status banner) and `dock` (the footer)
  * @property {boolean} [unlisted] Whether the screen is left out of the navigation and reached only by links
@@ -50,6 +51,7 @@ export const SCREENS = new Map(
       webhooks: {
         name: [en.webhooksScreen, ko.webhooksScreen],
         right: "see",
+        needsWholeOpening: true,
         mount: webhooks.mount,
         isBackOffice: true,
       },
@@ -63,7 +65,13 @@ export const SCREENS = new Map(
         anyOpening: true,
         isBackOffice: true,
       },
-      sources: { name: [en.sourcesScreen, ko.sourcesScreen], right: "see", mount: sources.mount, isBackOffice: true },
+      sources: {
+        name: [en.sourcesScreen, ko.sourcesScreen],
+        right: "see",
+        needsWholeOpening: true,
+        mount: sources.mount,
+        isBackOffice: true,
+      },
       change: {
         name: [en.editShowingScreen, ko.editShowingScreen],
         right: "manage",

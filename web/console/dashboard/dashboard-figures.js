@@ -146,7 +146,7 @@ export function detailedFigures(shell) {
         [messages.endedWithoutBooking, status.spent],
       ]),
     ),
-    titledPanel("flow", messages.flowTitle, flowChart(shell)),
+    !shell.isVenueOnly() && titledPanel("flow", messages.flowTitle, flowChart(shell)),
     titledPanel("views", messages.viewLagTitle, viewLagList(shell)),
     shell.showings.length > 0 && titledPanel("sales", messages.salesTitle, salesTable(shell)),
   ];

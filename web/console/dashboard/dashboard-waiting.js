@@ -42,7 +42,9 @@ function waitingTable(shell, venues) {
 /** The venues with the most waiting fans come first. There is no content while nobody waits.
  * @param {Shell} shell @param {Schemas["VenueSalesDocument"] | null} sales */
 export function waitingFans(shell, sales) {
-  if (sales?.others_asked_to_wait === null) return html("p", { class: "soft" }, messages.waitingUnavailable);
+  // A venue's key never gets this count.
+  if (sales?.others_asked_to_wait === null && !shell.isVenueOnly())
+    return html("p", { class: "soft" }, messages.waitingUnavailable);
 
   const others = sales?.others_asked_to_wait ?? 0;
   const venues = (sales?.venues ?? []).filter((venue) => venue.asked_to_wait);

@@ -55,7 +55,10 @@ function salesPipeline(shell, total) {
   const capacityText = outOf(status.rate.capacity);
   const queue = [
     stage("line", messages.inQueue, number(status.lobby + status.waiting)),
-    rateItem(messages.peoplePerMinute(admittedPerMinute), alarm === "stuck" || alarm === "proxy"),
+    rateItem(
+      !shell.isVenueOnly() && messages.peoplePerMinute(admittedPerMinute),
+      alarm === "stuck" || alarm === "proxy",
+    ),
     stage(
       "inside",
       messages.inside,
@@ -137,7 +140,8 @@ function queueAndSalesCharts(shell, { free, held, booked }) {
   );
   const { past, ahead } = scaleSeries(soldSeries, soldOutAt ? [soldOutAt, booked + held + seatsLeft(shell)] : null);
   drawLineChart(salesChart, Math.max(totalSeats, ...sold.map(([, count]) => count)), 100, past, ahead);
-  const count = shell.showings.length > 0 ? 2 : 1;
+  // A venue's key cannot read when the seats were sold.
+  const count = shell.showings.length > 0 && !shell.isVenueOnly() ? 2 : 1;
   return [
     html(
       "ul",
@@ -173,7 +177,16 @@ export function mount(section, shell) {
   section.append(
     html("h2", { class: "unseen" }, messages.title),
     pipeline,
-    html("div", {}, overlaps.area, saleEnds.area, waiting?.area, !isByVenue && searchField(shell), seats.area),
+    html(
+      "div",
+      {},
+      shell.isVenueOnly() && html("p", { class: "soft venue-only" }, messages.venueOnly),
+      overlaps.area,
+      saleEnds.area,
+      waiting?.area,
+      !isByVenue && searchField(shell),
+      seats.area,
+    ),
     chartArea,
     figuresDetails,
   );

@@ -53,7 +53,7 @@ export class VenueSalesFeed {
    * read twice after a change. */
   #mayMissWaitingFans() {
     const isCurrent = this.#awayAtReads.every((away) => away === this.#shell.status.away);
-    const isMissing = this.sales?.others_asked_to_wait === null;
+    const isMissing = this.sales?.others_asked_to_wait === null && !this.#shell.isVenueOnly();
 
     return (!isCurrent || isMissing) && Math.abs(Date.now() - this.#readAt) >= INTERVALS.busyMs;
   }

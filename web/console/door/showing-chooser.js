@@ -39,7 +39,7 @@ export function showingChooser(shell, venueShowings, selected) {
   const valueOf = (showing) => (showing.opening === opening ? showing.showing : showingKey(showing));
   const isSelected = (/** @type {VenueShowing} */ showing) => valueOf(showing) === selected.showing;
   const option = (/** @type {VenueShowing} */ showing) =>
-    shell.covers(showing.opening)
+    shell.reaches(showing)
       ? html("option", { value: valueOf(showing), selected: isSelected(showing) }, shortShowingLabel(showing))
       : html("option", { disabled: true }, `${shortShowingLabel(showing)} (${showingMessages.needsOtherKey})`);
   /** @param {string} label @param {VenueShowing[]} showings */

@@ -84,6 +84,7 @@ async function searchByTicket(client, text) {
   const history =
     /^[0-9a-f]{64}$/.test(ticket) &&
     ticket !== STAFF_TICKET &&
+    !client.isVenueOnly &&
     (await client.fresh(`/tickets/${ticket}/history`).catch(nullIfNotFound));
   return history ? [visitorMatch(text)] : [];
 }

@@ -50,12 +50,13 @@ const ACTIVE_TICKET_STATES = ["lobby", "waiting", "away", "admitted", "inside"];
 async function loadVisitorRecord(shell, { ticket, channel, booking, payment, reference }) {
   // All bookings of staff or of one sales channel share a placeholder queue ticket, so it identifies no visitor.
   const isDirectSale = ticket === STAFF_TICKET || Boolean(channel);
+  const readsQueue = !isDirectSale && !shell.isVenueOnly();
   const [{ bookings }, { refunds }, { holds }, history, queueTicket] = await Promise.all([
     shell.fresh("/bookings", { ticket, payment_reference: payment, reference }),
     shell.fresh("/refunds", { ticket, payment_reference: isDirectSale ? payment : null }),
     isDirectSale ? { holds: [] } : shell.fresh("/holds", { ticket, state: "live" }),
-    isDirectSale ? null : shell.fresh(`/tickets/${ticket}/history`).catch(ignoreApiError),
-    isDirectSale ? null : shell.fresh(`/tickets/${ticket}`).catch(ignoreApiError),
+    readsQueue ? shell.fresh(`/tickets/${ticket}/history`).catch(ignoreApiError) : null,
+    readsQueue ? shell.fresh(`/tickets/${ticket}`).catch(ignoreApiError) : null,
   ]);
   const isMatchingBooking = (/** @type {{booking: string, state: string}} */ row) =>
     booking ? row.booking === booking : row.state === "booked";
@@ -190,7 +191,8 @@ function renderVisitorRecord(shell, match, record) {
   const seller = match.channel
     ? messages.soldByChannel(match.channel)
     : match.ticket === STAFF_TICKET && messages.soldByStaff;
-  const source = seller || (history ? messages.historyIntro : messages.historyUnavailable);
+  const withoutHistory = shell.isVenueOnly() ? messages.historyAtHeadOffice : messages.historyUnavailable;
+  const source = seller || (history ? messages.historyIntro : withoutHistory);
   return {
     answer: [
       html("h2", {}, summary),
@@ -266,6 +268,7 @@ export async function mount(section, shell) {
   if (isComplete || matches.length > 0) result.textContent = resultText(matches.length, byOpening[0]?.[1].length);
   if (isComplete && matches.length === 0 && (shell.list.isPartial || (shell.venue.hasSeveral && shell.venue.name)))
     result.append(" ", messages.seatsOnlyAtVenue);
+  if (matches.length === 0 && shell.rights.hasVenueEntries) result.append(" ", messages.onlyOwnVenue);
   if (!isComplete) result.append(" ", html("b", { class: "alarm" }, messages.incomplete));
   const match = matches[Number(shell.asked.get("match"))] ?? matches[0];
   if (!match || !section.isConnected) return;

@@ -67,7 +67,7 @@ export class ShowingList {
     this.#hasReadOthers = true;
 
     const shell = this.#shell;
-    const others = this.#listed.filter(({ opening }) => opening !== shell.opening && shell.covers(opening));
+    const others = this.#listed.filter((showing) => showing.opening !== shell.opening && shell.reaches(showing));
     const counted = [...groupBy(others, ({ opening }) => opening)].slice(0, MAX_OTHER_COUNTED_OPENINGS);
     const reads = counted.map(async ([opening, showings]) => {
       const ids = showings.map(({ showing }) => showing);
@@ -90,7 +90,7 @@ export class ShowingList {
   /** @param {VenueShowing} listed */
   #item(listed) {
     const { opening, showing } = listed;
-    const href = this.#shell.covers(opening) && this.#shell.link("hall", { opening, showing });
+    const href = this.#shell.reaches(listed) && this.#shell.link("hall", { opening, showing });
     return html(
       "li",
       {},
@@ -109,7 +109,7 @@ export class ShowingList {
     const shell = this.#shell;
     if (listed.cancelled) return messages.cancelled;
     if (this.#showings.isOver(listed)) return messages.over;
-    if (!shell.covers(listed.opening)) return showingMessages.needsOtherKey;
+    if (!shell.reaches(listed)) return showingMessages.needsOtherKey;
 
     const free =
       listed.opening === shell.opening

@@ -11,7 +11,7 @@ import { units } from "../localization/messages/units.messages.js";
 
 /** @import { Schemas, Shell, Showing } from "../shell/shell.js" */
 
-/** The openings outside the key's prefixes, with their future showings in the hall of `origin`. Null if unavailable.
+/** The openings with future showings in the hall of `origin` that the key does not reach. Null if unavailable.
  * @param {Shell} shell @param {Showing} origin */
 async function uncoveredOpenings(shell, origin) {
   const query = queryString({ venue: origin.venue, hall: origin.hall ?? origin.plan });
@@ -20,7 +20,7 @@ async function uncoveredOpenings(shell, origin) {
   if (!timetable) return null;
 
   return timetable.openings
-    .filter(({ opening }) => !shell.covers(opening))
+    .filter(({ opening }) => !shell.reaches({ opening, venue: origin.venue }))
     .map(({ opening, showings }) => ({
       opening,
       showings: showings.filter((showing) => isSameHall(showing, origin) && showingEnd(showing) > shell.now()),

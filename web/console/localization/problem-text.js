@@ -4,7 +4,7 @@
 
 import { lookUp } from "./catalogue.js";
 import { placeNames } from "./localization.js";
-import { problemKind } from "./problems.js";
+import { isOtherVenue, problemKind } from "./problems.js";
 import { allRules } from "../rules/rule-meanings.js";
 import { ruleName, ruleValue } from "../rules/rule-text.js";
 import { messages } from "./messages/problems.messages.js";
@@ -65,6 +65,7 @@ export function problemText(status, problem) {
   if (!kind && problem.detail) return problem.detail;
   // Strip the field's path, which may prefix the detail.
   if (kind === "invalid") return invalidFieldText(problem.field ?? "", problem.detail?.replace(/^`.*?`: /, "") ?? "");
+  if (isOtherVenue(problem)) return messages.otherVenue;
   const text = lookUp(messages.types, kind) ?? messages.unexpected(status);
   const seats = refusedSeatNames(problem);
   return seats ? `${text} (${seats})` : text;

@@ -3,3 +3,6 @@
 
 /** @param {Record<string, any>} problem @returns {string} */
 export const problemKind = ({ type }) => type?.split(":").pop() ?? "";
+
+/** Whether a venue's key was refused because the showing is at another venue. @param {{type?: string, reason?: string}} problem */
+export const isOtherVenue = (problem) => problemKind(problem) === "forbidden" && problem.reason === "other-venue";

@@ -14,7 +14,7 @@ import { SourceReport } from "../sources/source-report.js";
  * @typedef {import("../shell/shell.js").Schemas} Schemas
  * @typedef {import("../shell/shell.js").Status} Status
  * @typedef {import("../localization/localization.js").Price} Price
- * @typedef {{free: number, kept: number, held: number, booked: number, sold: number, revenue: Price[],
+ * @typedef {{free: number, kept: number, blocked: number, held: number, booked: number, sold: number, revenue: Price[],
  *   house_booked: number, house_value: Price[]}} SalesFigures
  * @typedef {SalesFigures & {showing: string, bookings: number, guests_in: number, seats_changed?: number, categories: (SalesFigures & {category: string})[]}} ShowingSales
  * @typedef {{id: string, type: string, since: string, attempts: number, fault: string | null}} Webhook
@@ -96,6 +96,11 @@ export class SaleMonitor {
     };
   }
 
+  /** A venue's key gets no report, flow, staff actions, sources or webhooks in an opening that it shares. */
+  get #seesWholeSale() {
+    return !this.#shell.isVenueOnly();
+  }
+
   get instances() {
     return [...this.#vitalsByInstance.values()];
   }
@@ -114,15 +119,15 @@ export class SaleMonitor {
   /** Fetches the latest data, and updates the series and timers. @param {Status} status */
   async look(status) {
     const shell = this.#shell;
-    void this.#readReport();
+    if (this.#seesWholeSale) void this.#readReport();
     await Promise.all([
-      this.#polls.flow.run(() => this.#readFlow(status)),
+      this.#seesWholeSale && this.#polls.flow.run(() => this.#readFlow(status)),
       this.#polls.sales.run(() => this.#readSales()),
       this.#polls.health.run(() => this.#readHealth()),
       this.#readActionsAndPolicy(),
     ]);
     // This request is not awaited, so that a busy writer does not delay the other figures.
-    if (shell.watch === this) void this.sources.look(shell);
+    if (shell.watch === this && this.#seesWholeSale) void this.sources.look(shell);
 
     const now = shell.now();
     this.line.push([now, status.lobby + status.waiting]);
@@ -151,7 +156,8 @@ export class SaleMonitor {
 
   async #readHealth() {
     const readReceivers = async () => {
-      this.receivers = (await this.#shell.read("/webhooks").catch(ignoreApiError))?.receivers ?? null;
+      const found = this.#seesWholeSale ? await this.#shell.read("/webhooks").catch(ignoreApiError) : { receivers: [] };
+      this.receivers = found?.receivers ?? null;
     };
     await Promise.all([this.#readViewLag(), this.#readInstanceVitals().catch(ignoreApiError), readReceivers()]);
     if (viewAgeMs(this) > SUSPECT_VIEW_AGE_MS) this.#polls.health.hurry();
@@ -201,7 +207,7 @@ export class SaleMonitor {
     if (!this.policy) this.#polls.actionsAndPolicy.hurry();
     return this.#polls.actionsAndPolicy.run(async () => {
       [{ acts: this.acts }, { policy: this.policy }] = await Promise.all([
-        this.#shell.fresh("/acts"),
+        this.#seesWholeSale ? this.#shell.fresh("/acts") : { acts: [] },
         this.#shell.fresh("/policy"),
       ]);
     });

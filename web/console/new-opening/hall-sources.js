@@ -164,7 +164,7 @@ function addEarlierHall(draft, opening, { stated, plan, priceDoubt }) {
 /** @param {StepContext} context */
 export function earlierHallPicker(context) {
   const { shell } = context;
-  const { openings } = shell;
+  const openings = shell.openings.filter(({ opening }) => shell.may("manage", opening));
   if (openings.length === 0) return null;
   const planButtons = html("p", { class: "acts earlier" });
   /** @param {string} opening @param {import("../schedule/stated-halls.js").StatedHall} [only] */

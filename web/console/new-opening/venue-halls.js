@@ -27,19 +27,19 @@ function idMatcher(patterns) {
   return (/** @type {string} */ opening) => expression.test(opening);
 }
 
-/** The ids of the current openings that the key covers, without rehearsals. @param {Shell} shell */
-async function currentOpenings({ desk, list, me }) {
+/** The ids of the current openings that the key may manage, without rehearsals. @param {Shell} shell */
+async function currentOpenings({ desk, list, rights }) {
   const ids = [];
   /** @type {string | null} */
   let cursor = null;
   do {
-    const filters = { current: true, prefix: me.prefixes.join(), after: list.after };
+    const filters = { current: true, prefix: rights.prefixes.join(), after: list.after };
     /** @type {{openings: Status[], next: string | null}} */
     const page = await desk.read(`/v1/openings${queryString({ ...filters, compact: true, limit: PAGE_SIZE, cursor })}`);
     ids.push(...page.openings.map(({ opening }) => opening));
     cursor = page.next;
   } while (cursor);
-  return ids;
+  return ids.filter((opening) => rights.may("manage", opening));
 }
 
 /** A hall has several plans in an opening after its layout was replaced. @param {Shell} shell

@@ -111,7 +111,7 @@ class AddShowingForm {
 
   /** The showings that a new one can be modelled on. */
   get #candidates() {
-    return this.#venueDay.showings.here.filter(({ opening, cancelled }) => !cancelled && this.#shell.covers(opening));
+    return this.#venueDay.showings.here.filter((showing) => !showing.cancelled && this.#shell.reaches(showing));
   }
 
   get #zone() {
@@ -367,7 +367,9 @@ function openingsOnSale(shell, { showings }, halls) {
   const atVenue = new Set(halls.flatMap(({ uses }) => uses.flatMap((it) => (it.stated.is_spare ? [] : it.client))));
   // An opening without showings, or a national onsale, can also come to a venue that it does not have yet.
   if (new Set(shell.showings.map(({ venue }) => venue)).size !== 1) atVenue.add(shell.selected);
-  return showings.openings.filter((client) => atVenue.has(client) && client.status.state !== "closed");
+  return showings.openings.filter(
+    (client) => atVenue.has(client) && client.status.state !== "closed" && shell.may("manage", client.opening),
+  );
 }
 
 /** Reads the venue's halls, and returns the form or the reason why there is none.

@@ -30,7 +30,9 @@ const MAX_HOUR_WIDTH_REM = 24;
 
 /** @param {Shell} shell @param {string} opening */
 export const openingName = (shell, opening) =>
-  shell.covers(opening) ? `${localizedTitle(shell.list.client(opening).status)} (${opening})` : opening;
+  shell.covers(opening) && shell.list.client(opening).status
+    ? `${localizedTitle(shell.list.client(opening).status)} (${opening})`
+    : opening;
 
 /** Offers a showing's seats, and each kind of change. @param {Shell} shell @param {DayFigures} figures @param {string} key */
 function showActions(shell, figures, key) {
@@ -41,6 +43,7 @@ function showActions(shell, figures, key) {
   const sales = figures.sales(key);
   /** @param {string} screen @param {string} text @param {string} [kind] */
   const link = (screen, text, kind) =>
+    shell.offers(screen, opening) &&
     html("a", { class: "button", href: shell.link(screen, { opening, showing, kind }) }, text);
   const links = [
     link("hall", messages.seeSeats),
@@ -58,9 +61,9 @@ function showActions(shell, figures, key) {
       messages.soldIn(openingName(shell, opening)),
       sales ? messages.seatsSold(number(sales.booked), number(seatsOnSale(sales))) : false,
       figures.isOverlapping(key) && messages.overlapsOther,
-      !shell.covers(opening) && messages.notCovered,
+      shell.reaches(listed) ? shell.isVenueOnly(opening) && messages.sharedOpening : messages.notCovered,
     ],
-    fields: shell.covers(opening) ? [actionList(links)] : [],
+    fields: shell.reaches(listed) ? [actionList(links)] : [],
     no: messages.close,
   });
 }
@@ -75,7 +78,7 @@ function showingButton(shell, figures, showing) {
 
   let state = sales && (isSoldOut ? messages.soldOut : formatShare(sales));
   if (showing.cancelled) state = messages.cancelled;
-  else if (!shell.covers(showing.opening)) state = showingMessages.needsOtherKey;
+  else if (!shell.reaches(showing)) state = showingMessages.needsOtherKey;
 
   return button(
     [

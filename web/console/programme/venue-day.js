@@ -136,7 +136,7 @@ export class VenueDay {
     this.#hasRead = true;
     this.#render();
 
-    const covered = this.#showingsOfDay.filter(({ opening }) => shell.covers(opening));
+    const covered = this.#showingsOfDay.filter((showing) => shell.reaches(showing));
     const reads = [...groupBy(covered, ({ opening }) => opening)].map(async ([opening, showings]) => {
       const ids = showings.map(({ showing }) => showing);
       const sales = await salesOfShowings(shell.list.client(opening), ids).catch(ignoreApiError);

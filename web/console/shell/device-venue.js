@@ -4,14 +4,14 @@
 import { ignoreApiError } from "./api-client.js";
 import { queryString } from "./opening-client.js";
 import { savedVenue } from "./saved-settings.js";
-import { isSameVenue } from "../hall/same-hall.js";
+import { isSameVenue, venueKey } from "../hall/same-hall.js";
 
 /** @typedef {{venue?: string | null}} Located */
 
 const POLL_INTERVAL_MS = 60_000;
 
 export class DeviceVenue {
-  /** The venues that the key covers. Null until they have been read.
+  /** The venues that the key reaches. Null until they have been read.
    * @type {import("./shell.js").Schemas["VenueDocument"][] | null} */
   all = null;
   /** Null until staff have chosen. @type {string | null} */
@@ -73,15 +73,19 @@ export class DeviceVenue {
 
   /** @param {string} [after] */
   async #read(after) {
-    const { desk, me } = this.#shell;
-    const query = queryString({ prefix: me.prefixes.join(), after });
-    const response = await desk.read(`/v1/venues${query}`).catch(ignoreApiError);
-    if (!response) {
+    const { desk, rights } = this.#shell;
+    const reads = rights.filters().map(async ({ prefixes, venue: only }) => {
+      /** @type {import("./shell.js").Schemas["VenuesDocument"]} */
+      const { venues } = await desk.read(`/v1/venues${queryString({ prefix: prefixes.join(), after })}`);
+      return venues.filter(({ venue }) => only === undefined || isSameVenue(venue, only));
+    });
+    const lists = await Promise.all(reads).catch(ignoreApiError);
+    if (!lists) {
       this.#nextReadAt = 0;
       return;
     }
 
-    this.all = response.venues;
+    this.all = [...new Map(lists.flat().map((it) => [venueKey(it.venue), it])).values()];
     // The venue may have been renamed, or this key may be for another one.
     if (this.#choice) this.#choice = this.all?.find(({ venue }) => isSameVenue(venue, this.#choice))?.venue ?? null;
   }

@@ -26,9 +26,16 @@ function stateLabel({ state, opens_at: opensAt, closes_at: closesAt, rehearsal }
   return rehearsal ? `${messages.loadTestNote}; ${label}` : label;
 }
 
-/** @param {Shell} shell @param {import("../screens.js").Screen} screen */
-const isInNavigation = (shell, { right, unlisted, isBackOffice }) =>
-  shell.may(right) && !unlisted && !(isBackOffice && shell.me.role === "box-office");
+/** The opening in which the navigation opens a screen. Null if it does not offer the screen.
+ * @param {Shell} shell @param {string} name @param {import("../screens.js").Screen} screen */
+function navigationTarget(shell, name, { unlisted, isBackOffice }) {
+  if (unlisted || (isBackOffice && shell.me.role === "box-office")) return null;
+
+  const home = SCREENS_THAT_START_AT_VENUE.has(name) && shell.isLoaded && shell.venue.name && shell.homeOpening;
+  if (shell.offers(name)) return home || shell.opening;
+  // Programme shows the venue's day in all its openings, so a manager keeps it while she looks at a national onsale.
+  return (name === "programme" && shell.list.nearest(name)) || null;
+}
 
 function signOut() {
   doorSession.forget();
@@ -61,7 +68,7 @@ function renderMenu(shell) {
         shell.may("see") &&
         !shell.status.rehearsal &&
         button(messages.shareLink, () => showFansLink(shell.opening), { id: "fans-link" }),
-      shell.may("manage") && html("a", { href: shell.link("new-opening") }, messages.newOpening),
+      shell.offers("new-opening") && html("a", { href: shell.link("new-opening") }, messages.newOpening),
       button(messages.signOut(shell.me.name), signOut, { id: "sign-out" }),
     ].map((item) => item && html("li", {}, item)),
   );
@@ -77,17 +84,18 @@ export function renderHeader(shell) {
   renderMenu(shell);
   renderVenueChooser(shell);
 
-  const home = { opening: (shell.isLoaded && shell.venue.name && shell.homeOpening) || shell.opening };
-  const navigationScreens = [...SCREENS].filter(([, screen]) => isInNavigation(shell, screen));
+  const navigationScreens = [...SCREENS]
+    .map(([screen, about]) => ({ screen, name: about.name, opening: navigationTarget(shell, screen, about) }))
+    .filter(({ opening }) => opening !== null);
   byId("screens").setAttribute("aria-label", messages.screens);
   redraw(
     byId("screens"),
     navigationScreens.length > 1 &&
-      navigationScreens.map(([screen, { name }], index) =>
+      navigationScreens.map(({ screen, name, opening }, index) =>
         html(
           "a",
           {
-            href: shell.link(screen, SCREENS_THAT_START_AT_VENUE.has(screen) ? home : {}),
+            href: shell.link(screen, { opening }),
             accesskey: index < 10 && (index + 1) % 10,
             "data-screen": screen,
             "aria-current": screen === shell.screen && "page",

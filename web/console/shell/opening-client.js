@@ -25,8 +25,10 @@ export function queryString(params) {
 }
 
 export class OpeningClient {
-  /** Ordered by start. @type {Showing[]} */
+  /** Ordered by start. For a venue's key, only that venue's. @type {Showing[]} */
   showings = [];
+  /** Includes the venues that the key does not reach. @type {Showing[]} */
+  allShowings = [];
   /** @type {Status | null} */
   #status = null;
   /** @type {Status["showings_version"]} */
@@ -45,6 +47,9 @@ export class OpeningClient {
   /** Whether the status and the showings are known. */
   get isLoaded() {
     return this.#showingsVersion !== undefined;
+  }
+  get isVenueOnly() {
+    return this.#shell.isVenueOnly(this.opening);
   }
   /** The compact status. Null until it has been read. */
   get status() {
@@ -67,8 +72,17 @@ export class OpeningClient {
   restore({ status, showings }) {
     if (this.isLoaded) return;
     this.#status = status;
-    this.showings = showings;
-    this.#showingsVersion = status.showings_version;
+    this.#setShowings(showings, status.showings_version);
+  }
+
+  /** @param {Showing[]} showings @param {Status["showings_version"]} version */
+  #setShowings(showings, version) {
+    const { opening } = this;
+    this.allShowings = showings;
+    this.showings = this.isVenueOnly
+      ? showings.filter(({ venue }) => this.#shell.reaches({ opening, venue }))
+      : showings;
+    this.#showingsVersion = version;
   }
 
   /** Reloads the status, and the showings if they have changed. */
@@ -92,8 +106,8 @@ export class OpeningClient {
     if (version === this.#showingsVersion) return;
     /** @type {{showings: Showing[]}} */
     const { showings } = await this.read("/showings", { after });
-    this.showings = showings.sort((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
-    this.#showingsVersion = version;
+    showings.sort((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
+    this.#setShowings(showings, version);
   }
 
   /** @param {string} path May already contain a query string @param {QueryParams} params */

@@ -19,6 +19,16 @@ const MAX_PAGE_SIZE = 100;
 const CHAIN_LIST_SIZE = 20;
 const ONSALE_INTERVALS = { busyMs: 60_000, idleMs: 180_000 };
 
+/** Joins lists that are ordered by id. The result ends where the first incomplete one does, so that its cursor suits
+ * them all. @param {Page[]} pages @returns {Page} */
+function mergePages(pages) {
+  const [next = null] = pages.flatMap((page) => page.next ?? []).sort();
+  const statusById = new Map(pages.flatMap(({ openings }) => openings).map((status) => [status.opening, status]));
+
+  const openings = [...statusById.values()].filter(({ opening }) => next === null || opening <= next);
+  return { openings: openings.sort((a, b) => (a.opening < b.opening ? -1 : 1)), next };
+}
+
 export class OpeningsList {
   hasMore = true;
   /** Whether the list lacks some openings that have not closed. */
@@ -27,7 +37,7 @@ export class OpeningsList {
   /** @type {Map<string, Status>} */
   #statusById = new Map();
   /** The filters that `#statusById` was read with. */
-  #listedFilters = "";
+  #listedFilters = [""];
   #chainListSize = CHAIN_LIST_SIZE;
   /** @type {string | null} */
   #closedOpeningsCursor = null;
@@ -75,21 +85,28 @@ export class OpeningsList {
     return [...this.#clients.values()].flatMap((client) => client.after ?? []).join("_");
   }
 
-  /** @param {string | undefined} venue The empty name selects the openings without a venue */
-  #filters(venue) {
-    const { prefixes } = this.#shell.me;
-    const byPrefix = prefixes.length > 0 ? `&prefix=${encodeURIComponent(prefixes.join())}` : "";
-    return venue === undefined ? byPrefix : `${byPrefix}&venue=${encodeURIComponent(venue)}`;
+  /** The end of each request's query. A venue's key needs one for its own openings and one for those that it shares.
+   * @param {string | undefined} atVenue The empty name selects the openings without a venue */
+  #filters(atVenue) {
+    return this.#shell.rights.filters(atVenue).map(({ prefixes, venue }) => {
+      const byPrefix = prefixes.length > 0 ? `&prefix=${encodeURIComponent(prefixes.join())}` : "";
+      return venue === undefined ? byPrefix : `${byPrefix}&venue=${encodeURIComponent(venue)}`;
+    });
   }
 
-  /** Reads pages until it has `count` openings. @param {QueryParams} params @param {string} filters */
+  /** @param {QueryParams} params @param {string[]} filters */
   async #fetch(params, filters, count = Infinity) {
+    return mergePages(await Promise.all(filters.map((filter) => this.#fetchFiltered(params, filter, count))));
+  }
+
+  /** Reads pages until it has `count` openings. @param {QueryParams} params @param {string} filter @param {number} count */
+  async #fetchFiltered(params, filter, count) {
     /** @type {Page} */
     const all = { openings: [], next: null };
     do {
       const limit = Math.min(MAX_PAGE_SIZE, count - all.openings.length);
       const query = queryString({ ...params, compact: true, limit, cursor: all.next ?? params.cursor });
-      const page = await this.#shell.desk.read(`/v1/openings${query}${filters}`);
+      const page = await this.#shell.desk.read(`/v1/openings${query}${filter}`);
       all.openings.push(...page.openings);
       all.next = page.next;
     } while (all.next && all.openings.length < count);
@@ -159,8 +176,8 @@ export class OpeningsList {
     let filters = this.#filters(name || undefined);
     const page = await this.#fetch(params, filters, count).catch((error) => {
       // The plain list needs neither Postgres nor this release, and staff must still reach a running sale.
-      if (!filters || ![400, 503].includes(error.status)) throw error;
-      filters = "";
+      if (!filters.some(Boolean) || ![400, 503].includes(error.status)) throw error;
+      filters = [""];
       return this.#fetch(params, filters);
     });
     if (page.next) await this.#onsalePoll.run(() => this.#readOnsales()).catch(ignoreApiError);
@@ -173,9 +190,9 @@ export class OpeningsList {
     this.#onsales = onsales.filter(({ programme }) => programme && programme.venues > 1).map(({ status }) => status);
   }
 
-  /** @param {Page} page @param {string} filters */
+  /** @param {Page} page @param {string[]} filters */
   #storeUnclosed({ openings, next }, filters) {
-    if (filters !== this.#listedFilters) {
+    if (filters.join() !== this.#listedFilters.join()) {
       this.#statusById.clear();
       this.#closedOpeningsCursor = null;
       this.hasMore = true;
@@ -208,8 +225,8 @@ export class OpeningsList {
   }
 
   /** The id of the opening to select by default. At the door and the box office, it is the one with the next showing.
-   * At a large chain's head office, it is the national onsale. Otherwise it is the one that opens closest to now, with
-   * rehearsals last, or a closed one if all have closed.
+   * At a large chain's head office, it is the national onsale. Otherwise it is the `nearest`, or a closed one if all
+   * have closed.
    * @returns {Promise<string>} */
   async first() {
     const shell = this.#shell;
@@ -223,17 +240,23 @@ export class OpeningsList {
       if (next) return next.opening;
     }
 
-    const [onsale] = this.#leadingOnsales;
+    const onsale = this.#leadingOnsales.find(({ opening }) => shell.offers(shell.screen, opening));
     if (onsale) return onsale.opening;
 
     if (this.all.length === 0 && this.hasMore) await this.more();
+    return this.nearest(shell.screen);
+  }
+
+  /** The id of the listed opening that opens closest to now, among those in which the key may use `screen`. Openings that
+   * a venue's key only shares come after its own, and rehearsals last. Empty if there is none.
+   * @param {string} screen */
+  nearest(screen) {
+    const shell = this.#shell;
+    const rank = (/** @type {Status} */ { opening, rehearsal }) => (rehearsal ? 2 : Number(shell.isVenueOnly(opening)));
     const distanceFromNowMs = (/** @type {Status} */ { opens_at: opensAt }) =>
       Math.abs(Date.parse(opensAt) - Date.now());
-    return (
-      this.all.sort(
-        (a, b) =>
-          Number(a.rehearsal ?? false) - Number(b.rehearsal ?? false) || distanceFromNowMs(a) - distanceFromNowMs(b),
-      )[0]?.opening ?? ""
-    );
+
+    const offered = this.all.filter(({ opening }) => shell.offers(screen, opening));
+    return offered.sort((a, b) => rank(a) - rank(b) || distanceFromNowMs(a) - distanceFromNowMs(b))[0]?.opening ?? "";
   }
 }

@@ -4,6 +4,7 @@
 import { ApiError, errorMessage } from "./api-client.js";
 import { DeviceVenue } from "./device-venue.js";
 import { renderFooter } from "./footer.js";
+import { KeyRights } from "./key-rights.js";
 import { renderBanner } from "./status-banner.js";
 import { byId, html, redraw } from "../widgets/markup.js";
 import { showNotice } from "./notices.js";
@@ -59,6 +60,7 @@ export class Shell {
   constructor(api, me) {
     this.desk = api;
     this.me = me;
+    this.rights = new KeyRights(me);
     const session = doorSession.read();
     if (session?.status) this.list.client(session.status.opening).restore(session);
   }
@@ -91,15 +93,34 @@ export class Shell {
   now() {
     return Date.now() + this.watch.serverAheadMs;
   }
-  /** Whether the signed-in key has `permission`. @param {string} permission */
-  may(permission) {
-    return this.me.may.includes(permission);
+
+  // --- The signed-in key's rights, as documented in `KeyRights` ---
+
+  /** @param {string} permission */
+  may(permission, opening = this.opening) {
+    return this.rights.may(permission, opening);
   }
 
-  /** Whether the signed-in key's prefixes include an opening. @param {string} opening */
+  /** @param {string} opening */
   covers(opening) {
-    const { prefixes } = this.me;
-    return prefixes.length === 0 || prefixes.some((prefix) => opening.startsWith(prefix));
+    return this.rights.covers(opening);
+  }
+
+  isVenueOnly(opening = this.opening) {
+    return this.rights.isVenueOnly(opening);
+  }
+
+  /** @param {{opening: string, venue?: string | null}} showing */
+  reaches(showing) {
+    return this.rights.reaches(showing);
+  }
+
+  /** Whether the key may use a screen while `opening` is selected. @param {string} name */
+  offers(name, opening = this.opening) {
+    const screen = SCREENS.get(name);
+    if (!screen) return false;
+    if (screen.anyOpening) return this.may(screen.right, "");
+    return this.may(screen.right, opening) && !(screen.needsWholeOpening && this.isVenueOnly(opening));
   }
 
   async start() {
@@ -181,12 +202,12 @@ export class Shell {
     document.querySelector("dialog")?.close();
     this.#activeScreen = { mounted: null, looking: Promise.resolve() };
     this.asked = new URLSearchParams(location.search);
-    const allowed = [...SCREENS].filter(([, { right }]) => this.may(right)).map(([name]) => name);
+    const opening = this.asked.get("opening") ?? this.opening;
+    const allowed = [...SCREENS.keys()].filter((name) => this.offers(name, opening));
     this.screen = allowed.find((name) => name === this.asked.get("screen")) ?? allowed[0];
     // The link of an entrance says where the device is.
     const linkedVenue = this.asked.get("venue");
     if (linkedVenue && savedVenue.read() === null) this.venue.choose(linkedVenue);
-    const opening = this.asked.get("opening") ?? this.opening;
     if (opening !== this.opening) {
       const isByShowingOrSearch = this.asked.has("showing") || this.asked.has("q");
       this.isOpeningChosen = !this.opening || !isByShowingOrSearch;
@@ -259,9 +280,9 @@ export class Shell {
       if (this.isFrontOfHouse) await this.venue.follow(this.selected);
       if (monitor !== this.watch) return;
       this.isLoaded = true;
-      const { status, showings, venue } = this;
+      const { status, showings, venue, selected } = this;
       if (showings.length === 0 || showings.some((it) => !venue.isElsewhere(it))) this.homeOpening = this.opening;
-      if (doorSession.read()) doorSession.keep({ ...doorSession.read(), status, showings });
+      if (doorSession.read()) doorSession.keep({ ...doorSession.read(), status, showings: selected.allShowings });
       if (withFigures && this.may("see") && this.screen !== "door") await monitor.look(status);
       monitor.unheardSince = null;
     } catch (error) {
@@ -300,7 +321,7 @@ export class Shell {
 
   #showNoOpening() {
     const createLink = html("a", { class: "button main", href: this.link("new-opening") }, messages.newOpening);
-    const content = [html("h2", {}, messages.noOpenings), this.may("manage") && html("p", {}, createLink)];
+    const content = [html("h2", {}, messages.noOpenings), this.offers("new-opening") && html("p", {}, createLink)];
     const awaitsVenue = !this.opening && this.venue.isUndecided;
     redraw(byId("main"), html("section", { id: "nothing" }, awaitsVenue ? html("p", {}, messages.venueNote) : content));
   }

@@ -52,7 +52,7 @@ export class VenueShowings {
   isIncomplete = false;
   /** @type {OpeningClient[]} */
   #current;
-  /** The showings of openings that the key does not cover. @type {VenueShowing[]} */
+  /** The showings that the key does not reach. @type {VenueShowing[]} */
   #uncovered = [];
   /** @type {{sources: unknown[], showings: VenueShowing[]}} */
   #merged = { sources: [], showings: [] };
@@ -123,7 +123,7 @@ export class VenueShowings {
   /** @param {VenueShowing} showing */
   isOver(showing) {
     const { list, selected } = this.#shell;
-    return isOver(this.#shell.covers(showing.opening) ? list.client(showing.opening) : selected, showing);
+    return isOver(this.#shell.reaches(showing) ? list.client(showing.opening) : selected, showing);
   }
 
   /** Reads the other openings. If that fails, those that are already known stay. */
@@ -154,9 +154,8 @@ export class VenueShowings {
     const { openings } = await shell.desk.read(`/v1/showings${query}`);
     // The timetable ignores the key's prefixes, so it also has venues that the key knows nothing about.
     return openings
-      .filter(({ opening }) => !shell.covers(opening))
       .flatMap(({ showings }) => showings)
-      .filter(({ venue }) => venue && isSameVenue(venue, this.venue));
+      .filter((showing) => !shell.reaches(showing) && showing.venue && isSameVenue(showing.venue, this.venue));
   }
 
   /** Mounts the screen again at the venue's next showing if another opening sells it, unless staff have chosen this
@@ -169,7 +168,7 @@ export class VenueShowings {
     await this.read();
     if (!section.isConnected) return true;
 
-    const remaining = this.here.filter((showing) => shell.covers(showing.opening) && !this.isOver(showing));
+    const remaining = this.here.filter((showing) => shell.reaches(showing) && !this.isOver(showing));
     const next = nextShowing(remaining, shell.now());
     if (!next || next.opening === shell.opening) return false;
 

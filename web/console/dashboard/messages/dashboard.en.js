@@ -2,6 +2,7 @@
 // The English messages of the dashboard.
 
 export const en = {
+  venueOnly: "All venues share the queue. Seats and revenue are your venue’s only.",
   /** @param {string} joined @param {string} admitted */
   flowSummary: (joined, admitted) => `In the last minute ${joined} joined and ${admitted} were admitted.`,
   /** @param {string} since */

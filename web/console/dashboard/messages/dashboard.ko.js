@@ -3,6 +3,7 @@
 
 /** @type {typeof import("./dashboard.en.js").en} */
 export const ko = {
+  venueOnly: "대기열은 모든 극장이 함께 씁니다. 좌석과 매출은 우리 극장의 것만 표시합니다.",
   flowSummary: (joined, admitted) =>
     `최근 1분 동안 ${joined}명이 대기열에 들어오고 ${admitted}명이 입장 허가를 받았습니다.`,
   flowLegend: (since) => `${since}부터. 실선은 대기열 진입, 점선은 입장 허가. `,

@@ -51,6 +51,7 @@ export const en = {
   soldByStaff: "Booked by staff.",
   historyIntro: "The visitor’s page shows this history:",
   historyUnavailable: "The visitor’s history could not be loaded.",
+  historyAtHeadOffice: "The head office can see this visitor’s history in the queue.",
   customerAdvice: "What to tell the customer",
   actions: "Actions",
   showing: "Showing",
@@ -72,5 +73,6 @@ export const en = {
   tooManyResults: (count) => `Showing the first ${count}. To narrow a seat search, type the showing before the seat.`,
   /** @param {number} count */
   resultCount: (count) => `${count} found.`,
+  onlyOwnVenue: "Your key does not find other venues’ bookings.",
   seatsOnlyAtVenue: "To search for a seat, first choose its venue at the top.",
 };

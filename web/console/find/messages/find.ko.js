@@ -39,6 +39,7 @@ export const ko = {
   soldByStaff: "직원이 예매했습니다.",
   historyIntro: "방문자의 화면에는 이렇게 나옵니다.",
   historyUnavailable: "방문자의 이력을 불러오지 못했습니다.",
+  historyAtHeadOffice: "이 방문자의 대기 기록은 본사에서 볼 수 있습니다.",
   customerAdvice: "고객 안내 문구",
   actions: "작업",
   showing: "회차",
@@ -57,5 +58,6 @@ export const ko = {
   incomplete: "일부 티켓 오픈은 검색하지 못했습니다. 다시 시도하세요.",
   tooManyResults: (count) => `처음 ${count}건입니다. 좌석 앞에 회차 이름을 붙여 보세요.`,
   resultCount: (count) => `${count}건을 찾았습니다.`,
+  onlyOwnVenue: "이 키로는 다른 극장의 예매를 찾을 수 없습니다.",
   seatsOnlyAtVenue: "좌석으로 찾으려면 먼저 위에서 해당 극장을 선택하세요.",
 };

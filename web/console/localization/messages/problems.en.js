@@ -15,6 +15,7 @@ const BAD_SEATS = "These seats cannot be used for this. Select them again.";
 const BAD_TICKET = "This is not a booking reference or a ticket for this opening.";
 
 export const en = {
+  otherVenue: "That is at another venue, which this key is not for.",
   noResponse: "The server cannot be reached. Check this device's connection and try again.",
   membersNotSetUp: "Selling to members only needs member sign-in, which your administrator has not set up.",
   addressLimitNotSetUp:

@@ -15,6 +15,7 @@ const BAD_TICKET = "이 티켓 오픈의 예매 번호나 티켓이 아닙니다
 
 /** @type {typeof import("./problems.en.js").en} */
 export const ko = {
+  otherVenue: "다른 극장의 회차여서 이 키로는 처리할 수 없습니다.",
   noResponse: "서버에 연결할 수 없습니다. 이 기기의 네트워크를 확인하고 다시 시도하세요.",
   membersNotSetUp: "회원 전용 판매에는 회원 로그인 연동이 필요합니다. 관리자에게 설정을 요청하세요.",
   addressLimitNotSetUp: "이 서버에서는 주소당 대기표 한도를 쓸 수 없습니다. 한도를 비우거나 관리자에게 문의하세요.",

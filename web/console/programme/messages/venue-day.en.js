@@ -21,6 +21,7 @@ export const en = {
   /** @param {string} opening */
   soldIn: (opening) => `Sold in ${opening}`,
   overlapsOther: "Another showing sells the same seats at the same time.",
+  sharedOpening: "Several venues share this opening. Ask the head office to change the showing.",
   notCovered: "Your key does not cover this opening, so you can't see its seats or change it.",
   seeSeats: "See the seats",
   close: "Close",

@@ -20,6 +20,7 @@ export const ko = {
 
   soldIn: (opening) => `티켓 오픈: ${opening}`,
   overlapsOther: "같은 시간에 같은 좌석을 판매하는 다른 회차가 있습니다.",
+  sharedOpening: "여러 극장이 함께 쓰는 오픈입니다. 회차 변경은 본사에 요청하세요.",
   notCovered: "이 접속 키로는 이 티켓 오픈의 좌석을 보거나 회차를 변경할 수 없습니다.",
   seeSeats: "좌석 보기",
   close: "닫기",
