@@ -49,6 +49,7 @@ async function findElsewhere(shell, own, changes) {
   const found = [];
   for (const opening of new Set(openings)) {
     if (opening.opening === own.opening || opening.status.state === "closed") continue;
+    if (!shell.may("manage", opening.opening)) continue;
 
     for (const hall of await statedHalls(opening)) {
       const change = changes.find((candidate) => isSameRoom(candidate, hall));

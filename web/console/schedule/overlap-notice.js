@@ -18,7 +18,8 @@ const MAX_LISTED_OVERLAPS = 3;
 /** @param {Shell} shell @param {Schemas["TimetableShowing"]} listed */
 function showingLink(shell, listed) {
   const { opening, showing } = listed;
-  const href = shell.covers(opening) && shell.link(shell.may("manage") ? "change" : "hall", { opening, showing });
+  const screen = shell.offers("change", opening) ? "change" : "hall";
+  const href = shell.reaches(listed) && shell.link(screen, { opening, showing });
   return html("a", { href }, `${showingLabel(listed)} (${opening})`);
 }
 

@@ -71,7 +71,7 @@ export function saleEndNotices(shell) {
       "p",
       { class: "acts offer", "data-ending": status.opening },
       html("span", { class: "alarm" }, text),
-      shell.may("manage") && extensionButton(later, status.rules, extend),
+      shell.may("manage", status.opening) && extensionButton(later, status.rules, extend),
     );
   }
 
