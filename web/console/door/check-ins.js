@@ -5,11 +5,12 @@
 import { uuid } from "../../shared/digest.js";
 import { checkInsFor, checkedInSeats } from "./arrivals.js";
 import { ApiError, ignoreApiError } from "../shell/api-client.js";
+import { queryString } from "../shell/opening-client.js";
 import { isRejection } from "./door-connection.js";
 import { GuestList, normalizeReference } from "./guest-list.js";
 import { ListFeed } from "./list-feed.js";
 import { offlineCheckIns, offlinePayments } from "./offline-records.js";
-import { problemKind } from "../localization/problems.js";
+import { isOtherVenue, problemKind } from "../localization/problems.js";
 
 /**
  * @typedef {import("./arrivals.js").CheckIn} CheckIn
@@ -22,7 +23,8 @@ import { problemKind } from "../localization/problems.js";
  * @typedef {import("../shell/shell.js").Showing} Showing
  *
  * @typedef {"admitted" | "already" | "elsewhere" | "cancelled" | "replaced" | "unknown" | "unlisted" | "invalid" | "undone"
- *   | "unpaid" | "paid" | "already-paid" | "early" | "late" | "other-venue" | "other-event" | "ambiguous"} Outcome
+ *   | "unpaid" | "paid" | "already-paid" | "early" | "late" | "other-venue" | "other-event" | "ambiguous"
+ *   | "unnamed-venue"} Outcome
  *
  * @typedef {object} Verdict
  * @property {Outcome} outcome
@@ -51,8 +53,9 @@ const OUTCOME_BY_PROBLEM_KIND = {
 /** Whether the server refused a payment because a rolling upgrade is under way. Check-ins still work during one.
  * @param {unknown} error */
 const isUpgrading = (error) => error instanceof ApiError && problemKind(error.document) === "older-instances";
-/** @param {ApiError} error */
-const checkInOutcome = (error) => OUTCOME_BY_PROBLEM_KIND[problemKind(error.document)] ?? "invalid";
+/** @param {ApiError} error @returns {Outcome} */
+const checkInOutcome = ({ document }) =>
+  isOtherVenue(document) ? "unnamed-venue" : (OUTCOME_BY_PROBLEM_KIND[problemKind(document)] ?? "invalid");
 
 /** @param {DoorBooking} guest */
 export const seatsOf = ({ places }) => places.map(({ seat }) => seat);
@@ -110,7 +113,7 @@ export class CheckInRegister {
 
   /** @param {string} id */
   #showingById(id) {
-    return this.client.showings.find(({ showing }) => showing === id);
+    return this.client.allShowings.find(({ showing }) => showing === id);
   }
 
   /** All bookings, including the offline check-ins that have not been uploaded yet. */
@@ -171,8 +174,8 @@ export class CheckInRegister {
   }
 
   /** @param {DoorPayment} payment */
-  async #sendPayment({ id, booking, amount }) {
-    const url = `/v1/openings/${this.client.opening}/bookings/${booking}/payment`;
+  async #sendPayment({ id, booking, amount, method }) {
+    const url = `/v1/openings/${this.client.opening}/bookings/${booking}/payment${queryString({ method })}`;
     const response = await this.#connection.send("PUT", url, { amount }, id);
     this.#lastCommandPosition = response.as_of;
     const stored = this.list.all.find((guest) => guest.id === booking);
@@ -198,6 +201,10 @@ export class CheckInRegister {
    *   `claims` is the decoded code. `seats` defaults to all seats that are not checked in yet.
    * @returns {Promise<Verdict>} */
   async check(credential, door, { claims, seats, refusesUnpaid = false } = {}) {
+    // The server would refuse a venue's key too, but without naming the ticket's venue.
+    const booked = claims ? this.#showingById(claims.showing) : undefined;
+    if (booked && !this.client.showings.includes(booked)) return { outcome: "elsewhere", booked };
+
     const id = uuid();
     const { showing } = this;
     await this.list.followOtherTabs();
@@ -216,8 +223,7 @@ export class CheckInRegister {
       }
     }
 
-    if (claims && claims.showing !== showing)
-      return { outcome: "elsewhere", booked: this.#showingById(claims.showing) };
+    if (claims && claims.showing !== showing) return { outcome: "elsewhere", booked };
     if (this.list.isReplaced(key)) return { outcome: "replaced" };
     const storedBooking = this.list.find(key) ?? (claims?.signed && bookingFromCode(claims));
     if (!storedBooking) return { outcome: "unlisted" };
@@ -255,11 +261,12 @@ export class CheckInRegister {
     return { outcome, guest: await this.#amendBooking(unlisted, { id, places, due, count: undefined }) };
   }
 
-  /** Records that a guest has paid the amount due. @param {DoorBooking} guest @returns {Promise<Verdict>} */
-  async pay(guest) {
+  /** Records that a guest has paid the amount due.
+   * @param {DoorBooking} guest @param {DoorPayment["method"]} [method] @returns {Promise<Verdict>} */
+  async pay(guest, method) {
     const { id: booking, reference, due: amount } = guest;
     if (!booking || !amount) return { outcome: "already-paid", guest };
-    const payment = { id: uuid(), booking, reference, amount, at: new Date(this.client.now()).toISOString() };
+    const payment = { id: uuid(), booking, reference, amount, method, at: new Date(this.client.now()).toISOString() };
     // The list may have changed since the ticket was scanned, through a download or in another tab of this browser.
     await this.list.followOtherTabs();
     const listed = this.list.find(reference);

@@ -4,6 +4,7 @@
 
 import { uuid } from "../../shared/digest.js";
 import { ApiError } from "../shell/api-client.js";
+import { isOtherVenue } from "../localization/problems.js";
 
 /** The timeout of the door's requests. It is short, because guests are waiting at the door. */
 const REQUEST_TIMEOUT_MS = 5_000;
@@ -16,7 +17,8 @@ export const isUnavailable = (error) =>
 
 /** Whether the server rejected the admission ticket itself, as opposed to the door's key.
  * @param {unknown} error @returns {error is ApiError} */
-export const isRejection = (error) => error instanceof ApiError && [400, 404, 409, 410, 422].includes(error.status);
+export const isRejection = (error) =>
+  error instanceof ApiError && ([400, 404, 409, 410, 422].includes(error.status) || isOtherVenue(error.document));
 
 export class DoorConnection {
   /** When `command` became unreachable; 0 while online. */

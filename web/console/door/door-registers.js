@@ -61,12 +61,11 @@ export class DoorRegisters {
     return readCode(code, newest?.verificationKeys ?? []);
   }
 
-  /** The showing that a code is for. Undefined if it is unknown, or the key does not cover its opening.
+  /** The showing that a code is for, from the public programme. Undefined if it is unknown.
    * @param {{opening: string, showing: string}} claims */
   async showingOf({ opening, showing }) {
-    if (!this.#shell.covers(opening)) return undefined;
     const client = this.#shell.list.client(opening);
-    const find = () => client.showings.find((candidate) => candidate.showing === showing);
+    const find = () => client.allShowings.find((candidate) => candidate.showing === showing);
     try {
       if (!find()) await this.connection.tryRead(() => client.refresh());
     } catch (error) {

@@ -61,7 +61,9 @@ function directions(booked, venue, headline) {
   return [
     isOtherVenue ? messages.wrongVenue : headline,
     [place, formatShortTime(booked.starts_at, booked.time_zone)].filter(Boolean).join(", "),
-    messages.ticketIsFor(showingLabel(booked)),
+    isOtherVenue
+      ? messages.ticketIsForVenue(booked.venue ?? "", showingLabel({ ...booked, venue: null }))
+      : messages.ticketIsFor(showingLabel(booked)),
   ];
 }
 
@@ -97,6 +99,8 @@ export function verdictTexts(shell, verdict, venue = "") {
       return redirect(messages.wrongShowing);
     case "other-venue":
       return redirect(messages.checkVenue);
+    case "unnamed-venue":
+      return [messages.wrongVenue, "", messages.unnamedVenueAdvice];
     case "early":
       return redirect(messages.tooEarly);
     case "late":

@@ -7,6 +7,7 @@
  * @property {string} booking
  * @property {string} reference
  * @property {import("../localization/localization.js").Price} amount
+ * @property {import("../bookings/payment-method.js").Method} [method] Missing in the records of releases up to 0.8.0
  * @property {string} at
  * @property {string} [refused] The type of the problem for which the server did not record it
  */

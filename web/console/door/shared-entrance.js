@@ -2,6 +2,7 @@
 // An entrance to all halls of a venue. It finds each ticket's showing in the current openings, admits it if it starts
 // around now, and otherwise leaves the decision to staff.
 
+import { isSameVenue } from "../hall/same-hall.js";
 import { ignoreApiError } from "../shell/api-client.js";
 import { queryString } from "../shell/opening-client.js";
 import { SharedRecord } from "../shell/storage.js";
@@ -62,7 +63,7 @@ export class SharedEntrance {
     const versions = JSON.stringify(this.openings.map(({ status: it }) => [it.opening, it.showings_version, it.rules]));
     if (versions === this.#storedVersions) return;
     this.#storedVersions = versions;
-    const copies = this.openings.map(({ status, showings }) => ({ status, showings }));
+    const copies = this.openings.map(({ status, allShowings }) => ({ status, showings: allShowings }));
     await this.#programme.write(copies).catch((error) => reportError(error));
   }
 
@@ -99,6 +100,8 @@ export class SharedEntrance {
     for (const key of found) {
       const booked = await this.#registers.showingOf(key);
       if (!booked || this.#shell.list.client(key.opening).status.rehearsal) return { outcome: "other-event" };
+      if (!this.#shell.reaches({ opening: key.opening, venue: booked.venue })) return this.#unreached(booked);
+
       const register = await this.#registers.open(key.opening, key.showing);
       choices.push({ booked, register, admit: () => register.scan(credential, claims, door) });
     }
@@ -107,6 +110,13 @@ export class SharedEntrance {
     const objection = objectionTo(booked, this.venue, this.#shell.now());
     if (objection === "cancelled") return { outcome: "cancelled" };
     return objection ? { outcome: objection, booked, choices } : admit();
+  }
+
+  /** Staff cannot admit a ticket that their key does not reach, but they can say where it belongs.
+   * @param {Showing} booked @returns {Verdict} */
+  #unreached(booked) {
+    const isElsewhere = Boolean(booked.venue) && !isSameVenue(booked.venue, this.venue);
+    return isElsewhere ? { outcome: "elsewhere", booked } : { outcome: "other-event" };
   }
 
   /** The showings that have a booking with this reference, which is unique only within an opening. Null if it was not

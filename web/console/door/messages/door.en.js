@@ -35,6 +35,9 @@ export const en = {
   wrongVenue: "Wrong venue",
   /** @param {string} showing */
   ticketIsFor: (showing) => `This ticket is for ${showing}.`,
+  /** @param {string} venue @param {string} showing */
+  ticketIsForVenue: (venue, showing) => `This ticket is for ${venue}: ${showing}.`,
+  unnamedVenueAdvice: "This ticket is for another venue. Scan its QR code to see which.",
   bookingCancelled: "Cancelled",
   codeReplaced: "Ticket reissued",
   askForNewTicket: "Ask for the new ticket.",

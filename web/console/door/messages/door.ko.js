@@ -30,6 +30,8 @@ export const ko = {
   wrongShowing: "다른 회차",
   wrongVenue: "다른 극장",
   ticketIsFor: (showing) => `이 티켓의 회차: ${showing}`,
+  ticketIsForVenue: (venue, showing) => `${venue} 티켓입니다: ${showing}`,
+  unnamedVenueAdvice: "다른 극장의 티켓입니다. QR 코드를 스캔하면 어느 극장인지 알 수 있습니다.",
   bookingCancelled: "취소된 예매",
   codeReplaced: "재발급 전 티켓",
   askForNewTicket: "새 티켓을 확인하세요.",
