@@ -1,11 +1,13 @@
 // @ts-check
-// Blocks a broken seat in all future showings of its hall, in every current opening, and puts it on sale again.
+// Blocks a broken seat in all future showings of its hall, in every current opening, and puts it on sale again. Each
+// showing takes a request, so a run can be interrupted. The order of the requests keeps the block for later weeks then.
 
 import { ApiError, errorMessage } from "../shell/api-client.js";
 import { isSameHall, sameSeat } from "./same-hall.js";
 import { idsOf, seatNames } from "./seat-actions.js";
 import { isOver } from "./seats-left.js";
 import { uncoveredOpeningsWarning } from "./uncovered-openings.js";
+import { mapInBatches } from "../widgets/batches.js";
 import { confirmDialog, showDialog } from "../widgets/dialogs.js";
 import { groupBy } from "../widgets/group-by.js";
 import { loggedField } from "../widgets/logged-field.js";
@@ -15,22 +17,29 @@ import { problemKind } from "../localization/problems.js";
 import { otherVenueWarning, showingLabel } from "../showings/showing-label.js";
 import { showingPlace } from "../../shared/showing-name.js";
 import { messages } from "./messages/hall.messages.js";
+import { messages as runMessages } from "./messages/future-blocks.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
 /**
  * @import { Seat } from "./hall-drawing.js"
- * @import { SeatSelection } from "./seat-actions.js"
  * @import { Shell, Showing } from "../shell/shell.js"
  */
 /** @typedef {{client: import("../shell/opening-client.js").OpeningClient, showing: Showing}} Target */
+/** @typedef {Omit<import("./seat-actions.js").SeatSelection, "prices">} SeatSelection */
+
+/** The server takes a block for a broken seat's, and not a group's, once it is in this many of a hall's last showings. */
+const LASTING_FROM_SHOWINGS = 2;
+
+/** How many runs are under way in this tab, and how many have ended. */
+export const runs = { active: 0, ended: 0 };
 
 /** The showings in the selection's hall that are neither over nor cancelled, soonest first.
- * @param {SeatSelection} selection @returns {Promise<Target[]>} */
-async function futureShowings({ shell, showing: id }) {
+ * @param {Pick<SeatSelection, "shell" | "showing">} selection @returns {Promise<Target[]>} */
+export async function futureShowings({ shell, showing: id }, { reload = true } = {}) {
   const { selected } = shell;
   const origin = selected.showings.find(({ showing }) => showing === id);
   // What staff try out in a rehearsal must not change a real sale.
-  const others = selected.status.rehearsal ? [] : await shell.list.current(origin?.venue ?? "", { reload: true });
+  const others = selected.status.rehearsal ? [] : await shell.list.current(origin?.venue ?? "", { reload });
   return [...new Set([selected, ...others])]
     .flatMap((client) => client.showings.map((showing) => ({ client, showing })))
     .filter(
@@ -69,23 +78,66 @@ async function confirmShowings(selection, action, { note, ...dialog }) {
  * @param {Shell} shell @param {string} result @param {string} warning */
 const tellResult = (shell, result, warning) => shell.tell(`${result} ${warning}`.trim(), warning !== "");
 
-/** Changes one showing after another, and stops at the first failure. Returns whether it reached the end.
- * @param {Shell} shell @param {Target[]} targets @param {(target: Target, planSeats: Seat[]) => Promise<void>} change */
-async function changeEach(shell, targets, change) {
-  let done = 0;
-  try {
-    for (const target of targets) {
-      shell.tell(messages.showingsDone(done, targets.length));
+/** Changes the showings, soonest first, and stops after a failure. Returns whether it reached the end.
+ * @param {Shell} shell @param {Target[]} targets @param {(target: Target, planSeats: Seat[]) => Promise<void>} change
+ * @param {Iterable<Target>} [leading] Those to change before all others, one at a time */
+async function changeEach(shell, targets, change, leading = []) {
+  const remaining = new Set(targets);
+  /** @type {ApiError[]} */
+  const failures = [];
+  const progress = () => messages.showingsDone(targets.length - remaining.size, targets.length);
+
+  /** @param {Target} target */
+  async function changeOne(target) {
+    if (failures.length > 0) return;
+    try {
       await change(target, (await target.client.hall(target.showing.plan)).seats);
-      done += 1;
+      remaining.delete(target);
+      shell.tell(`${progress()} ${runMessages.keepOpen}`);
+    } catch (error) {
+      if (!(error instanceof ApiError)) throw error;
+      failures.push(error);
     }
-    return true;
-  } catch (error) {
-    if (!(error instanceof ApiError)) throw error;
-    shell.tell(`${errorMessage(error)} ${messages.showingsDone(done, targets.length)} ${messages.repeatForRest}`, true);
-    return false;
+  }
+
+  shell.tell(`${progress()} ${runMessages.keepOpen}`);
+  await asRun(async () => {
+    for (const target of leading) await changeOne(target);
+    await mapInBatches([...remaining], changeOne);
+  });
+  void shell.refresh();
+
+  if (failures.length > 0) shell.tell(`${errorMessage(failures[0])} ${progress()} ${messages.repeatForRest}`, true);
+  return failures.length === 0;
+}
+
+/** Counts `work` among the `runs`, and makes the browser ask before it leaves the page meanwhile.
+ * @param {() => Promise<void>} work */
+async function asRun(work) {
+  const askBeforeLeaving = (/** @type {Event} */ event) => event.preventDefault();
+  addEventListener("beforeunload", askBeforeLeaving);
+  runs.active += 1;
+
+  try {
+    await work();
   } finally {
-    void shell.refresh();
+    removeEventListener("beforeunload", askBeforeLeaving);
+    runs.active -= 1;
+    runs.ended += 1;
+  }
+}
+
+/** Goes back from each opening's last showing until the block is a lasting one there.
+ * @param {Target[]} targets Soonest first
+ * @param {(target: Target) => boolean} isBlocked Whether a showing that has had its turn got the block */
+function* lastShowings(targets, isBlocked) {
+  for (const latestFirst of groupBy([...targets].reverse(), ({ client }) => client).values()) {
+    let blocked = 0;
+    for (const target of latestFirst) {
+      yield target;
+      if (isBlocked(target)) blocked += 1;
+      if (blocked === LASTING_FROM_SHOWINGS) break;
+    }
   }
 }
 
@@ -125,16 +177,20 @@ export async function blockInFutureShowings(selection, knownReason) {
     yes: messages.blockSeats,
   });
   if (targets.length === 0) return;
-  /** @type {Node[]} */
-  const exceptions = [];
-  const isComplete = await changeEach(shell, targets, async ({ client, showing }, planSeats) => {
+
+  /** @type {Map<Target, Node>} */
+  const exceptions = new Map();
+  /** @param {Target} target @param {Seat[]} planSeats */
+  const block = async (target, planSeats) => {
+    const { client, showing } = target;
     const missing = seats.filter((seat) => !sameSeat(planSeats, seat));
     const found = seats.flatMap((seat) => sameSeat(planSeats, seat) ?? []);
     const takenIds = await blockUnlessTaken(client, `/showings/${showing.showing}/seats`, idsOf(found), reason.value);
     const taken = found.filter(({ id }) => takenIds.includes(id));
     if (taken.length + missing.length === 0) return;
     const href = shell.link("hall", { opening: client.opening, showing: showing.showing, seat: taken[0]?.id });
-    exceptions.push(
+    exceptions.set(
+      target,
       html(
         "span",
         {},
@@ -144,13 +200,15 @@ export async function blockInFutureShowings(selection, knownReason) {
         missing.length > 0 && ` ${messages.missingSeats(seatNames(missing))}`,
       ),
     );
-  });
-  if (!isComplete) return;
-  tellResult(shell, messages.blockedIn(seatNames(seats), units.showings(targets.length - exceptions.length)), warning);
-  if (exceptions.length === 0) return;
+  };
+  const leading = lastShowings(targets, (target) => !exceptions.has(target));
+  if (!(await changeEach(shell, targets, block, leading))) return;
+
+  tellResult(shell, messages.blockedIn(seatNames(seats), units.showings(targets.length - exceptions.size)), warning);
+  if (exceptions.size === 0) return;
   await showDialog({
-    title: messages.notBlockedIn(units.showings(exceptions.length)),
-    lines: exceptions,
+    title: messages.notBlockedIn(units.showings(exceptions.size)),
+    lines: targets.flatMap((target) => exceptions.get(target) ?? []),
     no: messages.close,
   });
 }

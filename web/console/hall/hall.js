@@ -12,6 +12,7 @@ import { seatPanel } from "./seat-panel.js";
 import { parseSeatList } from "./seat-search.js";
 import { isOver } from "./seats-left.js";
 import { ShowingList } from "./showing-list.js";
+import { unfinishedBlocksNotice } from "./unfinished-blocks.js";
 import { showingsAcrossOpenings } from "../shell/venue-showings.js";
 import { nextShowing } from "../shell/next-showing.js";
 import { Poll } from "../shell/polling.js";
@@ -56,6 +57,7 @@ class HallScreen {
   /** The index of the category to highlight, or null for all. @type {number | null} */
   #categoryFilter = null;
   #showingList;
+  #unfinishedBlocks;
   #heading = html("h2", { class: "open-showing" });
   #categoryList = html("ul", { class: "categories" });
   #legend = html("ul", { class: "legend" });
@@ -66,6 +68,7 @@ class HallScreen {
    * @param {ShowingList} showingList */
   constructor(shell, { showing, plan, prices: showingPrices }, { hall, prices }, liveSeats, showingList) {
     this.#showingList = showingList;
+    this.#unfinishedBlocks = unfinishedBlocksNotice(shell, showing);
     this.shell = shell;
     this.showing = showing;
     this.planName = plan;
@@ -113,6 +116,7 @@ class HallScreen {
         "div",
         { class: "seat" },
         this.#seatPanel,
+        this.#unfinishedBlocks.area,
         form(
           { id: "named", class: "fields" },
           () => this.#selectByName(seatInput.value),
@@ -137,6 +141,7 @@ class HallScreen {
     }
     redraw(this.#heading, showingLabel(current), current.cancelled && ` (${messages.cancelled})`);
     this.#showingList.refresh();
+    this.#unfinishedBlocks.refresh(this.live.sales?.blocked);
     if (await this.live.read()) {
       this.plan.show();
       this.#renderCounts();

@@ -1,0 +1,12 @@
+// @ts-check
+// The English messages about a change to all future showings that is under way, or was interrupted.
+
+export const en = {
+  keepOpen: "Keep this page open.",
+  /** @param {string} seats @param {string} reason @param {string} start */
+  unfinished: (seats, reason, start) =>
+    `${seats}: blocked in some future showings (“${reason}”), but on sale in others, such as ${start}.`,
+  unfinishedAdvice: "If a change to all future showings was interrupted, finish it here.",
+  finishBlocking: "Block in the rest…",
+  finishFreeing: "Put on sale in the rest…",
+};
