@@ -1,6 +1,7 @@
 // @ts-check
 // Draws seating plans as SVG: a small read-only overview, or a detailed interactive map.
 
+import { drawCategorySymbol, hasSeveralCategories, toneClass } from "./category-marks.js";
 import { drawAreas } from "../../seats/areas.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { Hall, extentOf } from "../../seats/hall.js";
@@ -119,17 +120,28 @@ function drawRowLabels(seats, { corner, width }) {
   );
 }
 
+/** A free seat of a category, for a legend. @param {Hall} hall @param {number} category */
+export const drawCategorySample = (hall, category) =>
+  svgElement(
+    "svg",
+    { viewBox: `0 0 ${SEAT_SIZE} ${SEAT_SIZE}`, "aria-hidden": "true" },
+    svgElement("path", { class: `free ${toneClass(hall, category)}`, d: seatPath(0, 0, "free") }),
+    svgElement("g", { transform: "translate(12.5 12.5) scale(1.2)" }, drawCategorySymbol(hall, category, 0, -2.4)),
+  );
+
 /**
  * Draws a hall, or some of its seats, with a numbered element per seat. Falls back to `drawOverview` if there are too
  * many.
  * @param {Hall} hall @param {SeatClassifier} classify @param {Seat[]} [seats]
+ * @param {boolean} [marksCategories] Whether to give each price category its symbol and colour
  * @returns {{svg: SVGElement, show: (look: SeatClassifier) => void, groups: Map<Seat, SVGElement>}}
  */
-export function drawDetailed(hall, classify, seats = hall.seats) {
+export function drawDetailed(hall, classify, seats = hall.seats, marksCategories = false) {
   if (seats.length > MAX_DETAILED_SEATS) return { ...drawOverview(hall, classify), groups: new Map() };
   const isWholeHall = seats.length === hall.seats.length;
   const frame = coordinateFrame(hall, (isWholeHall && hall.drawn) || extentOf(seats));
   const { width, height, corner } = frame;
+  const isMarked = marksCategories && hasSeveralCategories(hall);
   const groups = new Map(
     seats.map((seat) => {
       const [x, y] = corner(seat);
@@ -141,7 +153,8 @@ export function drawDetailed(hall, classify, seats = hall.seats) {
           // A transparent hit area, so that a blocked seat, drawn as a thin cross, is as easy to click as any other.
           svgElement("rect", { x, y, width: SEAT_SIZE, height: SEAT_SIZE, fill: "transparent" }),
           svgElement("path", {}),
-          svgElement("text", { x: x + 12.5, y: y + 16.5 }, seat.number.slice(-3)),
+          svgElement("text", { x: x + 12.5, y: y + (isMarked ? 19 : 16.5) }, seat.number.slice(-3)),
+          ...(isMarked ? [drawCategorySymbol(hall, seat.category, x + 12.5, y + 4.5)] : []),
         ),
       ];
     }),
@@ -168,7 +181,7 @@ export function drawDetailed(hall, classify, seats = hall.seats) {
       const [x, y] = corner(seat);
       group.dataset.state = seatClass;
       group.children[1].setAttribute("d", seatPath(x, y, seatClass, seat.kind));
-      group.children[1].setAttribute("class", seatClass);
+      group.children[1].setAttribute("class", isMarked ? `${seatClass} ${toneClass(hall, seat.category)}` : seatClass);
     });
   show(classify);
   return { svg, show, groups };

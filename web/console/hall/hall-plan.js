@@ -2,8 +2,10 @@
 // The console's interactive seat map, operated by pointer or arrow keys. A large hall is shown as an overview, plus a
 // detailed map of the area that the user clicked.
 
-import { MAX_DETAILED_SEATS, drawDetailed, drawOverview } from "./hall-drawing.js";
+import { hasSeveralCategories, toneClass } from "./category-marks.js";
+import { MAX_DETAILED_SEATS, drawCategorySample, drawDetailed, drawOverview } from "./hall-drawing.js";
 import { categoryTitle, seatStateLabels } from "./live-seats.js";
+import { formatTotals } from "../localization/localization.js";
 import { html } from "../widgets/markup.js";
 import { messages } from "./messages/hall.messages.js";
 import { nearest } from "../../seats/hall.js";
@@ -12,6 +14,22 @@ import { nearest } from "../../seats/hall.js";
 
 /** How far a large hall's detailed map extends from its centre: in seats horizontally, and in rows vertically. */
 const [DETAIL_RADIUS_SEATS, DETAIL_RADIUS_ROWS] = [11, 5];
+
+/** @param {import("../../seats/hall.js").Hall} hall @param {import("../prices/fares.js").PriceList} [prices] */
+const categoryKey = (hall, prices) =>
+  html(
+    "ul",
+    { class: "category-key" },
+    hall.used.map((category) =>
+      html(
+        "li",
+        {},
+        drawCategorySample(hall, category),
+        categoryTitle(hall, category),
+        prices && html("small", {}, formatTotals([prices.category_prices[hall.categories[category].name]])),
+      ),
+    ),
+  );
 
 export class HallPlan {
   figure = html("figure", { class: "plan" });
@@ -27,7 +45,8 @@ export class HallPlan {
 
   /**
    * @param {import("../../seats/hall.js").Hall} hall
-   * @param {{look: (seat: Seat) => string, marks: (seat: Seat) => string, pick: (seat: Seat, adds: boolean) => unknown}} screen
+   * @param {{look: (seat: Seat) => string, marks: (seat: Seat) => string, pick: (seat: Seat, adds: boolean) => unknown,
+   *   prices?: import("../prices/fares.js").PriceList}} screen With `prices`, the key to the categories has them
    */
   constructor(hall, screen) {
     this.#hall = hall;
@@ -38,7 +57,9 @@ export class HallPlan {
       overview.svg.addEventListener("click", (event) => this.reveal(nearest(hall.seats, overview.pointedAt(event))));
       this.figure.append(html("figcaption", { class: "soft" }, messages.selectSection), overview.svg);
     }
-    this.figure.append(this.#detailContainer);
+    this.figure.append(
+      html("div", {}, hasSeveralCategories(hall) && categoryKey(hall, screen.prices), this.#detailContainer),
+    );
     this.#detailContainer.addEventListener("click", (event) => {
       const seat = this.#seatFromEvent(event);
       if (seat) screen.pick((this.#focusedSeat = seat), event.shiftKey);
@@ -81,6 +102,7 @@ export class HallPlan {
       this.#hall,
       this.#screen.look,
       this.#overviewMap ? seats.filter(isNear).slice(0, MAX_DETAILED_SEATS) : seats,
+      true,
     );
     this.#detailContainer.replaceChildren(this.#detailedMap.svg);
     this.show();
@@ -89,7 +111,9 @@ export class HallPlan {
   /** Redraws the seats after their states have changed. */
   show() {
     const [{ look: stateOf }, names, detail] = [this.#screen, seatStateLabels(), this.#detailedMap];
-    this.#overviewMap?.show((seat) => (detail?.groups.has(seat) ? `${stateOf(seat)} within` : stateOf(seat)));
+    this.#overviewMap?.show(
+      (seat) => `${stateOf(seat)} ${toneClass(this.#hall, seat.category)}${detail?.groups.has(seat) ? " within" : ""}`,
+    );
     detail?.show(stateOf);
     detail?.groups.forEach((group, seat) => {
       group.setAttribute("role", "button");
