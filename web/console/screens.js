@@ -3,6 +3,7 @@
 
 import * as dashboard from "./dashboard/dashboard.js";
 import * as door from "./door/door.js";
+import * as exchange from "./exchange/exchange.js";
 import * as find from "./find/find.js";
 import * as hall from "./hall/hall.js";
 import * as keys from "./keys/keys.js";
@@ -71,6 +72,14 @@ export const SCREENS = new Map(
         needsWholeOpening: true,
         mount: sources.mount,
         isBackOffice: true,
+      },
+      exchange: {
+        name: [en.exchangeScreen, ko.exchangeScreen],
+        right: "sell",
+        mount: exchange.mount,
+        hides: "dock",
+        unlisted: true,
+        listsShowings: true,
       },
       change: {
         name: [en.editShowingScreen, ko.editShowingScreen],

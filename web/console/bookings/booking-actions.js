@@ -8,7 +8,7 @@ import { field, html, redraw } from "../widgets/markup.js";
 import { confirmDialog, reasonField } from "../widgets/dialogs.js";
 import { formatDateTime, placeNames, formatTotals, formatShortTime } from "../localization/localization.js";
 import { STAFF_TICKET, takingsPart } from "./takings.js";
-import { queryString } from "../shell/opening-client.js";
+import { offerRefund } from "./refunds.js";
 import { showingSubject } from "../showings/showing-label.js";
 import { messages } from "./messages/bookings.messages.js";
 
@@ -20,8 +20,11 @@ import { messages } from "./messages/bookings.messages.js";
 
 export { STAFF_TICKET };
 
-/** @param {Booking} booking */
+/** @param {Pick<Booking, "reference" | "booking">} booking */
 export const referenceOf = ({ reference, booking }) => reference ?? booking;
+
+/** Whether any of a booking's guests has checked in. @param {Booking} booking */
+export const isCheckedIn = ({ check_ins: entries, seats }) => checkedInSeats(entries, seats).length > 0;
 
 /** Describes when and at which door a booking's guests checked in.
  * @param {Booking} booking @param {string | undefined} zone */
@@ -71,7 +74,8 @@ function cancellationConsequences(shell, booking, places, willBlock) {
 }
 
 /** What a cancellation's refund depends on. @param {Pick<Booking, "seats" | "due" | "paid_at">} booking */
-const paymentState = ({ seats, due, paid_at: paidAt }) => JSON.stringify([[...seats].sort(), due?.amount, paidAt]);
+export const paymentState = ({ seats, due, paid_at: paidAt }) =>
+  JSON.stringify([[...seats].sort(), due?.amount, paidAt]);
 
 /** Tells staff that their command was not sent, because its dialog was out of date.
  * @param {Shell} shell @param {string} message */
@@ -110,7 +114,8 @@ function cancellationForm(shell, booking, places) {
     if (!current) return null;
     if (paymentState(current) !== paymentState(booking)) return reportChange(shell, messages.bookingChanged);
     const blockReason = blockReasonInput.value.trim();
-    return shell.send(
+    const prices = places().map(({ price }) => price);
+    const remaining = await shell.send(
       successMessage,
       "DELETE",
       blockReason ? `${path}?block=${encodeURIComponent(blockReason)}` : path,
@@ -118,6 +123,10 @@ function cancellationForm(shell, booking, places) {
       reason.input.value,
       opening,
     );
+
+    const isOwedHere = takingsPart(booking, false) === "collected" && prices.some((price) => price?.amount);
+    if (remaining && isOwedHere && shell.opening === opening) await offerRefund(shell, remaining, formatTotals(prices));
+    return remaining;
   }
   show();
   return {
@@ -191,32 +200,4 @@ export async function cancelBooking(shell, shown) {
   });
   const successMessage = messages.bookingCancelled(name);
   return isConfirmed ? send(successMessage, `/bookings/${booking.booking}`) : null;
-}
-
-/** @param {Shell} shell @param {string} refund
- * @param {string} amount The formatted amount; empty if only the shop knows it
- * @param {{reference: string | null, showing: string, payment_place?: string}} [owedFor] */
-export async function markRefunded(shell, refund, amount, owedFor) {
-  const isConfirmed = await confirmDialog({
-    title: messages.markRefundedTitle(amount),
-    subject: owedFor && [owedFor.reference && `${owedFor.reference} · `, ...showingSubject(shell, owedFor.showing)],
-    lines: [
-      owedFor?.payment_place === "venue" && messages.refundFromTill,
-      owedFor?.payment_place === "online" && messages.refundOnline,
-      messages.markRefundedNote,
-    ],
-    no: messages.notYet,
-    yes: messages.markRefunded,
-  });
-  if (!isConfirmed) return;
-  const { opening, zone } = shell;
-  const url = `/v1/openings/${opening}/refunds/${refund}/payment${queryString({ reason: shell.reason.trim() })}`;
-  shell.tell("");
-  const { status, document } = await shell.desk.commandWithStatus("PUT", url);
-  shell.reason = "";
-  shell.saw(opening, document.as_of);
-  // The writer answers 201 only to the first till, however close the second one is.
-  if (status === 201) shell.tell(messages.markedRefunded);
-  else shell.tell(messages.alreadyRefunded(formatDateTime(document.paid_at, zone)), true);
-  void shell.refresh();
 }

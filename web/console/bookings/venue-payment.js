@@ -1,7 +1,8 @@
 // @ts-check
 // Paying at the venue: a booking's payment status, and the dialog that records the payment.
 
-import { confirmDialog } from "../widgets/dialogs.js";
+import { askForMethod } from "./payment-method.js";
+import { queryString } from "../shell/opening-client.js";
 import { money, placeNames, formatShortTime } from "../localization/localization.js";
 import { showingSubject } from "../showings/showing-label.js";
 import { STAFF_TICKET, takingsPart } from "./takings.js";
@@ -30,11 +31,22 @@ export function venuePaymentText({ due, paid_at: paidAt }, zone) {
 const NO_PAYMENT_PATTERN = /^none(-[\da-f-]{36})?$/;
 /** The built-in API key's name. A box office sale without a note has its key's name as the payment reference. */
 const OPERATOR_KEY_NAME = "operator";
+const EXCHANGE_PREFIX = "exchange-";
+
+/** The payment reference of the booking that replaces `booking` in an exchange. @param {string} booking */
+export const exchangePaymentReference = (booking) => EXCHANGE_PREFIX + booking;
+
+/** Whether cancelling a booking leaves a refund to the shop or a sales channel. @param {Booking} booking */
+export const isPaidOnline = (booking) =>
+  takingsPart(booking, false) === "paid_online" &&
+  !NO_PAYMENT_PATTERN.test(booking.payment_reference) &&
+  booking.amount?.amount !== 0;
 
 /** Names the box office or the venue, with the payment reference if it says anything.
  * @param {{payment_reference: string, ticket: string}} row */
 export function venueSourceText({ payment_reference: payment, ticket }) {
   const source = ticket === STAFF_TICKET ? messages.atBoxOffice : messages.atVenue;
+  if (ticket === STAFF_TICKET && payment.startsWith(EXCHANGE_PREFIX)) return `${source} (${messages.exchanged})`;
   return payment === OPERATOR_KEY_NAME || NO_PAYMENT_PATTERN.test(payment) ? source : `${source} (${payment})`;
 }
 
@@ -50,18 +62,20 @@ export function paymentText(booking, shell) {
 /** The label of the button that calls `recordPayment`. */
 export const recordPaymentLabel = () => messages.recordPaymentButton;
 
-/** Asks for confirmation, then records that the amount due was paid. The server refuses if the amount has changed.
+/** Asks how the amount due was paid, and records that. The server refuses if the amount has changed.
  * @param {Shell} shell @param {Booking} booking */
 export async function recordPayment(shell, { booking, reference, showing, places, due }) {
   if (!due) return;
   const [amount, name] = [money(due), reference ?? booking];
-  const isConfirmed = await confirmDialog({
+  const dialog = {
     title: messages.recordPaymentTitle(amount, name),
     subject: showingSubject(shell, showing),
     lines: [placeNames(places), messages.recordPaymentNote, messages.irreversible],
     no: messages.notYet,
-    yes: messages.recordPayment,
-  });
-  if (isConfirmed)
-    await shell.send(messages.paymentRecorded(amount, name), "PUT", `/bookings/${booking}/payment`, { amount: due });
+  };
+  const method = await askForMethod(dialog, messages.paidBy);
+  if (!method) return;
+
+  const path = `/bookings/${booking}/payment${queryString({ method })}`;
+  await shell.send(messages.paymentRecorded(amount, name), "PUT", path, { amount: due });
 }

@@ -2,6 +2,7 @@
 // Paying at the door: the payment note and the payment buttons of a check-in result.
 
 import { checkedInSeats } from "./arrivals.js";
+import { methodChoices } from "../bookings/payment-method.js";
 import { button, html } from "../widgets/markup.js";
 import { money } from "../localization/localization.js";
 import { lookUp } from "../localization/catalogue.js";
@@ -11,6 +12,7 @@ import { messages } from "./messages/door.messages.js";
 /**
  * @typedef {import("./check-ins.js").Verdict} Verdict
  * @typedef {import("./check-ins.js").DoorBooking} DoorBooking
+ * @typedef {import("../bookings/payment-method.js").Method} Method
  */
 
 /** The seats of a booking that are not checked in yet. @param {DoorBooking} guest */
@@ -57,22 +59,33 @@ export function paymentButtons({ outcome, guest, register }, doorName, run) {
   if (!guest || !register) return null;
   const count = guest.count ?? expectedPlaces(guest).length;
   const admit = () => register.check({ reference: guest.reference }, doorName());
-  const payAndAdmit = async () => {
-    const payment = await register.pay(guest);
+  const payAndAdmit = async (/** @type {Method} */ method) => {
+    const payment = await register.pay(guest, method);
     return payment.paid ? { ...(await admit()), paid: payment.paid } : payment;
   };
   /** @param {string} name @param {string} text @param {() => Promise<Verdict>} decide */
   const action = (name, text, decide, isMain = false) =>
     button(text, () => run(decide), { name, class: isMain && "main" });
   const row = (/** @type {(HTMLElement | undefined)[]} */ ...buttons) => html("p", { class: "acts" }, buttons);
+  /** @param {string} caption @param {(method: Method) => Promise<Verdict>} pay */
+  const methods = (caption, pay) =>
+    html(
+      "div",
+      { class: "choices", role: "group", "aria-label": caption },
+      html("p", {}, caption),
+      methodChoices().map(([value, text]) =>
+        button(text, () => run(() => pay(value)), { name: "pay", value, class: "main" }),
+      ),
+    );
 
   if (outcome === "unpaid")
-    return row(
-      guest.due && action("pay", messages.payAndAdmit(count), payAndAdmit, true),
-      action("admit-unpaid", guest.due ? messages.admitUnpaid : messages.admit(count), admit),
-    );
+    return [
+      guest.due && methods(messages.payAndAdmit(count), payAndAdmit),
+      row(action("admit-unpaid", guest.due ? messages.admitUnpaid : messages.admit(count), admit)),
+    ];
   if (outcome === "already-paid") return count > 0 ? row(action("admit", messages.admit(count), admit, true)) : null;
   // Door staff have access to no other screen, so a guest who was admitted unpaid must be able to pay here later.
-  if (outcome === "already" && guest.due) return row(action("pay", messages.recordPayment, () => register.pay(guest)));
+  if (outcome === "already" && guest.due)
+    return methods(messages.recordPayment, (method) => register.pay(guest, method));
   return null;
 }

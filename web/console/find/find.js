@@ -7,10 +7,11 @@ import {
   awaitingPaymentText,
   cancelBooking,
   cancelSeat,
-  markRefunded,
   referenceOf,
   releaseUnpaid,
 } from "../bookings/booking-actions.js";
+import { markRefunded } from "../bookings/refunds.js";
+import { exchangeLink } from "../exchange/exchange-link.js";
 import { ignoreApiError } from "../shell/api-client.js";
 import { cameraPanel } from "../door/door-camera.js";
 import { typeCounts } from "../prices/fares.js";
@@ -163,6 +164,7 @@ function actionButtons(shell, { booking, refunds, unpaid }) {
     booking.due && actionButton("pay", recordPaymentLabel(), recordPayment),
     html("a", { class: "button", href }, maySell ? messages.viewOrMoveSeats : messages.viewSeats),
     actionButton("ticket", messages.printTicket, showTicket),
+    maySell && exchangeLink(shell, booking),
     actionButton("replace", messages.replaceCode, replaceCode),
     booking.seats.length > 1 && actionButton("cancel-seat", messages.cancelSeat, cancelSeat),
     actionButton("cancel", messages.cancelBooking, cancelBooking),

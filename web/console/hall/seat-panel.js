@@ -10,6 +10,7 @@ import {
   referenceOf,
   releaseUnpaid,
 } from "../bookings/booking-actions.js";
+import { exchangeLink } from "../exchange/exchange-link.js";
 import { faresOf, typeCounts } from "../prices/fares.js";
 import { blockInFutureShowings, putOnSaleInFutureShowings } from "./future-blocks.js";
 import { categoryTitle, seatStateLabels } from "./live-seats.js";
@@ -53,7 +54,9 @@ function historyText(step) {
 }
 
 /** @param {PanelContext} panel @param {string} ticket */
-const visitorLink = ({ shell }, ticket) => html("a", { href: shell.link("find", { q: ticket }) }, messages.visitor);
+const visitorLink = ({ shell }, ticket) =>
+  // A venue's key cannot look up a queue ticket.
+  shell.isVenueOnly() ? messages.visitor : html("a", { href: shell.link("find", { q: ticket }) }, messages.visitor);
 
 /** @param {PanelContext} panel @param {SeatDetails} seatDetails */
 function ownerDetails(panel, { booking, hold: held, reason, sold_from: from, history }) {
@@ -115,6 +118,7 @@ function actionButtons(panel) {
     return [
       booking.due && actionButton("pay", recordPaymentLabel(), () => recordPayment(shell, booking)),
       actionButton("ticket", messages.printTicket, () => showTicket(shell, booking)),
+      exchangeLink(shell, booking),
       actionButton("move", messages.moveSeats, () => panel.move(booking)),
       booking.seats.length > 1 &&
         actionButton("cancel-seat", messages.cancelSeat, () => cancelSeat(shell, booking, seats.at(-1)?.id)),

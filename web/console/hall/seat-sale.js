@@ -1,7 +1,9 @@
 // @ts-check
-// The box office's sale dialog, in which staff enter each seat's ticket type and the amount paid.
+// The box office's sale dialog, in which staff enter each seat's ticket type, the amount paid and its method.
 
 import { amountText, parsePrice, invalidAmountMessage } from "../prices/amounts.js";
+import { askForMethod } from "../bookings/payment-method.js";
+import { queryString } from "../shell/opening-client.js";
 import { selectInput } from "../widgets/draft-fields.js";
 import { currencyOf, faresOf, typeTitle } from "../prices/fares.js";
 import { loggedField } from "../widgets/logged-field.js";
@@ -68,11 +70,13 @@ async function changeToHold(shell, shown) {
 }
 
 /** Books a hold, and tells staff whether this till or another one did so.
- * @param {import("../shell/shell.js").Shell} shell @param {object} body */
-async function confirmHold(shell, body) {
+ * @param {import("../shell/shell.js").Shell} shell @param {object} body
+ * @param {import("../bookings/payment-method.js").Method} [method] */
+async function confirmHold(shell, body, method) {
   const id = uuid();
+  const path = `/bookings/${id}${queryString({ method })}`;
   try {
-    const { booking, reference } = await shell.command("PUT", `/bookings/${id}`, body, shell.reason);
+    const { booking, reference } = await shell.command("PUT", path, body, shell.reason);
     shell.reason = "";
     // With the same payment reference, the server returns the other till's booking.
     if (booking === id) shell.tell(messages.booked(reference));
@@ -132,15 +136,18 @@ export async function bookSeats({ shell, showing, seats, prices }, staffHold) {
     ),
     currency && html("p", { class: "acts" }, total, button(messages.complimentary, waive, { name: "complimentary" })),
   );
-  const isConfirmed = await confirmDialog({
+  const dialog = {
     title: messages.bookTitle(seatNames(seats)),
     subject: showingSubject(shell, showing),
     lines: currency ? [messages.bookNote] : [],
     fields: [...(currency || hasTypes ? [fares] : []), loggedField(messages.receiptNote, payment, "wide")],
     no: messages.cancel,
-    yes: messages.book,
-  });
+  };
+  // Without prices, no money moves.
+  const method = currency ? await askForMethod(dialog, messages.bookPaidBy) : undefined;
+  const isConfirmed = currency ? method : await confirmDialog({ ...dialog, yes: messages.book });
   if (!isConfirmed) return;
+
   shell.tell("");
   const change = staffHold && (await changeToHold(shell, staffHold));
   if (change) return shell.tell(change, true);
@@ -151,5 +158,9 @@ export async function bookSeats({ shell, showing, seats, prices }, staffHold) {
   if (!staffHold) await shell.command("PUT", `/holds/${hold}`, { showing, ...holdRequest });
   else if (changed.length > 0) await shell.command("PATCH", `/holds/${hold}`, holdRequest);
   const paid = currency ? Object.fromEntries(lines.map(({ seat, price }) => [seat.id, price()])) : undefined;
-  await confirmHold(shell, { hold, payment_reference: payment.value.trim() || shell.me.name, paid });
+  await confirmHold(
+    shell,
+    { hold, payment_reference: payment.value.trim() || shell.me.name, paid },
+    method ?? undefined,
+  );
 }

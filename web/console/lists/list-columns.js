@@ -5,10 +5,10 @@ import {
   STAFF_TICKET,
   checkInSummary,
   awaitingPaymentText,
-  markRefunded,
   referenceOf,
   releaseUnpaid,
 } from "../bookings/booking-actions.js";
+import { markRefunded } from "../bookings/refunds.js";
 import { venueSourceText, paymentText, recordPayment, recordPaymentLabel } from "../bookings/venue-payment.js";
 import { button, html } from "../widgets/markup.js";
 import { formatDateTime, number, placeNames, formatTotals } from "../localization/localization.js";
@@ -20,7 +20,7 @@ import { messages } from "./messages/lists.messages.js";
  * @typedef {{name: string, label: string, choices?: Record<string, string>}} Filter
  * @typedef {[head: string, cell: (row: any) => any, look?: string]} Column
  *   Phones hide columns with the class `wider`, and show elements with the class `narrower` instead.
- * @typedef {{title: string, filters: Filter[], columns: Column[]}} List
+ * @typedef {{title: string, order?: string, filters: Filter[], columns: Column[]}} List
  */
 
 const columnValueLabels = () =>
@@ -70,6 +70,9 @@ export function listDefinitions(shell) {
   const showingOnPhones = (/** @type {{showing: string}} */ row) => onPhones(showingLabelOf(shell, row.showing));
   const searchLink = (/** @type {string} */ query, text = query) =>
     query && html("a", { href: shell.link("find", { q: query }) }, text);
+  // A venue's key cannot look up a queue ticket.
+  const visitorLink = (/** @type {string} */ ticket) =>
+    shell.isVenueOnly() ? ticket.slice(0, 12) : searchLink(ticket, ticket.slice(0, 12));
   const timeText = (/** @type {string | null} */ at) => (at ? formatDateTime(at, shell.zone) : "");
   const [state, payment, reference, door] = [messages.status, messages.payment, messages.reference, messages.checkIn];
   const byShowing = { name: "showing", label: messages.showing, choices: showingChoices(shell) };
@@ -85,8 +88,7 @@ export function listDefinitions(shell) {
     [messages.amount, (row) => formatTotals([row.amount]), "n"],
     [
       messages.visitor,
-      ({ ticket, channel }) =>
-        channel ?? (ticket === STAFF_TICKET ? messages.boxOffice : searchLink(ticket, ticket.slice(0, 12))),
+      ({ ticket, channel }) => channel ?? (ticket === STAFF_TICKET ? messages.boxOffice : visitorLink(ticket)),
     ],
   ];
 
@@ -129,6 +131,7 @@ export function listDefinitions(shell) {
   /** @type {List} */
   const bookings = {
     title: messages.bookings,
+    order: "newest",
     filters: [
       byShowing,
       byState(labels.booking),

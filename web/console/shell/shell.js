@@ -3,6 +3,7 @@
 
 import { ApiError, errorMessage } from "./api-client.js";
 import { DeviceVenue } from "./device-venue.js";
+import { renderExchangeReminder } from "../exchange/exchange-reminder.js";
 import { renderFooter } from "./footer.js";
 import { KeyRights } from "./key-rights.js";
 import { renderBanner } from "./status-banner.js";
@@ -334,6 +335,7 @@ export class Shell {
     body.toggleAttribute("data-wall", this.asked.has("wall"));
     body.toggleAttribute("data-rehearsal", Boolean(this.status?.rehearsal));
     renderHeader(this);
+    renderExchangeReminder(this);
     if (!isMonitored) return;
     renderBanner(this);
     renderFooter(this);

@@ -161,6 +161,12 @@ export async function mount(section, shell) {
         submitButton,
         html("a", { class: "button", href: shell.link("hall", { showing: id }) }, messages.backToHall),
         programmeLink,
+        cancelled &&
+          html(
+            "a",
+            { class: "button", href: shell.link("lists", { list: "refunds", showing: id, state: "due" }) },
+            messages.recordRefunds,
+          ),
       ),
     ),
   );

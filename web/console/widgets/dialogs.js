@@ -13,6 +13,8 @@ import { messages } from "./messages/widgets.messages.js";
  * @property {(Node | string | false)[]} [lines] The consequences of confirming
  * @property {string} no The cancel button's label
  * @property {string} [yes] The confirm button's label; omit it for a purely informative dialog
+ * @property {{question: string, labels: Record<string, string>}} [choices]
+ *   Confirm buttons that each also answer a question, keyed by the value that each returns
  * @property {boolean} [danger]
  * @property {{count: number, label: string}} [type] A number that the user must type to confirm, if it is above 1
  * @property {Node[]} [fields]
@@ -20,7 +22,27 @@ import { messages } from "./messages/widgets.messages.js";
  *   Labels of less drastic alternatives, keyed by the value that each returns
  */
 
-/** Shows a modal dialog. Resolves to "yes", "no" or the key of the chosen alternative.
+/** None of these buttons submits the form, so that Enter in a field cannot answer the question by accident.
+ * @param {NonNullable<DialogOptions["choices"]>} choices @param {(answer: string) => void} choose */
+const choiceButtons = ({ question, labels }, choose) =>
+  html(
+    "div",
+    { class: "choices", role: "group", "aria-label": question },
+    html("p", {}, question),
+    Object.entries(labels).map(([name, text]) =>
+      html("button", { type: "button", class: "main", name, value: "yes", onclick: () => choose(name) }, text),
+    ),
+  );
+
+/** @param {KeyboardEvent} event */
+function focusChoicesOnEnter(event) {
+  if (event.key !== "Enter" || event.isComposing || !(event.target instanceof HTMLInputElement)) return;
+
+  event.preventDefault();
+  /** @type {HTMLElement | null | undefined} */ (event.target.form?.querySelector(".choices button"))?.focus();
+}
+
+/** Shows a modal dialog. Resolves to "yes", "no" or the key of the chosen alternative or choice.
  * @param {DialogOptions} options @returns {Promise<string>} */
 export function showDialog({
   title,
@@ -28,6 +50,7 @@ export function showDialog({
   lines = [],
   no,
   yes,
+  choices,
   danger = false,
   type,
   fields = [],
@@ -44,9 +67,17 @@ export function showDialog({
   const closeButton = (value, text, isDefault) =>
     html(
       "button",
-      { type: "button", value, class: isDefault && "main", autofocus: isDefault, onclick: () => dialog.close(value) },
+      {
+        type: "button",
+        value,
+        class: isDefault && !choices && "main",
+        autofocus: isDefault,
+        onclick: () => dialog.close(value),
+      },
       text,
     );
+  const choose = (/** @type {string} */ answer) =>
+    dialog.querySelector("form")?.reportValidity() && dialog.close(answer);
   const confirmationField =
     typedConfirmation &&
     field(
@@ -78,8 +109,9 @@ export function showDialog({
       ),
     html(
       "form",
-      { method: "dialog" },
+      { method: "dialog", onkeydown: choices && focusChoicesOnEnter },
       fields,
+      choices && choiceButtons(choices, (answer) => void choose(answer)),
       html(
         "p",
         { class: "acts" },

@@ -192,10 +192,9 @@ test("two overlapping weeks share prices, a broken seat, a door and a till, and 
   await sellForCash(desk, "A1", "₩15,000");
   await goToScreen(desk, "find");
   await submitField(desk, "#wanted", returned);
-  for (const action of ["cancel", "refund"]) {
-    await desk.click(`#find [name=${action}]`);
-    await confirmDialog(desk);
-  }
+  await desk.click("#find [name=cancel]");
+  await confirmDialog(desk);
+  await desk.click("dialog [name=cash]");
   await waitForText(desk, ".answer h2", "₩14,000 was refunded");
   await goToScreen(desk, "report");
   await waitForTill(desk, NEXT_DAY, /₩15,000 ₩14,000 ₩1,000/);

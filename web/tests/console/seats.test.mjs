@@ -58,6 +58,11 @@ test("staff see sales live, and can hold, book, block, release and move seats on
   await page.keyboard.press("Enter");
   await waitForText(page, "#seat", new RegExp(`^G7Sold.*${reference}.*G7, G8.*₩54,000.*Held \\(a visitor\\).*Sold`));
   await assertAccessibleOnBothSizes(page, "console-hall");
+  const symbolOf = async (/** @type {string} */ id) =>
+    (await page.getAttribute(`${seatSelector(id)} .symbol`, "d"))?.replace(/^M[\d. ]+/, "");
+  const symbols = await Promise.all(["B1", "B2", "D1", "K1"].map(symbolOf));
+  assert.deepEqual([symbols[0], new Set(symbols).size], [symbols[1], 3], "each price category has its own symbol");
+  await waitForText(page, ".category-key", "PrimeStandardFront");
   await clickSeatAction(page, "move");
   for (const id of ["G8", "B1"]) await page.click(seatSelector(id));
   assert.ok(await page.isDisabled("#move .main"), "a move to a seat of another price must be disabled");
@@ -91,6 +96,7 @@ test("staff see sales live, and can hold, book, block, release and move seats on
   await waitForText(page, "#seat", "Released");
   await clickSeatAction(page, "book");
   await submitField(page, "dialog [name=payment]", "till 17");
+  await page.press("dialog [name=cash]:focus", "Enter");
   await page.click("#seat .facts a");
   await waitForText(page, "#find", /is booked: Floor D1.*Booked by staff.*till 17/);
   await goToScreen(page, "keys");
@@ -173,6 +179,8 @@ test("the box office can release a hold, sell at custom prices, cancel a seat an
     [[["G2"], 20_000]],
   );
 
+  await waitForText(page, "dialog h2", "Give back ₩20,000");
+  await page.click("dialog [value=no]");
   await page.click("[name=replace]");
   await confirmDialog(page);
   const {

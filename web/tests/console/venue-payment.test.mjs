@@ -186,7 +186,7 @@ test("an offline door takes payments, records each once, and reports those that 
   assert.equal(await scanAtDoor(door, responseLost.reference), "unpaid");
   // The network fails after usher has received the payment, but before its response arrives.
   await door.route("**/v1/**", async (route) => {
-    if (route.request().url().endsWith(`${responseLost.booking}/payment`)) await route.fetch();
+    if (route.request().url().includes(`${responseLost.booking}/payment`)) await route.fetch();
     await route.abort();
   });
   assert.equal(await tap(door, "pay"), "admitted");
@@ -278,6 +278,8 @@ test("the box office lists unpaid bookings, records payments, and refunds only w
   await page.click("#find [name=cancel]");
   await waitForText(page, "dialog ul", "A refund of ₩27,000 becomes due");
   await confirmDialog(page);
+  await waitForText(page, "dialog h2", "Give back ₩27,000");
+  await page.click("dialog [value=no]");
   const { refunds } = await pollOpening(service, opening, "/refunds", ({ total }) => total > 0);
   assert.deepEqual(
     refunds.map((/** @type {any} */ { seats, amount }) => [seats, amount]),

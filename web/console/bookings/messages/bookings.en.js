@@ -57,6 +57,13 @@ export const en = {
   notYet: "Not yet",
   markRefunded: "Mark as refunded",
   markedRefunded: "Marked as refunded.",
+  /** @param {string} amount */
+  giveBackTitle: (amount) => `Cancelled. Give back ${amount}`,
+  refundLater: "If you give it back later, record it then in Find or under Lists, Refunds.",
+  refundedBy: "Record it as refunded by",
+  cash: "Cash",
+  card: "Card",
+  otherMethod: "Other",
 
   /** @param {string} amount */
   amountDue: (amount) => `${amount} due at the venue`,
@@ -66,12 +73,13 @@ export const en = {
   paidAtVenue: (time) => `paid at the venue, ${time}`,
   atVenue: "at the venue",
   atBoxOffice: "box office",
+  exchanged: "exchange",
   noPayment: "no payment",
   recordPaymentButton: "Record payment…",
   /** @param {string} amount @param {string} reference */
   recordPaymentTitle: (amount, reference) => `Has ${amount} been paid for ${reference}?`,
   recordPaymentNote: "This does not charge anything. It records the money that you collected.",
-  recordPayment: "Record payment",
+  paidBy: "Record it as paid by",
   /** @param {string} amount @param {string} reference */
   paymentRecorded: (amount, reference) => `Recorded the payment of ${amount} for ${reference}.`,
 

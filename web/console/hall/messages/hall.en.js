@@ -103,6 +103,7 @@ export const en = {
   bookNote: "This does not charge the customer. Revenue and refunds use these amounts.",
   receiptNote: "Receipt number or note (optional)",
   book: "Book",
+  bookPaidBy: "Book, paid by",
   /** @param {string} reference */
   booked: (reference) => `Booked. Reference: ${reference}.`,
   /** @param {string} reference */

@@ -95,6 +95,7 @@ export const ko = {
   bookNote: "여기서는 결제되지 않습니다. 매출과 환불은 이 금액을 따릅니다.",
   receiptNote: "영수증 번호나 메모 (선택)",
   book: "예매하기",
+  bookPaidBy: "결제 수단을 누르면 예매됩니다",
   booked: (reference) => `예매했습니다. 예매 번호: ${reference}`,
   alreadyBooked: (reference) => `다른 창구에서 이미 예매했습니다(${reference}). 다시 받지 마세요.`,
   paidTwice:

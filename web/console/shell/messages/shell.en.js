@@ -20,6 +20,7 @@ export const en = {
   rulesScreen: "Rules",
   keysScreen: "Keys",
   sourcesScreen: "Sources",
+  exchangeScreen: "Exchange",
   editShowingScreen: "Edit showing",
   newOpeningScreen: "New opening",
 

@@ -21,6 +21,7 @@ export const ko = {
   rulesScreen: "규칙",
   keysScreen: "접속 키",
   sourcesScreen: "접속지",
+  exchangeScreen: "교환",
   editShowingScreen: "회차 변경",
   newOpeningScreen: "새 티켓 오픈",
 

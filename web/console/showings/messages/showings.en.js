@@ -30,6 +30,7 @@ export const en = {
   holdsReleased: (seats) => `Holds on ${seats} are released.`,
   /** @param {string} bookings */
   bookingsCancelled: (bookings) => `${bookings} will be cancelled. This can't be undone.`,
+  recordRefunds: "Record refunds",
   unpaidNotRefunded: "Bookings that are still unpaid get no refund.",
   /** @param {string} amount */
   refundsDue: (amount) => `Refunds of up to ${amount} become due.`,

@@ -25,6 +25,7 @@ export const ko = {
   salesStop: "판매가 끝납니다.",
   holdsReleased: (seats) => `선택 중인 ${seats}이 풀립니다.`,
   bookingsCancelled: (bookings) => `예매 ${bookings}이 취소됩니다. 되돌릴 수 없습니다.`,
+  recordRefunds: "환불 기록",
   unpaidNotRefunded: "아직 결제하지 않은 예매는 환불 대상이 아닙니다.",
   refundsDue: (amount) => `결제된 금액은 환불 대상이 됩니다: 최대 ${amount}.`,
   cancelNotifiesShop: "예매마다 한 번씩 예매 사이트에 알립니다.",

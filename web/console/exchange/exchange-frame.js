@@ -1,0 +1,94 @@
+// @ts-check
+// What all steps of an exchange share: their URLs, and how they present the bookings and the money.
+
+import { balanceOf } from "./settlement.js";
+import { referenceOf } from "../bookings/booking-actions.js";
+import { methodChoices } from "../bookings/payment-method.js";
+import { isPaidOnline } from "../bookings/venue-payment.js";
+import { formatTotals, money, placeNames } from "../localization/localization.js";
+import { typeCounts } from "../prices/fares.js";
+import { showingLabel } from "../showings/showing-label.js";
+import { button, html } from "../widgets/markup.js";
+import { messages } from "./messages/exchange.messages.js";
+
+/**
+ * @import { Located } from "./exchange-bookings.js"
+ * @import { Method } from "../bookings/payment-method.js"
+ * @import { OpeningClient } from "../shell/opening-client.js"
+ * @import { Price, Settlement } from "./settlement.js"
+ * @import { QueryParams, Shell } from "../shell/shell.js"
+ */
+
+/** The URL parameters of a step. They hold all that staff have chosen, so that a reload keeps it.
+ * @param {Located} old @param {QueryParams} [step] */
+export const stepParams = ({ client, booking }, step) => ({ from: client.opening, booking: booking.booking, ...step });
+
+/** Shows another step in place of this one, so that the browser's Back does not return to it.
+ * @param {Shell} shell @param {Located} old @param {QueryParams} [step] */
+export function replaceStep(shell, old, step) {
+  history.replaceState(null, "", shell.link("exchange", stepParams(old, step)));
+  void shell.mount();
+}
+
+/** @param {Shell} shell @param {Located} located @param {string} text */
+export const findLink = (shell, { client, booking }, text) =>
+  html("a", { class: "button", href: shell.link("find", { opening: client.opening, q: referenceOf(booking) }) }, text);
+
+/** Describes a booking or a hold.
+ * @param {string} title @param {OpeningClient} client
+ * @param {Parameters<OpeningClient["ticketTypes"]>[0]} tickets */
+export async function ticketSummary(title, client, tickets) {
+  const { showing: id, places } = tickets;
+  const showing = client.showings.find((candidate) => candidate.showing === id);
+  const types = typeCounts(await client.ticketTypes(tickets), places);
+  const details = [placeNames(places), types, formatTotals(places.map(({ price }) => price))];
+
+  return html(
+    "div",
+    { class: "tickets" },
+    html("h3", {}, title),
+    html("p", {}, showing ? showingLabel(showing) : id),
+    html("p", {}, details.filter(Boolean).join(" · ")),
+  );
+}
+
+/** @param {Located} old */
+export const oldSummary = ({ client, booking }) =>
+  ticketSummary(messages.oldBooking(referenceOf(booking)), client, booking);
+
+/** Says that an online payment is not carried over. @param {Located} old */
+export const onlineNotice = ({ booking }) =>
+  isPaidOnline(booking) && html("p", { class: "online" }, messages.shopRefunds(formatTotals([booking.amount])));
+
+/** "Collect ₩2,000" or "Give back ₩2,000". @param {Price[]} balance */
+export const balanceText = (balance) =>
+  balance
+    .map((price) =>
+      price.amount > 0 ? messages.collect(money(price)) : messages.giveBack(money({ ...price, amount: -price.amount })),
+    )
+    .join(", ") || messages.even;
+
+/** The buttons that state the method and record the exchange. An even exchange moves no money, so it has only one.
+ * @param {Settlement} settlement @param {(method: Method) => Promise<unknown>} record */
+export function methodButtons(settlement, record) {
+  const isEven = balanceOf(settlement).length === 0;
+  /** @type {[Method, string][]} */
+  const choices = isEven ? [["other", messages.exchangeEven]] : methodChoices();
+
+  const buttons = choices.map(([method, text]) =>
+    button(
+      text,
+      () => {
+        for (const other of buttons) other.disabled = true;
+        return record(method);
+      },
+      { class: "main", name: "method", value: method },
+    ),
+  );
+  return html(
+    "div",
+    { class: "choices", role: "group", "aria-label": messages.methodQuestion },
+    !isEven && html("p", {}, messages.methodQuestion),
+    buttons,
+  );
+}

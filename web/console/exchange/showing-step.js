@@ -1,0 +1,103 @@
+// @ts-check
+// The first step of an exchange: the film's showings, in all current openings that the key covers.
+
+import { findLink, oldSummary, onlineNotice, stepParams } from "./exchange-frame.js";
+import { isSameVenue } from "../hall/same-hall.js";
+import { formatTime, localizedTitle } from "../localization/localization.js";
+import { wallClock } from "../localization/venue-time.js";
+import { formatDay } from "../schedule/programme-days.js";
+import { VenueShowings } from "../shell/venue-showings.js";
+import { selectInput } from "../widgets/draft-fields.js";
+import { groupBy } from "../widgets/group-by.js";
+import { field, html, redraw } from "../widgets/markup.js";
+import { namesFilms, showingPlace } from "../../shared/showing-name.js";
+import { businessDay } from "../../shared/venue-calendar.js";
+import { messages as showingMessages } from "../showings/messages/showings.messages.js";
+import { messages } from "./messages/exchange.messages.js";
+
+/**
+ * @import { Located } from "./exchange-bookings.js"
+ * @import { Shell } from "../shell/shell.js"
+ * @import { VenueShowing } from "../shell/venue-showings.js"
+ */
+
+/** As in the reports, a film is a title without regard to case and spaces. @param {{title: string}} showing */
+const filmKey = ({ title }) => title.replace(/\s/g, "").normalize().toLowerCase();
+
+/** @param {VenueShowing} showing */
+const dayOf = ({ starts_at: startsAt, time_zone: zone }) =>
+  businessDay(wallClock(Date.parse(startsAt), zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone));
+
+/** @param {Shell} shell @param {Located} old @param {VenueShowing} listed */
+function showingLink(shell, old, listed) {
+  const { opening, showing } = listed;
+  const isBooked = opening === old.client.opening && showing === old.booking.showing;
+  const href = shell.link("exchange", stepParams(old, { opening, showing }));
+
+  return html(
+    "a",
+    { class: "button", href, "data-showing": showing },
+    html("b", {}, formatTime(listed.starts_at, listed.time_zone)),
+    html("small", {}, showingPlace(listed) || localizedTitle(listed)),
+    isBooked && html("small", {}, messages.bookedShowing),
+  );
+}
+
+/** @param {Shell} shell @param {Located} old @param {string} venue */
+function venueField(shell, old, venue) {
+  const names = (shell.venue.all ?? []).map((it) => it.venue);
+  const chosen = names.find((name) => isSameVenue(name, venue)) ?? venue;
+  const choices = [...new Set([chosen, ...names])].map((name) => [name, name || "–"]);
+  const choose = (/** @type {string} */ at) => shell.go("exchange", stepParams(old, { at }));
+
+  return html("p", { class: "filters" }, field(messages.venue, selectInput("at", choices, chosen, choose)));
+}
+
+/** @param {HTMLElement} section @param {Shell} shell @param {Located} old */
+export async function mountShowingStep(section, shell, old) {
+  const { client, booking } = old;
+  const booked = client.showings.find(({ showing }) => showing === booking.showing);
+  const venue = shell.asked.get("at") ?? booked?.venue ?? "";
+  const showings = new VenueShowings(shell, venue);
+  // The titles of a single event's showings may only name their halls.
+  const isOneEvent = !namesFilms(client.showings);
+  const isSameFilm = (/** @type {VenueShowing} */ it) =>
+    (isOneEvent && it.opening === client.opening) || (booked && filmKey(it) === filmKey(booked));
+
+  const days = html("div", { class: "days" });
+  function show() {
+    const offered = showings.here.filter((it) => isSameFilm(it) && !it.cancelled && !showings.isOver(it));
+    redraw(
+      days,
+      [...groupBy(offered, dayOf)].map(([day, ofDay]) => [
+        html("h3", {}, formatDay(day)),
+        html(
+          "p",
+          { class: "acts" },
+          ofDay.map((showing) => showingLink(shell, old, showing)),
+        ),
+      ]),
+      offered.length === 0 && html("p", {}, messages.noShowings),
+      showings.isIncomplete && html("p", { class: "alarm" }, showingMessages.otherOpeningsUnavailable),
+    );
+  }
+
+  section.append(
+    html(
+      "div",
+      { "data-step": "showing" },
+      html("h2", {}, messages.chooseShowing),
+      onlineNotice(old),
+      await oldSummary(old),
+      shell.venue.hasSeveral && venueField(shell, old, venue),
+      days,
+      html("p", { class: "acts" }, findLink(shell, old, messages.keepBooking)),
+    ),
+  );
+  return {
+    async refresh() {
+      await showings.poll.run(() => showings.read());
+      show();
+    },
+  };
+}

@@ -1,0 +1,43 @@
+// @ts-check
+// The exchanges that this device has begun to record and has not finished. Each is stored before its first irreversible
+// command, so that it outlives a reload or a closed tab. The staff key is never stored, only its name.
+
+/**
+ * @typedef {object} Exchange
+ * @property {{opening: string, booking: string, reference: string, terms: string}} old
+ *   `terms` are the seats and the payment state that the amount was based on
+ * @property {{opening: string, showing: string, hold: string, booking: string}} sale
+ * @property {import("./settlement.js").Settlement} settlement
+ * @property {import("../bookings/payment-method.js").Method} method
+ * @property {string} key The name of the key whose drawer has the money
+ * @property {boolean} [isRefundSent] Tells this device's own refund from another till's, if the response was lost
+ */
+
+const PREFIX = "usher-exchange/";
+
+/** Without `localStorage`, an interrupted exchange is still found through its new booking.
+ * @template T @param {() => T} action */
+function ifStorageWorks(action) {
+  try {
+    return action();
+  } catch (error) {
+    if (error instanceof DOMException) return undefined;
+    throw error;
+  }
+}
+
+/** @returns {Exchange[]} */
+export const unfinishedExchanges = () =>
+  (ifStorageWorks(() => Object.entries(localStorage)) ?? [])
+    .filter(([name]) => name.startsWith(PREFIX))
+    .map(([, exchange]) => JSON.parse(exchange));
+
+/** @param {string} booking The old booking's id */
+export const unfinishedExchangeOf = (booking) => unfinishedExchanges().find(({ old }) => old.booking === booking);
+
+/** @param {Exchange} exchange */
+export const keepExchange = (exchange) =>
+  ifStorageWorks(() => localStorage.setItem(PREFIX + exchange.old.booking, JSON.stringify(exchange)));
+
+/** @param {Exchange} exchange */
+export const forgetExchange = ({ old }) => ifStorageWorks(() => localStorage.removeItem(PREFIX + old.booking));
