@@ -46,6 +46,14 @@ async function listHeadline(shell, name, total, isUnfiltered) {
   return messages.listTotals[list](units[list](total));
 }
 
+/** Reads a page in the list's order. An instance of 0.8.0 rejects that parameter.
+ * @param {Shell} shell @param {string} name @param {List} list @param {Record<string, string>} params */
+function readPage(shell, name, { order }, params) {
+  return shell
+    .fresh(`/${name}`, { ...params, order })
+    .catch((error) => (order && error.status === 400 ? shell.fresh(`/${name}`, params) : Promise.reject(error)));
+}
+
 /** @param {List} list @param {any[]} rows */
 const listTable = ({ columns }, rows) =>
   html(
@@ -103,10 +111,10 @@ function mountList(section, heading, shell, name, list) {
   async function refresh() {
     const requestedView = view;
     const { filters, cursors } = requestedView;
-    const page = await shell.fresh(`/${name}`, {
+    const page = await readPage(shell, name, list, {
       ...filters,
       limit: String(PAGE_SIZE),
-      ...(cursors.length > 0 && { cursor: cursors.at(-1) }),
+      ...(cursors.length > 0 && { cursor: cursors[cursors.length - 1] }),
     });
     const headline = await listHeadline(shell, name, page.total ?? total, Object.keys(filters).length === 0);
     const rowsWithTypes = await Promise.all(
@@ -190,7 +198,10 @@ async function mountDoorLists(section, heading, shell) {
 /** @param {HTMLElement} section @param {Shell} shell */
 export function mount(section, shell) {
   const lists = listDefinitions(shell);
-  const tabs = Object.entries({ ...lists, doors: { title: messages.doorLists } });
+  // The queue belongs to no venue.
+  const tabs = Object.entries({ ...lists, doors: { title: messages.doorLists } }).filter(
+    ([list]) => list !== "visitors" || !shell.isVenueOnly(),
+  );
   const [name, { title }] = tabs.find(([list]) => list === shell.asked.get("list")) ?? tabs[0];
   const heading = html("h2", {}, title);
   section.append(
