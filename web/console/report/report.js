@@ -206,10 +206,9 @@ async function saleOrderMap(shell, showing, label) {
   );
 }
 
-/** @param {HTMLElement} section @param {Shell} shell */
-export async function mount(section, shell) {
-  const report = await shell.fresh("/report");
-  const { total, refunds, refusals } = report;
+/** The showings of a report, or of the sales figures, by venue with this device's first.
+ * @param {Shell} shell @param {any} report */
+function reportedShowings(shell, report) {
   const showings = new Map(shell.showings.map((showing) => [showing.showing, showing]));
   const showingLabel = (/** @type {string} */ id) => {
     const showing = showings.get(id);
@@ -220,27 +219,73 @@ export async function mount(section, shell) {
   const venues = groupByVenue(report.showings, shell.showings, document.documentElement.lang)
     .sort((a, b) => isElsewhere(a.rows[0]) - isElsewhere(b.rows[0]))
     .map(({ venue, rows }, _, { length }) => ({ venue: venue || (length > 1 ? messages.otherVenues : ""), rows }));
+
+  /** @returns {Venues} */
+  function listedVenues() {
+    const ids = new Set(listedShowings(shell).map(({ showing }) => showing));
+    return venues.map((venue) => ({ ...venue, listed: venue.rows.filter(({ showing }) => ids.has(showing)) }));
+  }
+  return { showings, showingLabel, isElsewhere, listedVenues };
+}
+
+/** @param {any} total */
+function soldHeading(total) {
+  const [sold, all] = [total.booked, sellableSeatCount(total)].map(number);
+  return html(
+    "h2",
+    {},
+    total.booked > 0 && sold === all ? messages.soldOutHeading(sold) : messages.soldHeading(sold, all),
+  );
+}
+
+/** @param {any} total */
+const takingsText = (total) =>
+  [messages.bookingCount(units.bookings(total.bookings)), formatTotals(revenueOf(total))].filter(Boolean).join(", ");
+
+/** A venue's key cannot read the report of an opening that it shares. It gets the till and its own showings' sales.
+ * @param {HTMLElement} section @param {Shell} shell */
+async function mountVenueSales(section, shell) {
+  const sales = await shell.fresh("/sales");
+  const { showingLabel, listedVenues } = reportedShowings(shell, sales);
+  const revenueArea = html("div");
+  const show = () => redraw(revenueArea, showingSalesTable(sales, listedVenues(), showingLabel));
+  show();
+
+  const isCashier = shell.me.role === "box-office";
+  const till = new TillPanel(shell, sales.as_of, isCashier);
+  await till.refresh();
+
+  const header = html(
+    "header",
+    {},
+    soldHeading(sales.total),
+    html("p", {}, `${localizedTitle(shell.status)}: ${takingsText(sales.total)}. `, messages.venueOnlyNote),
+  );
+  section.append(
+    ...(isCashier ? [till.element, header] : [header, till.element]),
+    html("div", { class: "money" }, html("h3", {}, messages.byShowing), searchField(shell, show), revenueArea),
+  );
+  return { refresh: polled(shell, () => till.refresh(), BUSY_TILL_INTERVAL_MS) };
+}
+
+/** @param {HTMLElement} section @param {Shell} shell */
+export async function mount(section, shell) {
+  if (shell.isVenueOnly()) return mountVenueSales(section, shell);
+
+  const report = await shell.fresh("/report");
+  const { total, refunds, refusals } = report;
+  const { showings, showingLabel, isElsewhere, listedVenues } = reportedShowings(shell, report);
   const [revenueArea, sellThroughArea] = [html("div"), html("div")];
   const show = () => {
-    const ids = new Set(listedShowings(shell).map(({ showing }) => showing));
-    const filteredVenues = venues.map((venue) => ({
-      ...venue,
-      listed: venue.rows.filter(({ showing }) => ids.has(showing)),
-    }));
-    redraw(revenueArea, showingSalesTable(report, filteredVenues, showingLabel));
-    redraw(sellThroughArea, sellThroughCharts(report, filteredVenues, showingLabel, shell));
+    const venues = listedVenues();
+    redraw(revenueArea, showingSalesTable(report, venues, showingLabel));
+    redraw(sellThroughArea, sellThroughCharts(report, venues, showingLabel, shell));
   };
   show();
   const fullest = showings.get(
     [...report.showings].sort((a, b) => isElsewhere(a) - isElsewhere(b) || b.booked - a.booked)[0]?.showing,
   );
-  const [sold, all, bookings] = [
-    number(total.booked),
-    number(sellableSeatCount(total)),
-    units.bookings(total.bookings),
-  ];
   const [opensAt, now] = [shell.status.opens_at, shell.now()].map((at) => formatDateTime(at, shell.zone));
-  const takings = [messages.bookingCount(bookings), formatTotals(revenueOf(total))].filter(Boolean).join(", ");
   const panel = (
     /** @type {string} */ className,
     /** @type {string} */ title,
@@ -263,16 +308,12 @@ export async function mount(section, shell) {
     html(
       "header",
       {},
-      html(
-        "h2",
-        {},
-        total.booked > 0 && sold === all ? messages.soldOutHeading(sold) : messages.soldHeading(sold, all),
-      ),
+      soldHeading(total),
       html(
         "p",
         {},
         localizedTitle(shell.status),
-        messages.saleSummary(opensAt, takings),
+        messages.saleSummary(opensAt, takingsText(total)),
         messages.refundSummary(refunds.paid, refunds.due, now),
       ),
       html(

@@ -45,6 +45,16 @@ export class TillCoverage {
     this.#uncovered.set(venue, page?.openings.filter(({ opening }) => !this.#shell.covers(opening)) ?? []);
   }
 
+  #keyLimitText() {
+    const { entries, hasVenueEntries } = this.#shell.rights;
+    if (!hasVenueEntries) return messages.tillPrefixes(entries.map(({ prefix }) => `“${prefix}”`).join(", "));
+
+    const parts = entries.map(({ prefix, venue }) =>
+      venue === null ? messages.tillWholeOpenings(prefix) : messages.tillVenueInOpenings(venue, prefix),
+    );
+    return messages.tillEntries(parts.join("; "));
+  }
+
   /** @param {string} venue Empty for all venues */
   title(venue) {
     if (this.#isLimited) return messages.tillOfSomeOpenings;
@@ -54,14 +64,13 @@ export class TillCoverage {
   /** @param {string} venue Empty for all venues
    * @param {string} place The chosen place of payment @param {boolean} hasMoneyElsewhere In the other place */
   notices(venue, place, hasMoneyElsewhere) {
-    const prefixes = this.#shell.me.prefixes.map((prefix) => `“${prefix}”`).join(", ");
     const uncovered = this.#uncovered.get(this.#venueOf(venue)) ?? [];
     const names = shortList(uncovered.map((status) => `${localizedTitle(status)} (${status.opening})`));
     const otherPlace = place === "venue" ? messages.tillWithoutOnline : messages.tillWithoutVenue;
 
     return [
       names && html("p", { class: "alarm" }, messages.tillLeavesOut(names)),
-      this.#isLimited && html("p", {}, messages.tillPrefixes(prefixes)),
+      this.#isLimited && html("p", {}, this.#keyLimitText()),
       venue && html("p", {}, messages.tillWithoutOtherVenues(venue)),
       hasMoneyElsewhere && html("p", {}, otherPlace),
     ];

@@ -1,27 +1,38 @@
 // @ts-check
 // The till: the money taken and paid out on each business day, in all the openings that the key may see.
 
+import { methodChoices } from "../bookings/payment-method.js";
+import { formatButtons } from "../widgets/download-buttons.js";
 import { formatDay } from "../schedule/programme-days.js";
 import { ignoreApiError } from "../shell/api-client.js";
 import { queryString } from "../shell/opening-client.js";
 import { selectInput } from "../widgets/draft-fields.js";
 import { venueKey } from "../hall/same-hall.js";
 import { groupBy } from "../widgets/group-by.js";
-import { field, html, redraw, table } from "../widgets/markup.js";
+import { field, html, redraw, saveFile, table } from "../widgets/markup.js";
 import { amountLines } from "./ticket-table.js";
 import { TillCoverage } from "./till-coverage.js";
 import { tillDays } from "./till-days.js";
 import { messages } from "./messages/report.messages.js";
 
-/** @param {ReturnType<typeof tillDays>} days @param {string} title @param {string} dayAttribute */
-function tillTable(days, title, dayAttribute) {
+/** @param {ReturnType<typeof tillDays>} days @param {string} title @param {string} dayAttribute
+ * @param {string} place Only the money at the venue has methods */
+function tillTable(days, title, dayAttribute, place) {
   if (days.length === 0) return html("p", { class: "soft" }, messages.tillEmpty);
+
+  /** @type {[import("./till-days.js").MethodPart, string][]} */
+  const parts = place === "venue" ? [...methodChoices(), ["not_stated", messages.notStated]] : [];
   const headings = [messages.taken, messages.paidOut, messages.balance];
   const drawn = table(
     title,
-    [messages.day, ...headings.map((text) => html("th", { scope: "col", class: "n" }, text))],
-    days.map(({ day, taken, paidOut, balance }) => [
+    [
+      messages.day,
+      ...parts.map(([part, text]) => html("th", { scope: "col", class: "n", "data-method": part }, text)),
+      ...headings.map((text) => html("th", { scope: "col", class: "n" }, text)),
+    ],
+    days.map(({ day, taken, paidOut, balance, balanceOf }) => [
       html("th", { scope: "row" }, formatDay(day)),
+      ...parts.map(([part]) => html("td", { class: "n", "data-method": part }, amountLines(balanceOf(part)))),
       ...[taken, paidOut, balance].map((amounts) => html("td", { class: "n" }, amountLines(amounts))),
     ]),
     "rows takings",
@@ -85,14 +96,31 @@ export class TillPanel {
       this.#notices,
       this.#table,
       html("small", {}, messages.tillNote),
+      html(
+        "p",
+        { class: "acts" },
+        formatButtons(shell, (format, params) => this.#download(format, params)),
+      ),
     );
+  }
+
+  /** An exchange or a refund may have been in another opening than the selected one. */
+  get #position() {
+    return [this.#after, this.#shell.list.after].filter(Boolean).join("_");
+  }
+
+  /** A cashier's file has a row for each key. @param {string} format @param {Record<string, string>} params */
+  async #download(format, params) {
+    const by = this.#isCashier ? "key" : "";
+    const query = queryString({ to: this.#lastDay.value, venue: this.#venue, by, after: this.#position, ...params });
+    saveFile(await this.#shell.desk.file(`/v1/till${query}`), `${by ? "till-by-key" : "till"}.${format}`);
   }
 
   async refresh() {
     const to = this.#lastDay.value;
     const venue = this.#venue;
     /** @param {string} only */
-    const read = (only) => this.#shell.desk.read(`/v1/till${queryString({ to, venue: only, after: this.#after })}`);
+    const read = (only) => this.#shell.desk.read(`/v1/till${queryString({ to, venue: only, after: this.#position })}`);
 
     // An instance of 0.6.0 refuses the filter.
     const reading = read(venue)
@@ -123,7 +151,7 @@ export class TillPanel {
     redraw(this.#venueField, this.#venueChoice(new Set(this.#venues.values())));
     redraw(this.#drawer, this.#drawerContent());
     redraw(this.#notices, this.#coverage.notices(this.#venue, place, otherDays.length > 0));
-    redraw(this.#table, tillTable(tillDays(this.#lines, place, this.#venue), title, "data-day"));
+    redraw(this.#table, tillTable(tillDays(this.#lines, place, this.#venue), title, "data-day", place));
   }
 
   /** One key's money, for whichever venue it was. With one key at one venue, that would repeat the till, so only a
@@ -154,7 +182,7 @@ export class TillPanel {
     return [
       !this.#isCashier && html("h4", {}, messages.drawer),
       html("p", { class: "filters" }, field(messages.drawerKey, select)),
-      tillTable(tillDays(byKey.get(key) ?? [], place, ""), `${messages.drawer}: ${key}`, "data-key-day"),
+      tillTable(tillDays(byKey.get(key) ?? [], place, ""), `${messages.drawer}: ${key}`, "data-key-day", place),
       key === me.name || me.prefixes.length === 0
         ? html("small", {}, messages.drawerNote)
         : html("p", { class: "alarm" }, messages.drawerIncomplete),

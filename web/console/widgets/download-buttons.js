@@ -9,19 +9,25 @@ import { messages } from "../lists/messages/lists.messages.js";
  * @returns {Record<string, string>} */
 const csvDecimalParam = () => ((1.5).toLocaleString(navigator.language).includes(",") ? { decimal: "comma" } : {});
 
+/** @param {import("../shell/shell.js").Shell} shell
+ * @param {(format: string, params: Record<string, string>) => unknown} save Gets the query parameters that select the format */
+export function formatButtons(shell, save) {
+  return Object.entries({ xlsx: messages.downloadExcel, csv: messages.downloadCsv }).map(([format, text]) => {
+    const download = () => {
+      shell.tell("");
+      return save(format, { format, ...(format === "csv" && csvDecimalParam()) });
+    };
+    return button(text, download, { name: format });
+  });
+}
+
 /**
  * @param {import("../shell/shell.js").Shell} shell
  * @param {string} path The route, relative to the opening
  * @param {() => Record<string, string>} params Returns the query parameters at the time of the click
  * @param {string} name The file's name after the opening's id, without an extension
  */
-export function downloadButtons(shell, path, params, name) {
-  return Object.entries({ xlsx: messages.downloadExcel, csv: messages.downloadCsv }).map(([format, text]) => {
-    const download = () => {
-      shell.tell("");
-      const query = { ...params(), format, ...(format === "csv" && csvDecimalParam()) };
-      return shell.save(path, query, `${shell.opening}-${name}.${format}`);
-    };
-    return button(text, download, { name: format });
-  });
-}
+export const downloadButtons = (shell, path, params, name) =>
+  formatButtons(shell, (format, query) =>
+    shell.save(path, { ...params(), ...query }, `${shell.opening}-${name}.${format}`),
+  );

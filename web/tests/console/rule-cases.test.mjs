@@ -58,3 +58,9 @@ test("a drawer has only its own venue's cash, and a day of refunds has a negativ
   assert.deepEqual(balances("North"), [[euros(-800)], [euros(900)]]);
   assert.deepEqual(balances(""), [[euros(-800)], [euros(900), euros(500)]]);
 });
+
+test("a line of the till from a release without methods counts as not stated", () => {
+  const line = { day: "2030-07-05", venue: null, payment_place: "venue", taken: euros(900), paid_out: euros(200) };
+  const [day] = tillDays([line], "venue", "");
+  assert.deepEqual([day.balanceOf("cash"), day.balanceOf("not_stated")], [[euros(0)], [euros(700)]]);
+});

@@ -73,6 +73,13 @@ export const en = {
     `These totals leave out ${openings}. For all of the money, sign in with a key that covers those too, such as the head office’s.`,
   /** @param {string} prefixes */
   tillPrefixes: (prefixes) => `Your key covers only the openings whose short name starts with ${prefixes}.`,
+  /** @param {string} parts */
+  tillEntries: (parts) => `Your key covers only: ${parts}.`,
+  /** @param {string} prefix */
+  tillWholeOpenings: (prefix) => `the openings whose short name starts with “${prefix}”`,
+  /** @param {string} venue @param {string} prefix Empty for all openings */
+  tillVenueInOpenings: (venue, prefix) =>
+    `the showings at ${venue}${prefix && ` in the openings that start with “${prefix}”`}`,
   /** @param {string} venue */
   tillWithoutOtherVenues: (venue) =>
     `Only showings at ${venue} count, and not those at other venues or without a venue.`,
@@ -91,6 +98,8 @@ export const en = {
   taken: "Taken",
   paidOut: "Paid out",
   balance: "Balance",
+  notStated: "Not stated",
+  venueOnlyNote: "These are only your venue's showings. The head office has the whole report.",
   cancelled: "Cancelled",
   nothingSoldInListed: "The listed showings have no bookings.",
   total: "Total",
@@ -125,7 +134,8 @@ export const en = {
   drawer: "Drawer",
   allKeys: "All keys, by the showing's venue",
   drawerKey: "Key",
-  drawerNote: "What this key took and paid out, also for other venues' showings. Count the drawer against this.",
+  drawerNote:
+    "What this key took and paid out, also for other venues' showings. Count the drawer against Cash, and the card slips against Card: each is less its refunds.",
   drawerUnavailable: "The drawers can't be read right now. The totals below are for all keys.",
   drawerIncomplete:
     "This leaves out the openings that your key does not cover. To count a drawer, sign in with its own key.",

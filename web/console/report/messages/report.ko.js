@@ -65,6 +65,9 @@ export const ko = {
   tillLeavesOut: (openings) =>
     `이 합계에는 다음 오픈이 빠져 있습니다: ${openings}. 전체 금액은 본사 키처럼 해당 오픈에도 권한이 있는 키로 로그인해 확인하세요.`,
   tillPrefixes: (prefixes) => `지금 접속한 키는 짧은 이름이 다음으로 시작하는 오픈에만 권한이 있습니다: ${prefixes}.`,
+  tillEntries: (parts) => `지금 접속한 키는 다음에만 권한이 있습니다: ${parts}.`,
+  tillWholeOpenings: (prefix) => `짧은 이름이 “${prefix}”(으)로 시작하는 오픈`,
+  tillVenueInOpenings: (venue, prefix) => `${prefix && `“${prefix}”(으)로 시작하는 오픈의 `}${venue} 회차`,
   tillWithoutOtherVenues: (venue) => `${venue} 회차만 집계하며, 다른 극장의 회차와 극장이 없는 회차는 제외합니다.`,
   tillWithoutOnline: "온라인·키오스크 입출금도 있습니다. “결제 구분”을 바꿔 확인하세요.",
   tillWithoutVenue: "현장 입출금도 있습니다. “결제 구분”을 바꿔 확인하세요.",
@@ -81,6 +84,8 @@ export const ko = {
   taken: "입금",
   paidOut: "출금",
   balance: "차액",
+  notStated: "미지정",
+  venueOnlyNote: "소속 극장의 회차만 집계합니다. 전체 보고서는 본사에서 볼 수 있습니다.",
   cancelled: "취소됨",
   nothingSoldInListed: "표시된 회차에는 예매가 없습니다.",
   total: "합계",
@@ -108,7 +113,8 @@ export const ko = {
   drawer: "시재",
   allKeys: "전체 키(상영 극장 기준)",
   drawerKey: "접속 키",
-  drawerNote: "이 키로 받거나 돌려준 금액이며, 다른 극장의 회차도 포함합니다. 시재는 이 금액과 맞춰 보세요.",
+  drawerNote:
+    "이 키로 받거나 돌려준 금액이며, 다른 극장의 회차도 포함합니다. 시재는 현금과, 카드 전표는 카드와 맞춰 보세요. 모두 환불을 뺀 금액입니다.",
   drawerUnavailable: "지금은 키별 시재를 불러올 수 없습니다. 아래 합계는 모든 키의 합계입니다.",
   drawerIncomplete: "지금 접속한 키로 볼 수 없는 오픈은 빠져 있습니다. 시재를 맞추려면 해당 키로 로그인하세요.",
 };
