@@ -2,6 +2,7 @@
 // The keys screen: lists, creates and withdraws staff keys, and shows the actions taken with them.
 
 import { actionLabel, actionLog } from "./action-log.js";
+import { scopeFields, scopeTexts } from "./key-scope.js";
 import { button, field, form, html, redraw, table } from "../widgets/markup.js";
 import { confirmDialog, showDialog } from "../widgets/dialogs.js";
 import { queryString } from "../shell/opening-client.js";
@@ -85,7 +86,7 @@ function keysTable(shell, keys) {
       return [
         html("th", { scope: "row" }, key.name),
         roleLabels()[key.role],
-        key.prefixes.map((prefix) => `${prefix}…`).join(", ") || messages.allOpenings,
+        scopeTexts(key.prefixes).map((text) => html("div", {}, text)),
         ...Object.keys(permissionLabels()).map((permission) =>
           permissionCell(!key.withdrawn && key.may.includes(permission)),
         ),
@@ -111,22 +112,15 @@ function createKeyForm(shell) {
     { name: "role" },
     Object.entries(roleLabels()).map(([value, text]) => new Option(text, value)),
   );
-  const prefix = html(
-    "select",
-    { name: "prefix" },
-    new Option(messages.allOpenings, ""),
-    shell.opening && new Option(`${shell.opening}…`, shell.opening),
-  );
-  const typedPrefixes = html("input", { name: "prefixes", placeholder: "jeju-, national-", autocapitalize: "none" });
+  const scope = scopeFields(shell);
 
   async function createKey() {
     shell.tell("");
+    const prefixes = await scope.entries(role.value);
+    if (!prefixes) return;
+
     // No retries: the key is returned only once, and a second request would find the name taken.
-    const created = await shell.desk.request("POST", "/v1/keys", {
-      name: name.value,
-      role: role.value,
-      prefixes: [prefix.value, ...typedPrefixes.value.split(/[\s,]+/)].filter(Boolean),
-    });
+    const created = await shell.desk.request("POST", "/v1/keys", { name: name.value, role: role.value, prefixes });
     name.value = "";
     const key = html("input", {
       id: "made-key",
@@ -137,6 +131,7 @@ function createKeyForm(shell) {
     shell.refresh();
     await showDialog({
       title: messages.newKeyTitle(created.name),
+      lines: [`${messages.scope}: ${scopeTexts(prefixes).join(", ")}`],
       fields: [field(messages.copyKeyNow, key, "wide")],
       no: messages.done,
     });
@@ -150,8 +145,7 @@ function createKeyForm(shell) {
       { class: "fields" },
       field(messages.keyName, name),
       field(messages.role, role),
-      field(messages.scope, prefix),
-      shell.venue.hasSeveral && field(messages.typedPrefixes, typedPrefixes),
+      scope.fields,
       html("button", { class: "main" }, messages.createKey),
     ),
     html("p", { class: "soft" }, messages.createNote),
@@ -198,7 +192,7 @@ export function mount(section, shell) {
     const isPart = search !== "" || total > keys.length;
     redraw(title, isPart ? messages.keysShown(number(keys.length), number(total)) : summaryOf(shell, keys));
     redraw(list, keysTable(shell, keys));
-    if (shell.isLoaded) redraw(actionLogArea, actionLog(shell));
+    if (shell.isLoaded && !shell.isVenueOnly()) redraw(actionLogArea, actionLog(shell));
   }
   return { refresh: polled(shell, refresh) };
 }

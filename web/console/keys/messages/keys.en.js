@@ -50,4 +50,18 @@ export const en = {
   /** @param {string} shown @param {string} total */
   keysShown: (shown, total) => `Matching keys: ${shown} of ${total}`,
   typedPrefixes: "Or only openings that start with",
+  oneVenue: "one venue",
+  /** @param {string} openings @param {string} venue */
+  onlyAtVenue: (openings, venue) => `${openings} (only ${venue})`,
+  venue: "Venue",
+  chooseVenue: "Choose a venue",
+  ownPrefixes: "The venue’s own openings start with",
+  ownPrefixesNote: "In these, the key can do everything that its role allows.",
+  sharedPrefixes: "Openings shared with other venues start with",
+  sharedPrefixesNote:
+    "In these, the key reaches only this venue’s seats, bookings and money, and cannot change showings or rules. Leave it empty for any opening.",
+  /** @param {string} venues */
+  reachesOtherVenues: (venues) =>
+    `No key was created, because it would also reach ${venues}. Enter a beginning that only this venue’s own openings have.`,
+  roleWithoutVenue: "A key for a shop or a sales channel cannot be limited to one venue.",
 };

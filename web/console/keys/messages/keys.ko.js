@@ -46,4 +46,16 @@ export const ko = {
   searchKeys: "키 검색",
   keysShown: (shown, total) => `키 ${total}개 중 ${shown}개`,
   typedPrefixes: "또는 다음으로 시작하는 오픈만",
+  oneVenue: "극장 한 곳",
+  onlyAtVenue: (openings, venue) => `${openings} (${venue}만)`,
+  venue: "극장",
+  chooseVenue: "극장 선택",
+  ownPrefixes: "이 극장 전용 오픈의 앞부분",
+  ownPrefixesNote: "이 오픈에서는 역할에 허용된 모든 작업을 할 수 있습니다.",
+  sharedPrefixes: "다른 극장과 함께 쓰는 오픈의 앞부분",
+  sharedPrefixesNote:
+    "이 오픈에서는 이 극장의 좌석, 예매, 매출만 다룰 수 있고 회차나 규칙은 바꿀 수 없습니다. 비워 두면 모든 오픈에 적용됩니다.",
+  reachesOtherVenues: (venues) =>
+    `다른 극장(${venues})까지 다룰 수 있게 되어 키를 만들지 않았습니다. 이 극장 전용 오픈에만 해당하는 앞부분을 입력하세요.`,
+  roleWithoutVenue: "예매 사이트나 판매 창구의 키는 극장 한 곳으로 제한할 수 없습니다.",
 };
