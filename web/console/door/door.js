@@ -28,7 +28,7 @@ import { typeCounts } from "../prices/fares.js";
 import { drawOverview } from "../hall/hall-drawing.js";
 import { isSameVenue } from "../hall/same-hall.js";
 import { ignoreApiError } from "../shell/api-client.js";
-import { showingsAcrossOpenings } from "../shell/venue-showings.js";
+import { currentVenue, showingsAcrossOpenings } from "../shell/venue-showings.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { button, form, html, redraw } from "../widgets/markup.js";
 import { number } from "../localization/localization.js";
@@ -95,7 +95,9 @@ export async function mount(section, shell) {
   if (!section.isConnected) return;
   if (needsVenue(shell)) return void section.append(html("header", {}, html("h2", {}, messages.venueFirst)));
   if (shell.asked.has("entrance")) {
-    const ownVenue = shell.showings.every(({ venue }) => venue) ? shell.venue.name : "";
+    // A key for one venue is never asked where its device is.
+    const deviceVenue = shell.venue.hasSeveral ? shell.venue.name : shell.venue.name || currentVenue(shell);
+    const ownVenue = (shell.showings.every(({ venue }) => venue) && deviceVenue) || "";
     const entrance = new SharedEntrance(shell, registers, shell.asked.get("venue") ?? ownVenue);
     await entrance.restore();
     const links = html("p", {}, html("a", { class: "button", href: shell.link("door") }, messages.oneShowing));
