@@ -93,7 +93,7 @@ async function chooseVenue(page, venue) {
 
 const keys = {};
 for (const [venue, name] of Object.entries(VENUES)) {
-  const created = (await run(CREATE_KEYS, OPERATOR_KEY, { VENUE: venue })).trim().split("\n");
+  const created = (await run(CREATE_KEYS, OPERATOR_KEY, { VENUE: venue, VENUE_NAME: name })).trim().split("\n");
   for (const it of created.map((line) => JSON.parse(line))) keys[it.name] = it.key;
 
   const manager = keys[`${venue}-operator`];
@@ -124,7 +124,7 @@ test("each door remembers its venue, admits only its own tickets, and asks for n
     ["jeju", "seoul"],
   ]) {
     const context = await newContext(browser, { ...PHONE, locale: "en-US" });
-    const first = await openConsole(context, service, {}, keys[`${venue}-door`]);
+    const first = await openConsole(context, service, {}, anyDoor);
     await waitForText(first, "#venue-question", "Which venue");
     assert.equal(await first.locator("#reference").count(), 0);
     if (venue === "jeju") await assertAccessible(first, "chain-door-question");
@@ -149,7 +149,26 @@ test("each door remembers its venue, admits only its own tickets, and asks for n
   }
 });
 
-test("each drawer equals its till after Jeju was warned and refunded a Seoul booking", async () => {
+test("the manual's keys start a door at its venue, and let a manager change only her own seats of the concert", async () => {
+  const context = await newContext(browser, { ...PHONE, locale: "en-US" });
+  const door = await openConsole(context, service, {}, keys["jeju-door"]);
+  assert.equal(await scanAtDoor(door, concertTickets.seoul.code), "elsewhere");
+  await waitForText(door, ".result", "This ticket is for Seoul");
+  await closeContexts(context);
+
+  const block = async (venue) => {
+    const { showing } = await showingAt("national-lights", venue);
+    const { seats } = await pollOpening(service, "national-lights", `/showings/${showing}/seats`);
+    const body = { block: [seats.at(-1).seat], reason: "broken" };
+    return service.operate("PATCH", `national-lights/showings/${showing}/seats`, body, keys["jeju-operator"]);
+  };
+  await block("jeju");
+  await assert.rejects(block("seoul"), /other-venue/);
+});
+
+test("each drawer equals its till after a key for all venues was warned at Jeju and refunded a Seoul booking", async () => {
+  keys["jeju-box-office"] = await createApiKey(service, "jeju-relief", "box-office", ["jeju-", "national-"]);
+  await sell("national-lights", "jeju", 2);
   const { reference } = await sell("national-lights", "seoul", 2);
   for (const nth of [0, 2, 3]) await sell("jeju-w2", "jeju", nth);
 
@@ -160,24 +179,27 @@ test("each drawer equals its till after Jeju was warned and refunded a Seoul boo
   ]) {
     const context = await newContext(browser, DESKTOP);
     const page = await openConsole(context, service, { screen: "hall" }, keys[`${venue}-box-office`]);
-    await chooseVenue(page, venue);
+    if (venue === "jeju") await chooseVenue(page, venue);
     await waitForText(page, ".open-showing", VENUES[venue]);
 
     if (venue === "jeju") {
       await goToScreen(page, "find");
       await submitField(page, "#wanted", reference);
-      for (const action of ["cancel", "refund"]) {
-        await page.click(`[name=${action}]`);
-        await waitForText(page, "dialog[open] .other-venue", "at Seoul, and you are at Jeju");
+      await page.click("[name=cancel]");
+      for (const [action, answer] of [
+        ["cancel", "[value=yes]"],
+        ["refund", "[name=cash]"],
+      ]) {
+        await waitForText(page, `dialog[open]:has(${answer}) .other-venue`, "at Seoul, and you are at Jeju");
         await assertAccessible(page, `chain-other-venue-${action}`);
-        await confirmDialog(page);
+        await page.click(`dialog[open] ${answer}`);
       }
       await waitForText(page, "#answer", "refunded");
     }
 
     await goToScreen(page, "report");
-    assert.equal(await page.inputValue("[name=till-venue]"), VENUES[venue]);
-    assert.equal(await page.inputValue("[name=till-key]"), `${venue}-box-office`);
+    if (venue === "jeju") assert.equal(await page.inputValue("[name=till-venue]"), "Jeju");
+    assert.equal(await page.inputValue("[name=till-key]"), venue === "jeju" ? "jeju-relief" : `${venue}-box-office`);
     // The test may run across the end of a business day.
     const balances = await page.locator("#drawer tbody td:last-child").allTextContents();
     assert.equal(
@@ -208,7 +230,7 @@ test("after a search has led to another venue's week, Hall returns to the device
 });
 
 test("a film that is imported or moved onto the concert is noticed, also with a key that does not cover the concert", async () => {
-  const manager = keys["jeju-operator"];
+  const manager = await createApiKey(service, "jeju-weeks", "operator", ["jeju-"]);
   await assert.rejects(
     publish(LATER_WEEK, manager, "jeju-extra", [["Extra", "Jeju", 1]], "jeju-w2"),
     /`national-lights` uses the same hall/,
