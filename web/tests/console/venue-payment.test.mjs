@@ -80,7 +80,7 @@ test("a fan's ticket and the door show the amount due, and one tap records the p
 
   const { context, door } = await openDoor(opening, 2);
   assert.equal(await scanAtDoor(door, reference), "unpaid");
-  await waitForText(door, ".result", /^Payment due₩36,000.*A1, A2.*Paid, admit 2/);
+  await waitForText(door, ".result", /^Payment due₩36,000.*A1, A2.*To admit 2, tap how they paid/);
   await waitForText(door, ".in", "0 of 2");
   await assertAccessible(door, "door-unpaid-phone");
   assert.equal(await tap(door, "pay"), "admitted");
@@ -167,7 +167,7 @@ test("a party that is admitted unpaid, even a few guests at a time, still owes t
   await waitForText(door, "[data-result=admitted]", /^Admit 1.*₩81,000 is still due/);
 
   assert.equal(await scanAtDoor(door, party.reference), "unpaid");
-  await waitForText(door, ".result", /₩81,000.*C2, C3.*Paid, admit 2/);
+  await waitForText(door, ".result", /₩81,000.*C2, C3.*To admit 2, tap how they paid/);
   await assertAccessible(door, "door-unpaid-desktop");
   assert.equal(await tap(door, "admit-unpaid"), "admitted");
   assert.equal(await scanAtDoor(door, party.reference), "already");

@@ -62,7 +62,7 @@ export const en = {
 
   paymentDue: "Payment due",
   /** @param {number} count */
-  payAndAdmit: (count) => `Paid, admit ${count}`,
+  payAndAdmit: (count) => `To admit ${count}, tap how they paid`,
   admitUnpaid: "Admit unpaid",
   recordPayment: "Record payment",
   paymentRecorded: "Payment recorded",

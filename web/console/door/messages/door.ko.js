@@ -53,7 +53,7 @@ export const ko = {
   undoCheckIn: "입장 취소",
 
   paymentDue: "결제 필요",
-  payAndAdmit: (count) => `결제 완료, ${count}명 입장`,
+  payAndAdmit: (count) => `결제 수단을 누르면 ${count}명 입장`,
   admitUnpaid: "미결제로 입장",
   recordPayment: "결제 기록",
   paymentRecorded: "결제 기록됨",
