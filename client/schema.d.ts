@@ -888,6 +888,7 @@ export interface paths {
         /**
          * Get seats, revenue and guests by showing, category and ticket type, for staff.
          * @description The data can be up to a second old, unless `after` requires newer data. `takings` has the revenue of all sellers.
+         *     A key for one venue gets that venue's showings and their totals.
          */
         get: operations["sales"];
         put?: never;
@@ -1442,7 +1443,7 @@ export interface paths {
         };
         /**
          * List the showings that sell the same seats at the same time, for staff.
-         * @description Their venues and halls have equal names, and the key may read at least one of their openings. Rehearsals and cancelled
+         * @description Their venues and halls have equal names, and the key may read at least one of them. Rehearsals and cancelled
          *     showings are left out. Blocked seats do not count, nor do the free seats of a closed opening.
          */
         get: operations["overlaps"];
@@ -1548,7 +1549,8 @@ export interface paths {
         };
         /**
          * Find a booking or a visitor in all current openings, for staff.
-         * @description It covers those that the key may read, except rehearsals. A door key finds only bookings.
+         * @description It covers those that the key may read, except rehearsals. A door key finds only bookings. A key for one venue
+         *     finds only its bookings and refunds.
          */
         get: operations["search"];
         put?: never;
@@ -1589,8 +1591,8 @@ export interface paths {
         };
         /**
          * Get the money taken and paid out on each business day.
-         * @description It covers every opening that the key may read, including closed ones, but no rehearsal. A day that is over never
-         *     changes. An opening's report has its own share.
+         * @description It covers every opening and venue that the key may read, including closed openings, but no rehearsal. A day that is
+         *     over never changes. An opening's report has its own share.
          */
         get: operations["till"];
         put?: never;
@@ -2472,7 +2474,7 @@ export interface components {
         };
         /** @description The calling API key. */
         ConsoleDocument: {
-            /** @description The key's permissions. */
+            /** @description The key's permissions. In an opening of which it covers only some venues, `manage` does not apply. */
             may: components["schemas"]["Right"][];
             /**
              * @description Key name, as recorded in staff actions.
@@ -2480,7 +2482,7 @@ export interface components {
              */
             name: string;
             /**
-             * @description Opening id prefixes that the key is restricted to; empty if unrestricted.
+             * @description Opening id prefixes that the key is restricted to, each optionally followed by `@` and a venue; empty if unrestricted.
              * @example [
              *       "concert-"
              *     ]
@@ -3573,7 +3575,10 @@ export interface components {
              * @example door-1
              */
             name: string;
-            /** @description Opening id prefixes to restrict the key to. Without any, it is unrestricted. */
+            /**
+             * @description Opening id prefixes to restrict the key to. Without any, it is unrestricted. A staff key's prefix may end in a
+             *     venue, as in `national-@Jeju`. In those openings the key then reaches only that venue's showings, and cannot manage.
+             */
             prefixes?: string[];
             role: components["schemas"]["Role"];
         };
@@ -3582,7 +3587,7 @@ export interface components {
             made: components["schemas"]["KeyAct"] | null;
             may: components["schemas"]["Right"][];
             name: string;
-            /** @description Opening id prefixes that the key is restricted to; empty if unrestricted. */
+            /** @description Opening id prefixes that the key is restricted to, each optionally followed by `@` and a venue; empty if unrestricted. */
             prefixes: string[];
             role: components["schemas"]["Role"];
             withdrawn: components["schemas"]["KeyAct"] | null;
@@ -4996,7 +5001,7 @@ export interface components {
              *     `already-booked`, `other-seats` or `too-many-seats`. In `pass-refused` and `claim-refused`, why the
              *     token was rejected. In `no-waitlist`, one of `off`, `seats-left` and `not-waiting`. In `cannot-decline`,
              *     one of `off`, `held-seats` and `not-admitted`. In `visitors-first`, one of `not-open`, `restricted`,
-             *     `visitors-waiting` and `visitors-choosing`.
+             *     `visitors-waiting` and `visitors-choosing`. In `forbidden` problems, it is `other-venue` or missing.
              */
             reason?: string | null;
             /** @description In `already-in` problems, the reference of the booking that is already checked in. */
@@ -6268,19 +6273,19 @@ export interface components {
         ScheduleWarning: {
             /**
              * @description For `new-standard`, `one-off-prices` and `outdated-table`, the standard prices and then the table's. For
-             *     `shared-band`, the halls' standard prices.
+             *     `shared-band`, the halls' standard prices. For `mistyped-band`, the prices that apply and then the similar band's.
              * @example Prime 15.00 EUR -> 16.00 EUR
              */
             amounts?: string | null;
-            /** @description For `outdated-band` and `shared-band`, the band's name. */
+            /** @description For `outdated-band`, `shared-band` and `mistyped-band`, the band's name. */
             band?: string | null;
             doubt?: components["schemas"]["SchedulePriceDoubt"] | null;
             /**
              * @description What a warning or a note is about. For a value that you do not know, show its `message`.
              *
-             *     Known values: `other-opening`, `after-sale-end`, `uncertain-prices`, `outdated-band`, `lower-prices`, `omitted-day`, `single-block`, `new-standard`, `hall-in-use`, `one-off-prices`, `outdated-table`, `shared-band`.
+             *     Known values: `other-opening`, `after-sale-end`, `uncertain-prices`, `outdated-band`, `lower-prices`, `omitted-day`, `single-block`, `new-standard`, `hall-in-use`, `one-off-prices`, `outdated-table`, `shared-band`, `mistyped-band`.
              */
-            kind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "single-block" | "new-standard" | "hall-in-use" | "one-off-prices" | "outdated-table" | "shared-band" | (string & {});
+            kind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "single-block" | "new-standard" | "hall-in-use" | "one-off-prices" | "outdated-table" | "shared-band" | "mistyped-band" | (string & {});
             /** @description The cause and the first showings, in English. */
             message: string;
             /** @description For `other-opening`, the opening that uses the same hall. */
@@ -6289,9 +6294,11 @@ export interface components {
             seats?: string | null;
             /** @description The ids of the showings, by start. */
             showings: string[];
+            /** @description For `mistyped-band`, the unused band with nearly the same name. */
+            similar_band?: string | null;
         };
         /** @description What a warning or a note is about. For a value that you do not know, show its `message`. */
-        ScheduleWarningKind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "single-block" | "new-standard" | "hall-in-use" | "one-off-prices" | "outdated-table" | "shared-band" | (string & {});
+        ScheduleWarningKind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "single-block" | "new-standard" | "hall-in-use" | "one-off-prices" | "outdated-table" | "shared-band" | "mistyped-band" | (string & {});
         /** @description A showing, before or after an import. */
         ScheduledShowing: {
             /** @description The price band; empty for the standard prices. Remove this field before sending the showing to an opening. */
@@ -7551,6 +7558,17 @@ export interface components {
              */
             seats: string[];
         };
+        /** @description The parts of a line of the till. They add up to its `taken` and `paid_out`. */
+        TillByMethod: {
+            /** @description The money that staff recorded with `method=card`. */
+            card: components["schemas"]["TillPart"];
+            /** @description The money that staff recorded with `method=cash`. */
+            cash: components["schemas"]["TillPart"];
+            /** @description The money that was recorded without a method. */
+            not_stated: components["schemas"]["TillPart"];
+            /** @description The money that staff recorded with `method=other`. */
+            other: components["schemas"]["TillPart"];
+        };
         /** @description The money taken and paid out. */
         TillDocument: {
             /** @example 3.1042_7.12 */
@@ -7562,6 +7580,7 @@ export interface components {
         };
         /** @description The money that moved on one day, for one venue, in one place and currency. */
         TillLine: {
+            by_method?: components["schemas"]["TillByMethod"] | null;
             /**
              * Format: date
              * @description The business day, from 05:00 to 05:00 in the time zone that the showing had when the money moved, or else in UTC.
@@ -7583,6 +7602,13 @@ export interface components {
              * @example Gangnam
              */
             venue: string | null;
+        };
+        /** @description The part of a line of the till that has one payment method. */
+        TillPart: {
+            /** @description The refunds that were paid out this way, however their bookings were paid for. */
+            paid_out: components["schemas"]["Price"];
+            /** @description The payments that were taken this way. */
+            taken: components["schemas"]["Price"];
         };
         /** @description Showings by opening. */
         TimetableDocument: {
@@ -7717,7 +7743,7 @@ export interface components {
             /**
              * Format: int64
              * @description How many other fans asked to wait: their client stated no venue, or one that is no longer listed. `null` while the
-             *     count is unavailable.
+             *     count is unavailable, and for a key that covers only some venues.
              * @example 4
              */
             others_asked_to_wait?: number | null;
@@ -9394,6 +9420,8 @@ export interface operations {
                 checked_in?: string;
                 /** @description If `true`, list only the bookings with an amount due at the venue */
                 unpaid?: boolean;
+                /** @description The order of the rows: `id` (the default), or `newest` for the latest `booked_at` first. Not with `changed_after` */
+                order?: string;
                 /** @description Page size, at most 1,000 */
                 limit?: number;
                 /** @description Where the page starts: the `next` value of the previous page */
@@ -9574,6 +9602,11 @@ export interface operations {
     confirm: {
         parameters: {
             query?: {
+                /**
+                 * @description Staff only: how the money changed hands, for the till. `cash`, `card` or `other`; any other value counts as not
+                 *     stated. A retry cannot change it
+                 */
+                method?: string;
                 /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
@@ -10182,6 +10215,11 @@ export interface operations {
     record_payment: {
         parameters: {
             query?: {
+                /**
+                 * @description Staff only: how the money changed hands, for the till. `cash`, `card` or `other`; any other value counts as not
+                 *     stated. A retry cannot change it
+                 */
+                method?: string;
                 /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
@@ -13648,6 +13686,11 @@ export interface operations {
     pay_back: {
         parameters: {
             query?: {
+                /**
+                 * @description Staff only: how the money changed hands, for the till. `cash`, `card` or `other`; any other value counts as not
+                 *     stated. A retry cannot change it
+                 */
+                method?: string;
                 /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
@@ -17770,6 +17813,12 @@ export interface operations {
                 to?: string;
                 /** @description Only this venue's lines. `by_key` then has all lines of the keys that moved money for it, and of the calling key */
                 venue?: string;
+                /** @description Response format: `json`, or `xlsx` or `csv` for a table with columns for each payment method */
+                format?: string;
+                /** @description The table's rows: `venue` (the default) for those of `till`, or `key` for those of `by_key` */
+                by?: string;
+                /** @description Decimal separator for amounts in CSV: `point` or `comma` */
+                decimal?: string;
                 /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
@@ -17786,6 +17835,8 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["TillDocument"];
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
                 };
             };
             /** @description Problem `malformed` identifies the parameter */
