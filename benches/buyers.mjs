@@ -127,8 +127,12 @@ async function measureWholeBuyers(idle) {
   const rounds = await atOnce((site) => site.meter(() => sleep(ROUND_S * 1_000)));
   await Promise.all(steadyLoads.map((load) => load.stop()));
   const reports = await Promise.all(steadyLoads.map(async (load) => [await load.report()]));
-  for (const { bookings, seconds } of rounds.flat())
-    assert.ok(bookings > 0.7 * ARRIVALS_PER_SECOND * seconds, `only ${bookings} buyers have booked in ${seconds} s`);
+
+  // If a build or the load could not keep up, the other figures are not those of the stated rate.
+  const slowest = Math.min(...rounds.map((all) => median(all.map(({ bookings, seconds }) => bookings / seconds))));
+  record("Bookings of the slower build, against the arrivals", (100 * slowest) / ARRIVALS_PER_SECOND, "%", {
+    at_least: 90,
+  });
 
   /** @type {(name: string, factor?: number) => (usage: Usage, site: number) => number} */
   const perBuyer =
