@@ -38,7 +38,7 @@ mod timers;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use usher_events::event::{Event, OpeningOpened, OpeningResumed};
+use usher_events::event::{Event, OpeningOpened, OpeningResumed, RefusalsCounted};
 use usher_events::ids::{CommandId, Hash};
 use usher_events::policy::Policy;
 use usher_events::states::{HoldState, OpeningState};
@@ -304,7 +304,37 @@ impl Opening {
                 self.bookings.replace_code(now, *booking, &self.inventory, &self.draw)
             }
             Command::PayBack { refund } => self.settlements.record_refund_paid(now, &request.actor, *refund),
-            timer => self.decide_timer(now, timer),
+
+            // Timers, which only the writer issues.
+            Command::CloseLobby { cohort_root, count } => self.close_lobby(now, *cohort_root, *count),
+            Command::HoldDraw(drawn) => self.draw.hold(now, drawn, &self.lifecycle),
+            Command::Open => self.open_on_time(now),
+            Command::WithholdSeats { random } => {
+                self.returns.withhold(now, *random, &self.inventory, &self.queue, &self.policy)
+            }
+            Command::StartPhase => self.start_phase(now),
+            Command::AdmitNext => self.admit_next(now),
+            Command::Requeue => self.requeue_expired_turns(now),
+            Command::EndAbandoned { source } => self.end_abandoned(now, *source),
+            Command::ExpireAdmissions => self.expire_admissions(now),
+            Command::EndVisits => self.end_visits(now),
+            Command::OpenSeats => self.put_due_seats_on_sale(now),
+            Command::ExpireHolds => self.expire_holds(now),
+            Command::CallOff { booking } => self.cancel_with_showing(now, *booking),
+            Command::ExtendForPayment { hold } => self.extend_for_payment(now, *hold),
+            Command::GoAway { indexes } => self.mark_away(now, indexes),
+            Command::Return { indexes } => self.mark_returned(now, indexes),
+            Command::DrainOnTime => self.drain_on_time(now),
+            Command::CloseOnTime => self.close_on_time(now),
+            Command::CountRefusals { since, by_reason, by_seat } => {
+                let counted = RefusalsCounted {
+                    at: now,
+                    since: *since,
+                    by_reason: by_reason.clone(),
+                    by_seat: by_seat.clone(),
+                };
+                Ok(Decision::Accepted(counted.into()))
+            }
         }
     }
 

@@ -1,7 +1,7 @@
 //! Timers: the commands that an opening issues to itself, and when they are due.
 
 use usher_events::event::{
-    OpeningClosed, OpeningDrained, OpeningOpened, RefusalsCounted, TAKEOVER_GRACE_S, TicketState,
+    Event, OpeningClosed, OpeningDrained, OpeningOpened, TAKEOVER_GRACE_S, TicketState,
 };
 use usher_events::formats;
 use usher_events::states::OpeningState;
@@ -138,45 +138,16 @@ impl Opening {
         self.lifecycle.close_due_at(is_empty)
     }
 
-    pub(super) fn decide_timer(&self, now: Timestamp, timer: &Command) -> Result<Decision, Refusal> {
-        match timer {
-            Command::CloseLobby { cohort_root, count } => self.close_lobby(now, *cohort_root, *count),
-            Command::HoldDraw(drawn) => self.draw.hold(now, drawn, &self.lifecycle),
-            Command::Open if self.open_due_at().is_some() => {
-                Ok(Decision::Accepted(OpeningOpened { at: now }.into()))
-            }
-            Command::WithholdSeats { random } => {
-                self.returns.withhold(now, *random, &self.inventory, &self.queue, &self.policy)
-            }
-            Command::StartPhase => self.start_phase(now),
-            Command::AdmitNext => self.admit_next(now),
-            Command::Requeue => self.requeue_expired_turns(now),
-            Command::EndAbandoned { source } => self.end_abandoned(now, *source),
-            Command::ExpireAdmissions => self.expire_admissions(now),
-            Command::EndVisits => self.end_visits(now),
-            Command::OpenSeats => self.put_due_seats_on_sale(now),
-            Command::ExpireHolds => self.expire_holds(now),
-            Command::CallOff { booking } => self.cancel_with_showing(now, *booking),
-            Command::ExtendForPayment { hold } => self.extend_for_payment(now, *hold),
-            Command::GoAway { indexes } => self.mark_away(now, indexes),
-            Command::Return { indexes } => self.mark_returned(now, indexes),
-            Command::DrainOnTime if self.lifecycle.drain_due_at().is_some_and(|at| at <= now) => {
-                Ok(Decision::Accepted(OpeningDrained { at: now }.into()))
-            }
-            Command::CloseOnTime if self.close_due_at().is_some_and(|at| at <= now) => {
-                Ok(Decision::Accepted(OpeningClosed { at: now }.into()))
-            }
-            Command::CountRefusals { since, by_reason, by_seat } => Ok(Decision::Accepted(
-                RefusalsCounted {
-                    at: now,
-                    since: *since,
-                    by_reason: by_reason.clone(),
-                    by_seat: by_seat.clone(),
-                }
-                .into(),
-            )),
-            _ => Err(Refusal::NotDue),
-        }
+    pub(super) fn open_on_time(&self, now: Timestamp) -> Result<Decision, Refusal> {
+        accept_if_due(self.open_due_at().is_some(), OpeningOpened { at: now })
+    }
+
+    pub(super) fn drain_on_time(&self, now: Timestamp) -> Result<Decision, Refusal> {
+        accept_if_due(self.lifecycle.drain_due_at().is_some_and(|at| at <= now), OpeningDrained { at: now })
+    }
+
+    pub(super) fn close_on_time(&self, now: Timestamp) -> Result<Decision, Refusal> {
+        accept_if_due(self.close_due_at().is_some_and(|at| at <= now), OpeningClosed { at: now })
     }
 
     /// Postpones imminent deadlines after a writer took over the partition at `takeover_at`. Replay must call
@@ -187,4 +158,8 @@ impl Opening {
         self.holds.raise_deadlines(floor);
         self.visits.raise_deadlines(floor);
     }
+}
+
+fn accept_if_due(is_due: bool, event: impl Into<Event>) -> Result<Decision, Refusal> {
+    if is_due { Ok(Decision::Accepted(event.into())) } else { Err(Refusal::NotDue) }
 }
