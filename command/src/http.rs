@@ -144,7 +144,7 @@ impl CommandState {
         &self,
         opening: &OpeningId,
         priority: Priority,
-        read: impl Fn(&Opening) -> Result<T, Refusal> + Send + Sync + 'static,
+        read: impl Fn(&Opening) -> Result<T, Refusal> + Send + 'static,
     ) -> Result<(T, AsOf), ErrorResponse> {
         let partition = self.writers.partition_of(opening);
         match self.writers.read(opening, priority, read).await {

@@ -20,6 +20,8 @@ mod metadata;
 mod notices;
 mod partition;
 mod priority;
+mod reads;
+mod reply_to;
 mod snapshots;
 mod stalls;
 mod start;

@@ -1,19 +1,14 @@
-//! Runs reads and rules on the writer that [`Command`] has no variant for. That enum is exhaustive, so a new variant
-//! would break other programs.
+//! Runs rules on the writer that [`Command`] has no variant for. That enum is exhaustive, so a new variant would break
+//! other programs.
 
 use std::fmt;
-use std::sync::Arc;
 
-use parking_lot::Mutex;
 use usher_events::event::Event;
-use usher_events::ids::{OpeningId, Ticket};
 use usher_events::metadata::Metadata;
-use usher_events::time::Timestamp;
-use usher_log::record::Offset;
 use usher_opening::{Command, Decision, Opening, Refusal, Request};
 
-use super::mailbox::ReplyTo;
-use super::{Overloaded, Priority, Reply, Writers, metadata};
+use super::metadata;
+use super::reply_to::ReplyTo;
 
 /// How a partition decides a request from the caller `T`.
 pub(super) type Decider<T> = fn(&T, &Opening, &Request) -> Result<Decision, Refusal>;
@@ -62,57 +57,19 @@ impl fmt::Debug for CustomDecision {
 
 impl ReplyTo {
     pub(super) fn decide(&self, opening: &Opening, request: &Request) -> Result<Decision, Refusal> {
-        match &self.custom_decision {
+        match self.custom_decision() {
             Some(CustomDecision { decide, .. }) => decide(opening, request),
             None => opening.decide(request),
         }
     }
 
     pub(super) fn follow_up(&self, opening: &Opening, request: &Request) -> Option<Command> {
-        self.custom_decision.as_ref()?.follow_up?(opening, request)
+        self.custom_decision()?.follow_up?(opening, request)
     }
 
     pub(super) fn metadata(&self, opening: &Opening, request: &Request, event: &Event) -> Metadata {
-        let decision = self.custom_decision.as_ref();
-        decision
+        self.custom_decision()
             .map(|decision| metadata::to_record(&decision.stated, &request.actor, opening, event))
             .unwrap_or_default()
-    }
-}
-
-impl Writers {
-    /// Runs `read` on the opening's writer, and returns its result once the state that it saw is durable. A failure
-    /// is the reply that a command would have got.
-    ///
-    /// A read appends no record to prove ownership. Like a view's result, it holds at the returned position.
-    pub(crate) async fn read<T: Send + 'static>(
-        &self,
-        opening: &OpeningId,
-        priority: Priority,
-        read: impl Fn(&Opening) -> Result<T, Refusal> + Send + Sync + 'static,
-    ) -> Result<(T, Offset), Result<Reply, Overloaded>> {
-        let result = Arc::new(Mutex::new(None));
-        let writers_result = Arc::clone(&result);
-        let decision = CustomDecision::new(move |opening, request| {
-            if opening.is_archived(request.now) {
-                return Err(Refusal::Archived { over_at: opening.over_at() });
-            }
-            *writers_result.lock() = Some(read(opening)?);
-            Ok(Decision::Repeated)
-        });
-
-        // This command is never decided. It only selects the mailbox in which the read waits.
-        let placeholder = match priority {
-            Priority::High => Command::AskSubjects,
-            Priority::Low => Command::AskReceipt { ticket: Ticket::HOUSE },
-        };
-        let request = Request::for_timer(opening, placeholder, Timestamp::default(), Timestamp::default());
-
-        match self.decide_with(opening.clone(), request, Some(decision)).await {
-            Ok(Reply::Done { position, .. }) => {
-                Ok((result.lock().take().ok_or(Ok(Reply::Unknown))?, position))
-            }
-            failure => Err(failure),
-        }
     }
 }

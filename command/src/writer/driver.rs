@@ -16,8 +16,9 @@ use usher_log::{Log, Partition as PartitionId, ReportSink};
 use super::config::WriterConfig;
 use super::follow::Followers;
 use super::inbox::{Receiver, Sender};
-use super::mailbox::{EarlyHeartbeat, Owner, Reply, ReplyTo, Writers};
-use super::partition::{HashRequest, Output, Partition, PartitionHealth, Signal};
+use super::mailbox::{EarlyHeartbeat, Owner, Reply, Writers};
+use super::partition::{HashRequest, Output, Partition, PartitionHealth, Signal, Submission};
+use super::reply_to::ReplyTo;
 use super::snapshots::SnapshotScheduler;
 use super::start::MAX_CLOCK_SKEW_MS;
 use super::threads::WriterInput;
@@ -88,6 +89,7 @@ impl WriterThread {
             .map(|id| {
                 let mut partition = Partition::new(id, Arc::clone(config))
                     .with_decider(ReplyTo::decide, ReplyTo::follow_up)
+                    .with_reader(ReplyTo::read)
                     .with_metadata(ReplyTo::metadata)
                     .with_log_context(|reply_to| reply_to.log_context.clone());
                 // Block takeovers until the follower reports the log's end offset.
@@ -237,6 +239,11 @@ impl WriterThread {
                 submitted.reply_to.begin_trace_step(submitted.request.id);
                 if let Some(partition) = self.partition(id) {
                     partition.submit(submitted, now);
+                }
+            }
+            WriterInput::Read(id, submitted) => {
+                if let Some(partition) = self.partition(id) {
+                    partition.enqueue(Submission::Read(submitted), now);
                 }
             }
             WriterInput::AppendReports(reports) => {

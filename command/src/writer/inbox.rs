@@ -49,6 +49,7 @@ impl Sender {
     pub(super) fn send(&self, input: WriterInput) -> Result<(), InboxClosed> {
         let priority = match &input {
             WriterInput::Submit(_, submitted) => Priority::for_command(&submitted.request.command),
+            WriterInput::Read(_, submitted) => submitted.priority,
             WriterInput::EarlyHeartbeat(..) => Priority::Low,
             _ => Priority::High,
         };

@@ -8,21 +8,21 @@ use std::time::Duration;
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot, watch};
 use usher_events::event::{Beacon, KeyChange, KeysChanged};
-use usher_events::ids::{Actor, CommandId, OpeningId, Ticket};
+use usher_events::ids::{Actor, OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_log::Partition as PartitionId;
 use usher_log::partition::partition_of;
 use usher_log::record::Offset;
 use usher_opening::{Command, CommandResult, Refusal, Request};
-use usher_trace::internal::LogContext;
-use usher_trace::{Stage, Step};
 
 use super::config::WriterConfig;
 use super::custom_decision::CustomDecision;
 use super::inbox::Sender;
 use super::keys::LoggedKeys;
-use super::partition::{PartitionHealth, SubmittedCommand};
+use super::partition::{PartitionHealth, SubmittedCommand, SubmittedRead};
 use super::priority::{ByPriority, Priority};
+use super::reads::AnyRead;
+use super::reply_to::{Caller, ReplyTo};
 use super::stalls::{Progress, ProgressSample};
 use super::state::PartitionState;
 use super::threads::WriterInput;
@@ -84,32 +84,6 @@ pub enum Owner {
 #[error("too many commands are queued for this partition")]
 pub struct Overloaded;
 
-/// The channel for a command's reply. It also holds the command's mailbox permit.
-#[derive(Debug)]
-pub(super) struct ReplyTo {
-    sender: oneshot::Sender<Reply>,
-    /// The trace step for the writer's work, if the command is traced.
-    trace_step: Option<Step>,
-    pub(super) custom_decision: Option<CustomDecision>,
-    pub(super) log_context: LogContext,
-    _permit: OwnedSemaphorePermit,
-}
-
-impl ReplyTo {
-    /// Starts the command's trace step for the writer. Called when the writer's thread takes the command.
-    pub(super) fn begin_trace_step(&mut self, command: CommandId) {
-        self.trace_step = Step::begin(command, Stage::Writer);
-    }
-
-    /// Sends the reply. It does not matter if the caller has gone, because the log holds the result.
-    pub(super) fn send(self, reply: Reply) {
-        if let Some(step) = self.trace_step {
-            step.end(reply.outcome(), matches!(reply, Reply::Unknown));
-        }
-        drop(self.sender.send(reply));
-    }
-}
-
 /// A heartbeat's result, with the log offset at which it holds. `Ok(None)` means that only the writer knows.
 type HeartbeatResult = (Offset, Result<Option<PresentVisitor>, Refusal>);
 
@@ -163,6 +137,13 @@ struct Mailbox {
 }
 
 impl Mailbox {
+    fn permit(&self, priority: Priority) -> Result<OwnedSemaphorePermit, Overloaded> {
+        Arc::clone(self.permits.get(priority)).try_acquire_owned().map_err(|_| {
+            metrics::counter!("usher_mailbox_full_total").increment(1);
+            Overloaded
+        })
+    }
+
     /// While this instance hands the partition over, the next owner may already have accepted a join. So a refusal is
     /// left to the writer, which proves its ownership first.
     fn defer_if_retiring(&self, result: HeartbeatResult) -> HeartbeatResult {
@@ -380,24 +361,37 @@ impl Writers {
             self.shared.presence.record_request();
         }
 
-        let permits = mailbox.permits.get(Priority::for_command(&request.command));
-        let permit = Arc::clone(permits).try_acquire_owned().map_err(|_| {
-            metrics::counter!("usher_mailbox_full_total").increment(1);
-            Overloaded
-        })?;
-
+        let permit = mailbox.permit(Priority::for_command(&request.command))?;
         let (sender, receiver) = oneshot::channel();
-        let log_context = LogContext::current();
         let submitted = SubmittedCommand {
             opening,
             request,
             patience_until: Timestamp::now() + self.shared.command_timeout,
-            reply_to: ReplyTo { sender, trace_step: None, custom_decision, log_context, _permit: permit },
+            reply_to: ReplyTo::new(Caller::Command { sender, custom_decision }, permit),
         };
 
         // If the writer has stopped, the reply channel closes and the caller gets `Unknown`.
         drop(mailbox.inbox.send(WriterInput::Submit(partition, Box::new(submitted))));
         Ok(receiver)
+    }
+
+    pub(super) fn submit_read(
+        &self,
+        opening: OpeningId,
+        priority: Priority,
+        read: Box<dyn AnyRead>,
+    ) -> Result<(), Overloaded> {
+        let partition = self.partition_of(&opening);
+        let mailbox = self.mailbox(partition).ok_or(Overloaded)?;
+        let submitted = SubmittedRead {
+            opening,
+            priority,
+            patience_until: Timestamp::now() + self.shared.command_timeout,
+            reply_to: ReplyTo::new(Caller::Read(read), mailbox.permit(priority)?),
+        };
+
+        drop(mailbox.inbox.send(WriterInput::Read(partition, Box::new(submitted))));
+        Ok(())
     }
 
     /// Submits a read-only command to the writer of `opening` on behalf of this process.

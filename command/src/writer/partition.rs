@@ -17,16 +17,15 @@ mod outages;
 mod outputs;
 mod ownership;
 mod signals;
+mod submission;
 mod timers;
 
 use std::sync::Arc;
 
-use usher_events::ids::OpeningId;
 use usher_events::metadata::Metadata;
 use usher_events::time::Timestamp;
 use usher_log::Partition as PartitionId;
 use usher_log::tenure::{Cursor, TenureState};
-use usher_opening::Request;
 use usher_trace::internal::LogContext;
 
 pub use self::clock::ClockCheck;
@@ -40,9 +39,12 @@ pub use self::outputs::Output;
 use self::outputs::Outputs;
 use self::ownership::{Rivals, TakeoverState};
 pub use self::signals::{PartitionHealth, Signal};
+pub use self::submission::SubmittedCommand;
+pub(super) use self::submission::{Submission, SubmittedRead};
 use super::config::WriterConfig;
 use super::custom_decision::{Decider, FollowUpFinder, MetadataFinder};
 use super::mailbox::Reply;
+use super::reads::Reader;
 use super::start;
 use super::state::PartitionState;
 
@@ -56,19 +58,6 @@ mod log_target {
     pub(super) const OWNERSHIP: &str = "usher_command::writer::ownership";
     pub(super) const PARTITION: &str = "usher_command::writer::partition";
     pub(super) const RESUME: &str = "usher_command::writer::resume";
-}
-
-/// A command and its caller. It is passed in a box, because it is large and moves through several queues.
-#[derive(Debug)]
-pub struct SubmittedCommand<T> {
-    /// The opening that the command targets.
-    pub opening: OpeningId,
-    /// The command with its id and actor.
-    pub request: Request,
-    /// When the caller stops waiting.
-    pub patience_until: Timestamp,
-    /// Where to send the reply.
-    pub reply_to: T,
 }
 
 /// One partition's state machine: the writer while this instance owns the partition, and a follower otherwise.
@@ -99,6 +88,7 @@ pub struct Partition<T> {
     decider: Decider<T>,
     follow_up_of: FollowUpFinder<T>,
     metadata_of: MetadataFinder<T>,
+    reader: Reader<T>,
     /// Returns the log context of a command's caller.
     log_context_of: fn(&T) -> LogContext,
 }
@@ -132,12 +122,17 @@ impl<T> Partition<T> {
             decider: |_, opening, request| opening.decide(request),
             follow_up_of: |_, _, _| None,
             metadata_of: |_, _, _, _| Metadata::default(),
+            reader: |_, _| Ok(()),
             log_context_of: |_| LogContext::default(),
         }
     }
 
     pub(super) fn with_decider(self, decider: Decider<T>, follow_up_of: FollowUpFinder<T>) -> Self {
         Self { decider, follow_up_of, ..self }
+    }
+
+    pub(super) fn with_reader(self, reader: Reader<T>) -> Self {
+        Self { reader, ..self }
     }
 
     pub(super) fn with_metadata(self, metadata_of: MetadataFinder<T>) -> Self {
@@ -194,7 +189,7 @@ impl<T> Partition<T> {
     /// Replies [`Reply::Unknown`] to every command that has timed out, in any queue.
     fn time_out_commands(&mut self, now: Timestamp) {
         while let Some(late) = self.backlog.pop_timed_out(now).or_else(|| self.replies.pop_timed_out(now)) {
-            self.outputs.push(Output::Reply(late.reply_to, Reply::Unknown));
+            self.outputs.push(Output::Reply(late.into_reply_to(), Reply::Unknown));
         }
     }
 

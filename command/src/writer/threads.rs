@@ -16,9 +16,10 @@ use super::config::WriterConfig;
 use super::driver::WriterThread;
 use super::follow::{Followers, spawn_followers};
 use super::inbox::{Sender, inbox};
-use super::mailbox::{EarlyHeartbeat, ReplyTo, Writers};
+use super::mailbox::{EarlyHeartbeat, Writers};
 use super::notices::PresenceThread;
-use super::partition::{HashPurpose, Signal, SubmittedCommand};
+use super::partition::{HashPurpose, Signal, SubmittedCommand, SubmittedRead};
+use super::reply_to::ReplyTo;
 use super::snapshots::Snapshots;
 use super::state::DecodedRecord;
 use crate::presence::Presence;
@@ -27,6 +28,7 @@ use crate::presence::Presence;
 #[derive(Debug)]
 pub(super) enum WriterInput {
     Submit(PartitionId, Box<SubmittedCommand<ReplyTo>>),
+    Read(PartitionId, Box<SubmittedRead<ReplyTo>>),
     AppendReports(Vec<AppendReport>),
     /// A batch of records that the partition's follower read. `round` identifies the read instruction, so
     /// that stale batches are ignored. The permit limits how many batches are queued.

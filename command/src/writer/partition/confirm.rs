@@ -180,12 +180,13 @@ impl<T> Partition<T> {
         let through = if self.config.rules.reply_when_durable { through } else { u64::MAX };
         while let Some((submitted, reply)) = self.replies.release(through, epoch) {
             if let Reply::Refused { refusal, .. } = &reply
-                && self.confirmed_state.openings.contains_key(&submitted.opening)
+                && self.confirmed_state.openings.contains_key(submitted.opening())
                 && !matches!(**refusal, Refusal::Archived { .. })
             {
-                self.refusal_counts.add(&submitted.opening, refusal, submitted.request.now);
+                let at = submitted.request().map_or(self.now, |request| request.now);
+                self.refusal_counts.add(submitted.opening(), refusal, at);
             }
-            self.outputs.push(Output::Reply(submitted.reply_to, reply));
+            self.outputs.push(Output::Reply(submitted.into_reply_to(), reply));
         }
     }
 }

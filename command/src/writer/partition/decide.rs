@@ -21,7 +21,7 @@ pub(super) use self::refusals::RefusalCounts;
 pub(super) use self::working_set::WorkingSet;
 use super::confirm::{CommandOutcome, RecordEffect};
 use super::log_target::DECIDE;
-use super::{Output, Partition, SubmittedCommand};
+use super::{Output, Partition, Submission, SubmittedCommand, SubmittedRead};
 use crate::writer::{OpeningWithChainHead, Priority, Reply};
 
 /// Why an event was not appended.
@@ -38,10 +38,15 @@ pub(super) enum AppendFailure {
 impl<T> Partition<T> {
     /// Accepts a command. Its [`Output::Reply`] follows now or later.
     pub fn submit(&mut self, submitted: Box<SubmittedCommand<T>>, now: Timestamp) {
-        self.now = now;
         if let Some(receipt) = self.receipt_from_confirmed_state(&submitted) {
+            self.now = now;
             return self.outputs.push(Output::Reply(submitted.reply_to, receipt));
         }
+        self.enqueue(Submission::Command(submitted), now);
+    }
+
+    pub(crate) fn enqueue(&mut self, submitted: Submission<T>, now: Timestamp) {
+        self.now = now;
         self.backlog.push_back(submitted);
         if self.outputs.is_owned_elsewhere() {
             self.announce_owner();
@@ -109,15 +114,14 @@ impl<T> Partition<T> {
     pub(super) fn decide_backlog(&mut self, now: Timestamp) {
         while self.is_deciding() && self.has_capacity() {
             let Some(submitted) = self.backlog.pop_front() else { break };
-            (self.log_context_of)(&submitted.reply_to).sync_scope(|| self.decide(submitted, now));
+            (self.log_context_of)(submitted.reply_to()).sync_scope(|| self.process(submitted, now));
         }
         self.release_replies();
     }
 
-    fn decide(&mut self, submitted: Box<SubmittedCommand<T>>, now: Timestamp) {
-        let refused = |refusal| CommandOutcome::Refused(Box::new(refusal));
-        let priority = Priority::for_command(&submitted.request.command);
-        if priority == Priority::High {
+    /// Brings the opening up to date, and then decides the command or runs the read.
+    fn process(&mut self, submitted: Submission<T>, now: Timestamp) {
+        if submitted.priority() == Priority::High {
             self.linger.end();
         }
 
@@ -129,8 +133,8 @@ impl<T> Partition<T> {
                 refused(refusal),
             );
         }
-        if matches!(submitted.request.command, Command::AskWhenOver)
-            && let Some(evicted) = self.confirmed_state.evicted.get(&submitted.opening)
+        if matches!(submitted.command(), Some(Command::AskWhenOver))
+            && let Some(evicted) = self.confirmed_state.evicted.get(submitted.opening())
         {
             // The task that expires subject keys asks for every opening's end time hourly, so respond without
             // reloading an evicted opening.
@@ -140,11 +144,39 @@ impl<T> Partition<T> {
             return self.replies.push(sent + 1, sent, submitted, outcome);
         }
 
-        let Some(submitted) = self.reload_for_command(submitted, now) else { return };
-        self.run_due_timers(&submitted.opening, now);
-        if self.backlog.is_closing_lobby(&submitted.opening) {
+        let Some(submitted) = self.reload_for(submitted, now) else { return };
+        self.run_due_timers(submitted.opening(), now);
+        if self.backlog.is_closing_lobby(submitted.opening()) {
             return self.backlog.park(submitted);
         }
+
+        match submitted {
+            Submission::Command(command) => self.decide(command, now),
+            Submission::Read(read) => self.read(read, now),
+        }
+    }
+
+    /// Reads from the working copy. The reply waits for the records in flight, which the value may reflect.
+    fn read(&mut self, mut submitted: Box<SubmittedRead<T>>, now: Timestamp) {
+        let reader = self.reader;
+        let OpeningWithChainHead { opening, last_at, .. } = self.working_copy(&submitted.opening);
+        let result = if opening.is_archived(now.max(*last_at)) {
+            Err(Refusal::Archived { over_at: opening.over_at() })
+        } else {
+            reader(&mut submitted.reply_to, opening)
+        };
+
+        let sent = self.tenure.sent();
+        let (n, outcome) = match result {
+            Ok(()) => {
+                (sent, CommandOutcome::Done { created: false, resource: Box::new(CommandResult::Nothing {}) })
+            }
+            Err(refusal) => (self.refusal_barrier(now), refused(refusal)),
+        };
+        self.replies.push(n, sent, Submission::Read(submitted), outcome);
+    }
+
+    fn decide(&mut self, submitted: Box<SubmittedCommand<T>>, now: Timestamp) {
         let Some(mut submitted) = self.with_hashes(submitted) else { return };
 
         let opening = submitted.opening.clone();
@@ -163,7 +195,7 @@ impl<T> Partition<T> {
         let (n, as_of, outcome) = match decision {
             Ok(Decision::Accepted(event)) => match self.append_submitted(&submitted, event) {
                 Ok(()) => {
-                    if priority == Priority::Low {
+                    if Priority::for_command(&submitted.request.command) == Priority::Low {
                         self.linger.add_join(now, self.pipeline.len() > 1);
                     }
                     let last = sent + 1 + u64::from(self.try_follow_up(&submitted, now));
@@ -192,16 +224,16 @@ impl<T> Partition<T> {
         if schedules && self.working_copy(&opening).seq == 0 {
             self.working_set.drop_copy(&opening);
         }
-        self.replies.push(n, as_of, submitted, outcome);
+        self.replies.push(n, as_of, Submission::Command(submitted), outcome);
     }
 
-    /// The refusal for a command whose opening is archived or unknown.
-    fn missing_opening_refusal(&self, submitted: &SubmittedCommand<T>) -> Option<Refusal> {
-        if let Some(archived) = self.confirmed_state.archived.get(&submitted.opening) {
+    /// The refusal for a submission whose opening is archived or unknown.
+    fn missing_opening_refusal(&self, submitted: &Submission<T>) -> Option<Refusal> {
+        if let Some(archived) = self.confirmed_state.archived.get(submitted.opening()) {
             return Some(Refusal::Archived { over_at: archived.over_at });
         }
-        let schedules = matches!(submitted.request.command, Command::Schedule(_));
-        (!schedules && !self.has_opening(&submitted.opening)).then_some(Refusal::UnknownOpening)
+        let schedules = matches!(submitted.command(), Some(Command::Schedule(_)));
+        (!schedules && !self.has_opening(submitted.opening())).then_some(Refusal::UnknownOpening)
     }
 
     pub(super) fn has_opening(&self, opening: &OpeningId) -> bool {
@@ -323,4 +355,8 @@ impl<T> Partition<T> {
         self.pipeline.push(Record { key, value, headers }, effect, self.now);
         Ok(())
     }
+}
+
+fn refused(refusal: Refusal) -> CommandOutcome {
+    CommandOutcome::Refused(Box::new(refusal))
 }

@@ -9,7 +9,7 @@ use usher_events::time::Timestamp;
 
 pub(super) use self::queue::EvictionQueue;
 use super::log_target::EVICTION;
-use super::{Output, Partition, SubmittedCommand};
+use super::{Output, Partition, Submission};
 use crate::presence::{PresenceChange, PresenceChangeKind};
 use crate::writer::OpeningWithChainHead;
 
@@ -66,17 +66,13 @@ impl<T> Partition<T> {
         self.working_set.copy_count()
     }
 
-    /// Reloads a command's opening if it is evicted. If that fails, requeues the command until the log has
+    /// Reloads a submission's opening if it is evicted. If that fails, requeues the submission until the log has
     /// been replayed, and returns `None`.
-    pub(super) fn reload_for_command(
-        &mut self,
-        submitted: Box<SubmittedCommand<T>>,
-        now: Timestamp,
-    ) -> Option<Box<SubmittedCommand<T>>> {
-        if !self.confirmed_state.is_evicted(&submitted.opening) {
+    pub(super) fn reload_for(&mut self, submitted: Submission<T>, now: Timestamp) -> Option<Submission<T>> {
+        if !self.confirmed_state.is_evicted(submitted.opening()) {
             return Some(submitted);
         }
-        let opening = submitted.opening.clone();
+        let opening = submitted.opening().clone();
         self.backlog.push_front(submitted);
         if self.reload_if_evicted(&opening, now) { self.backlog.pop_front() } else { None }
     }

@@ -9,7 +9,7 @@ use usher_log::record::Offset;
 use usher_opening::{Command, HashJob};
 
 use super::log_target::HASHING;
-use super::{Output, Partition, SubmittedCommand};
+use super::{Output, Partition, Submission, SubmittedCommand};
 
 /// What a hash job was started for. The job's result must not be used for anything else.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -94,7 +94,7 @@ impl<T> Partition<T> {
         match hashes {
             HashJobStatus::Ready(command) => submitted.request.command = *command,
             HashJobStatus::Pending => {
-                self.backlog.park(submitted);
+                self.backlog.park(Submission::Command(submitted));
                 return None;
             }
             // The opening refuses a command that lacks its hashes.

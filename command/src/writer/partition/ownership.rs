@@ -317,7 +317,7 @@ impl<T> Partition<T> {
         self.outputs.set_owner(&owner);
         if matches!(owner, Owner::Other(_)) {
             while let Some(submitted) = self.backlog.pop_front() {
-                self.outputs.push(Output::Reply(submitted.reply_to, Reply::Elsewhere(owner.clone())));
+                self.outputs.push(Output::Reply(submitted.into_reply_to(), Reply::Elsewhere(owner.clone())));
             }
         }
     }

@@ -6,7 +6,8 @@ use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 use usher_opening::{CommandResult, Refusal};
 
-use crate::writer::{Reply, SubmittedCommand};
+use crate::writer::Reply;
+use crate::writer::partition::Submission;
 
 /// A decided command's [`Reply`], without its log position.
 #[derive(Debug)]
@@ -25,7 +26,7 @@ struct PendingReply<T> {
     awaited_record: u64,
     /// The sequence number, within the tenure, of the last record that the outcome reflects.
     as_of_record: u64,
-    submitted: Box<SubmittedCommand<T>>,
+    submitted: Submission<T>,
     outcome: CommandOutcome,
 }
 
@@ -46,7 +47,7 @@ impl<T> PendingReplies<T> {
         &mut self,
         n: u64,
         as_of_record: u64,
-        submitted: Box<SubmittedCommand<T>>,
+        submitted: Submission<T>,
         outcome: CommandOutcome,
     ) {
         self.pending.push_back(PendingReply {
@@ -68,11 +69,7 @@ impl<T> PendingReplies<T> {
 
     /// Takes the oldest reply if the record that it waits for is at most `confirmed`. `epoch` is the offset
     /// of the tenure's takeover.
-    pub(super) fn release(
-        &mut self,
-        confirmed: u64,
-        epoch: Offset,
-    ) -> Option<(Box<SubmittedCommand<T>>, Reply)> {
+    pub(super) fn release(&mut self, confirmed: u64, epoch: Offset) -> Option<(Submission<T>, Reply)> {
         let PendingReply { as_of_record, submitted, outcome, .. } =
             self.pending.pop_front_if(|pending| pending.awaited_record <= confirmed)?;
         let position = epoch + as_of_record + 1;
@@ -84,16 +81,16 @@ impl<T> PendingReplies<T> {
     }
 
     pub(crate) fn next_timeout(&self) -> Timestamp {
-        self.pending.front().map_or(Timestamp::MAX, |pending| pending.submitted.patience_until)
+        self.pending.front().map_or(Timestamp::MAX, |pending| pending.submitted.patience_until())
     }
 
-    pub(crate) fn pop_timed_out(&mut self, now: Timestamp) -> Option<Box<SubmittedCommand<T>>> {
-        let late = self.pending.pop_front_if(|pending| pending.submitted.patience_until <= now)?;
+    pub(crate) fn pop_timed_out(&mut self, now: Timestamp) -> Option<Submission<T>> {
+        let late = self.pending.pop_front_if(|pending| pending.submitted.patience_until() <= now)?;
         Some(late.submitted)
     }
 
     /// Drains the commands whose outcome is unknown.
-    pub(crate) fn abandon(&mut self) -> impl Iterator<Item = Box<SubmittedCommand<T>>> + '_ {
+    pub(crate) fn abandon(&mut self) -> impl Iterator<Item = Submission<T>> + '_ {
         self.pending.drain(..).map(|pending| pending.submitted)
     }
 }

@@ -1,4 +1,4 @@
-//! Commands that have not been decided yet.
+//! Commands that have not been decided yet, and the reads among them.
 
 use std::collections::VecDeque;
 
@@ -7,9 +7,10 @@ use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_opening::Command;
 
-use crate::writer::{ByPriority, Priority, SubmittedCommand};
+use crate::writer::ByPriority;
+use crate::writer::partition::Submission;
 
-type CommandQueue<T> = VecDeque<Box<SubmittedCommand<T>>>;
+type CommandQueue<T> = VecDeque<Submission<T>>;
 
 /// A partition's undecided commands: first in, first out within each priority. A command that had to wait for
 /// a hash job goes back to the front.
@@ -34,15 +35,15 @@ impl<T> Backlog<T> {
         Self { ready_commands: ByPriority::new(VecDeque::new), hash_jobs: HashMap::new() }
     }
 
-    pub(super) fn push_back(&mut self, submitted: Box<SubmittedCommand<T>>) {
-        self.ready_commands.get_mut(Priority::for_command(&submitted.request.command)).push_back(submitted);
+    pub(super) fn push_back(&mut self, submitted: Submission<T>) {
+        self.ready_commands.get_mut(submitted.priority()).push_back(submitted);
     }
 
-    pub(crate) fn push_front(&mut self, submitted: Box<SubmittedCommand<T>>) {
-        self.ready_commands.get_mut(Priority::for_command(&submitted.request.command)).push_front(submitted);
+    pub(crate) fn push_front(&mut self, submitted: Submission<T>) {
+        self.ready_commands.get_mut(submitted.priority()).push_front(submitted);
     }
 
-    pub(crate) fn pop_front(&mut self) -> Option<Box<SubmittedCommand<T>>> {
+    pub(crate) fn pop_front(&mut self) -> Option<Submission<T>> {
         self.ready_commands.high.pop_front().or_else(|| self.ready_commands.low.pop_front())
     }
 
@@ -60,8 +61,8 @@ impl<T> Backlog<T> {
     }
 
     /// Holds a command until its opening's hash job finishes.
-    pub(crate) fn park(&mut self, submitted: Box<SubmittedCommand<T>>) {
-        match self.hash_jobs.get_mut(&submitted.opening) {
+    pub(crate) fn park(&mut self, submitted: Submission<T>) {
+        match self.hash_jobs.get_mut(submitted.opening()) {
             Some(job) => job.parked_commands.push_back(submitted),
             None => self.push_back(submitted),
         }
@@ -72,7 +73,9 @@ impl<T> Backlog<T> {
     pub(crate) fn finish_hashing(&mut self, opening: &OpeningId, result: &Command) -> bool {
         let Some(job) = self.hash_jobs.remove(opening) else { return false };
         for mut submitted in job.parked_commands.into_iter().rev() {
-            submitted.request.command.take_hashes(result);
+            if let Submission::Command(command) = &mut submitted {
+                command.request.command.take_hashes(result);
+            }
             self.push_front(submitted);
         }
         true
@@ -80,13 +83,15 @@ impl<T> Backlog<T> {
 
     /// Abandons the hash jobs and requeues all commands when a tenure ends. The `unconfirmed` commands go
     /// first, then those that waited for hashes.
-    pub(crate) fn requeue(&mut self, unconfirmed: impl Iterator<Item = Box<SubmittedCommand<T>>>) {
+    pub(crate) fn requeue(&mut self, unconfirmed: impl Iterator<Item = Submission<T>>) {
         let parked = std::mem::take(&mut self.hash_jobs).into_values().flat_map(|job| job.parked_commands);
         let ByPriority { high, low } = std::mem::take(&mut self.ready_commands);
         for mut submitted in unconfirmed.chain(parked).chain(high).chain(low) {
             // Discard the command's lobby hashes, because the lobby may change before the next tenure closes
             // it.
-            submitted.request.command.drop_hashes();
+            if let Submission::Command(command) = &mut submitted {
+                command.request.command.drop_hashes();
+            }
             self.push_back(submitted);
         }
     }
@@ -97,12 +102,12 @@ impl<T> Backlog<T> {
             .values()
             .map(|job| &job.parked_commands)
             .chain([&self.ready_commands.high, &self.ready_commands.low]);
-        queues.filter_map(VecDeque::front).map(|oldest| oldest.patience_until).min().unwrap_or(Timestamp::MAX)
+        queues.filter_map(VecDeque::front).map(Submission::patience_until).min().unwrap_or(Timestamp::MAX)
     }
 
-    pub(crate) fn pop_timed_out(&mut self, now: Timestamp) -> Option<Box<SubmittedCommand<T>>> {
+    pub(crate) fn pop_timed_out(&mut self, now: Timestamp) -> Option<Submission<T>> {
         let ByPriority { high, low } = &mut self.ready_commands;
         let mut queues = self.hash_jobs.values_mut().map(|job| &mut job.parked_commands).chain([high, low]);
-        queues.find_map(|queue| queue.pop_front_if(|oldest| oldest.patience_until <= now))
+        queues.find_map(|queue| queue.pop_front_if(|oldest| oldest.patience_until() <= now))
     }
 }

@@ -1,0 +1,84 @@
+//! What callers send to a partition and wait for: commands and reads.
+
+use usher_events::ids::OpeningId;
+use usher_events::time::Timestamp;
+use usher_opening::{Command, Request};
+
+use crate::writer::Priority;
+
+/// A command and its caller. It is passed in a box, because it is large and moves through several queues.
+#[derive(Debug)]
+pub struct SubmittedCommand<T> {
+    /// The opening that the command targets.
+    pub opening: OpeningId,
+    /// The command with its id and actor.
+    pub request: Request,
+    /// When the caller stops waiting.
+    pub patience_until: Timestamp,
+    /// Where to send the reply.
+    pub reply_to: T,
+}
+
+/// A read of an opening's state, and its caller.
+#[derive(Debug)]
+pub(crate) struct SubmittedRead<T> {
+    pub(crate) opening: OpeningId,
+    pub(crate) priority: Priority,
+    pub(crate) patience_until: Timestamp,
+    pub(crate) reply_to: T,
+}
+
+/// Both kinds wait for a takeover, for their turn and for durability in the same queues.
+#[derive(Debug)]
+pub(crate) enum Submission<T> {
+    Command(Box<SubmittedCommand<T>>),
+    Read(Box<SubmittedRead<T>>),
+}
+
+impl<T> Submission<T> {
+    pub(super) fn opening(&self) -> &OpeningId {
+        match self {
+            Self::Command(command) => &command.opening,
+            Self::Read(read) => &read.opening,
+        }
+    }
+
+    pub(super) fn priority(&self) -> Priority {
+        match self {
+            Self::Command(command) => Priority::for_command(&command.request.command),
+            Self::Read(read) => read.priority,
+        }
+    }
+
+    pub(super) fn patience_until(&self) -> Timestamp {
+        match self {
+            Self::Command(command) => command.patience_until,
+            Self::Read(read) => read.patience_until,
+        }
+    }
+
+    pub(super) fn request(&self) -> Option<&Request> {
+        match self {
+            Self::Command(command) => Some(&command.request),
+            Self::Read(_) => None,
+        }
+    }
+
+    pub(super) fn command(&self) -> Option<&Command> {
+        self.request().map(|request| &request.command)
+    }
+
+    pub(super) fn reply_to(&self) -> &T {
+        match self {
+            Self::Command(command) => &command.reply_to,
+            Self::Read(read) => &read.reply_to,
+        }
+    }
+
+    pub(super) fn into_reply_to(self) -> T {
+        match self {
+            Self::Command(command) => command.reply_to,
+            Self::Read(read) => read.reply_to,
+        }
+    }
+}

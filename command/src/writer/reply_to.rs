@@ -1,0 +1,57 @@
+//! The return path from a writer to the caller of a command or a read.
+
+use tokio::sync::{OwnedSemaphorePermit, oneshot};
+use usher_events::ids::CommandId;
+use usher_trace::internal::LogContext;
+use usher_trace::{Stage, Step};
+
+use super::Reply;
+use super::custom_decision::CustomDecision;
+use super::reads::AnyRead;
+
+/// Who waits for a reply.
+#[derive(Debug)]
+pub(super) enum Caller {
+    Command { sender: oneshot::Sender<Reply>, custom_decision: Option<CustomDecision> },
+    Read(Box<dyn AnyRead>),
+}
+
+/// The channel for a reply. It also holds the caller's mailbox permit.
+#[derive(Debug)]
+pub(super) struct ReplyTo {
+    pub(super) caller: Caller,
+    /// The trace step for the writer's work, if the command is traced.
+    trace_step: Option<Step>,
+    pub(super) log_context: LogContext,
+    _permit: OwnedSemaphorePermit,
+}
+
+impl ReplyTo {
+    pub(super) fn new(caller: Caller, permit: OwnedSemaphorePermit) -> Self {
+        Self { caller, trace_step: None, log_context: LogContext::current(), _permit: permit }
+    }
+
+    pub(super) fn custom_decision(&self) -> Option<&CustomDecision> {
+        match &self.caller {
+            Caller::Command { custom_decision, .. } => custom_decision.as_ref(),
+            Caller::Read(_) => None,
+        }
+    }
+
+    /// Starts the command's trace step for the writer. Called when the writer's thread takes the command.
+    pub(super) fn begin_trace_step(&mut self, command: CommandId) {
+        self.trace_step = Step::begin(command, Stage::Writer);
+    }
+
+    /// Sends the reply. It does not matter if the caller has gone, because the log holds the result.
+    pub(super) fn send(self, reply: Reply) {
+        if let Some(step) = self.trace_step {
+            step.end(reply.outcome(), matches!(reply, Reply::Unknown));
+        }
+
+        match self.caller {
+            Caller::Command { sender, .. } => drop(sender.send(reply)),
+            Caller::Read(read) => read.finish(reply),
+        }
+    }
+}
