@@ -1,6 +1,6 @@
 //! Translates events into changes of the booking view. Views copy what events state and infer nothing.
 
-use usher_events::event::{Event, HallChanged};
+use usher_events::event::{Event, HallChanged, RefundReason};
 use usher_events::ids::{BookingId, HoldId, PaymentReference, PlanName, RefundId, SeatId, ShowingId};
 use usher_events::ledger::{Cause, Entry, Scan};
 use usher_events::plan::{Plan, Showing};
@@ -90,29 +90,49 @@ impl HoldEdit {
     }
 }
 
+/// A ledger entry lacks a field that its cause implies. The view would be wrong without the change, so it stops.
+#[derive(Debug, PartialEq, Eq, thiserror::Error)]
+#[error("a ledger entry has no `{0}`, which is a bug in usher")]
+pub(super) struct MissingField(&'static str);
+
+pub(super) fn required<T>(field: Option<T>, name: &'static str) -> Result<T, MissingField> {
+    field.ok_or(MissingField(name))
+}
+
 impl Change {
-    /// Returns the changes that an event makes to the booking view, in order.
+    /// Returns the changes that an event makes to the booking view, in order. If its ledger entries are incomplete, this
+    /// logs an error and returns none.
     pub fn from_event(located: &PositionedEvent) -> Vec<Self> {
+        Self::try_from_event(located).unwrap_or_else(|error| {
+            tracing::error!(opening = %located.opening, offset = located.offset, %error, "cannot translate an event");
+            Vec::new()
+        })
+    }
+
+    pub(super) fn try_from_event(located: &PositionedEvent) -> Result<Vec<Self>, MissingField> {
+        Self::from_entries(located, &located.ledger())
+    }
+
+    fn from_entries(located: &PositionedEvent, entries: &[Entry<'_>]) -> Result<Vec<Self>, MissingField> {
         let mut changes: Vec<Self> =
             StaffAction::from_event(located).map(Self::Operated).into_iter().collect();
         Self::push_setup_changes(&located.event, &mut changes);
-        let entries = located.ledger();
+
         let mut vacated = &[][..];
-        for entry in &entries {
-            Self::push_entry_changes(located, entry, vacated, &mut changes);
+        for entry in entries {
+            changes.extend(Self::from_entry(located, entry, vacated)?);
             vacated = entry.seats;
         }
-        changes.extend(
-            entries
-                .iter()
-                .filter_map(|entry| Refund::from_entry(entry, located.event.at(), located.offset))
-                .map(Self::Refund),
-        );
-        changes.extend(entries.iter().filter_map(|entry| {
-            let step = SeatHistoryEntry::from_entry(entry, &located.event)?;
-            Some(Self::Seats { showing: entry.showing?.clone(), seats: entry.seats.to_vec(), step })
-        }));
-        changes
+        for entry in entries {
+            changes.extend(Refund::from_entry(entry, located.event.at(), located.offset)?.map(Self::Refund));
+        }
+        for entry in entries {
+            if let Some(step) = SeatHistoryEntry::from_entry(entry, &located.event) {
+                let showing = required(entry.showing, "showing")?.clone();
+                changes.push(Self::Seats { showing, seats: entry.seats.to_vec(), step });
+            }
+        }
+        Ok(changes)
     }
 
     fn push_setup_changes(event: &Event, changes: &mut Vec<Self>) {
@@ -144,31 +164,26 @@ impl Change {
         }
     }
 
-    /// Appends the view changes for one seat, hold or booking `entry` of an event. For a seat move, `vacated`
+    /// Returns the changes of holds, bookings and payments for one `entry` of an event. For a seat move, `vacated`
     /// holds the old seats, from the previous entry.
-    fn push_entry_changes(
+    fn from_entry(
         located: &PositionedEvent,
         entry: &Entry<'_>,
         vacated: &[SeatId],
-        changes: &mut Vec<Self>,
-    ) {
+    ) -> Result<Vec<Self>, MissingField> {
         let expires_at = entry.deadline.map(|at| Deadline { at, given: located.offset });
         let remaining = || (entry.remaining.to_vec(), entry.fares.restricted_to(entry.remaining));
-        let hold =
-            |edit| entry.hold.map(|hold| Self::HoldEdit(hold, HoldEdit { changed: located.offset, ..edit }));
+        let hold = |edit| {
+            required(entry.hold, "hold")
+                .map(|hold| Self::HoldEdit(hold, HoldEdit { changed: located.offset, ..edit }))
+        };
         let ended = |state, takeover_at_end| {
             hold(HoldEdit { state: Some(state), takeover_at_end, ..HoldEdit::default() })
         };
-        let booking = |edit| entry.booking.map(|booking| Self::BookingEdit(booking, edit));
+        let booking =
+            |edit| required(entry.booking, "booking").map(|booking| Self::BookingEdit(booking, edit));
         let reseated = || {
             booking(BookingEdit::Seats(entry.remaining.to_vec(), entry.fares.restricted_to(entry.remaining)))
-        };
-        let settled = |refund| {
-            Some(Self::Settlement(
-                entry.hold?,
-                entry.payment?.clone(),
-                SettlementView { booking: entry.booking?, refund },
-            ))
         };
         let check_in = |Scan { check_in, door, at }| CheckIn {
             at,
@@ -178,52 +193,64 @@ impl Change {
         };
 
         let takeover = located.before.takeover;
-        let change = match entry.cause {
-            Cause::Held => new_hold(entry, expires_at, located.offset).map(Self::Hold),
-            Cause::Swapped => hold(HoldEdit { seats: Some(remaining()), ..HoldEdit::default() }),
-            Cause::Extended => hold(HoldEdit { expires_at, ..HoldEdit::default() }),
-            Cause::PaymentStarted | Cause::PaymentEnded => expires_at.and_then(|_| {
-                hold(HoldEdit {
-                    expires_at,
-                    awaits_slow_payment: Some(entry.cause == Cause::PaymentStarted),
-                    ..HoldEdit::default()
-                })
-            }),
-            Cause::Released => ended(HoldState::Released, takeover),
-            Cause::Expired => ended(HoldState::Expired, takeover),
-            Cause::Booked { late } => {
-                changes.extend(ended(HoldState::Booked, takeover.filter(|_| !late)));
-                changes.extend(new_booking(entry, late, located).map(Self::Booking));
-                settled(None)
+        Ok(match entry.cause {
+            Cause::Held => vec![Self::Hold(new_hold(entry, expires_at, located.offset)?)],
+            Cause::Swapped => vec![hold(HoldEdit { seats: Some(remaining()), ..HoldEdit::default() })?],
+            Cause::Extended => {
+                let expires_at = Some(required(expires_at, "deadline")?);
+                vec![hold(HoldEdit { expires_at, ..HoldEdit::default() })?]
             }
-            Cause::Unbooked(reason) => settled(Some(reason)),
-            Cause::Paid(_) => booking(BookingEdit::Paid(located.event.at())),
-            Cause::Cancelled => reseated(),
+            // Only a slow payment changes the hold.
+            Cause::PaymentStarted | Cause::PaymentEnded if expires_at.is_none() => Vec::new(),
+            Cause::PaymentStarted | Cause::PaymentEnded => {
+                let awaits_slow_payment = Some(entry.cause == Cause::PaymentStarted);
+                vec![hold(HoldEdit { expires_at, awaits_slow_payment, ..HoldEdit::default() })?]
+            }
+            Cause::Released => vec![ended(HoldState::Released, takeover)?],
+            Cause::Expired => vec![ended(HoldState::Expired, takeover)?],
+            Cause::Booked { late } => vec![
+                ended(HoldState::Booked, takeover.filter(|_| !late))?,
+                Self::Booking(new_booking(entry, late, located)?),
+                settlement(entry, None)?,
+            ],
+            Cause::Unbooked(reason) => vec![settlement(entry, Some(reason))?],
+            Cause::Paid(_) => vec![booking(BookingEdit::Paid(located.event.at()))?],
+            Cause::Cancelled => vec![reseated()?],
             Cause::MovedTo => {
                 let pairs = vacated.iter().cloned().zip(entry.seats.iter().cloned());
-                changes.extend(booking(BookingEdit::Moved(pairs.collect())));
-                reseated()
+                vec![booking(BookingEdit::Moved(pairs.collect()))?, reseated()?]
             }
-            Cause::CheckedIn(scan) => booking(BookingEdit::CheckIn(check_in(scan))),
-            Cause::CheckInUndone(scan) => booking(BookingEdit::UndoCheckIn(check_in(scan))),
+            Cause::CheckedIn(scan) => vec![booking(BookingEdit::CheckIn(check_in(scan)))?],
+            Cause::CheckInUndone(scan) => vec![booking(BookingEdit::UndoCheckIn(check_in(scan)))?],
             Cause::CodeReplaced => {
-                entry.reference.and_then(|new| booking(BookingEdit::Reference(new.to_owned())))
+                vec![booking(BookingEdit::Reference(required(entry.reference, "reference")?.to_owned()))?]
             }
-            Cause::Refunded => entry.refund.map(|refund| Self::RefundPaid(refund, located.event.at())),
-            Cause::Blocked(_) | Cause::Unblocked | Cause::SwappedOut | Cause::MovedFrom { .. } => None,
-        };
-        changes.extend(change);
+            Cause::Refunded => vec![Self::RefundPaid(required(entry.refund, "refund")?, located.event.at())],
+            Cause::Blocked(_) | Cause::Unblocked | Cause::SwappedOut | Cause::MovedFrom { .. } => Vec::new(),
+        })
     }
 }
 
-fn new_hold(entry: &Entry<'_>, expires_at: Option<Deadline>, changed: Offset) -> Option<HoldView> {
-    Some(HoldView {
-        hold: entry.hold?,
-        ticket: entry.ticket?,
-        showing: entry.showing?.clone(),
+fn settlement(entry: &Entry<'_>, refund: Option<RefundReason>) -> Result<Change, MissingField> {
+    Ok(Change::Settlement(
+        required(entry.hold, "hold")?,
+        required(entry.payment, "payment")?.clone(),
+        SettlementView { booking: required(entry.booking, "booking")?, refund },
+    ))
+}
+
+fn new_hold(
+    entry: &Entry<'_>,
+    expires_at: Option<Deadline>,
+    changed: Offset,
+) -> Result<HoldView, MissingField> {
+    Ok(HoldView {
+        hold: required(entry.hold, "hold")?,
+        ticket: required(entry.ticket, "ticket")?,
+        showing: required(entry.showing, "showing")?.clone(),
         seats: entry.seats.to_vec(),
         state: HoldState::Live,
-        expires_at: expires_at?,
+        expires_at: required(expires_at, "deadline")?,
         booking: None,
         former_plan: None,
         fares: entry.fares.clone(),
@@ -232,15 +259,19 @@ fn new_hold(entry: &Entry<'_>, expires_at: Option<Deadline>, changed: Offset) ->
     })
 }
 
-fn new_booking(entry: &Entry<'_>, late: bool, located: &PositionedEvent) -> Option<BookingView> {
-    Some(BookingView {
-        booking: entry.booking?,
-        ticket: entry.ticket?,
-        hold: entry.hold?,
-        showing: entry.showing?.clone(),
+fn new_booking(
+    entry: &Entry<'_>,
+    late: bool,
+    located: &PositionedEvent,
+) -> Result<BookingView, MissingField> {
+    Ok(BookingView {
+        booking: required(entry.booking, "booking")?,
+        ticket: required(entry.ticket, "ticket")?,
+        hold: required(entry.hold, "hold")?,
+        showing: required(entry.showing, "showing")?.clone(),
         seats: entry.seats.to_vec(),
         state: BookingState::Booked,
-        payment_reference: entry.payment?.clone(),
+        payment_reference: required(entry.payment, "payment")?.clone(),
         reference: entry.reference.map(ToOwned::to_owned),
         late,
         booked_at: Some(located.event.at()),
@@ -251,4 +282,41 @@ fn new_booking(entry: &Entry<'_>, late: bool, located: &PositionedEvent) -> Opti
         former_references: Vec::new(),
         changed: located.offset,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use usher_events::event::CodeReplaced;
+    use usher_events::ids::{OpeningId, Ticket};
+
+    use super::*;
+    use crate::store::Checkpoint;
+
+    #[test]
+    fn an_entry_without_its_booking_is_an_error_and_not_a_skipped_change() {
+        let replaced = CodeReplaced {
+            at: Timestamp(0),
+            booking: BookingId(uuid::Uuid::from_u128(1)),
+            ticket: Ticket::HOUSE,
+            payment_reference: PaymentReference::new("payment-1").unwrap(),
+            showing: ShowingId::new("evening").unwrap(),
+            reference: "K7M-4QXA".to_owned(),
+        };
+        let located = PositionedEvent {
+            offset: 0,
+            opening: OpeningId::new("concert").unwrap(),
+            event: Event::from(replaced).into(),
+            operator: None,
+            by_visitor: false,
+            before: Checkpoint::default(),
+        };
+        let complete = located.ledger()[0];
+        let incomplete = Entry { booking: None, ..complete };
+
+        assert!(matches!(
+            Change::from_entries(&located, &[complete]).unwrap()[..],
+            [Change::BookingEdit(..)]
+        ));
+        assert_eq!(Change::from_entries(&located, &[incomplete]), Err(MissingField("booking")));
+    }
 }

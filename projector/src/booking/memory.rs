@@ -56,7 +56,8 @@ impl PartitionState<Bookings> {
         stated: &Metadata,
         houses: &PlanCache,
     ) -> Result<(), StoreError> {
-        let changes = Change::from_event(located);
+        let changes = Change::try_from_event(located)
+            .map_err(|error| StoreError::Poison { offset: located.offset, reason: error.to_string() })?;
         let changes_entry = matches!(
             *located.event,
             Event::OpeningScheduled(_) | Event::OpeningRescheduled(_) | Event::OpeningClosed(_)

@@ -64,7 +64,8 @@ impl Tables for PostgresBookings {
         _: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         hall_history::write_steps(connection, &batch.events).await?;
-        for rows in BookingRows::from_events(&batch.events) {
+        let parts = BookingRows::from_events(&batch.events);
+        for rows in parts.map_err(|error| TableWriteError::MissingRow(error.to_string()))? {
             write::write_rows(connection, &self.halls, rows).await?;
         }
         Ok(())

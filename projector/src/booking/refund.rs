@@ -8,6 +8,8 @@ use usher_events::prices::Fares;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 
+use super::change::{MissingField, required};
+
 /// A refund as recorded in the log. Its other details come from its hold or booking.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Refund {
@@ -27,15 +29,22 @@ pub struct Refund {
 
 impl Refund {
     /// Returns the refund that `entry` makes due, if any.
-    pub(super) fn from_entry(entry: &Entry<'_>, due_at: Timestamp, changed: Offset) -> Option<Self> {
-        let unbooked =
-            if let Cause::Unbooked(reason) = entry.cause { entry.hold.zip(Some(reason)) } else { None };
-        let refund = entry.refund_due()?;
-        let payment_reference = entry.payment?.clone();
+    pub(super) fn from_entry(
+        entry: &Entry<'_>,
+        due_at: Timestamp,
+        changed: Offset,
+    ) -> Result<Option<Self>, MissingField> {
+        let Some(refund) = entry.refund_due() else { return Ok(None) };
+
+        let unbooked = match entry.cause {
+            Cause::Unbooked(reason) => Some((required(entry.hold, "hold")?, reason)),
+            _ => None,
+        };
+        let payment_reference = required(entry.payment, "payment")?.clone();
         let seats = Some(entry.seats.to_vec()).filter(|seats| !seats.is_empty());
         let fares =
             seats.as_ref().map_or_else(|| entry.fares.clone(), |seats| entry.fares.restricted_to(seats));
-        Some(Self {
+        Ok(Some(Self {
             refund,
             payment_reference,
             unbooked,
@@ -45,7 +54,7 @@ impl Refund {
             paid_at: None,
             was_showing_cancelled: false,
             changed,
-        })
+        }))
     }
 }
 

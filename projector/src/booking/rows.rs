@@ -11,6 +11,7 @@ use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 
+use super::change::MissingField;
 use super::{
     BookingEdit, BookingView, Change, HoldEdit, HoldView, Refund, SeatHistoryEntry, SettlementView,
     StaffAction,
@@ -61,12 +62,12 @@ impl BookingRows {
     /// Converts `events` to batches of rows, which must be written in order. A hall change ends a batch, because it
     /// replaces the showing's seats. A batch with refunds also ends before any update of a showing, because each refund
     /// records whether its showing was cancelled when the refund became due.
-    pub(super) fn from_events(events: &[PositionedEvent]) -> Vec<Self> {
+    pub(super) fn from_events(events: &[PositionedEvent]) -> Result<Vec<Self>, MissingField> {
         let mut parts = Vec::new();
         let mut rows = Self::default();
         for located in events {
             let mut incremented_showings = Vec::new();
-            for (nth, change) in (0..).zip(Change::from_event(located)) {
+            for (nth, change) in (0..).zip(Change::try_from_event(located)?) {
                 if !rows.refunds.is_empty() && matches!(change, Change::ShowingIs(_)) {
                     parts.push(std::mem::take(&mut rows));
                 }
@@ -77,7 +78,7 @@ impl BookingRows {
             }
         }
         parts.push(rows);
-        parts
+        Ok(parts)
     }
 
     fn add(
