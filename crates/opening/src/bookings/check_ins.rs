@@ -37,17 +37,25 @@ pub struct Arrival {
     pub refuses_unpaid: bool,
 }
 
-/// When and where a booking's guests came in.
+/// The time and door of a check-in.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(as = CheckInAnswer))]
 pub struct CheckIn {
     /// When the guests entered.
     #[serde(with = "rfc3339")]
+    #[cfg_attr(
+        feature = "schema",
+        schema(value_type = String, format = DateTime, example = "2026-03-02T09:41:00Z")
+    )]
     pub at: Timestamp,
     /// The door's name.
+    #[cfg_attr(feature = "schema", schema(example = "North"))]
     pub door: String,
-    /// The check-in's id.
+    /// The check-in's id, which is needed to undo it.
+    #[cfg_attr(feature = "schema", schema(value_type = uuid::Uuid))]
     pub check_in: CheckInId,
     /// The seats that were checked in; empty for the whole booking.
+    #[cfg_attr(feature = "schema", schema(value_type = Vec<String>, example = json!(["G7"])))]
     pub seats: Vec<SeatId>,
 }
 
