@@ -117,8 +117,6 @@
               <generateApiTests>false</generateApiTests>
               <generateModelTests>false</generateModelTests>
               <configOptions>
-                <!-- By default, an enum constant is named like its value, and Kotlin refuses one called `name`. -->
-                <enumPropertyNaming>UPPERCASE</enumPropertyNaming>
                 <serializationLibrary>${serialization}</serializationLibrary>
                 <useCoroutines>${coroutines}</useCoroutines>
               </configOptions>
