@@ -16,6 +16,7 @@ use super::names::{hall_key, name_key};
 use super::other_openings::{Occupancy, OtherOpening};
 use super::prepared_halls::PreparedHalls;
 use super::requests::{self, PlannedRequest};
+use super::standard_changes::StandardChange;
 use super::standards::{HallStandard, Standards};
 use super::{Hall, OpeningContent, Programme, ScheduleError, ScheduledShowing, preview};
 use crate::prices::{HallMapping, PriceHints, TableMapping};
@@ -139,6 +140,7 @@ impl Repricing {
         planned.kept = kept.len();
         planned.notes = self.notes(&halls, &standards, other_openings);
         planned.warnings = self.warnings(&halls, &standards);
+        planned.warnings.extend(structure_warnings(&changed));
         planned
     }
 
@@ -210,6 +212,51 @@ impl Repricing {
         ];
         warnings.into_iter().flatten().collect()
     }
+}
+
+/// Warns of a table that changes more than amounts, because it is probably another venue's or another event's.
+fn structure_warnings(changed: &[(&HallStandard<'_>, StandardChange)]) -> Vec<String> {
+    let changes = || changed.iter().map(|(_, change)| change);
+    let currencies = changes().filter_map(|change| {
+        let before = currency(&change.before)?;
+        let after = currency(&change.after)?;
+        (before != after).then(|| format!("{before} -> {after}"))
+    });
+
+    let warnings = [
+        list_with_remedy(
+            "the table changes the currency",
+            currencies,
+            "check that it is the right table, and its --currency",
+        ),
+        list_with_remedy(
+            "these tickets would no longer be sold",
+            changes().flat_map(withdrawn_tickets),
+            "add them to the table, or if that is intended, run the command without --strict",
+        ),
+    ];
+    warnings.into_iter().flatten().collect()
+}
+
+fn currency(prices: &Prices) -> Option<&str> {
+    let mut amounts = prices.category_prices.values().chain(prices.seat_prices.values());
+    amounts.next().map(|money| money.currency.as_str())
+}
+
+/// Lists each ticket type with the categories in which it was sold and is not any more, as in `Prime Youth`.
+fn withdrawn_tickets(StandardChange { before, after, .. }: &StandardChange) -> Vec<String> {
+    let no_plan = Prices::default();
+    let tickets = before.ticket_types.iter().flat_map(|kind| {
+        let categories = before.category_prices.keys().chain(kind.category_prices.keys());
+        categories.map(move |category| (category, &kind.name))
+    });
+
+    tickets
+        .filter(|(category, kind)| {
+            before.sells(&no_plan, category, kind) && !after.sells(&no_plan, category, kind)
+        })
+        .map(|(category, kind)| format!("{category} {kind}"))
+        .collect()
 }
 
 /// Returns `None` if there are no `items`.

@@ -137,3 +137,24 @@ async fn an_unclear_hall_or_a_doubtful_standard_stops_a_strict_rise_before_any_c
     rise("--hall 'Seoul/Hall 1'").unwrap();
     assert_eq!(chain.prices(&[seoul, film(1), imax(1)]).await, [15_000, 14_000, 40_000]);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_table_that_withdraws_a_ticket_type_or_changes_the_currency_stops_a_strict_rise() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_first_week().await;
+    let rise = |table: &str| {
+        chain.write("prices.csv", table);
+        chain.run("jeju-w1", &documented_rise())
+    };
+
+    let dropped = rise("Category,Adult (KRW),Youth (KRW)\nStandard,15000,-\n").unwrap_err();
+    assert_says(&dropped, "warning", &["no longer be sold", "Standard Youth"]);
+    let replaced = rise("Category,Regular (KRW),Student (KRW)\nStandard,15000,12000\n").unwrap_err();
+    assert_says(&replaced, "warning", &["no longer be sold", "Standard Adult, Standard Youth"]);
+    let in_euros = rise("Category,Adult (EUR),Youth (EUR)\nStandard,15,11\n").unwrap_err();
+    assert_says(&in_euros, "warning", &["currency", "KRW -> EUR"]);
+    assert_eq!(chain.price("jeju-w1", film(1)).await, 14_000);
+
+    rise("Category,Adult (KRW),Youth (KRW),Senior (KRW)\nStandard,15000,11000,7000\n").unwrap();
+    assert_eq!(chain.price("jeju-w1", film(1)).await, 15_000);
+}
