@@ -15,6 +15,11 @@ import { TillCoverage } from "./till-coverage.js";
 import { tillDays } from "./till-days.js";
 import { messages } from "./messages/report.messages.js";
 
+/** A phone shows the heading in the cell.
+ * @param {string} heading @param {Parameters<typeof amountLines>[0]} amounts @param {string} [method] */
+const figureCell = (heading, amounts, method) =>
+  html("td", { class: "n", "data-heading": heading, "data-method": method }, html("div", {}, amountLines(amounts)));
+
 /** @param {ReturnType<typeof tillDays>} days @param {string} title @param {string} dayAttribute
  * @param {string} place Only the money at the venue has methods */
 function tillTable(days, title, dayAttribute, place) {
@@ -32,8 +37,8 @@ function tillTable(days, title, dayAttribute, place) {
     ],
     days.map(({ day, taken, paidOut, balance, balanceOf }) => [
       html("th", { scope: "row" }, formatDay(day)),
-      ...parts.map(([part]) => html("td", { class: "n", "data-method": part }, amountLines(balanceOf(part)))),
-      ...[taken, paidOut, balance].map((amounts) => html("td", { class: "n" }, amountLines(amounts))),
+      ...parts.map(([part, text]) => figureCell(text, balanceOf(part), part)),
+      ...[taken, paidOut, balance].map((amounts, at) => figureCell(headings[at], amounts)),
     ]),
     "rows takings",
   );

@@ -6,9 +6,17 @@
 /** @typedef {Record<string, string | number | boolean | null | undefined | ((event: any) => unknown)>} Attributes */
 
 const FOCUSABLE_SELECTOR = "a, button, input, select, textarea, summary, [tabindex]";
+const REFERENCE_PATTERN = /\b([\dA-Z]{3}-[\dA-Z]{4})\b/;
 
 /** @param {string} id */
 export const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+
+/** Keeps a heading from wrapping at a booking reference's hyphen. A non-breaking hyphen would not match in a search
+ * after staff copy it. @param {Child} child @returns {Child[]} */
+function withWholeReferences(child) {
+  if (typeof child !== "string") return [child];
+  return child.split(REFERENCE_PATTERN).map((part, at) => (at % 2 ? html("span", { class: "unbroken" }, part) : part));
+}
 
 /**
  * @template {keyof HTMLElementTagNameMap} Name
@@ -23,7 +31,8 @@ export function html(name, attributes = {}, ...children) {
     else if (value === true) element.setAttribute(key, key.startsWith("aria-") ? "true" : "");
     else if (value || value === 0 || value === "") element.setAttribute(key, String(value));
   }
-  for (const child of children.flat(2)) {
+  const content = children.flat(2);
+  for (const child of /^h\d$/.test(name) ? content.flatMap(withWholeReferences) : content) {
     if (child || child === 0) element.append(typeof child === "number" ? String(child) : child);
   }
   return element;
