@@ -2,16 +2,21 @@
 // Recording that a refund was paid.
 
 import { askForMethod } from "./payment-method.js";
+import { refundId } from "./refund-id.js";
+import { findExchangeOf } from "../exchange/exchange-refunds.js";
+import { html } from "../widgets/markup.js";
 import { confirmDialog } from "../widgets/dialogs.js";
-import { formatDateTime } from "../localization/localization.js";
+import { formatDateTime, formatTotals } from "../localization/localization.js";
 import { queryString } from "../shell/opening-client.js";
 import { showingSubject } from "../showings/showing-label.js";
+import { messages as exchangeMessages } from "../exchange/messages/exchange.messages.js";
 import { messages } from "./messages/bookings.messages.js";
 
-/** @import { Shell } from "../shell/shell.js" */
-
-/** The id of the refund that a cancellation makes due. @param {string} booking @param {number} seatsLeft */
-export const refundId = (booking, seatsLeft) => `${booking}.${seatsLeft}`;
+/**
+ * @import { Shell } from "../shell/shell.js"
+ * @import { VenueRefund } from "../exchange/exchange-refunds.js"
+ * @import { DialogOptions } from "../widgets/dialogs.js"
+ */
 
 /** @param {Shell} shell @param {string} refund @param {import("./payment-method.js").Method} [method] */
 async function recordRefund(shell, refund, method) {
@@ -29,13 +34,32 @@ async function recordRefund(shell, refund, method) {
   void shell.refresh();
 }
 
+/** Asks how a refund came out of the till, and records it. One that belongs to an exchange leads to that instead.
+ * @param {Shell} shell @param {VenueRefund} refund @param {DialogOptions} dialog */
+async function payFromTill(shell, refund, dialog) {
+  const { opening } = shell;
+  const { exchange, isComplete } = await findExchangeOf(shell, refund);
+  if (shell.opening !== opening) return;
+
+  if (exchange) {
+    const title = exchangeMessages.refundOfExchangeTitle;
+    const lines = [exchangeMessages.refundOfExchange];
+    if (await confirmDialog({ ...dialog, title, lines, yes: exchangeMessages.finishButton }))
+      await shell.go("exchange", exchange);
+    return;
+  }
+
+  const warning = !isComplete && html("b", { class: "alarm" }, exchangeMessages.exchangeUnchecked);
+  const method = await askForMethod({ ...dialog, lines: [warning, ...(dialog.lines ?? [])] }, messages.refundedBy);
+  if (method) await recordRefund(shell, refund.refund, method);
+}
+
 /** Asks whether a refund was paid, and how if it comes out of the till. Then records it.
- * @param {Shell} shell @param {string} refund
- * @param {string} amount The formatted amount; empty if only the shop knows it
- * @param {{reference: string | null, showing: string, payment_place?: string}} owedFor */
-export async function markRefunded(shell, refund, amount, { reference, showing, payment_place: place }) {
+ * @param {Shell} shell @param {import("../shell/shell.js").Schemas["ListedRefund"]} row */
+export async function markRefunded(shell, row) {
+  const { refund, reference, showing, payment_place: place } = row;
   const dialog = {
-    title: messages.markRefundedTitle(amount),
+    title: messages.markRefundedTitle(formatTotals([row.amount])),
     subject: [reference && `${reference} · `, ...showingSubject(shell, showing)],
     lines: [
       place === "venue" && messages.refundFromTill,
@@ -46,18 +70,17 @@ export async function markRefunded(shell, refund, amount, { reference, showing, 
   };
 
   if (place === "venue") {
-    const method = await askForMethod(dialog, messages.refundedBy);
-    if (method) await recordRefund(shell, refund, method);
+    await payFromTill(shell, row, dialog);
   } else if (await confirmDialog({ ...dialog, yes: messages.markRefunded })) {
     await recordRefund(shell, refund);
   }
 }
 
 /** Follows the cancellation of seats that were paid for at the venue, while the guest is still at the counter.
- * @param {Shell} shell @param {{booking: string, reference: string | null, showing: string, seats: string[]}} remaining
- *   The booking after the cancellation
+ * @param {Shell} shell @param {import("../shell/shell.js").Schemas["BookingDocument"]} remaining The booking after the cancellation
  * @param {string} amount Formatted */
-export async function offerRefund(shell, { booking, reference, showing, seats }, amount) {
+export async function offerRefund(shell, remaining, amount) {
+  const { booking, reference, showing, seats } = remaining;
   const dialog = {
     title: messages.giveBackTitle(amount),
     subject: [reference && `${reference} · `, ...showingSubject(shell, showing)],
@@ -65,6 +88,5 @@ export async function offerRefund(shell, { booking, reference, showing, seats },
     no: messages.notYet,
   };
 
-  const method = await askForMethod(dialog, messages.refundedBy);
-  if (method) await recordRefund(shell, refundId(booking, seats.length), method);
+  await payFromTill(shell, { ...remaining, refund: refundId(booking, seats.length) }, dialog);
 }

@@ -33,8 +33,13 @@ const NO_PAYMENT_PATTERN = /^none(-[\da-f-]{36})?$/;
 const OPERATOR_KEY_NAME = "operator";
 const EXCHANGE_PREFIX = "exchange-";
 
-/** The payment reference of the booking that replaces `booking` in an exchange. @param {string} booking */
-export const exchangePaymentReference = (booking) => EXCHANGE_PREFIX + booking;
+/** The payment reference of the booking that replaces `booking` in an exchange. It has the method, because no response
+ * states a single payment's. @param {string} booking @param {import("./payment-method.js").Method} method */
+export const exchangePaymentReference = (booking, method) => `${EXCHANGE_PREFIX}${booking}-${method}`;
+
+/** The id of the old booking that an exchange's payment reference names. @param {string} payment */
+export const replacedBookingOf = (payment) =>
+  payment.startsWith(EXCHANGE_PREFIX) ? payment.slice(EXCHANGE_PREFIX.length, payment.lastIndexOf("-")) : undefined;
 
 /** Whether cancelling a booking leaves a refund to the shop or a sales channel. @param {Booking} booking */
 export const isPaidOnline = (booking) =>

@@ -1,16 +1,17 @@
 // @ts-check
 // The end of an exchange: its result, or the offer to finish one that was interrupted.
 
-import { readRefund } from "./exchange-bookings.js";
-import { balanceText, findLink, methodButtons, oldSummary, replaceStep, ticketSummary } from "./exchange-frame.js";
+import { balanceText, findLink, oldSummary, replaceStep, stepParams, ticketSummary } from "./exchange-frame.js";
+import { sellerOf } from "./exchange-sales.js";
 import { finishExchange } from "./exchange-steps.js";
 import { balanceOf, creditOf, pricesOf } from "./settlement.js";
-import { forgetExchange } from "./unfinished-exchanges.js";
+import { forgetExchange, keepExchange, latestResultOf } from "./unfinished-exchanges.js";
 import { isCheckedIn, paymentState, referenceOf } from "../bookings/booking-actions.js";
 import { methodLabels } from "../bookings/payment-method.js";
 import { showTicket } from "../bookings/ticket-actions.js";
 import { formatTotals, money } from "../localization/localization.js";
 import { ApiError, errorMessage } from "../shell/api-client.js";
+import { latestExchange } from "../shell/saved-settings.js";
 import { confirmDialog } from "../widgets/dialogs.js";
 import { button, html } from "../widgets/markup.js";
 import { messages } from "./messages/exchange.messages.js";
@@ -18,14 +19,10 @@ import { messages } from "./messages/exchange.messages.js";
 /**
  * @import { Exchange } from "./unfinished-exchanges.js"
  * @import { Located } from "./exchange-bookings.js"
- * @import { Outcome } from "./exchange-steps.js"
+ * @import { Refund, Sale } from "./exchange-sales.js"
  * @import { Content } from "../widgets/markup.js"
  * @import { Shell } from "../shell/shell.js"
  */
-
-/** The exchange that this page recorded last. The server does not know what the guest was asked to pay.
- * @type {{exchange: Exchange, outcome: Outcome} | null} */
-let latest = null;
 
 /** @param {Shell} shell @param {Located} old @param {Pick<Exchange, "sale" | "settlement" | "method">} agreed
  * @returns {Exchange} */
@@ -40,36 +37,92 @@ export const newExchange = ({ me }, { client, booking }, agreed) => ({
   ...agreed,
 });
 
-/** "Collect ₩2,000 (Cash)". @param {Exchange} exchange */
+/** The old booking's credit, as the server has it. @param {Located} old @param {Refund | null} refund */
+function recordedCredit({ booking }, refund) {
+  if (booking.state === "booked") return creditOf(booking);
+  return refund?.payment_place === "venue" ? pricesOf([{ price: refund.amount }]) : [];
+}
+
+/** Rebuilds an exchange that began on another device.
+ * @param {Shell} shell @param {Located} old @param {Sale} sold @param {Refund | null} oldRefund
+ * @returns {Promise<Exchange>} */
+export async function exchangeOfSale(shell, old, sold, oldRefund) {
+  const { client, booking, method, price } = sold;
+  const [{ hold }, key] = await Promise.all([client.fresh(`/bookings/${booking.booking}`), sellerOf(sold)]);
+  const sale = { opening: client.opening, showing: booking.showing, hold, booking: booking.booking };
+  const settlement = { price, credit: recordedCredit(old, oldRefund) };
+  return { ...newExchange(shell, old, { sale, settlement, method }), key };
+}
+
+/** "Collect ₩2,000 (Cash)". @param {Pick<Exchange, "settlement" | "method">} exchange */
 function agreedText({ settlement, method }) {
   const balance = balanceOf(settlement);
   return balanceText(balance) + (balance.length > 0 ? ` (${methodLabels()[method]})` : "");
 }
 
-/** Runs the exchange's commands, and shows the step that follows from their result.
- * @param {Shell} shell @param {Located} old @param {Exchange} exchange */
-export async function record(shell, old, exchange) {
+/** The opposite of what the guest was asked to pay. @param {Pick<Exchange, "settlement" | "method">} exchange */
+export const reversalText = ({ settlement: { price, credit }, method }) =>
+  agreedText({ settlement: { price: credit, credit: price }, method });
+
+let runningRecords = 0;
+/** Whether this tab is sending an exchange's commands. */
+export const isRecording = () => runningRecords > 0;
+
+/** Runs the exchange's commands, and shows the step that follows from their result. If a request fails, the exchange
+ * stays stored. @param {Shell} shell @param {Located} old @param {Exchange} exchange */
+export async function record(shell, old, exchange, commands = finishExchange) {
   const { opening, showing } = exchange.sale;
+  let isUndone = false;
   shell.tell("");
+  keepExchange(exchange);
+  runningRecords += 1;
 
   try {
-    const outcome = await finishExchange(shell, exchange);
-    latest = { exchange, outcome };
+    const outcome = await commands(shell, exchange);
+    forgetExchange(exchange);
+    latestExchange.keep({ exchange, outcome });
     if ("failure" in outcome) shell.tell(messages.failures[outcome.failure], true);
+    isUndone = "failure" in outcome && outcome.failure === "exchanged-elsewhere";
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     shell.tell(errorMessage(error), true);
+  } finally {
+    runningRecords -= 1;
   }
 
   const isStillShown = shell.screen === "exchange" && shell.asked.get("booking") === old.booking.booking;
-  if (isStillShown) replaceStep(shell, old, { opening, showing });
+  if (isStillShown) replaceStep(shell, old, { opening, showing, undone: isUndone ? 1 : null });
 }
 
 /** @param {string} name @param {Content[]} content */
-const step = (name, ...content) => html("div", { "data-step": name }, ...content);
+export const step = (name, ...content) => html("div", { "data-step": name }, ...content);
 
-/** @param {Located} replacement */
-const newSummary = ({ client, booking }) => ticketSummary(messages.newBooking(referenceOf(booking)), client, booking);
+/** @param {Located} sale */
+export async function newSummary({ client, booking }, title = messages.newBooking(referenceOf(booking))) {
+  if (booking.state !== "booked") return html("p", {}, messages.newCancelled(referenceOf(booking)));
+
+  if (!client.isLoaded) await client.refresh();
+  return ticketSummary(title, client, booking);
+}
+
+/** @param {Shell} shell @param {Exchange} exchange */
+export const otherKeyWarning = ({ me }, { key }) =>
+  key && key !== me.name && html("p", { class: "alarm" }, messages.begunWithOtherKey(key));
+
+/** Tells the till that came second that its exchange does not count. It does not show the other till's ticket, which
+ * staff would take for their own. @param {Shell} shell @param {Located} old */
+export function undoneStep(shell, old) {
+  const exchange = latestResultOf(old.booking.booking)?.exchange;
+  const href = shell.link("exchange", stepParams(old));
+
+  return step(
+    "undone",
+    html("h2", {}, messages.undone(referenceOf(old.booking))),
+    html("p", {}, messages.undoneNote),
+    exchange && html("p", { class: "alarm" }, messages.toReverse, " ", html("b", {}, reversalText(exchange))),
+    html("p", { class: "acts" }, html("a", { class: "button", href, "data-action": "show-other" }, messages.showOther)),
+  );
+}
 
 /** Offers to finish an exchange that began on this device, with the method that was stated then.
  * @param {Shell} shell @param {Located} old @param {Exchange} exchange */
@@ -87,7 +140,7 @@ export async function interruptedStep(shell, old, exchange) {
     html("h2", {}, messages.interrupted(exchange.old.reference)),
     html("p", {}, messages.interruptedNote),
     html("p", {}, messages.agreed, " ", html("b", {}, agreedText(exchange))),
-    exchange.key !== shell.me.name && html("p", { class: "alarm" }, messages.begunWithOtherKey(exchange.key)),
+    otherKeyWarning(shell, exchange),
     await oldSummary(old),
     html(
       "p",
@@ -98,75 +151,94 @@ export async function interruptedStep(shell, old, exchange) {
   );
 }
 
-/** Offers to finish an exchange that began on another device. Only that one knows the method.
- * @param {Shell} shell @param {Located} old @param {Located} replacement @param {Exchange["settlement"]["credit"]} credit */
-async function foundUnfinishedStep(shell, old, replacement, credit) {
-  const { client, booking } = replacement;
-  const { hold } = await client.fresh(`/bookings/${booking.booking}`);
-  const sale = { opening: client.opening, showing: booking.showing, hold, booking: booking.booking };
-  const settlement = { price: pricesOf(booking.places), credit };
+/** Offers to finish an exchange that began on another device, with the method of its sale.
+ * @param {Shell} shell @param {Located} old @param {Sale} replacement @param {Refund | null} oldRefund */
+async function foundUnfinishedStep(shell, old, replacement, oldRefund) {
+  const exchange = await exchangeOfSale(shell, old, replacement, oldRefund);
 
   return step(
     "interrupted",
     html("h2", {}, messages.interrupted(referenceOf(old.booking))),
     html("p", {}, messages.begunElsewhere),
-    html("p", {}, messages.agreed, " ", html("b", {}, balanceText(balanceOf(settlement)))),
+    html("p", {}, messages.agreed, " ", html("b", {}, agreedText(exchange))),
+    otherKeyWarning(shell, exchange),
     await newSummary(replacement),
-    await oldSummary(old),
-    methodButtons(settlement, (method) => record(shell, old, newExchange(shell, old, { sale, settlement, method }))),
+    old.booking.state === "booked" && (await oldSummary(old)),
+    html(
+      "p",
+      { class: "acts" },
+      button(messages.finish, () => record(shell, old, exchange), { class: "main", name: "finish" }),
+    ),
   );
 }
 
-/** @param {Shell} shell @param {Located} old @param {Located} replacement */
+/** @param {Shell} shell @param {Located} old @param {Sale} replacement */
 const usedMeanwhileStep = async (shell, old, replacement) =>
   step(
     "refused",
     html("h2", {}, messages.usedMeanwhile(referenceOf(old.booking))),
     html("p", { class: "alarm" }, messages.usedMeanwhileNote),
+    html(
+      "p",
+      {},
+      messages.onlyReverse,
+      " ",
+      html(
+        "b",
+        {},
+        reversalText({
+          method: replacement.method,
+          settlement: { price: replacement.price, credit: creditOf(old.booking) },
+        }),
+      ),
+    ),
     await newSummary(replacement),
     html("p", { class: "acts" }, findLink(shell, replacement, messages.showNewBooking)),
   );
 
 /** What was recorded, and what remains to be put right.
- * @param {Located} old @param {Exchange["settlement"]} settlement As the server has it */
-function moneyNotes({ booking }, settlement) {
+ * @param {Located} old @param {Sale} replacement @param {Refund | null} oldRefund */
+function moneyNotes(old, { booking, price, method }, oldRefund) {
   const recorded = (/** @type {string} */ text) => html("p", {}, messages.recorded, " ", html("b", {}, text));
-  if (latest?.exchange.old.booking !== booking.booking || !("correction" in latest.outcome))
-    return recorded(balanceText(balanceOf(settlement)));
+  const latest = latestResultOf(old.booking.booking);
+  if (latest?.exchange.sale.booking !== booking.booking || !("correction" in latest.outcome))
+    return recorded(agreedText({ settlement: { price, credit: recordedCredit(old, oldRefund) }, method }));
 
   const { correction, refundedElsewhere } = latest.outcome;
+  if (refundedElsewhere) {
+    return [
+      html("p", {}, messages.agreed, " ", html("b", {}, agreedText(latest.exchange))),
+      html("p", { class: "alarm" }, messages.refundedElsewhere(money(refundedElsewhere))),
+    ];
+  }
   return [
     recorded(agreedText(latest.exchange)),
     correction.length > 0 && html("p", { class: "alarm" }, messages.correction(balanceText(correction))),
-    refundedElsewhere && html("p", { class: "alarm" }, messages.refundedElsewhere(money(refundedElsewhere))),
   ];
 }
 
 /** The step of a booking for which new seats have been sold.
- * @param {Shell} shell @param {Located} old @param {Located} replacement In the selected opening */
-export async function replacedStep(shell, old, replacement) {
-  const { client, booking } = old;
-  if (booking.state === "booked") {
-    if (isCheckedIn(booking)) return usedMeanwhileStep(shell, old, replacement);
-    return foundUnfinishedStep(shell, old, replacement, creditOf(booking));
-  }
-
-  const refund = await readRefund(client, booking.booking);
-  const isDue = refund?.state === "due";
-  const isAtVenue = refund?.payment_place === "venue";
-  const credit = isAtVenue ? pricesOf([{ price: refund.amount }]) : [];
-  if (isDue && isAtVenue) return foundUnfinishedStep(shell, old, replacement, credit);
+ * @param {Shell} shell @param {Located} old @param {Sale} replacement In the selected opening
+ * @param {Refund | null} oldRefund */
+export async function replacedStep(shell, old, replacement, oldRefund) {
+  const { booking } = old;
+  const isValid = booking.state === "booked";
+  const isDue = oldRefund?.state === "due";
+  if (isValid && isCheckedIn(booking)) return usedMeanwhileStep(shell, old, replacement);
+  if (isValid || (isDue && oldRefund.payment_place === "venue"))
+    return foundUnfinishedStep(shell, old, replacement, oldRefund);
 
   return step(
     "done",
     html("h2", {}, messages.done(referenceOf(booking), referenceOf(replacement.booking))),
-    moneyNotes(old, { price: pricesOf(replacement.booking.places), credit }),
-    isDue && html("p", { class: "online" }, messages.shopRefunds(formatTotals([refund.amount]))),
+    moneyNotes(old, replacement, oldRefund),
+    isDue && html("p", { class: "online" }, messages.shopRefunds(formatTotals([oldRefund.amount]))),
     await newSummary(replacement),
     html(
       "p",
       { class: "acts" },
-      button(messages.printTicket, () => showTicket(shell, replacement.booking), { class: "main", name: "ticket" }),
+      replacement.booking.state === "booked" &&
+        button(messages.printTicket, () => showTicket(shell, replacement.booking), { class: "main", name: "ticket" }),
       findLink(shell, replacement, messages.showNewBooking),
     ),
   );

@@ -73,8 +73,9 @@ export async function mountPaymentStep(section, shell, old, target, hold) {
 
   const settlement = { price: pricesOf(held.places), credit: creditOf(old.booking) };
   const sale = { opening: selected.opening, showing, hold, booking: uuid() };
+  const wasFree = old.booking.amount?.amount === 0;
   const notes = [
-    old.booking.due && messages.wasUnpaid,
+    !wasFree && old.booking.due && messages.wasUnpaid,
     typesOf(held.places) !== typesOf(old.booking.places) && html("b", {}, messages.typesDiffer),
     messages.leavesMemberTickets,
     messages.listedInAudit,
@@ -87,6 +88,7 @@ export async function mountPaymentStep(section, shell, old, target, hold) {
       { "data-step": "payment" },
       onlineNotice(old),
       html("h2", { class: "amount" }, balanceText(balanceOf(settlement))),
+      wasFree && settlement.price.length > 0 && html("p", { class: "online" }, messages.wasFree),
       otherVenueWarning(shell, showing),
       await ticketSummary(messages.newSeats, selected, held),
       await oldSummary(old),

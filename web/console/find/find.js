@@ -12,6 +12,7 @@ import {
 } from "../bookings/booking-actions.js";
 import { markRefunded } from "../bookings/refunds.js";
 import { exchangeLink } from "../exchange/exchange-link.js";
+import { exchangeAnnotator, finishExchangeLink } from "../exchange/exchange-refunds.js";
 import { ignoreApiError } from "../shell/api-client.js";
 import { cameraPanel } from "../door/door-camera.js";
 import { typeCounts } from "../prices/fares.js";
@@ -35,20 +36,22 @@ import ko from "../../languages/ko.js";
 import { describeHistory } from "../../waiting-room/story.js";
 import { otherVenueWarning, showingLabel, showingLabelOf } from "../showings/showing-label.js";
 import { polled } from "../shell/polling.js";
+import { messages as exchangeMessages } from "../exchange/messages/exchange.messages.js";
 import { messages } from "./messages/find.messages.js";
 
 /**
  * @typedef {import("../shell/shell.js").Shell} Shell
  * @typedef {import("./find-search.js").Match} Match
- * @typedef {{refund: string, reference: string | null, showing: string, state: string, reason: string, cause?: string, amount: import("../localization/localization.js").Price | null, paid_at: string | null}} Refund
+ * @typedef {Awaited<ReturnType<ReturnType<typeof exchangeAnnotator>>>} Refund
  * @typedef {{booking?: import("../bookings/booking-actions.js").Booking, refunds: Refund[], unpaid: import("../bookings/booking-actions.js").Hold[], types: string,
  *   history: import("../../waiting-room/story.js").History | null, isLive: boolean}} VisitorRecord
  */
 
 const ACTIVE_TICKET_STATES = ["lobby", "waiting", "away", "admitted", "inside"];
 
-/** @param {Shell} shell @param {Match} match @returns {Promise<VisitorRecord>} */
-async function loadVisitorRecord(shell, { ticket, channel, booking, payment, reference }) {
+/** @param {Shell} shell @param {Match} match @param {ReturnType<typeof exchangeAnnotator>} withExchange
+ * @returns {Promise<VisitorRecord>} */
+async function loadVisitorRecord(shell, { ticket, channel, booking, payment, reference }, withExchange) {
   // All bookings of staff or of one sales channel share a placeholder queue ticket, so it identifies no visitor.
   const isDirectSale = ticket === STAFF_TICKET || Boolean(channel);
   const readsQueue = !isDirectSale && !shell.isVenueOnly();
@@ -64,7 +67,7 @@ async function loadVisitorRecord(shell, { ticket, channel, booking, payment, ref
   const matchingBooking = bookings.find(isMatchingBooking);
   return {
     booking: matchingBooking,
-    refunds: isDirectSale ? refunds.filter(isMatchingBooking) : refunds,
+    refunds: await Promise.all((isDirectSale ? refunds.filter(isMatchingBooking) : refunds).map(withExchange)),
     history,
     isLive: ACTIVE_TICKET_STATES.includes(queueTicket?.state),
     unpaid: holds.filter((/** @type {VisitorRecord["unpaid"][number]} */ hold) => hold.pay_by),
@@ -73,7 +76,9 @@ async function loadVisitorRecord(shell, { ticket, channel, booking, payment, ref
 }
 
 /** @param {Shell} shell @param {Refund} refund */
-function refundText({ zone }, { reason, cause = reason, amount, paid_at: paidAt }) {
+function refundText({ zone }, { reason, cause = reason, amount, paid_at: paidAt, exchange }) {
+  if (exchange) return exchangeMessages.refundWasCredited;
+
   const reasonText =
     {
       cancelled: messages.refundCancelled,
@@ -137,11 +142,12 @@ function actionButtons(shell, { booking, refunds, unpaid }) {
         ...refunds
           .filter(({ state }) => state === "due")
           .map((row) =>
-            button(
-              messages.markRefunded(formatTotals([row.amount])),
-              () => markRefunded(shell, row.refund, formatTotals([row.amount]), row),
-              { name: "refund", "data-for": row.refund },
-            ),
+            row.exchange
+              ? finishExchangeLink(shell, row.exchange)
+              : button(messages.markRefunded(formatTotals([row.amount])), () => markRefunded(shell, row), {
+                  name: "refund",
+                  "data-for": row.refund,
+                }),
           ),
         ...unpaid.map((hold) =>
           button(messages.releaseSeats(placeNames(hold.places)), () => releaseUnpaid(shell, hold), {
@@ -298,9 +304,10 @@ export async function mount(section, shell) {
     html("ol", { class: index === 0 && "matches" }, found.map(item)),
   ]);
   section.append(html("div", { class: "results" }, lists), summary, adviceArea);
+  const withExchange = exchangeAnnotator(shell);
   return {
     refresh: polled(shell, async () => {
-      const record = await loadVisitorRecord(shell, match);
+      const record = await loadVisitorRecord(shell, match, withExchange);
       const rendered = renderVisitorRecord(shell, match, record);
       // The booking may have been moved since the search.
       const subtitle = section.querySelector(".results [aria-current] span");

@@ -10,17 +10,20 @@ import {
 } from "../bookings/booking-actions.js";
 import { markRefunded } from "../bookings/refunds.js";
 import { venueSourceText, paymentText, recordPayment, recordPaymentLabel } from "../bookings/venue-payment.js";
+import { exchangeAnnotator, finishExchangeLink } from "../exchange/exchange-refunds.js";
 import { button, html } from "../widgets/markup.js";
 import { formatDateTime, number, placeNames, formatTotals } from "../localization/localization.js";
 import { listedShowings } from "../showings/showing-search.js";
 import { showingLabel, showingLabelOf } from "../showings/showing-label.js";
+import { messages as exchangeMessages } from "../exchange/messages/exchange.messages.js";
 import { messages } from "./messages/lists.messages.js";
 
 /**
  * @typedef {{name: string, label: string, choices?: Record<string, string>}} Filter
  * @typedef {[head: string, cell: (row: any) => any, look?: string]} Column
  *   Phones hide columns with the class `wider`, and show elements with the class `narrower` instead.
- * @typedef {{title: string, order?: string, filters: Filter[], columns: Column[]}} List
+ * @typedef {{title: string, order?: string, filters: Filter[], columns: Column[], annotate?: (row: any) => Promise<object>}} List
+ *   `annotate` returns the row with what its columns need from other requests.
  */
 
 const columnValueLabels = () =>
@@ -100,8 +103,14 @@ export function listDefinitions(shell) {
 
   /** @param {any} row */
   function refundState(row) {
+    if (row.exchange)
+      return [
+        html("b", {}, exchangeMessages.partOfExchange),
+        " ",
+        shell.may("sell") && finishExchangeLink(shell, row.exchange),
+      ];
     if (row.state === "paid" || !shell.may("sell")) return `${labels.refund[row.state]} ${timeText(row.paid_at)}`;
-    const onClick = () => markRefunded(shell, row.refund, formatTotals([row.amount]), row);
+    const onClick = () => markRefunded(shell, row);
     return button(messages.markRefunded, onClick, { name: "paid", value: row.refund });
   }
 
@@ -154,6 +163,7 @@ export function listDefinitions(shell) {
     bookings,
     refunds: {
       title: messages.refunds,
+      annotate: exchangeAnnotator(shell),
       filters: [byShowing, byState(labels.refund), byPayment],
       columns: [
         // A payment that never became a booking has no booking reference.

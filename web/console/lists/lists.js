@@ -5,6 +5,7 @@ import { doorList, doorListLinks } from "../door/door-list.js";
 import { typeCounts } from "../prices/fares.js";
 import { revenueOf } from "../report/revenue.js";
 import { listDefinitions, showingChoices } from "./list-columns.js";
+import { mapInBatches } from "../widgets/batches.js";
 import { downloadButtons } from "../widgets/download-buttons.js";
 import { button, field, form, html, redraw, table } from "../widgets/markup.js";
 import { formatDateTime, number, showingName, formatTotals } from "../localization/localization.js";
@@ -117,8 +118,9 @@ function mountList(section, heading, shell, name, list) {
       ...(cursors.length > 0 && { cursor: cursors[cursors.length - 1] }),
     });
     const headline = await listHeadline(shell, name, page.total ?? total, Object.keys(filters).length === 0);
+    const annotated = list.annotate ? await mapInBatches(page[name], list.annotate) : page[name];
     const rowsWithTypes = await Promise.all(
-      page[name].map(async (/** @type {any} */ row) => ({
+      annotated.map(async (/** @type {any} */ row) => ({
         ...row,
         types: row.places && typeCounts(await shell.ticketTypes(row), row.places),
       })),

@@ -66,13 +66,15 @@ export class ApiClient {
   }
 
   /** Like `command`, but also returns the status, which tells a new change (201) from one that was already made (200).
+   * With `isRetry`, an earlier attempt of this command may have made it.
    * @param {string} method @param {string} url @param {unknown} [body] */
   async commandWithStatus(method, url, body) {
     const id = uuid();
     for (let attempt = 1; ; attempt++) {
       try {
         const response = await this.#fetch(method, url, body, timeoutSignal(TIMEOUT_MS), id);
-        return { status: response.status, document: await response.json().catch(throwNetworkError) };
+        const document = await response.json().catch(throwNetworkError);
+        return { status: response.status, document, isRetry: attempt > 1 };
       } catch (error) {
         const isRetryable = error instanceof ApiError && [0, 503].includes(error.status);
         if (!isRetryable || attempt === MAX_ATTEMPTS) throw error;

@@ -12,8 +12,6 @@ import {
   createApiKey,
   downloadList,
   goToScreen,
-  hallsWithTicketTypes,
-  inHours,
   joinAndBook,
   krw,
   newContext,
@@ -21,116 +19,28 @@ import {
   pollOpening,
   scanAtDoor,
   signIn,
-  startBrowserAndService,
   submitField,
-  waitForState,
   waitForText,
 } from "../support/index.mjs";
+import {
+  CANCELLATION,
+  REFUND,
+  SALE,
+  bookedSeats,
+  browser,
+  chooseNewSeats,
+  drawerOf,
+  find,
+  interruptAt,
+  openCounter,
+  rowsOf,
+  sell,
+  service,
+  settleBy,
+  waitForStep,
+} from "./exchange-fixtures.mjs";
 
-/** @import { Page } from "playwright-core" */
-/** @typedef {{opening: string, booking: string, reference: string}} Booked */
-
-const { service, browser } = await startBrowserAndService();
-
-/**
- * Opens two sales of one film at a new venue, and signs in with a key for only that venue. An adult pays ₩18,000 in the
- * rows A and B, ₩27,000 in C to I and ₩22,000 behind. A youth pays ₩20,000 in C to I, and has no price elsewhere.
- * @param {string} venue
- */
-async function openCounter(venue, device = DESKTOP) {
-  const halls = hallsWithTicketTypes();
-  const evening = { ...halls.showings[0], title: "Night Ferry", venue };
-  /** @param {object[]} showings */
-  async function open(showings) {
-    const opening = await service.schedule({ opensInS: 0, halls: { ...halls, showings } });
-    await waitForState(service, opening, "", "open");
-    return opening;
-  }
-
-  const week = await open([evening, { ...evening, showing: "other-film", title: "Dune", starts_at: inHours(28) }]);
-  const next = await open([
-    { ...evening, showing: "tuesday", title: "night ferry", starts_at: inHours(120) },
-    { ...evening, showing: "elsewhere", venue: `Not ${venue}`, starts_at: inHours(120) },
-  ]);
-  const key = await createApiKey(service, venue.toLowerCase(), "box-office", [`@${venue}`]);
-  const context = await newContext(browser, device);
-  const page = await openConsole(context, service, { screen: "find", opening: week }, key);
-  return { week, next, key, context, page };
-}
-
-/** Sells seats of the evening at another till. @param {string} opening @param {string[]} seats @returns {Promise<Booked>} */
-async function sell(opening, seats, types = {}) {
-  const hold = randomUUID();
-  await service.operate("PUT", `${opening}/holds/${hold}`, { showing: "evening", seats, ticket_types: types });
-  const sold = await service.operate("PUT", `${opening}/bookings/${randomUUID()}`, { hold, payment_reference: "till" });
-  await pollOpening(service, opening, `/bookings/${sold.booking}`);
-  return { ...sold, opening };
-}
-
-/** @param {Page} page @param {string} step */
-const waitForStep = (page, step) => page.waitForSelector(`#exchange [data-step=${step}]`);
-
-/** @param {Page} page @param {{reference: string}} booked */
-async function find(page, { reference }) {
-  await goToScreen(page, "find");
-  await submitField(page, "#wanted", reference);
-  await waitForText(page, ".results", reference);
-}
-
-/** Goes up to the question for the method. @param {Page} page @param {{reference: string}} booked @param {string[]} seats */
-async function chooseNewSeats(page, booked, seats, showing = "tuesday") {
-  await find(page, booked);
-  await page.click("[data-action=exchange]");
-  await page.click(`#exchange [data-showing=${showing}]`);
-  for (const seat of seats) await page.click(`#exchange [data-seat=${seat}]`);
-  await waitForStep(page, "payment");
-}
-
-/** @param {Page} page @param {string} method */
-const settleBy = (page, method) => page.click(`#exchange [name=method][value=${method}]`);
-
-/** The rows of a list, once the view has every command so far. @param {string} opening @param {string} list */
-async function rowsOf(opening, list, query = "") {
-  const { as_of: after } = await service.operate("PUT", `${opening}/message`, { message: randomUUID() });
-  return (await pollOpening(service, opening, `/${list}?after=${after}${query}`))[list];
-}
-
-/** @param {string} opening @returns {Promise<string[]>} */
-const bookedSeats = async (opening) =>
-  (await rowsOf(opening, "bookings", "&state=booked")).flatMap((/** @type {any} */ { seats }) => seats).sort();
-
-/** The net amounts of the signed-in key's drawer, over all days. @param {Page} page */
-async function drawerOf(page) {
-  await goToScreen(page, "report");
-  await page.waitForSelector("#drawer tbody");
-  const net = async (/** @type {string} */ part) =>
-    (await page.locator(`#drawer td[data-method=${part}]`).allTextContents())
-      .map((text) => Number(text.replace(/[^\d-]/g, "")))
-      .reduce((sum, amount) => sum + amount, 0);
-  return { cash: await net("cash"), card: await net("card"), other: await net("other"), none: await net("not_stated") };
-}
-
-/** Interrupts the console at a command. With `arrives`, usher carries it out and only the response is lost.
- * @param {Page} page @param {string} method @param {RegExp} url @param {boolean} arrives @param {() => Promise<unknown>} act */
-async function interruptAt(page, method, url, arrives, act) {
-  /** @type {Promise<unknown>} */
-  const reached = new Promise((resolve) => {
-    void page.route(url, (route) => {
-      if (route.request().method() !== method) return route.continue();
-      return resolve(arrives ? route.fetch() : null);
-    });
-  });
-  await act();
-  await reached;
-  await page.reload();
-  await page.unroute(url);
-}
-
-const [SALE, CANCELLATION, REFUND] = /** @type {[string, RegExp][]} */ ([
-  ["PUT", /\/bookings\/[\da-f-]{36}\?/],
-  ["DELETE", /\/bookings\/[\da-f-]{36}\?/],
-  ["PUT", /\/refunds\/.*\/payment/],
-]);
+/** @import { Booked } from "./exchange-fixtures.mjs" */
 
 test("a party of four is exchanged into another opening in seven steps, with a reload after each", async () => {
   const { week, next, key, context, page } = await openCounter("Jeju");
@@ -214,8 +124,8 @@ test("another screen and another device offer to finish an exchange, on a phone 
   const otherContext = await newContext(browser, DESKTOP);
   const other = await openConsole(otherContext, service, { screen: "find", opening: week, q: old.reference }, key);
   await other.click("[data-action=exchange]");
-  await waitForText(other, "[data-step=interrupted]", /already sold.*Give back ₩9,000/);
-  await settleBy(other, "cash");
+  await waitForText(other, "[data-step=interrupted]", /already sold.*Give back ₩9,000 \(Cash\)/);
+  await other.click("[name=finish]");
   await waitForStep(other, "done");
 
   await reopened.click("#exchange-reminder a");
@@ -260,7 +170,11 @@ test("an exchange never cancels a used ticket, or one whose new seats were lost"
   await checkIn(usedAfterSale);
   await signIn(page, key);
   await page.click("[name=finish]");
-  await waitForText(page, "[data-step=refused]", "was checked in before the exchange was finished");
+  await waitForText(
+    page,
+    "[data-step=refused]",
+    /was checked in before the exchange was finished.*Give back ₩9,000 \(Cash\)/,
+  );
 
   assert.deepEqual([await bookedSeats(week), await bookedSeats(next)], [["A5", "A6", "A7", "A8"], ["C8"]]);
   await closeContexts(context);
@@ -285,6 +199,55 @@ test("a payment or a refund that another till records during an interruption is 
   await signIn(page, key);
   await page.click("[name=finish]");
   await waitForText(page, "[data-step=done] .alarm", /Another till had already.*₩18,000/);
+  await closeContexts(context);
+});
+
+test("a free ticket gives no credit, and the console says why the guest pays the whole price", async () => {
+  const { week, context, page } = await openCounter("Mokpo");
+  const hold = randomUUID();
+  await service.operate("PUT", `${week}/holds/${hold}`, { showing: "evening", seats: ["C5"] });
+  const body = { hold, payment_reference: "guest list", paid: { C5: krw(0) } };
+  const free = await service.operate("PUT", `${week}/bookings/${randomUUID()}`, body);
+  await rowsOf(week, "bookings");
+
+  await chooseNewSeats(page, free, ["C5"]);
+  await waitForText(page, "#exchange", /^Collect ₩27,000The old ticket was free/);
+  await settleBy(page, "cash");
+
+  await waitForStep(page, "done");
+  assert.deepEqual(await drawerOf(page), { cash: 27_000, card: 0, other: 0, none: 0 });
+  await closeContexts(context);
+});
+
+test("on a phone, a heading keeps each reference on one line, and the drawer has each figure beside its heading", async () => {
+  const { week, context, page } = await openCounter("Yeosu", PHONE);
+  await chooseNewSeats(page, await sell(week, ["A5"]), ["C5"]);
+  await settleBy(page, "cash");
+  await waitForStep(page, "done");
+
+  const brokenAtWidths = await page.$eval("#exchange h2", (heading) => {
+    const texts = [...heading.childNodes].map((node) => node.firstChild ?? node);
+    const references = texts.flatMap((text) =>
+      [...String(text.textContent).matchAll(/\w{3}-\w{4}/g)].map(({ index }) => {
+        const range = new Range();
+        range.setStart(text, index);
+        range.setEnd(text, index + 8);
+        return range;
+      }),
+    );
+    return [200, 220, 240, 260, 280, 300, 320, 340, 360].filter((width) => {
+      heading.style.width = `${width}px`;
+      return references.length !== 2 || references.some((range) => range.getClientRects().length > 1);
+    });
+  });
+  assert.deepEqual(brokenAtWidths, []);
+
+  await drawerOf(page);
+  const headings = await page.$$eval("#drawer td", (cells) =>
+    cells.map((it) => getComputedStyle(it, "::before").content),
+  );
+  assert.equal(headings.join(" "), '"현금" "카드" "기타" "미지정" "입금" "출금" "차액"');
+  await assertAccessibleFullPage(page, "drawer-phone-korean");
   await closeContexts(context);
 });
 

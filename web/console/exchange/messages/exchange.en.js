@@ -42,6 +42,8 @@ export const en = {
   methodQuestion: "Record the exchange, settled by",
   exchangeEven: "Exchange",
   wasUnpaid: "The old booking is unpaid, so the guest pays the whole new price now.",
+  wasFree:
+    "The old ticket was free, so there is nothing to set against the new price. If the new ticket is to be free too, sell it in Hall with the amount 0, and cancel the old one.",
   typesDiffer: "The ticket types differ from the old booking's, because these seats are sold with other types.",
   leavesMemberTickets:
     "The new booking belongs to the box office, and does not appear among a member's tickets. Give the guest the new ticket.",
@@ -51,8 +53,12 @@ export const en = {
   saleReason: (reference, opening) => `Exchange: replaces ${reference} in ${opening}`,
   /** @param {string} reference @param {string} opening */
   cancellationReason: (reference, opening) => `Exchange: replaced by ${reference} in ${opening}`,
+  /** @param {string} reference @param {string} opening */
+  withdrawalReason: (reference, opening) => `Exchange: undone, because ${reference} in ${opening} was exchanged twice`,
 
   failures: {
+    "exchanged-elsewhere": "This exchange does not count, because another till has exchanged the same booking.",
+    "other-cancelled": "Nothing was cancelled, because no other valid new booking could be found.",
     "old-changed":
       "Nothing was exchanged, because the old booking has changed meanwhile. If money has changed hands, reverse that.",
     "seats-lost":
@@ -68,7 +74,7 @@ export const en = {
   interruptedNote:
     "The guest may have two valid tickets. Finishing does only what is still missing, and nothing twice.",
   begunElsewhere:
-    "The new seats are already sold. Do not settle the amount a second time: choose the method that was used, preferably with the key that sold them.",
+    "The new seats are already sold. The till that sold them settles the amount, so do not settle it a second time. Finishing only completes the records.",
   /** @param {string} key */
   begunWithOtherKey: (key) =>
     `It was begun with the key “${key}”. Finish it with that key, or its money is split between two drawers.`,
@@ -81,8 +87,36 @@ export const en = {
   dismiss: "Leave it unfinished",
   /** @param {string} reference */
   usedMeanwhile: (reference) => `${reference} was checked in before the exchange was finished`,
-  usedMeanwhileNote: "It was not cancelled, so the guest has two bookings. Cancel the new one, and settle its refund.",
+  usedMeanwhileNote:
+    "It was not cancelled, so the guest has two bookings. Cancel the new one, and record its refund with the same method.",
+  onlyReverse: "Whatever that refund's amount, only reverse what the guest settled:",
 
+  finishButton: "Finish the exchange…",
+  partOfExchange: "Part of an exchange: do not pay out",
+  refundWasCredited: "This refund belongs to an unfinished exchange, and is not paid out.",
+  refundOfExchangeTitle: "This refund belongs to an exchange",
+  refundOfExchange: "Do not pay it out. The exchange is not finished, and shows what the guest pays or gets back.",
+  exchangeUnchecked:
+    "Other openings can't be searched right now. If this booking was being exchanged, do not pay its refund out.",
+
+  /** @param {string} reference */
+  undone: (reference) => `Another till has exchanged ${reference}`,
+  undoneNote: "Only that exchange counts. This one leaves no booking, and no money in the records.",
+  toReverse: "If money changed hands for the second exchange, reverse it once:",
+  showOther: "Show the exchange that counts",
+  /** @param {string} reference */
+  exchangedTwice: (reference) => `Two tills sold a new booking for ${reference}`,
+  /** @param {string} kept @param {string} surplus */
+  keepOnly: (kept, surplus) => `The guest keeps ${kept}. Undo ${surplus}, or the drawer will not balance.`,
+  surplusSoldHere: "The second booking is this till's. Undoing cancels it and records its refund.",
+  surplusSoldElsewhere: "Undo it at the till that sold it, if you can. Undoing cancels it and records its refund.",
+  /** @param {string} reference */
+  secondBooking: (reference) => `Second booking ${reference}`,
+  /** @param {string} reference */
+  undoSurplus: (reference) => `Undo ${reference}`,
+
+  /** @param {string} reference */
+  newCancelled: (reference) => `The new booking ${reference} has been cancelled since.`,
   /** @param {string} old @param {string} reference */
   done: (old, reference) => `${old} was exchanged for ${reference}`,
   /** @param {string} reference */
@@ -91,7 +125,7 @@ export const en = {
   correction: (balance) => `The old booking's payment changed meanwhile. In addition, by the same method: ${balance}.`,
   /** @param {string} amount */
   refundedElsewhere: (amount) =>
-    `Another till had already recorded the old booking's refund. If it paid the guest ${amount}, collect that again.`,
+    `Another till had already recorded the old booking's refund. If it only finished this exchange, nothing is left to do. If it paid the guest ${amount}, collect that again.`,
   recorded: "Recorded:",
   printTicket: "Print or send the new ticket…",
   showNewBooking: "Show the new booking",
