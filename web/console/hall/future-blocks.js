@@ -3,6 +3,7 @@
 // showing takes a request, so a run can be interrupted. The order of the requests keeps the block for later weeks then.
 
 import { ApiError, errorMessage } from "../shell/api-client.js";
+import { rememberRun } from "./run-evidence.js";
 import { isSameHall, sameSeat } from "./same-hall.js";
 import { idsOf, seatNames } from "./seat-actions.js";
 import { isOver } from "./seats-left.js";
@@ -202,8 +203,10 @@ export async function blockInFutureShowings(selection, knownReason) {
     );
   };
   const leading = lastShowings(targets, (target) => !exceptions.has(target));
+  rememberRun(targets[0].showing, seats, reason.value, "unfinished");
   if (!(await changeEach(shell, targets, block, leading))) return;
 
+  rememberRun(targets[0].showing, seats, reason.value, undefined);
   tellResult(shell, messages.blockedIn(seatNames(seats), units.showings(targets.length - exceptions.size)), warning);
   if (exceptions.size === 0) return;
   await showDialog({
@@ -223,7 +226,9 @@ export async function putOnSaleInFutureShowings(selection, reason) {
     yes: messages.putOnSale,
   });
   if (targets.length === 0) return;
+
   let changed = 0;
+  rememberRun(targets[0].showing, seats, reason, "unfinished");
   const isComplete = await changeEach(shell, targets, async ({ client, showing }, planSeats) => {
     const path = `/showings/${showing.showing}/seats`;
     const free = [];
@@ -234,5 +239,8 @@ export async function putOnSaleInFutureShowings(selection, reason) {
     await client.command("PATCH", path, { free });
     changed += 1;
   });
-  if (isComplete) tellResult(shell, messages.onSaleIn(seatNames(seats), units.showings(changed)), warning);
+  if (!isComplete) return;
+
+  rememberRun(targets[0].showing, seats, reason, undefined);
+  tellResult(shell, messages.onSaleIn(seatNames(seats), units.showings(changed)), warning);
 }

@@ -1,17 +1,23 @@
 // @ts-check
-// Notices a lasting block that some future showings of the open hall lack, and offers to finish it either way. It judges
-// from the server's data alone, so it also finds a run that was interrupted on another device.
+// Notices a change to all future showings of the open hall that was interrupted, on this device or another, and offers to
+// finish it either way.
 
 import { ignoreApiError } from "../shell/api-client.js";
 import { Poll } from "../shell/polling.js";
 import { hallFinder, statedHalls } from "../schedule/stated-halls.js";
 import { salesOfShowings } from "../showings/share-sold.js";
 import { blockInFutureShowings, futureShowings, putOnSaleInFutureShowings, runs } from "./future-blocks.js";
-import { sameSeat } from "./same-hall.js";
+import {
+  readSeat,
+  rememberRun,
+  rememberedRun,
+  showsUnfinishedBlocking,
+  showsUnfinishedRelease,
+} from "./run-evidence.js";
 import { seatNames } from "./seat-actions.js";
 import { groupBy } from "../widgets/group-by.js";
 import { actionList, button, html, redraw } from "../widgets/markup.js";
-import { formatDateTime } from "../localization/localization.js";
+import { showingLabel } from "../showings/showing-label.js";
 import { messages } from "./messages/future-blocks.messages.js";
 
 /**
@@ -25,12 +31,14 @@ const INTERVALS = { busyMs: 120_000, idleMs: 300_000 };
 /** Each seat costs a request in each showing, so a check looks at only this many of both. */
 const MAX_CHECKED_SHOWINGS = 3;
 const MAX_CHECKED_SEATS = 10;
+/** Once a run is known to be unfinished, this many showings are searched for the next one that sells the seat. */
+const MAX_EXAMPLE_SHOWINGS = 20;
 
 /** @param {Target[]} targets */
 const byOpening = (targets) => [...groupBy(targets, ({ client }) => client)];
 
-/** The showings that most likely lack a block: those with fewer blocked seats than others. The emptiest come first,
- * because a sold seat cannot be blocked anyway.
+/** The showings that may lack a block: those with fewer blocked seats than others. The emptiest come first, because a
+ * sold seat cannot be blocked anyway.
  * @param {Target[]} targets */
 async function suspectShowings(targets) {
   const reads = byOpening(targets).map(async ([client, own]) => {
@@ -44,7 +52,6 @@ async function suspectShowings(targets) {
   return counts
     .filter(({ blocked }) => blocked < mostBlocked)
     .sort((a, b) => a.blocked - b.blocked || a.booked - b.booked)
-    .slice(0, MAX_CHECKED_SHOWINGS)
     .map(({ target }) => target);
 }
 
@@ -67,21 +74,28 @@ async function lastingSeats(targets) {
   return [...groupBy(found, ({ seat }) => seat.label).values()].map(([first]) => first);
 }
 
-/** A showing in which the seat is on sale by mistake, if there is one. A release in just one showing is an exception that
- * staff have made, as it is for the server.
- * @param {Seat} seat @param {Target[]} suspects */
-async function showingWithoutBlock(seat, suspects) {
-  const released = [];
-  for (const { client, showing } of suspects) {
-    const own = sameSeat((await client.hall(showing.plan)).seats, seat);
-    if (!own) continue;
+/** Whether an interrupted run has left the seat blocked in some showings and on sale in others.
+ * @param {BlockedSeat} blocked @param {Target[]} targets @param {Target[]} suspects */
+async function isLeftByRun({ seat, reason }, targets, suspects) {
+  const remembered = rememberedRun(targets[0].showing, seat, reason);
+  if (remembered === "dismissed") return false;
 
-    const { state, history } = await client.fresh(`/showings/${showing.showing}/seats/${encodeURIComponent(own.id)}`);
-    if (state !== "free") continue;
-    if (!history.some((/** @type {{event: string}} */ { event }) => event === "SeatsUnblocked")) return showing;
-    released.push(showing);
+  const read = await Promise.all(suspects.slice(0, MAX_CHECKED_SHOWINGS).map((target) => readSeat(target, seat)));
+  const free = read.flatMap((details) => (details?.state === "free" ? [details] : []));
+  if (free.length === 0) return false;
+
+  if (remembered === "unfinished") return true;
+  return (await showsUnfinishedBlocking(targets, seat, free)) || showsUnfinishedRelease(targets, seat);
+}
+
+/** The next showing that sells the seat, because a guest could be sitting there first.
+ * @param {Seat} seat @param {Target[]} targets Soonest first @param {Target[]} suspects */
+async function nextShowingOnSale(seat, targets, suspects) {
+  const soonest = targets.filter((target) => suspects.includes(target)).slice(0, MAX_EXAMPLE_SHOWINGS);
+  for (const target of new Set([...soonest, ...suspects.slice(0, MAX_CHECKED_SHOWINGS)])) {
+    if ((await readSeat(target, seat))?.state === "free") return target.showing;
   }
-  return released.length > 1 ? released[0] : undefined;
+  return undefined;
 }
 
 /** @param {Shell} shell @param {string} showing */
@@ -99,10 +113,10 @@ async function findUnfinished(shell, showing) {
     const sample = seats.slice(0, MAX_CHECKED_SEATS - checked);
     checked += sample.length;
 
-    const examples = await Promise.all(sample.map((seat) => showingWithoutBlock(seat, suspects)));
-    const example = examples.find(Boolean);
-    const isAll = examples.every(Boolean);
-    if (example) unfinished.push({ seats: isAll ? seats : sample.filter((_, at) => examples[at]), reason, example });
+    const verdicts = await Promise.all(sample.map((seat) => isLeftByRun({ seat, reason }, targets, suspects)));
+    const left = sample.filter((_, at) => verdicts[at]);
+    const example = left.length > 0 && (await nextShowingOnSale(left[0], targets, suspects));
+    if (example) unfinished.push({ seats: left.length === sample.length ? seats : left, reason, example });
   }
   return unfinished;
 }
@@ -116,15 +130,25 @@ export function unfinishedBlocksNotice(shell, showing) {
   /** @param {Awaited<ReturnType<typeof findUnfinished>>[number]} unfinished */
   function notice({ seats, reason, example }) {
     const selection = { shell, showing, seats };
-    const start = formatDateTime(example.starts_at, example.time_zone);
+    function dismiss() {
+      rememberRun(example, seats, reason, "dismissed");
+      checkedMark = "";
+      return shell.refresh();
+    }
+
     return html(
       "div",
       {},
-      html("p", {}, html("b", { class: "alarm" }, messages.unfinished(seatNames(seats), reason, start))),
+      html(
+        "p",
+        {},
+        html("b", { class: "alarm" }, messages.unfinished(seatNames(seats), reason, showingLabel(example))),
+      ),
       html("p", { class: "soft" }, messages.unfinishedAdvice),
       actionList([
         button(messages.finishBlocking, () => blockInFutureShowings(selection, reason), { name: "finish-block" }),
         button(messages.finishFreeing, () => putOnSaleInFutureShowings(selection, reason), { name: "finish-free" }),
+        button(messages.dismiss, dismiss, { name: "dismiss-unfinished" }),
       ]),
     );
   }

@@ -28,7 +28,7 @@ const publish = (opening) =>
   publishOpening(
     service,
     opening,
-    SHOWINGS.map((id, at) => showingOf(id, "Paper Moons", "h1", inHours(5 + 24 * at), { venue: opening })),
+    SHOWINGS.map((id, at) => showingOf(id, `Film ${id}`, "h1", inHours(5 + 24 * at), { venue: opening })),
   );
 
 /** Opens the hall on a new device. @param {string} opening */
@@ -64,6 +64,13 @@ async function confirmAndLeave(page, stalled, done) {
   const [question] = await Promise.all([page.waitForEvent("dialog"), page.close({ runBeforeUnload: true })]);
   assert.equal(question.type(), "beforeunload");
   await Promise.all([page.waitForEvent("close"), question.accept()]);
+}
+
+/** Sends the requests of a run that is interrupted after the last two showings and `reached`.
+ * @param {string} opening @param {string[]} reached @param {string} seat @param {string} reason */
+async function beginRun(opening, reached, seat, reason) {
+  await service.operate("PATCH", `${opening}/showings/s7/seats`, { block: [seat], reason });
+  await blockSeat(service, opening, ["s6", ...reached], seat, reason);
 }
 
 /** @param {Page} page */
@@ -119,12 +126,65 @@ test("a group's block, a sold seat and a single exception are not reported as un
   await sellSeats(service, "ordinary", "s3", ["A2"]);
   await blockSeat(service, "ordinary", SHOWINGS.toSpliced(3, 1), "A2", "broken");
   await service.operate("PATCH", "ordinary/showings/s4/seats", { free: ["A2"] });
-  // Only this seat is missing somewhere, so its notice shows that the check is over.
-  await blockSeat(service, "ordinary", SHOWINGS.toSpliced(5, 1), "A3", "torn");
+  // Only this seat's run was interrupted, so its notice shows that the check is over.
+  await beginRun("ordinary", SHOWINGS.slice(0, 5), "A3", "torn");
 
   const { context, page } = await openHall("ordinary");
 
   await waitForText(page, "#unfinished-blocks", "A3: blocked");
   assert.equal(await page.locator("[name=finish-block]").count(), 1);
+  await closeContexts(context);
+});
+
+test("blocks that staff placed on purpose are not reported, even if they reach the end of an opening", async () => {
+  await publish("deliberate");
+  const concert = [30, 54].map((hours) =>
+    showingOf(`c${hours}`, "Concert", "h1", inHours(hours + 3), { venue: "deliberate" }),
+  );
+  await publishOpening(service, "deliberate-concert", concert);
+  await blockSeat(service, "deliberate-concert", ["c30", "c54"], "A1", "sound desk");
+  await blockSeat(service, "deliberate", ["s3", "s7"], "A2", "school");
+  // This seat was broken and repaired before, by runs that both ended.
+  await beginRun("deliberate", SHOWINGS.slice(0, 6), "A4", "broken");
+  for (const id of SHOWINGS) await service.operate("PATCH", `deliberate/showings/${id}/seats`, { free: ["A4"] });
+  await blockSeat(service, "deliberate", ["s3", "s7"], "A4", "school");
+  // Only this seat's run was interrupted, so its notice shows that the check is over.
+  await beginRun("deliberate", [], "A3", "torn");
+
+  const { context, page } = await openHall("deliberate");
+
+  await waitForText(page, "#unfinished-blocks", "A3: blocked");
+  assert.doesNotMatch(await page.innerText("#unfinished-blocks"), /sound desk|school/);
+  await closeContexts(context);
+});
+
+test("the notice names the next showing that sells the seat, and stays away once it is dismissed", async () => {
+  await publish("dismissed");
+  await sellSeats(service, "dismissed", "s1", ["A4"]);
+  await beginRun("dismissed", ["s0"], "A1", "broken");
+  const { context, page } = await openHall("dismissed");
+
+  await waitForText(page, "#unfinished-blocks", "The next is Film s1");
+  await page.click("[name=dismiss-unfinished]");
+  await page.waitForSelector("[name=finish-block]", { state: "detached" });
+
+  await beginRun("dismissed", ["s0"], "A2", "torn");
+  const reopened = await openConsole(context, service, { screen: "hall", opening: "dismissed", showing: "s0" });
+  await waitForText(reopened, "#unfinished-blocks", "A2: blocked");
+  assert.doesNotMatch(await reopened.innerText("#unfinished-blocks"), /broken/);
+  await closeContexts(context);
+});
+
+test("the device that began a run reports it, even if the last showings had the block before", async () => {
+  await publish("remembered");
+  await blockSeat(service, "remembered", ["s6", "s7"], "A1", "broken");
+  const { context, page } = await openHall("remembered");
+  await page.click("[name=block-future]");
+  await page.fill("dialog [name=reason]", "broken");
+  await confirmAndLeave(page, SHOWINGS.slice(1, 6), 3);
+
+  const reopened = await openConsole(context, service, { screen: "hall", opening: "remembered", showing: "s0" });
+
+  await waitForText(reopened, "#unfinished-blocks", "A1: blocked in some future showings");
   await closeContexts(context);
 });

@@ -3,10 +3,11 @@
 
 export const en = {
   keepOpen: "Keep this page open.",
-  /** @param {string} seats @param {string} reason @param {string} start */
-  unfinished: (seats, reason, start) =>
-    `${seats}: blocked in some future showings (“${reason}”), but on sale in others, such as ${start}.`,
+  /** @param {string} seats @param {string} reason @param {string} showing */
+  unfinished: (seats, reason, showing) =>
+    `${seats}: blocked in some future showings (“${reason}”), but on sale in others. The next is ${showing}.`,
   unfinishedAdvice: "If a change to all future showings was interrupted, finish it here.",
   finishBlocking: "Block in the rest…",
   finishFreeing: "Put on sale in the rest…",
+  dismiss: "This is intended",
 };
