@@ -5,6 +5,7 @@ import { isSameVenue } from "../hall/same-hall.js";
 import { formatEntry, parseEntry } from "../shell/key-rights.js";
 import { queryString } from "../shell/opening-client.js";
 import { venueOptions } from "../shell/venue-chooser.js";
+import { confirmDialog } from "../widgets/dialogs.js";
 import { shortList } from "../widgets/long-lists.js";
 import { field, html } from "../widgets/markup.js";
 import { messages } from "./messages/keys.messages.js";
@@ -23,6 +24,22 @@ export function scopeTexts(prefixes) {
     return venue === null ? openings : messages.onlyAtVenue(openings, venue);
   });
   return texts.length > 0 ? texts : [messages.allOpenings];
+}
+
+/** Warns of venues that no current showing has. It does not refuse them, because a new venue needs its keys first.
+ * @param {Shell} shell @param {string[]} prefixes @returns {Promise<boolean>} Whether to create the key */
+export async function confirmVenues(shell, prefixes) {
+  const named = [...new Set(prefixes.flatMap((entry) => parseEntry(entry).venue ?? []))];
+  const known = shell.venue.all?.map(({ venue }) => venue);
+  const unknown = named.filter((name) => known && !known.some((venue) => isSameVenue(venue, name)));
+  if (!known || unknown.length === 0) return true;
+
+  return confirmDialog({
+    title: messages.unknownVenueTitle(shortList(unknown)),
+    lines: [messages.unknownVenueEffect, known.length > 0 && messages.knownVenues(shortList(known))],
+    no: messages.correctVenue,
+    yes: messages.createAnyway,
+  });
 }
 
 /** Spaces separate prefixes too, but a venue's name may contain them. @param {string} text */

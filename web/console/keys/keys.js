@@ -2,7 +2,7 @@
 // The keys screen: lists, creates and withdraws staff keys, and shows the actions taken with them.
 
 import { actionLabel, actionLog } from "./action-log.js";
-import { scopeFields, scopeTexts } from "./key-scope.js";
+import { confirmVenues, scopeFields, scopeTexts } from "./key-scope.js";
 import { button, field, form, html, redraw, table } from "../widgets/markup.js";
 import { confirmDialog, showDialog } from "../widgets/dialogs.js";
 import { queryString } from "../shell/opening-client.js";
@@ -117,7 +117,7 @@ function createKeyForm(shell) {
   async function createKey() {
     shell.tell("");
     const prefixes = await scope.entries(role.value);
-    if (!prefixes) return;
+    if (!prefixes || !(await confirmVenues(shell, prefixes))) return;
 
     // No retries: the key is returned only once, and a second request would find the name taken.
     const created = await shell.desk.request("POST", "/v1/keys", { name: name.value, role: role.value, prefixes });

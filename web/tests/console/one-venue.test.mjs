@@ -278,3 +278,20 @@ test("the head office creates a venue's key by choosing the venue, unless its pr
   assert.deepEqual((await (await fetch(`${service.base}/v1/console`, { headers })).json()).prefixes, PREFIXES);
   await closeContexts(context);
 });
+
+test("a key for a venue without showings is created only after a warning", async () => {
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { screen: "keys" });
+  await page.fill(".make [name=name]", "misspelt");
+
+  await submitField(page, "[name=prefixes]", "jeju-, national-@Lumen Jejoo");
+  await waitForText(page, "dialog", /No current showing is at Lumen Jejoo.*Current venues: .*Lumen Jeju/);
+  await confirmDialog(page);
+  await waitForText(page, "dialog", "Key for “misspelt”");
+  await page.click("dialog [value=no]");
+
+  await page.fill(".make [name=name]", "other-case");
+  await submitField(page, "[name=prefixes]", "national-@lumen-jeju");
+  await waitForText(page, "dialog", "Key for “other-case”");
+  await closeContexts(context);
+});

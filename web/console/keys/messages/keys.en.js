@@ -63,5 +63,13 @@ export const en = {
   /** @param {string} venues */
   reachesOtherVenues: (venues) =>
     `No key was created, because it would also reach ${venues}. Enter a beginning that only this venue’s own openings have.`,
+  /** @param {string} venues */
+  unknownVenueTitle: (venues) => `No current showing is at ${venues}`,
+  unknownVenueEffect:
+    "The key reaches nothing there until a showing has that venue. Check the spelling, because a key cannot be edited.",
+  /** @param {string} venues */
+  knownVenues: (venues) => `Current venues: ${venues}`,
+  correctVenue: "Correct the name",
+  createAnyway: "Create the key anyway",
   roleWithoutVenue: "A key for a shop or a sales channel cannot be limited to one venue.",
 };

@@ -57,5 +57,11 @@ export const ko = {
     "이 오픈에서는 이 극장의 좌석, 예매, 매출만 다룰 수 있고 회차나 규칙은 바꿀 수 없습니다. 비워 두면 모든 오픈에 적용됩니다.",
   reachesOtherVenues: (venues) =>
     `다른 극장(${venues})까지 다룰 수 있게 되어 키를 만들지 않았습니다. 이 극장 전용 오픈에만 해당하는 앞부분을 입력하세요.`,
+  unknownVenueTitle: (venues) => `현재 회차가 없는 극장입니다: ${venues}`,
+  unknownVenueEffect:
+    "이 극장의 회차가 생기기 전에는 키로 다룰 수 있는 것이 없습니다. 키는 수정할 수 없으니 철자를 확인하세요.",
+  knownVenues: (venues) => `현재 극장: ${venues}`,
+  correctVenue: "이름 고치기",
+  createAnyway: "그래도 키 만들기",
   roleWithoutVenue: "예매 사이트나 판매 창구의 키는 극장 한 곳으로 제한할 수 없습니다.",
 };
