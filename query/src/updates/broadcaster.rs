@@ -103,7 +103,7 @@ impl Broadcaster {
         let mut status = ThrottledCheck::with_delay(MIN_STATUS_INTERVAL);
         let mut seats = ThrottledCheck::with_delay(MIN_READ_INTERVAL);
         let mut poll_at = Instant::now() + POLL_INTERVAL;
-        // The booking view's position before all showings were last checked; `None` if that is due again.
+        // The position that both views had when all showings were last checked; `None` if that is due again.
         let mut all_checked_at = None;
         loop {
             let wake_at = status.wake_time(poll_at).min(seats.wake_time(poll_at)).min(poll_at);
@@ -131,9 +131,8 @@ impl Broadcaster {
             }
 
             if seats.is_due() {
-                let booking_position = state.rebuild_guard.booking_position(self.partition);
-                self.publish_seats(&state, all_checked_at).await;
-                all_checked_at = all_checked_at.or(booking_position);
+                let checked_at = self.publish_seats(&state, all_checked_at).await;
+                all_checked_at = all_checked_at.or(checked_at);
                 seats = ThrottledCheck::with_delay(MIN_READ_INTERVAL);
             }
             if status.is_due() {
@@ -197,11 +196,15 @@ impl Broadcaster {
 
     /// Publishes seat changes for the subscribed showings, reading only those with a recorded change. A national sale has
     /// hundreds of streams, so those whose showing is unchanged since `all_checked_at` are not even visited.
-    async fn publish_seats(&self, state: &QueryState, all_checked_at: Option<Offset>) {
+    ///
+    /// Returns the position up to which every change is published. The queue view reports a change and the booking view
+    /// has its seats, so that is the position of whichever is behind.
+    async fn publish_seats(&self, state: &QueryState, all_checked_at: Option<Offset>) -> Option<Offset> {
         if !state.update_streams.has_seat_streams(&self.opening) {
-            return;
+            return None;
         }
 
+        let booking_position = state.rebuild_guard.booking_position(self.partition);
         let change_log =
             state.hall_change_log(&self.opening, self.partition, Freshness::latest(0)).await.ok();
         let streams = match change_log.as_ref().zip(all_checked_at) {
@@ -222,10 +225,10 @@ impl Broadcaster {
                 continue;
             }
             // After a read error, leave this and the remaining showings for the next poll.
-            if self.publish_showing_seats(state, topic, showing, stream).await.is_err() {
-                return;
-            }
+            self.publish_showing_seats(state, topic, showing, stream).await.ok()?;
         }
+
+        Some(change_log?.position.min(booking_position?))
     }
 
     async fn publish_showing_seats(
