@@ -7,6 +7,7 @@ use std::time::Duration;
 use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep, sleep_until};
 use tokio_util::task::AbortOnDropHandle;
+use usher_events::time::Timestamp;
 use usher_log::record::StoredRecord;
 use usher_log::{Log, Partition, ReadError};
 use usher_trace::internal::spawn_in_context;
@@ -27,6 +28,9 @@ const IGNORED_EVENTS_DELAY: Duration = Duration::from_millis(20);
 /// A view pauses between batches for this fraction of the time for which records have kept arriving.
 const BUSY_TIME_PER_INTERVAL: u32 = 10;
 
+/// A view that reads older events is catching up, and its pauses do not grow.
+const MAX_LIVE_EVENT_AGE_MS: i64 = 10_000;
+
 /// Spaces out small batches. A few commands in a row reach the view quickly, and a sale is applied in larger batches.
 struct Pace {
     interval: Duration,
@@ -44,6 +48,12 @@ impl Pace {
 
     fn record_read(&mut self, now: Instant) {
         if self.resumed_at.is_none_or(|at| now - at > self.busy_interval) {
+            self.busy_since = now;
+        }
+    }
+
+    fn record_event_age(&mut self, age_ms: i64, now: Instant) {
+        if age_ms > MAX_LIVE_EVENT_AGE_MS {
             self.busy_since = now;
         }
     }
@@ -115,6 +125,9 @@ async fn read_batches(
             let records = std::mem::replace(&mut remaining, after);
             let validated = validate_records_ignoring(partition, checkpoint, &records, ignored);
             only_ignored = validated.batch.events.is_empty() && has_new_events(&records, checkpoint);
+            if let Some(newest) = validated.batch.events.last() {
+                pace.record_event_age(Timestamp::now().ms_since(newest.event.at()), Instant::now());
+            }
             checkpoint = validated.batch.to;
             let can_continue = validated.can_continue();
             if steps.send(Ok(PrefetchedBatch { records, validated })).await.is_err() || !can_continue {
@@ -146,12 +159,13 @@ mod tests {
     use super::*;
 
     /// Returns the pauses, in milliseconds, after reads that each waited for this long for their records.
-    fn pauses_ms(waits_ms: impl IntoIterator<Item = u64>) -> Vec<u128> {
+    fn pauses_ms(waits_ms: impl IntoIterator<Item = u64>, event_age_ms: i64) -> Vec<u128> {
         let mut pace = Pace::new(Duration::from_millis(100), Duration::from_millis(500));
         let mut now = Instant::now();
         let pause = |wait_ms| {
             let read_at = now + Duration::from_millis(wait_ms);
             pace.record_read(read_at);
+            pace.record_event_age(event_age_ms, read_at);
             now = pace.next_read_at(read_at);
             (now - read_at).as_millis()
         };
@@ -160,12 +174,17 @@ mod tests {
 
     #[test]
     fn a_few_records_in_a_row_are_applied_at_the_short_interval() {
-        assert_eq!(pauses_ms([60_000, 0, 0, 0]), [0, 100, 100, 100]);
+        assert_eq!(pauses_ms([60_000, 0, 0, 0], 0), [0, 100, 100, 100]);
     }
 
     #[test]
     fn the_interval_grows_while_records_keep_arriving_and_is_short_again_after_a_lull() {
-        let pauses = pauses_ms([0; 40].into_iter().chain([600, 0]));
+        let pauses = pauses_ms([0; 40].into_iter().chain([600, 0]), 0);
         assert_eq!(pauses[39..], [500, 0, 100]);
+    }
+
+    #[test]
+    fn the_interval_stays_short_while_a_view_catches_up() {
+        assert_eq!(pauses_ms([0; 40], 60_000)[1..], [100; 39]);
     }
 }
