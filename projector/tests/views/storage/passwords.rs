@@ -29,13 +29,11 @@ async fn postgres_query_succeeds_after_waiting_for_a_rotated_password() {
     let asking = RotationListener::default();
     let server = Rotating::new(options("old"), asking.trigger());
     let database = checkpoints::database(server.clone(), 2);
-    let query = async || sqlx::query_scalar::<_, i32>("SELECT 1").fetch_one(&database).await;
-    assert_eq!(query().await.unwrap(), 1);
+    database.acquire().await.unwrap().close().await.unwrap();
 
     execute(format!("ALTER ROLE {role} PASSWORD 'n@w: 1'")).await;
-    execute(format!("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = '{role}'")).await;
     rotate_on_request(asking, server, options("n@w: 1"));
-    assert_eq!(query().await.unwrap(), 1);
+    assert_eq!(sqlx::query_scalar::<_, i32>("SELECT 1").fetch_one(&database).await.unwrap(), 1);
     database.close().await;
     execute(format!("DROP ROLE {role}")).await;
 }
