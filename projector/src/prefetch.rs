@@ -28,7 +28,7 @@ const IGNORED_EVENTS_DELAY: Duration = Duration::from_millis(20);
 /// A view pauses between batches for this fraction of the time for which records have kept arriving.
 const BUSY_TIME_PER_INTERVAL: u32 = 10;
 
-/// A view that reads older events is catching up, and its pauses do not grow.
+/// A view that reads events further from the present is catching up, and its pauses do not grow.
 const MAX_LIVE_EVENT_AGE_MS: i64 = 10_000;
 
 /// Spaces out small batches. A few commands in a row reach the view quickly, and a sale is applied in larger batches.
@@ -53,7 +53,7 @@ impl Pace {
     }
 
     fn record_event_age(&mut self, age_ms: i64, now: Instant) {
-        if age_ms > MAX_LIVE_EVENT_AGE_MS {
+        if age_ms.abs() > MAX_LIVE_EVENT_AGE_MS {
             self.busy_since = now;
         }
     }
