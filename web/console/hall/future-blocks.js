@@ -203,7 +203,7 @@ export async function blockInFutureShowings(selection, knownReason) {
     );
   };
   const leading = lastShowings(targets, (target) => !exceptions.has(target));
-  rememberRun(targets[0].showing, seats, reason.value, "unfinished");
+  rememberRun(targets[0].showing, seats, reason.value, { action: "block", at: shell.now() });
   if (!(await changeEach(shell, targets, block, leading))) return;
 
   rememberRun(targets[0].showing, seats, reason.value, undefined);
@@ -228,7 +228,7 @@ export async function putOnSaleInFutureShowings(selection, reason) {
   if (targets.length === 0) return;
 
   let changed = 0;
-  rememberRun(targets[0].showing, seats, reason, "unfinished");
+  rememberRun(targets[0].showing, seats, reason, { action: "free", at: shell.now() });
   const isComplete = await changeEach(shell, targets, async ({ client, showing }, planSeats) => {
     const path = `/showings/${showing.showing}/seats`;
     const free = [];

@@ -68,7 +68,7 @@ class HallScreen {
    * @param {ShowingList} showingList */
   constructor(shell, { showing, plan, prices: showingPrices }, { hall, prices }, liveSeats, showingList) {
     this.#showingList = showingList;
-    this.#unfinishedBlocks = unfinishedBlocksNotice(shell, showing);
+    this.#unfinishedBlocks = unfinishedBlocksNotice(shell, showing, hall.seats);
     this.shell = shell;
     this.showing = showing;
     this.planName = plan;
@@ -99,6 +99,7 @@ class HallScreen {
     // Do not prepend the heading: HTML requires a `figcaption` to be its figure's first or last child.
     this.plan.figure.lastElementChild?.before(this.#heading);
     section.append(
+      this.#unfinishedBlocks.area,
       html(
         "div",
         { class: "showings" },
@@ -116,7 +117,6 @@ class HallScreen {
         "div",
         { class: "seat" },
         this.#seatPanel,
-        this.#unfinishedBlocks.area,
         form(
           { id: "named", class: "fields" },
           () => this.#selectByName(seatInput.value),

@@ -12,7 +12,8 @@ import { groupBy } from "../widgets/group-by.js";
  * @import { Schemas, Showing } from "../shell/shell.js"
  * @typedef {Schemas["StaffSeatDocument"]} SeatDetails
  * @typedef {{by: string | null, at: number} | undefined} Change A key's block or release, if there is one
- * @typedef {"unfinished" | "dismissed"} RunState
+ * @typedef {{action: "block" | "free", at: number}} Run `at` is when it began, by the server's clock
+ * @typedef {Run | "dismissed"} RunState
  */
 
 /** A run's consecutive requests are closer together than a person can change two showings. */
@@ -28,6 +29,16 @@ const runKey = ({ venue, hall, plan }, { label }, reason) =>
 /** What this device knows of a seat's block. @param {Showing} showing Any in the hall @param {Seat} seat
  * @param {string} reason @returns {RunState | undefined} */
 export const rememberedRun = (showing, seat, reason) => blockRuns.read()?.[runKey(showing, seat, reason)];
+
+/** The runs that this device began in a hall, and has not seen end.
+ * @param {Showing} showing Any in the hall @param {Seat[]} seats The hall's
+ * @returns {{seat: Seat, reason: string, run: Run}[]} */
+export const rememberedRuns = (showing, seats) =>
+  Object.entries(blockRuns.read() ?? {}).flatMap(([key, run]) => {
+    const [, , label, reason] = JSON.parse(key);
+    const seat = run.action && seats.find((it) => it.label === label);
+    return seat && key === runKey(showing, seat, reason) ? [{ seat, reason, run }] : [];
+  });
 
 /** @param {Showing} showing Any in the hall @param {Seat[]} seats @param {string} reason
  * @param {RunState | undefined} state Undefined once the run has ended */
@@ -62,6 +73,31 @@ const gapMs = (first, second) => (first && second && first.by === second.by ? se
 
 /** @param {Change} change @param {number} at */
 const isAfter = (change, at) => change !== undefined && change.at > at;
+
+/** @param {Target[]} targets @param {Seat} seat @param {(details: SeatDetails) => boolean} isWanted */
+async function firstShowingWhere(targets, seat, isWanted) {
+  for (const target of targets) {
+    const details = await readSeat(target, seat);
+    if (details && isWanted(details)) return target.showing;
+  }
+  return undefined;
+}
+
+/** The next showing that sells the seat, if a remembered run is still half done. A showing that staff changed back after
+ * the run began does not count as left out.
+ * @param {Target[]} targets Soonest first @param {ReturnType<typeof rememberedRuns>[number]} remembered */
+export async function showingLeftOnSale(targets, { seat, reason, run }) {
+  /** @param {SeatDetails} details @param {Parameters<typeof latestChange>[1]} event */
+  const isSinceRun = (details, event) => isAfter(latestChange(details, event), run.at);
+  const isBlocked = (/** @type {SeatDetails} */ it) =>
+    it.state === "blocked" && it.reason === reason && !(run.action === "free" && isSinceRun(it, "SeatsBlocked"));
+  const isOnSale = (/** @type {SeatDetails} */ it) =>
+    it.state === "free" && !(run.action === "block" && isSinceRun(it, "SeatsUnblocked"));
+
+  // Either kind of run leaves the block in the last showings.
+  const blockedIn = await firstShowingWhere([...targets].reverse(), seat, isBlocked);
+  return blockedIn && firstShowingWhere(targets, seat, isOnSale);
+}
 
 /** Whether a blocking run has not reached one of the `free` seats. Such a run begins with an opening's last showing, and
  * goes on at once to the one before it.

@@ -11,6 +11,8 @@ import {
   readSeat,
   rememberRun,
   rememberedRun,
+  rememberedRuns,
+  showingLeftOnSale,
   showsUnfinishedBlocking,
   showsUnfinishedRelease,
 } from "./run-evidence.js";
@@ -77,14 +79,13 @@ async function lastingSeats(targets) {
 /** Whether an interrupted run has left the seat blocked in some showings and on sale in others.
  * @param {BlockedSeat} blocked @param {Target[]} targets @param {Target[]} suspects */
 async function isLeftByRun({ seat, reason }, targets, suspects) {
-  const remembered = rememberedRun(targets[0].showing, seat, reason);
-  if (remembered === "dismissed") return false;
+  // Staff have dismissed its notice, or `findOwnUnfinished` reports it.
+  if (rememberedRun(targets[0].showing, seat, reason)) return false;
 
   const read = await Promise.all(suspects.slice(0, MAX_CHECKED_SHOWINGS).map((target) => readSeat(target, seat)));
   const free = read.flatMap((details) => (details?.state === "free" ? [details] : []));
   if (free.length === 0) return false;
 
-  if (remembered === "unfinished") return true;
   return (await showsUnfinishedBlocking(targets, seat, free)) || showsUnfinishedRelease(targets, seat);
 }
 
@@ -98,9 +99,29 @@ async function nextShowingOnSale(seat, targets, suspects) {
   return undefined;
 }
 
-/** @param {Shell} shell @param {string} showing */
-async function findUnfinished(shell, showing) {
-  const targets = await futureShowings({ shell, showing }, { reload: false });
+/** Checks the runs that this device began, and forgets those that are complete.
+ * @param {Target[]} targets @param {Seat[]} hallSeats */
+async function findOwnUnfinished(targets, hallSeats) {
+  const [{ showing }] = targets;
+  const remembered = rememberedRuns(showing, hallSeats);
+  const byRun = groupBy(remembered, ({ reason, run }) => JSON.stringify([reason, run]));
+
+  const unfinished = [];
+  for (const ofRun of byRun.values()) {
+    const [{ seat, reason, run }] = ofRun;
+    const seats = ofRun.map((it) => it.seat);
+    const examples = await Promise.all(ofRun.slice(0, MAX_CHECKED_SEATS).map((it) => showingLeftOnSale(targets, it)));
+    const example = examples.find(Boolean);
+    const isLatest = JSON.stringify(rememberedRun(showing, seat, reason)) === JSON.stringify(run);
+
+    if (example) unfinished.push({ seats, reason, example });
+    else if (isLatest && runs.active === 0) rememberRun(showing, seats, reason, undefined);
+  }
+  return unfinished;
+}
+
+/** Recognises the runs of other devices. @param {Target[]} targets */
+async function findOthersUnfinished(targets) {
   const suspects = targets.length > 1 ? await suspectShowings(targets) : [];
   if (suspects.length === 0) return [];
 
@@ -121,8 +142,16 @@ async function findUnfinished(shell, showing) {
   return unfinished;
 }
 
-/** @param {Shell} shell @param {string} showing The id of the open one */
-export function unfinishedBlocksNotice(shell, showing) {
+/** @param {Shell} shell @param {string} showing @param {Seat[]} hallSeats */
+async function findUnfinished(shell, showing, hallSeats) {
+  const targets = await futureShowings({ shell, showing }, { reload: false });
+  if (targets.length === 0) return [];
+
+  return [...(await findOwnUnfinished(targets, hallSeats)), ...(await findOthersUnfinished(targets))];
+}
+
+/** @param {Shell} shell @param {string} showing The id of the open one @param {Seat[]} hallSeats Its seats */
+export function unfinishedBlocksNotice(shell, showing, hallSeats) {
   const area = html("div", { id: "unfinished-blocks" });
   const poll = new Poll(shell.activity, INTERVALS);
   let checkedMark = "";
@@ -155,7 +184,7 @@ export function unfinishedBlocksNotice(shell, showing) {
 
   async function check() {
     const mark = checkedMark;
-    const found = await findUnfinished(shell, showing);
+    const found = await findUnfinished(shell, showing, hallSeats);
     if (mark === checkedMark) redraw(area, found.map(notice));
   }
 

@@ -188,3 +188,39 @@ test("the device that began a run reports it, even if the last showings had the 
   await waitForText(reopened, "#unfinished-blocks", "A1: blocked in some future showings");
   await closeContexts(context);
 });
+
+test("the device that began a run reports it after its first request, on a phone without scrolling", async () => {
+  await publish("first");
+  const { context, page } = await openHall("first");
+  await page.click("[name=block-future]");
+  await page.fill("dialog [name=reason]", "broken");
+  await confirmAndLeave(page, SHOWINGS.slice(0, 7), 1);
+  await waitForBlockedIn("first", ["s7"]);
+
+  const phone = await openConsole(context, service, { screen: "hall", opening: "first", showing: "s0" });
+  await phone.setViewportSize(PHONE.viewport);
+
+  await waitForText(phone, "#unfinished-blocks", /A1: blocked in some future showings.*The next is Film s0/);
+  const notice = await phone.locator("#unfinished-blocks .alarm").boundingBox();
+  assert.ok(notice && notice.y >= 0 && notice.y + notice.height < PHONE.viewport.height / 2);
+  await closeContexts(context);
+});
+
+test("a release in one showing is not reported after another device has finished this device's run", async () => {
+  await publish("finished");
+  const { context, page } = await openHall("finished");
+  await page.click("[name=block-future]");
+  await page.fill("dialog [name=reason]", "broken");
+  await confirmAndLeave(page, SHOWINGS.slice(1, 6), 3);
+  await blockSeat(service, "finished", SHOWINGS.slice(1, 6), "A1", "broken");
+  await service.operate("PATCH", "finished/showings/s3/seats", { free: ["A1"] });
+  // Only this seat's run was interrupted, so its notice shows that the check is over.
+  await beginRun("finished", [], "A3", "torn");
+
+  const reopened = await openConsole(context, service, { screen: "hall", opening: "finished", showing: "s0" });
+
+  await waitForText(reopened, "#unfinished-blocks", "A3: blocked");
+  assert.doesNotMatch(await reopened.innerText("#unfinished-blocks"), /broken/);
+  assert.equal(await reopened.evaluate(() => localStorage.getItem("usher:block-runs")), "{}");
+  await closeContexts(context);
+});
