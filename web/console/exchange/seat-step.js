@@ -2,7 +2,7 @@
 // The second step of an exchange: the seat map. It ends as soon as there are as many seats as in the old booking.
 
 import { oldSummary, stepParams } from "./exchange-frame.js";
-import { seatsTogether } from "./seat-choice.js";
+import { seatsTogether, suggestedSeats } from "./seat-choice.js";
 import { HallPlan } from "../hall/hall-plan.js";
 import { LiveSeats } from "../hall/live-seats.js";
 import { sameSeat } from "../hall/same-hall.js";
@@ -73,7 +73,8 @@ export async function mountSeatStep(section, shell, old, target) {
 
   const progress = html("div", { class: "acts", role: "status" });
   function show() {
-    const suggested = chosen.length > 0 ? seatsTogether(chosen, count, hall, isFree) : sameSeats.filter(isFree);
+    const suggested =
+      chosen.length > 0 ? seatsTogether(chosen, count, hall, isFree) : suggestedSeats(sameSeats, count, hall, isFree);
     const take = messages.takeSeats(seatNames(suggested));
     plan.mark();
     redraw(
