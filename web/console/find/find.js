@@ -75,9 +75,13 @@ async function loadVisitorRecord(shell, { ticket, channel, booking, payment, ref
   };
 }
 
-/** @param {Shell} shell @param {Refund} refund */
-function refundText({ zone }, { reason, cause = reason, amount, paid_at: paidAt, exchange }) {
+/** @param {Shell} shell @param {Refund} refund @param {boolean} isCauseKnown */
+function refundText({ zone }, { reason, cause = reason, amount, paid_at: paidAt, exchange }, isCauseKnown) {
   if (exchange) return exchangeMessages.refundWasCredited;
+
+  const sum = formatTotals([amount]) || messages.thePayment;
+  const stateText = paidAt ? messages.refunded(sum, formatDateTime(paidAt, zone)) : messages.willBeRefunded(sum);
+  if (isCauseKnown) return stateText;
 
   const reasonText =
     {
@@ -90,10 +94,7 @@ function refundText({ zone }, { reason, cause = reason, amount, paid_at: paidAt,
       "other-seats": messages.refundOtherSeats,
       "too-many-seats": messages.refundOverLimit,
     }[cause] ?? "";
-  const sum = formatTotals([amount]) || messages.thePayment;
-  return `${reasonText} ${
-    paidAt ? messages.refunded(sum, formatDateTime(paidAt, zone)) : messages.willBeRefunded(sum)
-  }`;
+  return `${reasonText} ${stateText}`;
 }
 
 /** A sentence with the operator's reason, if the queue ticket was removed. @param {VisitorRecord["history"]} history */
@@ -108,18 +109,19 @@ function removalText(history) {
  * @param {Shell} shell @param {VisitorRecord} record @param {string | undefined} fallbackAdvice */
 function summarizeVisitor(shell, { booking, refunds, unpaid, history }, fallbackAdvice) {
   const removal = removalText(history);
+  const cancelledId = booking?.state === "cancelled" && booking.booking;
   const notes = [
     ...(removal ? [removal] : []),
     ...unpaid.map(
       ({ places, pay_by: payBy }) => `${placeNames(places)}: ${awaitingPaymentText(payBy ?? "", shell.zone)}.`,
     ),
-    ...refunds.map((refund) => refundText(shell, refund)),
+    ...refunds.map((refund) => refundText(shell, refund, refund.booking === cancelledId)),
   ];
   const showing = shell.showings.find((candidate) => candidate.showing === booking?.showing);
   if (booking?.state === "cancelled") {
     const describe = showing?.cancelled ? messages.showingCancelled : messages.bookingCancelled;
     const cancellation = describe(referenceOf(booking));
-    return { says: notes[0] ?? cancellation, tell: [cancellation, ...notes].join(" ") };
+    return { says: [cancellation, ...notes.slice(0, 1)].join(" "), tell: [cancellation, ...notes].join(" ") };
   }
   if (!booking || !showing) {
     return { says: notes[0] ?? messages.nothingBooked, tell: notes.join(" ") || fallbackAdvice };
