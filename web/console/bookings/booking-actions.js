@@ -2,6 +2,8 @@
 // Box office actions on a booking, shared by all screens that show one.
 
 import { checkedInSeats } from "../door/arrivals.js";
+import { reversalText } from "../exchange/settlement-text.js";
+import { findUncreditedExchange } from "../exchange/uncredited-sales.js";
 import { selectInput } from "../widgets/draft-fields.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { field, html, redraw } from "../widgets/markup.js";
@@ -10,12 +12,14 @@ import { formatDateTime, placeNames, formatTotals, formatShortTime } from "../lo
 import { STAFF_TICKET, takingsPart } from "./takings.js";
 import { offerRefund } from "./refunds.js";
 import { showingSubject } from "../showings/showing-label.js";
+import { messages as exchangeMessages } from "../exchange/messages/exchange.messages.js";
 import { messages } from "./messages/bookings.messages.js";
 
 /**
  * @typedef {import("../shell/shell.js").Shell} Shell
  * @typedef {import("../shell/shell.js").Schemas["ListedBooking"]} Booking
  * @typedef {import("../shell/shell.js").Schemas["ListedHold"]} Hold
+ * @typedef {Awaited<ReturnType<typeof findUncreditedExchange>>} UncreditedExchange
  */
 
 export { STAFF_TICKET };
@@ -40,8 +44,14 @@ export function checkInSummary({ check_ins: entries, seats }, zone) {
 /** @param {string} payBy @param {string | undefined} zone */
 export const awaitingPaymentText = (payBy, zone) => messages.awaitingPayment(formatDateTime(payBy, zone));
 
-/** @param {Booking} booking @param {Booking["places"]} places */
-function refundSentence(booking, places) {
+/** @param {Booking} booking @param {Booking["places"]} places @param {UncreditedExchange} exchange */
+function refundSentence(booking, places, exchange) {
+  if (exchange) {
+    const isWhole = places.length === booking.places.length;
+    const warning = isWhole ? exchangeMessages.onlyDifference(reversalText(exchange)) : exchangeMessages.finishFirst;
+    return html("b", { class: "alarm" }, warning);
+  }
+
   const part = takingsPart(booking, false);
   if (part === "due" || places.every(({ price }) => price?.amount === 0)) return messages.noRefundDue;
   const amount = formatTotals(places.map(({ price }) => price));
@@ -55,8 +65,9 @@ const withholdsReturnedSeats = ({ watch: monitor, status }) =>
 /**
  * Lists the consequences of cancelling the given seats (`places`) of a booking.
  * @param {Shell} shell @param {Booking} booking @param {Booking["places"]} places @param {boolean} willBlock
+ * @param {UncreditedExchange} exchange
  */
-function cancellationConsequences(shell, booking, places, willBlock) {
+function cancellationConsequences(shell, booking, places, willBlock, exchange) {
   const [seats, checkedInNames] = [
     placeNames(places),
     placeNames(places.filter(({ seat }) => checkedInSeats(booking.check_ins, [seat]).length > 0)),
@@ -68,7 +79,7 @@ function cancellationConsequences(shell, booking, places, willBlock) {
       : withholdsReturnedSeats(shell)
         ? messages.seatsReturnAfterDelay(seats)
         : messages.seatsReturnNow(seats),
-    refundSentence(booking, places),
+    refundSentence(booking, places, exchange),
     messages.irreversible,
   ];
 }
@@ -96,13 +107,14 @@ async function currentBooking(shell, shown) {
 
 /** Builds the cancellation dialog's fields, with a list of consequences that updates as they change.
  * @param {Shell} shell @param {Booking} booking @param {() => Booking["places"]} places */
-function cancellationForm(shell, booking, places) {
+async function cancellationForm(shell, booking, places) {
+  const exchange = await findUncreditedExchange(shell, booking);
   const [reason, consequenceList] = [reasonField(), html("ul", { "aria-live": "polite" })];
   const blockReasonInput = html("input", { name: "block", maxlength: 200, autocomplete: "off", oninput: show });
   function show() {
     redraw(
       consequenceList,
-      cancellationConsequences(shell, booking, places(), blockReasonInput.value.trim() !== "").map(
+      cancellationConsequences(shell, booking, places(), blockReasonInput.value.trim() !== "", exchange).map(
         (line) => line && html("li", {}, line),
       ),
     );
@@ -148,7 +160,7 @@ export async function cancelSeat(shell, shown, seat) {
     seat ?? booking.seats[0],
   );
   const places = () => booking.places.filter((place) => place.seat === seatSelect.value);
-  const { show, send, fields } = cancellationForm(shell, booking, places);
+  const { show, send, fields } = await cancellationForm(shell, booking, places);
   seatSelect.addEventListener("change", show);
   const isConfirmed = await confirmDialog({
     title: messages.cancelSeatTitle(name),
@@ -189,7 +201,7 @@ export async function cancelBooking(shell, shown) {
   const booking = await currentBooking(shell, shown);
   if (!booking) return null;
   const name = referenceOf(booking);
-  const { send, fields } = cancellationForm(shell, booking, () => booking.places);
+  const { send, fields } = await cancellationForm(shell, booking, () => booking.places);
   const isConfirmed = await confirmDialog({
     title: messages.cancelBookingTitle(name),
     subject: showingSubject(shell, booking.showing),

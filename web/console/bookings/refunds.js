@@ -19,8 +19,8 @@ import { messages } from "./messages/bookings.messages.js";
  */
 
 /** @param {Shell} shell @param {string} refund @param {import("./payment-method.js").Method} [method] */
-async function recordRefund(shell, refund, method) {
-  const { opening, zone } = shell;
+export async function recordRefund(shell, refund, method, opening = shell.opening) {
+  const { zone } = shell;
   const query = queryString({ reason: shell.reason.trim(), method });
   shell.tell("");
   const url = `/v1/openings/${opening}/refunds/${refund}/payment${query}`;

@@ -3,8 +3,9 @@
 
 import { findLink } from "./exchange-frame.js";
 import { withdrawSale } from "./exchange-steps.js";
-import { exchangeOfSale, newSummary, otherKeyWarning, record, reversalText, step } from "./last-step.js";
+import { exchangeOfSale, newSummary, otherKeyWarning, record, step } from "./last-step.js";
 import { validSales } from "./exchange-sales.js";
+import { reversalText } from "./settlement-text.js";
 import { keepExchange, latestResultOf, unfinishedExchangeOf } from "./unfinished-exchanges.js";
 import { isCheckedIn, referenceOf } from "../bookings/booking-actions.js";
 import { button, html } from "../widgets/markup.js";

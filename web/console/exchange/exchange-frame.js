@@ -5,7 +5,7 @@ import { balanceOf } from "./settlement.js";
 import { referenceOf } from "../bookings/booking-actions.js";
 import { methodChoices } from "../bookings/payment-method.js";
 import { isPaidOnline } from "../bookings/venue-payment.js";
-import { formatTotals, money, placeNames } from "../localization/localization.js";
+import { formatTotals, placeNames } from "../localization/localization.js";
 import { typeCounts } from "../prices/fares.js";
 import { showingLabel } from "../showings/showing-label.js";
 import { button, html } from "../widgets/markup.js";
@@ -15,7 +15,7 @@ import { messages } from "./messages/exchange.messages.js";
  * @import { Located } from "./exchange-bookings.js"
  * @import { Method } from "../bookings/payment-method.js"
  * @import { OpeningClient } from "../shell/opening-client.js"
- * @import { Price, Settlement } from "./settlement.js"
+ * @import { Settlement } from "./settlement.js"
  * @import { QueryParams, Shell } from "../shell/shell.js"
  */
 
@@ -59,14 +59,6 @@ export const oldSummary = ({ client, booking }) =>
 /** Says that an online payment is not carried over. @param {Located} old */
 export const onlineNotice = ({ booking }) =>
   isPaidOnline(booking) && html("p", { class: "online" }, messages.shopRefunds(formatTotals([booking.amount])));
-
-/** "Collect ₩2,000" or "Give back ₩2,000". @param {Price[]} balance */
-export const balanceText = (balance) =>
-  balance
-    .map((price) =>
-      price.amount > 0 ? messages.collect(money(price)) : messages.giveBack(money({ ...price, amount: -price.amount })),
-    )
-    .join(", ") || messages.even;
 
 /** The buttons that state the method and record the exchange. An even exchange moves no money, so it has only one.
  * @param {Settlement} settlement @param {(method: Method) => Promise<unknown>} record */

@@ -3,10 +3,10 @@
 // that paid it out would pay twice.
 
 import { competingSales, creditedSale, findSales } from "./exchange-sales.js";
+import { findUncreditedExchange, openingOf } from "./uncredited-sales.js";
 import { refundId } from "../bookings/refund-id.js";
 import { replacedBookingOf } from "../bookings/venue-payment.js";
 import { ignoreApiError } from "../shell/api-client.js";
-import { queryString } from "../shell/opening-client.js";
 import { html } from "../widgets/markup.js";
 import { messages } from "./messages/exchange.messages.js";
 
@@ -19,19 +19,14 @@ import { messages } from "./messages/exchange.messages.js";
 /** Whether a listed refund could belong to an exchange at all. @param {Schemas["ListedRefund"]} refund */
 export const isDueAtVenue = ({ state, payment_place: place }) => state === "due" && place === "venue";
 
-/** @param {Shell} shell @param {string} booking @returns {Promise<string | undefined>} */
-async function openingOf({ desk, opening }, booking) {
-  /** @type {Schemas["SearchDocument"] | null} */
-  const found = await desk.read(`/v1/search${queryString({ q: booking, opening })}`).catch(ignoreApiError);
-  return found?.openings.find((it) => it.booking)?.opening;
-}
-
-/** Finds the exchange of a due refund in the selected opening. The refund is the old booking's, or that of a second
- * new booking. `isComplete` is false if the other openings could not be searched.
+/** Finds the exchange of a due refund in the selected opening. The refund is the old booking's, or that of a new
+ * booking which does not replace it. `isComplete` is false if the other openings could not be searched.
  * @param {Shell} shell @param {VenueRefund} refund
  * @returns {Promise<{exchange?: ExchangeParams, isComplete: boolean}>} */
 export async function findExchangeOf(shell, { refund, booking, payment_reference: payment, due_at: dueAt = null }) {
   const { opening } = shell;
+  const uncredited = await findUncreditedExchange(shell, { booking, payment_reference: payment });
+  if (uncredited) return { exchange: uncredited.params, isComplete: true };
   if (refund !== refundId(booking, 0)) return { isComplete: true };
 
   const { sales, isComplete } = await findSales(shell, booking);
@@ -41,7 +36,7 @@ export async function findExchangeOf(shell, { refund, booking, payment_reference
   const competing = old ? competingSales((await findSales(shell, old)).sales) : [];
   if (!old || !competing.some((sale) => sale.booking.booking === booking)) return { isComplete };
 
-  return { exchange: { from: (await openingOf(shell, old)) ?? opening, booking: old }, isComplete };
+  return { exchange: { from: await openingOf(shell, old), booking: old }, isComplete };
 }
 
 /** Returns a function that adds `exchange` to a listed refund that has one. It searches once for each refund, because
@@ -53,8 +48,9 @@ export function exchangeAnnotator(shell) {
 
   /** @param {Schemas["ListedRefund"]} row */
   return async (row) => {
-    // A cancelled showing has hundreds of refunds, and an exchange causes none of them.
-    if (!isDueAtVenue(row) || row.cause !== "cancelled") return { ...row, exchange: undefined };
+    // A cancelled showing has hundreds of refunds, so only those of exchanges' new bookings are searched.
+    const mayBelong = row.cause === "cancelled" || replacedBookingOf(row.payment_reference);
+    if (!isDueAtVenue(row) || !mayBelong) return { ...row, exchange: undefined };
     if (known.has(row.refund)) return { ...row, exchange: known.get(row.refund) };
 
     const found = await findExchangeOf(shell, row).catch(ignoreApiError);

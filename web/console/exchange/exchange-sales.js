@@ -16,7 +16,7 @@ import { queryString } from "../shell/opening-client.js";
  * @import { Schemas, Shell } from "../shell/shell.js"
  *
  * @typedef {Schemas["ListedRefund"]} Refund
- * @typedef {Located & {method: Method, price: Price[], refund?: Refund}} Sale
+ * @typedef {Located & {method: Method, price: Price[], refund?: Refund, dueRefunds: Refund[]}} Sale
  *   `price` is what it was sold for. `refund` is that of its last seats, if it has been cancelled.
  */
 
@@ -47,7 +47,8 @@ async function findSalesBy(shell, old, method) {
       const kept = booking.state === "booked" ? booking.places : [];
       const price = pricesOf([...kept, ...own.map(({ amount }) => ({ price: amount }))]);
       const refund = own.find((it) => it.refund === refundId(booking.booking, 0));
-      return { client: list.client(opening), booking, method, price, refund };
+      const dueRefunds = own.filter(({ state }) => state === "due");
+      return { client: list.client(opening), booking, method, price, refund, dueRefunds };
     }),
   );
   return { sales, isComplete: found !== null };
@@ -85,9 +86,10 @@ export function competingSales(sales) {
 }
 
 /** The name of the key whose drawer has a sale's money, if the seat's history is available.
- * @param {Located} sale @returns {Promise<string | undefined>} */
-export async function sellerOf({ client, booking }) {
-  const [seat] = booking.seats;
+ * @param {Sale} sale @returns {Promise<string | undefined>} */
+export async function sellerOf({ client, booking, refund }) {
+  // A cancelled booking no longer lists its seats.
+  const seat = booking.seats[0] ?? refund?.seats[0];
   if (!seat) return undefined;
 
   const path = `/showings/${booking.showing}/seats/${encodeURIComponent(seat)}`;

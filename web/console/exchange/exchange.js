@@ -8,8 +8,11 @@ import { findLink, replaceStep } from "./exchange-frame.js";
 import { competingSales, creditedSale, findSales } from "./exchange-sales.js";
 import { interruptedStep, isRecording, replacedStep, undoneStep } from "./last-step.js";
 import { mountPaymentStep } from "./payment-step.js";
+import { reversalStep } from "./reversal-step.js";
 import { askedSeats, mountSeatStep } from "./seat-step.js";
+import { closeSettled, isSettled } from "./settled-exchanges.js";
 import { mountShowingStep } from "./showing-step.js";
+import { findUncreditedExchange, isUncredited } from "./uncredited-sales.js";
 import { unfinishedExchangeOf } from "./unfinished-exchanges.js";
 import { checkInSummary, isCheckedIn, referenceOf } from "../bookings/booking-actions.js";
 import { polled } from "../shell/polling.js";
@@ -87,8 +90,20 @@ export async function mount(section, shell) {
     return followSales(section, shell, id, sales);
   }
 
+  const toReverse = sales.find(
+    (sale) =>
+      sale.booking.state !== "booked" && sale.dueRefunds.length > 0 && isUncredited(old, oldRefund, sales, sale),
+  );
+  if (toReverse) {
+    section.append(await reversalStep(shell, old, toReverse, oldRefund));
+    return followSales(section, shell, id, sales);
+  }
+
   const unfinished = unfinishedExchangeOf(id);
-  if (unfinished) return section.append(await interruptedStep(shell, old, unfinished));
+  if (unfinished && !isSettled(unfinished, booking, oldRefund, sales))
+    return section.append(await interruptedStep(shell, old, unfinished));
+  if (unfinished) closeSettled(unfinished, oldRefund);
+  if (unfinished && booking.state === "booked") shell.tell(messages.failures["new-cancelled"], true);
   if (!section.isConnected) return;
 
   // The new ticket is printed from the selected opening.
@@ -101,5 +116,11 @@ export async function mount(section, shell) {
   }
 
   if (booking.state === "cancelled" || isCheckedIn(booking)) return section.append(refusal(shell, old));
+
+  // Exchanging it again would credit a price that the guest has not paid in full, so the first exchange comes first.
+  const earlier = await findUncreditedExchange(shell, booking);
+  if (!section.isConnected) return;
+  if (earlier) return replaceStep(shell, old, earlier.params);
+
   return mountChosenStep(section, shell, old);
 }

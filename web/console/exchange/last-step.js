@@ -1,13 +1,13 @@
 // @ts-check
 // The end of an exchange: its result, or the offer to finish one that was interrupted.
 
-import { balanceText, findLink, oldSummary, replaceStep, stepParams, ticketSummary } from "./exchange-frame.js";
+import { findLink, oldSummary, replaceStep, stepParams, ticketSummary } from "./exchange-frame.js";
 import { sellerOf } from "./exchange-sales.js";
 import { finishExchange } from "./exchange-steps.js";
-import { balanceOf, creditOf, pricesOf } from "./settlement.js";
+import { creditOf, recordedCredit } from "./settlement.js";
+import { agreedText, balanceText, reversalText } from "./settlement-text.js";
 import { forgetExchange, keepExchange, latestResultOf } from "./unfinished-exchanges.js";
 import { isCheckedIn, paymentState, referenceOf } from "../bookings/booking-actions.js";
-import { methodLabels } from "../bookings/payment-method.js";
 import { showTicket } from "../bookings/ticket-actions.js";
 import { formatTotals, money } from "../localization/localization.js";
 import { ApiError, errorMessage } from "../shell/api-client.js";
@@ -37,12 +37,6 @@ export const newExchange = ({ me }, { client, booking }, agreed) => ({
   ...agreed,
 });
 
-/** The old booking's credit, as the server has it. @param {Located} old @param {Refund | null} refund */
-function recordedCredit({ booking }, refund) {
-  if (booking.state === "booked") return creditOf(booking);
-  return refund?.payment_place === "venue" ? pricesOf([{ price: refund.amount }]) : [];
-}
-
 /** Rebuilds an exchange that began on another device.
  * @param {Shell} shell @param {Located} old @param {Sale} sold @param {Refund | null} oldRefund
  * @returns {Promise<Exchange>} */
@@ -53,16 +47,6 @@ export async function exchangeOfSale(shell, old, sold, oldRefund) {
   const settlement = { price, credit: recordedCredit(old, oldRefund) };
   return { ...newExchange(shell, old, { sale, settlement, method }), key };
 }
-
-/** "Collect ₩2,000 (Cash)". @param {Pick<Exchange, "settlement" | "method">} exchange */
-function agreedText({ settlement, method }) {
-  const balance = balanceOf(settlement);
-  return balanceText(balance) + (balance.length > 0 ? ` (${methodLabels()[method]})` : "");
-}
-
-/** The opposite of what the guest was asked to pay. @param {Pick<Exchange, "settlement" | "method">} exchange */
-export const reversalText = ({ settlement: { price, credit }, method }) =>
-  agreedText({ settlement: { price: credit, credit: price }, method });
 
 let runningRecords = 0;
 /** Whether this tab is sending an exchange's commands. */

@@ -1,19 +1,12 @@
 // @ts-check
 // The third step of an exchange: holds the new seats, shows the one amount that changes hands, and asks for the method.
 
-import {
-  balanceText,
-  methodButtons,
-  oldSummary,
-  onlineNotice,
-  replaceStep,
-  stepParams,
-  ticketSummary,
-} from "./exchange-frame.js";
+import { methodButtons, oldSummary, onlineNotice, replaceStep, stepParams, ticketSummary } from "./exchange-frame.js";
 import { newExchange, record } from "./last-step.js";
 import { carriedTicketTypes } from "./seat-choice.js";
 import { askedSeats } from "./seat-step.js";
 import { balanceOf, creditOf, pricesOf } from "./settlement.js";
+import { balanceText } from "./settlement-text.js";
 import { referenceOf } from "../bookings/booking-actions.js";
 import { withOverrides } from "../prices/fares.js";
 import { ApiError, errorMessage, ignoreApiError } from "../shell/api-client.js";

@@ -24,3 +24,10 @@ export function balanceOf({ price, credit }) {
     .map(([currency, parts]) => ({ currency, amount: parts.reduce((sum, { amount }) => sum + amount, 0) }))
     .filter(({ amount }) => amount !== 0);
 }
+
+/** The old booking's credit, as the server has it.
+ * @param {import("./exchange-bookings.js").Located} old @param {import("./exchange-sales.js").Refund | null} refund */
+export function recordedCredit({ booking }, refund) {
+  if (booking.state === "booked") return creditOf(booking);
+  return refund?.payment_place === "venue" ? pricesOf([{ price: refund.amount }]) : [];
+}

@@ -3,7 +3,7 @@
 
 import { ApiError, errorMessage } from "./api-client.js";
 import { DeviceVenue } from "./device-venue.js";
-import { renderExchangeReminder } from "../exchange/exchange-reminder.js";
+import { REMINDER_INTERVALS, dropSettledReminders, renderExchangeReminder } from "../exchange/exchange-reminder.js";
 import { renderFooter } from "./footer.js";
 import { KeyRights } from "./key-rights.js";
 import { renderBanner } from "./status-banner.js";
@@ -56,6 +56,7 @@ export class Shell {
    * @type {{mounted: import("../screens.js").Mounted | null, looking: Promise<void>}} */
   #activeScreen = { mounted: null, looking: Promise.resolve() };
   #doorStatus = new Poll(this.activity, { idleMs: DOOR_STATUS_EVERY_MS });
+  #reminderPoll = new Poll(this.activity, REMINDER_INTERVALS);
 
   /** @param {import("./api-client.js").ApiClient} api @param {{name: string, role: string, may: string[], prefixes: string[]}} me */
   constructor(api, me) {
@@ -138,7 +139,10 @@ export class Shell {
     for (;;) {
       await new Promise((resolve) => setTimeout(resolve, REFRESH_EVERY_MS));
       if (this.watch.unheardSince !== null) loop.hurry();
-      if (document.visibilityState === "visible") await loop.run(() => this.#refresh({ withFigures: true }));
+      if (document.visibilityState !== "visible") continue;
+
+      void dropSettledReminders(this, this.#reminderPoll);
+      await loop.run(() => this.#refresh({ withFigures: true }));
     }
   }
 

@@ -4,6 +4,7 @@
 import { randomUUID } from "node:crypto";
 import {
   DESKTOP,
+  closeContexts,
   createApiKey,
   goToScreen,
   hallsWithTicketTypes,
@@ -121,3 +122,14 @@ export const [SALE, CANCELLATION, REFUND] = /** @type {[string, RegExp][]} */ ([
   ["DELETE", /\/bookings\/[\da-f-]{36}\?/],
   ["PUT", /\/refunds\/.*\/payment/],
 ]);
+
+export const EMPTY_DRAWER = { cash: 0, card: 0, other: 0, none: 0 };
+
+/** Opens a counter with two tills, each with its own key and device. @param {string} venue */
+export async function openTwoTills(venue) {
+  const { week, next, key, context, page: first } = await openCounter(venue);
+  const secondKey = await createApiKey(service, `${venue.toLowerCase()}-2`, "box-office", [`@${venue}`]);
+  const secondContext = await newContext(browser, DESKTOP);
+  const second = await openConsole(secondContext, service, { screen: "find", opening: week }, secondKey);
+  return { week, next, key, first, second, secondKey, close: () => closeContexts(context, secondContext) };
+}

@@ -4,31 +4,26 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  DESKTOP,
   PHONE,
   assertAccessibleFullPage,
-  closeContexts,
   confirmDialog,
-  createApiKey,
   goToList,
   goToScreen,
   joinAndBook,
-  newContext,
-  openConsole,
   signIn,
   waitForText,
 } from "../support/index.mjs";
 import {
   CANCELLATION,
+  EMPTY_DRAWER,
   REFUND,
   SALE,
   bookedSeats,
-  browser,
   chooseNewSeats,
   drawerOf,
   find,
   interruptAt,
-  openCounter,
+  openTwoTills,
   rowsOf,
   sell,
   service,
@@ -37,17 +32,6 @@ import {
 } from "./exchange-fixtures.mjs";
 
 /** @import { Page } from "playwright-core" */
-
-const EMPTY_DRAWER = { cash: 0, card: 0, other: 0, none: 0 };
-
-/** Opens a counter with two tills, each with its own key and device. @param {string} venue */
-async function openTwoTills(venue) {
-  const { week, next, context, page: first } = await openCounter(venue);
-  const secondKey = await createApiKey(service, `${venue.toLowerCase()}-2`, "box-office", [`@${venue}`]);
-  const secondContext = await newContext(browser, DESKTOP);
-  const second = await openConsole(secondContext, service, { screen: "find", opening: week }, secondKey);
-  return { week, next, first, second, secondKey, close: () => closeContexts(context, secondContext) };
-}
 
 /** Chooses the method, and holds the exchange back at a command. Returns a function that lets it go on.
  * @param {Page} page @param {string} method @param {[string, RegExp]} command */

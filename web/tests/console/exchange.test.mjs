@@ -91,9 +91,12 @@ test("an exchange that is interrupted at any command leaves a valid ticket, and 
     validTickets.push((await bookedSeats(week)).length + (await bookedSeats(next)).length - index);
 
     await signIn(page, key);
-    await waitForText(page, "[data-step=interrupted]", "Collect ₩9,000 (Card)");
-    await page.click("[name=finish]");
-    await waitForStep(page, "done");
+    const isComplete = command === REFUND && arrives;
+    if (!isComplete) {
+      await waitForText(page, "[data-step=interrupted]", "Collect ₩9,000 (Card)");
+      await page.click("[name=finish]");
+    }
+    await waitForText(page, "[data-step=done]", "Collect ₩9,000 (Card)");
     assert.equal(await page.locator("#exchange .alarm").count(), 0);
   }
 
@@ -128,10 +131,7 @@ test("another screen and another device offer to finish an exchange, on a phone 
   await other.click("[name=finish]");
   await waitForStep(other, "done");
 
-  await reopened.click("#exchange-reminder a");
-  await reopened.click("[name=finish]");
-  await waitForStep(reopened, "done");
-  assert.equal(await reopened.locator("#exchange-reminder").count(), 0);
+  await reopened.waitForSelector("#exchange-reminder", { state: "detached" });
   assert.deepEqual([await bookedSeats(week), await bookedSeats(next)], [[], ["A6"]]);
   assert.deepEqual(await drawerOf(other), { cash: -9_000, card: 0, other: 0, none: 0 });
   await closeContexts(context, otherContext);
@@ -161,8 +161,7 @@ test("an exchange never cancels a used ticket, or one whose new seats were lost"
   await interruptAt(page, ...SALE, true, () => settleBy(page, "cash"));
   await service.operate("DELETE", `${next}/bookings/${(await rowsOf(next, "bookings"))[0].booking}`);
   await signIn(page, key);
-  await page.click("[name=finish]");
-  await waitForText(page, "#answer", "The new booking was cancelled");
+  await waitForText(page, "[data-step=reversal]", "Give back ₩9,000 (Cash)");
 
   const usedAfterSale = await sell(week, ["A8"]);
   await chooseNewSeats(page, usedAfterSale, ["C8"]);
@@ -197,7 +196,6 @@ test("a payment or a refund that another till records during an interruption is 
   await interruptAt(page, ...CANCELLATION, true, () => settleBy(page, "cash"));
   await service.operate("PUT", `${week}/refunds/${refundedMeanwhile.booking}.0/payment`);
   await signIn(page, key);
-  await page.click("[name=finish]");
   await waitForText(page, "[data-step=done] .alarm", /Another till had already.*₩18,000/);
   await closeContexts(context);
 });

@@ -87,9 +87,16 @@ export const en = {
   dismiss: "Leave it unfinished",
   /** @param {string} reference */
   usedMeanwhile: (reference) => `${reference} was checked in before the exchange was finished`,
-  usedMeanwhileNote:
-    "It was not cancelled, so the guest has two bookings. Cancel the new one, and record its refund with the same method.",
-  onlyReverse: "Whatever that refund's amount, only reverse what the guest settled:",
+  usedMeanwhileNote: "It was not cancelled, so the guest has two bookings. Cancel the new one.",
+  onlyReverse: "Then reverse only what the guest settled:",
+  /** @param {string} reversal */
+  onlyDifference: (reversal) =>
+    `This booking comes from an unfinished exchange, so its price is not refunded. Only the difference is reversed: ${reversal}.`,
+  finishFirst: "This booking comes from an unfinished exchange. Finish that before you refund a seat.",
+  /** @param {string} reference @param {string} old */
+  reversalNote: (reference, old) =>
+    `The new booking ${reference} was cancelled before it replaced ${old}. The guest settled only the difference, so reverse only that, by the same method.`,
+  recordReversal: "Record the reversal",
 
   finishButton: "Finish the exchange…",
   partOfExchange: "Part of an exchange: do not pay out",

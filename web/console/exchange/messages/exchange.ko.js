@@ -65,9 +65,14 @@ export const ko = {
   keepReminder: "알림 유지",
   dismiss: "그대로 두기",
   usedMeanwhile: (reference) => `교환을 마치기 전에 ${reference} 예매로 입장했습니다`,
-  usedMeanwhileNote:
-    "기존 예매를 취소하지 않아 예매가 두 건입니다. 새 예매를 취소하고 같은 결제 수단으로 환불을 기록하세요.",
-  onlyReverse: "환불 금액과 관계없이 실제로 주고받은 금액만 되돌리세요:",
+  usedMeanwhileNote: "기존 예매를 취소하지 않아 예매가 두 건입니다. 새 예매를 취소하세요.",
+  onlyReverse: "그런 다음 실제로 주고받은 금액만 되돌리세요:",
+  onlyDifference: (reversal) =>
+    `끝나지 않은 교환의 새 예매이므로 전액을 환불하지 않습니다. 차액만 되돌립니다: ${reversal}.`,
+  finishFirst: "끝나지 않은 교환의 새 예매입니다. 좌석을 환불하기 전에 교환을 먼저 마치세요.",
+  reversalNote: (reference, old) =>
+    `새 예매(${reference})가 기존 예매(${old})를 대체하기 전에 취소되었습니다. 차액만 정산했으므로 같은 결제 수단으로 차액만 되돌리세요.`,
+  recordReversal: "차액 되돌림 기록",
 
   finishButton: "교환 마치기…",
   partOfExchange: "교환 중: 지급 금지",
