@@ -116,6 +116,8 @@ export class HoldSchedule {
   forgetIfFinal(hold, status) {
     const graceMs = (status.rules.late_payment_grace_s ?? Infinity) * 1_000;
     const isGraceOver = this.clock.now() - Date.parse(hold.expiresAt) > graceMs;
-    if (hold.state === "released" || !hold.wasPaying || isGraceOver) this.holds.forget(hold);
+    // A shop can take a payment that this device has not seen start.
+    const mayBePaid = hold.wasPaying || status.rules.payment === "merchant";
+    if (hold.state === "released" || !mayBePaid || isGraceOver) this.holds.forget(hold);
   }
 }

@@ -7,6 +7,7 @@ import { test } from "node:test";
 import {
   DESKTOP,
   closeContexts,
+  findShowing,
   joinAndEnter,
   newContext,
   oneFilmInTwoHalls,
@@ -142,11 +143,20 @@ test("a visitor who looks at another showing's stream learns of her payment from
   const id = await hold();
   await page.click("[data-does=turnOver]");
   await page.click("#showing");
-  await page.locator("#programme [name=showing]:not([aria-current=true])").last().click();
+  await (await findShowing(page, "late")).click();
   await waitUntil("the other showing is streamed", () => count(/\/updates\?.*showing=/) === 2);
   const before = count(QUEUE_TICKET);
   await spend(PAYING_S);
   assert.ok(count(QUEUE_TICKET) - before > 3);
+
+  await service.settle(opening, id);
+  await waitForTicket(page);
+});
+
+test("a late payment that the page has not seen start still leads to the ticket", async (t) => {
+  const { page, opening, hold } = await enter(t, { policy: { hold_for_s: 5, max_extensions: 0 } });
+  const id = await hold();
+  await waitForText(page, "body", /Your time to book .* is over/);
 
   await service.settle(opening, id);
   await waitForTicket(page);
