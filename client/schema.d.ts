@@ -2346,6 +2346,7 @@ export interface components {
         CheckInAnswer: {
             /**
              * Format: date-time
+             * @description When the guests entered.
              * @example 2026-03-02T09:41:00Z
              */
             at: string;
@@ -2354,7 +2355,10 @@ export interface components {
              * @description The check-in's id, which is needed to undo it.
              */
             check_in: string;
-            /** @example North */
+            /**
+             * @description The door's name.
+             * @example North
+             */
             door: string;
             /**
              * @description The seats that were checked in; empty for the whole booking.
