@@ -76,7 +76,7 @@ pub struct Tally {
     pub partitions: Option<u32>,
     /// All changes to API, signing and subject keys, each with the offset of its event.
     pub key_changes: Vec<(Offset, KeyChange)>,
-    /// The append time of the newest record.
+    /// When the newest valid record was first written.
     pub newest: Option<Timestamp>,
 }
 
@@ -124,7 +124,6 @@ impl Tally {
 
                 tip.end += 1;
                 tip.last = (index == count).then(|| record_fingerprint(stored));
-                self.newest = self.newest.max(Some(stored.appended_at));
 
                 // Check fenced (void) records too, because records from a different log also appear void.
                 let record = &stored.record;
@@ -145,9 +144,15 @@ impl Tally {
         Ok(())
     }
 
-    fn count_record(&mut self, StoredRecord { record, offset, .. }: &StoredRecord) {
+    fn count_record(&mut self, StoredRecord { record, offset, appended_at }: &StoredRecord) {
+        let event = record.event();
+
+        // A restore into Kafka appends every record again, so only the event still has the original time.
+        let written_at = event.as_ref().map_or(*appended_at, |event| event.at().min(*appended_at));
+        self.newest = self.newest.max(Some(written_at));
+
         let Some(opening) = &record.key else {
-            match record.event().as_deref() {
+            match event.as_deref() {
                 Ok(Event::WriterClaimed(takeover)) => self.partitions = Some(takeover.partitions),
                 Ok(Event::KeysChanged(event)) => {
                     self.key_changes.extend(event.changes.iter().map(|change| (*offset, change.clone())))
@@ -164,7 +169,7 @@ impl Tally {
             self.heads.entry(opening.clone()).or_insert(ChainHead { events, chain, has_subjects: false });
         (head.events, head.chain) = (head.events + 1, chain);
 
-        match record.event().as_deref() {
+        match event.as_deref() {
             Ok(Event::VisitorJoined(joined)) => head.has_subjects |= joined.subject.is_some(),
             Ok(Event::OpeningScheduled(scheduled)) => {
                 let undrawn = PendingDraw {

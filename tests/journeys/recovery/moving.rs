@@ -28,6 +28,11 @@ async fn copy_successfully(environment: &Environment, from: &str, to: &str) -> S
     output
 }
 
+fn time_of_newest_record(output: &str) -> &str {
+    let line = output.lines().find_map(|line| line.split_once("the newest record is from "));
+    line.unwrap_or_else(|| panic!("the copy printed no time: {output}")).1
+}
+
 fn setting(name: &str, value: impl ToString) -> (String, String) {
     (name.to_owned(), value.to_string())
 }
@@ -59,7 +64,12 @@ async fn an_opening_continues_after_migrating_from_serve_to_kafka() {
     let held = visitor.hold(&second, hold, &["S3"]).await;
     assert_eq!(held.status, 201, "{held:?}");
     one.stop().await;
-    copy_successfully(&deployment.environment, &data, "kafka").await;
+    let moved = copy_successfully(&deployment.environment, &data, "kafka").await;
+
+    // Operators reconcile payments from this time, so the move itself must not count as the newest record.
+    let backup = dir.path().join("backup.usher").display().to_string();
+    let backed_up = copy_successfully(&deployment.environment, "kafka", &backup).await;
+    assert_eq!(time_of_newest_record(&backed_up), time_of_newest_record(&moved));
 
     shop.accept();
     let roles =

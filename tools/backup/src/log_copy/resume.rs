@@ -18,7 +18,7 @@ pub(super) struct VerifiedPrefix {
     pub(super) end: Bookmark,
     /// Each partition's end offset and the hash of its last record, in the verified part of the file.
     pub(super) tips: BTreeMap<Partition, PartitionTip>,
-    /// The append time of the newest record.
+    /// When the newest valid record was first written.
     pub(super) newest: Option<Timestamp>,
 }
 

@@ -16,10 +16,7 @@ pub(super) fn print_copy_position(copier: &Copier, plan: &CopyPlan) {
     let ends = (0_u32..).zip(copier.ends()).filter(|(_, end)| *end > 0);
     let ends: Vec<String> = ends.map(|(partition, end)| format!("{partition}.{end}")).collect();
     let summary = copier.summary();
-    let newest = summary
-        .newest
-        .or(plan.expected.newest)
-        .map(|at| format!("; the newest record is from {}", at.to_rfc3339()));
+    let newest = plan.expected.newest.map(|at| format!("; the newest record is from {}", at.to_rfc3339()));
     terminal::print(&format!(
         "records copied and verified: {}{}\nlog position of the copy (partition.offset): {}\n",
         summary.records,
