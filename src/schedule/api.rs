@@ -58,6 +58,12 @@ struct ListedVenue {
     region: Option<String>,
 }
 
+#[derive(Deserialize)]
+pub(super) struct HallList {
+    pub(super) halls: Vec<StatedHall>,
+    pub(super) as_of: String,
+}
+
 pub(super) struct PublishedOpening {
     pub(super) content: OpeningContent,
     /// The number of bookings of each showing.
@@ -141,18 +147,24 @@ impl Api {
         }
     }
 
-    /// Returns an opening's showings, without their plans.
-    pub(super) async fn showings(&self, opening: &OpeningId) -> Result<OpeningContent, CommandError> {
+    /// Returns an opening's showings, without their plans. The list is public and cached, and working from an old one
+    /// would undo what staff have just changed. Their halls are not cached, so `after` is that list's `as_of`.
+    pub(super) async fn showings(
+        &self,
+        opening: &OpeningId,
+        after: Option<&str>,
+    ) -> Result<OpeningContent, CommandError> {
+        let query = after.map(|as_of| format!("?after={as_of}")).unwrap_or_default();
         let listing: Showings<ScheduledShowing> =
-            serde_json::from_value(self.read(opening, "/showings").await?)?;
+            serde_json::from_value(self.read(opening, &format!("/showings{query}")).await?)?;
         Ok(OpeningContent { showings: listing.showings, ..OpeningContent::default() })
     }
 
     /// Returns `None` if the server is older than 0.7.0.
-    pub(super) async fn halls(&self, opening: &OpeningId) -> Result<Option<Vec<StatedHall>>, CommandError> {
+    pub(super) async fn halls(&self, opening: &OpeningId) -> Result<Option<HallList>, CommandError> {
         match self.read(opening, "/halls").await {
             Err(CommandError::Refused(_, StatusCode::NOT_FOUND, _)) => Ok(None),
-            listing => Ok(Some(Vec::deserialize(&listing?["halls"])?)),
+            listing => Ok(Some(HallList::deserialize(listing?)?)),
         }
     }
 
@@ -171,8 +183,9 @@ impl Api {
     }
 
     pub(super) async fn opening(&self, opening: &OpeningId) -> Result<PublishedOpening, CommandError> {
-        let mut content = self.showings(opening).await?;
-        let stated = self.halls(opening).await?;
+        let halls = self.halls(opening).await?;
+        let mut content = self.showings(opening, halls.as_ref().map(|list| list.as_of.as_str())).await?;
+        let stated = halls.map(|list| list.halls);
 
         let mut plans = content.plans_in_use();
         plans.extend(stated.iter().flatten().map(|hall| hall.plan.clone()));

@@ -6,7 +6,7 @@ use usher_events::ids::OpeningId;
 use usher_import::internal::{BlockChoice, EarlierOpening, ScheduledHalls};
 
 use super::CommandError;
-use super::api::{Api, MAX_CONCURRENT_REQUESTS};
+use super::api::{Api, HallList, MAX_CONCURRENT_REQUESTS};
 
 /// Returns whether `id` matches `pattern`, in which `*` stands for any text.
 fn matches(pattern: &str, id: &str) -> bool {
@@ -43,7 +43,7 @@ async fn read_opening(
     scheduled: &ScheduledHalls,
     blocked_seats: Option<BlockChoice>,
 ) -> Result<Option<EarlierOpening>, CommandError> {
-    let mut stated = match api.halls(id).await {
+    let HallList { halls: mut stated, as_of } = match api.halls(id).await {
         Err(CommandError::Refused(_, StatusCode::FORBIDDEN, _)) => {
             return Err(CommandError::UncoveredOpening(id.clone()));
         }
@@ -54,7 +54,7 @@ async fn read_opening(
         return Ok(None);
     }
 
-    let mut content = api.showings(id).await?;
+    let mut content = api.showings(id, Some(&as_of)).await?;
     content.plans = api.plans(id, stated.iter().map(|hall| hall.plan.clone()).collect()).await?;
     Ok(Some(EarlierOpening { id: id.to_string(), content, stated, blocked_seats }))
 }

@@ -6,6 +6,7 @@ use usher_testing::OPERATOR_KEY;
 use super::prices::{imax, morning};
 use super::{Chain, NEXT_WEEK, Outcome, Row, assert_says, daily, documented, evening, film, table};
 use crate::support::machine;
+use crate::support::proxy::Proxy;
 
 const BANDS_ONLY: &str = "--prices prices.csv --bands-only";
 
@@ -35,6 +36,27 @@ impl Chain {
         }
         showings
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_rise_keeps_a_gala_that_a_cached_list_of_showings_does_not_have_yet() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_imax().await;
+    let [gala, ordinary] = [1, 2].map(film);
+    let cached = chain.api("jeju-w1").query("/showings", "").await.body;
+    let cache = Proxy::start(&format!(
+        "{{\nadmin off\n}}\n:8080 {{\n\
+         @cached expression `{{uri}} == '/v1/openings/jeju-w1/showings'`\n\
+         respond @cached `{cached}`\n\
+         reverse_proxy {}\n}}",
+        chain.0.usher.url()
+    ))
+    .await;
+
+    chain.reprice(&[gala], 40_000).await;
+    chain.with_table(15_000, &format!("URL={}; {}", cache.url(), documented_rise())).unwrap();
+
+    assert_eq!(chain.prices(&[gala, ordinary]).await, [40_000, 15_000]);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
