@@ -35,7 +35,7 @@ CROSS JOIN LATERAL (
     ) methods ON true
     WHERE opening = openings.opening ORDER BY opening
 ) days;
-COMMENT ON VIEW analytics.till_v2 IS 'The money taken and paid out on each business day, and how staff say that it was paid. The four methods add up to taken and paid_out. A day that is over never changes.';
+COMMENT ON VIEW analytics.till_v2 IS 'The money taken and paid out on each business day, including the box office, and how staff say that it was paid. The four methods add up to taken and paid_out. A day that is over never changes. It is not revenue, because it includes refunds that are still owed, and lacks payments that are still due.';
 
 CREATE OR REPLACE VIEW analytics.till_by_key_v2 AS
 SELECT openings.opening, openings.rehearsal, days.*, reached.partition || '.' || slowest.position AS as_of,
@@ -60,6 +60,9 @@ CROSS JOIN LATERAL (
     WHERE opening = openings.opening ORDER BY opening
 ) days;
 COMMENT ON VIEW analytics.till_by_key_v2 IS 'The part of till_v2 that each staff key took and paid out.';
+
+COMMENT ON VIEW analytics.till_v1 IS 'Superseded by till_v2, which has the same rows and adds the payment methods.';
+COMMENT ON VIEW analytics.till_by_key_v1 IS 'Superseded by till_by_key_v2, which has the same rows and adds the payment methods.';
 
 DO $$
 DECLARE described record;
