@@ -148,7 +148,7 @@ impl Api {
     }
 
     /// Returns an opening's showings, without their plans. The list is public and cached, and working from an old one
-    /// would undo what staff have just changed. Their halls are not cached, so `after` is that list's `as_of`.
+    /// would undo what staff have just changed. To get a current one, pass the `as_of` of the uncached [`HallList`].
     pub(super) async fn showings(
         &self,
         opening: &OpeningId,

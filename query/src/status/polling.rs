@@ -24,7 +24,8 @@ pub(super) fn poll_within_ms(enter_within_s: u32) -> u32 {
 /// Returns the polling interval before jitter: two seconds, plus one per 1,000 waiting visitors, which keeps a crowd
 /// below 1,000 polls a second. Visitors near the front also poll their own queue ticket, so they are not delayed.
 ///
-/// From 10,000 visitors the interval stays at 12 seconds, until one second per 10,000 is more. Such crowds need a CDN.
+/// Between 10,000 and 100,000 waiting visitors, the interval is at most 12 seconds. Above that, it grows by one second
+/// per 10,000 visitors. Such crowds need a CDN.
 pub(super) fn poll_after_ms(waiting: u32, enter_within_s: u32) -> u32 {
     let crowd_ms = waiting.min(10_000).max(waiting / 10);
     (2_000 + crowd_ms).min(poll_within_ms(enter_within_s) * 4 / 5)

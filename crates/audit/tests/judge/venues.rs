@@ -88,7 +88,7 @@ impl ChainSale {
         )
     }
 
-    /// Joins as `person`, and lets a second pass.
+    /// Joins as `person`, and then advances the clock by one second.
     fn join_as(&mut self, person: u8) -> Ticket {
         let (ticket, join) = self.join_command(person);
         self.sale.submit(Actor::Visitor(ticket), join);

@@ -207,7 +207,7 @@ impl<'a> SeatSearch<'a> {
         Some(SeatChoice { score, seats: to_u32_indexes(best.seats(count)).collect() })
     }
 
-    /// The best `count` seats in two rows.
+    /// Finds the best `count` free seats for a party that is split across two adjacent rows.
     pub(super) fn best_in_two_rows(&self, count: usize) -> Option<SeatChoice> {
         let longest = self.free_runs.iter().map(ExactSizeIterator::len).max().unwrap_or(0);
         let fits = |front: &usize| *front <= longest && count - front <= longest;
