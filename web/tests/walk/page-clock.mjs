@@ -5,7 +5,8 @@
  * @typedef {object} PageClock
  * @property {() => Promise<boolean>} idle Waits until no request or short timer is pending. False if that takes over
  *   a second, or the page unloads.
- * @property {(aheadMs: number) => void} advance Sets the clock so far ahead of the real one, and fires the due timers.
+ * @property {(aheadMs: number) => boolean} advance Sets the clock so far ahead of the real one, and fires the due
+ *   timers. False, without any effect, while a request is pending, because the jump would make it time out.
  * @property {(isHidden: boolean) => void} setHidden
  */
 
@@ -61,6 +62,10 @@ export function installPageClock(seed) {
   Response.prototype.json = function () {
     return track(json.call(this));
   };
+  const { digest } = SubtleCrypto.prototype;
+  SubtleCrypto.prototype.digest = function (algorithm, data) {
+    return track(digest.call(this, algorithm, data));
+  };
   Date.now = () => real.now() + aheadMs;
   Math.random = () => (randomState = (randomState * 48_271) % 2_147_483_647) / 2_147_483_647;
   Object.defineProperties(document, {
@@ -85,6 +90,8 @@ export function installPageClock(seed) {
       return !isUnloading;
     },
     advance(ms) {
+      if (pending.size > 0) return false;
+
       aheadMs = ms;
       localStorage.setItem("walk-ahead-ms", String(ms));
 
@@ -93,6 +100,7 @@ export function installPageClock(seed) {
         if (timer.everyMs) timer.dueAt = ms + timer.everyMs;
         setTimer(() => longTimers.has(id) && (timer.everyMs || longTimers.delete(id)) && timer.run());
       }
+      return true;
     },
     setHidden(hides) {
       isHidden = hides;

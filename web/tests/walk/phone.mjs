@@ -125,7 +125,10 @@ export class Phone {
   /** Moves the clock of every tab past its next polls. */
   async letPollsRun() {
     this.#aheadMs += POLL_ROUND_MS;
-    for (const tab of this.tabs) await callClock(tab, "advance", this.#aheadMs);
+    for (const tab of this.tabs) {
+      const advance = () => callClock(tab, "advance", this.#aheadMs).catch(unlessNavigated);
+      await waitUntil("the tab's clock has advanced", advance, 10);
+    }
   }
 
   read() {
