@@ -95,6 +95,11 @@ export class QueueController {
       onChange();
     };
     this.visit = new Visit(this.session, {
+      onRejoin: async (endedAs) => {
+        this.session.remember("last-visit", endedAs);
+        await this.session.beginAnew();
+        this.visit.place.forget();
+      },
       onStatus: (status) => {
         this.session.noteServerTime(status.server_time);
         announce(status);
@@ -169,11 +174,6 @@ export class QueueController {
    * @param {string} [claim] */
   join(claim) {
     this.#joining ??= this.run(async () => {
-      if (this.visit.place.isOver) {
-        this.session.remember("last-visit", this.ticket.state);
-        await this.session.beginAnew();
-        this.visit.place.forget();
-      }
       if (claim) this.session.useClaim(claim);
       await this.visit.join(this.onTrouble).catch((/** @type {Problem} */ problem) => {
         if (problem.kind === "already-served") this.servedRefusal = problem;

@@ -15,6 +15,9 @@ const RETRY_READS_FOR_MS = 12_000;
  * proxy's cache, and one in usher's. */
 const MAX_STATUS_AGE_MS = 6_000;
 
+/** Whether a queue ticket has ended. Joining with it again gives no place. */
+export const hasEnded = (ticket) => ["done", "left", "spent"].includes(ticket?.state);
+
 /** An answer that is no success: a problem document, or nobody answered. */
 export class Problem extends Error {
   constructor(status, document, retryAfterS) {
@@ -347,12 +350,14 @@ export class Session {
     return this.request("GET", `${this.place}${after ? `?after=${encodeURIComponent(after)}` : ""}`, { fresh: true });
   }
   /** Joins, with the claim if there is one. A claim is good for one answer,
-   * unless that was to try again later. */
+   * unless that was to try again later, or that the queue ticket has ended. */
   async join(onTrouble) {
     const body = this.hasClaim ? { claim: this.#claim } : {};
     this.remember("unused", false);
     try {
       const joined = await this.command("PUT", "", { mine: false, body, onTrouble });
+      if (hasEnded(joined)) return joined;
+
       if (body.claim) this.remember("signed-in", true);
       this.remember("person", { id: body.claim ? personOf(body.claim, this.opening) : null });
       this.forget("picked-at");

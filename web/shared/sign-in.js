@@ -14,7 +14,18 @@ import {
   setSignIns,
   takeFirstKey,
 } from "./member.js";
-import { Problem, Session, newSecret, payloadOf, personOf, store, stored, storedKeys, ticketOf } from "./session.js";
+import {
+  Problem,
+  Session,
+  hasEnded,
+  newSecret,
+  payloadOf,
+  personOf,
+  store,
+  stored,
+  storedKeys,
+  ticketOf,
+} from "./session.js";
 import { StoredList } from "./stored-list.js";
 
 /** @import { Identity, SignIns } from "./member.js" */
@@ -86,10 +97,10 @@ async function isMembers(from, secret, claim) {
   // A guest who signs in during their visit keeps it. Earlier releases did not store `unused`.
   if (isCurrent && from.recall("unused") === false && from.recall("place") && !from.wasSignedIn) {
     // If the view cannot tell, the visit is taken to be under way, so that a sign-in never costs a place.
-    const { state } = await from
+    const ticket = await from
       .request("GET", `${from.base}/tickets/${await ticketOf(secret)}`, { fresh: true })
-      .catch(() => ({}));
-    return !["done", "left", "spent"].includes(state);
+      .catch(() => null);
+    return !hasEnded(ticket);
   }
 
   const isSame = await isSamePerson(from, secret, claim);

@@ -4,9 +4,8 @@
 import { backDelayMs, estimateRank } from "./rank.js";
 import { ViewHealth } from "./view-health.js";
 import { isOlder, newest } from "../shared/as-of.js";
-import { Problem, longestPollIn, pause, pollIn } from "../shared/session.js";
+import { Problem, hasEnded, longestPollIn, pause, pollIn } from "../shared/session.js";
 
-const OVER = ["done", "left", "spent"];
 const QUEUED = ["waiting", "away"];
 const UNDRAWN = ["scheduled", "drawing"];
 const AGAIN_MS = 5_000;
@@ -72,7 +71,7 @@ export class Place {
   /** Whether more are ahead than shortly before: somebody came back whose place was kept. */
   get hasRisen() { return Date.now() - this.#roseAt < RISEN_MS; }
 
-  get isOver() { return OVER.includes(this.ticket?.state); }
+  get isOver() { return hasEnded(this.ticket); }
 
   /** Takes note of what a command's answer says of the ticket. */
   told(ticket) {

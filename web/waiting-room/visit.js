@@ -7,6 +7,7 @@ import { Heartbeat } from "./heartbeat.js";
 import { MissedTurns } from "./missed-turns.js";
 import { Place } from "./place.js";
 import { StatusCopy } from "./status-copy.js";
+import { hasEnded } from "../shared/session.js";
 
 /**
  * @typedef {import("../shared/session.js").Problem} Problem
@@ -19,6 +20,7 @@ import { StatusCopy } from "./status-copy.js";
  * @property {() => void} onHeartbeat The outcome of heartbeats has changed.
  * @property {() => void} onViewHealth The views have gone down or recovered.
  * @property {(problem: Problem | null) => void} onTrouble A read has failed, or null after a successful one.
+ * @property {(endedAs: string) => Promise<void>} onRejoin Must replace the secret, whose queue ticket has ended.
  */
 
 export class Visit {
@@ -94,13 +96,18 @@ export class Visit {
   }
 
   /**
+   * Takes a place, with a new queue ticket if the last one has ended.
    * @param {OnRetry} onRetry
    * @param {() => void} [onAccepted] Called before the new queue ticket is announced.
    */
   async join(onRetry, onAccepted) {
-    // A claim can take over an older place.
-    if (!this.session.hasClaim && !this.place.isLive) this.missedTurns.joinedAt = Date.now();
-    const joined = await this.session.join(onRetry);
+    // The response can be the first news of that end, if another tab has left or the queue ticket could not be read.
+    let joined = this.place.isOver ? this.place.ticket : await this.#sendJoin(onRetry);
+    if (hasEnded(joined)) {
+      await this.#listeners.onRejoin(joined.state);
+      joined = await this.#sendJoin(onRetry);
+    }
+
     onAccepted?.();
     this.place.told(joined);
     this.heartbeat.beat();
@@ -132,6 +139,13 @@ export class Visit {
     this.session.remember("awaited", { ...this.place.awaited, phase: "resumed", silentFrom: undefined, hasSeats });
     this.heartbeat.beat();
     this.#listeners.onTicket();
+  }
+
+  /** @param {OnRetry} onRetry */
+  #sendJoin(onRetry) {
+    // A claim can take over an older place.
+    if (!this.session.hasClaim && !this.place.isLive) this.missedTurns.joinedAt = Date.now();
+    return this.session.join(onRetry);
   }
 
   /** @param {any} status */

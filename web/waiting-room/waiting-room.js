@@ -53,7 +53,7 @@ const directEntry = new DirectEntry();
 const deadlineNotice = new DeadlineNotice();
 const attention = new Attention();
 const markChange = guardAgainstDoubleTaps();
-const visit = new Visit(session, { onStatus, onStoredStatus, onTicket, onHeartbeat: render, onViewHealth, onTrouble: trouble });
+const visit = new Visit(session, { onStatus, onStoredStatus, onTicket, onHeartbeat: render, onViewHealth, onTrouble: trouble, onRejoin: () => beginAnew() });
 const { place, heartbeat, feed } = visit;
 const refusal = new Refusal(session, () => doing(join));
 const removal = new Removal(session, render);
@@ -262,10 +262,7 @@ const acts = {
     if (needsRenewal()) return membership.requestClaim(tag, render, { holdsWish: hasSeenWish });
     membership.stopLeaving();
     holdsWishAtOnce = hasSeenWish;
-    return doing(async () => {
-      if (place.isOver) await beginAnew();
-      await joinByTap();
-    });
+    return doing(joinByTap);
   },
   defer: () => {
     refusal.defer();

@@ -28,6 +28,22 @@ test("a visitor goes from the lobby through the draw into the seat window, and l
   assert.deepEqual([phase, deadline], ["left", null]);
 });
 
+test("a member who left the queue gets a new place while their last queue ticket cannot be read", async (t) => {
+  const opening = await service.schedule({ opensInS: 3_000, policy: { join: "claim" } });
+  const before = openQueue(t, { baseUrl, opening });
+  await before.join({ claim: service.frontend.claim("ann") });
+  await before.leave();
+  const { ticket } = before.getSnapshot();
+  before.close();
+
+  interceptFetch(t, (request, send) => (/^GET .*\/tickets\//.test(request) ? Promise.reject(new TypeError()) : send()));
+  const reloaded = openQueue(t, { baseUrl, opening });
+  await reloaded.join({ claim: service.frontend.claim("ann") });
+
+  assert.equal(reloaded.getSnapshot().phase, "lobby");
+  assert.notEqual(reloaded.getSnapshot().ticket, ticket);
+});
+
 test("a waiting visitor sees how many are ahead, cannot enter early, and keeps the place after a reload", async (t) => {
   const opening = await service.schedule({ opensInS: 0, policy: { capacity: 1 } });
   await waitForState(service, opening, "", "open");
