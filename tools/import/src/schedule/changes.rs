@@ -132,7 +132,7 @@ impl<'a> Comparison<'a> {
         }
 
         let omitted = self.omitted(&rows, now);
-        self.warn_of_omitted_days(&rows, &omitted, now);
+        self.warn_of_omitted_days(&rows, &lines, &omitted, now);
         let (removed, kept): (Vec<_>, Vec<_>) = omitted
             .into_iter()
             .partition(|at| self.options.remove_omitted && self.is_removable(&self.programme.showings[*at]));

@@ -129,6 +129,7 @@ impl<'a> Preview<'a> {
                 "keeps its own prices, as the file names no band: {}",
                 self.price_list(showing)
             ));
+            details.push("to replace them: add a Band column, and leave this row's cell empty".to_owned());
         }
         details
     }

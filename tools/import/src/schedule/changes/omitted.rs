@@ -6,9 +6,9 @@ use usher_events::internal::business_day_at;
 use usher_events::time::Timestamp;
 
 use super::{Comparison, Placed};
-use crate::schedule::ScheduledShowing;
 use crate::schedule::answers::TablePurpose;
 use crate::schedule::warnings::Concern;
+use crate::schedule::{ScheduleLine, ScheduledShowing};
 
 impl Comparison<'_> {
     /// Returns the indexes of the omitted showings. The file covers a day in a hall if it has a showing there on that
@@ -36,18 +36,30 @@ impl Comparison<'_> {
 
     /// Warns about coming showings on days for which the file has no row in their hall, if their rows may have been
     /// deleted. They are never removed, because a file need not be the whole programme.
-    pub(super) fn warn_of_omitted_days(&mut self, rows: &[Placed<'_>], omitted: &[usize], now: Timestamp) {
+    pub(super) fn warn_of_omitted_days(
+        &mut self,
+        rows: &[Placed<'_>],
+        lines: &[ScheduleLine],
+        omitted: &[usize],
+        now: Timestamp,
+    ) {
         let Some(first) = rows.iter().min_by_key(|row| row.date) else { return };
         let last_day = rows.iter().map(|row| row.date).max().unwrap_or(first.date);
         let rooms = HashSet::<_>::from_iter(rows.iter().map(|row| &row.location.room));
         let omitted = HashSet::<_>::from_iter(omitted);
 
+        let purpose = self.answers.table_purpose();
         // Every hall in the file gets a new standard, so leaving out a whole hall is the way to keep its prices.
-        let may_omit_halls = self.answers.table_purpose() == Some(TablePurpose::NewStandard);
+        let may_omit_halls = purpose == Some(TablePurpose::NewStandard);
+        // A special event's file leaves out the ordinary programme, which has other prices.
+        let may_belong_to_file = |old: &ScheduledShowing| {
+            purpose != Some(TablePurpose::OneOff)
+                || lines.iter().any(|line| line.showing.prices == old.prices)
+        };
 
         let mut unlisted = HashMap::<_, Vec<_>>::new();
         for room in self.by_room.keys().filter(|room| !may_omit_halls || rooms.contains(room)) {
-            for (at, old) in self.unmatched_in(room) {
+            for (at, old) in self.unmatched_in(room).filter(|(_, old)| may_belong_to_file(old)) {
                 if !old.cancelled && old.starts_at > now && !omitted.contains(&at) && !self.is_kept(old) {
                     let day = business_day_at(old.starts_at, old.time_zone.as_deref().or(Some(&first.zone)));
                     unlisted.entry((room, day)).or_default().push(old);

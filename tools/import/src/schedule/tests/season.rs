@@ -88,3 +88,16 @@ fn a_file_may_leave_out_a_whole_hall_only_if_it_sets_a_new_standard() {
     assert_eq!(warnings(first_hall, json!({"new_standard": true})), []);
     assert_eq!(warnings("A,1,2027-03-02,19:00", json!({"new_standard": true})), [OmittedDay]);
 }
+
+#[test]
+fn a_special_event_may_leave_out_the_ordinary_programme_but_not_its_own_days() {
+    let mut opening = priced(&[(2, PLAN_PRICE), (3, 40_000), (4, 40_000), (5, PLAN_PRICE)]);
+    opening["halls"][0]["bands"][""] = won(40_000);
+    let omitted = |rows| {
+        let check = answered(rows, json!({"one_off_prices": true}), &opening);
+        Vec::from_iter(check.warnings.into_iter().flat_map(|warning| warning.showings))
+    };
+
+    assert_eq!(omitted("A,1,2027-03-03,19:00\nA,1,2027-03-04,19:10"), [""; 0]);
+    assert_eq!(omitted("A,1,2027-03-03,19:00"), ["day-4"]);
+}
