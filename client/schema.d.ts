@@ -3733,7 +3733,7 @@ export interface components {
         ListedRefund: components["schemas"]["Seated"] & {
             /**
              * Format: uuid
-             * @description Booking id, or the id of the failed booking request.
+             * @description The booking's id. If the payment booked no seats, the id that the shop chose for the booking.
              */
             booking: string;
             /**

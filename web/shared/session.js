@@ -16,7 +16,7 @@ const RETRY_READS_FOR_MS = 12_000;
 const MAX_STATUS_AGE_MS = 6_000;
 
 /** Whether a queue ticket has ended. Joining with it again gives no place. */
-export const hasEnded = (ticket) => ["done", "left", "spent"].includes(ticket?.state);
+export const isTicketOver = (ticket) => ["done", "left", "spent"].includes(ticket?.state);
 
 /** An answer that is no success: a problem document, or nobody answered. */
 export class Problem extends Error {
@@ -349,14 +349,14 @@ export class Session {
   ticketNow(after) {
     return this.request("GET", `${this.place}${after ? `?after=${encodeURIComponent(after)}` : ""}`, { fresh: true });
   }
-  /** Joins, with the claim if there is one. A claim is good for one answer,
-   * unless that was to try again later, or that the queue ticket has ended. */
+  /** Joins, with the claim if there is one. The claim is then dropped, unless the join is worth repeating: the
+   * visitor is inside on another device, or this queue ticket has ended and a new one is needed. */
   async join(onTrouble) {
     const body = this.hasClaim ? { claim: this.#claim } : {};
     this.remember("unused", false);
     try {
       const joined = await this.command("PUT", "", { mine: false, body, onTrouble });
-      if (hasEnded(joined)) return joined;
+      if (isTicketOver(joined)) return joined;
 
       if (body.claim) this.remember("signed-in", true);
       this.remember("person", { id: body.claim ? personOf(body.claim, this.opening) : null });

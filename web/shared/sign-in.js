@@ -17,7 +17,7 @@ import {
 import {
   Problem,
   Session,
-  hasEnded,
+  isTicketOver,
   newSecret,
   payloadOf,
   personOf,
@@ -100,7 +100,7 @@ async function isMembers(from, secret, claim) {
     const ticket = await from
       .request("GET", `${from.base}/tickets/${await ticketOf(secret)}`, { fresh: true })
       .catch(() => null);
-    return !hasEnded(ticket);
+    return !isTicketOver(ticket);
   }
 
   const isSame = await isSamePerson(from, secret, claim);

@@ -4,7 +4,7 @@
 import { backDelayMs, estimateRank } from "./rank.js";
 import { ViewHealth } from "./view-health.js";
 import { isOlder, newest } from "../shared/as-of.js";
-import { Problem, hasEnded, longestPollIn, pause, pollIn } from "../shared/session.js";
+import { Problem, isTicketOver, longestPollIn, pause, pollIn } from "../shared/session.js";
 
 const QUEUED = ["waiting", "away"];
 const UNDRAWN = ["scheduled", "drawing"];
@@ -71,7 +71,7 @@ export class Place {
   /** Whether more are ahead than shortly before: somebody came back whose place was kept. */
   get hasRisen() { return Date.now() - this.#roseAt < RISEN_MS; }
 
-  get isOver() { return hasEnded(this.ticket); }
+  get isOver() { return isTicketOver(this.ticket); }
 
   /** Takes note of what a command's answer says of the ticket. */
   told(ticket) {

@@ -7,7 +7,7 @@ import { Heartbeat } from "./heartbeat.js";
 import { MissedTurns } from "./missed-turns.js";
 import { Place } from "./place.js";
 import { StatusCopy } from "./status-copy.js";
-import { hasEnded } from "../shared/session.js";
+import { isTicketOver } from "../shared/session.js";
 
 /**
  * @typedef {import("../shared/session.js").Problem} Problem
@@ -101,9 +101,9 @@ export class Visit {
    * @param {() => void} [onAccepted] Called before the new queue ticket is announced.
    */
   async join(onRetry, onAccepted) {
-    // The response can be the first news of that end, if another tab has left or the queue ticket could not be read.
+    // The queue ticket may have ended unnoticed: another tab left the queue, or reading the queue ticket failed.
     let joined = this.place.isOver ? this.place.ticket : await this.#sendJoin(onRetry);
-    if (hasEnded(joined)) {
+    if (isTicketOver(joined)) {
       await this.#listeners.onRejoin(joined.state);
       joined = await this.#sendJoin(onRetry);
     }

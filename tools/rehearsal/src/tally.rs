@@ -115,7 +115,8 @@ pub(super) struct RunStats {
     latencies_by_kind: HashMap<RequestKind, LatencyHistogram>,
     /// Time that requests waited for a free connection in the load generator.
     pub(super) connection_waits: LatencyHistogram,
-    /// How late the load generator woke its visitors.
+    /// How long after their scheduled time the simulated visitors acted. Long delays mean that the load generator is
+    /// overloaded.
     pub(super) wake_delays: LatencyHistogram,
     pub(super) refusals: BTreeMap<(String, u16), u64>,
     pub(super) unanswered_by_cause: BTreeMap<&'static str, u64>,

@@ -6,7 +6,7 @@
  * @property {() => Promise<boolean>} idle Waits until no request or short timer is pending. False if that takes over
  *   a second, or the page unloads.
  * @property {(aheadMs: number) => boolean} advance Sets the clock so far ahead of the real one, and fires the due
- *   timers. False, without any effect, while a request is pending, because the jump would make it time out.
+ *   timers. While a request is pending, does nothing and returns false, because the jump would make it time out.
  * @property {(isHidden: boolean) => void} setHidden
  */
 

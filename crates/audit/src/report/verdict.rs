@@ -136,7 +136,7 @@ impl ReportPage<'_> {
         })
     }
 
-    /// Returns the id of a warning message if the organiser could have influenced the draw.
+    /// If the organiser could have influenced the draw, returns the translation key of the report's warning.
     pub(super) fn draw_warning(&self) -> Option<&'static str> {
         match (self.history.initial_schedule()?.beacon.as_ref(), self.lobby_closed_event()) {
             (_, Some(lobby)) if lobby.count == 0 => None,

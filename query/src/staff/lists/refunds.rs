@@ -69,7 +69,7 @@ pub(crate) struct ListedRefund {
     /// `showing-cancelled` if the refund is due because the showing was cancelled. Otherwise the same as `reason`.
     #[schema(example = "seats-taken")]
     cause: &'static str,
-    /// Booking id, or the id of the failed booking request.
+    /// The booking's id. If the payment booked no seats, the id that the shop chose for the booking.
     #[schema(value_type = uuid::Uuid)]
     booking: BookingId,
     /// Human-readable booking reference, if there was a booking.

@@ -68,7 +68,7 @@ struct VenueSalesDocument<'a> {
     as_of: AsOf,
 }
 
-/// Returns each venue's seats by its key.
+/// Adds up the seat counts of each venue's showings, except cancelled ones. The map's key is the normalised venue name.
 fn by_venue(showings: &[ShowingSales]) -> BTreeMap<String, VenueSales<'_>> {
     let mut venues = BTreeMap::new();
     for sales in showings.iter().filter(|sales| !sales.cancelled) {
