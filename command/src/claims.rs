@@ -16,8 +16,6 @@ use std::sync::Arc;
 use usher_events::ids::{Hash, OpeningId};
 use usher_events::time::Timestamp;
 
-#[allow(deprecated)]
-pub use crate::deprecated::Kept;
 pub use expiry::{destroy_expired_keys, run_key_expiry};
 pub use files::KeyFiles;
 pub use key_set::KeySetError;
@@ -26,7 +24,6 @@ pub use postgres::PostgresKeys;
 pub use subject_keys::{KeyStoreError, StoredKey, SubjectKey, SubjectKeyError, SubjectKeyStore};
 pub use verify::{ClaimError, IssuerConfig, Person};
 
-pub use crate::deprecated::claims::*;
 use subject_keys::SubjectKeys;
 use verify::{Issuers, VerifiedClaim};
 

@@ -49,8 +49,6 @@ use usher_http::receipt::ReceiptKeys;
 use utoipa::openapi::OpenApi;
 use utoipa_axum::router::OpenApiRouter;
 
-#[allow(deprecated)]
-pub use crate::deprecated::JoinRates;
 pub use beacon::{Round, submit_beacon_as};
 pub use forward::Forwarder;
 pub use opening_lookup::reject_unknown_opening;
@@ -63,7 +61,6 @@ use usher_opening::{Command, Opening, Refusal, Request};
 use usher_trace::Step;
 
 use crate::claims::Claims;
-pub use crate::deprecated::http::*;
 use crate::draw_keys::DrawKeys;
 use crate::writer::{CustomDecision, Overloaded, Owner, Priority, Reply, Writers};
 

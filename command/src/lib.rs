@@ -6,7 +6,6 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 pub mod claims;
-mod deprecated;
 pub mod draw_keys;
 pub mod http;
 pub mod presence;

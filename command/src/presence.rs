@@ -40,9 +40,6 @@ use usher_opening::{GateFlags, MAX_MEMBERS, Refusal};
 
 use crate::writer::PartitionState;
 
-#[allow(deprecated)]
-pub use crate::deprecated::Quiet;
-pub use crate::deprecated::presence::*;
 pub(crate) use change::push_changes;
 pub use change::{PresenceChange, PresenceChangeKind};
 use contact::{Arrival, Contact, Missing};

@@ -3,7 +3,6 @@
 //! Every three seconds the members of the League of Entropy publish a round: a BLS signature of the round
 //! number, made with a key that no single member holds. Nobody can predict a round, and anyone can verify it.
 
-pub use crate::deprecated::quicknet::*;
 use blst::BLST_ERROR;
 use blst::min_sig::{PublicKey, Signature};
 use sha2::{Digest as _, Sha256};

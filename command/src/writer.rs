@@ -36,9 +36,6 @@ pub(crate) mod internal {
     pub use super::threads::{set_group_contact, tick_presence_clock};
 }
 
-#[allow(deprecated)]
-pub use crate::deprecated::Place;
-pub use crate::deprecated::writer::*;
 pub use config::{LogLocation, WriterConfig, WriterRules};
 pub(crate) use custom_decision::CustomDecision;
 pub use keys::LoggedKeys;

@@ -1,6 +1,5 @@
 //! Accessors for the tickets, seats and refunds that an event affects.
 
-pub use crate::deprecated::about::*;
 use crate::event::{Event, TicketsRemoved, VisitsEnded};
 use crate::ids::{RefundId, SeatId, ShowingId, Ticket};
 use crate::states::SeatState;

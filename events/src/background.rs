@@ -2,7 +2,6 @@
 //!
 //! The work never yields its thread: on a busy core, each yield gives a whole time slice away.
 
-pub use crate::deprecated::background::*;
 use parking_lot::Mutex;
 
 /// Slices up to this length are sorted without buckets.

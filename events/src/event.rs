@@ -21,7 +21,6 @@ pub use crate::opening::*;
 pub use crate::tenure_records::*;
 pub use crate::waiting::*;
 
-pub use crate::deprecated::event::*;
 use crate::time::Timestamp;
 
 /// Serializes an event with its type and version as the first fields.

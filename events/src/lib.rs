@@ -11,7 +11,6 @@ pub mod about;
 mod booking;
 mod calendar;
 mod demand;
-mod deprecated;
 mod film;
 mod groups;
 mod keys;

@@ -20,8 +20,6 @@ use crate::prices::{Prices, TicketType};
 use crate::text;
 use crate::time::{Timestamp, rfc3339};
 
-#[allow(deprecated)]
-pub use crate::deprecated::Place;
 pub use areas::{Area, AreaText, Circle, Ellipse, Polygon};
 pub use check::PlanError;
 pub use front::Front;

@@ -1,6 +1,5 @@
 //! Validation and Unicode normalization of user-supplied text.
 
-pub use crate::deprecated::text::*;
 use unicode_normalization::{UnicodeNormalization, is_nfc};
 
 /// Returns an error message if `text` contains a control character other than a tab or line break. Databases

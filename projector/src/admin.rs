@@ -4,7 +4,6 @@ use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 use usher_log::{Log, Partition, ReadError};
 
-pub use crate::deprecated::admin::*;
 use crate::store::{Checkpoint, Halt, OperatorAction, Skip, Store, StoreError};
 
 /// The status of one projection of one partition.

@@ -24,7 +24,6 @@ pub use analyst::{AnalystError, AnalystWriteAccess, analysts_without_temp_file_l
 pub use outcomes::PostgresOutcomes;
 pub use seat_events::PostgresSeatEvents;
 
-pub use crate::deprecated::analytics::*;
 use changes::AnalyticsChanges;
 use rows::JoinWriteMode;
 

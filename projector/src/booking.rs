@@ -42,9 +42,6 @@ use crate::directory::DirectoryReader;
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Checkpoint, Deadline, Takeover, ViewError};
 
-pub use crate::deprecated::booking::*;
-#[allow(deprecated)]
-pub use crate::deprecated::{OPERATED_SHOWN, Operated};
 pub use change::{Change, HoldEdit};
 pub use description::SeatDescription;
 pub use filter::{BookingFilter, CheckInFilter, CommonFilter, HoldFilter, RefundFilter};

@@ -1,6 +1,5 @@
 //! Copies of records that no projection could apply.
 
-pub use crate::deprecated::dead_letter::*;
 use async_trait::async_trait;
 use tracing::error;
 use usher_log::Partition;

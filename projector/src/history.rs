@@ -21,9 +21,6 @@ use usher_log::record::Offset;
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, ViewError};
 
-#[allow(deprecated)]
-pub use crate::deprecated::Course;
-pub use crate::deprecated::history::*;
 pub(crate) use funnel::FunnelTracker;
 pub use funnel::{FunnelStage, OpeningFunnel};
 

@@ -18,7 +18,6 @@ pub mod dead_letter;
 pub mod deferral;
 #[cfg(feature = "servers")]
 mod demand;
-mod deprecated;
 mod directory;
 mod halt_state;
 pub mod history;
@@ -50,10 +49,6 @@ mod view_queries;
 #[cfg(feature = "servers")]
 mod view_rebuild;
 pub mod webhooks;
-
-#[allow(deprecated)]
-pub use crate::deprecated::lanes;
-pub use crate::deprecated::root::*;
 
 /// The default name of the analysts' database role.
 pub const ANALYST: &str = "usher_analyst";

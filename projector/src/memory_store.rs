@@ -32,7 +32,6 @@ pub(crate) use self::public_view::impl_memory_view;
 use self::snapshot::LastSnapshot;
 pub(crate) use self::snapshot::{SnapshotStore, SnapshotTrigger};
 use self::stored::OpeningSlot;
-pub use crate::deprecated::memory_store::*;
 use crate::halt_state::HaltState;
 use crate::queue::is_unclosed_after;
 use crate::store::{AsOf, Checkpoint, StoreError, ViewError};

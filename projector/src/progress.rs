@@ -22,10 +22,6 @@ use usher_log::{Log, Partition};
 
 #[cfg(feature = "servers")]
 pub use self::stored::StoredProgress;
-#[cfg(feature = "servers")]
-#[allow(deprecated)]
-pub use crate::deprecated::Kept;
-pub use crate::deprecated::progress::*;
 use crate::store::{Store, ViewError};
 
 /// How often a projector reads the log's end offsets.

@@ -34,7 +34,6 @@ use crate::validation::ValidatedBatch;
 
 pub use crate::admin::{ProjectionStatus, inspect, resume, skip};
 pub use crate::announcer::Announcer;
-pub use crate::deprecated::projection::*;
 
 /// How often a halted projection checks whether it was resumed, and an idle one whether its stored checkpoint
 /// has changed.

@@ -24,7 +24,6 @@ use usher_log::record::Offset;
 
 use crate::store::{AsOf, Checkpoint, Deadline, ViewError};
 
-pub use crate::deprecated::queue::*;
 pub use change::{QueueChange, StatusPatch, TicketChange};
 pub use draw_index::{DrawBlock, DrawList, TICKETS_PER_BLOCK};
 pub use halls::{HallChangeScope, HallChanges};

@@ -13,7 +13,6 @@ use usher_log::record::Offset;
 use usher_log::tenure::Cursor;
 use usher_log::{Log, Partition};
 
-pub use crate::deprecated::store::*;
 use crate::metadata::BatchMetadata;
 use crate::progress::EndOffsets;
 use crate::repair::Repair;

@@ -8,7 +8,6 @@ use usher_log::Partition;
 use usher_log::record::{DecodeError, Offset, Record, StoredRecord};
 use usher_log::tenure::Verdict;
 
-pub use crate::deprecated::validation::*;
 use crate::store::{Batch, Checkpoint, PositionedEvent, Takeover};
 
 /// Prefix of the actor header when an operator sent the command.

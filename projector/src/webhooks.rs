@@ -18,9 +18,6 @@ mod outbox;
 mod postgres;
 mod receiver;
 
-pub use crate::deprecated::webhooks::*;
-#[allow(deprecated)]
-pub use crate::deprecated::{Courier, Manner};
 pub use attributes::Attributes;
 pub use contents::{OutboxContents, UndeliveredMessage};
 pub use dispatcher::{Dispatcher, RetryPolicy};

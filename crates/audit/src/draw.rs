@@ -8,7 +8,6 @@ mod quicknet;
 mod tests;
 mod tree;
 
-pub use crate::deprecated::draw::*;
 pub use checks::{CheckResult, PublishedDraw, check_unchanged, run_checks};
 pub(crate) use log::{compute_drawn_order, matches_commitment, merkle_root_of, verify_beacon};
 pub use published::{Draw, Proof};

@@ -6,7 +6,6 @@ use serde::Serialize;
 use usher_events::plan::Money;
 use usher_events::time::Timestamp;
 
-pub use crate::deprecated::formatting::*;
 use crate::messages::say;
 
 /// The languages of reports and explanations.

@@ -2,7 +2,6 @@
 
 use std::sync::{Arc, OnceLock};
 
-pub use crate::deprecated::halls::*;
 use hashbrown::HashMap;
 use usher_events::event::{Event, HallChanged, HouseSeatsReleased, ShowingChanged};
 use usher_events::ids::{PlanName, SeatId, ShowingId};

@@ -36,7 +36,6 @@ use crate::draw;
 use crate::halls::Halls;
 use crate::validation::ValidRecord;
 
-pub use crate::deprecated::history::*;
 pub(crate) use actions::{Action, ActionKind, Effect, Terms};
 pub(crate) use concessions::{CancelledAfterCheckIn, Underpayment};
 pub(crate) use exceptions::{Buyer, RelaxedRule};

@@ -5,7 +5,6 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 mod deadlines;
-mod deprecated;
 pub mod draw;
 pub mod evidence;
 pub mod formatting;
@@ -21,10 +20,6 @@ pub mod tables;
 pub mod validation;
 pub mod what_if;
 pub mod why;
-
-pub use crate::deprecated::root::*;
-#[allow(deprecated)]
-pub use crate::deprecated::told;
 
 /// Items for the workspace's other crates. Any release may change them.
 #[doc(hidden)]

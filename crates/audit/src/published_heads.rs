@@ -3,7 +3,6 @@
 
 use std::collections::BTreeMap;
 
-pub use crate::deprecated::published_heads::*;
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{Hash, OpeningId};
 use usher_log::Partition;

@@ -4,8 +4,6 @@
 //! depend on other openings, because a log extract with one opening must give the same report as the whole
 //! log.
 
-pub use crate::deprecated::report::*;
-
 /// Formats a message from `messages/*/report.ftl` in the report's language.
 macro_rules! t {
     ($page:expr, $($message:tt)*) => { $crate::messages::say!($page.report.language, $($message)*) };

@@ -46,7 +46,6 @@ use duplicates::Performances;
 use overlaps::Timetable;
 use sale::SaleState;
 
-pub use crate::deprecated::rule_checker::*;
 pub use duplicates::{DoubleBooking, DuplicateShowings, ShowingRef};
 pub use rule::{DeadlineKind, Rule, ViolationKind};
 

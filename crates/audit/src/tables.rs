@@ -21,7 +21,6 @@ use serde_json::Value;
 use usher_events::rehearsal::is_rehearsal;
 use usher_events::time::Timestamp;
 
-pub use crate::deprecated::tables::*;
 use crate::history::History;
 use crate::validation::ValidRecord;
 

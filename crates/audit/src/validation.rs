@@ -14,7 +14,6 @@ use usher_log::Partition;
 use usher_log::record::{DecodeError, Offset, Record, StoredRecord};
 
 use self::prefetch::PreparedRecord;
-pub use crate::deprecated::validation::*;
 use crate::evidence::Evidence;
 use crate::published_heads::{ChainHead, PublishedHeads};
 use crate::rule_checker::{RecordedEvent, RuleChecker, ViolationKind};

@@ -10,7 +10,6 @@ mod simulation;
 
 use serde::Serialize;
 
-pub use crate::deprecated::what_if::*;
 use crate::history::{Booking, History};
 
 /// Policy values to try in a simulation. `None` keeps the value that the opening had.

@@ -20,10 +20,6 @@ use crate::halls::Hall;
 use crate::history::{EventTime, History, Hold, OpeningEvent};
 use crate::messages::say;
 
-pub use crate::deprecated::why::*;
-#[allow(deprecated)]
-pub use crate::deprecated::{Teller, Told};
-
 /// One sentence of an explanation, with the event and log position that support it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Statement {

@@ -3,7 +3,6 @@
 use std::fmt;
 use std::str::FromStr;
 
-pub use crate::deprecated::as_of::*;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use usher_log::Partition;
 use usher_log::record::Offset;

@@ -20,7 +20,6 @@ use subtle::ConstantTimeEq;
 use usher_events::ids::{Actor, Hash, OpeningId, Ticket};
 
 pub use self::roles::{KeyKind, Right, Scope};
-pub use crate::deprecated::auth::*;
 use crate::problem::{Problem, ProblemType};
 
 /// The minimum length of an API key, in characters.

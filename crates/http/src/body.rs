@@ -16,7 +16,6 @@ use serde::de::DeserializeOwned;
 use usher_events::ids::CommandId;
 use uuid::Uuid;
 
-pub use crate::deprecated::body::*;
 use crate::problem::{Problem, ProblemType};
 
 /// The body size limit for visitors and merchants, in bytes; more than any of their commands needs.

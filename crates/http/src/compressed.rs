@@ -8,7 +8,6 @@ pub(crate) mod streamed;
 use std::io::Write;
 use std::sync::OnceLock;
 
-pub use crate::deprecated::compressed::*;
 use axum::http::{HeaderMap, HeaderValue, header};
 use bytes::Bytes;
 use flate2::Compression;

@@ -1,6 +1,5 @@
 //! Entity tags, which avoid resending a response that the client already has.
 
-pub use crate::deprecated::etag::*;
 use axum::http::{HeaderMap, HeaderValue, header};
 use sha2::{Digest, Sha256};
 use usher_events::ids::Hash;

@@ -16,7 +16,6 @@ use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use crate::auth;
-pub use crate::deprecated::key_ring::*;
 use crate::problem::Problem;
 
 /// An error building a key ring.

@@ -11,7 +11,6 @@ pub mod auth;
 pub mod body;
 pub mod compressed;
 pub mod cors;
-mod deprecated;
 mod docs;
 pub mod door_code;
 pub mod etag;
@@ -38,8 +37,3 @@ pub mod internal {
     pub use crate::request_id::BatchRequestIds;
     pub use crate::request_log::{FailureThrottle, ForwardedTo, ProblemKind, RequestLog};
 }
-
-#[allow(deprecated)]
-pub use crate::deprecated::description;
-#[allow(deprecated)]
-pub use crate::deprecated::origins;

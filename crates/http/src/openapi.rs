@@ -10,7 +10,6 @@ use utoipa::openapi::path::{Operation, PathItem};
 use utoipa::openapi::security::{Http, HttpAuthScheme, SecurityRequirement, SecurityScheme};
 use utoipa::openapi::{Components, Content, OpenApi, Ref, RefOr, Response};
 
-pub use crate::deprecated::openapi::*;
 use crate::problem::Problem;
 use crate::problem::fields::RefusedSeat;
 

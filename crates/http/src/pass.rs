@@ -17,7 +17,6 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use uuid::Uuid;
 
-pub use crate::deprecated::pass::*;
 use crate::key_ring::{KeyRing, KeyRingError};
 use crate::problem::{Problem, ProblemType};
 

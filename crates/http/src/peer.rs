@@ -2,7 +2,6 @@
 
 use std::net::{IpAddr, SocketAddr};
 
-pub use crate::deprecated::peer::*;
 use axum::http::{HeaderMap, HeaderName, HeaderValue};
 use ipnet::IpNet;
 

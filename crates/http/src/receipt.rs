@@ -21,10 +21,6 @@ use crate::key_ring::{KeyRing, KeyRingError};
 use crate::pass::unix_seconds;
 use crate::problem::Problem;
 
-#[allow(deprecated)]
-pub use crate::deprecated::Place;
-pub use crate::deprecated::receipt::*;
-
 /// The `typ` in a receipt's JWT header.
 const JWT_TYPE: &str = "usher-receipt+jwt";
 /// The maximum size of a receipt, in bytes; real ones are a third of this.

@@ -14,9 +14,6 @@ use axum::Router;
 use tower::util::option_layer;
 
 use crate::cors::Cors;
-#[allow(deprecated)]
-pub use crate::deprecated::Room;
-pub use crate::deprecated::server::*;
 use crate::middleware::MiddlewareLayer;
 pub use crate::operations::{OperationsState, Readiness, operations};
 use crate::problem::{Problem, ProblemType};

@@ -30,7 +30,6 @@ pub use self::frames::{AUXILIARY_PARTITION, Appended, Frames, FramesError, Recor
 use self::storage::DirectFile;
 pub use self::storage::{BLOCK_BYTES, Storage};
 use super::{AppendError, AppendReport, Log, LogReader, Partition, ReadError, ReportSink};
-pub use crate::deprecated::embedded::*;
 use crate::record::{Offset, Record, StoredRecord};
 use crate::tenure::FencingToken;
 

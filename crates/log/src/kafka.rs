@@ -52,7 +52,6 @@ pub use self::owner_group::{JoinGroupError, Membership, OwnerGroup};
 pub use self::security::{Access, HAS_TLS, Login, Security, Tls, Token};
 pub use self::topic::{Setting, Severity, TopicInfo, TopicProblem};
 pub use self::work_group::{Assignment, WorkGroup};
-pub use crate::deprecated::kafka::*;
 
 /// The maximum size of a record including its key, headers and batch overhead. New topics get this
 /// `max.message.bytes` if the brokers allow it.

@@ -31,7 +31,6 @@
 mod clock_skew;
 pub mod continuity;
 pub mod copy;
-mod deprecated;
 pub mod embedded;
 #[cfg(feature = "kafka")]
 pub mod kafka;
@@ -57,7 +56,6 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 
-pub use crate::deprecated::root::*;
 use crate::record::{Offset, Record, StoredRecord};
 
 /// A zero-based partition number.

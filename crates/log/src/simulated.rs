@@ -14,7 +14,6 @@ use tokio::sync::watch;
 use usher_events::time::Timestamp;
 
 use super::{AppendError, AppendReport, Log, LogReader, Partition, ReadError, ReportSink};
-pub use crate::deprecated::simulated::*;
 use crate::record::{Offset, Record, StoredRecord};
 
 /// The index of a simulated process that shares the log.

@@ -12,7 +12,6 @@ use usher_events::ids::{CommandId, Hash, OpeningId};
 use usher_events::time::Timestamp;
 
 use crate::copy::{CopyError, Source};
-pub use crate::deprecated::tally::*;
 use crate::record::{self, Offset, StoredRecord};
 use crate::tenure::{Cursor, Verdict, tenure_id};
 use crate::{Partition, ReadError, wire};

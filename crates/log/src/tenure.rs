@@ -7,6 +7,5 @@
 mod reader;
 mod writer;
 
-pub use crate::deprecated::tenure::*;
 pub use reader::{Cursor, CursorRules, FencingToken, Verdict, tenure_id};
 pub use writer::{Progress, TenureState, WriterRules};

@@ -17,7 +17,6 @@ mod as_pairs;
 mod bookings;
 mod choosing;
 mod command;
-mod deprecated;
 mod draw;
 mod holds;
 mod indexes;
@@ -43,8 +42,6 @@ use usher_events::ids::{CommandId, Hash};
 use usher_events::policy::Policy;
 use usher_events::states::{HoldState, OpeningState};
 
-#[allow(deprecated)]
-pub use crate::deprecated::Misfit;
 pub use apply_error::ApplyError;
 pub use bookings::{Arrival, CheckIn};
 pub use choosing::{BestSeatsRequest, Relaxation, SeatRule};
@@ -59,7 +56,6 @@ pub use schedule::GateFlags;
 pub use showings::ShowingPatch;
 pub use timers::DueTimer;
 
-pub use crate::deprecated::root::*;
 use admission::{Admissions, Visits};
 use bookings::{Bookings, Cancellation};
 use command::AcceptedCommands;

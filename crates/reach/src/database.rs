@@ -21,7 +21,6 @@ use tokio::sync::Semaphore;
 use tokio::time::timeout;
 
 use self::pooled_connection::PooledConnection;
-pub use crate::deprecated::database::*;
 use crate::rotation::Rotating;
 use crate::trust;
 

@@ -9,7 +9,6 @@ pub mod aws;
 pub mod backoff;
 #[cfg(feature = "servers")]
 pub mod database;
-mod deprecated;
 pub mod fetch;
 pub mod rotation;
 pub mod token;
@@ -23,6 +22,3 @@ pub mod internal {
     #[cfg(feature = "servers")]
     pub use crate::database::reservation::SplitPool;
 }
-
-#[allow(deprecated)]
-pub use crate::deprecated::renewed;

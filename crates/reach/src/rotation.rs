@@ -5,7 +5,6 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-pub use crate::deprecated::rotation::*;
 use tokio::sync::{Notify, watch};
 
 /// How long a caller whose secret was rejected waits for a new one. A rotation changes the server's password

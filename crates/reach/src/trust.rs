@@ -5,7 +5,6 @@ use std::io;
 use std::path::Path;
 use std::sync::OnceLock;
 
-pub use crate::deprecated::trust::*;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use rustls::pki_types::CertificateDer;

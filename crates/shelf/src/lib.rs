@@ -5,7 +5,6 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
-mod deprecated;
 #[cfg(feature = "packed")]
 mod packed;
 pub mod snapshot;
@@ -16,9 +15,6 @@ use std::io;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-#[allow(deprecated)]
-pub use crate::deprecated::Place;
-pub use crate::deprecated::root::*;
 #[cfg(feature = "packed")]
 pub use packed::Packed;
 pub use spill_file::{Extent, SpillFile, SpillHandle};

@@ -4,7 +4,6 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 mod bounded_file;
-mod deprecated;
 pub mod terminal;
 pub mod text_file;
 

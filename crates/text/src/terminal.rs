@@ -1,6 +1,5 @@
 //! Prints the results and errors of command-line subcommands.
 
-pub use crate::deprecated::terminal::*;
 use std::io::{ErrorKind, Write};
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -1,6 +1,5 @@
 //! Reads text files in common encodings, and replaces files atomically.
 
-pub use crate::deprecated::text_file::*;
 use std::io::{self, Write};
 use std::os::unix::fs::{MetadataExt, fchown};
 use std::path::Path;

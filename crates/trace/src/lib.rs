@@ -9,7 +9,6 @@
 
 mod caller;
 mod collector;
-mod deprecated;
 mod log_context;
 mod sample;
 
@@ -30,10 +29,7 @@ use usher_events::ids::CommandId;
 
 pub use self::caller::Caller;
 pub use self::collector::CollectorError;
-#[allow(deprecated)]
-pub use self::deprecated::{Place, follows};
 use self::sample::Sample;
-pub use crate::deprecated::root::*;
 
 /// The timeout for flushing the last spans at shutdown.
 const FLUSH_TIMEOUT: Duration = Duration::from_secs(2);

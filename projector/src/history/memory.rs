@@ -11,7 +11,6 @@ use usher_log::{Log, Partition, ReadError};
 use super::{
     FunnelStage, HistoryDetails, HistoryEntry, HistoryReader, OpeningFunnel, for_each_ticket_detail,
 };
-pub use crate::deprecated::history_memory::*;
 use crate::page::{Page, Paging};
 use crate::queue::memory::MemoryQueues;
 use crate::store::{AsOf, ViewError};

@@ -47,7 +47,6 @@ use crate::store::{
     Batch, Checkpoint, Halt, OperatorAction, PositionedEvent, Skip, Store, StoreError, ViewError,
 };
 
-pub use crate::deprecated::queue_redis::*;
 use archive::Archive;
 use connection::Connection;
 pub use notices::{listen, publish};

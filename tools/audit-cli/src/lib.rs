@@ -8,7 +8,6 @@
 
 mod check;
 mod checkpoints;
-mod deprecated;
 pub mod events;
 mod evidence;
 mod extract;
@@ -29,7 +28,6 @@ mod witness_key;
 use std::path::Path;
 use std::process::ExitCode;
 
-pub use crate::deprecated::root::*;
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
 use usher_audit::formatting::{Language, TimeFormatter};

@@ -12,7 +12,6 @@ use usher_log::partition::partition_of;
 
 use super::reading::{self, LogReader};
 use super::{AuditError, LogOptions, OpeningOptions};
-pub use crate::deprecated::several::*;
 
 /// The openings to read, and the time zone of the output.
 #[derive(Debug, Args)]

@@ -22,7 +22,6 @@ use usher_log::record::{MAX_RECORD_BYTES, Offset};
 
 pub use self::reader::{Extract, ExtractSource, ReadError};
 pub use self::writer::{Chunk, ExtractWriter, WriteError};
-pub use crate::deprecated::extract::*;
 
 /// The first bytes of an extract. They differ from a log file's, so that no release mistakes an extract for a
 /// backup.

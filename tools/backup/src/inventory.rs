@@ -1,8 +1,6 @@
 //! Lists everything that usher stores. A backup contains the log and every entry of [`STATE_ITEMS`]; whatever
 //! else exists must be a cache, which `tests/journeys/recovery.rs` checks.
 
-pub use crate::deprecated::inventory::*;
-
 pub const LOG_FILE: &str = "log.usher";
 pub const DRAW_KEY_FILE: &str = "draw.key";
 pub const PASS_KEY_FILE: &str = "pass.key";

@@ -7,7 +7,6 @@
 
 #[cfg_attr(not(feature = "servers"), path = "no_cluster.rs")]
 mod cluster;
-mod deprecated;
 pub mod extract;
 pub mod inventory;
 pub mod log_copy;

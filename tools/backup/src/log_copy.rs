@@ -32,7 +32,6 @@ use self::side::CopyEndpoint;
 use self::state::BackupState;
 pub(crate) use self::state::StateStore;
 use self::verification::Verification;
-pub use crate::deprecated::log_copy::*;
 use crate::inventory::StateKind;
 use crate::logs::{Location, LogStorage, RecordReader};
 use crate::ownership;

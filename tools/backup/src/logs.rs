@@ -16,7 +16,6 @@ use usher_log::tally::Tally;
 use usher_runtime::{RoleError, other_error};
 
 use crate::cluster::Cluster;
-pub use crate::deprecated::logs::*;
 use crate::extract::{Extract, ExtractSource};
 
 /// The location of a log, as given on the command line.

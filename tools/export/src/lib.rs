@@ -6,7 +6,6 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 mod csv;
-mod deprecated;
 mod files;
 mod json_lines;
 #[cfg(feature = "parquet-xlsx")]

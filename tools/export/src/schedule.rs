@@ -20,7 +20,6 @@ use usher_http::as_of::AsOf;
 use super::Options;
 use super::files::file_name;
 use super::selection::Selection;
-pub use crate::deprecated::schedule::*;
 
 /// The file in the export directory that records the log position up to which each opening was exported.
 const POSITIONS_FILE: &str = "exported.json";

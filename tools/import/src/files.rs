@@ -13,7 +13,6 @@ use super::halls::{self, HallMapping, IgnoredParts};
 use super::misplaced;
 use super::prices::{self, AmountReading, PriceHints, PriceLine, TableMapping};
 use super::sheet;
-pub use crate::deprecated::files::*;
 
 /// Maximum number of errors reported. Nobody would fix more by hand.
 pub(super) const MAX_ERRORS: usize = 1_000;

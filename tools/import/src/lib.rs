@@ -8,7 +8,6 @@
 
 mod band_names;
 mod cause;
-mod deprecated;
 mod drawing;
 pub mod files;
 mod halls;

@@ -39,7 +39,6 @@ use super::cause::Cause;
 use super::files::{ImportError, ImportErrorKind, MappingCandidate, MappingField, listed};
 pub use super::halls::HallMapping;
 use super::sheet::{self, Sheet};
-pub use crate::deprecated::prices::*;
 
 /// Hints for parsing an ambiguous price table.
 #[derive(Debug, Default, clap::Args)]

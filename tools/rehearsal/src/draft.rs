@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-pub use crate::deprecated::draft::*;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 use usher_events::plan::Seating;

@@ -11,7 +11,6 @@ mod browser;
 mod connections;
 mod crowd;
 pub mod demo;
-mod deprecated;
 mod dial;
 pub mod draft;
 mod error;

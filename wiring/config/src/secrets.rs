@@ -14,7 +14,6 @@ use usher_reach::aws::Aws;
 
 pub use self::reference::{SecretReference, SecretReferenceError, SecretSource};
 pub use self::refresher::{Rotation, SecretRefresher};
-pub use crate::deprecated::secrets::*;
 
 /// The fetched content of each secret source.
 pub type SecretContents = BTreeMap<SecretSource, SecretString>;

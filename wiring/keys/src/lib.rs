@@ -5,7 +5,6 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
-mod deprecated;
 mod register;
 mod store;
 mod sync;
@@ -13,4 +12,3 @@ mod sync;
 pub use self::register::{KeyAuditEntry, KeyRegister};
 pub use self::store::{KeyRegisterError, KeyStore, LOCK_FILE, REGISTER_FILE};
 pub use self::sync::{LogWriterContext, Registrar};
-pub use crate::deprecated::root::*;

@@ -18,7 +18,6 @@ use usher_reach::rotation::Rotating;
 use usher_reach::trust;
 
 pub use self::brokers::kafka;
-pub use crate::deprecated::connect::*;
 use crate::{RoleError, other_error};
 
 /// Opens the log in the configured Kafka topic.

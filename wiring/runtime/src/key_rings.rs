@@ -12,7 +12,6 @@ use usher_http::pass::PassKeys;
 use usher_http::receipt::ReceiptKeys;
 
 use crate::RoleError;
-pub use crate::deprecated::key_rings::*;
 
 /// The id of the draw key that `serve` generates.
 pub const GENERATED_DRAW_KEY_ID: &str = "local";

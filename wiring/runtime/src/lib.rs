@@ -9,7 +9,6 @@
 mod clock;
 #[cfg_attr(not(feature = "servers"), path = "no_connect.rs")]
 pub mod connect;
-mod deprecated;
 mod description;
 pub mod key_rings;
 pub mod listener;
@@ -17,7 +16,6 @@ mod log_queue;
 pub mod metrics;
 pub mod open_files;
 pub mod shutdown;
-pub use crate::deprecated::root::*;
 
 /// Items for usher's other crates. Any release may change them.
 #[doc(hidden)]

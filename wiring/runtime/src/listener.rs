@@ -11,7 +11,6 @@ use usher_http::cors::Cors;
 use usher_http::server::{self, ApiGate, OperationsState, Readiness};
 use utoipa::openapi::OpenApi;
 
-pub use crate::deprecated::listener::*;
 use crate::shutdown::Shutdown;
 use crate::{RoleError, clock, description, open_files, other_error};
 

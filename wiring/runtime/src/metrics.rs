@@ -6,7 +6,6 @@ use metrics::{Unit, describe_counter, describe_gauge, describe_histogram};
 use metrics_exporter_prometheus::{Matcher, PrometheusBuilder, PrometheusHandle};
 
 use crate::RoleError;
-pub use crate::deprecated::metrics::*;
 use crate::log_queue::report_dropped_lines;
 
 /// The histogram buckets for request durations, in seconds.

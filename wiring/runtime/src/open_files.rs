@@ -1,6 +1,5 @@
 //! The process's open file limit, which bounds its connections.
 
-pub use crate::deprecated::open_files::*;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tracing::warn;
 use usher_config::Config;

@@ -10,7 +10,6 @@ use usher_events::time::Timestamp;
 use utoipa::openapi::OpenApi;
 
 use super::OPEN_ENUM_KEYWORD;
-pub use crate::deprecated::openapi_check::*;
 use crate::problem::TYPE_PREFIX;
 
 /// How a response differs from the OpenAPI document.

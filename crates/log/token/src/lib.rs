@@ -4,11 +4,9 @@
 //! API for setting one (<https://github.com/fede1024/rust-rdkafka/issues/757>). Delete this crate once it
 //! has, because this is usher's only unsafe code.
 
-mod deprecated;
 use std::ffi::{CString, NulError};
 use std::ptr;
 
-pub use crate::deprecated::root::*;
 use rdkafka::ClientContext;
 use rdkafka::bindings::rd_kafka_oauthbearer_set_token;
 use rdkafka::client::{Client, OAuthToken};

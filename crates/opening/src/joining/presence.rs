@@ -4,9 +4,6 @@ use usher_events::event::TicketState;
 use usher_events::ids::Ticket;
 
 use crate::Opening;
-#[allow(deprecated)]
-pub use crate::deprecated::Outlook;
-pub use crate::deprecated::presence::*;
 
 /// The number of heartbeat intervals that may pass before a visitor is marked away.
 pub const MAX_MISSED_HEARTBEATS: u32 = 3;
