@@ -36,9 +36,6 @@ use crate::halt_state::HaltState;
 use crate::queue::is_unclosed_after;
 use crate::store::{AsOf, Checkpoint, StoreError, ViewError};
 
-/// The tracing target. It differs from the module path because operators' log filters match on it.
-const LOG_TARGET: &str = "usher_projector::lanes";
-
 /// A view's state for one opening. Clones are cheap because they share large data.
 pub(crate) trait OpeningView:
     Debug + Clone + Serialize + DeserializeOwned + Send + Sync + 'static
@@ -359,7 +356,7 @@ impl<P: OpeningView> MemoryStore<P> {
     /// Empties a partition whose evicted data cannot be read from disk, so that the log is replayed.
     fn reset_partition(&self, partition: Partition, fault: &SpillError) -> Result<(), ViewError> {
         warn!(
-            target: LOG_TARGET, view = P::DISPLAY_NAME, partition, %fault,
+            view = P::DISPLAY_NAME, partition, %fault,
             "failed to reload an evicted opening; replaying the log"
         );
         let mut state = self.partition_state(partition)?.write();

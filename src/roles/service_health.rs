@@ -16,8 +16,6 @@ use usher_http::server::Readiness;
 
 use super::health::CHECK_INTERVAL;
 
-/// The tracing target. It differs from the module path because operators' log filters match on it.
-const LOG_TARGET: &str = "usher::roles::command::stalls";
 /// A shorter stall is an ordinary failover.
 const STALL_THRESHOLD: Duration = Duration::from_secs(15);
 
@@ -62,12 +60,12 @@ impl Reporter {
     fn set(&mut self, part: &'static str, problem: Option<String>, started: &str, ended: &str) {
         if let Some(why) = problem {
             if self.failing_parts.insert(part) {
-                warn!(target: LOG_TARGET, why, "{started}");
+                warn!(why, "{started}");
             }
             self.readiness.set_degraded(part, why);
         } else {
             if self.failing_parts.remove(part) {
-                info!(target: LOG_TARGET, "{ended}");
+                info!("{ended}");
             }
             self.readiness.set(part, Ok(()));
         }

@@ -19,9 +19,6 @@ use usher_runtime::{RoleError, open_files};
 
 use crate::beacons::BeaconFetcher;
 
-/// The tracing target. It differs from the module path because operators' log filters match on it.
-const LOG_TARGET: &str = "usher::roles::parts";
-
 /// Returns the URL that this instance advertises to others: `http.advertise`, or else its listen address.
 pub(crate) fn advertised_url(config: &Config, listening: SocketAddr) -> String {
     match config.http.advertise.trim() {
@@ -128,7 +125,6 @@ pub(crate) fn writer_config(config: &Config, address: String, draw_keys: Arc<Dra
     let snapshots = local_snapshots(config);
     let spill_file = snapshots.create_spill_file().inspect_err(|fault| {
         warn!(
-            target: LOG_TARGET,
             %fault, dir = %config.data.dir.join("snapshots").display(),
             "the directory is not writable; closed openings stay in memory"
         );

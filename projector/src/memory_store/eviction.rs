@@ -12,9 +12,6 @@ use super::{MemoryStore, OpeningView};
 use crate::booking::memory::MemoryBookings;
 use crate::queue::memory::MemoryQueues;
 
-/// The tracing target. It differs from the module path because operators' log filters match on it.
-const LOG_TARGET: &str = "usher_projector::lanes::rest";
-
 /// How often unused openings are evicted.
 const EVICTION_INTERVAL: Duration = Duration::from_secs(60);
 
@@ -72,7 +69,7 @@ pub async fn run_maintenance(
             Ok(()) => logged = false,
             Err(fault) if !logged => {
                 warn!(
-                    target: LOG_TARGET, directory = %directory.display(), %fault,
+                    directory = %directory.display(), %fault,
                     "cannot evict views to disk; keeping them in memory"
                 );
                 logged = true;
@@ -111,7 +108,7 @@ pub async fn take_final_snapshots(queues: &MemoryQueues, bookings: &MemoryBookin
     let (queues, bookings) = tokio::join!(queues.take_final_snapshots(), bookings.take_final_snapshots());
     if let Err(fault) = queues.and(bookings) {
         warn!(
-            target: LOG_TARGET, %fault,
+            %fault,
             "failed to write a snapshot; the next start will replay more of the log"
         );
     }

@@ -19,9 +19,6 @@ use super::{MemoryStore, OpeningView, PartitionState};
 use crate::halt_state::HaltState;
 use crate::store::{Checkpoint, StoreError};
 
-/// The tracing target. It differs from the module path because operators' log filters match on it.
-const LOG_TARGET: &str = "usher_projector::lanes::snapshot";
-
 /// Snapshot version. Increment it when the views' logic or serialised layout changes; snapshots of other
 /// versions are ignored.
 pub const VERSION: u32 = 12;
@@ -231,7 +228,7 @@ impl<P: OpeningView> MemoryStore<P> {
             Err(SpillError::File(fault)) if fault.kind() == ErrorKind::NotFound => return Ok(()),
             Err(fault) => {
                 info!(
-                    target: LOG_TARGET, partition, file = %file.display(), %fault,
+                    partition, file = %file.display(), %fault,
                     "ignoring a snapshot; replaying the log from the start"
                 );
                 return Ok(());
@@ -240,7 +237,7 @@ impl<P: OpeningView> MemoryStore<P> {
 
         let before = snapshots.fencing_token_before(partition, index.checkpoint.position).await;
         if before.map_err(unavailable_error)? != Some(index.last) {
-            warn!(target: LOG_TARGET, partition, file = %file.display(), "ignoring a snapshot from a different log");
+            warn!(partition, file = %file.display(), "ignoring a snapshot from a different log");
             return Ok(());
         }
 

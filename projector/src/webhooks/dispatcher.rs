@@ -25,9 +25,6 @@ use super::outbox::{DeliveryFailure, DeliveryQueue, Outbox, OutboxError, with_ou
 use super::receiver::Receiver;
 use crate::booking::SeatNames;
 
-/// The tracing target. It differs from the module path because operators' log filters match on it.
-const LOG_TARGET: &str = "usher_projector::webhooks::courier";
-
 /// How often the outbox is polled for messages to send.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// Maximum number of messages sent for one opening before other openings get a turn.
@@ -176,7 +173,7 @@ impl Dispatcher {
             if let Err(error) = &taken
                 && !is_outbox_down
             {
-                warn!(target: LOG_TARGET, receiver = name, %error, "cannot dispatch webhooks; retrying");
+                warn!(receiver = name, %error, "cannot dispatch webhooks; retrying");
             }
             is_outbox_down = taken.is_err();
 
@@ -202,7 +199,7 @@ impl Dispatcher {
             // A delivery that could not be recorded is repeated when the lease expires.
             Err(error) => {
                 warn!(
-                    target: LOG_TARGET, receiver = queue.receiver, opening = %queue.opening, %error,
+                    receiver = queue.receiver, opening = %queue.opening, %error,
                     "failed to store a webhook's state"
                 )
             }
@@ -264,7 +261,7 @@ impl Dispatcher {
             let id = &message.id;
             let fault = &fault.failure.fault;
             error!(
-                target: LOG_TARGET, receiver, opening = %queue.opening, id, fault,
+                receiver, opening = %queue.opening, id, fault,
                 "dead-lettered a webhook; an operator can redrive it"
             );
         }
@@ -320,7 +317,7 @@ impl Dispatcher {
             metrics::gauge!("usher_webhooks_gone", "receiver" => self.receiver().name.clone()).set(0.0);
         }
         if self.is_failing.swap(false, Ordering::Relaxed) {
-            info!(target: LOG_TARGET, receiver = self.receiver().name, "the webhook receiver has recovered");
+            info!(receiver = self.receiver().name, "the webhook receiver has recovered");
         }
     }
 
@@ -332,10 +329,7 @@ impl Dispatcher {
                 true => "delivery is suspended until usher restarts: remove the receiver, or change its url",
                 false => "rejected webhooks are dead-lettered: remove the receiver, or change its url",
             };
-            error!(
-                target: LOG_TARGET, receiver = queue.receiver, what_to_do,
-                "the webhook receiver responded with 410 Gone"
-            );
+            error!(receiver = queue.receiver, what_to_do, "the webhook receiver responded with 410 Gone");
         }
     }
 
@@ -345,7 +339,7 @@ impl Dispatcher {
             let id = &message.id;
             let fault = &fault.failure.fault;
             warn!(
-                target: LOG_TARGET, receiver, opening = %queue.opening, id, fault,
+                receiver, opening = %queue.opening, id, fault,
                 "webhook delivery failed; retrying"
             );
         }

@@ -32,9 +32,6 @@ use crate::roles::lost_records::{self, LossMonitor};
 use crate::roles::topic::{self, LogRisks};
 use crate::roles::{servers, service_health, versions};
 
-/// The tracing target. It differs from the module path because operators' log filters match on it.
-const LOG_TARGET: &str = "usher::roles::command::owning";
-
 /// How long to wait for other instances to take over this instance's partitions.
 const HANDOVER_TIMEOUT: Duration = Duration::from_secs(10);
 /// How far behind the log an instance may be to count as caught up. The limit is low because commands wait
@@ -108,7 +105,7 @@ impl OwnershipTask {
             return Ok(());
         }
 
-        info!(target: LOG_TARGET, "caught up with the log; joining the writers' consumer group");
+        info!("caught up with the log; joining the writers' consumer group");
         let group = OwnerGroup::join(kafka).map_err(|error| RoleError::Other(error.to_string()))?;
         let members = group.members();
         let format = Arc::clone(&self.event_format);
@@ -179,7 +176,7 @@ impl OwnershipTask {
 
             let owns = writers.owned_partitions();
             if owns != owned {
-                info!(target: LOG_TARGET, partitions = ?owns, "this instance now owns these partitions");
+                info!(partitions = ?owns, "this instance now owns these partitions");
                 owned = owns;
             }
             self.report_readiness(group, &mut all_had_owner);
@@ -257,10 +254,10 @@ impl OwnershipTask {
         tokio::select! {
             () = taken_over => {}
             Ok(_) = others.wait_for(|others| others.as_ref().is_some_and(|others| others.count == 0)) => {
-                info!(target: LOG_TARGET, "there is no other instance to own the partitions");
+                info!("there is no other instance to own the partitions");
             }
             () = tokio::time::sleep(HANDOVER_TIMEOUT) => {
-                warn!(target: LOG_TARGET, partitions = ?writers.owned_partitions(), "these partitions have no new owner yet");
+                warn!(partitions = ?writers.owned_partitions(), "these partitions have no new owner yet");
             }
         }
         // Drop the group's client on a blocking thread, because that may wait for a broker.

@@ -9,9 +9,6 @@ use std::path::Path;
 use rustix::fs::Mode;
 use tracing::{info, warn};
 
-/// The tracing target. It differs from the module path because operators' log filters match on it.
-const LOG_TARGET: &str = "usher::roles::serve::privacy";
-
 /// The permission bits for users who are neither the file's owner nor in its group.
 const WORLD_BITS: u32 = 0o007;
 const GROUP_AND_WORLD_BITS: u32 = 0o077;
@@ -51,9 +48,9 @@ fn restrict_path(path: &Path) -> io::Result<()> {
     let path_shown = path.display();
     match fs::set_permissions(path, Permissions::from_mode(mode & !GROUP_AND_WORLD_BITS)) {
         Ok(()) => {
-            info!(target: LOG_TARGET, path = %path_shown, "this path was world-readable; restricted it to usher's account")
+            info!(path = %path_shown, "this path was world-readable; restricted it to usher's account")
         }
-        Err(fault) => warn!(target: LOG_TARGET, path = %path_shown, %fault, "this path is world-readable"),
+        Err(fault) => warn!(path = %path_shown, %fault, "this path is world-readable"),
     }
     Ok(())
 }

@@ -20,9 +20,6 @@ use super::dial::{connect_tcp, start_tls, tls_config};
 use super::rank::lowest_rank;
 use super::request::{ApiRequest, NoResponse, RequestOutcome, ResponseData, choose_seats};
 
-/// This module's logging target. It differs from the module path because operators' log filters match on it.
-const LOG_TARGET: &str = "usher_rehearsal::lines";
-
 /// How long to wait for a response. usher's own web page uses the same timeout.
 pub(super) const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
@@ -149,7 +146,7 @@ impl ConnectionPool {
             };
             // The send cannot block: a connection handles one request at a time, and this one is idle.
             if self.connection_tasks[line].1.try_send(job).is_err() {
-                tracing::error!(target: LOG_TARGET, line, "a connection task has exited");
+                tracing::error!(line, "a connection task has exited");
             }
         }
     }

@@ -16,9 +16,6 @@ use super::rate::{RateLimit, RemainingQuota};
 use super::unlisted::UnlistedProxyTracker;
 use super::{RETRY_JITTER_S, address_key};
 
-/// The tracing target. It differs from the module path because operators' log filters match on it.
-const LOG_TARGET: &str = "usher_command::http::rates::shares";
-
 /// The hourly quota and burst of one address: enough for a school of 2,000 to join five times each within a
 /// minute. The limit is hourly because a lobby may be open for days: at this rate, one client needs more than
 /// a week to take two million places.
@@ -65,8 +62,10 @@ impl PerClientUsage {
                 let (rate, remaining) = self.take_for_visitor(address);
                 if remaining.retry_after.is_some() {
                     self.refusal_warning.call_once(|| {
-                        warn!(target: LOG_TARGET, "an address exceeded the join rate limit; if many people share it, set \
-                            `limits.joins_per_address_per_minute`");
+                        warn!(
+                            "an address exceeded the join rate limit; if many people share it, set \
+                            `limits.joins_per_address_per_minute`"
+                        );
                     });
                 }
                 Some((rate, remaining))
@@ -86,7 +85,7 @@ impl PerClientUsage {
                     && exceeds_single_address_quota(self.network_limit.take(&network_key(address)))
                 {
                     self.private_address_warning.call_once(|| {
-                        warn!(target: LOG_TARGET, %address, "many joins from a private address that has no rate limit; if it is a \
+                        warn!(%address, "many joins from a private address that has no rate limit; if it is a \
                             proxy, configure it to send `X-Forwarded-For`");
                     });
                 }

@@ -6,9 +6,6 @@ use parking_lot::Mutex;
 use tokio::sync::watch;
 use tracing::warn;
 
-/// The tracing target. It differs from the module path because operators' log filters match on it.
-const LOG_TARGET: &str = "usher_command::http::rates::unlisted";
-
 /// Tracks the first suspected unlisted proxy, and the joins refused at such addresses.
 #[derive(Debug, Default)]
 pub(super) struct UnlistedProxyTracker {
@@ -26,7 +23,7 @@ impl UnlistedProxyTracker {
             is_first
         });
         if is_first {
-            warn!(target: LOG_TARGET, %address, "many joins through a suspected proxy share one rate limit; if it is yours, add it to \
+            warn!(%address, "many joins through a suspected proxy share one rate limit; if it is yours, add it to \
                 `limits.trusted_proxies`");
         }
     }

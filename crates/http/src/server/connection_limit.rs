@@ -12,9 +12,6 @@ use tracing::{info, warn};
 
 use crate::operations::Readiness;
 
-/// The target of log messages. It differs from the module path because operators' log filters match on it.
-const LOG_TARGET: &str = "usher_http::server::room";
-
 /// The number of descriptors reserved for short-lived connections, each of which serves a single request,
 /// once all others are in use.
 const MAX_SHORT_LIVED_CONNECTIONS: u64 = 64;
@@ -93,7 +90,7 @@ impl OverloadState {
         if self.last_rejected_at.replace(Instant::now()).is_some() {
             return;
         }
-        warn!(target: LOG_TARGET, why, "connection limit reached; accepting only health checks and commands");
+        warn!(why, "connection limit reached; accepting only health checks and commands");
         // Stay ready, because existing connections and commands still work. An unready process would lose
         // them, and its clients would overload the next instance.
         self.readiness
@@ -117,7 +114,7 @@ impl OverloadState {
             .is_ok_and(|probe| connection_limit.allowance(&probe) == ConnectionAllowance::LongLived);
         if free {
             self.last_rejected_at = None;
-            info!(target: LOG_TARGET, "accepting connections again");
+            info!("accepting connections again");
             self.readiness.set(READINESS_COMPONENT, Ok(()));
         } else {
             self.last_rejected_at = Some(Instant::now());

@@ -13,9 +13,6 @@ use tracing::warn;
 
 use super::storage::{AlignedBuffer, BLOCK_BYTES};
 
-/// The tracing target. It differs from the module path because operators' log filters match on it.
-const LOG_TARGET: &str = "usher_log::embedded::room";
-
 /// The amount of space to keep preallocated ahead of the written data.
 const PREALLOCATED_BYTES: u64 = 4 * 1024 * 1024;
 /// The size of one preallocation write. It is small so that it does not delay appends.
@@ -124,7 +121,7 @@ impl SharedFileState {
             let position = self.file_end.load(Ordering::Acquire);
             if let Err(fault) = self.file.write_all_at(zeros.bytes(), position) {
                 warn!(
-                    target: LOG_TARGET, %fault,
+                    %fault,
                     "log file preallocation failed; appends will be slower, until space runs out"
                 );
                 return;

@@ -18,9 +18,6 @@ use super::broker_clocks::BrokerClocks;
 use super::reasons;
 use super::security::Security;
 
-/// The tracing target. It differs from the module path because operators' log filters match on it.
-const LOG_TARGET: &str = "usher_log::kafka::contact";
-
 /// The minimum interval between log lines of the same kind.
 const LOG_THROTTLE_INTERVAL: Duration = Duration::from_secs(60);
 /// The maximum number of client events handled in one call.
@@ -58,14 +55,14 @@ impl BrokerHealth {
         if self.0.is_unreachable.load(Ordering::Relaxed)
             && self.0.is_unreachable.swap(false, Ordering::Relaxed)
         {
-            info!(target: LOG_TARGET, "reconnected to Kafka");
+            info!("reconnected to Kafka");
         }
     }
 
     /// Records that no broker is reachable, and logs the start of an outage.
     fn mark_unreachable(&self, reason: &str) {
         if !self.0.is_unreachable.swap(true, Ordering::Relaxed) {
-            warn!(target: LOG_TARGET, reason, "Kafka cannot be reached; retrying");
+            warn!(reason, "Kafka cannot be reached; retrying");
         }
     }
 
@@ -87,7 +84,7 @@ impl BrokerHealth {
     /// Records and logs that a broker rejected the connection.
     fn record_refusal(&self, why: String) {
         if let Some(held_back) = self.throttle_log(&why) {
-            warn!(target: LOG_TARGET, held_back, "Kafka: {why}");
+            warn!(held_back, "Kafka: {why}");
         }
         *self.0.last_failure_cause.lock() = Some((Instant::now(), why));
     }
@@ -174,7 +171,7 @@ impl ClientContext for BrokerHealth {
             code => {
                 let kind = code.map_or_else(|| fault.to_string(), |code| format!("{code:?}"));
                 if let Some(held_back) = self.throttle_log(&kind) {
-                    warn!(target: LOG_TARGET, %fault, held_back, "Kafka: {reason}");
+                    warn!(%fault, held_back, "Kafka: {reason}");
                 }
             }
         }
@@ -218,7 +215,7 @@ pub(super) fn drop_in_background<T: Send + 'static>(client: T) {
         drop(counted);
     };
     if let Err(fault) = dropper.spawn(end) {
-        warn!(target: LOG_TARGET, %fault, "cannot start a thread to close a Kafka client; closed it synchronously");
+        warn!(%fault, "cannot start a thread to close a Kafka client; closed it synchronously");
     }
 }
 

@@ -26,9 +26,6 @@ use super::members::{self, Members};
 use super::{KafkaConfig, KafkaConfigError, LEADER_REFRESH_INTERVAL, SMALL_REQUEST_TIMEOUT};
 use crate::Partition;
 
-/// The tracing target. It differs from the module path because operators' log filters match on it.
-const LOG_TARGET: &str = "usher_log::kafka::suggest";
-
 /// How often the group's thread checks whether it should leave.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// How often the member list is refreshed, in addition to after each rebalance.
@@ -143,7 +140,7 @@ impl OwnerGroup {
                     match join(&config, &context) {
                         Ok(new) => health::drop_in_background(std::mem::replace(&mut consumer, new)),
                         Err(fault) => {
-                            warn!(target: LOG_TARGET, %fault, "cannot rejoin the consumer group with new certificates")
+                            warn!(%fault, "cannot rejoin the consumer group with new certificates")
                         }
                     }
                     certificates = renewed;
@@ -157,7 +154,8 @@ impl OwnerGroup {
                     left = consumer.subscribe(&[&config.topic]).is_err();
                 }
 
-                let every = if left { MEMBER_REFRESH_INTERVAL_AFTER_LEAVING } else { MEMBER_REFRESH_INTERVAL };
+                let every =
+                    if left { MEMBER_REFRESH_INTERVAL_AFTER_LEAVING } else { MEMBER_REFRESH_INTERVAL };
                 if refresh.as_ref().is_none_or(JoinHandle::is_finished)
                     && (moved.swap(false, Ordering::Relaxed) || refreshed_at.elapsed() >= every)
                 {
@@ -214,7 +212,7 @@ impl Drop for OwnerGroup {
         self.leave();
         self.should_stop.store(true, Ordering::Relaxed);
         if self.thread.take().is_some_and(|thread| thread.join().is_err()) {
-            error!(target: LOG_TARGET, "the consumer group thread panicked");
+            error!("the consumer group thread panicked");
         }
     }
 }
@@ -243,9 +241,7 @@ fn refresh_members(
         listener.is_coordinator_silent.store(is_silent, Ordering::Relaxed);
     };
     let spawned = std::thread::Builder::new().name("usher-members".to_owned()).spawn(refresh);
-    spawned
-        .inspect_err(|error| warn!(target: LOG_TARGET, %error, "cannot start a thread to list the writers"))
-        .ok()
+    spawned.inspect_err(|error| warn!(%error, "cannot start a thread to list the writers")).ok()
 }
 
 /// Asks the coordinator for an offset, because librdkafka does not time its session out during a rebalance.
@@ -266,7 +262,7 @@ fn publish_members(response: KafkaResult<Members>, members: &watch::Sender<Optio
             });
         }
         Err(fault) => {
-            debug!(target: LOG_TARGET, %fault, "the brokers do not report the members of the writers' consumer group")
+            debug!(%fault, "the brokers do not report the members of the writers' consumer group")
         }
     }
 }
@@ -334,7 +330,7 @@ impl ConsumerContext for GroupListener {
             self.on_revoked(consumer, moved, &partitions)
         };
         if let Err(fault) = settled {
-            warn!(target: LOG_TARGET, %fault, "cannot apply the consumer group's assignment; the group will assign again");
+            warn!(%fault, "cannot apply the consumer group's assignment; the group will assign again");
         }
     }
 }
@@ -383,7 +379,7 @@ impl GroupListener {
         }
         if out_of_contact {
             self.is_out_of_contact.store(true, Ordering::Relaxed);
-            warn!(target: LOG_TARGET, "lost contact with the writers' consumer group; keeping its last assignment");
+            warn!("lost contact with the writers' consumer group; keeping its last assignment");
         } else if !self.is_leaving.load(Ordering::Relaxed) {
             let left = self.suggest.borrow().difference(partitions).copied().collect();
             self.suggest(left);
@@ -397,7 +393,7 @@ impl GroupListener {
             if *last == suggestion {
                 return false;
             }
-            info!(target: LOG_TARGET, partitions = ?suggestion, "this instance's partition assignment changed");
+            info!(partitions = ?suggestion, "this instance's partition assignment changed");
             *last = suggestion;
             true
         });

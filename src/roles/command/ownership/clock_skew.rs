@@ -10,7 +10,6 @@ use usher_http::server::Readiness;
 use usher_log::internal::clock_skews;
 use usher_log::kafka::KafkaLog;
 
-use super::LOG_TARGET;
 use crate::roles::health::CHECK_INTERVAL;
 
 const READINESS_COMPONENT: &str = "clock-skew";
@@ -39,7 +38,7 @@ pub(super) async fn report(log: Arc<KafkaLog>, readiness: Readiness) -> Infallib
                 skew.as_secs_f64()
             );
             if throttle.admit((), WARNING_INTERVAL).is_some() {
-                warn!(target: LOG_TARGET, "{why}");
+                warn!("{why}");
             }
             readiness.set_degraded(READINESS_COMPONENT, why);
         } else {

@@ -14,7 +14,7 @@ use usher_log::kafka::{KafkaLog, OwnerGroup};
 use usher_runtime::RoleError;
 use usher_runtime::internal::accept_clock_correction;
 
-use super::{LOG_TARGET, clock_skew};
+use super::clock_skew;
 
 const READINESS_COMPONENT: &str = "group";
 
@@ -75,12 +75,12 @@ impl<'a> Participation<'a> {
         let trouble = self.give_way.decide(surroundings, Instant::now(), rand::random());
         match (std::mem::replace(&mut self.trouble, trouble), trouble) {
             (None, Some(why)) => {
-                warn!(target: LOG_TARGET, %why, "leaving the writers' consumer group, so that another instance serves");
+                warn!(%why, "leaving the writers' consumer group, so that another instance serves");
                 self.assigned.clear();
                 self.group.leave();
             }
             (Some(_), None) => {
-                info!(target: LOG_TARGET, "joining the writers' consumer group again");
+                info!("joining the writers' consumer group again");
                 rejoin(self.group);
             }
             _ => {}

@@ -13,9 +13,6 @@ use usher_reach::rotation::{RotationListener, RotationTrigger};
 use super::{SecretContents, SecretFetcher, contents_equal};
 use crate::Config;
 
-/// The target of log messages. It differs from the module path because operators' log filters match on it.
-const LOG_TARGET: &str = "usher_config::secrets::keeper";
-
 /// The interval between refetches after a server rejects a secret. Several are needed, because a rotation
 /// changes the server's password before the stored secret.
 const REFETCH_INTERVAL: Duration = Duration::from_secs(1);
@@ -65,7 +62,7 @@ impl Rotation {
         let subscriber = move |config: &Config| match build(config) {
             Ok(new) => apply(new),
             Err(error) => {
-                warn!(target: LOG_TARGET, %error, "cannot use a new secret; keeping the previous one")
+                warn!(%error, "cannot use a new secret; keeping the previous one")
             }
         };
         let mut subscribers = shared.subscribers.lock();
@@ -139,9 +136,9 @@ impl SecretRefresher {
 
         match (&fault, std::mem::replace(is_failing, fault.is_some())) {
             (Some(why), false) => {
-                warn!(target: LOG_TARGET, why, "failed to refresh a secret; keeping the cached value")
+                warn!(why, "failed to refresh a secret; keeping the cached value")
             }
-            (None, true) => info!(target: LOG_TARGET, "secret refresh has recovered"),
+            (None, true) => info!("secret refresh has recovered"),
             _ => {}
         }
 
@@ -152,14 +149,14 @@ impl SecretRefresher {
 
         match Config::with_secrets(&self.layers, &self.contents) {
             Ok(config) => {
-                info!(target: LOG_TARGET, "rotated secrets");
+                info!("rotated secrets");
                 let mut subscribers = shared.subscribers.lock();
                 subscribers.callbacks.iter().for_each(|subscriber| subscriber(&config));
                 subscribers.latest_config = Some(config);
                 true
             }
             Err(error) => {
-                warn!(target: LOG_TARGET, %error, "cannot use the new secrets; keeping the previous ones");
+                warn!(%error, "cannot use the new secrets; keeping the previous ones");
                 false
             }
         }
