@@ -12,7 +12,7 @@ use tracing_subscriber::fmt::MakeWriter;
 use tracing_subscriber::util::SubscriberInitExt;
 use usher_config::{Trace, TraceFormat};
 use usher_runtime::RoleError;
-use usher_runtime::internal::log_writer;
+use usher_runtime::log_queue::log_writer;
 
 use self::context_format::WithContext;
 

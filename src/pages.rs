@@ -25,8 +25,8 @@ use bytes::Bytes;
 use maud::html;
 use sha2::{Digest, Sha256};
 use usher_config::Pages;
+use usher_http::compressed::static_body::StaticBody;
 use usher_http::etag;
-use usher_http::internal::StaticBody;
 use usher_http::problem::Problem;
 
 use self::embedded::{EmbeddedFile, HTML_CONTENT_TYPE, JS_CONTENT_TYPE};

@@ -19,15 +19,16 @@ use serde_json::{Map, Value};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
-use usher_halls::internal::name_key;
-use usher_import::internal::{
-    BlockChoice, EarlierOpening, ImportContext, PlannedImport, TemplateError, check_time_zone,
-};
+use usher_halls::name_key;
+use usher_import::schedule::blocks::BlockChoice;
+use usher_import::schedule::next_opening::EarlierOpening;
+use usher_import::schedule::opening::{ImportContext, PlannedImport};
+use usher_import::schedule::template::limits::{TemplateError, check_time_zone};
 use usher_import::schedule::{
     ImportFiles, ImportTarget, OpeningContent, ScheduleAnswers, ScheduleError, TemplateLanguage,
 };
 use usher_reach::fetch::FetchError;
-use usher_text::internal::{MAX_FILE_BYTES, read_bounded};
+use usher_text::bounded_file::{MAX_FILE_BYTES, read_bounded};
 use usher_text::terminal::{fail, print};
 use usher_text::text_file;
 

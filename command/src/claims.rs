@@ -63,6 +63,11 @@ impl Claims {
         Ok(Self { issuers, subject_keys: Some(SubjectKeys::new(store)), gives_member_tickets: false })
     }
 
+    /// Sets whether a claim also gives its member's tickets (`claims.member_tickets`).
+    pub fn set_member_tickets(&mut self, is_enabled: bool) {
+        self.gives_member_tickets = is_enabled;
+    }
+
     /// Whether any issuer is configured. A policy may require entry claims only if one is.
     pub fn has_issuers(&self) -> bool {
         !self.issuers.is_empty()

@@ -13,15 +13,3 @@ pub mod quicknet;
 #[cfg(test)]
 mod test_opening;
 pub mod writer;
-
-/// Items that only usher's own crates need. Unsupported: any release may change them.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::http::forward::unreachable_for;
-    pub use crate::writer::internal::*;
-
-    /// Sets whether a claim also gives its member's tickets (`claims.member_tickets`).
-    pub fn set_member_tickets(claims: &mut crate::claims::Claims, is_enabled: bool) {
-        claims.gives_member_tickets = is_enabled;
-    }
-}

@@ -28,24 +28,20 @@ mod start;
 mod state;
 mod threads;
 
-/// The writer's part of [`crate::internal`].
-pub(crate) mod internal {
-    pub use super::give_way::{GiveWay, Surroundings, Trouble};
-    pub use super::partition::{ClockCheck, PartitionHealth, Signal};
-    pub use super::stalls::{PartitionReport, partition_health, partition_reports};
-    pub use super::threads::{set_group_contact, tick_presence_clock};
-}
-
 pub use config::{LogLocation, WriterConfig, WriterRules};
 pub(crate) use custom_decision::CustomDecision;
+pub use give_way::{GiveWay, Surroundings, Trouble};
 pub use keys::LoggedKeys;
 pub use mailbox::{Overloaded, Owner, Reply, Writers};
+pub use partition::{ClockCheck, PartitionHealth, Signal};
 pub use partition::{HashPurpose, HashRequest, Output, Partition, SubmittedCommand};
 pub(crate) use priority::{ByPriority, Priority};
 #[cfg(feature = "servers")]
 pub use snapshots::shared::{SharedSnapshotError, SharedSnapshots};
 pub use snapshots::{SnapshotLoadGuard, Snapshots};
 pub use stalls::StallMonitor;
+pub use stalls::{PartitionReport, partition_health, partition_reports};
 pub use start::{StartError, check_partition_count};
 pub use state::{ArchivedOpening, DecodedRecord, FoldError, OpeningWithChainHead, PartitionState, Takeover};
 pub use threads::WriterThreads;
+pub use threads::{set_group_contact, tick_presence_clock};

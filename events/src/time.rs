@@ -1,6 +1,6 @@
 //! Timestamps as the log stores them: whole milliseconds since the Unix epoch, UTC.
 
-pub(crate) mod steady;
+pub mod steady;
 
 use std::fmt;
 use std::ops::{Add, Sub};

@@ -7,14 +7,14 @@ mod description;
 mod filter;
 mod hall;
 pub mod memory;
-pub(crate) mod names;
-pub(crate) mod payments;
+pub mod names;
+pub mod payments;
 #[cfg(feature = "servers")]
 pub mod postgres;
 mod record;
 mod refund;
 mod rows;
-pub(crate) mod scoped_lists;
+pub mod scoped_lists;
 mod seat_history;
 mod staff_actions;
 
@@ -23,17 +23,19 @@ use std::ops::RangeInclusive;
 
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
+use usher_events::calendar::BusinessDay;
+use usher_events::demand::WaitingFans;
 use usher_events::event::RefundReason;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId, Ticket,
 };
-use usher_events::internal::{BusinessDay, TillLine, WaitingFans};
 use usher_events::plan::{Plan, Showing};
 use usher_events::prices::Fares;
 use usher_events::reference::BookingReference;
 use usher_events::states::{HoldState, SeatState};
+use usher_events::till::TillLine;
 use usher_events::time::Timestamp;
-use usher_halls::internal::HallHistory;
+use usher_halls::HallHistory;
 use usher_log::Partition;
 use usher_log::record::Offset;
 

@@ -1,7 +1,7 @@
 //! Stores projections' checkpoints, halts and operator actions in Postgres.
 
 mod migrations;
-pub(crate) mod rebuild;
+pub mod rebuild;
 
 use std::time::Duration;
 
@@ -11,8 +11,8 @@ use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_log::record::Offset;
 use usher_log::tenure::Cursor;
+use usher_reach::database::pooled_connection::PooledConnection;
 use usher_reach::database::{Database, timeout_error};
-use usher_reach::internal::PooledConnection;
 
 pub use self::migrations::{MIGRATIONS, migrate};
 pub(crate) use self::rebuild::is_in_partition;

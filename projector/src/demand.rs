@@ -8,8 +8,8 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use sqlx::{PgConnection, Row};
+use usher_events::demand::{DemandRecord, VenueKey, WaitingFans};
 use usher_events::ids::OpeningId;
-use usher_events::internal::{DemandRecord, VenueKey, WaitingFans};
 use usher_log::Partition;
 use usher_reach::database::Database;
 

@@ -4,7 +4,7 @@
 //! In Postgres it is a projection of its own. In memory it is a part of the booking view.
 
 #[cfg(feature = "servers")]
-pub(crate) mod postgres;
+pub mod postgres;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -12,16 +12,17 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
+use usher_events::calendar::BusinessDay;
 use usher_events::event::{Event, HallChanged, ShowingAdded, ShowingChanged};
 use usher_events::ids::{BookingId, OpeningId, PaymentReference, PlanName, ShowingId};
-use usher_events::internal::{BusinessDay, KeyTillLine};
 use usher_events::ledger::Cause;
 use usher_events::plan::Showing;
 use usher_events::reference::BookingReference;
 use usher_events::rehearsal::is_rehearsal;
+use usher_events::till::KeyTillLine;
 use usher_events::time::Timestamp;
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
-use usher_halls::internal::name_key;
+use usher_halls::name_key;
 use usher_log::Partition;
 use usher_log::record::Offset;
 

@@ -17,8 +17,8 @@ pub mod checkpoints;
 pub mod dead_letter;
 pub mod deferral;
 #[cfg(feature = "servers")]
-mod demand;
-mod directory;
+pub mod demand;
+pub mod directory;
 mod halt_state;
 pub mod history;
 #[cfg(feature = "servers")]
@@ -28,7 +28,7 @@ pub mod lineage;
 #[cfg(feature = "servers")]
 pub mod lost_records;
 pub mod memory_store;
-mod metadata;
+pub mod metadata;
 pub mod page;
 #[cfg(feature = "servers")]
 mod pool;
@@ -41,37 +41,14 @@ pub mod store;
 #[cfg(feature = "servers")]
 mod tables;
 #[cfg(feature = "servers")]
-mod till;
+pub mod till;
 mod traced;
 pub mod validation;
 #[cfg(feature = "servers")]
 mod view_queries;
 #[cfg(feature = "servers")]
-mod view_rebuild;
+pub mod view_rebuild;
 pub mod webhooks;
 
 /// The default name of the analysts' database role.
 pub const ANALYST: &str = "usher_analyst";
-
-/// Items for the workspace's other crates. Any release may change them.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::booking::names::with_plan_of_booking;
-    pub use crate::booking::payments::{refund_payment_place, sale_payment};
-    pub use crate::booking::scoped_lists::{BookingOrder, ListedShowings, ScopedListReader};
-    #[cfg(feature = "servers")]
-    pub use crate::checkpoints::rebuild::read_generations;
-    #[cfg(feature = "servers")]
-    pub use crate::demand::PostgresDemand;
-    #[cfg(feature = "servers")]
-    pub use crate::directory::postgres::PostgresDirectory;
-    pub use crate::directory::{
-        BookingSearch, DirectoryEntries, DirectoryEntry, DirectoryProgress, DirectoryReader, NamedVenue,
-        OpeningSelection, SlotFilter, TimetableSlot,
-    };
-    pub use crate::metadata::BatchMetadata;
-    #[cfg(feature = "servers")]
-    pub use crate::till::PostgresTill;
-    #[cfg(feature = "servers")]
-    pub use crate::view_rebuild::{RebuildError, RebuildProgress, ViewRebuild};
-}

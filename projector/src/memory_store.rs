@@ -23,7 +23,7 @@ use usher_events::ids::{Hash, OpeningId};
 use usher_log::Partition;
 use usher_log::record::Offset;
 use usher_shelf::{SpillError, SpillFile, SpillHandle};
-use usher_trace::internal::spawn_blocking_in_context;
+use usher_trace::spawn_blocking_in_context;
 
 pub use self::eviction::{run_maintenance, take_final_snapshots};
 pub use self::snapshot::VERSION;

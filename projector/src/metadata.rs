@@ -1,6 +1,6 @@
 //! Passes event metadata to the views. [`PositionedEvent`] is exhaustive, so it cannot get a field for it.
 
-use usher_events::internal::DemandRecord;
+use usher_events::demand::DemandRecord;
 use usher_events::metadata::Metadata;
 use usher_log::record::StoredRecord;
 

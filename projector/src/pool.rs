@@ -10,8 +10,8 @@ use sqlx::pool::PoolConnectionMetadata;
 use sqlx::postgres::{PgConnectOptions, PgConnection, PgPool, PgPoolOptions};
 use sqlx::{Connection, Error, Row};
 use tokio::time::{Instant, sleep, timeout};
+use usher_reach::database::pooled_connection::PooledConnection;
 use usher_reach::database::{Database, connect_options, timeout_error, with_response_timeout};
-use usher_reach::internal::PooledConnection;
 use usher_reach::rotation::Rotating;
 
 /// Timeout for the check before a connection is used. It is short so that a caller can discard several dead

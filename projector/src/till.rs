@@ -12,12 +12,13 @@ use std::time::Duration;
 use async_trait::async_trait;
 use sqlx::postgres::PgRow;
 use sqlx::{PgConnection, Row};
+use usher_events::calendar::BusinessDay;
 use usher_events::event::Event;
 use usher_events::ids::{OpeningId, PlanName};
-use usher_events::internal::{BusinessDay, Till, TillLine};
 use usher_events::ledger::Entry;
 use usher_events::metadata::PaymentMethod;
 use usher_events::plan::Plan;
+use usher_events::till::{Till, TillLine};
 use usher_log::Partition;
 use usher_reach::database::Database;
 

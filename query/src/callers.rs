@@ -7,9 +7,9 @@ use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use serde::Deserialize;
 use usher_events::ids::{OpeningId, ShowingId, Ticket};
+use usher_http::auth::venues::{VenueAccess, authorize_at_venues};
 use usher_http::auth::{Caller, KeyConfig, Keys, Right, Scope};
 use usher_http::body::Path;
-use usher_http::internal::{VenueAccess, authorize_at_venues};
 use usher_http::problem::Problem;
 
 use crate::state::{QueryState, view_unavailable};

@@ -13,12 +13,12 @@ use serde::Deserialize;
 use tokio::time::{Instant, sleep};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
-use usher_halls::internal::name_key;
+use usher_halls::name_key;
 use usher_http::as_of::AsOf;
 use usher_http::problem::{Problem, ProblemType};
 use usher_log::Partition;
 use usher_log::record::Offset;
-use usher_projector::internal::{DirectoryEntries, DirectoryProgress, DirectoryReader, OpeningSelection};
+use usher_projector::directory::{DirectoryEntries, DirectoryProgress, DirectoryReader, OpeningSelection};
 use utoipa_axum::router::OpenApiRouter;
 
 use crate::state::{QueryState, view_unavailable};

@@ -18,19 +18,13 @@ mod state;
 mod status;
 mod timetable;
 mod updates;
-mod views;
+pub mod views;
 
 use axum::Router;
 use axum::middleware::from_fn_with_state;
 use utoipa_axum::router::OpenApiRouter;
 
 pub use state::{QueryConfig, QueryState, Readers};
-
-/// Items for the workspace's other crates. Any release may change them.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::views::rebuilds::watch_rebuilds_together;
-}
 
 /// Returns the query routes and their OpenAPI document.
 pub fn router(state: QueryState) -> (Router, utoipa::openapi::OpenApi) {

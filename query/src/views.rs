@@ -5,4 +5,4 @@ pub(crate) mod breaker;
 pub(crate) mod cache;
 pub(crate) mod positions;
 pub(crate) mod rebuild_guard;
-pub(crate) mod rebuilds;
+pub mod rebuilds;

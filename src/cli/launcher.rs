@@ -10,7 +10,7 @@ use tokio::runtime::Runtime;
 use usher_config::Config;
 use usher_config::internal::ExtraSettings;
 use usher_runtime::RoleError;
-use usher_runtime::internal::{finish_logging, start_log_queue};
+use usher_runtime::log_queue::{finish_logging, start_log_queue};
 use usher_runtime::shutdown::Shutdown;
 
 use super::exit::{ExitCodes, log_failure};

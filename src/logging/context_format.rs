@@ -8,7 +8,7 @@ use tracing_subscriber::fmt::format::Writer;
 use tracing_subscriber::fmt::{FmtContext, FormatEvent, FormatFields};
 use tracing_subscriber::registry::LookupSpan;
 use usher_config::TraceFormat;
-use usher_trace::internal::{LogContext, LogValue};
+use usher_trace::{LogContext, LogValue};
 
 /// Target prefixes of what the whole process shares. Whichever task notices a change there logs it, so that task's
 /// context would mislead.

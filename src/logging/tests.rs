@@ -14,10 +14,10 @@ use tower::ServiceExt;
 use tracing::dispatcher::{DefaultGuard, set_default};
 use tracing::warn;
 use usher_http::cors::Cors;
-use usher_http::internal::BatchRequestIds;
 use usher_http::problem::{Problem, ProblemType};
+use usher_http::request_id::BatchRequestIds;
 use usher_http::server::{ApiGate, with_middleware};
-use usher_trace::internal::{LogContext, spawn_blocking_in_context, spawn_in_context};
+use usher_trace::{LogContext, spawn_blocking_in_context, spawn_in_context};
 
 use super::*;
 

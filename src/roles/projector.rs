@@ -22,14 +22,16 @@ use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSe
 use usher_projector::booking::SeatNames;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::dead_letter::{DeadLetter, DeadLetters};
+use usher_projector::demand::PostgresDemand;
+use usher_projector::directory::postgres::PostgresDirectory;
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::internal::{PostgresDemand, PostgresDirectory, PostgresTill};
 use usher_projector::lost_records::ProtectedTopic;
 use usher_projector::projection::{self, Announcer, Projections};
 use usher_projector::queue::redis;
 use usher_projector::store::{Store, StoreError};
+use usher_projector::till::PostgresTill;
 use usher_reach::database::Database;
-use usher_reach::internal::SplitPool;
+use usher_reach::database::reservation::SplitPool;
 use usher_runtime::listener::ServerLayers;
 use usher_runtime::shutdown::Shutdown;
 use usher_runtime::{RoleError, connect, key_rings, listener, metrics};

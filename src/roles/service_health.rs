@@ -9,8 +9,9 @@ use std::time::Duration;
 
 use tracing::{info, warn};
 use usher_command::http::Forwarder;
-use usher_command::internal::{PartitionReport, partition_reports, unreachable_for};
+use usher_command::http::forward::unreachable_for;
 use usher_command::writer::{Owner, StallMonitor, Writers};
+use usher_command::writer::{PartitionReport, partition_reports};
 use usher_events::time::Timestamp;
 use usher_http::server::Readiness;
 

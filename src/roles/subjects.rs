@@ -5,14 +5,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use tokio_util::sync::CancellationToken;
-use usher_audit_cli::internal::has_closed;
+use usher_audit_cli::opening_state::has_closed;
 use usher_command::claims::{Claims, KeyFiles, SubjectKeyStore};
 use usher_command::writer::Writers;
 use usher_config::Config;
 use usher_config::internal::ExtraSettings;
 use usher_events::ids::OpeningId;
 use usher_runtime::{RoleError, other_error};
-use usher_text::internal::{MAX_FILE_BYTES, read_bounded};
+use usher_text::bounded_file::{MAX_FILE_BYTES, read_bounded};
 use usher_text::terminal;
 
 use super::key_location::KeyLocation;
@@ -39,7 +39,7 @@ pub(crate) async fn claim_verifier(
     }
     let claims = Claims::start(config.claims.issuers.clone(), Arc::clone(store)).await;
     let mut claims = claims.map_err(|error| RoleError::Setting(format!("claims.issuers: {error}")))?;
-    usher_command::internal::set_member_tickets(&mut claims, extra.member_tickets);
+    claims.set_member_tickets(extra.member_tickets);
     Ok(Arc::new(claims))
 }
 

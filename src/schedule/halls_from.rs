@@ -3,7 +3,9 @@
 use axum::http::StatusCode;
 use futures::{StreamExt, TryStreamExt, stream};
 use usher_events::ids::OpeningId;
-use usher_import::internal::{BlockChoice, EarlierOpening, ScheduledHalls};
+use usher_import::schedule::blocks::BlockChoice;
+use usher_import::schedule::next_opening::EarlierOpening;
+use usher_import::schedule::prepared_halls::ScheduledHalls;
 
 use super::CommandError;
 use super::api::{Api, HallList, MAX_CONCURRENT_REQUESTS};

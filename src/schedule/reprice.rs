@@ -6,7 +6,7 @@ use clap::Args;
 use secrecy::SecretString;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
-use usher_import::internal::{PlannedRepricing, Repricing, RepricingOptions};
+use usher_import::schedule::repricing::{PlannedRepricing, Repricing, RepricingOptions};
 
 use super::api::{Api, PublishedOpening};
 use super::{CommandError, warning_lines};

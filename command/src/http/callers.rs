@@ -8,9 +8,9 @@ use axum::http::request::Parts;
 use serde::Deserialize;
 use usher_events::ids::{Actor, MAX_REASON_CHARS, OpeningId, Ticket};
 use usher_events::time::Timestamp;
+use usher_http::auth::venues::authorize_at_venues;
 use usher_http::auth::{self, Caller, Right, Scope};
 use usher_http::body::{Path, Query};
-use usher_http::internal::authorize_at_venues;
 use usher_http::pass;
 use usher_http::problem::Problem;
 

@@ -26,9 +26,9 @@ use serde::Deserialize;
 use usher_events::ids::OpeningId;
 use usher_http::auth::{Caller, Keys};
 use usher_http::body;
-use usher_http::internal::{ForwardedTo, ProblemKind};
 use usher_http::peer::Peer;
 use usher_http::problem::{Problem, ProblemType, TYPE_PREFIX};
+use usher_http::request_log::{ForwardedTo, ProblemKind};
 
 pub(super) use batch::{VisitorCommand, routes};
 pub(super) use batcher::MAX_BATCH_ITEMS;

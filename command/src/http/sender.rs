@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use axum::response::Response;
 use usher_events::ids::{Actor, CommandId, OpeningId};
 use usher_events::metadata::Metadata;
-use usher_http::internal::VenueAccess;
+use usher_http::auth::venues::VenueAccess;
 use usher_http::problem::Problem;
 use usher_opening::internal::affected_showings;
 use usher_opening::{Command, Decision, Opening, Refusal, Request};

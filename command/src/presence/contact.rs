@@ -13,7 +13,7 @@ use tracing::{info, warn};
 use usher_log::Partition as PartitionId;
 
 use super::{PartitionPresence, Presence};
-use crate::writer::internal::Signal;
+use crate::writer::Signal;
 
 /// An outage needs this many visitors whose heartbeat became due during the silence.
 const MIN_MISSING_VISITORS: usize = 10;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use hashbrown::HashTable;
 use usher_events::event::TicketState;
-use usher_events::internal::TICKET_STATES_BY_CODE;
+use usher_events::state_codes::TICKET_STATES_BY_CODE;
 
 /// The number of one-second ticks over which every ticket's heartbeat deadline is checked once.
 const SWEEP_PERIOD_TICKS: u32 = 4;

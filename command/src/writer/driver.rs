@@ -8,8 +8,8 @@ use tokio::sync::OwnedSemaphorePermit;
 use tracing::error;
 use usher_events::background::run_exclusively;
 use usher_events::event::KeysChanged;
-use usher_events::internal::SteadyClock;
 use usher_events::time::Timestamp;
+use usher_events::time::steady::SteadyClock;
 use usher_log::record::Offset;
 use usher_log::{Log, Partition as PartitionId, ReportSink};
 

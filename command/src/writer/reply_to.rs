@@ -2,7 +2,7 @@
 
 use tokio::sync::{OwnedSemaphorePermit, oneshot};
 use usher_events::ids::CommandId;
-use usher_trace::internal::LogContext;
+use usher_trace::LogContext;
 use usher_trace::{Stage, Step};
 
 use super::Reply;

@@ -58,7 +58,7 @@ impl ClaimsFixture {
         let issuer = IssuerConfig { issuer: "shop".to_owned(), audience: String::new(), jwks };
         let store: Arc<dyn SubjectKeyStore> = Arc::new(KeyFiles::new(dir.path().join("subjects")));
         let mut claims = Claims::start(vec![issuer], Arc::clone(&store)).await.unwrap();
-        usher_command::internal::set_member_tickets(&mut claims, member_tickets);
+        claims.set_member_tickets(member_tickets);
         Self { instance: Instance::with_claims(claims, set).await, subject_key_store: store, _dir: dir }
     }
 

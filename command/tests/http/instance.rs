@@ -11,7 +11,7 @@ use tower::ServiceExt;
 use usher_command::claims::Claims;
 use usher_command::draw_keys::DrawKeys;
 use usher_command::http::{CommandState, Forwarder, JoinRateLimits, router};
-use usher_command::internal::tick_presence_clock;
+use usher_command::writer::tick_presence_clock;
 use usher_command::writer::{WriterConfig, WriterThreads, Writers};
 use usher_http::auth::{KeyConfig, KeyKind, Keys};
 use usher_http::cors::Cors;

@@ -3,8 +3,8 @@
 mod deployment;
 
 use serde_json::json;
-use usher_command::internal::Signal;
 use usher_command::writer::Owner;
+use usher_command::writer::Signal;
 use usher_events::event::Event;
 use usher_events::time::Timestamp;
 use usher_opening::Command;

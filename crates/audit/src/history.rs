@@ -24,10 +24,11 @@ use usher_events::event::{
     DrawHeld, Event, OpeningScheduled, PolicyChanged, RefusalsCounted, TicketState, VisitorJoined,
 };
 use usher_events::ids::{ActorHeader, Hash, OpeningId, Ticket};
-use usher_events::internal::{KeyTill, Till, showings_in};
 use usher_events::ledger::{self, Cause};
 use usher_events::policy::Policy;
+use usher_events::till::{KeyTill, Till};
 use usher_events::time::Timestamp;
+use usher_events::venues::showings_in;
 use usher_events::{sale_events, setup_events, writer_events};
 use usher_log::Partition;
 use usher_log::record::Offset;

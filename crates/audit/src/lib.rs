@@ -20,15 +20,3 @@ pub mod tables;
 pub mod validation;
 pub mod what_if;
 pub mod why;
-
-/// Items for the workspace's other crates. Any release may change them.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::rule_checker::overlaps::{OverlappingShowings, overlapping_showings};
-    use crate::validation::LogValidator;
-
-    /// Records how far the checkpoints reach. Receipts can reach further, but no witness cosigns them.
-    pub fn set_checkpointed_records(validator: &mut LogValidator, records: u64) {
-        validator.checkpointed_records = Some(records);
-    }
-}

@@ -39,10 +39,10 @@ use serde::Serialize;
 use sha2::{Digest as _, Sha256};
 use usher_events::event::{Event, LobbyClosed};
 use usher_events::ids::ActorHeader;
-use usher_events::internal::Till;
 use usher_events::plan::Showing;
+use usher_events::till::Till;
 use usher_events::time::Timestamp;
-use usher_halls::internal::place_name;
+use usher_halls::place_name;
 
 use self::action_totals::{ActionTotals, KeyTotals};
 use self::benefits::Findings;

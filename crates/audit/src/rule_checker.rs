@@ -16,7 +16,7 @@ mod inputs;
 mod joins;
 mod list;
 mod lobby;
-pub(crate) mod overlaps;
+pub mod overlaps;
 mod payments;
 mod requeue;
 mod returns;

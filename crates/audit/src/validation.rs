@@ -215,13 +215,18 @@ pub struct LogValidator {
     last_takeovers: HashMap<Partition, (Offset, Timestamp)>,
     evidence_positions: HashMap<OpeningId, Offset>,
     /// How many of `evidence.records` the checkpoints cover, if that is known.
-    pub(crate) checkpointed_records: Option<u64>,
+    checkpointed_records: Option<u64>,
     /// Number of records read, including those that fencing rejects.
     pub records: u64,
     pub void: u64,
 }
 
 impl LogValidator {
+    /// Records how far the checkpoints reach. Receipts can reach further, but no witness cosigns them.
+    pub fn set_checkpointed_records(&mut self, records: u64) {
+        self.checkpointed_records = Some(records);
+    }
+
     /// Creates a validator for the opening `only_opening`, or for all openings. The records in
     /// `excluded_records`, which an operator excluded, have no effect.
     pub fn new(only_opening: Option<OpeningId>, excluded_records: Vec<(Partition, Offset)>) -> Self {

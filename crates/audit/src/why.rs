@@ -11,9 +11,9 @@ mod wait;
 use std::fmt;
 
 use usher_events::ids::{ActorHeader, Ticket};
-use usher_events::internal::name_key;
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
+use usher_events::venues::name_key;
 
 use crate::formatting::{Language, TimeFormatter};
 use crate::halls::Hall;

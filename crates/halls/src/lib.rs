@@ -17,20 +17,16 @@ mod stated;
 mod tests;
 mod titles;
 
-/// Items for the workspace's other crates. Any release may change them.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::amounts::{
-        changed_amounts, has_lower_amount, have_conflicting_amounts, named_amounts, price_differences,
-        price_list, short_list,
-    };
-    pub use crate::blocks::{Block, BlockScope, BlockedSeat, SeatLabels};
-    pub use crate::history::{HallHistory, HallStep, SeatStatement};
-    pub use crate::names::{Room, hall_key, hall_name, name_key, place_name, tidy, venue_key};
-    pub use crate::occupancy::{ASSUMED_LENGTH_MS, Period, is_overlap, occupied_periods};
-    pub use crate::record::{HallPlace, HallRecord};
-    pub use crate::sales::SeatStates;
-    pub use crate::standard::{Standard, StandardSource, is_same_list};
-    pub use crate::stated::{StatedHall, stated_halls, stated_halls_with_sales};
-    pub use crate::titles::{FORMAT_WORDS, names_hall, without_format};
-}
+pub use crate::amounts::{
+    changed_amounts, has_lower_amount, have_conflicting_amounts, named_amounts, price_differences,
+    price_list, short_list,
+};
+pub use crate::blocks::{Block, BlockScope, BlockedSeat, SeatLabels};
+pub use crate::history::{HallHistory, HallStep, SeatStatement};
+pub use crate::names::{Room, hall_key, hall_name, name_key, place_name, tidy, venue_key};
+pub use crate::occupancy::{ASSUMED_LENGTH_MS, Period, is_overlap, occupied_periods};
+pub use crate::record::{HallPlace, HallRecord};
+pub use crate::sales::SeatStates;
+pub use crate::standard::{Standard, StandardSource, is_same_list};
+pub use crate::stated::{StatedHall, stated_halls, stated_halls_with_sales};
+pub use crate::titles::{FORMAT_WORDS, names_hall, without_format};

@@ -1,9 +1,9 @@
 //! Compares the names of halls and venues.
 
 use usher_events::ids::PlanName;
-pub use usher_events::internal::name_key;
 use usher_events::plan::Plan;
 use usher_events::text;
+pub use usher_events::venues::name_key;
 
 /// Generic words for a hall. They are ignored, so that `Hall 1`, `Screen 1`, `1관` and `1` name the same hall.
 const HALL_WORDS: [&str; 9] = ["", "hall", "screen", "auditorium", "room", "관", "제관", "상영관", "스크린"];

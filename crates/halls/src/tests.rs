@@ -10,8 +10,8 @@ use usher_events::prices::Prices;
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
-use crate::internal::BlockScope::{LastShowing, Lasting, Layout, OneShowing, Released};
-use crate::internal::*;
+use crate::BlockScope::{LastShowing, Lasting, Layout, OneShowing, Released};
+use crate::*;
 
 const DAY_MS: i64 = 86_400_000;
 

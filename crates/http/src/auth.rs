@@ -4,7 +4,7 @@
 //! Keys are random, so a fast hash is enough.
 
 mod roles;
-pub(crate) mod venues;
+pub mod venues;
 
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;

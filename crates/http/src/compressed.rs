@@ -2,8 +2,8 @@
 //! then arrives in a tenth of the time.
 
 mod encoding;
-pub(crate) mod static_body;
-pub(crate) mod streamed;
+pub mod static_body;
+pub mod streamed;
 
 use std::io::Write;
 use std::sync::OnceLock;

@@ -23,17 +23,7 @@ pub mod pass;
 pub mod peer;
 pub mod problem;
 pub mod receipt;
-mod request_id;
-mod request_log;
+pub mod request_id;
+pub mod request_log;
 mod request_metrics;
 pub mod server;
-
-/// Items for the other crates of this workspace. They are unsupported, and may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::auth::venues::{PrefixError, VenueAccess, authorize_at_venues, check_prefix};
-    pub use crate::compressed::static_body::StaticBody;
-    pub use crate::compressed::streamed::StreamEncoder;
-    pub use crate::request_id::BatchRequestIds;
-    pub use crate::request_log::{FailureThrottle, ForwardedTo, ProblemKind, RequestLog};
-}

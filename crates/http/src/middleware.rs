@@ -18,7 +18,7 @@ use futures::FutureExt;
 use futures::future::{BoxFuture, Either};
 use tokio::time::Instant;
 use tower::{Layer, Service};
-use usher_events::internal::SteadyClock;
+use usher_events::time::steady::SteadyClock;
 
 use crate::problem::{Problem, ProblemType};
 use crate::request_id::{REQUEST_ID_HEADER, request_id};

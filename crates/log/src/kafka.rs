@@ -8,14 +8,14 @@
 //! void (see [`crate::tenure::Cursor`]), counted and logged, so all readers continue and agree.
 
 mod admin;
-pub(crate) mod broker_clocks;
+pub mod broker_clocks;
 mod dead_letters;
 mod event_topic;
 mod headers;
 mod health;
 mod members;
 mod options;
-pub(crate) mod owner_group;
+pub mod owner_group;
 mod producer;
 mod reader;
 mod reasons;

@@ -28,7 +28,7 @@
 #![warn(missing_docs)]
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
-mod clock_skew;
+pub mod clock_skew;
 pub mod continuity;
 pub mod copy;
 pub mod embedded;
@@ -40,17 +40,6 @@ pub mod simulated;
 pub mod tally;
 pub mod tenure;
 pub mod wire;
-
-/// Items for usher's other crates. Any release may change them.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::clock_skew::clock_skew_ms;
-    #[cfg(feature = "kafka")]
-    pub use crate::kafka::broker_clocks::clock_skews;
-    #[cfg(feature = "kafka")]
-    pub use crate::kafka::owner_group::rejoin;
-    pub use crate::record::described::described_value;
-}
 
 use std::sync::Arc;
 

@@ -1,6 +1,6 @@
 //! A log record: an event with its fencing token, command id, actor and hash chain.
 
-pub(crate) mod described;
+pub mod described;
 
 use std::ops::Deref;
 use std::sync::Arc;

@@ -3,9 +3,9 @@
 //! They are functions because [`Command`] and its results are exhaustive, so a new variant would break other programs.
 
 use usher_events::ids::{Actor, Hash, HoldId, Ticket};
-use usher_events::internal::name_key;
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
+use usher_events::venues::name_key;
 
 pub use crate::bookings::AdmissionTicket;
 use crate::{Command, Decision, Opening, Refusal, Request};

@@ -1,7 +1,7 @@
 //! A Postgres connection pool whose password can be rotated.
 
-pub(crate) mod pooled_connection;
-pub(crate) mod reservation;
+pub mod pooled_connection;
+pub mod reservation;
 
 use std::convert::identity;
 use std::io;

@@ -13,12 +13,3 @@ pub mod fetch;
 pub mod rotation;
 pub mod token;
 pub mod trust;
-
-/// Items for usher's own crates. Unsupported: any release may change them.
-#[doc(hidden)]
-pub mod internal {
-    #[cfg(feature = "servers")]
-    pub use crate::database::pooled_connection::PooledConnection;
-    #[cfg(feature = "servers")]
-    pub use crate::database::reservation::SplitPool;
-}

@@ -10,7 +10,7 @@ use base64::engine::general_purpose::STANDARD;
 use rustls::pki_types::CertificateDer;
 use rustls::{ClientConfig, RootCertStore};
 use tracing::warn;
-use usher_text::internal::read_bounded_utf8;
+use usher_text::bounded_file::read_bounded_utf8;
 
 /// The text with which PEM data begins.
 const PEM_PREFIX: &str = "-----BEGIN ";

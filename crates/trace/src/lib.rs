@@ -12,11 +12,7 @@ mod collector;
 mod log_context;
 mod sample;
 
-/// Items for the other crates of this workspace. They are unsupported, and may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::log_context::{LogContext, LogValue, spawn_blocking_in_context, spawn_in_context};
-}
+pub use crate::log_context::{LogContext, LogValue, spawn_blocking_in_context, spawn_in_context};
 
 use std::sync::OnceLock;
 use std::time::{Duration, SystemTime};

@@ -15,15 +15,17 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 use async_trait::async_trait;
+use usher_events::calendar::BusinessDay;
+use usher_events::demand::{WaitingFans, fan_steps};
 use usher_events::event::Event;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId,
 };
-use usher_events::internal::{BusinessDay, TillLine, WaitingFans, fan_steps};
 use usher_events::metadata::Metadata;
 use usher_events::plan::{Plan, Showing};
 use usher_events::reference::BookingReference;
-use usher_halls::internal::HallHistory;
+use usher_events::till::TillLine;
+use usher_halls::HallHistory;
 use usher_log::Partition;
 use usher_log::record::Offset;
 

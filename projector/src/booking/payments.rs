@@ -1,7 +1,7 @@
 //! How the booking view's sales and refunds were paid.
 
 use usher_events::ids::{BookingId, Ticket};
-use usher_events::internal::{BookingPayment, PaymentPlace};
+use usher_events::takings::{BookingPayment, PaymentPlace};
 
 use super::{BookingSale, BookingView, RefundView};
 

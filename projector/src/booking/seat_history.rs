@@ -6,7 +6,7 @@ use usher_events::ids::{BookingId, SeatId, ShowingId, Ticket};
 use usher_events::ledger::{Cause, Entry};
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
-use usher_halls::internal::SeatStatement;
+use usher_halls::SeatStatement;
 
 /// The maximum number of history entries returned for a seat; the newest are returned.
 pub const MAX_SEAT_HISTORY_ENTRIES: usize = 100;

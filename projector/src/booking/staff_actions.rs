@@ -8,7 +8,7 @@ use usher_events::ledger::{Cause, Entry};
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 use usher_events::{queue_events, sale_events, writer_events};
-use usher_halls::internal::{HallRecord, price_list};
+use usher_halls::{HallRecord, price_list};
 
 use crate::store::PositionedEvent;
 

@@ -5,8 +5,8 @@ use std::hash::Hash;
 
 use serde::de::DeserializeOwned;
 use sqlx::{AssertSqlSafe, PgConnection};
+use usher_events::demand::{Demand, DemandRecord, ShowingStock, Stock, changed_showings, fan_steps};
 use usher_events::ids::OpeningId;
-use usher_events::internal::{Demand, DemandRecord, ShowingStock, Stock, changed_showings, fan_steps};
 use usher_events::policy::Policy;
 
 use crate::tables::TableWriteError;

@@ -5,8 +5,8 @@ use std::hash::Hash;
 
 use serde::Serialize;
 use sqlx::PgConnection;
+use usher_events::demand::{Demand, Fan, FanOutcome, PlanStock, ShowingStock, VenueDemand, VenueKey};
 use usher_events::ids::{OpeningId, PlanName, ShowingId, Ticket};
-use usher_events::internal::{Demand, Fan, FanOutcome, PlanStock, ShowingStock, VenueDemand, VenueKey};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 

@@ -13,7 +13,7 @@ use usher_events::ids::{OpeningId, PaymentReference, PlanName, ShowingId};
 use usher_events::ledger::Cause;
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
-use usher_halls::internal::{hall_key, hall_name, venue_key};
+use usher_halls::{hall_key, hall_name, venue_key};
 use usher_reach::database::Database;
 
 use super::{DirectoryEntry, showings_in};

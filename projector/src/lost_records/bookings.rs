@@ -9,7 +9,7 @@ use usher_events::ledger;
 use usher_log::record::Offset;
 use usher_log::{Log, Partition, ReadError};
 use usher_reach::database::Database;
-use usher_reach::internal::PooledConnection;
+use usher_reach::database::pooled_connection::PooledConnection;
 
 use crate::checkpoints::{from_bigint, is_in_partition, store_error, to_bigint};
 use crate::store::StoreError;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 use sqlx::PgConnection;
-use usher_events::internal::{KeyTill, KeyTillLine};
+use usher_events::till::{KeyTill, KeyTillLine};
 
 use super::rows::{LineRow, add_to_sums};
 use super::{FactTable, movements};

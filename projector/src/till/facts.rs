@@ -10,10 +10,11 @@ use serde_json::json;
 use sqlx::{AssertSqlSafe, PgConnection};
 use usher_events::event::Event;
 use usher_events::ids::{BookingId, HoldId, OpeningId, PlanName, RefundId, SeatId, ShowingId};
-use usher_events::internal::{PaymentPlace, SaleFacts, ShowingPayment, Venue};
 use usher_events::ledger::{self, Cause, Entry};
 use usher_events::plan::{Money, Names, Plan};
 use usher_events::prices::Fares;
+use usher_events::takings::PaymentPlace;
+use usher_events::till::{SaleFacts, ShowingPayment, Venue};
 
 use super::plans_in;
 use crate::directory::showings_in;

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 use sqlx::PgConnection;
+use usher_events::film::{film_key, film_spelling};
 use usher_events::ids::{OpeningId, ShowingId};
-use usher_events::internal::{film_key, film_spelling};
 use usher_log::record::Offset;
 
 use crate::directory::showings_in;

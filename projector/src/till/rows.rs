@@ -1,9 +1,11 @@
 //! A line of the till as a row of `analytics.till` or `analytics.key_till`.
 
 use serde::{Deserialize, Serialize};
+use usher_events::calendar::BusinessDay;
 use usher_events::ids::OpeningId;
-use usher_events::internal::{BusinessDay, PaymentPlace, TillByMethod, TillLine};
 use usher_events::plan::Money;
+use usher_events::takings::PaymentPlace;
+use usher_events::till::{TillByMethod, TillLine};
 
 use crate::checkpoints::{from_bigint, to_bigint};
 use crate::json_rows::TableRow;

@@ -17,7 +17,7 @@ use tracing::{error, info, warn};
 use usher_events::time::Timestamp;
 use usher_reach::backoff::Backoff;
 use usher_reach::trust;
-use usher_trace::internal::LogContext;
+use usher_trace::LogContext;
 
 use super::enrichment::{self, MessageEnricher};
 use super::message::Message;

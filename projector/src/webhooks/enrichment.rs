@@ -15,8 +15,8 @@ use parking_lot::Mutex;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use usher_events::ids::{OpeningId, SeatId, Ticket};
-use usher_events::internal::BookingPayment;
 use usher_events::prices::Fares;
+use usher_events::takings::BookingPayment;
 use usher_events::time::Timestamp;
 use usher_log::Partition;
 

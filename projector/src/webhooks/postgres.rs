@@ -17,7 +17,7 @@ use sqlx::{Connection, PgConnection, Postgres, Row, Transaction};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_reach::database::Database;
-use usher_reach::internal::PooledConnection;
+use usher_reach::database::pooled_connection::PooledConnection;
 use uuid::Uuid;
 
 use super::PROJECTION_NAME;

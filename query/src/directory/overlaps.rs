@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use usher_http::as_of::AsOf;
 use usher_http::body::Query;
 use usher_http::problem::Problem;
-use usher_projector::internal::{DirectoryEntries, TimetableSlot};
+use usher_projector::directory::{DirectoryEntries, TimetableSlot};
 use utoipa::{IntoParams, ToSchema};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use usher_http::as_of::AsOf;
 use usher_http::body::Query;
 use usher_http::problem::Problem;
-use usher_projector::internal::NamedVenue;
+use usher_projector::directory::NamedVenue;
 use utoipa::{IntoParams, ToSchema};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;

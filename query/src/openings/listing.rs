@@ -19,7 +19,7 @@ use usher_http::as_of::AsOf;
 use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
-use usher_projector::internal::{DirectoryEntries, OpeningSelection};
+use usher_projector::directory::{DirectoryEntries, OpeningSelection};
 use utoipa::ToSchema;
 
 use crate::directory::{Prefixes, VenueKey};

@@ -15,7 +15,7 @@ use usher_http::as_of::AsOf;
 use usher_http::auth::Right;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
-use usher_projector::internal::with_plan_of_booking;
+use usher_projector::booking::names::with_plan_of_booking;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;

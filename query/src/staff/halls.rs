@@ -10,7 +10,7 @@ use serde::Serialize;
 use tokio::runtime::Handle;
 use usher_events::ids::{OpeningId, SeatId, ShowingId};
 use usher_events::time::Timestamp;
-use usher_halls::internal::{SeatStates, StatedHall, stated_halls_with_sales};
+use usher_halls::{SeatStates, StatedHall, stated_halls_with_sales};
 use usher_http::as_of::AsOf;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;

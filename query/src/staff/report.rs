@@ -10,7 +10,7 @@ use axum::extract::State;
 use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{OpeningId, ShowingId};
-use usher_events::internal::{Till, TillLine};
+use usher_events::till::{Till, TillLine};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
 use usher_http::body::{Path, Query};

@@ -7,7 +7,7 @@ use usher_events::rehearsal::is_rehearsal;
 use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
-use usher_projector::internal::OpeningSelection;
+use usher_projector::directory::OpeningSelection;
 
 use crate::state::QueryState;
 use crate::status::availability::free_seats::FreeSeatCache;

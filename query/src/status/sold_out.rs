@@ -6,11 +6,11 @@ use std::sync::Arc;
 
 use parking_lot::{Mutex, MutexGuard};
 use usher_events::ids::{OpeningId, SeatId, ShowingId};
-use usher_events::internal::is_reserved_seat;
 use usher_events::plan::{SeatKind, Showing};
 use usher_events::policy::Policy;
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
+use usher_events::venues::is_reserved_seat;
 use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;

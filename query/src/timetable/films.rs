@@ -7,7 +7,7 @@ use axum::extract::State;
 use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::{Deserialize, Serialize};
-use usher_events::internal::BusinessDay;
+use usher_events::calendar::BusinessDay;
 use usher_events::plan::Titles;
 use usher_http::as_of::AsOf;
 use usher_http::body::Query;

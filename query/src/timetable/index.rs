@@ -4,13 +4,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use usher_events::calendar::{BusinessDay, business_day_at};
+use usher_events::film::film_spelling;
 use usher_events::ids::{OpeningId, ShowingId};
-use usher_events::internal::{BusinessDay, MAX_SHOWINGS, business_day_at, film_spelling};
+use usher_events::limits::MAX_SHOWINGS;
 use usher_events::time::Timestamp;
-use usher_halls::internal::{ASSUMED_LENGTH_MS, hall_key, venue_key};
+use usher_halls::{ASSUMED_LENGTH_MS, hall_key, venue_key};
 use usher_http::problem::Problem;
 use usher_log::record::Offset;
-use usher_projector::internal::{DirectoryEntries, NamedVenue, SlotFilter, TimetableSlot};
+use usher_projector::directory::{DirectoryEntries, NamedVenue, SlotFilter, TimetableSlot};
 
 use super::films::FilmList;
 use super::titles::{FilmId, film_title, is_named_after_hall};

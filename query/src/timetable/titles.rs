@@ -1,8 +1,8 @@
 //! Reads from a showing's title which film it is, if any.
 
 use serde::Deserialize;
-use usher_events::internal::film_key;
-use usher_halls::internal::{name_key, names_hall, without_format};
+use usher_events::film::film_key;
+use usher_halls::{name_key, names_hall, without_format};
 
 /// The formats that halls are named after.
 const HALL_FORMATS: [&str; 10] =

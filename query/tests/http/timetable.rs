@@ -27,7 +27,7 @@ fn film_at(venue: &str, id: &str, title: &str, day: i64) -> Showing {
 }
 
 fn date(day: i64) -> String {
-    usher_events::internal::business_day_at(film_at("", "a", "", day).starts_at, None).to_string()
+    usher_events::calendar::business_day_at(film_at("", "a", "", day).starts_at, None).to_string()
 }
 
 async fn read(app: &TestApp, path: &str) -> Value {

@@ -7,9 +7,9 @@ use tokio::signal::unix::{SignalKind, signal};
 use tokio_util::sync::CancellationToken;
 use usher_command::writer;
 use usher_config::Config;
-use usher_projector::internal::{RebuildError, RebuildProgress, ViewRebuild};
 use usher_projector::progress::StoredProgress;
 use usher_projector::repair::POLL_INTERVAL;
+use usher_projector::view_rebuild::{RebuildError, RebuildProgress, ViewRebuild};
 use usher_runtime::{RoleError, connect, other_error};
 use usher_text::terminal::print;
 

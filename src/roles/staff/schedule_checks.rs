@@ -12,10 +12,11 @@ use usher_events::time::Timestamp;
 use usher_http::auth::{Keys, Right};
 use usher_http::body::Query;
 use usher_http::problem::Problem;
-use usher_import::internal::{
-    BlockChoice, PriceChange, ProgrammeChanges, ProgrammeCheck, TemplateError, check_programme_size,
-    checked_templates, has_conflicting_table_purposes,
-};
+use usher_import::schedule::answers::has_conflicting_table_purposes;
+use usher_import::schedule::blocks::BlockChoice;
+use usher_import::schedule::programme_check::{PriceChange, ProgrammeChanges, ProgrammeCheck};
+use usher_import::schedule::size::check_programme_size;
+use usher_import::schedule::template::limits::{TemplateError, checked_templates};
 use usher_import::schedule::{
     OptionsAndAnswers, Programme, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates,
 };

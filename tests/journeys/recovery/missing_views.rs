@@ -8,11 +8,14 @@ use serde_json::{Value, json};
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::checkpoints;
+use usher_projector::demand::PostgresDemand;
+use usher_projector::directory::postgres::PostgresDirectory;
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::internal::{PostgresDemand, PostgresDirectory, PostgresTill, ViewRebuild};
 use usher_projector::progress::StoredProgress;
 use usher_projector::queue::redis::{self, RedisQueues};
 use usher_projector::store::Store;
+use usher_projector::till::PostgresTill;
+use usher_projector::view_rebuild::ViewRebuild;
 use usher_testing::{
     ApiClient, LONG_LOBBY_S, OPERATOR_KEY, Visitor, api_description, send_validated, succeeds, until,
 };

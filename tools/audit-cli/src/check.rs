@@ -10,7 +10,7 @@ use serde::Serialize;
 use usher_audit::evidence::Evidence;
 use usher_audit::formatting::{count_with_noun, format_count};
 use usher_audit::history::History;
-use usher_audit::internal::{OverlappingShowings, overlapping_showings};
+use usher_audit::rule_checker::overlaps::{OverlappingShowings, overlapping_showings};
 use usher_audit::rule_checker::{AuditTotals, DoubleBooking, DuplicateShowings, Rule};
 use usher_audit::validation::LogValidator;
 use usher_config::Config;

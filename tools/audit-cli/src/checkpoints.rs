@@ -25,7 +25,7 @@ use tlog_tiles::{Checkpoint, Hash, HashReader, prove_tree, stored_hashes, tree_h
 use usher_audit::published_heads::ChainHead;
 use usher_events::ids::OpeningId;
 use usher_reach::fetch::Fetcher;
-use usher_text::internal::{MAX_FILE_BYTES, read_bounded, read_bounded_utf8};
+use usher_text::bounded_file::{MAX_FILE_BYTES, read_bounded, read_bounded_utf8};
 
 use crate::witness_key::WitnessKey;
 

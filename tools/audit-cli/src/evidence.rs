@@ -7,12 +7,11 @@ use clap::Args;
 use serde::Serialize;
 use signed_note::Verifier;
 use usher_audit::evidence::Evidence;
-use usher_audit::internal::set_checkpointed_records;
 use usher_audit::published_heads::ChainHead;
 use usher_audit::validation::{LogValidator, RecordClass};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
-use usher_text::internal::{MAX_FILE_BYTES, read_bounded};
+use usher_text::bounded_file::{MAX_FILE_BYTES, read_bounded};
 
 use super::checkpoints::PublishedTree;
 use super::reading::{self, LogReader, ReadResult};
@@ -218,7 +217,7 @@ pub(super) async fn read(
     compared.receipts = options.receipts.as_ref().map(|_| receipts.finish(&read.validator.referee));
 
     let checkpointed_records = count_covered(&read.validator, &checkpointed);
-    set_checkpointed_records(&mut read.validator, checkpointed_records);
+    read.validator.set_checkpointed_records(checkpointed_records);
     let published = compared.published.as_ref();
     read.validator.evidence = Evidence {
         checkpoints: published.map_or(0, |it| it.checkpoints),

@@ -12,7 +12,7 @@ pub mod events;
 mod evidence;
 mod extract;
 mod keys;
-mod opening_state;
+pub mod opening_state;
 mod reading;
 mod receipt;
 mod receipts;
@@ -37,12 +37,6 @@ use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_http::as_of::AsOf;
 use usher_text::terminal;
-
-/// Items for the workspace's other crates. Any release may change them.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::opening_state::has_closed;
-}
 
 /// Exit code when a rule was violated.
 const EXIT_VIOLATION: u8 = 1;

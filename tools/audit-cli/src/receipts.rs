@@ -13,7 +13,7 @@ use usher_events::event::TicketState;
 use usher_events::ids::OpeningId;
 use usher_http::receipt::Receipt;
 use usher_log::record::Offset;
-use usher_text::internal::read_bounded;
+use usher_text::bounded_file::read_bounded;
 use usher_text::text_file;
 
 use super::evidence::CheckedReceipts;

@@ -8,7 +8,7 @@ use clap::Args;
 use serde::de::DeserializeOwned;
 use usher_audit::draw::{self, CheckResult, Draw, Proof, PublishedDraw};
 use usher_reach::fetch::{FetchError, Fetcher};
-use usher_text::internal::read_bounded;
+use usher_text::bounded_file::read_bounded;
 use usher_text::{terminal, text_file};
 
 /// Maximum size of a fetched document: enough for the largest lobby, at 32 bytes a ticket.

@@ -6,7 +6,7 @@ use std::ops::RangeInclusive;
 use clap::Args;
 use usher_audit::tables::{Cell, Row, Table, TableSource};
 use usher_audit_cli::AuditError;
-use usher_events::internal::{BusinessDay, business_day_at};
+use usher_events::calendar::{BusinessDay, business_day_at};
 
 #[derive(Debug, Default, Args)]
 pub(super) struct Selection {

@@ -19,22 +19,6 @@ mod sheet;
 mod svg;
 mod text;
 
-/// For the other crates of the workspace. Any release may change these items.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::schedule::answers::has_conflicting_table_purposes;
-    pub use crate::schedule::blocks::BlockChoice;
-    pub use crate::schedule::next_opening::EarlierOpening;
-    pub use crate::schedule::opening::{ImportContext, PlannedImport, PreparedImport};
-    pub use crate::schedule::other_openings::OtherOpening;
-    pub use crate::schedule::prepared_halls::ScheduledHalls;
-    pub use crate::schedule::programme_check::{PriceChange, ProgrammeChanges, ProgrammeCheck};
-    pub use crate::schedule::repricing::{PlannedRepricing, Repricing, RepricingOptions};
-    pub use crate::schedule::requests::{PlannedRequest, RequestMethod, RequestPurpose};
-    pub use crate::schedule::size::{SizeError, check_programme_size};
-    pub use crate::schedule::template::limits::{TemplateError, check_time_zone, checked_templates};
-}
-
 use std::fmt::Write as _;
 use std::io::{ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
@@ -42,7 +26,7 @@ use std::process::ExitCode;
 
 use clap::{Args, Subcommand};
 use usher_events::plan::Plan;
-use usher_text::internal::read_bounded;
+use usher_text::bounded_file::read_bounded;
 use usher_text::terminal::{fail, print};
 
 use self::cause::Cause;

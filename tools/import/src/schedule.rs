@@ -4,8 +4,8 @@
 //! `POST /v1/schedule-checks`, and `usher schedule import` through [`OpeningContent`]. A file with any error or
 //! open question is not imported at all.
 
-pub(crate) mod answers;
-pub(crate) mod blocks;
+pub mod answers;
+pub mod blocks;
 mod cells;
 mod changes;
 mod columns;
@@ -14,20 +14,20 @@ mod headings;
 mod implied;
 mod inputs;
 mod names;
-pub(crate) mod next_opening;
-pub(crate) mod opening;
-pub(crate) mod other_openings;
-pub(crate) mod prepared_halls;
+pub mod next_opening;
+pub mod opening;
+pub mod other_openings;
+pub mod prepared_halls;
 mod preview;
-pub(crate) mod programme_check;
-pub(crate) mod repricing;
-pub(crate) mod requests;
+pub mod programme_check;
+pub mod repricing;
+pub mod requests;
 mod rows;
-pub(crate) mod size;
+pub mod size;
 mod skipped;
 mod standard_changes;
 mod standards;
-pub(crate) mod template;
+pub mod template;
 mod times;
 mod warnings;
 
@@ -35,12 +35,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 
 use serde::{Deserialize, Serialize};
-use usher_events::internal::{MAX_SHOWINGS, business_day_at};
+use usher_events::calendar::business_day_at;
+use usher_events::limits::MAX_SHOWINGS;
 use usher_events::plan::Titles;
 use usher_events::prices::Prices;
 use usher_events::time::{Timestamp, rfc3339};
-use usher_halls::internal::ASSUMED_LENGTH_MS;
-use usher_halls::internal::StatedHall;
+use usher_halls::ASSUMED_LENGTH_MS;
+use usher_halls::StatedHall;
 
 pub use self::answers::{OptionsAndAnswers, ScheduleAnswers};
 use self::changes::Comparison;

@@ -26,7 +26,7 @@ use figment::value::{Dict, Value};
 use garde::Validate;
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
-use usher_text::internal::read_bounded_utf8;
+use usher_text::bounded_file::read_bounded_utf8;
 
 pub use self::gate::Gate;
 pub use self::pages::Pages;

@@ -3,7 +3,7 @@
 use axum::http::Uri;
 use garde::Validate;
 use serde::Deserialize;
-use usher_text::internal::read_bounded;
+use usher_text::bounded_file::read_bounded;
 
 /// The placeholders that the payment URL template may contain.
 const PAYMENT_PLACEHOLDERS: [&str; 7] =

@@ -148,7 +148,7 @@ impl KeyStore {
             #[cfg(feature = "servers")]
             Self::Database(database) => {
                 use sqlx::Connection;
-                use usher_reach::internal::PooledConnection;
+                use usher_reach::database::pooled_connection::PooledConnection;
 
                 usher_reach::database::with_response_timeout(
                     async {

@@ -4,7 +4,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use tracing::{info, warn};
-use usher_events::internal::SteadyClock;
+use usher_events::time::steady::SteadyClock;
 use usher_http::server::Readiness;
 
 const READINESS_COMPONENT: &str = "clock";

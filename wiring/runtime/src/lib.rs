@@ -6,23 +6,16 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
-mod clock;
+pub mod clock;
 #[cfg_attr(not(feature = "servers"), path = "no_connect.rs")]
 pub mod connect;
 mod description;
 pub mod key_rings;
 pub mod listener;
-mod log_queue;
+pub mod log_queue;
 pub mod metrics;
 pub mod open_files;
 pub mod shutdown;
-
-/// Items for usher's other crates. Any release may change them.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::clock::accept_clock_correction;
-    pub use crate::log_queue::{finish_logging, log_writer, start_log_queue};
-}
 
 /// An error that stops a role or a subcommand.
 #[derive(Debug, thiserror::Error)]

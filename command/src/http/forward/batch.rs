@@ -14,10 +14,11 @@ use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 use usher_events::ids::{Actor, HoldId, OpeningId, Ticket};
 use usher_http::body;
-use usher_http::internal::{BatchRequestIds, RequestLog};
 use usher_http::problem::Problem;
+use usher_http::request_id::BatchRequestIds;
+use usher_http::request_log::RequestLog;
 use usher_trace::Caller;
-use usher_trace::internal::LogContext;
+use usher_trace::LogContext;
 
 use super::client::MAX_RESPONSE_BYTES;
 use super::{ForwardToOwner, batch_metadata, signature};

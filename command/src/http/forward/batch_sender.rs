@@ -10,10 +10,10 @@ use futures::future::join_all;
 use parking_lot::{Mutex, MutexGuard};
 use tokio::sync::{OwnedSemaphorePermit, oneshot};
 use usher_events::ids::OpeningId;
-use usher_http::internal::BatchRequestIds;
 use usher_http::pass::PassKeys;
 use usher_http::problem::Problem;
-use usher_trace::internal::LogContext;
+use usher_http::request_id::BatchRequestIds;
+use usher_trace::LogContext;
 
 use super::batch::{self, Batch, BatchMember, MemberResponse};
 use super::batch_metadata::{self, Statement};

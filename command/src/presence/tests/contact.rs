@@ -8,7 +8,7 @@ use usher_opening::presence::PresenceRules;
 use super::{DEFAULT_RULES, QueueFixture, opening_id, ticket, ticket_indexes};
 use crate::presence::VisitTimeouts;
 use crate::writer::PartitionState;
-use crate::writer::internal::Signal::{self, GraceExhausted, VisitorsBack, VisitorsCutOff};
+use crate::writer::Signal::{self, GraceExhausted, VisitorsBack, VisitorsCutOff};
 
 const FAN: u32 = 100;
 

@@ -12,7 +12,7 @@ use usher_events::event::Event;
 use usher_events::ids::{Actor, OpeningId};
 use usher_events::metadata::Metadata;
 use usher_events::time::Timestamp;
-use usher_log::internal::described_value;
+use usher_log::record::described::described_value;
 use usher_log::record::{self, Headers, Record};
 use usher_opening::{Command, CommandResult, Decision, EventEnvelope, Opening, Refusal, Request};
 

@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
-use usher_command::internal::{GiveWay, PartitionHealth, Signal, Surroundings};
+use usher_command::writer::{GiveWay, PartitionHealth, Signal, Surroundings};
 use usher_command::writer::{Output, Owner, Partition, Reply, SubmittedCommand, WriterConfig};
 use usher_events::event::Event;
 use usher_events::time::Timestamp;

@@ -2,7 +2,7 @@
 
 use rand::Rng;
 use rand::seq::IndexedRandom;
-use usher_command::internal::Signal;
+use usher_command::writer::Signal;
 use usher_command::writer::Snapshots;
 use usher_events::time::Timestamp;
 

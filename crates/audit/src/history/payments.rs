@@ -1,10 +1,11 @@
 //! How and when bookings were paid for, and the till.
 
 use usher_events::ids::{ActorHeader, RefundId, SeatId, ShowingId};
-use usher_events::internal::{BookingPayment, PaymentPlace, SaleFacts, ShowingPayment, TillLine, Venue};
 use usher_events::ledger::Entry;
 use usher_events::plan::Money;
 use usher_events::prices::Fares;
+use usher_events::takings::{BookingPayment, PaymentPlace};
+use usher_events::till::{SaleFacts, ShowingPayment, TillLine, Venue};
 use usher_events::time::Timestamp;
 
 use super::{Booking, BookingFollowUp, History, Sales};

@@ -1,8 +1,8 @@
 //! How a showing changed over time.
 
-use usher_events::internal::showings_in;
 use usher_events::plan::Showing;
 use usher_events::prices::Prices;
+use usher_events::venues::showings_in;
 
 use super::{EventTime, History, Hold, OpeningEvent};
 use crate::deadlines::allows_slow_payment;

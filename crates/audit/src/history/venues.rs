@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
+use usher_events::demand::{Demand, DemandRecord, Fan, VenueDemand, VenueKey};
 use usher_events::event::{Event, TicketState};
-use usher_events::internal::{Demand, DemandRecord, Fan, VenueDemand, VenueKey, name_key};
 use usher_events::plan::Showing;
+use usher_events::venues::name_key;
 use usher_log::record::Offset;
 
 use super::{History, TicketTransition, TransitionCause, Visitor};

@@ -6,10 +6,10 @@ use std::collections::{BTreeSet, HashMap};
 use maud::{Markup, html};
 use usher_events::event::{Event, GateChanged, HallChanged, PlanAdded, ShowingChanged};
 use usher_events::ids::{ActorHeader, SeatId, ShowingId};
-use usher_events::internal::showings_in;
 use usher_events::plan::{Money, Showing};
+use usher_events::venues::showings_in;
 use usher_events::{queue_events, sale_events, writer_events};
-use usher_halls::internal::{HallRecord, place_name, price_list};
+use usher_halls::{HallRecord, place_name, price_list};
 
 use super::action_totals::{ActionTotals, kind_id};
 use super::benefits::find_seats;

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use maud::{Markup, html};
 use serde::Serialize;
-use usher_events::internal::{TakingsPart, business_day_at, showing_end};
+use usher_events::calendar::{business_day_at, showing_end};
+use usher_events::takings::TakingsPart;
 use usher_events::time::{Timestamp, rfc3339};
 
 use super::figures::{PaymentTotals, total_still_booked};

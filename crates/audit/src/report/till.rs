@@ -1,7 +1,8 @@
 //! The till: the money taken and paid out on each business day.
 
 use maud::{Markup, html};
-use usher_events::internal::{PaymentPlace, TillLine};
+use usher_events::takings::PaymentPlace;
+use usher_events::till::TillLine;
 
 use super::ReportPage;
 use crate::history::{CurrencyTotals, add_totals, currency_totals};

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use maud::{Markup, html};
 use serde::Serialize;
-use usher_events::internal::FanOutcome;
+use usher_events::demand::FanOutcome;
 use usher_events::time::{Timestamp, rfc3339};
 
 use super::ReportPage;

@@ -7,11 +7,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 use usher_events::event::Event;
 use usher_events::ids::{OpeningId, PlanName, SeatId, ShowingId};
-use usher_events::internal::showings_in;
 use usher_events::plan::{Plan, Showing};
 use usher_events::rehearsal::is_rehearsal;
 use usher_events::time::{Timestamp, rfc3339};
-use usher_halls::internal::{Period, hall_key, hall_name, occupied_periods, venue_key};
+use usher_events::venues::showings_in;
+use usher_halls::{Period, hall_key, hall_name, occupied_periods, venue_key};
 
 use super::sale::SaleState;
 use super::{RuleChecker, ShowingRef};

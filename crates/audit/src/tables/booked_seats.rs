@@ -1,7 +1,7 @@
 //! Builds the fact table with one row per booked seat.
 
 use usher_events::ids::SeatId;
-use usher_events::internal::TakingsPart;
+use usher_events::takings::TakingsPart;
 
 use super::ColumnType::{self, Text, Time, Whole};
 use super::bookings::ticket_cell;

@@ -3,8 +3,8 @@
 use std::collections::{BTreeSet, HashMap};
 
 use usher_events::ids::{BookingId, RefundId, SeatId};
-use usher_events::internal::SaleFacts;
 use usher_events::plan::Money;
+use usher_events::till::SaleFacts;
 use usher_events::time::Timestamp;
 
 use super::ColumnType::{List, Text, Time, Whole, Yes};

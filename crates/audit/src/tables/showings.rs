@@ -1,6 +1,7 @@
 //! Builds the table of showings, and describes a showing for other tables.
 
-use usher_events::internal::{FilmNames, business_day_at, film_key, showing_end};
+use usher_events::calendar::{business_day_at, showing_end};
+use usher_events::film::{FilmNames, film_key};
 use usher_events::policy::Policy;
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;

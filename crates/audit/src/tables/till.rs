@@ -1,6 +1,6 @@
 //! Builds the tables of the money taken and paid out on each business day.
 
-use usher_events::internal::{TillByMethod, TillLine};
+use usher_events::till::{TillByMethod, TillLine};
 
 use super::ColumnType::{self, Text, Whole};
 use super::{Cell, Row, Table};

@@ -1,6 +1,6 @@
 //! Builds the table of the demand for each venue, and that of the venues that visitors stated.
 
-use usher_events::internal::FanOutcome;
+use usher_events::demand::FanOutcome;
 
 use super::ColumnType::{Text, Time, Whole};
 use super::{Cell, Row, Table};

@@ -1,6 +1,6 @@
 //! Tests of detecting two openings that sell the same performance.
 
-use usher_audit::internal::overlapping_showings;
+use usher_audit::rule_checker::overlaps::overlapping_showings;
 use usher_audit::rule_checker::{DuplicateShowings, RecordedEvent, RuleChecker};
 use usher_events::ids::{OpeningId, Ticket};
 use usher_opening::{Command, ShowingPatch};

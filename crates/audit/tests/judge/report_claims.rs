@@ -3,7 +3,6 @@
 use serde_json::json;
 use usher_audit::evidence::Evidence;
 use usher_audit::formatting::Language;
-use usher_audit::internal::set_checkpointed_records;
 use usher_events::ids::Ticket;
 use usher_testing::simulated_sale::{ScriptedSale, shop};
 use usher_testing::small_sale::small_sale;
@@ -36,7 +35,7 @@ fn reports_with_evidence(checkpointed: u64, witness: Option<&str>) -> [String; 2
         records: 41,
         ..Evidence::default()
     };
-    set_checkpointed_records(&mut validator, checkpointed);
+    validator.set_checkpointed_records(checkpointed);
 
     [Language::English, Language::Korean]
         .map(|language| with_report(&log, &validator, language, |it| it.html()))

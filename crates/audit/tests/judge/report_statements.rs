@@ -9,7 +9,7 @@ use usher_audit::report::{BenefitKind, Report};
 use usher_audit::validation::LogValidator;
 use usher_audit::why::Explainer;
 use usher_events::ids::{Actor, BookingId, HoldId, Ticket};
-use usher_halls::internal::HallRecord;
+use usher_halls::HallRecord;
 use usher_log::record::StoredRecord;
 use usher_opening::{Command, ShowingPatch};
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, rechain, seats, shop, staff};

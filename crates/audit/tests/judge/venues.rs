@@ -9,8 +9,8 @@ use usher_audit::tables::{Cell, TableSource};
 use usher_audit::validation::{LogValidator, RecordClass};
 use usher_events::ids::{Actor, BookingId, Hash, HoldId, Ticket};
 use usher_events::metadata::Metadata;
-use usher_log::internal::described_value;
 use usher_log::record::StoredRecord;
+use usher_log::record::described::described_value;
 use usher_opening::{Command, Joiner, Pseudonyms, ShowingPatch};
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, rechain, seats, shop, staff};
 

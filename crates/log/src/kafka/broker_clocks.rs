@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use parking_lot::Mutex;
-use usher_events::internal::SteadyClock;
 use usher_events::time::Timestamp;
+use usher_events::time::steady::SteadyClock;
 
 use super::KafkaLog;
 use crate::Partition;

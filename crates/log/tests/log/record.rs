@@ -6,7 +6,7 @@ use std::path::Path;
 use bytes::Bytes;
 use usher_events::ids::{CommandId, Hash, OpeningId};
 use usher_events::metadata::Metadata;
-use usher_log::internal::described_value;
+use usher_log::record::described::described_value;
 use usher_log::record::{Headers, Record, chain};
 use usher_log::wire;
 use uuid::Uuid;

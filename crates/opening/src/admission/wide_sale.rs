@@ -5,8 +5,8 @@
 
 use usher_events::event::TicketState;
 use usher_events::ids::Ticket;
-use usher_events::internal::is_wide_sale;
 use usher_events::time::Timestamp;
+use usher_events::venues::is_wide_sale;
 
 use crate::{Command, Opening};
 

@@ -1,9 +1,9 @@
 //! One hold: its seats, prices and payments.
 
 use serde::{Deserialize, Serialize};
+use usher_events::calendar::showing_end;
 use usher_events::event::{HoldSwapped, PaymentEnded, PaymentStarted, RefundReason, ReleasedHold, SeatsHeld};
 use usher_events::ids::{Actor, ExtensionId, HoldId, PaymentId, SeatId, Ticket};
-use usher_events::internal::showing_end;
 use usher_events::plan::{Money, SeatLabel};
 use usher_events::policy::Policy;
 use usher_events::prices::{Fare, Fares};

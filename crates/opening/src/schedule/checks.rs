@@ -3,7 +3,7 @@
 use garde::Validate;
 use jiff::tz::TimeZone;
 use usher_events::event::Beacon;
-use usher_events::internal::{MAX_SHOWINGS, MAX_TEXT_CHARS};
+use usher_events::limits::{MAX_SHOWINGS, MAX_TEXT_CHARS};
 use usher_events::plan::{Plan, Showing, Titles};
 use usher_events::policy::{Join, Policy};
 use usher_events::text;

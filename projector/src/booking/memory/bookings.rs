@@ -4,14 +4,15 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, VecDeque};
 use std::sync::{Arc, OnceLock};
 
 use serde::{Deserialize, Serialize};
+use usher_events::demand::{Fan, WaitingFans};
 use usher_events::event::{Event, HallChanged};
 use usher_events::ids::{
     BookingId, Hash, HoldId, PaymentReference, PlanName, RefundId, SeatId, ShowingId, Ticket,
 };
-use usher_events::internal::{Fan, KeyTill, Till, WaitingFans};
 use usher_events::plan::Showing;
 use usher_events::reference::BookingReference;
-use usher_halls::internal::{HallHistory, HallStep, hall_name};
+use usher_events::till::{KeyTill, Till};
+use usher_halls::{HallHistory, HallStep, hall_name};
 use usher_log::record::Offset;
 use usher_shelf::{Extent, SpillError, SpillFile, SpillHandle};
 

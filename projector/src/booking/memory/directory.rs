@@ -6,10 +6,11 @@ use std::sync::{Arc, OnceLock};
 
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
+use usher_events::calendar::BusinessDay;
 use usher_events::ids::{OpeningId, PlanName};
-use usher_events::internal::{BusinessDay, KeyTillLine};
 use usher_events::plan::Showing;
-use usher_halls::internal::{hall_key, venue_key};
+use usher_events::till::KeyTillLine;
+use usher_halls::{hall_key, venue_key};
 use usher_log::Partition;
 
 use super::MemoryBookings;

@@ -1,10 +1,10 @@
 //! Keeps the till of an opening in memory.
 
 use usher_events::ids::{PlanName, RefundId, SeatId, ShowingId};
-use usher_events::internal::{SaleFacts, ShowingPayment, TillLine, Venue};
 use usher_events::metadata::Metadata;
 use usher_events::plan::Money;
 use usher_events::prices::Fares;
+use usher_events::till::{SaleFacts, ShowingPayment, TillLine, Venue};
 
 use super::super::BookingView;
 use super::super::payments::refund_payment_place;

@@ -1,7 +1,8 @@
 //! Counts, in memory, the fans who asked to wait for each venue.
 
+use usher_events::demand::{Fan, FanOutcome, FanStep};
 use usher_events::ids::Ticket;
-use usher_events::internal::{Fan, FanOutcome, FanStep, name_key};
+use usher_events::venues::name_key;
 
 use super::bookings::Bookings;
 

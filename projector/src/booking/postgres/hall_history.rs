@@ -6,7 +6,7 @@ use sqlx::{PgConnection, Row};
 use usher_events::event::Event;
 use usher_events::ids::{OpeningId, SeatId, ShowingId};
 use usher_events::prices::Prices;
-use usher_halls::internal::{HallHistory, HallStep};
+use usher_halls::{HallHistory, HallStep};
 use usher_log::Partition;
 use usher_reach::database::Database;
 

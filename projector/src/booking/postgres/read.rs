@@ -7,15 +7,17 @@ use async_trait::async_trait;
 use serde::de::DeserializeOwned;
 use sqlx::Row;
 use sqlx::postgres::PgRow;
+use usher_events::calendar::BusinessDay;
+use usher_events::demand::WaitingFans;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId,
 };
-use usher_events::internal::{BusinessDay, TillLine, WaitingFans};
 use usher_events::plan::{Plan, Showing};
 use usher_events::reference::BookingReference;
 use usher_events::states::{BookingState, HoldState, SeatState};
+use usher_events::till::TillLine;
 use usher_events::time::Timestamp;
-use usher_halls::internal::HallHistory;
+use usher_halls::HallHistory;
 use usher_log::Partition;
 use usher_log::record::Offset;
 use uuid::Uuid;

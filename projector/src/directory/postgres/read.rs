@@ -7,8 +7,9 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use serde::de::DeserializeOwned;
 use sqlx::Row;
+use usher_events::calendar::BusinessDay;
 use usher_events::ids::OpeningId;
-use usher_events::internal::{BusinessDay, KeyTillLine};
+use usher_events::till::KeyTillLine;
 use usher_log::Partition;
 
 use super::super::{

@@ -5,7 +5,7 @@ use serde::de::Error;
 use serde::ser::SerializeSeq;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use usher_events::ids::Ticket;
-use usher_events::internal::TICKET_STATES_BY_CODE;
+use usher_events::state_codes::TICKET_STATES_BY_CODE;
 use usher_events::time::Timestamp;
 
 use super::queue::TicketEntry;

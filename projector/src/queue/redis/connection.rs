@@ -15,7 +15,7 @@ use ::redis::{
 use futures::FutureExt;
 use parking_lot::{Mutex, MutexGuard};
 use tracing::warn;
-use usher_events::internal::LogThrottle;
+use usher_events::log_throttle::LogThrottle;
 use usher_reach::rotation::Rotating;
 
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);

@@ -10,9 +10,12 @@ use usher_audit::validation::{LogValidator, RecordClass};
 use usher_events::time::Timestamp;
 use usher_log::record::StoredRecord;
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
-use usher_projector::internal::{BatchMetadata, PostgresDemand, PostgresDirectory, PostgresTill};
+use usher_projector::demand::PostgresDemand;
+use usher_projector::directory::postgres::PostgresDirectory;
+use usher_projector::metadata::BatchMetadata;
 use usher_projector::progress::EndOffsets;
 use usher_projector::store::{Checkpoint, Store};
+use usher_projector::till::PostgresTill;
 use usher_projector::validation::validate_records;
 use usher_testing::small_sale::small_sale;
 

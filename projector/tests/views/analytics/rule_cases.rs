@@ -1,7 +1,8 @@
 //! Runs the table of cases that JavaScript also runs against Rust and SQL.
 
 use serde_json::{Value, json};
-use usher_events::internal::{BookingPayment, business_day_at, showing_end};
+use usher_events::calendar::{business_day_at, showing_end};
+use usher_events::takings::BookingPayment;
 use usher_events::time::Timestamp;
 use usher_opening::ShowingPatch;
 

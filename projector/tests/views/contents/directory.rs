@@ -2,16 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use usher_events::calendar::BusinessDay;
 use usher_events::ids::OpeningId;
-use usher_events::internal::{BusinessDay, KeyTill};
 use usher_events::ledger;
+use usher_events::till::KeyTill;
 use usher_events::time::Timestamp;
 use usher_log::record::StoredRecord;
 use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::booking::postgres::PostgresBookings;
-use usher_projector::internal::{
-    BookingSearch, DirectoryReader, OpeningSelection, PostgresDirectory, SlotFilter,
-};
+use usher_projector::directory::postgres::PostgresDirectory;
+use usher_projector::directory::{BookingSearch, DirectoryReader, OpeningSelection, SlotFilter};
 use usher_testing::seed_count;
 
 use crate::analytics::outcomes::random_log;

@@ -1,7 +1,7 @@
 //! What the booking view knows about changes to showings and seats, in memory and in Postgres.
 
 use serde_json::{from_value, json};
-use usher_halls::internal::HallHistory;
+use usher_halls::HallHistory;
 use usher_opening::{Command, ShowingPatch};
 use usher_projector::booking::BookingReader;
 use usher_projector::booking::memory::MemoryBookings;

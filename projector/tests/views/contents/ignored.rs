@@ -6,9 +6,11 @@ use usher_events::event::{Event, VisitorsAdmitted};
 use usher_log::record::StoredRecord;
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
 use usher_projector::booking::postgres::PostgresBookings;
+use usher_projector::demand::PostgresDemand;
+use usher_projector::directory::postgres::PostgresDirectory;
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::internal::{PostgresDemand, PostgresDirectory, PostgresTill};
 use usher_projector::store::{Checkpoint, PositionedEvent, Store};
+use usher_projector::till::PostgresTill;
 use usher_projector::validation::{ValidatedBatch, validate_records, validate_records_ignoring};
 use usher_projector::webhooks::{Outbox, PostgresOutbox};
 

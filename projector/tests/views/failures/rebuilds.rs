@@ -7,10 +7,10 @@ use futures::future::join_all;
 use usher_events::event::OpeningClosed;
 use usher_log::Log;
 use usher_projector::analytics::grant_analyst_access;
-use usher_projector::internal::{RebuildError, ViewRebuild};
 use usher_projector::progress::StoredProgress;
 use usher_projector::projection::skip;
 use usher_projector::store::Store;
+use usher_projector::view_rebuild::{RebuildError, ViewRebuild};
 
 use super::restored::Deployment;
 use crate::contents::every_event::every_event;

@@ -9,12 +9,14 @@ use usher_log::partition::partition_of;
 use usher_log::record::StoredRecord;
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
 use usher_projector::booking::postgres::PostgresBookings;
+use usher_projector::demand::PostgresDemand;
+use usher_projector::directory::postgres::PostgresDirectory;
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::internal::{PostgresDemand, PostgresDirectory, PostgresTill};
 use usher_projector::projection::skip;
 use usher_projector::queue::QueueReader;
 use usher_projector::repair::{Generation, Rebuild, Repair};
 use usher_projector::store::{Checkpoint, Store, StoreError};
+use usher_projector::till::PostgresTill;
 use usher_projector::validation::validate_records;
 
 use crate::contents::every_event::every_event;

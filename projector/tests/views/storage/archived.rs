@@ -10,12 +10,12 @@ use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 use usher_log::record::{Offset, Record};
 use usher_log::{Log, LogReader, Partition, ReadError, ReportSink};
-use usher_projector::internal::ViewRebuild;
 use usher_projector::progress::StoredProgress;
 use usher_projector::queue::QueueReader;
 use usher_projector::queue::redis::RedisQueues;
 use usher_projector::repair::Rebuild;
 use usher_projector::store::Store;
+use usher_projector::view_rebuild::ViewRebuild;
 use usher_testing::RedisServer;
 
 use crate::storage::resumed::log_with_records;

@@ -5,11 +5,13 @@ use sqlx::migrate::MigrateError;
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::checkpoints::{self, MIGRATIONS, migrate};
+use usher_projector::demand::PostgresDemand;
+use usher_projector::directory::postgres::PostgresDirectory;
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::internal::{PostgresDemand, PostgresDirectory, PostgresTill};
 use usher_projector::lost_records::{ProtectedTopic, booking_checkpoints};
 use usher_projector::repair::Repair;
 use usher_projector::store::{Checkpoint, Store};
+use usher_projector::till::PostgresTill;
 use usher_projector::webhooks::{Outbox, PostgresOutbox};
 use usher_reach::database::Database;
 

@@ -6,9 +6,9 @@ use usher_events::event::Event;
 use usher_events::ids::{BookingId, HoldId, OpeningId, PaymentReference, PlanName, ShowingId, Ticket};
 use usher_events::plan::Showing;
 use usher_events::states::BookingState;
+use usher_projector::booking::scoped_lists::BookingOrder;
 use usher_projector::booking::{BookingFilter, BookingReader, HoldFilter, RefundFilter, SeatCounts};
 use usher_projector::history::HistoryReader;
-use usher_projector::internal::BookingOrder;
 use usher_projector::page::Paging;
 use usher_projector::queue::{DrawList, QueueReader};
 

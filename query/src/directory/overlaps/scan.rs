@@ -4,9 +4,9 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use usher_events::time::Timestamp;
-use usher_halls::internal::{hall_key, occupied_periods};
+use usher_halls::{hall_key, occupied_periods};
 use usher_http::problem::Problem;
-use usher_projector::internal::{DirectoryEntries, SlotFilter, TimetableSlot};
+use usher_projector::directory::{DirectoryEntries, SlotFilter, TimetableSlot};
 
 use super::seats::SeatComparer;
 use crate::directory::timetable::{MARGIN_MS, MAX_SLOTS};

@@ -6,9 +6,9 @@ use std::sync::Arc;
 use usher_events::ids::{OpeningId, SeatId, ShowingId};
 use usher_events::plan::Plan;
 use usher_events::states::SeatState;
-use usher_halls::internal::SeatLabels;
+use usher_halls::SeatLabels;
 use usher_http::problem::Problem;
-use usher_projector::internal::{DirectoryEntries, TimetableSlot};
+use usher_projector::directory::{DirectoryEntries, TimetableSlot};
 
 use crate::state::{QueryState, view_unavailable};
 use crate::views::after::RequiredViews;

@@ -15,7 +15,7 @@ use tokio::time::{Instant, sleep_until};
 use tokio_util::task::AbortOnDropHandle;
 use usher_events::ids::OpeningId;
 use usher_http::as_of::AsOf;
-use usher_http::internal::StreamEncoder;
+use usher_http::compressed::streamed::StreamEncoder;
 use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;

@@ -2,7 +2,7 @@
 
 use sha2::{Digest, Sha256};
 use usher_events::ids::{Hash, Ticket};
-use usher_events::internal::{leaf_hash, parent_level};
+use usher_events::merkle::{leaf_hash, parent_level};
 
 /// The Merkle tree of RFC 6962, section 2.1, over a sequence of tickets. To save memory, it stores only the root of
 /// each block of 32 tickets and the levels above. A proof rehashes the tickets of one block.

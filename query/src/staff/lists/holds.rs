@@ -6,8 +6,8 @@ use usher_events::states::HoldState;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::auth::Right;
 use usher_log::record::Offset;
+use usher_projector::booking::scoped_lists::ListedShowings;
 use usher_projector::booking::{CommonFilter, HoldFilter, HoldView};
-use usher_projector::internal::ListedShowings;
 use usher_projector::page::Paging;
 use utoipa::{IntoParams, ToSchema};
 

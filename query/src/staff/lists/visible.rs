@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use usher_events::ids::{OpeningId, ShowingId};
-use usher_http::internal::VenueAccess;
-use usher_projector::internal::ScopedListReader;
+use usher_http::auth::venues::VenueAccess;
+use usher_projector::booking::scoped_lists::ScopedListReader;
 use usher_projector::page::Paging;
 use usher_projector::store::{AsOf, ViewError};
 

@@ -1,8 +1,8 @@
 //! The report's ticket sales as a table. It has no total rows, so a spreadsheet can sum or filter any column.
 
 use serde::Deserialize;
+use usher_events::calendar::business_day;
 use usher_events::ids::OpeningId;
-use usher_events::internal::business_day;
 use usher_http::problem::Problem;
 
 use super::totals::{film_namer, group, local_start};

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use jiff::civil::{Date, DateTime};
 use serde::Serialize;
-use usher_events::internal::{FilmNames, business_day, local_time};
+use usher_events::calendar::{business_day, local_time};
+use usher_events::film::FilmNames;
 use usher_events::plan::{Showing, Titles};
 use utoipa::ToSchema;
 

@@ -1,11 +1,11 @@
 //! Revenue, and how it was paid.
 
 use serde::Serialize;
-use usher_events::internal::TakingsPart;
 use usher_events::plan::Money;
+use usher_events::takings::TakingsPart;
 use usher_events::time::Timestamp;
 use usher_projector::booking::BookingSale;
-use usher_projector::internal::sale_payment;
+use usher_projector::booking::payments::sale_payment;
 use utoipa::ToSchema;
 
 use super::tickets::Subtotal;

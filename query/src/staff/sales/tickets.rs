@@ -4,9 +4,10 @@ use std::collections::BTreeMap;
 
 use jiff::civil::Date;
 use serde::Serialize;
+use usher_events::calendar::business_day_at;
 use usher_events::ids::Ticket;
-use usher_events::internal::{TakingsPart, business_day_at};
 use usher_events::plan::{Money, Showing, Titles};
+use usher_events::takings::TakingsPart;
 use usher_projector::booking::{BookedSeats, NamedHall};
 use utoipa::ToSchema;
 

@@ -3,7 +3,7 @@
 use std::sync::LazyLock;
 
 use serde::Deserialize;
-use usher_events::internal::{TillByMethod, TillLine};
+use usher_events::till::{TillByMethod, TillLine};
 use usher_http::problem::{Problem, ProblemType};
 
 use super::TillDocument;

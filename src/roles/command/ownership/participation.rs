@@ -5,14 +5,14 @@ use std::time::Instant;
 
 use tokio::sync::watch;
 use tracing::{info, warn};
-use usher_command::internal::{GiveWay, Surroundings, Trouble, partition_health};
 use usher_command::writer::Writers;
+use usher_command::writer::{GiveWay, Surroundings, Trouble, partition_health};
 use usher_http::server::Readiness;
 use usher_log::Partition;
-use usher_log::internal::rejoin;
+use usher_log::kafka::owner_group::rejoin;
 use usher_log::kafka::{KafkaLog, OwnerGroup};
 use usher_runtime::RoleError;
-use usher_runtime::internal::accept_clock_correction;
+use usher_runtime::clock::accept_clock_correction;
 
 use super::clock_skew;
 

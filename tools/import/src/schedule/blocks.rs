@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use serde::Deserialize;
 use serde_json::json;
-use usher_halls::internal::{Block, BlockScope, short_list};
+use usher_halls::{Block, BlockScope, short_list};
 
 use super::requests::{PlannedRequest, seats_request};
 use super::size::{ResultSize, SizeError};

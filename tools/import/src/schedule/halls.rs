@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use usher_events::plan::Money;
 use usher_events::prices::{Prices, TicketType};
-use usher_halls::internal::place_name;
-pub(super) use usher_halls::internal::{Room, venue_key};
+use usher_halls::place_name;
+pub(super) use usher_halls::{Room, venue_key};
 
 use super::names::{hall_key, hall_slug, unique_id};
 use super::rows::Entry;

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use usher_halls::internal::FORMAT_WORDS;
+use usher_halls::FORMAT_WORDS;
 
 use super::cells;
 use super::names::name_key;

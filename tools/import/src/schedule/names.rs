@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-pub(super) use usher_halls::internal::{hall_key, name_key, tidy};
+pub(super) use usher_halls::{hall_key, name_key, tidy};
 
 /// The maximum length of the part of an id that is derived from a name. It leaves room in a 64-character id for a date,
 /// a time and a counter.

@@ -2,7 +2,7 @@
 
 use usher_events::plan::Plan;
 use usher_events::time::Timestamp;
-use usher_halls::internal::{Block, BlockScope, SeatLabels, StatedHall};
+use usher_halls::{Block, BlockScope, SeatLabels, StatedHall};
 
 use super::blocks::{self, BlockChoice};
 use super::inputs::set_prices;

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use serde_json::{Map, Value, json};
 use usher_events::plan::Plan;
 use usher_events::time::Timestamp;
-use usher_halls::internal::StatedHall;
+use usher_halls::StatedHall;
 
 use super::halls::VenuesInFile;
 use super::inputs::{ImportFiles, read_file};

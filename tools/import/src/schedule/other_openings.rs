@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 use serde::Deserialize;
 use usher_events::ids::OpeningId;
 use usher_events::time::{Timestamp, rfc3339};
-use usher_halls::internal::{Period, is_overlap, occupied_periods};
+use usher_halls::{Period, is_overlap, occupied_periods};
 
 use super::halls::{Room, venue_key};
 use super::names::hall_key;

@@ -10,7 +10,7 @@ use usher_events::ids::{PlanName, SeatId, ShowingId};
 use usher_events::plan::{Plan, Showing};
 use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
-use usher_halls::internal::{HallHistory, HallRecord, Standard, StatedHall, stated_halls};
+use usher_halls::{HallHistory, HallRecord, Standard, StatedHall, stated_halls};
 
 pub use self::from_venues::ScheduledHalls;
 use super::answers::TablePurpose;

@@ -8,7 +8,7 @@ use std::fmt::Write as _;
 use std::path::Path;
 
 use usher_events::prices::Prices;
-use usher_halls::internal::{price_differences, price_list};
+use usher_halls::{price_differences, price_list};
 
 pub(super) use self::repricing::describe_repricing;
 pub(super) use self::summary::{left_out_of_new_standard, summary};

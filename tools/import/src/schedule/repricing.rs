@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
-use usher_halls::internal::{
+use usher_halls::{
     StandardSource, StatedHall, have_conflicting_amounts, price_differences, price_list, short_list,
 };
 

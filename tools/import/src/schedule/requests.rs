@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use serde::Serialize;
 use serde_json::{Map, Value, json};
-use usher_halls::internal::HallRecord;
+use usher_halls::HallRecord;
 
 use super::{
     Change, Programme, ScheduleAnswers, ScheduleCheck, ScheduleLine, ScheduleOptions, ScheduledShowing,

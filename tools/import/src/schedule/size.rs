@@ -2,7 +2,7 @@
 //! otherwise take all memory.
 
 use serde::Serialize;
-use usher_events::internal::{MAX_SHOWINGS, MAX_TEXT_CHARS};
+use usher_events::limits::{MAX_SHOWINGS, MAX_TEXT_CHARS};
 
 use super::Programme;
 use super::template::limits::names_in;

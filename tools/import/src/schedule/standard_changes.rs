@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use serde::Serialize;
 use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
-use usher_halls::internal::{HallPlace, HallRecord, StandardSource};
+use usher_halls::{HallPlace, HallRecord, StandardSource};
 
 use super::answers::TablePurpose;
 use super::standards::HallStandard;

@@ -6,7 +6,7 @@ use jiff::civil::Date;
 use serde::Serialize;
 use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
-use usher_halls::internal::{Standard, StandardSource, has_lower_amount, is_same_list, price_list};
+use usher_halls::{Standard, StandardSource, has_lower_amount, is_same_list, price_list};
 
 use super::halls::{Room, venue_key};
 use super::{Hall, Programme, ScheduledShowing};

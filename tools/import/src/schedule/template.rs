@@ -1,12 +1,12 @@
 //! Writes an opening as a schedule and price tables. Importing them unedited changes nothing.
 
-pub(crate) mod limits;
+pub mod limits;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use jiff::civil::{Date, DateTime};
 use serde::{Deserialize, Serialize};
-use usher_events::internal::business_day;
+use usher_events::calendar::business_day;
 use usher_events::plan::{Money, Plan};
 use usher_events::prices::{Prices, TicketType};
 use usher_events::time::Timestamp;

@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use jiff::ToSpan;
 use jiff::civil::{Date, DateTime};
 use jiff::tz::{AmbiguousOffset, TimeZone};
-pub(super) use usher_events::internal::local_time as wall_clock;
+pub(super) use usher_events::calendar::local_time as wall_clock;
 use usher_events::time::DAY_START_HOUR;
 use usher_events::time::Timestamp;
 

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use serde::Serialize;
 use usher_events::time::Timestamp;
-use usher_halls::internal::{Period, Room, hall_key, is_overlap, occupied_periods, venue_key};
+use usher_halls::{Period, Room, hall_key, is_overlap, occupied_periods, venue_key};
 
 use super::other_openings::Occupancy;
 use super::standards::PriceDoubt;

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 use tracing::warn;
-use usher_events::internal::LogThrottle;
+use usher_events::log_throttle::LogThrottle;
 use usher_http::server::Readiness;
 use usher_log::Partition;
 

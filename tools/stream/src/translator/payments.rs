@@ -4,9 +4,9 @@ use std::collections::HashMap;
 
 use serde::{Deserialize, Serialize};
 use usher_events::ids::BookingId;
-use usher_events::internal::{BookingPayment, TakingsPart};
 use usher_events::ledger::{Cause, Entry};
 use usher_events::plan::Money;
+use usher_events::takings::{BookingPayment, TakingsPart};
 use usher_events::time::Timestamp;
 
 use crate::vocabulary::{PaymentStatus, Time};

@@ -104,7 +104,7 @@ impl TakeoverState {
 
     /// The clock skew that the latest takeover shows, given the log's timestamp of its record.
     pub(crate) fn clock_skew_ms(&self, appended_at: Timestamp, now: Timestamp) -> i64 {
-        usher_log::internal::clock_skew_ms(self.attempted_at, appended_at, now)
+        usher_log::clock_skew::clock_skew_ms(self.attempted_at, appended_at, now)
     }
 
     /// Follows a step of the clock, so that backoffs keep their length in monotonic time.

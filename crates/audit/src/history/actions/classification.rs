@@ -10,7 +10,7 @@ use usher_events::ids::{SeatId, Ticket};
 use usher_events::ledger::{Cause, Entry};
 use usher_events::plan::Showing;
 use usher_events::prices::Fares;
-use usher_halls::internal::HallRecord;
+use usher_halls::HallRecord;
 
 use super::{ActionKind as Kind, Audience, Effect, Terms};
 use crate::halls::ShowingState;

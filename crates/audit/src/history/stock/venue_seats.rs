@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use usher_events::internal::{VenueKey, is_reserved_seat};
+use usher_events::demand::VenueKey;
 use usher_events::plan::SeatKind;
 use usher_events::policy::Policy;
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
+use usher_events::venues::is_reserved_seat;
 
 use super::{SeatChange, ShowingReplay};
 use crate::deadlines;

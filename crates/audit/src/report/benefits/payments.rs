@@ -1,6 +1,6 @@
 //! Finds bookings that cost their buyer less than the price in force.
 
-use usher_events::internal::showing_end;
+use usher_events::calendar::showing_end;
 use usher_events::time::Timestamp;
 
 use super::sale_index::SaleIndex;

@@ -5,9 +5,9 @@ use std::cell::OnceCell;
 use std::collections::HashMap;
 
 use usher_events::event::TicketState;
-use usher_events::internal::showings_in;
 use usher_events::plan::Showing;
 use usher_events::policy::Policy;
+use usher_events::venues::showings_in;
 use usher_log::record::Offset;
 
 use crate::history::{Buyer, EventTime, History, Hold, OpeningEvent, TicketTransition, TransitionCause};

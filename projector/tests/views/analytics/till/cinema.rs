@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, RefundId, SeatId, ShowingId, Ticket};
 use usher_events::metadata::Metadata;
 use usher_events::time::Timestamp;
-use usher_log::internal::described_value;
+use usher_log::record::described::described_value;
 use usher_opening::{Command, ShowingPatch};
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, seats, shop, staff};
 

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use usher_events::prices::Prices;
-use usher_halls::internal::{changed_amounts, short_list};
+use usher_halls::{changed_amounts, short_list};
 
 use crate::band_names::is_misspelling;
 use crate::prices::MAX_BANDS;

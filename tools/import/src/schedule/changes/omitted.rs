@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use usher_events::internal::business_day_at;
+use usher_events::calendar::business_day_at;
 use usher_events::time::Timestamp;
 
 use super::{Comparison, Placed};

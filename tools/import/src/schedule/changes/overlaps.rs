@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use usher_halls::internal::occupied_periods;
+use usher_halls::occupied_periods;
 
 use super::{Comparison, Placed};
 use crate::cause::Cause;

@@ -4,7 +4,7 @@ use std::cell::LazyCell;
 use std::collections::HashSet;
 
 use usher_events::time::Timestamp;
-use usher_halls::internal::{HallRecord, price_differences};
+use usher_halls::{HallRecord, price_differences};
 
 use super::Comparison;
 use super::mistyped_bands::warn_of_mistyped_bands;

@@ -1,7 +1,7 @@
 //! Gives a row's showing its prices: those of its band, or else the hall's standard ones.
 
 use usher_events::prices::Prices;
-use usher_halls::internal::StandardSource;
+use usher_halls::StandardSource;
 
 use super::{Comparison, Placed, is_same_film_in_any_format};
 use crate::schedule::ScheduledShowing;

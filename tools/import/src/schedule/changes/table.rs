@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use jiff::civil::Date;
 use usher_events::prices::Prices;
-use usher_halls::internal::{Room, have_conflicting_amounts, price_differences, price_list};
+use usher_halls::{Room, have_conflicting_amounts, price_differences, price_list};
 
 use crate::schedule::answers::TablePurpose;
 use crate::schedule::standard_changes::StandardChange;

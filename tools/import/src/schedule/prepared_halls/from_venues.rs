@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
-use usher_halls::internal::{StatedHall, place_name, short_list};
+use usher_halls::{StatedHall, place_name, short_list};
 
 use super::PreparedHalls;
 use crate::schedule::blocks::BlockChoice;

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, HashSet};
 
 use usher_events::time::Timestamp;
-use usher_halls::internal::{is_same_list, price_differences, price_list, short_list};
+use usher_halls::{is_same_list, price_differences, price_list, short_list};
 
 use super::PreparedHalls;
 use crate::schedule::answers::TablePurpose;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use usher_events::plan::Plan;
 use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
-use usher_halls::internal::{
+use usher_halls::{
     BlockScope, SeatLabels, StandardSource, named_amounts, price_differences, price_list, short_list,
 };
 

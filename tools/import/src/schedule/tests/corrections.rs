@@ -130,7 +130,7 @@ fn an_unknown_band_is_reported_with_the_known_ones() {
 
 #[test]
 fn templates_refuse_an_unknown_time_zone_long_names_and_huge_tables() {
-    use crate::internal::{TemplateError, checked_templates};
+    use crate::schedule::template::limits::{TemplateError, checked_templates};
     let error = |hall: Value, zone| {
         let programme = serde_json::from_value(json!({"halls": [hall]})).unwrap();
         checked_templates(&programme, TemplateLanguage::En, Some(zone), Timestamp(0)).err()
