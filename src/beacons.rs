@@ -14,8 +14,8 @@ use usher_command::quicknet;
 use usher_events::event::Beacon;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
-use usher_reach::backoff::Backoff;
-use usher_reach::fetch::Fetcher;
+use usher_outbound::backoff::Backoff;
+use usher_outbound::fetch::Fetcher;
 
 /// How often to check whether a draw is waiting for a beacon round that has been published.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
@@ -283,6 +283,6 @@ mod tests {
         let routes = axum::Router::new().fallback(move || std::future::ready(endless.clone()));
         tokio::spawn(async move { axum::serve(listener, routes).await });
         let read = Fetcher::new().unwrap().get(&address, MAX_RESPONSE_BYTES, RELAY_TIMEOUT).await;
-        assert!(matches!(read, Err(usher_reach::fetch::FetchError::Body(_))), "{read:?}");
+        assert!(matches!(read, Err(usher_outbound::fetch::FetchError::Body(_))), "{read:?}");
     }
 }

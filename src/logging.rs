@@ -46,6 +46,6 @@ pub(crate) fn start_tracing(trace: &Trace, role: &str) -> Result<(), RoleError> 
     if trace.otlp_endpoint.is_empty() {
         return Ok(());
     }
-    usher_trace::start(&trace.otlp_endpoint, trace.sample_ratio, role)
+    usher_telemetry::start(&trace.otlp_endpoint, trace.sample_ratio, role)
         .map_err(|error| RoleError::Setting(format!("trace.otlp_endpoint: {error}")))
 }

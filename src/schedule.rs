@@ -27,7 +27,7 @@ use usher_import::schedule::template::limits::{TemplateError, check_time_zone};
 use usher_import::schedule::{
     ImportFiles, ImportTarget, OpeningContent, ScheduleAnswers, ScheduleError, TemplateLanguage,
 };
-use usher_reach::fetch::FetchError;
+use usher_outbound::fetch::FetchError;
 use usher_text::bounded_file::{MAX_FILE_BYTES, read_bounded};
 use usher_text::terminal::{fail, print};
 use usher_text::text_file;

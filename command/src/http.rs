@@ -58,7 +58,7 @@ pub use rate_limit::JoinRateLimits;
 use alternatives::AlternativeSeatFinder;
 use forward::{ForwardingState, HeartbeatRelay};
 use usher_opening::{Command, Opening, Refusal, Request};
-use usher_trace::Step;
+use usher_telemetry::Step;
 
 use crate::claims::Claims;
 use crate::draw_keys::DrawKeys;
@@ -217,7 +217,7 @@ impl CommandState {
 }
 
 async fn run_in_callers_trace(request: axum::extract::Request, next: axum::middleware::Next) -> Response {
-    match usher_trace::Caller::from_headers(request.headers()) {
+    match usher_telemetry::Caller::from_headers(request.headers()) {
         Some(caller) => caller.scope(next.run(request)).await,
         None => next.run(request).await,
     }
@@ -265,7 +265,7 @@ pub fn router(state: CommandState, forwarder: Option<Forwarder>) -> (Router, Ope
     openapi::add_common_documentation(&mut openapi);
 
     // Each layer adds a cost to every request, so add only those that are needed.
-    let router = match usher_trace::is_enabled() {
+    let router = match usher_telemetry::is_enabled() {
         true => router.layer(axum::middleware::from_fn(run_in_callers_trace)),
         false => router,
     };

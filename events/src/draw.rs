@@ -1,11 +1,13 @@
 //! The verifiable shuffle of the lobby. Writers and views share this implementation.
 
+pub mod large_lobby;
+
 use std::num::NonZero;
 use std::thread;
 
 use sha2::{Digest as _, Sha256};
 
-use crate::background::sort_in_buckets;
+use self::large_lobby::sort_in_buckets;
 use crate::ids::{Hash, Ticket};
 use crate::merkle::{leaf_hash, parent_hash, parent_level};
 

@@ -15,7 +15,6 @@ pub mod film;
 mod groups;
 mod keys;
 pub mod limits;
-pub mod log_throttle;
 pub mod merkle;
 mod opening;
 pub mod state_codes;
@@ -25,7 +24,6 @@ pub mod till;
 pub mod venues;
 mod waiting;
 
-pub mod background;
 mod channel;
 pub mod draw;
 pub mod event;

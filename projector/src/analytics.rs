@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use sqlx::PgConnection;
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 
 use crate::checkpoints::Checkpoints;
 use crate::metadata::BatchMetadata;

@@ -11,8 +11,8 @@ use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_log::record::Offset;
 use usher_log::tenure::Cursor;
-use usher_reach::database::pooled_connection::PooledConnection;
-use usher_reach::database::{Database, timeout_error};
+use usher_outbound::database::pooled_connection::PooledConnection;
+use usher_outbound::database::{Database, timeout_error};
 
 pub use self::migrations::{MIGRATIONS, migrate};
 pub(crate) use self::rebuild::is_in_partition;

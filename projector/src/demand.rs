@@ -11,7 +11,7 @@ use sqlx::{PgConnection, Row};
 use usher_events::demand::{DemandRecord, VenueKey, WaitingFans};
 use usher_events::ids::OpeningId;
 use usher_log::Partition;
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 
 use crate::checkpoints::{Checkpoints, from_bigint};
 use crate::metadata::BatchMetadata;

@@ -13,7 +13,7 @@ use futures::future::try_join_all;
 use sqlx::Row;
 use sqlx::postgres::PgRow;
 use usher_log::{Log, Partition, ReadError};
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 
 pub use self::bookings::{LostChange, LostKind, lost_changes};
 use crate::checkpoints::{checkpoint_columns, checkpoint_from_row, store_error};

@@ -22,8 +22,8 @@ use usher_events::event::Event;
 use usher_events::ids::{Hash, OpeningId};
 use usher_log::Partition;
 use usher_log::record::Offset;
-use usher_shelf::{SpillError, SpillFile, SpillHandle};
-use usher_trace::spawn_blocking_in_context;
+use usher_spill::{SpillError, SpillFile, SpillHandle};
+use usher_telemetry::spawn_blocking_in_context;
 
 pub use self::eviction::{run_maintenance, take_final_snapshots};
 pub use self::snapshot::VERSION;
@@ -67,12 +67,12 @@ pub(crate) trait OpeningView:
         _: impl Iterator<Item = &'a Self::Summary>,
         _: &Self::Shared,
         _: &SpillFile,
-    ) -> Result<Vec<(Hash, usher_shelf::Extent)>, SpillError> {
+    ) -> Result<Vec<(Hash, usher_spill::Extent)>, SpillError> {
         Ok(Vec::new())
     }
 
     /// Records where a snapshot stores the shared data.
-    fn register_shared(_: &Self::Shared, _: Vec<(Hash, usher_shelf::Extent)>, _: &SpillFile) {}
+    fn register_shared(_: &Self::Shared, _: Vec<(Hash, usher_spill::Extent)>, _: &SpillFile) {}
 }
 
 /// One partition of a view.

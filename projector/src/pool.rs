@@ -10,9 +10,9 @@ use sqlx::pool::PoolConnectionMetadata;
 use sqlx::postgres::{PgConnectOptions, PgConnection, PgPool, PgPoolOptions};
 use sqlx::{Connection, Error, Row};
 use tokio::time::{Instant, sleep, timeout};
-use usher_reach::database::pooled_connection::PooledConnection;
-use usher_reach::database::{Database, connect_options, timeout_error, with_response_timeout};
-use usher_reach::rotation::Rotating;
+use usher_outbound::database::pooled_connection::PooledConnection;
+use usher_outbound::database::{Database, connect_options, timeout_error, with_response_timeout};
+use usher_outbound::rotation::Rotating;
 
 /// Timeout for the check before a connection is used. It is short so that a caller can discard several dead
 /// connections and still succeed.

@@ -10,7 +10,7 @@ use tokio_util::task::AbortOnDropHandle;
 use usher_events::time::Timestamp;
 use usher_log::record::StoredRecord;
 use usher_log::{Log, Partition, ReadError};
-use usher_trace::spawn_in_context;
+use usher_telemetry::spawn_in_context;
 
 use crate::store::{Checkpoint, Store};
 use crate::validation::{ValidatedBatch, validate_records_ignoring};

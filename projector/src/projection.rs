@@ -20,7 +20,7 @@ use tracing::{debug, error, info, warn};
 use usher_events::time::Timestamp;
 use usher_log::record::{Offset, StoredRecord};
 use usher_log::{Log, Partition, ReadError};
-use usher_trace::{LogContext, spawn_in_context};
+use usher_telemetry::{LogContext, spawn_in_context};
 
 use self::outage::Outage;
 use self::stored_positions::StoredPositions;

@@ -6,8 +6,8 @@ use async_trait::async_trait;
 use sqlx::{AssertSqlSafe, PgConnection};
 use usher_log::Partition;
 use usher_log::record::Offset;
-use usher_reach::database::pooled_connection::PooledConnection;
-use usher_reach::database::{timeout_error, with_response_timeout};
+use usher_outbound::database::pooled_connection::PooledConnection;
+use usher_outbound::database::{timeout_error, with_response_timeout};
 
 use crate::checkpoints::{Checkpoints, store_error};
 use crate::metadata::BatchMetadata;

@@ -20,7 +20,7 @@ use usher_events::metadata::PaymentMethod;
 use usher_events::plan::Plan;
 use usher_events::till::{Till, TillLine};
 use usher_log::Partition;
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 
 use self::facts::{FactStore, FactTable};
 use self::rows::{LineRow, StoredLine, add_to_sums};

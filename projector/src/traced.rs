@@ -5,7 +5,7 @@ use std::time::{Duration, UNIX_EPOCH};
 use usher_events::ids::ActorHeader;
 use usher_events::time::Timestamp;
 use usher_log::record::StoredRecord;
-use usher_trace::{Stage, Step};
+use usher_telemetry::{Stage, Step};
 
 /// Records older than this are not traced, because they are being replayed for a rebuild.
 const MAX_TRACED_AGE: Duration = Duration::from_secs(60);
@@ -13,7 +13,7 @@ const MAX_TRACED_AGE: Duration = Duration::from_secs(60);
 /// Records a span from append to application in `view` for each traced command. Timer commands are skipped,
 /// since no request caused them.
 pub(crate) fn record_view_spans(records: &[StoredRecord], view: &'static str) {
-    if !usher_trace::is_enabled() {
+    if !usher_telemetry::is_enabled() {
         return;
     }
     let since = Timestamp::now() - MAX_TRACED_AGE;
@@ -21,7 +21,7 @@ pub(crate) fn record_view_spans(records: &[StoredRecord], view: &'static str) {
     for StoredRecord { record, appended_at, .. } in records {
         let command = record.headers.command_id;
         // A command's records are adjacent, so record only one span for them.
-        if last == Some(command) || !usher_trace::is_traced(command) || *appended_at < since {
+        if last == Some(command) || !usher_telemetry::is_traced(command) || *appended_at < since {
             continue;
         }
         last = Some(command);

@@ -7,7 +7,7 @@ use sqlx::Row;
 use sqlx::postgres::PgRow;
 use usher_events::ids::{InvalidId, OpeningId, Ticket};
 use usher_events::time::Timestamp;
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 
 use crate::checkpoints::{from_bigint, view_error};
 use crate::page::{Page, Paging};

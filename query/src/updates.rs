@@ -24,7 +24,7 @@ use tokio::sync::broadcast;
 use usher_events::ids::{OpeningId, ShowingId};
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
-use usher_trace::LogContext;
+use usher_telemetry::LogContext;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 

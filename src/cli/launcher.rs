@@ -87,7 +87,7 @@ impl<'a> Launcher<'a> {
         let format = settings.config.trace.format;
 
         let outcome = catch_unwind(AssertUnwindSafe(|| runtime.block_on(subcommand(settings))));
-        usher_trace::stop();
+        usher_telemetry::stop();
         runtime.shutdown_timeout(RUNTIME_SHUTDOWN_TIMEOUT);
 
         let cause = if let Ok(Err(error)) = &outcome { Some(error.to_string()) } else { None };

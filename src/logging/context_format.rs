@@ -8,7 +8,7 @@ use tracing_subscriber::fmt::format::Writer;
 use tracing_subscriber::fmt::{FmtContext, FormatEvent, FormatFields};
 use tracing_subscriber::registry::LookupSpan;
 use usher_config::TraceFormat;
-use usher_trace::{LogContext, LogValue};
+use usher_telemetry::{LogContext, LogValue};
 
 /// Target prefixes of what the whole process shares. Whichever task notices a change there logs it, so that task's
 /// context would mislead.
@@ -21,7 +21,7 @@ const SHARED_TARGETS: &[&str] = &[
     "usher_keys::sync",
     "usher_log::kafka",
     "usher_projector::queue::redis::connection",
-    "usher_reach::trust",
+    "usher_outbound::trust",
     "usher_runtime::clock",
     "usher_runtime::connect",
     "usher_runtime::key_rings",

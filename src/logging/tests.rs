@@ -17,7 +17,7 @@ use usher_http::cors::Cors;
 use usher_http::problem::{Problem, ProblemType};
 use usher_http::request_id::BatchRequestIds;
 use usher_http::server::{ApiGate, with_middleware};
-use usher_trace::{LogContext, spawn_blocking_in_context, spawn_in_context};
+use usher_telemetry::{LogContext, spawn_blocking_in_context, spawn_in_context};
 
 use super::*;
 

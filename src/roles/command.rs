@@ -20,7 +20,7 @@ use usher_http::server::{ApiGate, Readiness};
 use usher_keys::{LogWriterContext, Registrar};
 use usher_log::Log;
 use usher_log::kafka::KafkaLog;
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 use usher_runtime::listener::ServerLayers;
 use usher_runtime::shutdown::Shutdown;
 use usher_runtime::{RoleError, connect, key_rings, listener, metrics, other_error};

@@ -7,11 +7,11 @@ use usher_backup::logs::{Location, logged_keys};
 use usher_config::{Config, ConfigError};
 use usher_keys::KeyStore;
 use usher_log::kafka::{EventTopic, KafkaConfig, ensure_topics, repair_topic};
+use usher_outbound::database::Database;
 use usher_projector::analytics::{
     AnalystWriteAccess, analysts_without_temp_file_limit, grant_analyst_access,
 };
 use usher_projector::checkpoints::migrate;
-use usher_reach::database::Database;
 use usher_runtime::{RoleError, connect, other_error};
 
 use super::servers;

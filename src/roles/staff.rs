@@ -24,10 +24,10 @@ use usher_http::body::Json;
 use usher_http::openapi::{self, CommonProblems};
 use usher_http::problem::Problem;
 use usher_keys::{KeyStore, Registrar};
+#[cfg(feature = "servers")]
+use usher_outbound::database::Database;
 use usher_projector::webhooks::Outbox;
 use usher_query::QueryState;
-#[cfg(feature = "servers")]
-use usher_reach::database::Database;
 use usher_runtime::RoleError;
 use usher_runtime::listener::ServerLayers;
 use utoipa::openapi::OpenApi;

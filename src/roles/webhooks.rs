@@ -34,7 +34,7 @@ use usher_runtime::RoleError;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 #[cfg(feature = "servers")]
-use {usher_projector::webhooks::PostgresOutbox, usher_reach::database::Database, usher_runtime::connect};
+use {usher_outbound::database::Database, usher_projector::webhooks::PostgresOutbox, usher_runtime::connect};
 
 /// The delay before retrying an unavailable outbox.
 const RETRY_DELAY: Duration = Duration::from_secs(1);

@@ -14,7 +14,7 @@ use usher_halls::{StatedHall, name_key};
 use usher_import::schedule::other_openings::OtherOpening;
 use usher_import::schedule::requests::{PlannedRequest, RequestMethod, RequestPurpose};
 use usher_import::schedule::{OpeningContent, ScheduledShowing};
-use usher_reach::fetch::Fetcher;
+use usher_outbound::fetch::Fetcher;
 use uuid::Uuid;
 
 use super::CommandError;

@@ -10,8 +10,8 @@ use jsonwebtoken::{Algorithm, DecodingKey};
 use parking_lot::Mutex;
 use serde::Deserialize;
 use tracing::{info, warn};
-use usher_reach::backoff::Backoff;
-use usher_reach::fetch::Fetcher;
+use usher_outbound::backoff::Backoff;
+use usher_outbound::fetch::Fetcher;
 
 use super::verify;
 

@@ -2,7 +2,7 @@
 
 use async_trait::async_trait;
 use usher_events::ids::OpeningId;
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 
 use super::subject_keys::{KeyStoreError, StoredKey, SubjectKey, SubjectKeyStore};
 

@@ -14,7 +14,7 @@ use secrecy::{ExposeSecret, SecretBox};
 use sha2::Sha256;
 use tracing::{error, warn};
 use usher_events::ids::{Hash, OpeningId, Source};
-use usher_events::log_throttle::LogThrottle;
+use usher_telemetry::LogThrottle;
 
 use super::verify::Person;
 

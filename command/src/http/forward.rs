@@ -255,7 +255,7 @@ fn traceparent(request: &Request<Bytes>) -> Option<String> {
     let value = request
         .headers()
         .get(TRACEPARENT_HEADER)
-        .filter(|value| usher_trace::is_enabled() && value.len() == TRACEPARENT_BYTES)?;
+        .filter(|value| usher_telemetry::is_enabled() && value.len() == TRACEPARENT_BYTES)?;
     value.to_str().ok().map(str::to_owned)
 }
 

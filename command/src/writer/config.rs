@@ -9,7 +9,7 @@ use serde::Deserialize;
 use usher_events::formats;
 use usher_log::Partition as PartitionId;
 use usher_log::record::{MAX_RECORD_BYTES, Offset};
-use usher_shelf::SpillFile;
+use usher_spill::SpillFile;
 
 use super::snapshots::Snapshots;
 use crate::draw_keys::DrawKeys;

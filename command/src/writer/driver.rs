@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use tokio::sync::OwnedSemaphorePermit;
 use tracing::error;
-use usher_events::background::run_exclusively;
+use usher_events::draw::large_lobby::run_exclusively;
 use usher_events::event::KeysChanged;
 use usher_events::time::Timestamp;
 use usher_events::time::steady::SteadyClock;

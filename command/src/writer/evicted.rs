@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use usher_events::ids::{Hash, OpeningId};
 use usher_events::time::Timestamp;
 use usher_opening::GateFlags;
-use usher_shelf::{SpillError, SpillFile, SpillHandle};
+use usher_spill::{SpillError, SpillFile, SpillHandle};
 
 use super::halls::{HallDigests, SharedHalls};
 use super::state::{ArchivedOpening, OpeningWithChainHead, PartitionState};

@@ -12,7 +12,7 @@ use usher_log::continuity::CheckedReader;
 use usher_log::record::Offset;
 use usher_log::tenure::FencingToken;
 use usher_log::{Log, LogReader, Partition as PartitionId, ReadError};
-use usher_trace::LogContext;
+use usher_telemetry::LogContext;
 
 use super::inbox::Sender;
 use super::state::DecodedRecord;

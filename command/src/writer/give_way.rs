@@ -5,7 +5,7 @@
 
 use std::time::{Duration, Instant};
 
-use usher_reach::backoff::Backoff;
+use usher_outbound::backoff::Backoff;
 
 use super::partition::{ClockCheck, PartitionHealth};
 

@@ -7,7 +7,7 @@ use std::sync::{Arc, Weak};
 use hashbrown::HashMap;
 use usher_events::ids::{Hash, PlanName};
 use usher_opening::{Hall, Opening};
-use usher_shelf::{SpillError, SpillFile, SpillHandle};
+use usher_spill::{SpillError, SpillFile, SpillHandle};
 
 /// The halls of a partition's openings, by plan digest.
 #[derive(Debug, Clone, Default)]

@@ -26,7 +26,7 @@ use usher_events::metadata::Metadata;
 use usher_events::time::Timestamp;
 use usher_log::Partition as PartitionId;
 use usher_log::tenure::{Cursor, TenureState};
-use usher_trace::LogContext;
+use usher_telemetry::LogContext;
 
 pub use self::clock::ClockCheck;
 use self::confirm::{Linger, PendingReplies, RecordPipeline};

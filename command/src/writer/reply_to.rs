@@ -2,8 +2,8 @@
 
 use tokio::sync::{OwnedSemaphorePermit, oneshot};
 use usher_events::ids::CommandId;
-use usher_trace::LogContext;
-use usher_trace::{Stage, Step};
+use usher_telemetry::LogContext;
+use usher_telemetry::{Stage, Step};
 
 use super::Reply;
 use super::custom_decision::CustomDecision;

@@ -18,7 +18,7 @@ use tracing::{debug, info, warn};
 use usher_events::ids::{Hash, OpeningId};
 use usher_log::Partition as PartitionId;
 use usher_log::record::Offset;
-use usher_shelf::{Extent, SpillError, SpillFile, SpillHandle, snapshot};
+use usher_spill::{Extent, SpillError, SpillFile, SpillHandle, snapshot};
 
 use super::evicted::EvictedOpening;
 use super::halls::SharedHalls;

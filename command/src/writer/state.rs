@@ -105,7 +105,7 @@ pub enum FoldError {
     /// The record's opening is evicted and cannot be reloaded from the spill file. It can still be rebuilt
     /// from the log.
     #[error("cannot reload a closed opening from disk: {0}")]
-    Lost(#[from] usher_shelf::SpillError),
+    Lost(#[from] usher_spill::SpillError),
 }
 
 /// A record with its decoded event. The log reader decodes it, to keep that work off the writer's thread.

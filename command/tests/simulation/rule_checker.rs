@@ -12,7 +12,7 @@ use usher_events::event::Event;
 use usher_events::ids::Hash;
 use usher_log::record::{StoredRecord, chain};
 use usher_opening::schedule_id;
-use usher_rule_check::rule;
+use usher_testing::rule;
 
 use crate::simulation::crowd::{self, opening};
 use crate::simulation::summary::CoverageCounts;

@@ -15,7 +15,7 @@ use usher_events::time::Timestamp;
 use usher_log::AppendReport;
 use usher_log::simulated::{FaultRates, SimulatedLog};
 use usher_opening::{Command, CommandResult, Refusal, Request};
-use usher_shelf::SpillFile;
+use usher_spill::SpillFile;
 
 use crate::simulation::crowd::{self, Crowd, opening};
 use crate::simulation::outages::ServiceObserver;

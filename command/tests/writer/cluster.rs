@@ -14,7 +14,7 @@ use usher_log::record::{Offset, Record};
 use usher_log::simulated::{FaultRates, SimulatedLog};
 use usher_log::{AppendError, AppendReport};
 use usher_opening::{Command, Refusal};
-use usher_shelf::SpillFile;
+use usher_spill::SpillFile;
 
 use crate::writer::commands::{at, draw_keys, opening, request, schedule};
 

@@ -13,7 +13,7 @@ use axum::response::Response;
 use tokio::time::Instant;
 use tracing::level_filters::LevelFilter;
 use tracing::{debug, error, info, warn};
-use usher_trace::LogContext;
+use usher_telemetry::LogContext;
 
 use self::throttle::FailureKind;
 pub use self::throttle::FailureThrottle;

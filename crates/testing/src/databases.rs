@@ -4,7 +4,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 use sqlx::migrate::Migrator;
 use sqlx::{AssertSqlSafe, Connection, Executor, PgConnection, PgPool};
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 
 /// Creates an empty database on the server of `url`, and returns the new database's URL.
 pub async fn create_database(url: &str, name: &str) -> String {

@@ -4,7 +4,7 @@
 //! runs the binary and `client.rs` calls its API, whose responses `description.rs` validates. `stack.rs`,
 //! `servers.rs`, `databases.rs`, `nginx.rs` and `postgres_replica.rs` provide real servers, and `tcp_proxy.rs` injects
 //! network faults. `router.rs` calls a router without a socket. `events.rs`, `halls.rs`, `simulated_sale.rs` and
-//! `small_sale.rs` are fixtures.
+//! `small_sale.rs` are fixtures. `history_checker.rs` checks the events of random histories.
 //!
 //! Helpers panic on failure, which fails the calling test.
 
@@ -18,6 +18,8 @@ mod databases;
 mod description;
 pub mod events;
 pub mod halls;
+#[cfg(feature = "history-checker")]
+mod history_checker;
 #[cfg(feature = "servers")]
 mod nginx;
 #[cfg(feature = "servers")]
@@ -39,6 +41,8 @@ mod tcp_proxy;
 mod usher;
 mod wait;
 
+#[cfg(feature = "history-checker")]
+pub use self::history_checker::HistoryChecker;
 #[cfg(feature = "client")]
 pub use self::{client::*, description::*, usher::*};
 #[cfg(feature = "servers")]

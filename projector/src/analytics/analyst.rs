@@ -2,7 +2,7 @@
 
 use sqlx::postgres::PgPool;
 use sqlx::{AssertSqlSafe, Executor};
-use usher_reach::database::with_response_timeout;
+use usher_outbound::database::with_response_timeout;
 
 /// The SQL comment that marks a role as created by usher.
 const MANAGED_ROLE_COMMENT: &str = "Made by usher migrate: reads the views of the schema analytics.";

@@ -12,7 +12,7 @@ use usher_events::ids::{BookingId, OpeningId, SeatId, Ticket};
 use usher_events::ledger::{Cause, Entry, Scan};
 use usher_events::plan::Showing;
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 
 use super::outcome_rows::{
     CheckInRow, PaidRefundRow, PlanAssignmentRow, RefundRow, StatusRow, UndoneCheckInRow, UnpaidBookingRow,

@@ -11,7 +11,7 @@ use usher_events::ids::Ticket;
 use usher_events::ledger::{self, Cause, Entry};
 use usher_events::plan::{Names, Plan, Showing};
 use usher_events::{queue_events, sale_events, writer_events};
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 use uuid::Uuid;
 
 use crate::checkpoints::{Checkpoints, store_error, to_bigint};

@@ -12,7 +12,7 @@ mod write;
 
 use async_trait::async_trait;
 use sqlx::PgConnection;
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 
 use self::halls::HallCache;
 use super::rows::BookingRows;

@@ -11,7 +11,7 @@ use include_dir::{Dir, File, include_dir};
 use sqlx::migrate::{Migrate, MigrateError, Migration, MigrationType, Migrator};
 use sqlx::{Connection, Executor, PgConnection, PgPool, SqlSafeStr};
 use tracing::{info, warn};
-use usher_reach::backoff::Backoff;
+use usher_outbound::backoff::Backoff;
 
 use crate::pool::Session;
 

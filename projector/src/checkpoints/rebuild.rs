@@ -7,7 +7,7 @@ use sqlx::{AssertSqlSafe, Connection, PgConnection};
 use usher_events::ids::OpeningId;
 use usher_log::Partition;
 use usher_log::partition::partition_of;
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 use uuid::Uuid;
 
 use super::{Checkpoints, partition_column, store_error, to_bigint};

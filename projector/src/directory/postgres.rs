@@ -14,7 +14,7 @@ use usher_events::ledger::Cause;
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 use usher_halls::{hall_key, hall_name, venue_key};
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 
 use super::{DirectoryEntry, showings_in};
 use crate::checkpoints::Checkpoints;

@@ -9,7 +9,7 @@ use usher_events::event::Event;
 use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_log::Partition;
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 
 use super::{
     FunnelStage, HistoryDetails, HistoryEntry, HistoryReader, MAX_HISTORY_ENTRIES, OpeningFunnel,

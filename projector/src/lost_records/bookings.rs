@@ -8,8 +8,8 @@ use usher_events::ids::BookingId;
 use usher_events::ledger;
 use usher_log::record::Offset;
 use usher_log::{Log, Partition, ReadError};
-use usher_reach::database::Database;
-use usher_reach::database::pooled_connection::PooledConnection;
+use usher_outbound::database::Database;
+use usher_outbound::database::pooled_connection::PooledConnection;
 
 use crate::checkpoints::{from_bigint, is_in_partition, store_error, to_bigint};
 use crate::store::StoreError;

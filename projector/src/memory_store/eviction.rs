@@ -6,7 +6,7 @@ use std::time::Duration;
 use tokio::time::{Instant, MissedTickBehavior, interval_at};
 use tokio_util::sync::CancellationToken;
 use tracing::warn;
-use usher_shelf::{SpillError, SpillFile};
+use usher_spill::{SpillError, SpillFile};
 
 use super::{MemoryStore, OpeningView};
 use crate::booking::memory::MemoryBookings;

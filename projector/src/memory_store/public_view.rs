@@ -11,7 +11,7 @@ macro_rules! impl_memory_view {
             use std::sync::Arc;
 
             use usher_log::{Log, Partition};
-            use usher_shelf::{SpillError, SpillFile};
+            use usher_spill::{SpillError, SpillFile};
             use $crate::memory_store::{MemoryStore, OpeningView, SnapshotStore, SnapshotTrigger};
             use $crate::metadata::BatchMetadata;
             use $crate::store::{Batch, Checkpoint, Halt, OperatorAction, Skip, Store, StoreError};

@@ -7,12 +7,12 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use tracing::{info, warn};
-use usher_events::background::run_exclusively;
+use usher_events::draw::large_lobby::run_exclusively;
 use usher_events::ids::{Hash, OpeningId};
 use usher_log::record::Offset;
 use usher_log::tenure::FencingToken;
 use usher_log::{Log, Partition, ReadError};
-use usher_shelf::{SpillError, SpillFile, SpillHandle, snapshot};
+use usher_spill::{SpillError, SpillFile, SpillHandle, snapshot};
 
 use super::stored::OpeningSlot;
 use super::{MemoryStore, OpeningView, PartitionState};
@@ -75,7 +75,7 @@ struct SnapshotIndex<B> {
     stops: HaltState,
     openings: Vec<SnapshotEntry<B>>,
     /// Locations of the data that the openings share.
-    common: Vec<(Hash, usher_shelf::Extent)>,
+    common: Vec<(Hash, usher_spill::Extent)>,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -83,7 +83,7 @@ struct SnapshotEntry<B> {
     opening: OpeningId,
     is_current: bool,
     brief: B,
-    at: usher_shelf::Extent,
+    at: usher_spill::Extent,
 }
 
 /// A point-in-time copy of a partition, from which a snapshot is written.

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
-use usher_shelf::SpillHandle;
+use usher_spill::SpillHandle;
 
 use super::OpeningView;
 

@@ -5,7 +5,7 @@ use std::ops::Range;
 use async_trait::async_trait;
 use usher_events::time::Timestamp;
 use usher_log::Partition;
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 
 use super::{EndOffset, Progress, ProgressReader};
 use crate::checkpoints::{from_bigint, view_error};

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use usher_reach::backoff::Backoff;
+use usher_outbound::backoff::Backoff;
 
 /// Initial and maximum delay between retries while the log or store is unavailable.
 const RETRY_BACKOFF: Backoff =

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use usher_events::background::run_exclusively;
+use usher_events::draw::large_lobby::run_exclusively;
 use usher_events::draw::subtree_root;
 use usher_events::ids::{Hash, Ticket};
 

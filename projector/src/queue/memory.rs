@@ -8,7 +8,7 @@ mod queue;
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use usher_events::background::run_exclusively;
+use usher_events::draw::large_lobby::run_exclusively;
 use usher_events::event::Event;
 use usher_events::ids::{OpeningId, Ticket};
 use usher_log::Partition;

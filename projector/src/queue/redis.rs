@@ -38,8 +38,8 @@ use parking_lot::Mutex;
 use usher_events::ids::OpeningId;
 use usher_log::record::Offset;
 use usher_log::{Log, Partition};
-use usher_reach::rotation::Rotating;
-use usher_reach::trust;
+use usher_outbound::rotation::Rotating;
+use usher_outbound::trust;
 
 use crate::progress::EndOffsets;
 use crate::repair::Repair;

@@ -15,9 +15,9 @@ use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 use tracing::{error, info, warn};
 use usher_events::time::Timestamp;
-use usher_reach::backoff::Backoff;
-use usher_reach::trust;
-use usher_trace::LogContext;
+use usher_outbound::backoff::Backoff;
+use usher_outbound::trust;
+use usher_telemetry::LogContext;
 
 use super::enrichment::{self, MessageEnricher};
 use super::message::Message;

@@ -16,8 +16,8 @@ use sqlx::postgres::PgRow;
 use sqlx::{Connection, PgConnection, Postgres, Row, Transaction};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
-use usher_reach::database::Database;
-use usher_reach::database::pooled_connection::PooledConnection;
+use usher_outbound::database::Database;
+use usher_outbound::database::pooled_connection::PooledConnection;
 use uuid::Uuid;
 
 use super::PROJECTION_NAME;

@@ -26,7 +26,7 @@ use usher_log::Partition;
 use usher_log::record::Offset;
 use usher_projector::booking::GuestCounts;
 use usher_projector::store;
-use usher_trace::spawn_in_context;
+use usher_telemetry::spawn_in_context;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;

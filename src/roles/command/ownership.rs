@@ -21,8 +21,8 @@ use usher_http::problem::ProblemType;
 use usher_http::server::{ApiGate, Readiness};
 use usher_log::Log;
 use usher_log::kafka::{KafkaConfig, KafkaLog, Membership, OwnerGroup, TopicInfo};
+use usher_outbound::database::Database;
 use usher_projector::lost_records::ProtectedTopic;
-use usher_reach::database::Database;
 use usher_runtime::RoleError;
 
 use self::participation::Participation;

@@ -6,9 +6,9 @@ use std::time::Duration;
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
 use usher_http::server::Readiness;
+use usher_outbound::database::Database;
 use usher_projector::checkpoints::shares_sessions;
 use usher_projector::queue::redis::RedisQueues;
-use usher_reach::database::Database;
 use usher_runtime::RoleError;
 
 /// The interval between checks of the servers' configuration.

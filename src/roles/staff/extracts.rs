@@ -26,7 +26,7 @@ use usher_http::receipt::ReceiptKeys;
 use usher_log::copy::LogSource;
 use usher_log::record::Offset;
 use usher_log::{Log, Partition};
-use usher_trace::spawn_blocking_in_context;
+use usher_telemetry::spawn_blocking_in_context;
 use utoipa::openapi::RefOr;
 use utoipa::openapi::schema::{KnownFormat, ObjectBuilder, Schema, SchemaFormat, Type};
 use utoipa_axum::router::OpenApiRouter;

@@ -26,7 +26,7 @@ use usher_http::auth::{Keys, Right};
 use usher_http::body::{LARGE_LIMIT_BYTES, Query};
 use usher_http::problem::{Problem, ProblemType};
 use usher_rehearsal::draft::DraftOpening;
-use usher_trace::{spawn_blocking_in_context, spawn_in_context};
+use usher_telemetry::{spawn_blocking_in_context, spawn_in_context};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use sqlx::postgres::PgPoolOptions;
 use tokio::net::{TcpListener, TcpStream};
-use usher_reach::database::{self, Database};
+use usher_outbound::database::{self, Database};
 use usher_testing::{stack_env, until};
 
 #[tokio::test]

@@ -24,7 +24,7 @@ use signed_note::{Note, NoteError, StandardSigner, StandardVerifier, Verifier, V
 use tlog_tiles::{Checkpoint, Hash, HashReader, prove_tree, stored_hashes, tree_hash};
 use usher_audit::published_heads::ChainHead;
 use usher_events::ids::OpeningId;
-use usher_reach::fetch::Fetcher;
+use usher_outbound::fetch::Fetcher;
 use usher_text::bounded_file::{MAX_FILE_BYTES, read_bounded, read_bounded_utf8};
 
 use crate::witness_key::WitnessKey;

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use clap::Args;
 use serde::de::DeserializeOwned;
 use usher_audit::draw::{self, CheckResult, Draw, Proof, PublishedDraw};
-use usher_reach::fetch::{FetchError, Fetcher};
+use usher_outbound::fetch::{FetchError, Fetcher};
 use usher_text::bounded_file::read_bounded;
 use usher_text::{terminal, text_file};
 

@@ -12,7 +12,7 @@ use usher_events::states::SeatState;
 use usher_http::as_of::AsOf;
 use usher_log::Partition;
 use usher_log::record::Offset;
-use usher_reach::fetch::Fetcher;
+use usher_outbound::fetch::Fetcher;
 
 use super::AuditError;
 

@@ -10,8 +10,8 @@ use usher_config::Config;
 use usher_log::kafka::{KafkaConfig, KafkaLog, ensure_topics};
 use usher_log::record::Offset;
 use usher_log::{Log, Partition, ReadError};
+use usher_outbound::database::Database;
 use usher_projector::lost_records::ProtectedTopic;
-use usher_reach::database::Database;
 use usher_runtime::{RoleError, connect, other_error};
 
 use crate::log_copy::StateStore;

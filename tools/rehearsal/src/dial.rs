@@ -11,7 +11,7 @@ use tokio_rustls::TlsConnector;
 use tokio_rustls::client::TlsStream;
 use tokio_rustls::rustls::pki_types::ServerName;
 use tokio_rustls::rustls::{self, CertificateError, ClientConfig};
-use usher_reach::trust;
+use usher_outbound::trust;
 
 use super::address::Address;
 use super::request::NoResponse;

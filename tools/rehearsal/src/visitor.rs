@@ -13,7 +13,7 @@ use std::time::Duration;
 
 pub(super) use end::VisitorOutcome;
 use usher_events::event::TicketState;
-use usher_reach::backoff::Backoff;
+use usher_outbound::backoff::Backoff;
 
 use self::page::PageState;
 use self::whole::OpenPage;

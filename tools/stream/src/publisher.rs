@@ -35,7 +35,7 @@ use usher_log::kafka::{
 };
 use usher_log::record::Offset;
 use usher_log::{Partition, ReadError};
-use usher_reach::backoff::Backoff;
+use usher_outbound::backoff::Backoff;
 
 use self::election::Election;
 use self::problems::{Problems, Scope};

@@ -20,7 +20,7 @@ use usher_log::tenure::Cursor;
 use usher_projector::store::{Checkpoint, PositionedEvent};
 use usher_projector::validation::validate_records_ignoring;
 use usher_projector::webhooks::{Attributes, MessageOrder};
-use usher_shelf::SpillError;
+use usher_spill::SpillError;
 
 use self::openings::Openings;
 use crate::vocabulary::{Data, DetailedEvent, PublicEvent};

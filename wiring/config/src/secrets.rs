@@ -10,7 +10,7 @@ use figment::value::{Dict, Map, Value};
 use figment::{Metadata, Profile, Provider};
 use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::OnceCell;
-use usher_reach::aws::Aws;
+use usher_outbound::aws::Aws;
 
 pub use self::reference::{SecretReference, SecretReferenceError, SecretSource};
 pub use self::refresher::{Rotation, SecretRefresher};

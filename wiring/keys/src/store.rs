@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use tracing::warn;
 use usher_http::problem::{Problem, ProblemType};
 #[cfg(feature = "servers")]
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 use usher_text::text_file;
 
 use super::register::KeyRegister;
@@ -148,9 +148,9 @@ impl KeyStore {
             #[cfg(feature = "servers")]
             Self::Database(database) => {
                 use sqlx::Connection;
-                use usher_reach::database::pooled_connection::PooledConnection;
+                use usher_outbound::database::pooled_connection::PooledConnection;
 
-                usher_reach::database::with_response_timeout(
+                usher_outbound::database::with_response_timeout(
                     async {
                         let mut connection = PooledConnection::acquire(database).await.map_err(to_register_error)?;
 let mut transaction = connection.begin().await.map_err(to_register_error)?;

@@ -11,11 +11,11 @@ use usher_config::{Config, ConfigError};
 use usher_keys::KeyStore;
 use usher_log::Log;
 use usher_log::kafka::KafkaLog;
+use usher_outbound::database::{self, Database};
+use usher_outbound::rotation::Rotating;
+use usher_outbound::trust;
 use usher_projector::checkpoints;
 use usher_projector::queue::redis::{self, RedisQueues};
-use usher_reach::database::{self, Database};
-use usher_reach::rotation::Rotating;
-use usher_reach::trust;
 
 pub use self::brokers::kafka;
 use crate::{RoleError, other_error};

@@ -17,8 +17,8 @@ use usher_http::body;
 use usher_http::problem::Problem;
 use usher_http::request_id::BatchRequestIds;
 use usher_http::request_log::RequestLog;
-use usher_trace::Caller;
-use usher_trace::LogContext;
+use usher_telemetry::Caller;
+use usher_telemetry::LogContext;
 
 use super::client::MAX_RESPONSE_BYTES;
 use super::{ForwardToOwner, batch_metadata, signature};

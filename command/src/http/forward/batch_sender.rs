@@ -13,7 +13,7 @@ use usher_events::ids::OpeningId;
 use usher_http::pass::PassKeys;
 use usher_http::problem::Problem;
 use usher_http::request_id::BatchRequestIds;
-use usher_trace::LogContext;
+use usher_telemetry::LogContext;
 
 use super::batch::{self, Batch, BatchMember, MemberResponse};
 use super::batch_metadata::{self, Statement};

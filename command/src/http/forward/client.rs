@@ -11,9 +11,9 @@ use hyper_util::client::legacy::connect::HttpConnector;
 use hyper_util::rt::{TokioExecutor, TokioTimer};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tracing::warn;
-use usher_events::log_throttle::LogThrottle;
 use usher_http::problem::Problem;
 use usher_log::Partition;
+use usher_telemetry::LogThrottle;
 
 use super::unreachable::UnreachablePeers;
 use crate::http::problems;

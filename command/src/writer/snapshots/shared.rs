@@ -14,8 +14,8 @@ use std::time::Duration;
 use usher_log::record::Offset;
 use usher_log::tenure::FencingToken;
 use usher_log::{Log, Partition as PartitionId, ReadError};
-use usher_reach::database::Database;
-use usher_shelf::{SpillError, SpillFile, snapshot};
+use usher_outbound::database::Database;
+use usher_spill::{SpillError, SpillFile, snapshot};
 
 use super::{SnapshotIndex, Snapshots, snapshot_version};
 use crate::writer::state::{FoldError, PartitionState};

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use usher_events::event::{Event, TAKEOVER_GRACE_S};
 use usher_events::ids::{HoldId, Ticket};
 use usher_events::time::Timestamp;
-use usher_rule_check::rule;
+use usher_testing::rule;
 
 use super::ValidRecord;
 use crate::simulation::world::World;

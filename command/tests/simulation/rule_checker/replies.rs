@@ -8,7 +8,7 @@ use usher_events::ids::{Actor, CommandId, Hash};
 use usher_events::time::Timestamp;
 use usher_log::record::{Offset, StoredRecord};
 use usher_opening::{Command, CommandResult, Decision, DueTimer, Opening, Refusal, Request};
-use usher_rule_check::{HistoryChecker, rule};
+use usher_testing::{HistoryChecker, rule};
 
 use super::{ValidRecord, check_owner_has_all_events, check_same_state};
 use crate::simulation::crowd::opening;

@@ -11,7 +11,7 @@ use usher_projector::queue::QueueReader;
 use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::{Checkpoint, Store, ViewError};
 use usher_projector::validation::validate_records;
-use usher_rule_check::rule;
+use usher_testing::rule;
 
 use super::ValidRecord;
 use crate::simulation::crowd::opening;

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use axum::http::StatusCode;
 use tokio::time::Instant;
-use usher_events::log_throttle::LogThrottle;
+use usher_telemetry::LogThrottle;
 
 const WINDOW: Duration = Duration::from_secs(10);
 const MAX_LINES_PER_WINDOW: u32 = 10;

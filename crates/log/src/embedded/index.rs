@@ -6,7 +6,7 @@ use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 use tracing::debug;
-use usher_shelf::snapshot;
+use usher_spill::snapshot;
 
 use super::file::FrameRun;
 use super::frame::FrameHeader;

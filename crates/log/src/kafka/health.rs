@@ -12,7 +12,7 @@ use rdkafka::config::RDKafkaLogLevel;
 use rdkafka::consumer::{BaseConsumer, ConsumerContext};
 use rdkafka::error::{KafkaError, RDKafkaErrorCode};
 use tracing::{error, info, warn};
-use usher_events::log_throttle::LogThrottle;
+use usher_telemetry::LogThrottle;
 
 use super::broker_clocks::BrokerClocks;
 use super::reasons;

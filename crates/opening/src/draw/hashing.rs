@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use usher_events::background::sort_in_buckets;
+use usher_events::draw::large_lobby::sort_in_buckets;
 use usher_events::draw::{drawn_indices, merkle_root};
 use usher_events::event::BeaconValue;
 use usher_events::ids::{CommandId, Hash, Ticket};

@@ -4,7 +4,7 @@ use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 use serde_json::{Value, json};
 use usher_events::event::Event;
-use usher_rule_check::HistoryChecker;
+use usher_testing::HistoryChecker;
 
 use crate::greedy::{self, SaleKind};
 use crate::run_history;

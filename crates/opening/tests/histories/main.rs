@@ -24,7 +24,7 @@ use proptest::prelude::*;
 use usher_events::event::{Event, TicketState};
 use usher_events::ids::Ticket;
 use usher_opening::{Command, Decision, EventEnvelope, Opening, Refusal};
-use usher_shelf::SpillFile;
+use usher_spill::SpillFile;
 use usher_testing::seed_count;
 
 use crate::greedy::SaleKind;

@@ -13,7 +13,7 @@ use usher_events::event::{Event, RefundReason, TicketState};
 use usher_events::ids::{Actor, BookingId, ExtensionId, HoldId, PaymentId, PaymentReference, SeatId, Ticket};
 use usher_events::policy::Policy;
 use usher_opening::{BestSeatsRequest, Command, Decision, Refusal, Relaxation, Schedule, ShowingPatch};
-use usher_rule_check::rule;
+use usher_testing::rule;
 use usher_testing::seed_count;
 
 use crate::greedy::{SaleKind, random_schedule, random_uuid, step_by_operator};

@@ -11,7 +11,7 @@ use usher_events::time::Timestamp;
 use usher_opening::{
     Command, CommandResult, Decision, DueTimer, EventEnvelope, Opening, Refusal, Request, schedule_id,
 };
-use usher_rule_check::{HistoryChecker, rule};
+use usher_testing::{HistoryChecker, rule};
 use uuid::Uuid;
 
 use crate::command_ids::{has_client_chosen_id, id_owner, is_state_setting, reserves_its_id};

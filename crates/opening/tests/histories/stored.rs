@@ -8,7 +8,7 @@ use proptest::test_runner::TestRunner;
 use serde::{Deserialize, Serialize};
 use usher_events::time::Timestamp;
 use usher_opening::{EventEnvelope, Opening, VERSION};
-use usher_shelf::snapshot;
+use usher_spill::snapshot;
 
 use crate::greedy::{self, SaleKind};
 use crate::simulation::HistoryEntry;

@@ -14,7 +14,7 @@ use usher_events::reference::BookingReference;
 use usher_events::till::{KeyTill, Till};
 use usher_halls::{HallHistory, HallStep, hall_name};
 use usher_log::record::Offset;
-use usher_shelf::{Extent, SpillError, SpillFile, SpillHandle};
+use usher_spill::{Extent, SpillError, SpillFile, SpillHandle};
 
 use super::super::counts::SeatStateCounts;
 use super::super::hall::Hall;

@@ -7,7 +7,7 @@ use parking_lot::{Mutex, MutexGuard};
 use sha2::{Digest, Sha256};
 use usher_events::ids::Hash;
 use usher_events::plan::Plan;
-use usher_shelf::{Extent, SpillError, SpillFile, SpillHandle};
+use usher_spill::{Extent, SpillError, SpillFile, SpillHandle};
 
 use super::super::NamedHall;
 use super::super::hall::Hall;

@@ -8,7 +8,7 @@ use usher_events::ids::{OpeningId, SeatId, ShowingId};
 use usher_events::prices::Prices;
 use usher_halls::{HallHistory, HallStep};
 use usher_log::Partition;
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 
 use super::super::SeatHistoryEntry;
 use super::super::seat_history::RELEASE_EVENTS;

@@ -4,7 +4,7 @@ use sqlx::Row;
 use sqlx::postgres::PgRow;
 use usher_events::ids::{BookingId, HoldId, OpeningId, PlanName};
 use usher_log::Partition;
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 
 use super::super::{BookingView, HoldView};
 use super::read::{booking_columns, booking_from_row, hold_from_row};

@@ -6,7 +6,7 @@ use usher_events::ids::{OpeningId, ShowingId};
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 use usher_log::Partition;
-use usher_reach::database::Database;
+use usher_outbound::database::Database;
 
 use super::read::{json_or_default, plan_from_row};
 use crate::store::{AsOf, ViewError};

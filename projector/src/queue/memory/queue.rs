@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use usher_events::background::sort_in_buckets;
 use usher_events::draw::drawn_indices;
+use usher_events::draw::large_lobby::sort_in_buckets;
 use usher_events::event::{BeaconValue, TicketState};
 use usher_events::ids::{Hash, Ticket};
 use usher_events::ranks::Ranks;

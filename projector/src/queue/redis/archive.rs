@@ -19,8 +19,8 @@ use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 use usher_log::{Log, Partition, ReadError};
-use usher_reach::backoff::Backoff;
-use usher_reach::database::Database;
+use usher_outbound::backoff::Backoff;
+use usher_outbound::database::Database;
 
 use self::listing::ListedOpening;
 pub(super) use self::tables::Archive;

@@ -15,8 +15,8 @@ use ::redis::{
 use futures::FutureExt;
 use parking_lot::{Mutex, MutexGuard};
 use tracing::warn;
-use usher_events::log_throttle::LogThrottle;
-use usher_reach::rotation::Rotating;
+use usher_outbound::rotation::Rotating;
+use usher_telemetry::LogThrottle;
 
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);

@@ -6,8 +6,8 @@
 //! follows, so none is written after publication. The lists' indexes follow later, in `indexer.rs`.
 
 use ::redis::{AsyncCommands, Pipeline};
-use usher_events::background::run_exclusively;
 use usher_events::draw::drawn_indices;
+use usher_events::draw::large_lobby::run_exclusively;
 use usher_events::event::BeaconValue;
 use usher_events::ids::{Hash, OpeningId, Ticket};
 use usher_events::states::OpeningState;

@@ -3,7 +3,7 @@
 //! Each ticket stores its lobby index, so the draw writes one list of numbers by index instead of updating
 //! every ticket.
 
-use usher_events::background::sort_in_buckets;
+use usher_events::draw::large_lobby::sort_in_buckets;
 use usher_events::event::TicketState;
 use usher_events::ids::Ticket;
 

@@ -8,7 +8,7 @@ use futures::StreamExt;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::time::timeout;
 use tracing::{info, warn};
-use usher_reach::rotation::Rotating;
+use usher_outbound::rotation::Rotating;
 
 use super::connection::is_authentication_error;
 use super::{RedisQueues, versioned_prefix};

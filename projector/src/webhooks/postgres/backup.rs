@@ -7,7 +7,7 @@ use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_log::partition::partition_of;
-use usher_reach::database::{Database, with_response_timeout};
+use usher_outbound::database::{Database, with_response_timeout};
 
 use super::{
     PostgresOutbox, from_json_name, message_columns, message_from_row, outbox_error, registered_since,

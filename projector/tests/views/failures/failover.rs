@@ -1,8 +1,8 @@
 //! Redis and Postgres failover, where another server takes over at the same address.
 
 use sqlx::postgres::{PgConnectOptions, PgPoolOptions};
+use usher_outbound::database::Database;
 use usher_projector::queue::redis::{self, RedisQueues};
-use usher_reach::database::Database;
 use usher_testing::{RedisServer, TcpProxy, stack_env};
 
 use crate::support::harness::WAIT;

@@ -9,7 +9,7 @@ use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::queue::QueueReader;
 use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::Store;
-use usher_shelf::SpillFile;
+use usher_spill::SpillFile;
 
 use crate::contents::store_equivalence::{choices, deterministic_runner, runtime};
 use crate::support::fixtures::*;

@@ -2,10 +2,10 @@
 //! source.
 
 use sqlx::AssertSqlSafe;
+use usher_outbound::database;
+use usher_outbound::rotation::{Rotating, RotationListener};
 use usher_projector::checkpoints;
 use usher_projector::queue::redis::{self, RedisCredentials, RedisQueues};
-use usher_reach::database;
-use usher_reach::rotation::{Rotating, RotationListener};
 use usher_testing::{RedisServer, stack_env};
 use uuid::Uuid;
 

@@ -2,6 +2,7 @@
 
 use sqlx::AssertSqlSafe;
 use sqlx::migrate::MigrateError;
+use usher_outbound::database::Database;
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::checkpoints::{self, MIGRATIONS, migrate};
@@ -13,7 +14,6 @@ use usher_projector::repair::Repair;
 use usher_projector::store::{Checkpoint, Store};
 use usher_projector::till::PostgresTill;
 use usher_projector::webhooks::{Outbox, PostgresOutbox};
-use usher_reach::database::Database;
 
 use crate::contents::every_event::every_event;
 use crate::support::fixtures::{apply_history, opening};

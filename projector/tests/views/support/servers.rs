@@ -2,9 +2,9 @@
 
 use sqlx::migrate::Migrate;
 use sqlx::postgres::PgPool;
+use usher_outbound::database::Database;
 use usher_projector::checkpoints;
 use usher_projector::queue::redis::{self, RedisQueues};
-use usher_reach::database::Database;
 use usher_testing::{create_database, create_migrated_database, drop_database, stack_env};
 use uuid::Uuid;
 

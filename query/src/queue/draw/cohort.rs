@@ -10,7 +10,7 @@ use usher_events::draw::{merkle_root, sort_key};
 use usher_events::ids::{Hash, OpeningId, Ticket};
 use usher_http::problem::{Problem, ProblemType};
 use usher_projector::queue::{DrawBlock, DrawList, DrawView, QueueReader, TICKETS_PER_BLOCK};
-use usher_trace::spawn_in_context;
+use usher_telemetry::spawn_in_context;
 
 use super::tree::MerkleTree;
 use crate::state::view_unavailable;

@@ -7,7 +7,7 @@ use std::time::Duration;
 use parking_lot::Mutex;
 use usher_events::ids::OpeningId;
 use usher_http::problem::Problem;
-use usher_trace::spawn_in_context;
+use usher_telemetry::spawn_in_context;
 
 use super::cohort::{Cohort, DrawRoots, unreadable};
 

@@ -5,10 +5,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use tracing::warn;
-use usher_events::log_throttle::LogThrottle;
 use usher_http::server::Readiness;
 use usher_log::kafka::KafkaLog;
 use usher_log::kafka::broker_clocks::clock_skews;
+use usher_telemetry::LogThrottle;
 
 use crate::roles::health::CHECK_INTERVAL;
 

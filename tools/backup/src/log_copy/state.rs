@@ -18,8 +18,8 @@ use usher_projector::webhooks::{EmbeddedOutbox, OutboxContents};
 use usher_text::text_file;
 #[cfg(feature = "servers")]
 use {
-    usher_command::claims::PostgresKeys, usher_projector::webhooks::PostgresOutbox,
-    usher_reach::database::Database,
+    usher_command::claims::PostgresKeys, usher_outbound::database::Database,
+    usher_projector::webhooks::PostgresOutbox,
 };
 
 use super::Error;

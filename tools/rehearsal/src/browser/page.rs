@@ -13,7 +13,7 @@ use hyper::header::{self, HeaderValue};
 use hyper::http::response::Parts;
 use tokio::sync::{Notify, Semaphore, SemaphorePermit, mpsc, watch};
 use tokio::time::{sleep, timeout};
-use usher_reach::backoff::Backoff;
+use usher_outbound::backoff::Backoff;
 
 use super::client::BrowserClient;
 use super::urls::PageUrls;

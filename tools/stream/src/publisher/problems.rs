@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 use tracing::warn;
-use usher_events::log_throttle::LogThrottle;
 use usher_http::server::Readiness;
 use usher_log::Partition;
+use usher_telemetry::LogThrottle;
 
 const COMPONENT: &str = "events";
 /// How long a problem is not logged again, although it recurs or reaches another partition.

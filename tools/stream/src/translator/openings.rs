@@ -9,7 +9,7 @@ use tracing::warn;
 use usher_events::event::Event;
 use usher_events::ids::OpeningId;
 use usher_events::rehearsal::is_rehearsal;
-use usher_shelf::{SpillError, SpillFile, SpillHandle};
+use usher_spill::{SpillError, SpillFile, SpillHandle};
 
 use super::sales::Sales;
 use crate::vocabulary::OpeningContext;

@@ -8,7 +8,7 @@ use std::time::Duration;
 use figment::Figment;
 use parking_lot::Mutex;
 use tracing::{info, warn};
-use usher_reach::rotation::{RotationListener, RotationTrigger};
+use usher_outbound::rotation::{RotationListener, RotationTrigger};
 
 use super::{SecretContents, SecretFetcher, contents_equal};
 use crate::Config;

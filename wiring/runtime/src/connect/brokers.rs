@@ -8,10 +8,10 @@ use tokio::sync::Notify;
 use usher_config as config;
 use usher_config::{Config, ConfigError, Kafka, Mechanism};
 use usher_log::kafka::{Access, HAS_TLS, KafkaConfig, Login, Security, Tls};
-use usher_reach::fetch::Fetcher;
-use usher_reach::rotation::Rotating;
-use usher_reach::token::ClientCredentials;
-use usher_reach::trust;
+use usher_outbound::fetch::Fetcher;
+use usher_outbound::rotation::Rotating;
+use usher_outbound::token::ClientCredentials;
+use usher_outbound::trust;
 
 use super::client_identity;
 use super::tokens::{self, TokenSource};

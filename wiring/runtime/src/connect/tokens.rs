@@ -6,11 +6,11 @@ use std::time::{Duration, SystemTime};
 use tokio::sync::Notify;
 use tracing::{info, warn};
 use usher_log::kafka::{Security, Token};
-use usher_reach::aws::{Aws, AwsError};
-use usher_reach::backoff::Backoff;
-use usher_reach::fetch::Fetcher;
-use usher_reach::rotation::Rotating;
-use usher_reach::token::{self, ClientCredentials};
+use usher_outbound::aws::{Aws, AwsError};
+use usher_outbound::backoff::Backoff;
+use usher_outbound::fetch::Fetcher;
+use usher_outbound::rotation::Rotating;
+use usher_outbound::token::{self, ClientCredentials};
 
 /// The minimum time between two token requests.
 const MIN_REFRESH_INTERVAL: Duration = Duration::from_secs(1);

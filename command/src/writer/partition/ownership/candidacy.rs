@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use usher_events::time::Timestamp;
-use usher_reach::backoff::Backoff;
+use usher_outbound::backoff::Backoff;
 
 /// The shortest and longest backoff between two takeovers.
 const TAKEOVER_BACKOFF: Backoff =

@@ -8,7 +8,7 @@ use tokio::task::spawn_blocking;
 use tracing::{info, warn};
 use usher_log::record::StoredRecord;
 use usher_log::{LogReader, Partition as PartitionId, ReadError};
-use usher_shelf::{SpillError, SpillFile};
+use usher_spill::{SpillError, SpillFile};
 
 use super::{
     Result, SharedSnapshotError, SharedSnapshots, SnapshotHead, Snapshots, snapshot_version, store,

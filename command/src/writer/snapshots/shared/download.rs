@@ -7,7 +7,7 @@ use futures::{StreamExt, stream};
 use tokio::sync::mpsc;
 use tracing::{info, warn};
 use usher_log::Partition as PartitionId;
-use usher_shelf::{Packed, SpillError, SpillFile, snapshot};
+use usher_spill::{Packed, SpillError, SpillFile, snapshot};
 
 use super::store::{self, SnapshotChunk, StoredSnapshot};
 use super::{

@@ -11,8 +11,8 @@ use sqlx::{Postgres, Transaction};
 use tokio::sync::mpsc;
 use usher_log::Partition as PartitionId;
 use usher_log::tenure::FencingToken;
-use usher_reach::database::Database;
-use usher_shelf::Packed;
+use usher_outbound::database::Database;
+use usher_spill::Packed;
 
 use super::{RESPONSE_TIMEOUT, Result, SnapshotHead, snapshot_version, with_timeout};
 

@@ -7,7 +7,7 @@ use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep};
 use tracing::{info, warn};
 use usher_log::Partition as PartitionId;
-use usher_shelf::{Extent, Packed, SpillError};
+use usher_spill::{Extent, Packed, SpillError};
 
 use super::store::{self, SnapshotUpload};
 use super::{INDEX_PART_NAME, LocalSnapshot, Result, SharedSnapshots, SnapshotIndex, with_timeout};

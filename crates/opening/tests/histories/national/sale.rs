@@ -8,7 +8,7 @@ use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 use usher_opening::internal::{command_to_go_away, decide_to_go_away};
 use usher_opening::{Command, Decision, DueTimer, EventEnvelope, Opening, Request, Schedule, schedule_id};
-use usher_rule_check::HistoryChecker;
+use usher_testing::HistoryChecker;
 use usher_testing::halls;
 
 use crate::simulation::opening_id;

@@ -14,7 +14,7 @@ use usher_events::plan::SeatKind;
 use usher_events::policy::Policy;
 use usher_events::states::{OpeningState, SeatState};
 use usher_events::time::Timestamp;
-use usher_rule_check::rule;
+use usher_testing::rule;
 
 use crate::simulation::Simulation;
 

@@ -15,7 +15,7 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_events::policy::TICKET_CEILING;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
-use usher_reach::database::{Database, with_response_timeout};
+use usher_outbound::database::{Database, with_response_timeout};
 
 use super::super::encode;
 use super::replay::ReplayedQueue;

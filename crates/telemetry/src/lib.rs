@@ -10,9 +10,8 @@
 mod caller;
 mod collector;
 mod log_context;
+mod log_throttle;
 mod sample;
-
-pub use crate::log_context::{LogContext, LogValue, spawn_blocking_in_context, spawn_in_context};
 
 use std::sync::OnceLock;
 use std::time::{Duration, SystemTime};
@@ -25,6 +24,8 @@ use usher_events::ids::CommandId;
 
 pub use self::caller::Caller;
 pub use self::collector::CollectorError;
+pub use self::log_context::{LogContext, LogValue, spawn_blocking_in_context, spawn_in_context};
+pub use self::log_throttle::LogThrottle;
 use self::sample::Sample;
 
 /// The timeout for flushing the last spans at shutdown.

@@ -13,7 +13,7 @@ use opentelemetry_sdk::Resource;
 use opentelemetry_sdk::trace::{BatchConfigBuilder, BatchSpanProcessor, SpanProcessor};
 use tokio::runtime::Handle;
 use tracing::{info, warn};
-use usher_reach::fetch::Fetcher;
+use usher_outbound::fetch::Fetcher;
 
 /// The timeout for exporting one batch. New spans queue meanwhile, and are dropped if the queue is full.
 const EXPORT_TIMEOUT: Duration = Duration::from_secs(5);

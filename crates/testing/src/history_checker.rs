@@ -1,6 +1,6 @@
 //! Checks the events of one opening in tests, independently of the aggregate.
 //!
-//! The audit's [`RuleChecker`] does nearly all of it. This crate adds only what the audit cannot see or deliberately
+//! The audit's [`RuleChecker`] does nearly all of it. This module adds only what the audit cannot see or deliberately
 //! allows in a real log. Add a new rule to the audit if the log can prove it.
 
 /// Returns the formatted message as an error unless the condition holds.
@@ -25,8 +25,8 @@ use usher_events::plan::Showing;
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
-use crate::deadlines::Deadlines;
-use crate::places::Hall;
+use self::deadlines::Deadlines;
+use self::places::Hall;
 
 /// Maximum number of tickets, holds and seats that one event may list.
 const MAX_ITEMS_PER_EVENT: usize = 4_096;
