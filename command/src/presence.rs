@@ -49,22 +49,11 @@ pub(crate) use visits::{OverdueCause, VisitTimeouts};
 
 /// The status of a visitor whose heartbeat was accepted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[allow(deprecated)]
 pub struct PresentVisitor {
     /// The ticket's state according to the log.
     pub state: TicketState,
     /// Seconds until the next heartbeat is due.
     pub next_in_s: u32,
-    /// A deprecated field that is always `None`.
-    #[deprecated(note = "quiet intervals were removed")]
-    pub quiet: Option<Quiet>,
-}
-
-impl PresentVisitor {
-    #[allow(deprecated)]
-    pub(crate) fn new(state: TicketState, next_in_s: u32) -> Self {
-        Self { state, next_in_s, quiet: None }
-    }
 }
 
 /// An owned opening's state and visitor counts, as the gate needs them.

@@ -10,7 +10,7 @@ use usher_events::event::TicketState;
 use usher_events::ids::{OpeningId, Ticket};
 use usher_http::as_of::AsOf;
 use usher_http::auth;
-use usher_http::body::{Json, Query};
+use usher_http::body::Json;
 use usher_http::problem::Problem;
 use usher_opening::{Command, CommandResult, Refusal};
 use utoipa_axum::router::OpenApiRouter;
@@ -21,16 +21,6 @@ use super::openapi::HeartbeatBatchResponse;
 use super::{SharedState, problems};
 use crate::presence::PresentVisitor;
 use crate::writer::{Owner, Reply, Writers};
-
-/// Parameters of a heartbeat.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
-pub(super) struct HeartbeatParams {
-    /// Deprecated and ignored since 0.4.0.
-    #[deprecated]
-    #[serde(default, rename = "quiet")]
-    _quiet: Option<bool>,
-}
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new().routes(routes!(submit_heartbeat_batch))
@@ -136,7 +126,7 @@ async fn record_heartbeat(writers: &Writers, opening: &OpeningId, ticket: &Ticke
         Some((_, Ok(None))) => match writers.query(opening, Command::AskTicket { ticket: *ticket }).await {
             Reply::Done { resource, position, .. } => match *resource {
                 CommandResult::There { state, next_in_s } => {
-                    (position, Ok(PresentVisitor::new(state, next_in_s)))
+                    (position, Ok(PresentVisitor { state, next_in_s }))
                 }
                 _ => return HeartbeatOutcome::Elsewhere,
             },
@@ -148,7 +138,7 @@ async fn record_heartbeat(writers: &Writers, opening: &OpeningId, ticket: &Ticke
 
     let as_of = AsOf::one(writers.partition_of(opening), position);
     match outcome {
-        Ok(PresentVisitor { state, next_in_s, .. }) => HeartbeatOutcome::Here { state, next_in_s, as_of },
+        Ok(PresentVisitor { state, next_in_s }) => HeartbeatOutcome::Here { state, next_in_s, as_of },
         Err(Refusal::Gone { state }) => HeartbeatOutcome::Gone { state, as_of },
         Err(Refusal::UnknownOpening | Refusal::Archived { .. }) => HeartbeatOutcome::UnknownOpening { as_of },
         Err(_) => HeartbeatOutcome::UnknownTicket { as_of },
@@ -162,7 +152,6 @@ async fn record_heartbeat(writers: &Writers, opening: &OpeningId, ticket: &Ticke
 /// ticket's `presence` route. The batch is not forwarded again.
 #[utoipa::path(
     post, path = "/v1/heartbeats", operation_id = "hear_together", tag = "between instances",
-    params(HeartbeatParams),
     request_body = Heartbeats,
     responses(
         (status = 200, description = "The result of each heartbeat, in request order", body = HeartbeatBatchResponse),
@@ -171,7 +160,6 @@ async fn record_heartbeat(writers: &Writers, opening: &OpeningId, ticket: &Ticke
 )]
 async fn submit_heartbeat_batch(
     State(state): State<SharedState>,
-    _params: Query<HeartbeatParams>,
     Json(Heartbeats { heartbeats }): Json<Heartbeats>,
 ) -> Result<axum::Json<HeartbeatBatchOutcome>, Problem> {
     if heartbeats.len() > MAX_BATCH_ITEMS {

@@ -2,7 +2,6 @@
 //! common problems.
 
 // The types in this file describe responses that no single type produces.
-#![allow(deprecated, reason = "released schemas must stay in the OpenAPI document")]
 #![allow(dead_code, reason = "never constructed; a test compares these schemas with real responses")]
 
 mod results;
@@ -51,9 +50,6 @@ pub(super) struct HeartbeatResultResponse {
     /// Seconds until the next heartbeat is due.
     #[schema(example = 40)]
     next_in_s: Option<u32>,
-    /// A deprecated field that is never sent.
-    #[schema(deprecated)]
-    quiet: Option<crate::presence::Quiet>,
     #[schema(example = "3.1042")]
     as_of: Option<String>,
 }
@@ -70,9 +66,6 @@ pub(super) struct PresenceResponse {
     next_in_s: u32,
     /// True while the log cannot be reached, so that commands fail and nobody is admitted; otherwise omitted.
     interrupted: Option<bool>,
-    /// A deprecated field that is never sent.
-    #[schema(deprecated)]
-    quiet: Option<crate::presence::Quiet>,
     #[schema(example = "3.1042")]
     as_of: String,
 }

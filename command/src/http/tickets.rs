@@ -16,7 +16,7 @@ use utoipa_axum::routes;
 
 use super::callers::{OwnerOrOperator, TicketOwner, VisitManager};
 use super::forward::{self, ForwardToOwner, VisitorCommand};
-use super::heartbeats::{self, HeartbeatParams};
+use super::heartbeats;
 use super::openapi::{EntryResponse, PresenceResponse, ShowingListResponse, TicketResponse};
 use super::rate_limit::JoinClient;
 use super::stated::Stated;
@@ -243,7 +243,7 @@ async fn decline_admission(
 #[utoipa::path(
     post, path = "/v1/openings/{opening}/tickets/{ticket}/presence", operation_id = "presence", tag = "queue",
     security(("visitor" = [])),
-    params(("opening" = String, Path), ("ticket" = String, Path), HeartbeatParams),
+    params(("opening" = String, Path), ("ticket" = String, Path)),
     request_body = EmptyBody,
     responses(
         (status = 200, description = "Recorded; returns the ticket's state according to the log",
@@ -256,7 +256,6 @@ async fn send_heartbeat(
     State(state): State<SharedState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
     TicketOwner(_actor): TicketOwner,
-    _params: Query<HeartbeatParams>,
     headers: HeaderMap,
     Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, Problem> {

@@ -33,7 +33,6 @@ impl PresenceChange {
 
 /// One change to an opening's presence table.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[allow(deprecated)]
 pub enum PresenceChangeKind {
     /// A ticket's new state and number.
     Ticket(TicketSnapshot),
@@ -43,12 +42,6 @@ pub enum PresenceChangeKind {
     Rules(PresenceRules),
     /// The opening's new state and visitor counts.
     Load(OpeningLoad),
-    /// A deprecated variant that is never emitted.
-    #[deprecated(note = "quiet intervals were removed")]
-    News(Timestamp),
-    /// A deprecated variant that is never emitted.
-    #[deprecated(note = "quiet intervals were removed")]
-    Drawn(Box<usher_opening::presence::Outlook>, Timestamp),
     /// The opening sells seats.
     HasSeats,
     /// The opening's new gate flags.

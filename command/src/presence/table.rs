@@ -131,8 +131,6 @@ impl PresenceTable {
                 }
                 PresenceChangeKind::Rules(rules) => self.set_rules(*rules),
                 PresenceChangeKind::Load(load) => *self.load.lock() = *load,
-                #[allow(deprecated)]
-                PresenceChangeKind::News(_) | PresenceChangeKind::Drawn(..) => {}
                 PresenceChangeKind::HasSeats => self.has_seats.store(true, Ordering::Relaxed),
                 // Nothing to do: the caller stores the gate flags, because they are still needed after this table is
                 // dropped.
@@ -230,7 +228,7 @@ impl PresenceTable {
                 arrival = Arrival::Late;
             }
         }
-        Ok((PresentVisitor::new(state, next_in_s), arrival))
+        Ok((PresentVisitor { state, next_in_s }, arrival))
     }
 
     pub(super) fn ticket_count(&self) -> usize {

@@ -218,7 +218,7 @@ fn mass_timeouts_are_split_into_notices_that_fit_one_event() {
 fn an_away_visitor_returns_after_a_heartbeat() {
     let queue = QueueFixture::with_two_waiting_visitors();
     queue.make_away(ANN_INDEX);
-    let visitor_status = PresentVisitor::new(TicketState::Away, 2);
+    let visitor_status = PresentVisitor { state: TicketState::Away, next_in_s: 2 };
     assert_eq!(
         queue.heartbeat(ANN_INDEX),
         Ok(visitor_status),

@@ -5,10 +5,10 @@ use serde_json::json;
 
 use crate::http::fixtures::{CONCERT_PATH, admit, enter, heartbeat_request, join, join_requests};
 use crate::http::forwarding::start_owner_and_non_owner;
-use crate::http::requests::{OPERATOR_KEY, TestRequest, patch, post, visitor};
+use crate::http::requests::{OPERATOR_KEY, TestRequest, patch, visitor};
 
 #[tokio::test]
-async fn the_deprecated_quiet_parameter_is_ignored_and_does_not_delay_admission() {
+async fn a_visitor_far_from_the_front_is_admitted_as_soon_as_the_capacity_allows() {
     let (owner, other) = start_owner_and_non_owner().await;
     owner.open().await;
     let crowd: Vec<TestRequest> = join_requests(600);
@@ -17,10 +17,10 @@ async fn the_deprecated_quiet_parameter_is_ignored_and_does_not_delay_admission(
     }
     let last = visitor('a');
     owner.send(&join(&last)).await.expect_status(201);
-    let heartbeat = post(format!("{}?quiet=true", heartbeat_request(&last).path)).bearer(&last.secret);
+    let heartbeat = heartbeat_request(&last);
     for instance in [&owner, &other] {
         let body = instance.send(&heartbeat).await.expect_status(200);
-        assert!(body.get("quiet").is_none() && body["next_in_s"].as_u64() <= Some(11), "{body}");
+        assert!(body["next_in_s"].as_u64() <= Some(11), "{body}");
     }
 
     let capacity = patch(format!("{CONCERT_PATH}/policy"))

@@ -253,10 +253,6 @@ impl Queue {
         self.present.below(number) + 1
     }
 
-    pub(crate) fn present_numbers(&self) -> &Ranks {
-        &self.present
-    }
-
     /// The number for the next visitor who joins after the lobby has closed.
     pub(crate) fn next_number(&self) -> u32 {
         self.last_number + 1

@@ -207,7 +207,7 @@ impl Buyer {
         record(AcknowledgedCommand::Joined(visitor.ticket));
         loop {
             send(1, Method::POST, &format!("{ticket}/presence"), json!({})).await;
-            let heartbeat = send(2, Method::POST, &format!("{ticket}/presence?quiet=true"), json!({})).await;
+            let heartbeat = send(2, Method::POST, &format!("{ticket}/presence"), json!({})).await;
             if heartbeat["state"] == "admitted" {
                 break;
             }
