@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use usher_events::event::Event;
 use usher_events::ids::{OpeningId, Ticket};
-use usher_events::time::Timestamp;
 use usher_opening::presence::{PresenceRules, TicketSnapshot};
 use usher_opening::{EventEnvelope, GateFlags, Opening};
 

@@ -1,5 +1,7 @@
 //! Derives the schemas of responses from the variants of [`CommandResult`], which is what the routes send.
 
+#![allow(deprecated, reason = "utoipa prefers `examples`, but the derived schemas all use `example`")]
+
 use std::borrow::Cow;
 
 use serde_json::json;

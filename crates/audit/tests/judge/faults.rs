@@ -1,8 +1,8 @@
 //! Tests that inject one fault per rule into a log, and check that the audit detects and names it.
 
 use serde_json::{Value, json};
+use usher_audit::published_heads::ChainHead;
 use usher_audit::rule_checker::Rule;
-use usher_audit::told::ChainHead;
 use usher_audit::validation::{LogValidationError, LogValidator};
 use usher_log::record::StoredRecord;
 use usher_log::tenure::tenure_id;
