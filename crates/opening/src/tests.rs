@@ -6,6 +6,7 @@ mod beacon;
 mod best;
 mod channels;
 mod claims;
+mod digests;
 mod door;
 mod draw;
 mod fares;
@@ -136,6 +137,10 @@ impl Scenario {
 
     fn decide(&self, request: Request) -> Outcome {
         let decision = self.opening.decide(&request);
+        if matches!(&decision, Ok(Decision::Accepted(event)) if Command::needs_deduplication(event)) {
+            let name = request.command.name();
+            assert!(digests::is_pinned(&request.command), "pin the digest of `{name}` in `digests.rs`");
+        }
         Outcome { request, decision }
     }
 
