@@ -89,7 +89,7 @@ async fn a_handlers_line_has_the_request_and_opening_under_any_filter_that_shows
 fn a_line_about_a_shared_client_does_not_name_the_task_that_noticed() {
     let log = CapturedLog::start(TraceFormat::Json, "info");
     LogContext::projection("queue", 3).sync_scope(|| {
-        warn!(target: "usher_log::kafka::contact", "shared");
+        warn!(target: "usher_log::kafka::health", "shared");
         warn!(target: "usher_projector::queue::redis::connection", "shared");
         warn!(target: "usher_projector::queue::redis::checkpoint", "its own");
     });

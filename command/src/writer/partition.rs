@@ -48,18 +48,6 @@ use super::reads::Reader;
 use super::start;
 use super::state::PartitionState;
 
-/// The targets of log messages. They differ from the module paths because operators' log filters match on
-/// them.
-mod log_target {
-    pub(super) const DECIDE: &str = "usher_command::writer::decide";
-    pub(super) const EVICTION: &str = "usher_command::writer::rest";
-    pub(super) const HASHING: &str = "usher_command::writer::hashing";
-    pub(super) const KEYS: &str = "usher_command::writer::keys";
-    pub(super) const OWNERSHIP: &str = "usher_command::writer::ownership";
-    pub(super) const PARTITION: &str = "usher_command::writer::partition";
-    pub(super) const RESUME: &str = "usher_command::writer::resume";
-}
-
 /// One partition's state machine: the writer while this instance owns the partition, and a follower otherwise.
 #[derive(Debug)]
 pub struct Partition<T> {

@@ -30,7 +30,7 @@ async fn one_request_id_finds_a_failed_forwarded_hold_in_the_logs_of_both_instan
     let mut deployment = Deployment::new().await;
     deployment.configure(&[
         ("USHER_TRACE__FORMAT", "json".to_owned()),
-        ("USHER_TRACE__FILTER", "warn,usher_command::writer::ownership=debug".to_owned()),
+        ("USHER_TRACE__FILTER", "warn,usher_command::writer::partition=debug".to_owned()),
     ]);
     let roles = RoleProcesses::start(&deployment, 2).await;
     until("both instances to own partitions", async || {

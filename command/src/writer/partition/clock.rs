@@ -6,7 +6,6 @@
 use tracing::error;
 use usher_events::time::Timestamp;
 
-use super::log_target::OWNERSHIP;
 use super::{LogSilence, Partition, Recovery};
 use crate::writer::start::MAX_CLOCK_SKEW_MS;
 
@@ -49,9 +48,7 @@ impl<T> Partition<T> {
         self.clock_check = ClockCheck::Failed;
         let fault = "clock skew between this instance and the log is too large";
         if self.outputs.set_error(Some(fault.to_owned())) {
-            error!(
-                target: OWNERSHIP, partition = self.id, tenure = self.tenure_id(), skew_ms, fault, "not serving"
-            );
+            error!(partition = self.id, tenure = self.tenure_id(), skew_ms, fault, "not serving");
         }
         false
     }

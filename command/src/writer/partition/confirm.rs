@@ -16,7 +16,6 @@ use usher_opening::Refusal;
 pub(super) use self::linger::Linger;
 pub(super) use self::pipeline::{RecordEffect, RecordPipeline};
 pub(super) use self::replies::{CommandOutcome, PendingReplies};
-use super::log_target::PARTITION;
 use super::{Output, Partition};
 use crate::presence::{self, PresenceChange, PresenceChangeKind};
 use crate::writer::Reply;
@@ -55,7 +54,7 @@ impl<T> Partition<T> {
             Ok(record) => self.pipeline.push(record, RecordEffect::Heartbeat, self.now),
             Err(fault) => {
                 error!(
-                    target: PARTITION, partition = self.id, tenure = self.tenure_id(), %fault,
+                    partition = self.id, tenure = self.tenure_id(), %fault,
                     "cannot encode a writer heartbeat"
                 );
             }
@@ -71,7 +70,7 @@ impl<T> Partition<T> {
             Err(error) => error.to_string(),
         };
         warn!(
-            target: PARTITION, partition = self.id, tenure = %report.tenure, n = report.n, %reason,
+            partition = self.id, tenure = %report.tenure, n = report.n, %reason,
             "this instance has lost the partition"
         );
     }
@@ -149,7 +148,7 @@ impl<T> Partition<T> {
                         // accepted the event.
                         Err(fault) => {
                             error!(
-                                target: PARTITION, partition = self.id, tenure = self.tenure_id(), %opening, %fault,
+                                partition = self.id, tenure = self.tenure_id(), %opening, %fault,
                                 "failed to apply this writer's own event; replaying the log"
                             );
                             self.end_tenure(self.now);

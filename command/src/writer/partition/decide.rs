@@ -20,7 +20,6 @@ pub(super) use self::backlog::Backlog;
 pub(super) use self::refusals::RefusalCounts;
 pub(super) use self::working_set::WorkingSet;
 use super::confirm::{CommandOutcome, RecordEffect};
-use super::log_target::DECIDE;
 use super::{Output, Partition, Submission, SubmittedCommand, SubmittedRead};
 use crate::writer::{OpeningWithChainHead, Priority, Reply};
 
@@ -293,7 +292,7 @@ impl<T> Partition<T> {
         let event = Arc::new(event);
         let value = described_value(Arc::clone(&event), metadata).map_err(|fault| {
             error!(
-                target: DECIDE, partition = self.id, tenure = self.tenure_id(), %opening, %fault,
+                partition = self.id, tenure = self.tenure_id(), %opening, %fault,
                 "an event cannot be encoded"
             );
             AppendFailure::Failed
@@ -338,7 +337,7 @@ impl<T> Partition<T> {
         if let Err(fault) = chained.fold(&envelope, seq, chain) {
             let event = envelope.event.kind();
             error!(
-                target: DECIDE, partition = self.id, tenure = self.tenure_id(), %opening, %fault, event,
+                partition = self.id, tenure = self.tenure_id(), %opening, %fault, event,
                 "cannot apply a decided event"
             );
             self.end_tenure(self.now);

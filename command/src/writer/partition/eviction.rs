@@ -8,7 +8,6 @@ use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
 pub(super) use self::queue::EvictionQueue;
-use super::log_target::EVICTION;
 use super::{Output, Partition, Submission};
 use crate::presence::{PresenceChange, PresenceChangeKind};
 use crate::writer::OpeningWithChainHead;
@@ -46,7 +45,7 @@ impl<T> Partition<T> {
             if let Err(fault) = self.confirmed_state.evict(&opening, spill_file) {
                 if self.eviction_queue.note_failure() {
                     warn!(
-                        target: EVICTION, partition = self.id, tenure = self.tenure_id(), %fault,
+                        partition = self.id, tenure = self.tenure_id(), %fault,
                         "cannot evict closed openings to disk; keeping them in memory"
                     );
                 }
@@ -84,7 +83,7 @@ impl<T> Partition<T> {
             Ok(false) => {}
             Err(fault) => {
                 error!(
-                    target: EVICTION, partition = self.id, tenure = self.tenure_id(), %opening, %fault,
+                    partition = self.id, tenure = self.tenure_id(), %opening, %fault,
                     "failed to reload an evicted opening from disk; replaying the log"
                 );
                 self.end_tenure(now);

@@ -12,7 +12,6 @@ use usher_log::tenure::{Cursor, Verdict};
 use usher_opening::Numbering;
 
 pub(super) use self::replay::Replay;
-use super::log_target::{PARTITION, RESUME};
 use super::{HashPurpose, HashRequest, Output, Partition};
 use crate::writer::{DecodedRecord, FoldError, LogLocation, PartitionState};
 
@@ -110,7 +109,9 @@ impl<T> Partition<T> {
         let pass_over = self.config.pass_over.contains(&LogLocation { partition, offset });
         if pass_over {
             warn!(
-                target: PARTITION, partition, tenure = self.tenure_id(), offset,
+                partition,
+                tenure = self.tenure_id(),
+                offset,
                 "skipped a record listed in `writer.pass_over`"
             );
         }
@@ -118,15 +119,12 @@ impl<T> Partition<T> {
         match self.confirmed_state.fold_with(next, numbering, pass_over) {
             Ok(Verdict::Void) => {
                 metrics::counter!("usher_void_records_total", "reader" => "writer").increment(1);
-                warn!(
-                    target: PARTITION, partition, tenure = self.tenure_id(), offset,
-                    "ignored a record from a fenced writer"
-                );
+                warn!(partition, tenure = self.tenure_id(), offset, "ignored a record from a fenced writer");
             }
             Ok(Verdict::Takeover) => self.on_takeover_folded(appended_at, now, random),
             Ok(Verdict::Valid) => {}
             Err(fault @ FoldError::Lost(_)) => {
-                error!(target: PARTITION, partition, tenure = self.tenure_id(), %fault, "replaying the log");
+                error!(partition, tenure = self.tenure_id(), %fault, "replaying the log");
                 self.replay_from_start();
             }
             Err(fault) => {
@@ -137,7 +135,7 @@ impl<T> Partition<T> {
                     }
                     _ => "this binary cannot follow the partition; upgrade it",
                 };
-                error!(target: PARTITION, partition, tenure = self.tenure_id(), offset, %fault, what_to_do);
+                error!(partition, tenure = self.tenure_id(), offset, %fault, what_to_do);
                 self.halt(fault.to_string(), now);
             }
         }
@@ -169,8 +167,10 @@ impl<T> Partition<T> {
 
     fn discard_snapshot(&mut self) {
         warn!(
-            target: RESUME, partition = self.id, tenure = self.tenure_id(),
-            what_to_do = "expected after a restore; if it repeats, delete this partition's file in `snapshots`",
+            partition = self.id,
+            tenure = self.tenure_id(),
+            what_to_do =
+                "expected after a restore; if it repeats, delete this partition's file in `snapshots`",
             "ignoring a snapshot from a different log"
         );
         self.replay_from_start();

@@ -8,7 +8,6 @@ use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 use usher_opening::{Command, HashJob};
 
-use super::log_target::HASHING;
 use super::{Output, Partition, Submission, SubmittedCommand};
 
 /// What a hash job was started for. The job's result must not be used for anything else.
@@ -58,7 +57,7 @@ impl<T> Partition<T> {
             Ok(seed) => seed,
             Err(fault) => {
                 error!(
-                    target: HASHING, partition = self.id, tenure = self.tenure_id(), %opening, %fault,
+                    partition = self.id, tenure = self.tenure_id(), %opening, %fault,
                     "cannot run the draw: its key is missing"
                 );
                 return HashJobStatus::KeyMissing;

@@ -10,7 +10,6 @@ use usher_log::record::Record;
 
 use super::Partition;
 use super::confirm::RecordEffect;
-use super::log_target::KEYS;
 use crate::writer::keys::{IMPORT_COMPLETE_ACTOR, LoggedKeys};
 
 /// The maximum number of key changes per event, which keeps the event below 1 MiB.
@@ -46,7 +45,7 @@ impl<T> Partition<T> {
             Ok(record) => record,
             Err(fault) => {
                 error!(
-                    target: KEYS, partition = self.id, tenure = self.tenure_id(), %fault,
+                    partition = self.id, tenure = self.tenure_id(), %fault,
                     "cannot encode key changes"
                 );
                 return self.end_tenure(now);

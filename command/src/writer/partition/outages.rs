@@ -14,7 +14,6 @@ pub(super) use self::recovery::Recovery;
 pub(super) use self::renewal::Renewal;
 pub(super) use self::silence::LogSilence;
 use super::Partition;
-use super::log_target::OWNERSHIP;
 
 /// A period without service counts as an outage if it lasts longer than this.
 const OUTAGE_THRESHOLD_MS: i64 = 10_000;
@@ -37,7 +36,9 @@ impl<T> Partition<T> {
         if self.recovery.begin_after_pause(since) {
             let seconds = now.ms_since(since) / 1_000;
             warn!(
-                target: OWNERSHIP, partition = self.id, tenure = self.tenure_id(), seconds,
+                partition = self.id,
+                tenure = self.tenure_id(),
+                seconds,
                 "the writer was paused; extending deadlines"
             );
             self.look_for_successor(now, random);
@@ -78,7 +79,9 @@ impl<T> Partition<T> {
         };
         let seconds = now.ms_since(since) / 1_000;
         warn!(
-            target: OWNERSHIP, partition = self.id, tenure = self.tenure_id(), seconds,
+            partition = self.id,
+            tenure = self.tenure_id(),
+            seconds,
             "the log was silent; extending deadlines"
         );
         self.recovery.begin(since);

@@ -12,7 +12,6 @@ use usher_log::tenure;
 
 pub(super) use self::candidacy::TakeoverState;
 pub(super) use self::rivals::Rivals;
-use super::log_target::{OWNERSHIP, PARTITION};
 use super::{Output, Partition, Recovery};
 use crate::writer::{Owner, Reply, Takeover, start};
 
@@ -75,7 +74,9 @@ impl<T> Partition<T> {
                 self.log_handover(self.tenure_id());
             } else {
                 warn!(
-                    target: PARTITION, partition = self.id, tenure = self.tenure_id(), end,
+                    partition = self.id,
+                    tenure = self.tenure_id(),
+                    end,
                     "another writer has taken the partition over"
                 );
             }
@@ -89,7 +90,7 @@ impl<T> Partition<T> {
     }
 
     pub(super) fn log_handover(&self, tenure: Option<DisplayValue<u64>>) {
-        info!(target: OWNERSHIP, partition = self.id, tenure, "handed the partition over as planned");
+        info!(partition = self.id, tenure, "handed the partition over as planned");
     }
 
     /// Reports that the log seems to end before a record that this writer has confirmed. The writer follows the log
@@ -97,7 +98,8 @@ impl<T> Partition<T> {
     pub(in crate::writer) fn on_log_shortened(&mut self, now: Timestamp, random: u64) {
         if self.is_serving() {
             warn!(
-                target: PARTITION, partition = self.id, tenure = self.tenure_id(),
+                partition = self.id,
+                tenure = self.tenure_id(),
                 "the log ends before a confirmed record; checking it"
             );
             self.end_tenure(now);
@@ -144,7 +146,7 @@ impl<T> Partition<T> {
     pub(super) fn advance_ownership(&mut self, now: Timestamp, random: u64) {
         self.now = now;
         if self.is_serving() && !self.is_deciding() && self.pipeline.is_empty() {
-            debug!(target: OWNERSHIP, partition = self.id, tenure = self.tenure_id(), "ending the tenure");
+            debug!(partition = self.id, tenure = self.tenure_id(), "ending the tenure");
             self.renewal.set_seamless(self.is_renewal_due() && !self.recovery.is_under_way());
             self.close_tenure(now);
         }
@@ -157,7 +159,7 @@ impl<T> Partition<T> {
         if let Err(fault) = start::check_draw_keys(&self.confirmed_state, &self.config.draw_keys) {
             if self.outputs.set_error(Some(fault.to_string())) {
                 error!(
-                    target: OWNERSHIP, partition = self.id, tenure = self.tenure_id(), %fault,
+                    partition = self.id, tenure = self.tenure_id(), %fault,
                     "the partition accepts no commands: restore the original draw key, in draw.keys or as `draw.key`"
                 );
             }
@@ -179,7 +181,7 @@ impl<T> Partition<T> {
             Ok(record) => self.outputs.push(Output::Append(vec![record])),
             Err(fault) => {
                 error!(
-                    target: OWNERSHIP, partition = self.id, tenure = self.tenure_id(), %fault,
+                    partition = self.id, tenure = self.tenure_id(), %fault,
                     "cannot encode a takeover record"
                 );
             }
@@ -189,7 +191,7 @@ impl<T> Partition<T> {
     /// Handles the delivery report of this instance's takeover.
     pub(super) fn on_takeover_appended(&mut self, offset: Offset, now: Timestamp) {
         let tenure = tenure::tenure_id(self.tenure.nonce(), offset);
-        debug!(target: OWNERSHIP, partition = self.id, %tenure, offset, "took the partition over");
+        debug!(partition = self.id, %tenure, offset, "took the partition over");
         self.serve_if_ready(now);
     }
 
@@ -234,7 +236,9 @@ impl<T> Partition<T> {
         if !self.recovery.try_finish(sent_at, now) {
             let seconds = now.ms_since(sent_at) / 1_000;
             warn!(
-                target: OWNERSHIP, partition = self.id, tenure = self.tenure_id(), seconds,
+                partition = self.id,
+                tenure = self.tenure_id(),
+                seconds,
                 "the takeover was slow; repeating it to extend deadlines"
             );
             return self.end_tenure(now);
@@ -266,9 +270,9 @@ impl<T> Partition<T> {
         let tenure = self.tenure_id();
         let openings = self.confirmed_state.openings.len();
         if self.rivals.are_possible() && !self.renewal.is_seamless() {
-            info!(target: OWNERSHIP, partition = self.id, tenure, openings, "serving the partition");
+            info!(partition = self.id, tenure, openings, "serving the partition");
         } else {
-            debug!(target: OWNERSHIP, partition = self.id, tenure, openings, "serving the partition");
+            debug!(partition = self.id, tenure, openings, "serving the partition");
         }
     }
 

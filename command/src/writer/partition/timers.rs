@@ -11,7 +11,6 @@ use usher_opening::{Command, Decision, DueTimer, Request};
 use super::Partition;
 use super::decide::AppendFailure;
 use super::hashing::HashJobStatus;
-use super::log_target::DECIDE;
 
 /// The delay before retrying a timer whose event could not be appended.
 const TIMER_RETRY_MS: i64 = 1_000;
@@ -98,7 +97,7 @@ impl<T> Partition<T> {
             other => {
                 let timer = request.command.name();
                 error!(
-                    target: DECIDE, partition = self.id, tenure = self.tenure_id(), %opening, timer, outcome = ?other,
+                    partition = self.id, tenure = self.tenure_id(), %opening, timer, outcome = ?other,
                     "a due timer did nothing"
                 );
                 self.working_set.set_timer(opening, None);
