@@ -1,13 +1,11 @@
 //! Tests of recording API key changes in the log.
 
-use std::sync::Arc;
-
-use usher_command::writer::{LoggedKeys, WriterConfig};
+use usher_command::writer::LoggedKeys;
 use usher_events::event::{KeyAction, KeyChange};
 use usher_events::ids::Hash;
 use usher_events::time::Timestamp;
 
-use crate::writer::cluster::{TestCluster, config};
+use crate::writer::cluster::TestCluster;
 
 fn revocations(count: usize) -> Vec<KeyChange> {
     let action = |n| KeyAction::Revoked { name: format!("door-{n}"), sha256: Hash::default() };
@@ -42,13 +40,4 @@ fn a_deployment_without_key_changes_stays_readable_for_earlier_releases() {
     let end = cluster.end_offset();
     assert!(record_key_changes(&mut cluster, &[]).is_complete);
     assert_eq!((cluster.heartbeat_count(), cluster.end_offset()), (1, end + 1));
-}
-
-#[test]
-fn key_changes_are_not_logged_while_an_older_instance_runs() {
-    let mut cluster = TestCluster::with_config(1, WriterConfig { format: Arc::new(2.into()), ..config() });
-    cluster.make_owner(0);
-    for count in [0, 1] {
-        assert_eq!(record_key_changes(&mut cluster, &revocations(count)), LoggedKeys::default());
-    }
 }

@@ -3,14 +3,10 @@
 use usher_events::event::{
     Event, OpeningClosed, OpeningDrained, OpeningOpened, TAKEOVER_GRACE_S, TicketState,
 };
-use usher_events::formats;
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
 use super::{Command, Decision, HashJob, Opening, Refusal};
-
-/// The event format that introduced `VisitorsRequeued`.
-const REQUEUE_FORMAT: u32 = 4;
 
 /// The kinds of timer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -50,16 +46,7 @@ impl Opening {
 
     /// The first timer that is due at `now`, if one is.
     pub fn due(&self, now: Timestamp) -> Option<DueTimer> {
-        self.due_in_format(now, formats::NEWEST)
-    }
-
-    /// Like [`Self::due`], for a writer that may use event formats only up to `format`. If that format has no requeue
-    /// event, turns expire as usual, so that a requeue that cannot be written does not block other timers.
-    pub fn due_in_format(&self, now: Timestamp, format: u32) -> Option<DueTimer> {
-        let is_usable = |timer: TimerKind| timer != TimerKind::Requeue || format >= REQUEUE_FORMAT;
-        let (timer, _) = self
-            .timer_due_times(now)
-            .find(|(timer, at)| is_usable(*timer) && at.is_some_and(|at| at <= now))?;
+        let (timer, _) = self.timer_due_times(now).find(|(_, at)| at.is_some_and(|at| at <= now))?;
 
         Some(match timer {
             TimerKind::WithholdSeats => DueTimer::Random(|random| Command::WithholdSeats { random }),

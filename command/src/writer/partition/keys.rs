@@ -1,7 +1,6 @@
 //! Records API key changes in the log, and publishes those that the log contains.
 
 use std::collections::BTreeSet;
-use std::sync::atomic::Ordering;
 
 use tracing::error;
 use usher_events::event::{Event, KeyChange, KeysChanged, WriterAlive};
@@ -30,16 +29,13 @@ impl<T> Partition<T> {
         let is_empty = changes.is_empty();
         let is_last = changes.len() <= MAX_CHANGES_PER_EVENT;
         changes.truncate(MAX_CHANGES_PER_EVENT);
-        let event = Event::from(KeysChanged { at: now, changes });
-        if is_empty && self.confirmed_state.keys.is_complete
-            || event.format() > self.config.format.load(Ordering::Relaxed)
-        {
+        if is_empty && self.confirmed_state.keys.is_complete {
             return;
         }
 
-        // If there are no key changes to import, append a writer heartbeat instead. Earlier releases can read
-        // that record, so a rollback stays possible.
-        let event = if is_empty { WriterAlive { at: now }.into() } else { event };
+        // If there are no key changes to import, a writer heartbeat marks the import as complete.
+        let event: Event =
+            if is_empty { WriterAlive { at: now }.into() } else { KeysChanged { at: now, changes }.into() };
         let Some(stamp) = self.tenure.next_token() else { return };
         let mut record = match Record::for_writer(stamp, &event) {
             Ok(record) => record,

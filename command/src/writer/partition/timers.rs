@@ -1,7 +1,5 @@
 //! Commands that the writer issues itself: the openings' timers and the refusal counts.
 
-use std::sync::atomic::Ordering;
-
 use tracing::error;
 use usher_events::ids::OpeningId;
 use usher_events::metadata::Metadata;
@@ -47,11 +45,10 @@ impl<T> Partition<T> {
             return true;
         }
 
-        let format = self.config.format.load(Ordering::Relaxed);
         for _ in 0..MAX_TIMERS_PER_PASS {
             let chained = self.working_copy(opening);
             let at = now.max(chained.last_at);
-            let command = match chained.opening.due_in_format(at, format) {
+            let command = match chained.opening.due(at) {
                 None => {
                     let due = chained.opening.next_due(at);
                     self.working_set.set_timer(opening, due);

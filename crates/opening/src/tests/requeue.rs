@@ -8,7 +8,7 @@ use usher_events::time::Timestamp;
 
 use super::fixtures::*;
 use super::{Refusal, Scenario, at, given};
-use crate::{Command, DueTimer, Schedule};
+use crate::{Command, Schedule};
 
 const FIRST_FIVE_SEATS: [&str; 5] = ["A1", "A2", "A3", "A4", "B1"];
 
@@ -164,10 +164,4 @@ fn declining_is_refused_before_admission_after_a_hold_or_if_admissions_ignore_se
     sale.execute(release(2, BEN));
     refused(&sale, BEN, "held-seats");
     refused(&given(ann_inside()), ANN, "off");
-}
-
-#[test]
-fn turns_expire_as_usual_while_older_instances_cannot_read_a_requeue() {
-    let due = ben_took_both().opening.due_in_format(at(122), 3);
-    assert!(matches!(due, Some(DueTimer::Decide(Command::ExpireAdmissions))), "{due:?}");
 }
