@@ -59,7 +59,7 @@ impl WriterDriver {
     pub(super) fn submit(&mut self, opening: &OpeningId, actor: Actor, command: Command) {
         let digest = command.digest(opening);
         let id = command.own_id(&digest).unwrap_or_else(|| schedule_id(opening));
-        let request = Request { id, digest, actor, now: self.now, command };
+        let request = Request::new(id, digest, actor, self.now, command);
         let submitted = SubmittedCommand {
             opening: opening.clone(),
             request,

@@ -104,7 +104,7 @@ fn schedule_opening(
 fn sell_to_buyers(driver: &mut WriterDriver, opening: &OpeningId, buyers: std::ops::Range<u32>) {
     let buyers: Vec<(u32, Ticket)> = buyers.map(|buyer| (buyer, Ticket(rand::random()))).collect();
     for &(_, ticket) in &buyers {
-        driver.submit(opening, Actor::Visitor(ticket), Command::Join { ticket });
+        driver.submit(opening, Actor::Visitor(ticket), Command::join(ticket));
     }
     driver.advance_to(driver.now.plus_s(1));
     for (buyer, ticket) in buyers {

@@ -57,12 +57,13 @@ pub use rate_limit::JoinRateLimits;
 
 use alternatives::AlternativeSeatFinder;
 use forward::{ForwardingState, HeartbeatRelay};
-use usher_opening::{Command, Opening, Refusal, Request};
+use sender::Sender;
+use usher_opening::{Command, Refusal, Request};
 use usher_telemetry::Step;
 
 use crate::claims::Claims;
 use crate::draw_keys::DrawKeys;
-use crate::writer::{CustomDecision, Overloaded, Owner, Priority, Reply, Writers};
+use crate::writer::{Overloaded, Owner, Read, Reply, Writers};
 
 /// The dependencies of the command routes.
 #[derive(Debug, Clone)]
@@ -124,15 +125,15 @@ impl CommandState {
     /// Submits a command to the opening's writer and responds once the decision is durable. `id` is needed
     /// for commands that have no id of their own. The returned future is small, because it does not retain
     /// the command.
-    fn decide(
+    fn decide<S: Into<Sender>>(
         &self,
         opening: OpeningId,
         id: Option<CommandId>,
-        actor: Actor,
+        sender: S,
         command: Command,
-    ) -> impl Future<Output = Result<Response, Problem>> + Send + use<> {
+    ) -> impl Future<Output = Result<Response, Problem>> + Send + use<S> {
         let partition = self.writers.partition_of(&opening);
-        let reply = self.submit(&opening, id, actor, command);
+        let reply = self.submit(&opening, id, sender, command);
         async move { response::respond(&opening, partition, reply?.await) }
     }
 
@@ -140,13 +141,20 @@ impl CommandState {
     async fn read<T: Send + 'static>(
         &self,
         opening: &OpeningId,
-        priority: Priority,
-        read: impl Fn(&Opening) -> Result<T, Refusal> + Send + 'static,
+        read: Read<T>,
     ) -> Result<(T, AsOf), ErrorResponse> {
         let partition = self.writers.partition_of(opening);
-        match self.writers.read(opening, priority, read).await {
+        match self.writers.read(opening, read).await {
             Ok((value, position)) => Ok((value, AsOf::one(partition, position))),
             Err(reply) => Err(response::respond(opening, partition, reply).into()),
+        }
+    }
+
+    /// Counts a read that proves a visitor's secret as a heartbeat, like a command.
+    fn record_read_by(&self, opening: &OpeningId, actor: &Actor) {
+        if let Actor::Visitor(ticket) = actor {
+            self.writers.presence().record_request();
+            self.writers.record_activity(opening, ticket);
         }
     }
 
@@ -162,49 +170,30 @@ impl CommandState {
         }
     }
 
-    fn submit(
+    fn submit<S: Into<Sender>>(
         &self,
         opening: &OpeningId,
         id: Option<CommandId>,
-        actor: Actor,
+        sender: S,
         command: Command,
-    ) -> Result<impl Future<Output = Result<Reply, Overloaded>> + Send + use<>, Problem> {
-        self.submit_with(opening, id, actor, command, None)
-    }
+    ) -> Result<impl Future<Output = Result<Reply, Overloaded>> + Send + use<S>, Problem> {
+        let Sender { actor, venues, stated } = sender.into();
 
-    fn submit_with(
-        &self,
-        opening: &OpeningId,
-        id: Option<CommandId>,
-        actor: Actor,
-        command: Command,
-        decision: Option<CustomDecision>,
-    ) -> Result<impl Future<Output = Result<Reply, Overloaded>> + Send + use<>, Problem> {
-        // Anyone may join with any ticket. Every other visitor command proves the secret, so it counts as a
-        // heartbeat.
-        let joins = matches!(command, Command::Join { .. } | Command::JoinWith { .. });
-        if let (Actor::Visitor(ticket), false) = (&actor, joins) {
+        // Anyone may join with any ticket, and a visitor who asks to go away must stay away. Every other visitor
+        // command proves the secret, so it counts as a heartbeat.
+        if let Actor::Visitor(ticket) = &actor
+            && !matches!(command, Command::Join { .. } | Command::Decline { go_away: true, .. })
+        {
             self.writers.record_activity(opening, ticket);
         }
 
-        self.submit_without_heartbeat(opening, id, actor, command, decision)
-    }
-
-    fn submit_without_heartbeat(
-        &self,
-        opening: &OpeningId,
-        id: Option<CommandId>,
-        actor: Actor,
-        command: Command,
-        decision: Option<CustomDecision>,
-    ) -> Result<impl Future<Output = Result<Reply, Overloaded>> + Send + use<>, Problem> {
         let digest = command.digest(opening);
         let id = id.or_else(|| command.own_id(&digest));
         let Some(id) = id else { return Err(Problem::malformed("an `Idempotency-Key` is required")) };
 
         let step = Step::request(id, command.name(), !matches!(actor, Actor::Visitor(_)));
-        let request = Request { id, digest, actor, now: Timestamp::default(), command };
-        let deciding = self.writers.decide_with(opening.clone(), request, decision);
+        let request = Request { id, digest, actor, venues, stated, now: Timestamp::default(), command };
+        let deciding = self.writers.decide(opening.clone(), request);
         Ok(async move {
             let reply = deciding.await;
             if let Some(step) = step {

@@ -22,13 +22,8 @@ fn seat(number: usize) -> SeatId {
 
 fn decide(opening: &Opening, command: Command) -> Result<Event, Refusal> {
     let digest = command.digest(&OpeningId::new("concert").unwrap());
-    let request = Request {
-        id: CommandId(Uuid::new_v8(std::array::from_fn(|at| digest.0[at]))),
-        digest,
-        actor: Actor::Operator("ann".into()),
-        now: NOW,
-        command,
-    };
+    let id = CommandId(Uuid::new_v8(std::array::from_fn(|at| digest.0[at])));
+    let request = Request::new(id, digest, Actor::Operator("ann".into()), NOW, command);
     match opening.decide(&request)? {
         Decision::Accepted(event) => Ok(event),
         other => panic!("{other:?}"),

@@ -6,7 +6,6 @@
 //! are in flight.
 
 mod config;
-mod custom_decision;
 mod driver;
 mod evicted;
 mod follow;
@@ -29,19 +28,20 @@ mod state;
 mod threads;
 
 pub use config::{LogLocation, WriterConfig, WriterRules};
-pub(crate) use custom_decision::CustomDecision;
 pub use give_way::{GiveWay, Surroundings, Trouble};
 pub use keys::LoggedKeys;
 pub use mailbox::{Overloaded, Owner, Reply, Writers};
-pub use partition::{ClockCheck, PartitionHealth, Signal};
-pub use partition::{HashPurpose, HashRequest, Output, Partition, SubmittedCommand};
-pub(crate) use priority::{ByPriority, Priority};
+pub use partition::{
+    ClockCheck, HashPurpose, HashRequest, Output, Partition, PartitionHealth, Signal, SubmittedCommand,
+    SubmittedRead,
+};
+pub(crate) use priority::ByPriority;
+pub use priority::Priority;
+pub use reads::{QueueReceipt, Read, ReadValue};
 #[cfg(feature = "servers")]
 pub use snapshots::shared::{SharedSnapshotError, SharedSnapshots};
 pub use snapshots::{SnapshotLoadGuard, Snapshots};
-pub use stalls::StallMonitor;
-pub use stalls::{PartitionReport, partition_health, partition_reports};
+pub use stalls::{PartitionReport, StallMonitor, partition_health, partition_reports};
 pub use start::{StartError, check_partition_count};
 pub use state::{ArchivedOpening, DecodedRecord, FoldError, OpeningWithChainHead, PartitionState, Takeover};
-pub use threads::WriterThreads;
-pub use threads::{set_group_contact, tick_presence_clock};
+pub use threads::{WriterThreads, set_group_contact, tick_presence_clock};

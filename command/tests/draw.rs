@@ -27,7 +27,7 @@ fn fill_lobby(
     writer.take_over(log, now);
     writer.send(&concert, writer.schedule_command("concert", beacon), now);
     for i in LOBBY_VISITORS {
-        writer.send(&concert, Command::Join { ticket: ticket(i) }, now);
+        writer.send(&concert, Command::join(ticket(i)), now);
     }
     writer.append_pending(log, now);
     concert
@@ -95,9 +95,9 @@ fn hashing_a_lobby_delays_only_the_commands_of_its_own_opening() {
     let other = opening_id("other");
     writer.send(&other, writer.schedule_command("other", None), at(OPENS_AT_S - 1));
     let now = at(OPENS_AT_S);
-    let late = writer.send(&concert, Command::Join { ticket: ticket(99) }, now);
+    let late = writer.send(&concert, Command::join(ticket(99)), now);
     let left = writer.send(&concert, Command::Leave { ticket: ticket(1) }, now);
-    let elsewhere = writer.send(&other, Command::Join { ticket: ticket(99) }, at(OPENS_AT_S - 1));
+    let elsewhere = writer.send(&other, Command::join(ticket(99)), at(OPENS_AT_S - 1));
     writer.append_pending(&mut log, now);
     assert!(writer.reply(late).is_none() && writer.reply(left).is_none());
     assert!(is_success_reply(writer.reply(elsewhere)));
@@ -114,7 +114,7 @@ fn joins_and_leaves_continue_while_the_draw_is_hashed() {
     let now = at(OPENS_AT_S + 1);
     writer.tick(now);
     assert_eq!(writer.hash_requests.len(), 1, "a tick must not request the draw's hashes again");
-    let joined = writer.send(&concert, Command::Join { ticket: ticket(99) }, now);
+    let joined = writer.send(&concert, Command::join(ticket(99)), now);
     let left = writer.send(&concert, Command::Leave { ticket: ticket(1) }, now);
     writer.append_pending(&mut log, now);
     assert_eq!(joined_number(writer.reply(joined)), Some(21));
@@ -152,7 +152,7 @@ fn joins_are_numbered_at_once_while_the_draw_waits_for_its_beacon_round() {
     );
     writer.tick(at(600));
     assert!(writer.hash_requests.is_empty(), "the draw must wait for its beacon round");
-    let joined = writer.send(&concert, Command::Join { ticket: ticket(99) }, at(600));
+    let joined = writer.send(&concert, Command::join(ticket(99)), at(600));
     writer.append_pending(&mut log, at(600));
     assert_eq!(joined_number(writer.reply(joined)), Some(21));
     let submission = writer.send(&concert, submit_beacon_command(), at(601));
@@ -233,7 +233,7 @@ fn a_follower_hashes_a_large_draw_off_thread_and_loses_no_record() {
     follower.read_log(&log, at(0));
     owner.send(&concert, submit_beacon_command(), at(1));
     owner.run_next_hash_job(at(1));
-    owner.send(&concert, Command::Join { ticket: ticket(99) }, at(1));
+    owner.send(&concert, Command::join(ticket(99)), at(1));
     owner.append_pending(&mut log, at(1));
     follower.read_log(&log, at(2));
     let read = log.len();
@@ -244,7 +244,7 @@ fn a_follower_hashes_a_large_draw_off_thread_and_loses_no_record() {
         None,
         "records after the draw must not be applied before it is hashed"
     );
-    owner.send(&concert, Command::Join { ticket: ticket(98) }, at(3));
+    owner.send(&concert, Command::join(ticket(98)), at(3));
     owner.append_pending(&mut log, at(3));
     follower.read_log_from(&log, read, at(3));
     follower.run_next_hash_job(at(4));

@@ -1,4 +1,7 @@
-//! Which showings are at the same venue, which of their seats anybody may hold, and when a sale is wide.
+//! Which showings are at the same venue, where a caller may act, which of their seats anybody may hold,
+//! and when a sale is wide.
+
+use std::collections::BTreeSet;
 
 use crate::event::{Event, HallChanged, HouseSeatsReleased, ShowingAdded, ShowingChanged};
 use crate::plan::{SeatKind, Showing};
@@ -37,6 +40,30 @@ pub fn name_key(name: &str) -> String {
     let mut name = name.to_owned();
     text::normalize(&mut name);
     name.to_lowercase().chars().filter(|c| c.is_alphanumeric() || *c == '+').collect()
+}
+
+/// The venues of an opening at which a caller may act.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum VenueAccess {
+    /// The whole opening.
+    All,
+    /// The showings at the venues with these [`name_key`]s.
+    Only(BTreeSet<String>),
+}
+
+impl VenueAccess {
+    /// Whether the caller is not restricted to venues.
+    pub fn is_all(&self) -> bool {
+        *self == Self::All
+    }
+
+    /// Whether the caller may act at a showing's `venue`. A showing without one belongs to no venue's key.
+    pub fn includes(&self, venue: Option<&str>) -> bool {
+        match self {
+            Self::All => true,
+            Self::Only(keys) => venue.is_some_and(|venue| keys.contains(&name_key(venue))),
+        }
+    }
 }
 
 /// Whether a sale is wide: it sells at several venues, and has more available seats than its `capacity`. A seat that is

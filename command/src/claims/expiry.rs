@@ -6,10 +6,10 @@ use std::time::Duration;
 use tracing::{info, warn};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
-use usher_opening::{Command, CommandResult, Refusal};
+use usher_opening::Refusal;
 
 use super::subject_keys::SubjectKeyStore;
-use crate::writer::{Owner, Reply, Writers};
+use crate::writer::{Owner, Read, Reply, Writers};
 
 /// The interval between checks for expired subject keys.
 const EXPIRY_CHECK_INTERVAL: Duration = Duration::from_secs(3_600);
@@ -57,15 +57,12 @@ async fn opening_end_time(writers: &Writers, opening: &OpeningId) -> Option<Time
     if writers.owner(opening) != Owner::Me {
         return None;
     }
-    match writers.query(opening, Command::AskWhenOver).await {
-        Reply::Done { resource, .. } => match *resource {
-            CommandResult::Over { over_at } => Some(over_at),
-            _ => None,
-        },
-        Reply::Refused { refusal, .. } => match *refusal {
+    match writers.read(opening, Read::end_time()).await {
+        Ok((over_at, _)) => Some(over_at),
+        Err(Ok(Reply::Refused { refusal, .. })) => match *refusal {
             Refusal::Archived { over_at } => Some(over_at),
             _ => None,
         },
-        _ => None,
+        Err(_) => None,
     }
 }

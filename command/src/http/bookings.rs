@@ -10,7 +10,7 @@ use usher_events::ids::{BookingId, HoldId, OpeningId, PaymentReference, RefundId
 use usher_events::plan::Money;
 use usher_http::body::{IdempotencyKey, Json, Path, Query};
 use usher_http::problem::Problem;
-use usher_opening::{Command, CommandResult, internal};
+use usher_opening::{Command, CommandResult};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -91,7 +91,7 @@ async fn confirm_booking(
     let partition = state.writers.partition_of(&opening);
     let seats_omitted = seats.is_none() && paid.is_empty() && sender.is_merchant();
     let command = Command::Confirm { booking, hold, payment_reference, seats, paid };
-    let reply = sender.stating(stated).submit(&state, &opening, None, command).await?;
+    let reply = state.submit(&opening, None, sender.stating(stated), command)?.await;
     if let Ok(Reply::Done { created: true, resource, .. }) = &reply
         && let CommandResult::Booking { swapped: true, .. } = **resource
         && seats_omitted
@@ -139,7 +139,7 @@ async fn record_payment(
     IdempotencyKey(id): IdempotencyKey,
     Json(VenuePaymentBody { amount }): Json<VenuePaymentBody>,
 ) -> Result<Response, Problem> {
-    sender.stating(stated).decide(&state, opening, Some(id), Command::RecordPayment { booking, amount }).await
+    state.decide(opening, Some(id), sender.stating(stated), Command::RecordPayment { booking, amount }).await
 }
 
 /// Cancel a booking and free its seats.
@@ -169,7 +169,7 @@ async fn cancel_booking(
     Query(params): Query<CancellationParams>,
 ) -> Result<Response, Problem> {
     let command = params.into_command(&sender, booking, None)?;
-    response::created_as_ok(sender.decide(&state, opening, None, command).await)
+    response::created_as_ok(state.decide(opening, None, sender, command).await)
 }
 
 #[derive(Deserialize)]
@@ -185,7 +185,7 @@ impl CancellationParams {
         seat: Option<SeatId>,
     ) -> Result<Command, Problem> {
         match (self.block, sender.is_staff()) {
-            (None, _) => Ok(Command::Cancel { booking, seat }),
+            (None, _) => Ok(Command::Cancel { booking, seat, as_visitor: false }),
             (Some(reason), true) => Ok(Command::CancelAndBlock { booking, seat, reason }),
             (Some(_), false) => {
                 Err(Problem::invalid("block", "only an operator or the box office can block seats"))
@@ -219,7 +219,7 @@ async fn cancel_seat(
     Query(params): Query<CancellationParams>,
 ) -> Result<Response, Problem> {
     let command = params.into_command(&sender, booking, Some(seat))?;
-    response::created_as_ok(sender.decide(&state, opening, None, command).await)
+    response::created_as_ok(state.decide(opening, None, sender, command).await)
 }
 
 /// What to cancel on a visitor's behalf.
@@ -257,8 +257,8 @@ async fn cancel_for_visitor(
     Seller(sender): Seller,
     Json(VisitorCancellationBody { seat }): Json<VisitorCancellationBody>,
 ) -> Result<Response, Problem> {
-    let sender = sender.under_rules(internal::decide_under_visitor_rules);
-    response::created_as_ok(sender.decide(&state, opening, None, Command::Cancel { booking, seat }).await)
+    let command = Command::Cancel { booking, seat, as_visitor: true };
+    response::created_as_ok(state.decide(opening, None, sender, command).await)
 }
 
 /// A booking's new seats.
@@ -299,7 +299,7 @@ async fn move_booking(
     Json(MoveBody { seats, block }): Json<MoveBody>,
 ) -> Result<Response, Problem> {
     response::created_as_ok(
-        sender.decide(&state, opening, Some(id), Command::Move { booking, seats, block }).await,
+        state.decide(opening, Some(id), sender, Command::Move { booking, seats, block }).await,
     )
 }
 
@@ -322,5 +322,5 @@ async fn mark_refund_paid(
     Seller(sender): Seller,
     stated: Stated,
 ) -> Result<Response, Problem> {
-    sender.stating(stated).decide(&state, opening, None, Command::PayBack { refund }).await
+    state.decide(opening, None, sender.stating(stated), Command::PayBack { refund }).await
 }

@@ -128,7 +128,7 @@ impl FromRequestParts<SharedState> for Payer {
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         let (caller, opening) = caller_and_opening(parts, state).await?;
         match caller {
-            Caller::Visitor(_) => Ok(Self(Sender::anywhere(caller.visitor()?.1))),
+            Caller::Visitor(_) => Ok(Self(Sender::from(caller.visitor()?.1))),
             _ => authorize_seller(parts, &caller, &opening).await.map(Self),
         }
     }
@@ -144,7 +144,7 @@ impl FromRequestParts<SharedState> for PaymentStarter {
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         let Path(OpeningPath { opening }) = Path::from_request_parts(parts, state).await?;
         match ticket_from_pass(parts, state, &opening)? {
-            Some(ticket) => Ok(Self(Sender::anywhere(Actor::Visitor(ticket)))),
+            Some(ticket) => Ok(Self(Sender::from(Actor::Visitor(ticket)))),
             None => Payer::from_request_parts(parts, state).await.map(|Payer(sender)| Self(sender)),
         }
     }
@@ -182,11 +182,11 @@ async fn authorize_seller(
     opening: &OpeningId,
 ) -> Result<Sender, Problem> {
     if let Some(ticket) = caller.channel_ticket(Scope::Write, opening)? {
-        return Ok(Sender::anywhere(Actor::Channel(ticket)));
+        return Ok(Sender::from(Actor::Channel(ticket)));
     }
     match caller {
         Caller::Operator(_) | Caller::Staff(_) => authorize_staff(parts, caller, Right::Sell, opening).await,
-        _ => with_reason(parts, caller.merchant(opening)?).await.map(Sender::anywhere),
+        _ => with_reason(parts, caller.merchant(opening)?).await.map(Sender::from),
     }
 }
 
@@ -198,7 +198,7 @@ impl FromRequestParts<SharedState> for BookingManager {
 
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         match state.keys.caller(&parts.headers)? {
-            caller @ Caller::Visitor(_) => Ok(Self(Sender::anywhere(caller.visitor()?.1))),
+            caller @ Caller::Visitor(_) => Ok(Self(Sender::from(caller.visitor()?.1))),
             _ => Seller::from_request_parts(parts, state).await.map(|Seller(sender)| Self(sender)),
         }
     }
@@ -213,7 +213,7 @@ pub(super) struct Holder {
 
 impl Holder {
     pub(super) fn visitor(ticket: Ticket) -> Self {
-        Self { ticket, sender: Sender::anywhere(Actor::Visitor(ticket)) }
+        Self { ticket, sender: Sender::from(Actor::Visitor(ticket)) }
     }
 }
 
@@ -227,7 +227,7 @@ impl FromRequestParts<SharedState> for Holder {
         }
         let caller = state.keys.caller(&parts.headers)?;
         if let Some(ticket) = caller.channel_ticket(Scope::Write, &opening)? {
-            return Ok(Self { ticket, sender: Sender::anywhere(Actor::Channel(ticket)) });
+            return Ok(Self { ticket, sender: Sender::from(Actor::Channel(ticket)) });
         }
         if let Caller::Operator(_) | Caller::Staff(_) = caller {
             return Ok(Self {
@@ -254,7 +254,7 @@ impl FromRequestParts<SharedState> for HoldManager {
             // The house ticket is a placeholder: the opening looks up the hold's real ticket.
             return Ok(Self(Holder {
                 ticket: Ticket::HOUSE,
-                sender: Sender::anywhere(with_reason(parts, caller.merchant(&opening)?).await?),
+                sender: Sender::from(with_reason(parts, caller.merchant(&opening)?).await?),
             }));
         }
         Holder::from_request_parts(parts, state).await.map(Self)

@@ -1,7 +1,7 @@
 //! Routes that check guests in at the door.
 
 use axum::extract::State;
-use axum::response::Response;
+use axum::response::{ErrorResponse, Response};
 use serde::Deserialize;
 use usher_events::ids::{ActorHeader, CheckInId, OpeningId, SeatId, ShowingId};
 use usher_events::reference::BookingReference;
@@ -15,7 +15,6 @@ use utoipa_axum::routes;
 use super::callers::DoorStaff;
 use super::openapi::BookingCheckInsResponse;
 use super::{SharedState, door_codes, problems, response};
-use crate::writer::Reply;
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new().routes(routes!(check_in, undo_check_in))
@@ -87,39 +86,32 @@ async fn check_in(
     DoorStaff(sender): DoorStaff,
     Query(CheckInParams { unpaid }): Query<CheckInParams>,
     Json(body): Json<CheckInBody>,
-) -> Result<Response, Problem> {
+) -> Result<Response, ErrorResponse> {
     let reference = match (&body.code, &body.reference) {
         (Some(code), None) => match door_codes::verify_door_code(&state, code)? {
             Some(door_code) if door_code.opening == opening => {
-                match door_codes::find_booking(&state, &door_code).await? {
-                    Reply::Done { .. } => door_code.reference,
-                    // An offline door's check-in is recorded even if the code has been replaced.
-                    Reply::Refused { refusal, .. } if *refusal == Refusal::CodeReplaced => {
-                        door_code.reference
-                    }
-                    other => {
-                        return response::respond(&opening, state.writers.partition_of(&opening), Ok(other));
-                    }
-                }
+                door_codes::check_booking_known(&state, &door_code).await?;
+                door_code.reference
             }
-            Some(_) => return Err(problems::from_refusal(&Refusal::UnknownBooking)),
+            Some(_) => return Err(problems::from_refusal(&Refusal::UnknownBooking).into()),
             None => {
                 return Err(Problem::invalid(
                     "code",
                     "the code was not issued by this deployment, or was modified",
-                ));
+                )
+                .into());
             }
         },
         (None, Some(reference)) => normalize_reference(reference.trim())?,
-        _ => return Err(Problem::invalid("reference", "expected `reference`, or `code`")),
+        _ => return Err(Problem::invalid("reference", "expected `reference`, or `code`").into()),
     };
 
-    let door = body.door.unwrap_or_else(|| ActorHeader::parse(&sender.actor_header()).name.to_owned());
+    let door = body.door.unwrap_or_else(|| ActorHeader::parse(&sender.actor.header()).name.to_owned());
     let seats = body.seats.unwrap_or_default();
     let refuses_unpaid = unpaid == Some(UnpaidGuests::Refuse);
     let arrival =
         Arrival { reference, showing: body.showing, door, seats, entered_at: body.at, refuses_unpaid };
-    sender.decide(&state, opening, None, Command::CheckIn { check_in, arrival }).await
+    Ok(state.decide(opening, None, sender, Command::CheckIn { check_in, arrival }).await?)
 }
 
 /// Undo a check-in, so that its guests can enter again.
@@ -137,7 +129,7 @@ async fn undo_check_in(
     Path((opening, check_in)): Path<(OpeningId, CheckInId)>,
     DoorStaff(sender): DoorStaff,
 ) -> Result<Response, Problem> {
-    response::created_as_ok(sender.decide(&state, opening, None, Command::UndoCheckIn { check_in }).await)
+    response::created_as_ok(state.decide(opening, None, sender, Command::UndoCheckIn { check_in }).await)
 }
 
 /// Converts a booking reference or id, as typed by a user, to its canonical form.

@@ -8,15 +8,13 @@ use fast_qr::{ECL, QRBuilder, QRCode};
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{BookingId, OpeningId, SeatId, ShowingId};
 use usher_events::plan::{Money, SeatLabel};
-use usher_events::states::BookingState;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
 use usher_http::body::{IdempotencyKey, Json, Path};
 use usher_http::door_code::DoorCode;
 use usher_http::problem::Problem;
 use usher_http::receipt::ReceiptKeys;
-use usher_opening::internal::{self, AdmissionTicket};
-use usher_opening::{CheckIn, Command, CommandResult, NamedSeats, Opening, Refusal};
+use usher_opening::{AdmissionTicket, CheckIn, Command, Refusal};
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -24,9 +22,10 @@ use utoipa_axum::routes;
 use super::callers::{BookingManager, Seller};
 use super::openapi::BookingResponse;
 use super::response::no_store_response;
+use super::sender::Sender;
 use super::tickets::EmptyBody;
 use super::{SharedState, problems, receipts, response};
-use crate::writer::{Priority, Reply};
+use crate::writer::{Priority, Read};
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new().routes(routes!(get_door_code, replace_door_code)).routes(routes!(look_up_door_code))
@@ -54,17 +53,15 @@ fn fitting_seat_labels(places: &[SeatLabel]) -> (Vec<String>, Option<usize>) {
 fn sign_door_code(
     keys: &ReceiptKeys,
     opening: &OpeningId,
-    booking: BookingId,
-    reference: Option<&str>,
-    showing: &ShowingId,
-    places: &NamedSeats,
+    ticket: &AdmissionTicket,
 ) -> Result<String, Problem> {
+    let AdmissionTicket { booking, reference, showing, places, .. } = ticket;
     let (seats, count) = fitting_seat_labels(&places.places());
     keys.sign_booking(&DoorCode {
         opening: opening.clone(),
         showing: showing.clone(),
-        reference: reference.map_or_else(|| booking.0.to_string(), str::to_owned),
-        booking: Some(booking),
+        reference: reference.clone().unwrap_or_else(|| booking.0.to_string()),
+        booking: Some(*booking),
         seats,
         count,
     })
@@ -132,20 +129,18 @@ async fn get_door_code(
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
     BookingManager(sender): BookingManager,
     Json(EmptyBody {}): Json<EmptyBody>,
-) -> Result<Response, Problem> {
+) -> Result<Response, ErrorResponse> {
     let keys = receipts::receipt_keys_or_not_found(&state)?;
-    let partition = state.writers.partition_of(&opening);
-    let reply = sender.submit(&state, &opening, None, Command::AskBooking { booking }).await?;
-    let Ok(Reply::Done { resource, position, .. }) = &reply else {
-        return response::respond(&opening, partition, reply);
-    };
-    let CommandResult::Booking { state: booked, showing, places, reference, .. } = &**resource else {
-        return response::respond(&opening, partition, reply);
-    };
-    ensure_not_cancelled(*booked)?;
-    let code = sign_door_code(keys, &opening, booking, reference.as_deref(), showing, places)?;
+    let Sender { actor, venues, .. } = sender;
+    state.record_read_by(&opening, &actor);
+
+    let read =
+        Read::new(Priority::High, move |opening| opening.admission_ticket_for(&actor, &venues, booking));
+    let (ticket, as_of) = state.read(&opening, read.proving_ownership()).await?;
+
+    let code = sign_door_code(keys, &opening, &ticket)?;
     let (qr, qr_size) = render_qr(&code)?;
-    no_store_response(&DoorCodeResponse { code, qr, qr_size, as_of: AsOf::one(partition, *position) })
+    Ok(no_store_response(&DoorCodeResponse { code, qr, qr_size, as_of })?)
 }
 
 /// Replace a leaked door code.
@@ -169,7 +164,7 @@ async fn replace_door_code(
     Seller(sender): Seller,
     IdempotencyKey(id): IdempotencyKey,
 ) -> Result<Response, Problem> {
-    response::created_as_ok(sender.decide(&state, opening, Some(id), Command::ReplaceCode { booking }).await)
+    response::created_as_ok(state.decide(opening, Some(id), sender, Command::ReplaceCode { booking }).await)
 }
 
 /// A door code that was saved or sent to another device.
@@ -259,8 +254,7 @@ impl AdmissionTicketResponse {
         opening: &OpeningId,
         as_of: AsOf,
     ) -> Result<Self, Problem> {
-        let AdmissionTicket { booking, reference, showing, places, .. } = &ticket;
-        let code = sign_door_code(keys, opening, *booking, reference.as_deref(), showing, places)?;
+        let code = sign_door_code(keys, opening, &ticket)?;
         let response = Self::new(ticket, &code, as_of)?;
         Ok(Self { code: Some(code), ..response })
     }
@@ -290,30 +284,25 @@ async fn look_up_door_code(
     let unknown = || problems::from_refusal(&Refusal::UnknownBooking);
     let door_code = verify_door_code(&state, &code)?;
     let door_code = door_code.filter(|door_code| door_code.opening == opening).ok_or_else(unknown)?;
-    let reply = find_booking(&state, &door_code).await?;
-    if !matches!(reply, Reply::Done { .. }) {
-        return Ok(response::respond(&opening, state.writers.partition_of(&opening), Ok(reply))?);
-    }
-    let read = move |opening: &Opening| internal::admission_ticket(opening, &door_code.reference);
-    let (ticket, as_of) = state.read(&opening, Priority::High, read).await?;
+
+    let read = Read::new(Priority::High, move |opening| {
+        opening.admission_ticket(opening.booking_with_code(&door_code.reference, door_code.booking)?)
+    });
+    let (ticket, as_of) = state.read(&opening, read.proving_ownership()).await?;
     Ok(no_store_response(&AdmissionTicketResponse::new(ticket, &code, as_of)?)?)
 }
 
-/// Asks the writer for the booking that has the code's reference. Fails if the code is for another booking.
-pub(super) async fn find_booking(state: &SharedState, code: &DoorCode) -> Result<Reply, Problem> {
-    let command = Command::AskCalled { reference: code.reference.clone() };
-    let reply = state.writers.query(&code.opening, command).await;
-    match (&reply, code.booking) {
-        (Reply::Done { resource, .. }, Some(own)) if !matches!(**resource, CommandResult::Booking { booking, .. } if booking == own) => {
-            Err(problems::from_refusal(&Refusal::UnknownBooking))
-        }
-        // The refusal may be about another booking with the same reference, so check that this code's booking exists.
-        (Reply::Refused { refusal, .. }, Some(booking)) if **refusal == Refusal::CodeReplaced => {
-            let own = state.writers.query(&code.opening, Command::AskBooking { booking }).await;
-            Ok(if matches!(own, Reply::Done { .. }) { reply } else { own })
-        }
-        _ => Ok(reply),
-    }
+/// Refuses a code whose reference is unknown, or belongs to another booking. A replaced code passes, because an offline
+/// door's check-in is recorded even then.
+pub(super) async fn check_booking_known(state: &SharedState, code: &DoorCode) -> Result<(), ErrorResponse> {
+    let DoorCode { reference, booking, .. } = code.clone();
+    let read =
+        Read::new(Priority::High, move |opening| match opening.booking_with_code(&reference, booking) {
+            Ok(_) | Err(Refusal::CodeReplaced) => Ok(()),
+            Err(refusal) => Err(refusal),
+        });
+
+    state.read(&code.opening, read.proving_ownership()).await.map(drop)
 }
 
 /// Decodes a door code. Returns `None` if this deployment did not sign it.
@@ -322,11 +311,4 @@ pub(super) fn verify_door_code(state: &SharedState, code: &str) -> Result<Option
     Ok(Some(code)
         .filter(|code| code.len() <= MAX_DOOR_CODE_BYTES)
         .and_then(|code| keys.read_booking(code).ok()))
-}
-
-fn ensure_not_cancelled(booked: BookingState) -> Result<(), Problem> {
-    match booked {
-        BookingState::Booked => Ok(()),
-        BookingState::Cancelled => Err(problems::from_refusal(&Refusal::BookingCancelled)),
-    }
 }

@@ -12,7 +12,8 @@ use usher_http::as_of::AsOf;
 use usher_http::auth;
 use usher_http::body::Json;
 use usher_http::problem::Problem;
-use usher_opening::{Command, CommandResult, Refusal};
+use usher_opening::Refusal;
+use usher_opening::presence::max_heartbeat_interval_s;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -20,7 +21,7 @@ use super::forward::{MAX_BATCH_ITEMS, MAX_HANDOVERS, has_owner_left};
 use super::openapi::HeartbeatBatchResponse;
 use super::{SharedState, problems};
 use crate::presence::PresentVisitor;
-use crate::writer::{Owner, Reply, Writers};
+use crate::writer::{Owner, Priority, Read, Reply, Writers};
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new().routes(routes!(submit_heartbeat_batch))
@@ -123,15 +124,10 @@ async fn record_heartbeat(writers: &Writers, opening: &OpeningId, ticket: &Ticke
         Some((position, Ok(Some(visitor)))) => (position, Ok(visitor)),
         Some((position, Err(refusal))) => (position, Err(refusal)),
         // Ask the writer, because the opening is evicted from memory or its partition is being handed over.
-        Some((_, Ok(None))) => match writers.query(opening, Command::AskTicket { ticket: *ticket }).await {
-            Reply::Done { resource, position, .. } => match *resource {
-                CommandResult::There { state, next_in_s } => {
-                    (position, Ok(PresentVisitor { state, next_in_s }))
-                }
-                _ => return HeartbeatOutcome::Elsewhere,
-            },
-            Reply::Refused { refusal, position } => (position, Err(*refusal)),
-            Reply::Unknown | Reply::Elsewhere(_) => return HeartbeatOutcome::Elsewhere,
+        Some((_, Ok(None))) => match writers.read(opening, read_present_visitor(*ticket)).await {
+            Ok((visitor, position)) => (position, Ok(visitor)),
+            Err(Ok(Reply::Refused { refusal, position })) => (position, Err(*refusal)),
+            Err(_) => return HeartbeatOutcome::Elsewhere,
         },
         None => return HeartbeatOutcome::Elsewhere,
     };
@@ -143,6 +139,14 @@ async fn record_heartbeat(writers: &Writers, opening: &OpeningId, ticket: &Ticke
         Err(Refusal::UnknownOpening | Refusal::Archived { .. }) => HeartbeatOutcome::UnknownOpening { as_of },
         Err(_) => HeartbeatOutcome::UnknownTicket { as_of },
     }
+}
+
+fn read_present_visitor(ticket: Ticket) -> Read<PresentVisitor> {
+    let read = Read::new(Priority::High, move |opening| {
+        let next_in_s = max_heartbeat_interval_s(opening.policy().away_after_s);
+        Ok(PresentVisitor { state: opening.live_ticket_state(&ticket)?, next_in_s })
+    });
+    read.proving_ownership()
 }
 
 /// Submit a batch of heartbeats collected by another instance.

@@ -32,7 +32,7 @@ async fn submit_seat_choice(
     command: Command,
 ) -> Result<Response, Problem> {
     let partition = state.writers.partition_of(&opening);
-    let reply = match sender.submit(state, &opening, id, command).await? {
+    let reply = match state.submit(&opening, id, sender, command)?.await {
         Ok(reply) => Ok(state.alternative_seat_finder.add_alternative(reply).await),
         overloaded => overloaded,
     };
@@ -234,7 +234,7 @@ async fn release_hold(
     Path((opening, hold)): Path<(OpeningId, HoldId)>,
     HoldManager(Holder { ticket, sender }): HoldManager,
 ) -> Result<Response, Problem> {
-    response::created_as_ok(sender.decide(&state, opening, None, Command::Release { hold, ticket }).await)
+    response::created_as_ok(state.decide(opening, None, sender, Command::Release { hold, ticket }).await)
 }
 
 /// Extend a hold.
@@ -266,5 +266,5 @@ async fn extend_hold(
     HoldManager(Holder { ticket, sender }): HoldManager,
     Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, Problem> {
-    sender.decide(&state, opening, None, Command::Extend { hold, ticket, extension }).await
+    state.decide(opening, None, sender, Command::Extend { hold, ticket, extension }).await
 }

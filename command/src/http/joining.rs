@@ -3,12 +3,12 @@
 use axum::response::Response;
 use usher_events::ids::{Actor, OpeningId, Ticket};
 use usher_http::problem::Problem;
-use usher_opening::{Command, CommandResult, Joiner, Pseudonyms, Refusal};
+use usher_opening::{Command, Joiner, Pseudonyms, Refusal};
 
 use super::rate_limit::ClientAddress;
 use super::{CommandState, problems, response};
 use crate::claims::{KeyStoreError, Person, SubjectKey};
-use crate::writer::{Overloaded, Reply};
+use crate::writer::{Overloaded, Priority, Read, Reply};
 
 /// Submits a join that has passed the rate limits, and builds the response.
 pub(super) async fn join(
@@ -46,11 +46,8 @@ async fn submit_join(
         source: key.as_ref().zip(address).and_then(|(key, address)| key.source_hash(address)),
     };
     let submit = |pseudonyms| {
-        let command = match (person.map(|person| person.groups.clone()), pseudonyms) {
-            (None, None) => Command::Join { ticket },
-            (groups, pseudonyms) => Command::JoinWith { ticket, joiner: Joiner { groups, pseudonyms } },
-        };
-        state.submit(opening, None, Actor::Visitor(ticket), command)
+        let joiner = Joiner { groups: person.map(|person| person.groups.clone()), pseudonyms };
+        state.submit(opening, None, Actor::Visitor(ticket), Command::Join { ticket, joiner })
     };
 
     let cached_key = state.claims.cached_subject_key(opening).filter(|_| unnamed_proxy.is_none());
@@ -87,8 +84,11 @@ fn is_refused(reply: &Result<Reply, Overloaded>, expected: &Refusal) -> bool {
 }
 
 async fn has_no_subjects(state: &CommandState, opening: &OpeningId) -> Result<bool, KeyStoreError> {
-    match state.writers.query(opening, Command::AskSubjects).await {
-        Reply::Done { resource, .. } => Ok(*resource == CommandResult::Subjects { count: 0 }),
-        _ => Err(KeyStoreError("cannot create a key while the opening's writer is unavailable".to_owned())),
+    let read = Read::new(Priority::High, |opening| Ok(opening.has_subjects()));
+    match state.writers.read(opening, read.proving_ownership()).await {
+        Ok((has_subjects, _)) => Ok(!has_subjects),
+        Err(_) => {
+            Err(KeyStoreError("cannot create a key while the opening's writer is unavailable".to_owned()))
+        }
     }
 }

@@ -9,7 +9,6 @@ use usher_events::time::Timestamp;
 use usher_http::as_of::AsOf;
 use usher_http::body::{Json, Path};
 use usher_http::problem::{Problem, ProblemType};
-use usher_opening::{Opening, internal};
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -20,7 +19,7 @@ use super::rate_limit::JoinClient;
 use super::response::no_store_response;
 use super::{CommandState, SharedState, problems, receipts};
 use crate::claims::Person;
-use crate::writer::Priority;
+use crate::writer::{Priority, Read};
 
 /// A claim cannot be revoked, so one that gives door codes must expire soon.
 const MAX_CLAIM_LIFE_S: u32 = 15 * 60;
@@ -85,10 +84,10 @@ async fn list_member_tickets(
 
     let keys = receipts::receipt_keys_or_not_found(&state)?;
     let subject = find_subject(&state, &opening, &person).await?;
-    let read = move |opening: &Opening| {
-        Ok(subject.map_or_else(Vec::new, |subject| internal::member_tickets(opening, &subject)))
-    };
-    let (tickets, as_of) = state.read(&opening, Priority::Low, read).await?;
+    let read = Read::new(Priority::Low, move |opening| {
+        Ok(subject.map_or_else(Vec::new, |subject| opening.member_tickets(&subject)))
+    });
+    let (tickets, as_of) = state.read(&opening, read).await?;
 
     let mut response = MemberTickets { tickets: Vec::new(), as_of: as_of.clone() };
     for ticket in tickets {
@@ -125,8 +124,8 @@ pub(super) async fn find_subject(
     if let Some(subject) = state.claims.cached_subject(opening, person) {
         return Ok(Some(subject));
     }
-    let read = |opening: &Opening| Ok(internal::has_subjects(opening));
-    let (has_subjects, _) = state.read(opening, Priority::Low, read).await?;
+    let read = Read::new(Priority::Low, |opening| Ok(opening.has_subjects()));
+    let (has_subjects, _) = state.read(opening, read).await?;
     if !has_subjects {
         return Ok(None);
     }

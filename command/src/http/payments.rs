@@ -60,7 +60,7 @@ async fn start_payment(
     PaymentStarter(sender): PaymentStarter,
     Json(PaymentBody { pay_by }): Json<PaymentBody>,
 ) -> Result<Response, Problem> {
-    sender.decide(&state, opening, None, Command::StartPayment { hold, payment, pay_by }).await
+    state.decide(opening, None, sender, Command::StartPayment { hold, payment, pay_by }).await
 }
 
 /// Report that a payment has failed permanently.
@@ -81,5 +81,5 @@ async fn end_payment(
     Path((opening, hold, payment)): Path<(OpeningId, HoldId, PaymentId)>,
     Seller(sender): Seller,
 ) -> Result<Response, Problem> {
-    response::created_as_ok(sender.decide(&state, opening, None, Command::EndPayment { hold, payment }).await)
+    response::created_as_ok(state.decide(opening, None, sender, Command::EndPayment { hold, payment }).await)
 }

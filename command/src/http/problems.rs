@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use usher_http::as_of::AsOf;
+use usher_http::auth::venues::other_venue;
 use usher_http::problem::{Problem, ProblemType};
 use usher_opening::{CommandResult, Refusal};
 
@@ -89,6 +90,7 @@ pub(super) fn from_refusal(refusal: &Refusal) -> Problem {
         | Refusal::PaymentUnderWay { hold }
         | Refusal::VisitorReleases { hold } => problem.with("hold", hold),
         Refusal::NoMoreExtensions { max_extensions } => problem.with("max_extensions", max_extensions),
+        Refusal::OtherVenue => other_venue(),
         Refusal::OlderInstances => problem.retry_after(UPGRADE_RETRY_AFTER),
         Refusal::UnknownOpening
         | Refusal::UnknownPlan
@@ -139,6 +141,7 @@ fn problem_type(refusal: &Refusal) -> ProblemType {
         Refusal::Invalid { .. } => ProblemType::Invalid,
         Refusal::IdReused => ProblemType::IdReused,
         Refusal::IdInUse => ProblemType::IdInUse,
+        Refusal::OtherVenue => ProblemType::Forbidden,
         Refusal::WrongState { .. } => ProblemType::WrongState,
         Refusal::LobbyClosed => ProblemType::LobbyClosed,
         Refusal::NoBeacon => ProblemType::NoBeacon,

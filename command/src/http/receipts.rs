@@ -5,13 +5,12 @@ use axum::http::{HeaderName, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use serde::Serialize;
-use usher_events::ids::{Actor, OpeningId, Ticket};
+use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_http::as_of::AsOf;
 use usher_http::body::{Json, Path};
 use usher_http::problem::Problem;
 use usher_http::receipt::{QueuePosition, ReceiptKeys};
-use usher_opening::{Command, CommandResult};
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -21,7 +20,7 @@ use super::forward::{ForwardToOwner, VisitorCommand};
 use super::openapi::KeySetResponse;
 use super::tickets::EmptyBody;
 use super::{CommandState, SharedState, response};
-use crate::writer::{self, Reply};
+use crate::writer::{Owner, QueueReceipt, Read, Reply};
 
 /// How long a client may cache the receipt keys. Published keys are never removed.
 const KEY_SET_CACHE_CONTROL: HeaderValue = HeaderValue::from_static("public, max-age=3600");
@@ -79,24 +78,23 @@ pub(super) async fn issue_receipt(
 ) -> Result<Response, Problem> {
     let keys = receipt_keys_or_not_found(state)?;
     let partition = state.writers.partition_of(opening);
-    // A page asks for its receipt by itself, which must not return a visitor who has chosen to be away.
-    let command = Command::AskReceipt { ticket };
-    let reply = state.submit_without_heartbeat(opening, None, Actor::Visitor(ticket), command, None)?.await;
-    if let Ok(Reply::Elsewhere(writer::Owner::Other(address))) = &reply
-        && state.has_forwarding()
-    {
-        let command = Some(VisitorCommand::Receipt { ticket });
-        return Ok(ForwardToOwner { address: address.clone(), command }.into_response());
-    }
-    if let Ok(Reply::Done { resource, position, .. }) = &reply
-        && let CommandResult::Receipt { ticket, state, number, seq, chain } = **resource
-    {
-        let as_of = AsOf::one(partition, *position);
-        let place = QueuePosition { opening, ticket, state, number, as_of: as_of.clone(), seq, chain };
-        let receipt = keys.sign(place, Timestamp::now())?;
-        return response::json_response(StatusCode::OK, &ReceiptResponse { receipt, as_of });
-    }
-    response::respond(opening, partition, reply)
+    // A page asks for its receipt by itself, so this is no heartbeat: it must not return a visitor who chose to be away.
+    state.writers.presence().record_request();
+
+    let (receipt, position) = match state.writers.read(opening, Read::receipt(ticket)).await {
+        Ok(found) => found,
+        Err(Ok(Reply::Elsewhere(Owner::Other(address)))) if state.has_forwarding() => {
+            let command = Some(VisitorCommand::Receipt { ticket });
+            return Ok(ForwardToOwner { address, command }.into_response());
+        }
+        Err(failure) => return response::respond(opening, partition, failure),
+    };
+
+    let QueueReceipt { state, number, seq, chain } = receipt;
+    let as_of = AsOf::one(partition, position);
+    let place = QueuePosition { opening, ticket, state, number, as_of: as_of.clone(), seq, chain };
+    let receipt = keys.sign(place, Timestamp::now())?;
+    response::json_response(StatusCode::OK, &ReceiptResponse { receipt, as_of })
 }
 
 /// Get the public keys that verify receipts, as a JSON Web Key Set.

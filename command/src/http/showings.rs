@@ -9,7 +9,6 @@ use usher_events::prices::Prices;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::body::{IdempotencyKey, Json, Path};
 use usher_http::problem::Problem;
-use usher_opening::internal::decide_if_unsold;
 use usher_opening::{Command, ShowingPatch};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -19,7 +18,6 @@ use super::openapi::ShowingResponse;
 use super::openings::{deserialize_present, deserialize_present_time};
 use super::showing_fields::ShowingFields;
 use super::{SharedState, response};
-use crate::writer::CustomDecision;
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new().routes(routes!(add_showing, change_showing)).routes(routes!(change_seats))
@@ -155,10 +153,8 @@ async fn change_showing(
         prices,
     };
 
-    let command = Command::ChangeShowing { showing, patch };
-    let decision = (only_if_unsold == Some(true)).then(|| CustomDecision::new(decide_if_unsold));
-    let reply = state.submit_with(&opening, Some(id), actor, command, decision)?.await;
-    response::created_as_ok(response::respond(&opening, state.writers.partition_of(&opening), reply))
+    let command = Command::ChangeShowing { showing, patch, only_if_unsold: only_if_unsold == Some(true) };
+    response::created_as_ok(state.decide(opening, Some(id), actor, command).await)
 }
 
 /// Seats to put on sale or to block.
@@ -208,5 +204,5 @@ async fn change_seats(
         }
         _ => return Err(Problem::invalid("free", "expected `free`, or `block` with a `reason`")),
     };
-    response::created_as_ok(sender.decide(&state, opening, Some(id), command).await)
+    response::created_as_ok(state.decide(opening, Some(id), sender, command).await)
 }

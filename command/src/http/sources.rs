@@ -1,10 +1,12 @@
 //! The sources of joins: finding the largest, exempting or blocking one, and removing its tickets.
 
 use axum::extract::State;
-use axum::response::Response;
-use serde::Deserialize;
+use axum::http::StatusCode;
+use axum::response::{ErrorResponse, Response};
+use serde::{Deserialize, Serialize};
 use usher_events::event::SourceRule;
 use usher_events::ids::{Actor, ActorHeader, OpeningId, Source};
+use usher_http::as_of::AsOf;
 use usher_http::body::{Json, Path, Query};
 use usher_http::problem::Problem;
 use usher_opening::{Command, CommandResult};
@@ -15,7 +17,7 @@ use utoipa_axum::routes;
 use super::callers::{Operator, ReadOnlyStaff};
 use super::tickets::EmptyBody;
 use super::{SharedState, response};
-use crate::writer::Reply;
+use crate::writer::{Priority, Read, Reply};
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
@@ -53,7 +55,7 @@ struct SourceFigures {
 
 /// A report of the sources that have the most tickets in an opening.
 #[derive(ToSchema)]
-#[allow(dead_code, reason = "only the OpenAPI schema of `usher_opening::CommandResult::Sources`")]
+#[allow(dead_code, reason = "only the OpenAPI schema of `usher_opening::SourceReport`")]
 struct SourceReport {
     /// The number of active tickets from all sources.
     #[schema(example = 6_000)]
@@ -84,10 +86,19 @@ struct SourceReport {
 async fn report_sources(
     State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
-    ReadOnlyStaff(actor): ReadOnlyStaff,
+    ReadOnlyStaff(_actor): ReadOnlyStaff,
     Json(EmptyBody {}): Json<EmptyBody>,
-) -> Result<Response, Problem> {
-    state.decide(opening, None, actor, Command::AskSources).await
+) -> Result<Response, ErrorResponse> {
+    #[derive(Serialize)]
+    struct Body {
+        #[serde(flatten)]
+        report: usher_opening::SourceReport,
+        as_of: AsOf,
+    }
+
+    let read = Read::new(Priority::High, |opening| Ok(opening.source_report()));
+    let (report, as_of) = state.read(&opening, read.proving_ownership()).await?;
+    Ok(response::json_response(StatusCode::OK, &Body { report, as_of })?)
 }
 
 /// A request to limit, exempt or block a source.

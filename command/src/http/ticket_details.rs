@@ -8,7 +8,6 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
 use usher_http::body::{Json, Path};
-use usher_opening::{Opening, internal};
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -17,7 +16,7 @@ use super::callers::TicketOwner;
 use super::forward::ForwardToOwner;
 use super::response::no_store_response;
 use super::{SharedState, members, problems};
-use crate::writer::Priority;
+use crate::writer::{Priority, Read};
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new().routes(routes!(get_ticket_details))
@@ -88,12 +87,12 @@ async fn get_ticket_details(
         }
         None => None,
     };
-    let read = move |opening: &Opening| {
-        let same_person = subject.and_then(|subject| internal::is_ticket_of(opening, &ticket, &subject));
-        let missed = internal::missed_turns(opening, &ticket)?;
-        let hold_by = internal::hold_by(opening, &ticket);
+    let read = Read::new(Priority::Low, move |opening| {
+        let same_person = subject.and_then(|subject| opening.is_ticket_of(&ticket, &subject));
+        let missed = opening.missed_turns(&ticket)?;
+        let hold_by = opening.hold_by(&ticket);
         Ok(TicketDetails { missed, same_person, hold_by, as_of: AsOf::default() })
-    };
-    let (details, as_of) = state.read(&opening, Priority::Low, read).await?;
+    });
+    let (details, as_of) = state.read(&opening, read).await?;
     Ok(no_store_response(&TicketDetails { as_of, ..details })?)
 }

@@ -1,16 +1,17 @@
 //! Routes for queue tickets: joining, leaving, heartbeats and entering the seat window.
 
 use axum::extract::State;
-use axum::http::{HeaderMap, Uri};
-use axum::response::{IntoResponse, Response};
+use axum::http::{HeaderMap, StatusCode, Uri};
+use axum::response::{ErrorResponse, IntoResponse, Response};
 use secrecy::{ExposeSecret, SecretString};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use usher_events::event::TicketState;
 use usher_events::ids::{Actor, OpeningId, ShowingId, Ticket};
 use usher_events::time::Timestamp;
+use usher_http::as_of::AsOf;
 use usher_http::body::{Json, Path, Query};
 use usher_http::problem::Problem;
-use usher_opening::{Command, CommandResult, Opening, Refusal, internal};
+use usher_opening::{Command, CommandResult, Refusal};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -19,9 +20,10 @@ use super::forward::{self, ForwardToOwner, VisitorCommand};
 use super::heartbeats;
 use super::openapi::{EntryResponse, PresenceResponse, ShowingListResponse, TicketResponse};
 use super::rate_limit::JoinClient;
+use super::sender::Sender;
 use super::stated::Stated;
 use super::{CommandState, SharedState, joining, problems, response, sources};
-use crate::writer::{CustomDecision, Reply};
+use crate::writer::{Priority, Read};
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
@@ -216,19 +218,10 @@ async fn decline_admission(
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
     TicketOwner(actor): TicketOwner,
     Query(DeclineParams { away }): Query<DeclineParams>,
-    Stated(stated): Stated,
+    stated: Stated,
 ) -> Result<Response, Problem> {
-    let command = Command::Decline { ticket };
-
-    let reply = if away == Some(true) {
-        let decision =
-            CustomDecision::new(internal::decide_to_go_away).followed_by(internal::command_to_go_away);
-        state.submit_without_heartbeat(&opening, None, actor, command, Some(decision.stating(stated)))?.await
-    } else {
-        let decision = CustomDecision::new(Opening::decide).stating(stated);
-        state.submit_with(&opening, None, actor, command, Some(decision))?.await
-    };
-    response::created_as_ok(response::respond(&opening, state.writers.partition_of(&opening), reply))
+    let command = Command::Decline { ticket, go_away: away == Some(true) };
+    response::created_as_ok(state.decide(opening, None, Sender::from(actor).stating(stated), command).await)
 }
 
 /// Send a heartbeat.
@@ -277,6 +270,13 @@ struct ListShowingsBody {
     preferred: Option<ShowingId>,
 }
 
+/// The body that [`ShowingListResponse`] describes.
+#[derive(Serialize)]
+struct ShowingList {
+    showings: Vec<CommandResult>,
+    as_of: AsOf,
+}
+
 /// List showings while the views are unavailable.
 ///
 /// A fallback for `GET .../showings` during an outage, so that an admitted visitor can name a showing in a hold. It
@@ -298,8 +298,14 @@ async fn list_showings(
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
     TicketOwner(actor): TicketOwner,
     Json(ListShowingsBody { preferred }): Json<ListShowingsBody>,
-) -> Result<Response, Problem> {
-    state.decide(opening, None, actor, Command::AskShowings { ticket, preferred, at: Timestamp::now() }).await
+) -> Result<Response, ErrorResponse> {
+    state.record_read_by(&opening, &actor);
+
+    let now = Timestamp::now();
+    let read =
+        Read::new(Priority::High, move |opening| opening.showings_for(&ticket, preferred.as_ref(), now));
+    let (showings, as_of) = state.read(&opening, read.proving_ownership()).await?;
+    Ok(response::json_response(StatusCode::OK, &ShowingList { showings, as_of })?)
 }
 
 /// Enter the seat window.
@@ -347,35 +353,25 @@ pub(super) async fn enter_as(
     opening: &OpeningId,
     ticket: Ticket,
     actor: Actor,
-    Stated(stated): Stated,
+    stated: Stated,
 ) -> Result<Response, Problem> {
     let partition = state.writers.partition_of(opening);
     // A merchant may only renew a pass, because entering would start the visit's timer for a visitor who may
     // be absent.
     if matches!(actor, Actor::Merchant(_)) {
-        if let Some(reply) = refuse_unless_inside(state, opening, ticket).await {
-            return response::respond(opening, partition, Ok(reply));
+        let read = Read::new(Priority::High, move |opening| match opening.live_ticket_state(&ticket)? {
+            TicketState::Inside => Ok(()),
+            state => Err(Refusal::NotInside { state }),
+        });
+        if let Err(failure) = state.writers.read(opening, read.proving_ownership()).await {
+            return response::respond(opening, partition, failure);
         }
         state.writers.record_activity(opening, &ticket);
     }
 
-    let decision = CustomDecision::new(Opening::decide).stating(stated);
-    let reply = state.submit_with(opening, None, actor, Command::Enter { ticket }, Some(decision))?.await;
+    let sender = Sender::from(actor).stating(stated);
+    let reply = state.submit(opening, None, sender, Command::Enter { ticket })?.await;
     response::respond_with_pass(&state.passes, opening, partition, reply)
-}
-
-/// Returns `None` if the ticket is inside the seat window, and otherwise the reply to send.
-async fn refuse_unless_inside(state: &CommandState, opening: &OpeningId, ticket: Ticket) -> Option<Reply> {
-    match state.writers.query(opening, Command::AskTicket { ticket }).await {
-        Reply::Done { resource, position, .. } => match *resource {
-            CommandResult::There { state: TicketState::Inside, .. } => None,
-            CommandResult::There { state, .. } => {
-                Some(Reply::Refused { refusal: Box::new(Refusal::NotInside { state }), position })
-            }
-            _ => Some(Reply::Unknown),
-        },
-        reply => Some(reply),
-    }
 }
 
 /// Leave the seat window and release active holds.

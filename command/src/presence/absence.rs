@@ -7,7 +7,6 @@ use std::collections::VecDeque;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_log::Partition as PartitionId;
-use usher_opening::internal::is_sold_out;
 
 use super::table::PresenceTable;
 use super::{PartitionPresence, Presence};
@@ -81,7 +80,7 @@ impl Presence {
             if table.ticket_count() > 0
                 && let Some(chained) = state.openings.get(&opening)
             {
-                table.set_sold_out(is_sold_out(&chained.opening, now));
+                table.set_sold_out(chained.opening.is_sold_out(now));
             }
         }
     }

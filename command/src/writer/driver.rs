@@ -17,7 +17,7 @@ use super::config::WriterConfig;
 use super::follow::Followers;
 use super::inbox::{Receiver, Sender};
 use super::mailbox::{EarlyHeartbeat, Owner, Reply, Writers};
-use super::partition::{HashRequest, Output, Partition, PartitionHealth, Signal, Submission};
+use super::partition::{HashRequest, Output, Partition, PartitionHealth, Signal};
 use super::reply_to::ReplyTo;
 use super::snapshots::SnapshotScheduler;
 use super::start::MAX_CLOCK_SKEW_MS;
@@ -88,10 +88,7 @@ impl WriterThread {
             .step_by(thread_count)
             .map(|id| {
                 let mut partition = Partition::new(id, Arc::clone(config))
-                    .with_decider(ReplyTo::decide, ReplyTo::follow_up)
-                    .with_reader(ReplyTo::read)
-                    .with_metadata(ReplyTo::metadata)
-                    .with_log_context(|reply_to| reply_to.log_context.clone());
+                    .with_log_context(|reply_to: &ReplyTo| reply_to.log_context.clone());
                 // Block takeovers until the follower reports the log's end offset.
                 partition.catch_up_to(Offset::MAX);
                 partition
@@ -243,7 +240,7 @@ impl WriterThread {
             }
             WriterInput::Read(id, submitted) => {
                 if let Some(partition) = self.partition(id) {
-                    partition.enqueue(Submission::Read(submitted), now);
+                    partition.submit_read(submitted, now);
                 }
             }
             WriterInput::AppendReports(reports) => {

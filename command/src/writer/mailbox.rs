@@ -13,16 +13,15 @@ use usher_events::time::Timestamp;
 use usher_log::Partition as PartitionId;
 use usher_log::partition::partition_of;
 use usher_log::record::Offset;
-use usher_opening::{Command, CommandResult, Refusal, Request};
+use usher_opening::{CommandResult, Refusal, Request};
 
 use super::config::WriterConfig;
-use super::custom_decision::CustomDecision;
 use super::inbox::Sender;
 use super::keys::LoggedKeys;
 use super::partition::{PartitionHealth, SubmittedCommand, SubmittedRead};
 use super::priority::{ByPriority, Priority};
-use super::reads::AnyRead;
-use super::reply_to::{Caller, ReplyTo};
+use super::reads::Read;
+use super::reply_to::ReplyTo;
 use super::stalls::{Progress, ProgressSample};
 use super::state::PartitionState;
 use super::threads::WriterInput;
@@ -335,26 +334,12 @@ impl Writers {
         opening: OpeningId,
         request: Request,
     ) -> impl Future<Output = Result<Reply, Overloaded>> + Send + use<> {
-        self.decide_with(opening, request, None)
-    }
-
-    pub(crate) fn decide_with(
-        &self,
-        opening: OpeningId,
-        request: Request,
-        custom_decision: Option<CustomDecision>,
-    ) -> impl Future<Output = Result<Reply, Overloaded>> + Send + use<> {
-        let receiver = self.submit(opening, request, custom_decision);
+        let receiver = self.submit(opening, request);
         // This wait needs no timeout, because the writer replies `Unknown` once the command's deadline has passed.
         async move { Ok(receiver?.await.unwrap_or(Reply::Unknown)) }
     }
 
-    fn submit(
-        &self,
-        opening: OpeningId,
-        request: Request,
-        custom_decision: Option<CustomDecision>,
-    ) -> Result<oneshot::Receiver<Reply>, Overloaded> {
+    fn submit(&self, opening: OpeningId, request: Request) -> Result<oneshot::Receiver<Reply>, Overloaded> {
         let partition = self.partition_of(&opening);
         let mailbox = self.mailbox(partition).ok_or(Overloaded)?;
         if matches!(request.actor, Actor::Visitor(_)) {
@@ -367,7 +352,7 @@ impl Writers {
             opening,
             request,
             patience_until: Timestamp::now() + self.shared.command_timeout,
-            reply_to: ReplyTo::new(Caller::Command { sender, custom_decision }, permit),
+            reply_to: ReplyTo::new(sender, permit),
         };
 
         // If the writer has stopped, the reply channel closes and the caller gets `Unknown`.
@@ -375,29 +360,25 @@ impl Writers {
         Ok(receiver)
     }
 
-    pub(super) fn submit_read(
+    /// Runs `read` on the writer of `opening`, and returns its value with the log position at which it holds. A
+    /// failure is the outcome that a command would have had.
+    pub(crate) async fn read<V: Send + 'static>(
         &self,
-        opening: OpeningId,
-        priority: Priority,
-        read: Box<dyn AnyRead>,
-    ) -> Result<(), Overloaded> {
-        let partition = self.partition_of(&opening);
-        let mailbox = self.mailbox(partition).ok_or(Overloaded)?;
-        let submitted = SubmittedRead {
-            opening,
-            priority,
-            patience_until: Timestamp::now() + self.shared.command_timeout,
-            reply_to: ReplyTo::new(Caller::Read(read), mailbox.permit(priority)?),
-        };
+        opening: &OpeningId,
+        read: Read<V>,
+    ) -> Result<(V, Offset), Result<Reply, Overloaded>> {
+        let partition = self.partition_of(opening);
+        let mailbox = self.mailbox(partition).ok_or(Err(Overloaded))?;
+        let (sender, receiver) = oneshot::channel();
+        let reply_to = ReplyTo::new(sender, mailbox.permit(read.priority).map_err(Err)?);
+        let patience_until = Timestamp::now() + self.shared.command_timeout;
+        let (submitted, value) = SubmittedRead::new(opening.clone(), read, patience_until, reply_to);
 
-        drop(mailbox.inbox.send(WriterInput::Read(partition, Box::new(submitted))));
-        Ok(())
-    }
-
-    /// Submits a read-only command to the writer of `opening` on behalf of this process.
-    pub async fn query(&self, opening: &OpeningId, command: Command) -> Reply {
-        let request = Request::for_timer(opening, command, Timestamp::default(), Timestamp::default());
-        self.decide(opening.clone(), request).await.unwrap_or(Reply::Unknown)
+        drop(mailbox.inbox.send(WriterInput::Read(partition, submitted)));
+        match receiver.await.unwrap_or(Reply::Unknown) {
+            Reply::Done { position, .. } => Ok((value.take().ok_or(Ok(Reply::Unknown))?, position)),
+            failure => Err(Ok(failure)),
+        }
     }
 
     /// Sets the channel that reports whether the log is reachable. Only the first call has an effect.
@@ -413,7 +394,7 @@ impl Writers {
     /// Records a visitor's heartbeat, and returns its result with the log offset at which that result holds.
     ///
     /// Returns `None` if this instance does not own the partition or has yet to load the ticket. A result of `Ok(None)`
-    /// means that the caller must query the writer with [`Command::AskTicket`].
+    /// means that the caller must read the ticket's state from the writer.
     pub fn heartbeat(
         &self,
         opening: &OpeningId,

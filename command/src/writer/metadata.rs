@@ -3,15 +3,16 @@
 use usher_events::event::Event;
 use usher_events::ids::Actor;
 use usher_events::metadata::Metadata;
-use usher_opening::{Opening, internal};
+use usher_opening::{Opening, Request};
 
-/// Returns the part of `stated` that is recorded with `event`. The rest is dropped without a refusal, because a stale
-/// page must not cost a visitor their turn.
-pub(super) fn to_record(stated: &Metadata, actor: &Actor, opening: &Opening, event: &Event) -> Metadata {
+/// Returns the part of what `request` states that is recorded with `event`. The rest is dropped without a refusal,
+/// because a stale page must not cost a visitor their turn.
+pub(super) fn to_record(request: &Request, opening: &Opening, event: &Event) -> Metadata {
+    let Request { stated, actor, .. } = request;
     let mut recorded = Metadata::default();
 
     if matches!(event, Event::VisitorEntered(_) | Event::VisitorsRequeued(_)) {
-        let venue = stated.venue.as_deref().and_then(|name| internal::venue_named(opening, name));
+        let venue = stated.venue.as_deref().and_then(|name| opening.venue_named(name));
         recorded.venue = venue.map(str::to_owned);
     }
 

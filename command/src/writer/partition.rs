@@ -16,13 +16,13 @@ mod keys;
 mod outages;
 mod outputs;
 mod ownership;
+mod read;
 mod signals;
 mod submission;
 mod timers;
 
 use std::sync::Arc;
 
-use usher_events::metadata::Metadata;
 use usher_events::time::Timestamp;
 use usher_log::Partition as PartitionId;
 use usher_log::tenure::{Cursor, TenureState};
@@ -39,12 +39,10 @@ pub use self::outputs::Output;
 use self::outputs::Outputs;
 use self::ownership::{Rivals, TakeoverState};
 pub use self::signals::{PartitionHealth, Signal};
-pub use self::submission::SubmittedCommand;
-pub(super) use self::submission::{Submission, SubmittedRead};
+use self::submission::Submission;
+pub use self::submission::{SubmittedCommand, SubmittedRead};
 use super::config::WriterConfig;
-use super::custom_decision::{Decider, FollowUpFinder, MetadataFinder};
 use super::mailbox::Reply;
-use super::reads::Reader;
 use super::start;
 use super::state::PartitionState;
 
@@ -73,10 +71,6 @@ pub struct Partition<T> {
     refusal_counts: RefusalCounts,
     eviction_queue: EvictionQueue,
     outputs: Outputs<T>,
-    decider: Decider<T>,
-    follow_up_of: FollowUpFinder<T>,
-    metadata_of: MetadataFinder<T>,
-    reader: Reader<T>,
     /// Returns the log context of a command's caller.
     log_context_of: fn(&T) -> LogContext,
 }
@@ -107,24 +101,8 @@ impl<T> Partition<T> {
             refusal_counts: RefusalCounts::default(),
             eviction_queue: EvictionQueue::default(),
             outputs: Outputs::new(),
-            decider: |_, opening, request| opening.decide(request),
-            follow_up_of: |_, _, _| None,
-            metadata_of: |_, _, _, _| Metadata::default(),
-            reader: |_, _| Ok(()),
             log_context_of: |_| LogContext::default(),
         }
-    }
-
-    pub(super) fn with_decider(self, decider: Decider<T>, follow_up_of: FollowUpFinder<T>) -> Self {
-        Self { decider, follow_up_of, ..self }
-    }
-
-    pub(super) fn with_reader(self, reader: Reader<T>) -> Self {
-        Self { reader, ..self }
-    }
-
-    pub(super) fn with_metadata(self, metadata_of: MetadataFinder<T>) -> Self {
-        Self { metadata_of, ..self }
     }
 
     pub(super) fn with_log_context(self, log_context_of: fn(&T) -> LogContext) -> Self {

@@ -5,7 +5,7 @@ use usher_opening::Command;
 /// Determines which commands go first under overload. Each priority has its own limits, so that a burst of
 /// joins cannot use up the capacity that holds need.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub(crate) enum Priority {
+pub enum Priority {
     /// Entries, holds, payments and staff commands: few, and usually against a deadline.
     High,
     /// Joins and receipts: high in volume, and safe to retry.
@@ -14,14 +14,7 @@ pub(crate) enum Priority {
 
 impl Priority {
     pub(crate) fn for_command(command: &Command) -> Self {
-        let is_from_crowd = matches!(
-            command,
-            Command::Join { .. }
-                | Command::JoinAs { .. }
-                | Command::JoinWith { .. }
-                | Command::AskReceipt { .. }
-        );
-        if is_from_crowd { Self::Low } else { Self::High }
+        if matches!(command, Command::Join { .. }) { Self::Low } else { Self::High }
     }
 }
 

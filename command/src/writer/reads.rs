@@ -1,25 +1,113 @@
-//! Reads from an opening on its writer. A read waits in the same queues as a command, but appends nothing.
+//! Reads from an opening on its writer. A read waits in the same queues as a command, but produces no event.
 
 use std::fmt;
+use std::sync::Arc;
 
-use tokio::sync::oneshot;
-use usher_events::ids::OpeningId;
-use usher_log::record::Offset;
+use parking_lot::Mutex;
+use usher_events::event::TicketState;
+use usher_events::ids::{Hash, Ticket};
+use usher_events::time::Timestamp;
 use usher_opening::{Opening, Refusal};
 
-use super::reply_to::{Caller, ReplyTo};
-use super::{Overloaded, Priority, Reply, Writers};
+use super::evicted::EvictedOpening;
+use super::{OpeningWithChainHead, Priority};
 
-/// How a partition runs the read of the caller `T`, who keeps the value until the reply.
-pub(super) type Reader<T> = fn(&mut T, &Opening) -> Result<(), Refusal>;
+type Reader<V> = dyn Fn(&OpeningWithChainHead) -> Result<V, Refusal> + Send;
+
+/// A read of a `V` from an opening. Its reply waits until the state that it saw is durable. Like a view's result, the
+/// value holds at the reply's position, but another instance may have taken the partition over since.
+pub struct Read<V> {
+    pub(super) priority: Priority,
+    pub(super) proves_ownership: bool,
+    reader: Box<Reader<V>>,
+    /// Whether the value stays true, so that any instance that has caught up with the log may give it at once.
+    is_final: Option<fn(&V) -> bool>,
+    /// Gets the value without reloading an evicted opening.
+    from_evicted: Option<fn(&EvictedOpening) -> V>,
+}
+
+impl<V> Read<V> {
+    /// A read with `reader`, which runs again if the tenure ends before the reply.
+    pub fn new(priority: Priority, reader: impl Fn(&Opening) -> Result<V, Refusal> + Send + 'static) -> Self {
+        Self::with_chain_head(priority, move |chained| reader(&chained.opening))
+    }
+
+    fn with_chain_head(
+        priority: Priority,
+        reader: impl Fn(&OpeningWithChainHead) -> Result<V, Refusal> + Send + 'static,
+    ) -> Self {
+        Self {
+            priority,
+            proves_ownership: false,
+            reader: Box::new(reader),
+            is_final: None,
+            from_evicted: None,
+        }
+    }
+
+    /// Makes the reply wait for one more record, which proves that the value is current.
+    pub fn proving_ownership(self) -> Self {
+        Self { proves_ownership: true, ..self }
+    }
+}
+
+/// A queue ticket's place, and the head of its opening's hash chain.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct QueueReceipt {
+    /// The queue ticket's state.
+    pub state: TicketState,
+    /// The queue ticket's number; `None` in the lobby.
+    pub number: Option<u32>,
+    /// The number of valid records of the opening.
+    pub seq: u64,
+    /// The hash chain value of the opening's last record.
+    pub chain: Hash,
+}
+
+impl Read<QueueReceipt> {
+    /// Reads the data for a receipt. A number never changes, and a receipt names its log position. So once the number
+    /// is confirmed, the receipt is true even if this instance is behind or not the owner.
+    pub fn receipt(ticket: Ticket) -> Self {
+        let read = Self::with_chain_head(
+            Priority::Low,
+            move |&OpeningWithChainHead { ref opening, seq, chain, .. }| {
+                let (state, number) = opening.queue().ticket(&ticket).ok_or(Refusal::UnknownTicket)?;
+                Ok(QueueReceipt { state, number, seq, chain })
+            },
+        );
+        Self { is_final: Some(|receipt| receipt.number.is_some()), ..read.proving_ownership() }
+    }
+}
+
+impl Read<Timestamp> {
+    /// Reads when the opening is over. The task that expires subject keys asks that of every opening hourly, so an
+    /// evicted opening stays on disk.
+    pub fn end_time() -> Self {
+        let read = Self::new(Priority::High, |opening| Ok(opening.over_at()));
+        Self { from_evicted: Some(|evicted| evicted.over_at), ..read.proving_ownership() }
+    }
+}
+
+/// Where a read leaves its value. It counts only once the read's reply is [`Done`](super::Reply::Done).
+#[derive(Debug)]
+pub struct ReadValue<V>(Arc<Mutex<Option<V>>>);
+
+impl<V> ReadValue<V> {
+    /// The value, if the read has run.
+    pub fn take(self) -> Option<V> {
+        self.0.lock().take()
+    }
+}
 
 /// A read whose value's type the writer does not know.
 pub(super) trait AnyRead: Send {
-    /// Reads the value. It runs again if the tenure ends before the reply.
-    fn run(&mut self, opening: &Opening) -> Result<(), Refusal>;
+    fn run(&self, chained: &OpeningWithChainHead) -> Result<(), Refusal>;
 
-    /// Sends the value if `reply` says that the state it came from is durable, and otherwise `reply`.
-    fn finish(self: Box<Self>, reply: Reply);
+    /// Reads from `confirmed` state, and returns whether that gave a value that stays true.
+    fn run_if_final(&self, confirmed: &OpeningWithChainHead) -> bool;
+
+    /// Returns whether the value could be read without reloading the opening.
+    fn run_on_evicted(&self, evicted: &EvictedOpening) -> bool;
 }
 
 impl fmt::Debug for dyn AnyRead {
@@ -28,52 +116,35 @@ impl fmt::Debug for dyn AnyRead {
     }
 }
 
-struct TypedRead<V, F> {
-    read: F,
-    value: Option<V>,
-    sender: oneshot::Sender<Result<(V, Offset), Reply>>,
+struct TypedRead<V> {
+    read: Read<V>,
+    value: ReadValue<V>,
 }
 
-impl<V: Send, F: Fn(&Opening) -> Result<V, Refusal> + Send> AnyRead for TypedRead<V, F> {
-    fn run(&mut self, opening: &Opening) -> Result<(), Refusal> {
-        self.value = Some((self.read)(opening)?);
-        Ok(())
-    }
-
-    fn finish(self: Box<Self>, reply: Reply) {
-        let result = match (reply, self.value) {
-            (Reply::Done { position, .. }, Some(value)) => Ok((value, position)),
-            (Reply::Done { .. }, None) => Err(Reply::Unknown),
-            (failure, _) => Err(failure),
-        };
-        drop(self.sender.send(result));
+impl<V: Send + 'static> Read<V> {
+    pub(super) fn erase(self) -> (Box<dyn AnyRead>, ReadValue<V>) {
+        let value = Arc::default();
+        (Box::new(TypedRead { read: self, value: ReadValue(Arc::clone(&value)) }), ReadValue(value))
     }
 }
 
-impl ReplyTo {
-    pub(super) fn read(&mut self, opening: &Opening) -> Result<(), Refusal> {
-        match &mut self.caller {
-            Caller::Read(read) => read.run(opening),
-            Caller::Command { .. } => Ok(()),
-        }
+impl<V> TypedRead<V> {
+    fn keep(&self, value: V) {
+        *self.value.0.lock() = Some(value);
     }
 }
 
-impl Writers {
-    /// Runs `read` on the opening's writer, and returns its result once the state that it saw is durable. A failure
-    /// is the reply that a command would have got.
-    ///
-    /// A read appends no record to prove ownership. Like a view's result, it holds at the returned position.
-    pub(crate) async fn read<V: Send + 'static>(
-        &self,
-        opening: &OpeningId,
-        priority: Priority,
-        read: impl Fn(&Opening) -> Result<V, Refusal> + Send + 'static,
-    ) -> Result<(V, Offset), Result<Reply, Overloaded>> {
-        let (sender, receiver) = oneshot::channel();
-        let read = Box::new(TypedRead { read, value: None, sender });
+impl<V: Send> AnyRead for TypedRead<V> {
+    fn run(&self, chained: &OpeningWithChainHead) -> Result<(), Refusal> {
+        (self.read.reader)(chained).map(|value| self.keep(value))
+    }
 
-        self.submit_read(opening.clone(), priority, read).map_err(Err)?;
-        receiver.await.unwrap_or(Err(Reply::Unknown)).map_err(Ok)
+    fn run_if_final(&self, confirmed: &OpeningWithChainHead) -> bool {
+        let Some(is_final) = self.read.is_final else { return false };
+        (self.read.reader)(confirmed).ok().filter(is_final).map(|value| self.keep(value)).is_some()
+    }
+
+    fn run_on_evicted(&self, evicted: &EvictedOpening) -> bool {
+        self.read.from_evicted.map(|read| self.keep(read(evicted))).is_some()
     }
 }

@@ -6,20 +6,11 @@ use usher_telemetry::LogContext;
 use usher_telemetry::{Stage, Step};
 
 use super::Reply;
-use super::custom_decision::CustomDecision;
-use super::reads::AnyRead;
-
-/// Who waits for a reply.
-#[derive(Debug)]
-pub(super) enum Caller {
-    Command { sender: oneshot::Sender<Reply>, custom_decision: Option<CustomDecision> },
-    Read(Box<dyn AnyRead>),
-}
 
 /// The channel for a reply. It also holds the caller's mailbox permit.
 #[derive(Debug)]
 pub(super) struct ReplyTo {
-    pub(super) caller: Caller,
+    sender: oneshot::Sender<Reply>,
     /// The trace step for the writer's work, if the command is traced.
     trace_step: Option<Step>,
     pub(super) log_context: LogContext,
@@ -27,15 +18,8 @@ pub(super) struct ReplyTo {
 }
 
 impl ReplyTo {
-    pub(super) fn new(caller: Caller, permit: OwnedSemaphorePermit) -> Self {
-        Self { caller, trace_step: None, log_context: LogContext::current(), _permit: permit }
-    }
-
-    pub(super) fn custom_decision(&self) -> Option<&CustomDecision> {
-        match &self.caller {
-            Caller::Command { custom_decision, .. } => custom_decision.as_ref(),
-            Caller::Read(_) => None,
-        }
+    pub(super) fn new(sender: oneshot::Sender<Reply>, permit: OwnedSemaphorePermit) -> Self {
+        Self { sender, trace_step: None, log_context: LogContext::current(), _permit: permit }
     }
 
     /// Starts the command's trace step for the writer. Called when the writer's thread takes the command.
@@ -49,9 +33,6 @@ impl ReplyTo {
             step.end(reply.outcome(), matches!(reply, Reply::Unknown));
         }
 
-        match self.caller {
-            Caller::Command { sender, .. } => drop(sender.send(reply)),
-            Caller::Read(read) => read.finish(reply),
-        }
+        drop(self.sender.send(reply));
     }
 }

@@ -9,7 +9,7 @@ use usher_events::ids::{Hash, OpeningId};
 use usher_events::time::Timestamp;
 use usher_log::record::{DecodeError, Offset, StoredRecord};
 use usher_log::tenure::{Cursor, FencingToken, Verdict};
-use usher_opening::{ApplyError, Command, CommandResult, EventEnvelope, Numbering, Opening};
+use usher_opening::{ApplyError, EventEnvelope, Numbering, Opening};
 
 use super::evicted::EvictedOpening;
 use super::halls::SharedHalls;
@@ -35,16 +35,6 @@ impl OpeningWithChainHead {
     pub fn fold(&mut self, envelope: &EventEnvelope, seq: u64, chain: Hash) -> Result<(), ApplyError> {
         self.skip_event(envelope, seq, chain);
         self.opening.fold(envelope)
-    }
-
-    /// Returns the result of `command`. The aggregate does not know the hash chain, so its head is added to a
-    /// receipt here.
-    pub(super) fn resource(&self, command: &Command) -> CommandResult {
-        let mut resource = self.opening.resource(command);
-        if let CommandResult::Receipt { seq, chain, .. } = &mut resource {
-            (*seq, *chain) = (self.seq, self.chain);
-        }
-        resource
     }
 
     /// Advances the hash chain past a record without applying its event.

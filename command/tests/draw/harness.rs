@@ -154,7 +154,7 @@ impl TestWriter {
             }
         };
         let actor = Actor::Operator("desk".into());
-        let request = Request { id, digest, actor, now, command };
+        let request = Request::new(id, digest, actor, now, command);
         let patience_until = Timestamp(now.0 + 8_000);
         let submitted = SubmittedCommand {
             opening: opening.clone(),

@@ -3,7 +3,8 @@
 use serde_json::{Value, json};
 use usher_command::writer::Reply;
 use usher_events::ids::{Hash, OpeningId, Ticket};
-use usher_opening::Command;
+use usher_events::time::Timestamp;
+use usher_opening::{Command, Joiner, Request};
 
 use crate::http::claims::{ClaimsFixture, claim_for, join_as, sign_claims, unix_time_from_now, with_claim};
 use crate::http::fixtures::{CONCERT_PATH, admit, cancel_booking, confirm_hold, enter, hold, join, opening};
@@ -151,8 +152,9 @@ async fn a_lookup_creates_no_subject_key_and_ends_with_erasure() {
     assert!(tickets_of(&shop.instance, "kim").await.is_empty());
     // A join that bypasses the routes leaves no cached key, as after a restart.
     let concert = OpeningId::new("concert").unwrap();
-    let join = Command::JoinAs { ticket: Ticket::from_secret(&[7; 32]), subject: Hash([1; 32]) };
-    assert!(matches!(shop.instance.writers().query(&concert, join).await, Reply::Done { .. }));
+    let join = Command::Join { ticket: Ticket::from_secret(&[7; 32]), joiner: Joiner::person(Hash([1; 32])) };
+    let join = Request::for_timer(&concert, join, Timestamp(0), Timestamp(0));
+    assert!(matches!(shop.instance.writers().decide(concert.clone(), join).await, Ok(Reply::Done { .. })));
     shop.instance.send(&lookup(&claim_for("kim"))).await.expect_problem(503, "claims-unavailable");
     assert!(keys.openings().await.unwrap().is_empty());
     keys.key(&concert).await.unwrap();

@@ -12,7 +12,7 @@ use crate::on_time::writer::{TestWriter, at, default_policy, visitor_ticket};
 fn scheduled_with_lobby() -> TestWriter {
     let mut writer = TestWriter::with_opening(default_policy(), Some(at(600)), at(1_200));
     for n in 1..=3 {
-        writer.submit_ok(Command::Join { ticket: visitor_ticket(n) });
+        writer.submit_ok(Command::join(visitor_ticket(n)));
     }
     writer
 }
@@ -59,7 +59,7 @@ fn an_opening_due_to_drain_during_an_outage_refuses_joins_on_restart() {
     writer.advance_to(at(1));
     writer.outage_until(at(900));
     assert_eq!(state_transitions(&writer).last(), Some(&("OpeningDrained", at(900))));
-    let late = writer.submit(Command::Join { ticket: visitor_ticket(9) });
+    let late = writer.submit(Command::join(visitor_ticket(9)));
     assert!(matches!(late, Err(Refusal::WrongState { .. })), "{late:?}");
 }
 
@@ -82,7 +82,7 @@ fn overdue_timers_run_before_the_first_command_after_an_outage() {
     writer.restart();
     // No timer has fired yet.
     assert_eq!(state_transitions(&writer), []);
-    writer.submit_ok(Command::Join { ticket: visitor_ticket(9) });
+    writer.submit_ok(Command::join(visitor_ticket(9)));
     assert_eq!(
         writer.ticket_state(visitor_ticket(9)),
         TicketState::Waiting,

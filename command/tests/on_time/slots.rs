@@ -189,7 +189,7 @@ fn an_away_visitor_is_skipped_and_admitted_first_after_returning() {
     writer.submit_ok(leave(1));
     writer.advance_to(at(2));
     assert_eq!(admitted_tickets(&writer), [visitor_ticket(1), visitor_ticket(3)]);
-    writer.submit_ok(Command::Join { ticket: visitor_ticket(4) });
+    writer.submit_ok(Command::join(visitor_ticket(4)));
     writer.report_presence(return_command(1));
     writer.submit_ok(leave(3));
     writer.advance_to(at(3));
@@ -263,7 +263,7 @@ fn pausing_stops_only_automatic_admissions_and_is_idempotent() {
     writer.submit_ok(Command::Pause);
     writer.submit_ok(Command::Pause);
     writer.submit_ok(leave(1));
-    writer.submit_ok(Command::Join { ticket: visitor_ticket(4) });
+    writer.submit_ok(Command::join(visitor_ticket(4)));
     writer.advance_to(at(30));
     assert_eq!(admitted_tickets(&writer), [visitor_ticket(1)]);
     writer.submit_ok(Command::AdmitByHand { admission: AdmissionId(Uuid::from_u128(9)), count: 1 });
@@ -282,7 +282,7 @@ fn draining_refuses_joins_serves_the_queue_and_closes_when_it_is_empty() {
     let mut writer = opening_with_one_inside();
     writer.submit_ok(Command::Drain);
     writer.submit_ok(Command::Drain);
-    let refused = writer.submit(Command::Join { ticket: visitor_ticket(4) });
+    let refused = writer.submit(Command::join(visitor_ticket(4)));
     assert!(matches!(refused, Err(Refusal::WrongState { .. })), "{refused:?}");
     for n in 1..=3 {
         writer.submit_ok(leave(n));

@@ -111,7 +111,7 @@ impl TestWriter {
         let mut writer = Self::with_opening(policy, None, at(86_400));
         writer.advance_to(at(0));
         for n in 1..=visitors {
-            writer.submit_ok(Command::Join { ticket: visitor_ticket(n) });
+            writer.submit_ok(Command::join(visitor_ticket(n)));
         }
         writer
     }
@@ -211,7 +211,7 @@ impl TestWriter {
             }
         };
         let actor = match &command {
-            Command::Join { ticket }
+            Command::Join { ticket, .. }
             | Command::Leave { ticket }
             | Command::Enter { ticket }
             | Command::LeaveWindow { ticket }
@@ -220,7 +220,7 @@ impl TestWriter {
             _ => Actor::Operator("desk".into()),
         };
         let (now, token) = (self.now, self.last_reply_token);
-        let request = Request { id, digest, actor, now, command };
+        let request = Request::new(id, digest, actor, now, command);
         let patience_until = now.plus_s(5);
         let submitted = SubmittedCommand { opening: opening_id(), request, patience_until, reply_to: token };
         self.partition().submit(Box::new(submitted), now);

@@ -18,8 +18,10 @@ use usher_events::plan::Showing;
 use usher_events::policy::{Payment, Policy};
 use usher_events::states::HoldState;
 use usher_events::time::Timestamp;
+use usher_events::venues::VenueAccess;
 use usher_opening::{
-    BestSeatsRequest, Command, CommandResult, Refusal, Relaxation, Request, Schedule, schedule_id,
+    BestSeatsRequest, Command, CommandResult, Refusal, Relaxation, Request, Schedule, ShowingPatch,
+    schedule_id,
 };
 use usher_testing::halls;
 use uuid::Uuid;
@@ -51,7 +53,11 @@ pub(crate) fn secret_encodings() -> [String; 3] {
 
 fn showing(name: &str) -> Showing {
     let (showing, plan) = (ShowingId::new(name).unwrap(), PlanName::new("hall").unwrap());
-    halls::showing(showing, "The concert", Timestamp(1_700_086_400_000), plan)
+    let venue = if name == "evening" { "north" } else { "south" }.to_owned();
+    Showing {
+        venue: Some(venue),
+        ..halls::showing(showing, "The concert", Timestamp(1_700_086_400_000), plan)
+    }
 }
 
 fn seat(i: usize) -> SeatId {
@@ -117,6 +123,8 @@ pub(crate) fn schedule(now: Timestamp, random: &mut StdRng) -> Request {
             payment: if random.random_bool(0.2) { Payment::None } else { Payment::Merchant },
             late_payment_grace_s: 60,
             misses: 2,
+            only_while_seats_last: random.random_bool(0.3),
+            cancel_until_s: random.random_bool(0.5).then_some(0),
             ..Policy::default()
         },
         beacon: None,
@@ -132,7 +140,7 @@ pub(crate) fn schedule(now: Timestamp, random: &mut StdRng) -> Request {
 fn request(actor: Actor, id: Option<CommandId>, command: Command) -> Request {
     let digest = command.digest(&opening());
     let id = id.or_else(|| command.own_id(&digest)).expect("a command must be given an id or derive its own");
-    Request { id, digest, actor, now: Timestamp(0), command }
+    Request::new(id, digest, actor, Timestamp(0), command)
 }
 
 fn random_uuid(random: &mut StdRng) -> Uuid {
@@ -159,6 +167,14 @@ impl Crowd {
 
     pub(crate) fn len(&self) -> usize {
         self.clients.len()
+    }
+
+    /// The queue ticket of a random visitor, who may not have joined yet.
+    pub(crate) fn any_ticket(&self, random: &mut StdRng) -> Ticket {
+        match self.clients[1..].choose(random).unwrap().role {
+            ClientRole::Visitor { ticket, .. } => ticket,
+            ClientRole::Operator => unreachable!("only the first client is the operator"),
+        }
     }
 
     /// Returns the next request of `client`.
@@ -251,7 +267,6 @@ impl Client {
                 request(Actor::Visitor(ticket), None, self.hold_command(hold, ticket, random))
             }
             (11..30, _) => self.random_request(ticket, random),
-            (30..34, _) => request(Actor::Visitor(ticket), None, Command::AskReceipt { ticket }),
             _ => self.pursue_goal(ticket, goal, random),
         }
     }
@@ -267,7 +282,7 @@ impl Client {
                 wheelchair: false,
                 ticket_types: Default::default(),
             },
-            _ => return request(Actor::Visitor(ticket), None, Command::Join { ticket }),
+            _ => return request(Actor::Visitor(ticket), None, Command::join(ticket)),
         };
         request(other.actor, Some(other.id), command)
     }
@@ -275,8 +290,11 @@ impl Client {
     fn pursue_goal(&mut self, ticket: Ticket, goal: VisitorGoal, random: &mut StdRng) -> Request {
         let visitor = Actor::Visitor(ticket);
         let command = match goal {
-            VisitorGoal::Join => Command::Join { ticket },
+            VisitorGoal::Join => Command::join(ticket),
             VisitorGoal::Enter => Command::Enter { ticket },
+            VisitorGoal::HoldSeats if random.random_bool(0.1) => {
+                Command::Decline { ticket, go_away: random.random_bool(0.7) }
+            }
             VisitorGoal::HoldSeats => self.hold_command(HoldId(random_uuid(random)), ticket, random),
             VisitorGoal::Pay(hold, 0) => return self.payment_request(hold, ticket, random),
             VisitorGoal::Pay(hold, more) => {
@@ -304,7 +322,7 @@ impl Client {
     fn random_request(&mut self, ticket: Ticket, random: &mut StdRng) -> Request {
         let hold = self.holds.choose(random).copied().unwrap_or(HoldId(Uuid::nil()));
         let command = match random.random_range(0..12) {
-            0 => Command::Join { ticket },
+            0 => Command::join(ticket),
             1 => Command::Enter { ticket },
             2 | 3 => self.hold_command(HoldId(random_uuid(random)), ticket, random),
             4..7 => return self.payment_request(hold, ticket, random),
@@ -325,7 +343,12 @@ impl Client {
             && let Some(booking) = self.bookings.choose(random).copied()
         {
             let seat = random.random_bool(0.2).then(|| seat(random.random_range(0..SEAT_COUNT)));
-            return request(merchant, None, Command::Cancel { booking, seat });
+            let cancel = Command::Cancel { booking, seat, as_visitor: random.random_bool(0.2) };
+            if random.random_bool(0.2) {
+                let venues = VenueAccess::Only(["north".to_owned()].into());
+                return Request { venues, ..request(Actor::Operator("north".into()), None, cancel) };
+            }
+            return request(merchant, None, cancel);
         }
         let booking = BookingId(random_uuid(random));
         self.bookings.push(booking);
@@ -358,6 +381,14 @@ fn operator_request(random: &mut StdRng) -> Request {
         402..450 => {
             let message = random.random_bool(0.5).then(|| "Back soon".to_owned());
             request(actor, key, Command::SetMessage { message })
+        }
+        450..480 => {
+            let patch = ShowingPatch {
+                title: Some(format!("Part {}", random.random::<u8>())),
+                ..ShowingPatch::default()
+            };
+            let showing = showing("matinee").showing;
+            request(actor, key, Command::ChangeShowing { showing, patch, only_if_unsold: true })
         }
         _ => {
             let per_minute = random.random_bool(0.5).then_some(600);

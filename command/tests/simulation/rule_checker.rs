@@ -65,6 +65,7 @@ fn coverage_counts(world: &World, records: &[StoredRecord], valid: &[ValidRecord
         void_records: (records.len() - valid.len()) as u64,
         replies: world.replies.len() as u64,
         archived_refusals: world.replies.iter().filter(|answer| answer.is_archived_refusal()).count() as u64,
+        follow_ups: world.replies.iter().filter(|answer| answer.has_follow_up()).count() as u64,
         outages: world.observers.values().map(|observer| observer.outage_ends.len() as u64).sum(),
         ..world.coverage_counts
     };

@@ -27,6 +27,12 @@ pub(crate) struct CoverageCounts {
     pub(crate) commands_during_handover: u64,
     /// The number of queue receipts that were issued by an instance that does not own the partition.
     pub(crate) follower_receipts: u64,
+    /// Commands that were refused because their key is for another venue.
+    pub(crate) other_venues: u64,
+    /// Cancellations that were refused under the visitor's rules.
+    pub(crate) late_cancellations: u64,
+    /// Declines after which the visitor was marked away in a second record.
+    pub(crate) follow_ups: u64,
     /// How often an owner was without service for more than ten seconds.
     pub(crate) outages: u64,
 }
@@ -49,6 +55,9 @@ impl CoverageCounts {
         self.batched_replies += other.batched_replies;
         self.commands_during_handover += other.commands_during_handover;
         self.follower_receipts += other.follower_receipts;
+        self.other_venues += other.other_venues;
+        self.late_cancellations += other.late_cancellations;
+        self.follow_ups += other.follow_ups;
         self.outages += other.outages;
     }
 }

@@ -1,6 +1,7 @@
 //! The simulated world: processes, a log, clients and a clock, all driven by one seed.
 
 mod faults;
+mod receipts;
 
 use std::collections::{HashMap, VecDeque};
 use std::ops::Range;
@@ -11,12 +12,15 @@ use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 use tempfile::TempDir;
 use usher_command::writer::{Output, Partition, Reply, SubmittedCommand, WriterConfig, WriterRules};
+use usher_events::event::TicketState;
 use usher_events::time::Timestamp;
 use usher_log::AppendReport;
 use usher_log::simulated::{FaultRates, SimulatedLog};
 use usher_opening::{Command, CommandResult, Refusal, Request};
 use usher_spill::SpillFile;
 
+pub(crate) use self::receipts::ObservedReceipt;
+use self::receipts::PendingReceipt;
 use crate::simulation::crowd::{self, Crowd, opening};
 use crate::simulation::outages::ServiceObserver;
 use crate::simulation::summary::CoverageCounts;
@@ -52,6 +56,13 @@ pub(crate) struct ObservedReply {
 }
 
 impl ObservedReply {
+    /// Whether the reply is to a decline that also marked the visitor away. It then reflects two records.
+    pub(crate) fn has_follow_up(&self) -> bool {
+        let Reply::Done { created: true, resource, .. } = &self.reply else { return false };
+        matches!(self.request.command, Command::Decline { go_away: true, .. })
+            && matches!(**resource, CommandResult::Ticket { state: TicketState::Away, .. })
+    }
+
     /// Whether the reply is a refusal because the opening is archived.
     pub(crate) fn is_archived_refusal(&self) -> bool {
         matches!(&self.reply, Reply::Refused { refusal, .. } if matches!(**refusal, Refusal::Archived { .. }))
@@ -79,6 +90,7 @@ struct Node {
 pub(crate) struct World {
     pub(crate) log: SimulatedLog,
     pub(crate) replies: Vec<ObservedReply>,
+    pub(crate) receipts: Vec<ObservedReceipt>,
     pub(crate) unanswered_count: usize,
     /// Coverage counts of the situations that leave no trace in the log.
     pub(crate) coverage_counts: CoverageCounts,
@@ -99,6 +111,7 @@ pub(crate) struct World {
     /// The token of each client's outstanding command, if any.
     outstanding_tokens: Vec<Option<u64>>,
     pending_requests: HashMap<u64, PendingRequest>,
+    pending_receipts: HashMap<u64, PendingReceipt>,
     /// The command batches in flight. Each lists its commands' tokens, with their replies once known.
     batches: Vec<Vec<(u64, Option<Reply>)>>,
     /// The tokens of commands to retry.
@@ -124,6 +137,7 @@ impl World {
             directory,
             log: SimulatedLog::new(1),
             replies: Vec::new(),
+            receipts: Vec::new(),
             unanswered_count: 0,
             coverage_counts: CoverageCounts::default(),
             observers: HashMap::new(),
@@ -139,6 +153,7 @@ impl World {
             outstanding_tokens: vec![None; crowd.len()],
             crowd,
             pending_requests: HashMap::new(),
+            pending_receipts: HashMap::new(),
             retry_tokens: Vec::new(),
             next_token: 0,
         };
@@ -185,7 +200,8 @@ impl World {
                 0..300 => self.step_log(),
                 300..480 => self.deliver_reports(),
                 480..600 => self.read_log_on_random_node(),
-                600..815 => self.send_next_request(),
+                600..810 => self.send_next_request(),
+                810..815 => self.request_receipt(),
                 815..830 => self.send_batch(),
                 830..840 => self.report_random_presence(),
                 840..842 => self.signal_random_node(),
@@ -424,10 +440,13 @@ impl World {
                         .on_sent(&records, self.now);
                     self.log.submit(self.nodes[node_index].id, 0, records);
                 }
-                Output::Reply(token, reply) => {
-                    self.count_reply(node_index, &reply);
-                    self.route_reply(token, reply);
-                }
+                Output::Reply(token, reply) => match self.pending_receipts.remove(&token) {
+                    Some(pending) => self.observe_receipt(node_index, pending, reply),
+                    None => {
+                        self.count_reply(node_index, &reply);
+                        self.route_reply(token, reply);
+                    }
+                },
                 Output::Hash(order) => {
                     let command = order.job.run(order.seed);
                     let (purpose, random) = (order.purpose, self.random.random());
@@ -446,11 +465,15 @@ impl World {
     }
 
     fn count_reply(&mut self, node_index: usize, reply: &Reply) {
-        let Reply::Done { created, resource, .. } = reply else { return };
-        let Node { partition, is_revoked, .. } = &self.nodes[node_index];
-        let is_receipt = matches!(**resource, CommandResult::Receipt { .. });
-        self.coverage_counts.commands_during_handover += u64::from(*created && *is_revoked);
-        self.coverage_counts.follower_receipts += u64::from(is_receipt && partition.is_following());
+        let is_created = matches!(reply, Reply::Done { created: true, .. });
+        let is_refused =
+            |wanted: fn(&Refusal) -> bool| matches!(reply, Reply::Refused { refusal, .. } if wanted(refusal));
+
+        let counts = &mut self.coverage_counts;
+        counts.commands_during_handover += u64::from(is_created && self.nodes[node_index].is_revoked);
+        counts.other_venues += u64::from(is_refused(|refusal| *refusal == Refusal::OtherVenue));
+        counts.late_cancellations +=
+            u64::from(is_refused(|refusal| matches!(refusal, Refusal::MerchantCancels { .. })));
     }
 
     /// Delivers a reply, or holds it until its whole batch has replies. A batch's response is sometimes lost,

@@ -1,7 +1,7 @@
 //! Tests which commands wait for their batch, and which need no record at all.
 
+use usher_command::writer::Read;
 use usher_events::time::Timestamp;
-use usher_opening::Command;
 
 use crate::writer::cluster::TestCluster;
 use crate::writer::commands::{enter, hold, join, ticket};
@@ -76,12 +76,12 @@ fn the_joins_of_a_single_fast_client_do_not_wait() {
 #[test]
 fn a_receipt_needs_a_record_only_until_the_tickets_number_is_confirmed() {
     let mut cluster = TestCluster::with_open_opening();
-    let receipt = || Command::AskReceipt { ticket: ticket(9) };
-    let [_, early] = cluster.send_together(0, [join(9), receipt()]);
+    cluster.send(0, join(9));
+    let (early, _) = cluster.read(0, Read::receipt(ticket(9)));
     cluster.expect_no_reply(early);
     cluster.append_and_report(0);
     cluster.expect_done(early);
     cluster.advance_ms(5_000);
-    let later = cluster.send(0, receipt());
+    let (later, _) = cluster.read(0, Read::receipt(ticket(9)));
     assert_eq!((cluster.expect_done(later), cluster.in_flight_count(0)), (cluster.end_offset(), 0));
 }

@@ -7,7 +7,9 @@ use std::time::Duration;
 
 use rand::SeedableRng;
 use rand::rngs::StdRng;
-use usher_command::writer::{Output, Owner, Partition, Reply, SubmittedCommand, WriterConfig};
+use usher_command::writer::{
+    Output, Owner, Partition, Read, ReadValue, Reply, SubmittedCommand, SubmittedRead, WriterConfig,
+};
 use usher_events::event::Event;
 use usher_events::time::Timestamp;
 use usher_log::record::{Offset, Record};
@@ -347,6 +349,16 @@ impl TestCluster {
         let now = self.now;
         self.nodes[node].partition.submit(Box::new(submitted), now);
         self.last_reply_token
+    }
+
+    /// Sends a read, and returns its reply's token and where its value will be.
+    pub(crate) fn read<V: Send + 'static>(&mut self, node: usize, read: Read<V>) -> (u64, ReadValue<V>) {
+        self.last_reply_token += 1;
+        let patience_until = Timestamp(self.now.0 + COMMAND_TIMEOUT_S * 1_000);
+        let (submitted, value) = SubmittedRead::new(opening(), read, patience_until, self.last_reply_token);
+        self.nodes[node].partition.submit_read(submitted, self.now);
+        self.execute_outputs(node);
+        (self.last_reply_token, value)
     }
 
     /// Sends a command, appends its records and asserts that it succeeds.

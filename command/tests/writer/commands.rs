@@ -68,7 +68,7 @@ pub(crate) fn schedule_at(keys: &DrawKeys, opens_at: Timestamp) -> Command {
 }
 
 pub(crate) fn join(visitor: u8) -> Command {
-    Command::Join { ticket: ticket(visitor) }
+    Command::join(ticket(visitor))
 }
 
 pub(crate) fn enter(visitor: u8) -> Command {
@@ -99,7 +99,11 @@ pub(crate) fn confirm_hold(hold: u128, payment: &str) -> Command {
 
 /// Builds the command that cancels a hold's booking, or one seat of it.
 pub(crate) fn cancel_booking(hold: u128, seat_index: Option<usize>) -> Command {
-    Command::Cancel { booking: BookingId(Uuid::from_u128(hold + 100)), seat: seat_index.map(seat) }
+    Command::Cancel {
+        booking: BookingId(Uuid::from_u128(hold + 100)),
+        seat: seat_index.map(seat),
+        as_visitor: false,
+    }
 }
 
 pub(crate) fn set_message_command(text: &str) -> Command {
@@ -115,11 +119,11 @@ pub(crate) fn request(command: Command, key: u128) -> Request {
         command => command.own_id(&digest).unwrap_or(CommandId(Uuid::from_u128(key))),
     };
     let actor = match &command {
-        Command::Join { ticket } | Command::Enter { ticket } | Command::Hold { ticket, .. } => {
+        Command::Join { ticket, .. } | Command::Enter { ticket } | Command::Hold { ticket, .. } => {
             Actor::Visitor(*ticket)
         }
         Command::Confirm { .. } | Command::Cancel { .. } => Actor::Merchant("shop".into()),
         _ => Actor::Operator("desk".into()),
     };
-    Request { id, digest, actor, now: Timestamp(0), command }
+    Request::new(id, digest, actor, Timestamp(0), command)
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
-use usher_command::writer::{Reply, Snapshots};
+use usher_command::writer::{Priority, Read, Reply, Snapshots};
 use usher_events::event::{Event, TicketState};
 use usher_events::states::BookingState;
 use usher_events::time::Timestamp;
@@ -14,7 +14,7 @@ use usher_testing::seed_count;
 
 use crate::writer::cluster::{TestCluster, config};
 use crate::writer::commands::{
-    cancel_booking, confirm_hold, enter, hold, join, request, set_message_command,
+    cancel_booking, confirm_hold, enter, hold, join, request, set_message_command, ticket,
 };
 
 /// A command and its delay after the previous one.
@@ -221,14 +221,12 @@ fn advance_until_evicted(cluster: &mut TestCluster) {
 fn querying_an_evicted_openings_end_time_does_not_reload_it() {
     let mut cluster = TestCluster::with_open_opening();
     cluster.send_ok(0, Command::Close);
-    let over_at = replay_log(&cluster).0.resource(&Command::AskWhenOver);
+    let over_at = replay_log(&cluster).0.over_at();
     advance_until_evicted(&mut cluster);
-    let submitted = cluster.send(0, Command::AskWhenOver);
+    let (submitted, value) = cluster.read(0, Read::end_time());
     cluster.append_and_report(0);
-    let Some(Reply::Done { resource, .. }) = cluster.reply(submitted) else {
-        panic!("the query must succeed")
-    };
-    assert_eq!(**resource, over_at);
+    cluster.expect_done(submitted);
+    assert_eq!(value.take(), Some(over_at));
     assert_eq!(copies_in_memory(&mut cluster), 0);
 }
 
@@ -237,25 +235,17 @@ fn ticket_queries_work_on_an_evicted_opening() {
     let mut cluster = TestCluster::with_open_opening();
     cluster.send_ok(0, Command::Close);
     advance_until_evicted(&mut cluster);
-    let mut query_ticket = |visitor| {
-        let Command::Join { ticket } = join(visitor) else { unreachable!() };
-        let submitted = cluster.send(0, Command::AskTicket { ticket });
+    let mut state_of = |visitor| {
+        let read = Read::new(Priority::High, move |opening| opening.live_ticket_state(&ticket(visitor)));
+        let (submitted, value) = cluster.read(0, read.proving_ownership());
         cluster.append_and_report(0);
-        cluster.reply(submitted).cloned().unwrap()
+        value.take().ok_or_else(|| cluster.expect_refused(submitted).0.clone())
     };
+
     // The third visitor was never admitted.
-    let Reply::Done { resource, .. } = query_ticket(3) else {
-        panic!("the query for a waiting ticket must succeed")
-    };
-    assert!(matches!(*resource, CommandResult::There { state: TicketState::Waiting, next_in_s: 60.. }));
-    let Reply::Refused { refusal, .. } = query_ticket(1) else {
-        panic!("the query for a spent ticket must be refused")
-    };
-    assert_eq!(*refusal, Refusal::Gone { state: TicketState::Spent });
-    let Reply::Refused { refusal, .. } = query_ticket(9) else {
-        panic!("the query for an unknown ticket must be refused")
-    };
-    assert_eq!(*refusal, Refusal::UnknownTicket);
+    assert_eq!(state_of(3), Ok(TicketState::Waiting));
+    assert_eq!(state_of(1), Err(Refusal::Gone { state: TicketState::Spent }));
+    assert_eq!(state_of(9), Err(Refusal::UnknownTicket));
 }
 
 #[test]

@@ -1,9 +1,8 @@
 //! Tests of a partition moving from one owner to the next.
 
-use usher_command::writer::{Owner, Reply};
+use usher_command::writer::{Owner, Read, Reply};
 use usher_events::event::Event;
 use usher_events::time::Timestamp;
-use usher_opening::Command;
 
 use crate::writer::cluster::TestCluster;
 use crate::writer::commands::{at, enter, hold, join, ticket};
@@ -201,12 +200,11 @@ fn a_replaced_owner_redirects_a_command_instead_of_refusing_it_from_stale_state(
 #[test]
 fn a_follower_gives_receipts_only_once_it_has_caught_up() {
     let mut cluster = TestCluster::with_open_opening();
-    let receipt = || Command::AskReceipt { ticket: ticket(3) };
     cluster.read_log(1);
     let end = cluster.end_offset();
-    let token = cluster.send(1, receipt());
+    let (token, _) = cluster.read(1, Read::receipt(ticket(3)));
     assert_eq!(cluster.expect_done(token), end);
     cluster.partition(1).catch_up_to(end + 1);
-    let token = cluster.send(1, receipt());
+    let (token, _) = cluster.read(1, Read::receipt(ticket(3)));
     assert!(redirects_to(cluster.reply(token), "http://0"));
 }

@@ -1,6 +1,6 @@
 //! Tests that a reply is sent only once the state that it reflects is durable, and carries that log position.
 
-use usher_command::writer::{Reply, WriterConfig};
+use usher_command::writer::{Priority, Read, Reply, WriterConfig};
 use usher_events::event::{Event, TicketState};
 use usher_events::ids::PlanName;
 use usher_events::plan::Seat;
@@ -322,4 +322,18 @@ fn an_oversized_event_is_refused_without_ending_the_tenure() {
     assert_eq!(*refusal, Refusal::TooLarge { max_bytes: MAX_RECORD_BYTES });
     assert_eq!(cluster.in_flight_count(0), 0);
     cluster.send_ok(0, schedule(&draw_keys("k")));
+}
+
+#[test]
+fn only_a_read_that_proves_ownership_waits_for_another_record() {
+    let mut cluster = TestCluster::with_open_opening();
+    let state = || Read::new(Priority::High, |opening| Ok(opening.state()));
+
+    let (plain, _) = cluster.read(0, state());
+    assert_eq!((cluster.expect_done(plain), cluster.in_flight_count(0)), (cluster.end_offset(), 0));
+
+    let (proving, _) = cluster.read(0, state().proving_ownership());
+    cluster.expect_no_reply(proving);
+    cluster.append_and_report(0);
+    cluster.expect_done(proving);
 }

@@ -183,7 +183,7 @@ async fn after_a_takeover_only_unclosed_openings_are_uploaded_again() {
 async fn a_large_opening_is_stored_in_several_chunks() {
     let (fixture, database) = (LogFixture::new().await, migrated_database().await);
     for _ in 0..8 {
-        let join = || Command::Join { ticket: Ticket::from_secret(&rand::random()) };
+        let join = || Command::join(Ticket::from_secret(&rand::random()));
         join_all((0..4_500).map(|_| fixture.send_ok("concert", join()))).await;
     }
     fixture.upload(&database).await;

@@ -1,6 +1,7 @@
 //! The commands that an opening accepts.
 
 mod accepted;
+mod declaration;
 mod ids;
 
 use std::collections::BTreeMap;
@@ -12,11 +13,14 @@ use usher_events::ids::{
     Actor, AdmissionId, BookingId, CheckInId, CommandId, ExtensionId, Hash, HoldId, OpeningId, PaymentId,
     PaymentReference, PlanName, RefundId, SeatId, ShowingId, Source, Ticket,
 };
+use usher_events::metadata::Metadata;
 use usher_events::plan::{Money, Plan, Showing, Titles};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
+use usher_events::venues::VenueAccess;
 
 pub(crate) use self::accepted::AcceptedCommands;
+pub(crate) use self::declaration::Resource;
 pub use self::ids::schedule_id;
 use super::bookings::Arrival;
 use super::choosing::BestSeatsRequest;
@@ -33,6 +37,10 @@ pub struct Request {
     pub digest: Hash,
     /// The sender of the command.
     pub actor: Actor,
+    /// The venues at which the sender may act.
+    pub venues: VenueAccess,
+    /// What the sender stated for the event's metadata. It decides nothing, so a retry may state something else.
+    pub stated: Metadata,
     /// The time of the decision.
     pub now: Timestamp,
     /// The command to decide.
@@ -74,11 +82,16 @@ pub struct Schedule {
 }
 
 impl Request {
+    /// Builds a request whose sender may act at any venue, and states nothing.
+    pub fn new(id: CommandId, digest: Hash, actor: Actor, now: Timestamp, command: Command) -> Self {
+        Self { id, digest, actor, venues: VenueAccess::All, stated: Metadata::default(), now, command }
+    }
+
     /// Builds the request for a timer's command, with a deterministic id.
     pub fn for_timer(opening: &OpeningId, command: Command, due: Timestamp, now: Timestamp) -> Self {
         let id = command.timer_id(opening, due);
         let digest = command.digest(opening);
-        Self { id, digest, actor: Actor::Timer(command.name()), now, command }
+        Self::new(id, digest, Actor::Timer(command.name()), now, command)
     }
 }
 
@@ -95,6 +108,9 @@ pub struct DrawResult {
 }
 
 /// A command to an opening, from a client or from one of its timers.
+///
+/// Its JSON is hashed into the [digest](Self::digest) that identifies a retry, also one that an earlier release
+/// logged. So tags, field names and their order never change, and a new field is skipped while it has its default.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(tag = "command", rename_all = "snake_case")]
 #[allow(missing_docs, reason = "fields are named as in the events, which document them")]
@@ -119,7 +135,13 @@ pub enum Command {
     /// Adds a showing.
     AddShowing { showing: Showing },
     /// Corrects, postpones or cancels a showing.
-    ChangeShowing { showing: ShowingId, patch: ShowingPatch },
+    ChangeShowing {
+        showing: ShowingId,
+        patch: ShowingPatch,
+        /// Whether to refuse the change if any of the showing's seats is held or booked.
+        #[serde(skip)]
+        only_if_unsold: bool,
+    },
     /// Takes free seats of a showing off sale.
     BlockSeats { showing: ShowingId, seats: Vec<SeatId>, reason: String },
     /// Puts blocked seats on sale.
@@ -146,13 +168,9 @@ pub enum Command {
         #[serde(skip)]
         drawn: Option<DrawResult>,
     },
-    /// Joins the queue.
-    Join { ticket: Ticket },
-    /// Joins the queue as an identified person, or takes over their existing place.
-    JoinAs { ticket: Ticket, subject: Hash },
-    /// Joins the queue with the joiner's claim and source. The command's digest is public, so it covers only
-    /// the ticket.
-    JoinWith {
+    /// Joins the queue. A person who has a place already takes it over. The command's digest is public, so it
+    /// covers only the ticket.
+    Join {
         ticket: Ticket,
         #[serde(skip)]
         joiner: Joiner,
@@ -160,36 +178,24 @@ pub enum Command {
     /// Joins the waitlist, which keeps the visitor present without heartbeats.
     JoinWaitlist { ticket: Ticket },
     /// Declines an admission. The visitor keeps their number, and is skipped until other seats are free.
-    Decline { ticket: Ticket },
+    Decline {
+        ticket: Ticket,
+        /// Whether a wide sale then marks the visitor away. See [`Opening::follow_up`](super::Opening::follow_up).
+        #[serde(skip)]
+        go_away: bool,
+    },
     /// Removes a queue ticket.
     Remove { ticket: Ticket, reason: String },
     /// Removes a source's queue tickets that have no entry claim, or all of them if `signed_in` is set.
     RemoveSource { source: Source, signed_in: bool, reason: String },
     /// Exempts or blocks a source, or restores its normal limit.
     RuleSource { source: Source, rule: SourceRule },
-    /// Reads the sources with the most tickets.
-    AskSources,
     /// Leaves the queue.
     Leave { ticket: Ticket },
     /// Enters the seat window.
     Enter { ticket: Ticket },
     /// Leaves the seat window.
     LeaveWindow { ticket: Ticket },
-    /// Reads the opening's end time: the start of its last showing or, without showings, its closing time.
-    AskWhenOver,
-    /// Reads how many people have joined with an entry claim.
-    AskSubjects,
-    /// Reads a ticket's state, for a heartbeat that the in-memory presence table cannot answer.
-    AskTicket { ticket: Ticket },
-    /// Reads the data for a ticket's receipt.
-    AskReceipt { ticket: Ticket },
-    /// Reads the showings that are on sale at `at`, for an admitted visitor who cannot get them from a view.
-    /// `preferred` is listed first, even if it is not on sale.
-    AskShowings { ticket: Ticket, preferred: Option<ShowingId>, at: Timestamp },
-    /// Reads a booking by its id.
-    AskBooking { booking: BookingId },
-    /// Reads a booking by its reference.
-    AskCalled { reference: String },
     /// Manually admits the next `count` visitors.
     AdmitByHand { admission: AdmissionId, count: u32 },
     /// Holds the given seats for a visitor.
@@ -259,6 +265,9 @@ pub enum Command {
         booking: BookingId,
         #[serde(skip_serializing_if = "Option::is_none")]
         seat: Option<SeatId>,
+        /// Whether to refuse the cancellation unless the booking's visitor could make it too.
+        #[serde(skip)]
+        as_visitor: bool,
     },
     /// Cancels a booking or one of its seats, and blocks the cancelled seats.
     CancelAndBlock { booking: BookingId, seat: Option<SeatId>, reason: String },
@@ -316,6 +325,11 @@ pub enum Command {
 }
 
 impl Command {
+    /// A join without a claim or a source.
+    pub fn join(ticket: Ticket) -> Self {
+        Self::Join { ticket, joiner: Joiner::default() }
+    }
+
     /// BLAKE3 of the canonical request: the opening, then the command as JSON
     /// with its fields in their fixed order.
     pub fn digest(&self, opening: &OpeningId) -> Hash {

@@ -6,6 +6,7 @@ pub mod presence;
 mod removal;
 mod subjects;
 
+use serde::Serialize;
 use usher_events::event::{
     TicketState, VisitorJoined, VisitorWaitlisted, VisitorsRequeued, VisitorsReturned, VisitorsWentAway,
 };
@@ -14,7 +15,7 @@ use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
 pub(crate) use self::subjects::{Person, Subjects};
-use crate::{CommandResult, Decision, Opening, Refusal};
+use crate::{Decision, Opening, Refusal, ReportedSource};
 
 /// The claim and network source of a join.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -36,6 +37,15 @@ pub struct Pseudonyms {
     pub source: Option<Source>,
 }
 
+/// Where an opening's queue tickets came from.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+pub struct SourceReport {
+    /// The number of live tickets from all sources.
+    pub tickets: usize,
+    /// The sources with the most tickets, and then those that are exempt or blocked.
+    pub sources: Vec<ReportedSource>,
+}
+
 impl Joiner {
     /// Creates a joiner for the person `subject`, whose claim names no group.
     pub fn person(subject: Hash) -> Self {
@@ -47,12 +57,17 @@ impl Joiner {
 }
 
 impl Opening {
-    /// Refuses a ticket that is unknown or in a final state.
-    pub(crate) fn check_ticket_live(&self, ticket: &Ticket) -> Result<Decision, Refusal> {
+    /// The state of a queue ticket. Refuses one that is unknown or has ended.
+    pub fn live_ticket_state(&self, ticket: &Ticket) -> Result<TicketState, Refusal> {
         match self.queue.require(ticket)?.state {
             state if state.is_final() => Err(Refusal::Gone { state }),
-            _ => Ok(Decision::Already),
+            state => Ok(state),
         }
+    }
+
+    /// How many turns the visitor has missed while keeping their place, also on earlier devices.
+    pub fn missed_turns(&self, ticket: &Ticket) -> Result<u32, Refusal> {
+        Ok(self.queue.require(ticket)?.missed_admissions.into())
     }
 
     /// Joins the lobby, or the back of the queue once the lobby has closed. A person who already has a place
@@ -136,13 +151,11 @@ impl Opening {
         Ok(Decision::Accepted(VisitorsReturned { at: now, tickets }.into()))
     }
 
-    pub(crate) fn source_report(&self) -> CommandResult {
+    /// Reports the sources with the most tickets.
+    pub fn source_report(&self) -> SourceReport {
         let holds = self.holds.live_holds().map(|(_, hold)| hold);
         let holds = holds.filter_map(|hold| Some((self.queue.find(&hold.ticket())?, hold.seats().len())));
-        CommandResult::Sources {
-            tickets: self.queue.live_count(),
-            sources: self.queue.sources().report(holds),
-        }
+        SourceReport { tickets: self.queue.live_count(), sources: self.queue.sources().report(holds) }
     }
 
     fn tickets_changing_presence(

@@ -20,8 +20,6 @@ mod command;
 mod draw;
 mod holds;
 mod indexes;
-#[doc(hidden)]
-pub mod internal;
 mod inventory;
 mod joining;
 mod queue;
@@ -33,6 +31,7 @@ mod showings;
 #[cfg(test)]
 pub(crate) mod tests;
 mod timers;
+mod venues;
 
 use std::sync::Arc;
 
@@ -43,12 +42,12 @@ use usher_events::policy::Policy;
 use usher_events::states::{HoldState, OpeningState};
 
 pub use apply_error::ApplyError;
-pub use bookings::{Arrival, CheckIn};
+pub use bookings::{AdmissionTicket, Arrival, CheckIn};
 pub use choosing::{BestSeatsRequest, Relaxation, SeatRule};
 pub use command::{Command, DrawResult, Request, Schedule, schedule_id};
 pub use draw::{HashJob, PendingDraw, SeedInputs, quicknet};
 pub use inventory::{Alternative, Hall, NamedSeats};
-pub use joining::{Joiner, Pseudonyms, presence};
+pub use joining::{Joiner, Pseudonyms, SourceReport, presence};
 pub use queue::{Numbering, Queue, ReportedSource, SourceFigures};
 pub use refusal::{Refusal, RestrictedSeat, SeatConflict, SeatProblem};
 pub use resource::CommandResult;
@@ -157,6 +156,12 @@ impl Opening {
 
     /// Decides `request`, which yields an event, no change or a refusal.
     pub fn decide(&self, request: &Request) -> Result<Decision, Refusal> {
+        self.within_venues(&request.venues, request.command.resource(), || {
+            self.decide_or_deduplicate(request)
+        })
+    }
+
+    fn decide_or_deduplicate(&self, request: &Request) -> Result<Decision, Refusal> {
         // Refusals are still counted once the opening is archived.
         let counts = matches!(request.command, Command::CountRefusals { .. });
         if self.is_archived(request.now) && !counts {
@@ -206,7 +211,9 @@ impl Opening {
                 self.inventory.add_plan(now, name, plan)
             }
             Command::AddShowing { showing } => self.add_showing(now, showing),
-            Command::ChangeShowing { showing, patch } => self.change_showing(now, showing, patch),
+            Command::ChangeShowing { showing, patch, only_if_unsold } => {
+                self.change_showing(now, showing, patch, *only_if_unsold)
+            }
             Command::BlockSeats { showing, seats, reason } => {
                 self.inventory.block(now, showing, seats, reason)
             }
@@ -223,11 +230,10 @@ impl Opening {
             Command::BringBeacon { beacon, drawn } => {
                 self.draw.hold_with_beacon(now, beacon, drawn.as_ref(), self.state())
             }
-            Command::Join { ticket } => self.join(now, *ticket, &Joiner::default()),
-            Command::JoinAs { ticket, subject } => self.join(now, *ticket, &Joiner::person(*subject)),
-            Command::JoinWith { ticket, joiner } => self.join(now, *ticket, joiner),
+            Command::Join { ticket, joiner } => self.join(now, *ticket, joiner),
             Command::JoinWaitlist { ticket } => self.join_waitlist(now, *ticket),
-            Command::Decline { ticket } => self.decline(now, *ticket),
+            Command::Decline { ticket, go_away: false } => self.decline(now, *ticket),
+            Command::Decline { ticket, go_away: true } => self.decline_to_go_away(now, *ticket),
             Command::Remove { ticket, reason } => self.remove_ticket(now, *ticket, reason),
             Command::RemoveSource { source, signed_in, reason } => {
                 self.remove_source(now, *source, *signed_in, reason)
@@ -236,16 +242,6 @@ impl Opening {
             Command::Leave { ticket } => self.leave(now, *ticket),
             Command::Enter { ticket } => self.enter(now, *ticket),
             Command::LeaveWindow { ticket } => self.leave_window(now, &request.actor, *ticket),
-            Command::AskWhenOver | Command::AskSubjects | Command::AskSources => Ok(Decision::Already),
-            Command::AskTicket { ticket } => self.check_ticket_live(ticket),
-            Command::AskReceipt { ticket } => self.queue.require(ticket).map(|_| Decision::Already),
-            Command::AskShowings { ticket, .. } => self.check_may_list_showings(ticket),
-            Command::AskBooking { booking } => {
-                self.check_booking_access(&request.actor, *booking).map(|()| Decision::Already)
-            }
-            Command::AskCalled { reference } => {
-                self.bookings.find_by_reference(reference).map(|_| Decision::Already)
-            }
             Command::AdmitByHand { admission, count } => self.admit_manually(now, *admission, *count),
             Command::Hold { hold, ticket, showing, seats, wheelchair, ticket_types } => self.hold(
                 now,
@@ -279,14 +275,18 @@ impl Opening {
             Command::RecordPayment { booking, amount } => {
                 self.bookings.record_payment(now, *booking, amount, &self.inventory, &self.holds)
             }
-            Command::Cancel { booking, seat } => self.cancel(
-                now,
-                &request.actor,
-                &Cancellation { booking: *booking, seat: seat.as_ref(), block_reason: None },
-            ),
-            Command::CancelAndBlock { booking, seat, reason } => {
+            &Command::Cancel { booking, ref seat, as_visitor } => {
                 let cancellation =
-                    Cancellation { booking: *booking, seat: seat.as_ref(), block_reason: Some(reason) };
+                    Cancellation { booking, seat: seat.as_ref(), block_reason: None, as_visitor };
+                self.cancel(now, &request.actor, &cancellation)
+            }
+            &Command::CancelAndBlock { booking, ref seat, ref reason } => {
+                let cancellation = Cancellation {
+                    booking,
+                    seat: seat.as_ref(),
+                    block_reason: Some(reason),
+                    as_visitor: false,
+                };
                 self.cancel(now, &request.actor, &cancellation)
             }
             Command::Move { booking, seats, block } => {

@@ -93,6 +93,8 @@ pub enum Refusal {
     IdReused,
     #[error("the id belongs to another visitor")]
     IdInUse,
+    #[error("this key is restricted to other venues")]
+    OtherVenue,
     #[error("the opening is {state}", state = .state.as_str())]
     WrongState { state: OpeningState },
     #[error("the lobby is closed: the opening time can no longer be changed")]
@@ -205,6 +207,7 @@ impl Refusal {
             Self::Invalid { .. } => "invalid",
             Self::IdReused => "id-reused",
             Self::IdInUse => "id-in-use",
+            Self::OtherVenue => "forbidden",
             Self::WrongState { .. } => "wrong-state",
             Self::LobbyClosed => "lobby-closed",
             Self::NoBeacon => "no-beacon",

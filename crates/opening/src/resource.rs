@@ -4,8 +4,8 @@
 use serde::Serialize;
 use usher_events::event::{RefundReason, TicketState};
 use usher_events::ids::{
-    AdmissionId, BookingId, ExtensionId, Hash, HoldId, OpeningId, PaymentReference, PlanName, RefundId,
-    SeatId, ShowingId, Ticket,
+    AdmissionId, BookingId, ExtensionId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId,
+    ShowingId, Ticket,
 };
 use usher_events::plan::{Money, Showing, Titles};
 use usher_events::policy::Policy;
@@ -13,9 +13,10 @@ use usher_events::prices::Prices;
 use usher_events::states::{BookingState, HoldState, OpeningState};
 use usher_events::time::{Timestamp, rfc3339};
 
+use super::command::Resource;
 use super::inventory::NamedSeats;
-use super::queue::{ReportedSource, SourceFigures};
-use super::{CheckIn, Command, Opening, presence};
+use super::queue::SourceFigures;
+use super::{CheckIn, Command, Opening};
 
 /// A showing's descriptive fields in a command's result.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -176,11 +177,6 @@ pub enum CommandResult {
         /// Number of seats in the showing.
         #[cfg_attr(feature = "schema", schema(value_type = u32, example = 320))]
         seats: usize,
-    },
-    /// A list of [`Self::Showing`].
-    Showings {
-        #[cfg_attr(feature = "schema", schema(ignore))]
-        showings: Vec<CommandResult>,
     },
     /// A queue ticket's current state.
     #[cfg_attr(feature = "schema", schema(title = "TicketAnswer"))]
@@ -362,35 +358,8 @@ pub enum CommandResult {
         cause: &'static str,
         amount: Option<Money>,
     },
-    /// The response to a heartbeat: the queue ticket's state, and the seconds until the next heartbeat is due.
-    There { state: TicketState, next_in_s: u32 },
-    /// A ticket's place in the queue and the head of the opening's hash chain. The writer fills in `seq` and
-    /// `chain`.
-    Receipt {
-        #[cfg_attr(feature = "schema", schema(ignore))]
-        ticket: Ticket,
-        state: TicketState,
-        number: Option<u32>,
-        seq: u64,
-        #[cfg_attr(feature = "schema", schema(ignore))]
-        chain: Hash,
-    },
-    /// The opening's end time: the start of its last showing or, without showings, its closing time.
-    Over {
-        #[serde(with = "rfc3339")]
-        #[cfg_attr(feature = "schema", schema(ignore))]
-        over_at: Timestamp,
-    },
-    /// How many people have joined with a claim.
-    Subjects { count: usize },
     #[cfg_attr(feature = "schema", schema(value_type = Object))]
     Source(SourceFigures),
-    /// The sources with the most tickets, and the total number of live tickets.
-    Sources {
-        tickets: usize,
-        #[cfg_attr(feature = "schema", schema(ignore))]
-        sources: Vec<ReportedSource>,
-    },
     /// No resource was found. Never returned for an accepted command.
     Nothing {},
 }
@@ -398,79 +367,37 @@ pub enum CommandResult {
 impl Opening {
     /// The current state of the resource that `command` concerns.
     pub fn resource(&self, command: &Command) -> CommandResult {
-        self.find_resource(command).unwrap_or(CommandResult::Nothing {})
+        self.find_resource(command.resource()).unwrap_or(CommandResult::Nothing {})
     }
 
-    fn find_resource(&self, command: &Command) -> Option<CommandResult> {
-        let booking_resource = |id| self.bookings.command_result(id, &self.inventory, &self.holds);
-        match command {
-            Command::AddPlan { name, .. } => self.inventory.plan_result(name),
-            Command::AddShowing { showing: Showing { showing, .. } }
-            | Command::ChangeShowing { showing, .. }
-            | Command::BlockSeats { showing, .. }
-            | Command::UnblockSeats { showing, .. } => self.inventory.showing_result(showing),
-            Command::Join { ticket }
-            | Command::JoinAs { ticket, .. }
-            | Command::JoinWith { ticket, .. }
-            | Command::JoinWaitlist { ticket }
-            | Command::Decline { ticket }
-            | Command::Remove { ticket, .. }
-            | Command::Leave { ticket } => {
+    fn find_resource(&self, resource: Resource<'_>) -> Option<CommandResult> {
+        let booking_result = |id| self.bookings.command_result(id, &self.inventory, &self.holds);
+        match resource {
+            Resource::Opening => Some(self.lifecycle.command_result(&self.policy)),
+            Resource::Plan(name) => self.inventory.plan_result(name),
+            Resource::Showing(showing) | Resource::Seats(showing) => self.inventory.showing_result(showing),
+            Resource::Ticket(ticket) => {
                 let (state, number) = self.queue.ticket(ticket)?;
                 Some(CommandResult::Ticket { ticket: *ticket, state, number })
             }
-            Command::RemoveSource { source, .. } | Command::RuleSource { source, .. } => {
-                self.queue.sources().get(source).copied().map(CommandResult::Source)
-            }
-            Command::AskSources => Some(self.source_report()),
-            Command::Enter { ticket } | Command::LeaveWindow { ticket } => {
+            Resource::Visit(ticket) => {
                 let entry = self.queue.get(ticket)?;
                 let leave_by = (entry.state == TicketState::Inside).then_some(entry.deadline);
                 let max_seats = self.policy.max_seats;
                 Some(CommandResult::Entry { ticket: *ticket, state: entry.state, leave_by, max_seats })
             }
-            Command::AskShowings { preferred, at, .. } => Some(self.showings_result(preferred.as_ref(), *at)),
-            Command::AskSubjects => Some(CommandResult::Subjects { count: self.subjects.count() }),
-            Command::AskWhenOver => Some(CommandResult::Over { over_at: self.over_at() }),
-            Command::AskTicket { ticket } => {
-                let next_in_s = presence::max_heartbeat_interval_s(self.policy.away_after_s);
-                Some(CommandResult::There { state: self.queue.get(ticket)?.state, next_in_s })
+            Resource::Source(source) => self.queue.sources().get(source).copied().map(CommandResult::Source),
+            Resource::Admission(admission) => Some(self.admissions.command_result(admission)),
+            Resource::NewHold(hold, _) | Resource::Hold(hold) => self.hold_result(hold, None),
+            Resource::Extension(hold, extension) => self.hold_result(hold, Some(extension)),
+            Resource::Payment(hold, reference, _) => {
+                self.settlements.payment_result(hold, reference, booking_result)
             }
-            Command::AskReceipt { ticket } => {
-                let (state, number) = self.queue.ticket(ticket)?;
-                Some(CommandResult::Receipt {
-                    ticket: *ticket,
-                    state,
-                    number,
-                    seq: 0,
-                    chain: Hash::default(),
-                })
+            Resource::Booking(booking) => booking_result(booking),
+            Resource::NewCheckIn(check_in, _) | Resource::CheckIn(check_in) => {
+                self.bookings.check_in_result(check_in, &self.inventory, &self.holds)
             }
-            Command::AdmitByHand { admission, .. } => Some(self.admissions.command_result(*admission)),
-            Command::Hold { hold, .. }
-            | Command::HoldBest { hold, .. }
-            | Command::Swap { hold, .. }
-            | Command::StartPayment { hold, .. }
-            | Command::EndPayment { hold, .. }
-            | Command::Release { hold, .. } => self.hold_result(*hold, None),
-            Command::Extend { hold, extension, .. } => self.hold_result(*hold, Some(*extension)),
-            Command::Confirm { hold, payment_reference, .. } => {
-                self.settlements.payment_result(*hold, payment_reference, booking_resource)
-            }
-            Command::Cancel { booking, .. }
-            | Command::CancelAndBlock { booking, .. }
-            | Command::Move { booking, .. }
-            | Command::RecordPayment { booking, .. }
-            | Command::ReplaceCode { booking }
-            | Command::AskBooking { booking } => booking_resource(*booking),
-            Command::AskCalled { reference } => {
-                booking_resource(self.bookings.find_by_reference(reference).ok()?)
-            }
-            Command::CheckIn { check_in, .. } | Command::UndoCheckIn { check_in } => {
-                self.bookings.check_in_result(*check_in, &self.inventory, &self.holds)
-            }
-            Command::PayBack { refund } => self.settlements.paid_refund_result(*refund),
-            _ => Some(self.lifecycle.command_result(&self.policy)),
+            Resource::Refund(refund) => self.settlements.paid_refund_result(refund),
         }
     }
 }

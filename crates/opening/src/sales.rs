@@ -1,5 +1,6 @@
 //! Settling payments. Each ends in a booking or in a refund that is due.
 
+mod admission_tickets;
 mod changes;
 mod settlements;
 

@@ -72,6 +72,13 @@ impl ShowingPatch {
 }
 
 impl Opening {
+    /// Whether the sale has begun, no seat is available, and no hold can return one.
+    pub fn is_sold_out(&self, now: Timestamp) -> bool {
+        self.lifecycle.opens_at() <= now
+            && self.holds.next_expiry().is_none()
+            && self.inventory.is_sold_out(now, &self.policy)
+    }
+
     pub(crate) fn add_showing(&self, now: Timestamp, showing: &Showing) -> Result<Decision, Refusal> {
         self.lifecycle.check_not_closed()?;
         // The id of a showing that was cancelled while unsold may be reused.
@@ -92,8 +99,23 @@ impl Opening {
         now: Timestamp,
         showing: &ShowingId,
         patch: &ShowingPatch,
+        only_if_unsold: bool,
     ) -> Result<Decision, Refusal> {
         let at = self.inventory.require(showing)?;
+        let decision = self.patch_showing(now, at, patch)?;
+
+        if only_if_unsold && matches!(decision, Decision::Accepted(_)) {
+            self.inventory.check_no_seat_taken(at)?;
+        }
+        Ok(decision)
+    }
+
+    fn patch_showing(
+        &self,
+        now: Timestamp,
+        at: ShowingIndex,
+        patch: &ShowingPatch,
+    ) -> Result<Decision, Refusal> {
         let before = self.inventory.showing(at);
         let after = patch.clone().apply(before.clone());
         // Skip validation for a pure cancellation, so that data accepted by an earlier release cannot block

@@ -32,6 +32,7 @@ mod staff;
 mod states;
 mod swapping;
 mod timers;
+mod venue_keys;
 mod venue_payments;
 mod visits;
 mod wide_sale;
@@ -150,7 +151,7 @@ impl Scenario {
             Command::Schedule(_) => schedule_id(&opening_id()),
             command => command.own_id(&digest).unwrap_or(CommandId(Uuid::from_u128(1))),
         };
-        Request { id, digest, actor, now: self.now, command }
+        Request::new(id, digest, actor, self.now, command)
     }
 
     /// Decides `command`, which must be accepted, and applies its event.
@@ -259,11 +260,9 @@ impl Outcome {
 /// The kind of actor that normally sends `command`.
 fn default_actor(command: &Command) -> Actor {
     match command {
-        Command::Join { ticket }
-        | Command::JoinAs { ticket, .. }
-        | Command::JoinWith { ticket, .. }
+        Command::Join { ticket, .. }
         | Command::JoinWaitlist { ticket }
-        | Command::Decline { ticket }
+        | Command::Decline { ticket, .. }
         | Command::Leave { ticket }
         | Command::Enter { ticket }
         | Command::LeaveWindow { ticket }

@@ -136,7 +136,7 @@ impl ScriptedSale {
             Command::Schedule(_) => schedule_id(&opening()),
             command => command.own_id(&digest).unwrap_or_else(|| CommandId(self.id())),
         };
-        self.decide(Request { id, digest, actor, now: self.now, command })
+        self.decide(Request::new(id, digest, actor, self.now, command))
     }
 
     fn decide(&mut self, request: Request) -> Result<Arc<Event>, Refusal> {
@@ -222,7 +222,7 @@ impl ScriptedSale {
 
     pub fn join(&mut self, visitor: u8) -> Ticket {
         let ticket = Ticket::from_secret(&[visitor; 32]);
-        self.submit(Actor::Visitor(ticket), Command::Join { ticket });
+        self.submit(Actor::Visitor(ticket), Command::join(ticket));
         ticket
     }
 

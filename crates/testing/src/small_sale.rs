@@ -110,7 +110,7 @@ pub fn small_sale() -> SmallSale {
 
     sale.advance_to(140);
     let seat = Some(seats("A5").remove(0));
-    sale.submit(shop(), Command::Cancel { booking, seat });
+    sale.submit(shop(), Command::Cancel { booking, seat, as_visitor: false });
 
     sale.advance_to(150);
     sale.pay(late, "p-4");
@@ -130,7 +130,7 @@ pub fn pay_at_venue_sale() -> (ScriptedSale, [BookingId; 2]) {
     sale.advance_to(10);
     visitors.into_iter().for_each(|visitor| sale.enter(visitor));
     let bookings = [sale.book_unpaid(visitors[0], "A1 A2 A3"), sale.book_unpaid(visitors[1], "A4 A5")];
-    let cancel = |seat| Command::Cancel { booking: bookings[0], seat: seats(seat).pop() };
+    let cancel = |seat| Command::Cancel { booking: bookings[0], seat: seats(seat).pop(), as_visitor: false };
     sale.submit(staff(), cancel("A1"));
     sale.pay_at_venue(bookings[0], 22_000);
     sale.submit(staff(), cancel("A2"));

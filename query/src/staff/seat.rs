@@ -8,7 +8,7 @@ use usher_events::plan::{SeatKind, SeatLabel};
 use usher_events::states::SeatState;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
-use usher_http::auth::venues::VenueAccess;
+use usher_http::auth::venues::other_venue;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
 use usher_projector::booking::SeatHistoryEntry;
@@ -131,7 +131,7 @@ async fn get_staff_seat(
     let listed = state.bookings.showings_of(&opening, partition, std::slice::from_ref(&showing)).await;
     let showing_info = listed.map_err(view_unavailable)?.value.pop().ok_or_else(|| not_found("showing"))?;
     if !venues.includes(showing_info.venue.as_deref()) {
-        return Err(VenueAccess::denial());
+        return Err(other_venue());
     }
 
     let is_released = showing_info.released.contains(&seat);

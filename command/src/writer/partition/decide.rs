@@ -14,14 +14,14 @@ use usher_events::metadata::Metadata;
 use usher_events::time::Timestamp;
 use usher_log::record::described::described_value;
 use usher_log::record::{self, Headers, Record};
-use usher_opening::{Command, CommandResult, Decision, EventEnvelope, Opening, Refusal, Request};
+use usher_opening::{Command, Decision, EventEnvelope, Opening, Refusal, Request};
 
 pub(super) use self::backlog::Backlog;
 pub(super) use self::refusals::RefusalCounts;
 pub(super) use self::working_set::WorkingSet;
 use super::confirm::{CommandOutcome, RecordEffect};
-use super::{Output, Partition, Submission, SubmittedCommand, SubmittedRead};
-use crate::writer::{OpeningWithChainHead, Priority, Reply};
+use super::{Output, Partition, Submission, SubmittedCommand};
+use crate::writer::{OpeningWithChainHead, Priority, Reply, metadata};
 
 /// Why an event was not appended.
 #[derive(Debug)]
@@ -37,36 +37,16 @@ pub(super) enum AppendFailure {
 impl<T> Partition<T> {
     /// Accepts a command. Its [`Output::Reply`] follows now or later.
     pub fn submit(&mut self, submitted: Box<SubmittedCommand<T>>, now: Timestamp) {
-        if let Some(receipt) = self.receipt_from_confirmed_state(&submitted) {
-            self.now = now;
-            return self.outputs.push(Output::Reply(submitted.reply_to, receipt));
-        }
         self.enqueue(Submission::Command(submitted), now);
     }
 
-    pub(crate) fn enqueue(&mut self, submitted: Submission<T>, now: Timestamp) {
+    pub(super) fn enqueue(&mut self, submitted: Submission<T>, now: Timestamp) {
         self.now = now;
         self.backlog.push_back(submitted);
         if self.outputs.is_owned_elsewhere() {
             self.announce_owner();
         }
         self.decide_backlog(now);
-    }
-
-    /// Answers a request for a receipt without a record, if the ticket's number is confirmed. A number never changes,
-    /// and a receipt names its log position, so it stays true even if this instance is behind or no longer the owner.
-    fn receipt_from_confirmed_state(&self, submitted: &SubmittedCommand<T>) -> Option<Reply> {
-        let command = &submitted.request.command;
-        if !matches!(command, Command::AskReceipt { .. }) || !self.is_caught_up() {
-            return None;
-        }
-        let chained = self.confirmed_state.openings.get(&submitted.opening)?;
-        let resource = chained.resource(command);
-        matches!(resource, CommandResult::Receipt { number: Some(_), .. }).then(|| Reply::Done {
-            created: false,
-            resource: Box::new(resource),
-            position: self.confirmed_state.position,
-        })
     }
 
     /// Decides a command that reports that visitors of `opening` went away or returned. If no event results,
@@ -102,10 +82,10 @@ impl<T> Partition<T> {
 
     /// Runs the timer command that follows `submitted`, if there is one. Returns whether it appended an event.
     fn try_follow_up(&mut self, submitted: &SubmittedCommand<T>, now: Timestamp) -> bool {
-        let SubmittedCommand { opening, request, reply_to, .. } = submitted;
-        let follow_up_of = self.follow_up_of;
-
-        follow_up_of(reply_to, &self.working_copy(opening).opening, request)
+        let SubmittedCommand { opening, request, .. } = submitted;
+        self.working_copy(opening)
+            .opening
+            .follow_up(request)
             .is_some_and(|command| self.try_timer_command(opening, command, now))
     }
 
@@ -125,24 +105,10 @@ impl<T> Partition<T> {
         }
 
         if let Some(refusal) = self.missing_opening_refusal(&submitted) {
-            return self.replies.push(
-                self.refusal_barrier(now),
-                self.tenure.sent(),
-                submitted,
-                refused(refusal),
-            );
-        }
-        if matches!(submitted.command(), Some(Command::AskWhenOver))
-            && let Some(evicted) = self.confirmed_state.evicted.get(submitted.opening())
-        {
-            // The task that expires subject keys asks for every opening's end time hourly, so respond without
-            // reloading an evicted opening.
-            let resource = Box::new(CommandResult::Over { over_at: evicted.over_at });
-            let sent = self.tenure.sent();
-            let outcome = CommandOutcome::Done { created: false, resource };
-            return self.replies.push(sent + 1, sent, submitted, outcome);
+            return self.refuse(submitted, refusal, now);
         }
 
+        let Some(submitted) = self.read_evicted(submitted) else { return };
         let Some(submitted) = self.reload_for(submitted, now) else { return };
         self.run_due_timers(submitted.opening(), now);
         if self.backlog.is_closing_lobby(submitted.opening()) {
@@ -155,39 +121,22 @@ impl<T> Partition<T> {
         }
     }
 
-    /// Reads from the working copy. The reply waits for the records in flight, which the value may reflect.
-    fn read(&mut self, mut submitted: Box<SubmittedRead<T>>, now: Timestamp) {
-        let reader = self.reader;
-        let OpeningWithChainHead { opening, last_at, .. } = self.working_copy(&submitted.opening);
-        let result = if opening.is_archived(now.max(*last_at)) {
-            Err(Refusal::Archived { over_at: opening.over_at() })
-        } else {
-            reader(&mut submitted.reply_to, opening)
-        };
-
-        let sent = self.tenure.sent();
-        let (n, outcome) = match result {
-            Ok(()) => {
-                (sent, CommandOutcome::Done { created: false, resource: Box::new(CommandResult::Nothing {}) })
-            }
-            Err(refusal) => (self.refusal_barrier(now), refused(refusal)),
-        };
-        self.replies.push(n, sent, Submission::Read(submitted), outcome);
+    pub(super) fn refuse(&mut self, submitted: Submission<T>, refusal: Refusal, now: Timestamp) {
+        self.replies.push(self.refusal_barrier(now), self.tenure.sent(), submitted, refused(refusal));
     }
 
     fn decide(&mut self, submitted: Box<SubmittedCommand<T>>, now: Timestamp) {
         let Some(mut submitted) = self.with_hashes(submitted) else { return };
 
         let opening = submitted.opening.clone();
-        let decide = self.decider;
         let chained = self.working_copy(&opening);
         submitted.request.now = now.max(chained.last_at);
-        let mut decision = decide(&submitted.reply_to, &chained.opening, &submitted.request);
+        let mut decision = chained.opening.decide(&submitted.request);
         if let Err(refusal) = &decision
             && let Some(command) = Opening::command_to_make_room(&submitted.request, refusal)
             && self.try_timer_command(&opening, command, now)
         {
-            decision = decide(&submitted.reply_to, &self.working_copy(&opening).opening, &submitted.request);
+            decision = self.working_copy(&opening).opening.decide(&submitted.request);
         }
 
         let sent = self.tenure.sent();
@@ -254,7 +203,7 @@ impl<T> Partition<T> {
     }
 
     fn success_outcome(&mut self, submitted: &SubmittedCommand<T>, created: bool) -> CommandOutcome {
-        let resource = self.working_copy(&submitted.opening).resource(&submitted.request.command);
+        let resource = self.working_copy(&submitted.opening).opening.resource(&submitted.request.command);
         CommandOutcome::Done { created, resource: Box::new(resource) }
     }
 
@@ -269,9 +218,8 @@ impl<T> Partition<T> {
         submitted: &SubmittedCommand<T>,
         event: Event,
     ) -> Result<(), AppendFailure> {
-        let SubmittedCommand { opening, request, reply_to, .. } = submitted;
-        let metadata_of = self.metadata_of;
-        let metadata = metadata_of(reply_to, &self.working_copy(opening).opening, request, &event);
+        let SubmittedCommand { opening, request, .. } = submitted;
+        let metadata = metadata::to_record(request, &self.working_copy(opening).opening, &event);
 
         self.append(opening, request, event, &metadata)
     }

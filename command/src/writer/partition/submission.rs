@@ -4,7 +4,8 @@ use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_opening::{Command, Request};
 
-use crate::writer::Priority;
+use crate::writer::reads::AnyRead;
+use crate::writer::{Priority, Read, ReadValue};
 
 /// A command and its caller. It is passed in a box, because it is large and moves through several queues.
 #[derive(Debug)]
@@ -21,11 +22,27 @@ pub struct SubmittedCommand<T> {
 
 /// A read of an opening's state, and its caller.
 #[derive(Debug)]
-pub(crate) struct SubmittedRead<T> {
-    pub(crate) opening: OpeningId,
-    pub(crate) priority: Priority,
-    pub(crate) patience_until: Timestamp,
-    pub(crate) reply_to: T,
+pub struct SubmittedRead<T> {
+    pub(super) opening: OpeningId,
+    pub(in crate::writer) priority: Priority,
+    pub(super) proves_ownership: bool,
+    pub(super) read: Box<dyn AnyRead>,
+    patience_until: Timestamp,
+    pub(super) reply_to: T,
+}
+
+impl<T> SubmittedRead<T> {
+    /// Prepares `read` for a caller who waits until `patience_until`, and returns where its value will be.
+    pub fn new<V: Send + 'static>(
+        opening: OpeningId,
+        read: Read<V>,
+        patience_until: Timestamp,
+        reply_to: T,
+    ) -> (Box<Self>, ReadValue<V>) {
+        let Read { priority, proves_ownership, .. } = read;
+        let (read, value) = read.erase();
+        (Box::new(Self { opening, priority, proves_ownership, read, patience_until, reply_to }), value)
+    }
 }
 
 /// Both kinds wait for a takeover, for their turn and for durability in the same queues.

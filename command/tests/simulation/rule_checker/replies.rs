@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use usher_command::writer::{PartitionState, Reply};
+use usher_command::writer::{OpeningWithChainHead, PartitionState, QueueReceipt, Reply};
 use usher_events::event::Event;
 use usher_events::ids::{Actor, CommandId, Hash};
 use usher_events::time::Timestamp;
@@ -12,7 +12,7 @@ use usher_testing::{HistoryChecker, rule};
 
 use super::{ValidRecord, check_owner_has_all_events, check_same_state};
 use crate::simulation::crowd::opening;
-use crate::simulation::world::{HALF_A_YEAR_S, ObservedReply, World};
+use crate::simulation::world::{HALF_A_YEAR_S, ObservedReceipt, ObservedReply, World};
 
 /// A replay of the log, with the state built so far and the replies that remain to be checked.
 struct LogReplay<'a> {
@@ -20,6 +20,8 @@ struct LogReplay<'a> {
     history_checker: HistoryChecker,
     /// The digest of each command accepted so far, by command id.
     accepted_digests: HashMap<CommandId, Hash>,
+    /// The command id of the previous record, if that is valid.
+    previous_id: Option<CommandId>,
     taken_over_at: Timestamp,
     closed_at: Option<Timestamp>,
     empty_opening: Opening,
@@ -36,6 +38,7 @@ pub(super) fn check_replies(
         state: PartitionState::default(),
         history_checker: HistoryChecker::new(opening()),
         accepted_digests: HashMap::new(),
+        previous_id: None,
         taken_over_at: Timestamp::default(),
         closed_at: None,
         empty_opening: Opening::default(),
@@ -59,12 +62,22 @@ pub(super) fn check_replies(
         replay
             .replay_record(stored, event)
             .map_err(|violation| format!("offset {}: {violation}", stored.offset))?;
+        for receipt in world.receipts.iter().filter(|receipt| receipt.position == stored.offset + 1) {
+            replay
+                .check_receipt(receipt)
+                .map_err(|violation| format!("offset {}: {violation}", stored.offset))?;
+        }
         if replay.state.position == owner.position {
             check_same_state(&replay.state, &owner)?;
         }
     }
     check_owner_has_all_events(&replay.state, &owner)?;
-    let beyond = replay.replies_by_position.keys().find(|position| **position > records.len() as u64);
+    let beyond = replay
+        .replies_by_position
+        .keys()
+        .copied()
+        .chain(world.receipts.iter().map(|it| it.position))
+        .find(|position| *position > records.len() as u64);
     rule!(beyond.is_none(), "a reply's position {beyond:?} is beyond the end of the log");
     Ok(())
 }
@@ -79,7 +92,7 @@ impl LogReplay<'_> {
         let answers = self.replies_by_position.remove(&(stored.offset + 1)).unwrap_or_default();
         if let (Some(event), true) = (event, stored.record.key.is_some()) {
             self.check_timer_order(event, stored)?;
-            let own = answers.iter().find(|observed| is_created(observed));
+            let own = answers.iter().find(|observed| is_created(observed) && !observed.has_follow_up());
             if let Some(observed) = own {
                 self.check_decision_is_deterministic(&observed.request, event)?;
             }
@@ -102,6 +115,28 @@ impl LogReplay<'_> {
             self.check_reply(observed, event.is_some().then_some(id))
                 .map_err(|violation| format!("{name} {}: {violation}", observed.request.id))?;
         }
+        self.previous_id = event.is_some().then_some(id);
+        Ok(())
+    }
+
+    /// Checks that a receipt, or its refusal, matches the state at its position.
+    fn check_receipt(&self, ObservedReceipt { ticket, outcome, .. }: &ObservedReceipt) -> Result<(), String> {
+        let expected = match self.state.openings.get(&opening()) {
+            _ if matches!(outcome, Err(Refusal::Archived { .. })) => {
+                rule!(
+                    self.closed_at.is_some(),
+                    "a receipt was refused as archived before the opening closed"
+                );
+                return Ok(());
+            }
+            None => Err(Refusal::UnknownOpening),
+            Some(&OpeningWithChainHead { ref opening, seq, chain, .. }) => {
+                let place = opening.queue().ticket(ticket).ok_or(Refusal::UnknownTicket);
+                place.map(|(state, number)| QueueReceipt { state, number, seq, chain })
+            }
+        };
+
+        rule!(*outcome == expected, "the receipt was {outcome:?}, but replaying the log gives {expected:?}");
         Ok(())
     }
 
@@ -128,7 +163,7 @@ impl LogReplay<'_> {
             let digest = command.digest(&opening());
             let actor = Actor::Timer(command.name());
             return self.check_decision_is_deterministic(
-                &Request { id, digest, actor, now: event.at(), command },
+                &Request::new(id, digest, actor, event.at(), command),
                 event,
             );
         }
@@ -154,12 +189,10 @@ impl LogReplay<'_> {
         let Request { id, digest, command, .. } = &observed.request;
         match &observed.reply {
             Reply::Done { created, resource, .. } => {
-                rule!(!created || last == Some(*id), "the command was acknowledged, but is not in the log");
-                let mut now = self.opening().resource(command);
-                if let CommandResult::Receipt { seq, chain, .. } = &mut now {
-                    let chained = &self.state.openings[&opening()];
-                    (*seq, *chain) = (chained.seq, chained.chain);
-                }
+                let is_logged =
+                    last == Some(*id) || observed.has_follow_up() && self.previous_id == Some(*id);
+                rule!(!created || is_logged, "the command was acknowledged, but is not in the log");
+                let now = self.opening().resource(command);
                 rule!(**resource == now, "the reply was {resource:?}, but replaying the log gives {now:?}");
                 self.check_prior_effect(command, *id, digest)?;
                 self.check_settlement(command, resource)

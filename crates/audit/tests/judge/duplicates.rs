@@ -8,7 +8,7 @@ use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, sho
 
 fn set_external_id(sim: &mut ScriptedSale, id: &str) {
     let patch = ShowingPatch { external_id: Some(Some(id.to_owned())), ..ShowingPatch::default() };
-    sim.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    sim.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
 }
 
 /// Runs a sale that books `seats` at second `from`, sets the showing's external id, and cancels the booking
@@ -21,7 +21,7 @@ fn sale_with_external_id(id: &str, seats: &str, from: i64, until: Option<i64>) -
     set_external_id(&mut sim, id);
     if let Some(until) = until {
         sim.advance_to(until);
-        sim.submit(shop(), Command::Cancel { booking, seat: None });
+        sim.submit(shop(), Command::Cancel { booking, seat: None, as_visitor: false });
     }
     sim
 }
@@ -80,7 +80,8 @@ fn reusing_a_cancelled_showings_external_id_is_not_a_duplicate() {
     let found = find_duplicates([("one", &first), ("two", &second)]);
     assert_eq!(found.iter().map(|it| it.double_bookings.len()).collect::<Vec<_>>(), [0]);
     let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
-    first.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    first
+        .submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
     assert_eq!(find_duplicates([("one", &first), ("two", &second)]), []);
 }
 
@@ -93,7 +94,7 @@ fn sale_at(venue: &str, hour: u32, seats: &str) -> ScriptedSale {
         ends_at: Some(Some(OPENS_AT.plus_s((hour + 2) * 3_600))),
         ..ShowingPatch::default()
     };
-    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
     let hold = sale.hold(Ticket::HOUSE, seats);
     sale.pay(hold, "cash");
     sale
@@ -118,7 +119,8 @@ fn another_venue_a_later_time_a_rehearsal_and_a_cancelled_showing_do_not_overlap
     let first = sale_at("Lumen", 1, "A1");
     let mut cancelled = sale_at("Lumen", 1, "A1");
     let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
-    cancelled.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    cancelled
+        .submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
     for other in [
         ("elsewhere", &sale_at("Odeon", 1, "A1")),
         ("straight-after", &sale_at("Lumen", 3, "A1")),

@@ -54,7 +54,10 @@ impl Scenario {
 
     fn cancel_showing(&mut self, cancelled: bool) -> &mut Self {
         let patch = ShowingPatch { cancelled: Some(cancelled), ..ShowingPatch::default() };
-        self.execute(staff(), Command::ChangeShowing { showing: evening_showing(), patch })
+        self.execute(
+            staff(),
+            Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false },
+        )
     }
 
     fn start_payment(&mut self, pay_by_s: Option<u32>) -> PaymentId {
@@ -214,7 +217,12 @@ fn explanation_names_the_real_cause_of_a_refund() {
         s.start_payment(Some(3_600));
         let (starts_at, ends_at) = (Some(OPENS_AT.plus_s(50)), Some(Some(OPENS_AT.plus_s(90))));
         let patch = ShowingPatch { starts_at, ends_at, ..ShowingPatch::default() };
-        s.execute(staff(), Command::ChangeShowing { showing: evening_showing(), patch }).advance_to(100).pay()
+        s.execute(
+            staff(),
+            Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false },
+        )
+        .advance_to(100)
+        .pay()
     });
     assert_explained(FIRST_TICKET_EXPLANATION, &["The venue had cancelled the showing", "!grace"], |s| {
         s.cancel_showing(true).advance_to(11).pay()
@@ -229,7 +237,11 @@ fn explanation_names_the_real_cause_of_a_refund() {
             let plan = valid_history(&s.sale.log).halls.showings[0].hall.plan.clone().unwrap();
             let patch = ShowingPatch { plan: "other".parse().ok(), ..ShowingPatch::default() };
             s.advance_to(75).execute(staff(), Command::AddPlan { name: "other".parse().unwrap(), plan });
-            s.execute(staff(), Command::ChangeShowing { showing: evening_showing(), patch }).pay()
+            s.execute(
+                staff(),
+                Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false },
+            )
+            .pay()
         },
     );
     assert_explained(FIRST_TICKET_EXPLANATION, &["no longer available"], |s| {
@@ -271,7 +283,7 @@ fn explanation_names_the_real_cause_of_a_bookings_end() {
     );
     assert_explained(TICKET_AND_SEAT_EXPLANATIONS, &["The visitor cancelled the booking of A1"], |s| {
         let booking = s.change_policy(json!({"cancel_until_s": 0})).pay();
-        s.execute(Actor::Visitor(s.first_ticket), Command::Cancel { booking, seat: None });
+        s.execute(Actor::Visitor(s.first_ticket), Command::Cancel { booking, seat: None, as_visitor: false });
     });
     assert_explained(
         SEAT_EXPLANATION,

@@ -18,7 +18,7 @@ fn log_with_partial_admission(admitted: usize, versions: &[&str]) -> Vec<StoredR
     let mut sim = ScriptedSale::new(json!({"capacity": 600}));
     for visitor in 0..600_u16 {
         let ticket = Ticket::from_secret(&std::array::from_fn(|at| visitor.to_le_bytes()[at % 2]));
-        sim.submit(Actor::Visitor(ticket), Command::Join { ticket });
+        sim.submit(Actor::Visitor(ticket), Command::join(ticket));
     }
     versions.iter().for_each(|version| sim.take_over_as(version));
     sim.advance_to(10);

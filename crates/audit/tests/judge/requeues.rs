@@ -26,7 +26,7 @@ fn a_visitor_who_ends_a_turn_in_a_sold_out_sale_is_not_said_to_have_declined() {
     type Request = fn(Ticket) -> Command;
     let requests: [(Request, bool); 3] = [
         (|ticket| Command::LeaveWindow { ticket }, false),
-        (|ticket| Command::Decline { ticket }, false),
+        (|ticket| Command::Decline { ticket, go_away: false }, false),
         (|ticket| Command::JoinWaitlist { ticket }, true),
     ];
     for (request, is_waitlisted) in requests {
@@ -43,7 +43,7 @@ fn a_visitor_who_ends_a_turn_in_a_sold_out_sale_is_not_said_to_have_declined() {
 #[test]
 fn a_turn_that_ends_while_seats_are_free_states_how_many_were_free_at_that_time() {
     let (mut sale, ticket) = sale_with_held_seats("A1 A2 A3");
-    sale.submit(Actor::Visitor(ticket), Command::Decline { ticket });
+    sale.submit(Actor::Visitor(ticket), Command::Decline { ticket, go_away: false });
     sale.advance_to(400);
     let [english, korean] = explain_ticket(&sale.log, &ticket);
     assert_contains_all(&english, &["without holding seats, while 2 seats were free. The visitor kept"]);
@@ -57,7 +57,7 @@ fn reserved_wheelchair_spaces_are_named_among_the_free_seats_and_house_seats_are
     plan.details.kinds = serde_json::from_value(json!({"A4": "house", "A5": "wheelchair"})).unwrap();
     sale.submit(staff(), Command::AddPlan { name: "accessible".parse().unwrap(), plan });
     let patch = ShowingPatch { plan: "accessible".parse().ok(), ..ShowingPatch::default() };
-    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
     sale.submit(Actor::Visitor(ticket), Command::LeaveWindow { ticket });
     let [english, korean] = explain_ticket(&sale.log, &ticket);
     assert_contains_all(&english, &["1 seat was free. Reserved wheelchair spaces among them: 1."]);
@@ -80,7 +80,7 @@ fn a_channel_may_sell_seats_that_the_only_waiting_visitor_declined_from_release_
         sale.take_over_as(version);
         sale.advance_to(1);
         let ticket = join_and_enter(&mut sale, 1);
-        sale.submit(Actor::Visitor(ticket), Command::Decline { ticket });
+        sale.submit(Actor::Visitor(ticket), Command::Decline { ticket, go_away: false });
         sell_through_channel(&mut sale, "kiosk-1", "A1");
         violated_rules(&sale.log).1
     };

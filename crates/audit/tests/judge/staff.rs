@@ -27,7 +27,7 @@ fn log_with_hall_change() -> Vec<StoredRecord> {
     plan.seating.zones[0].rows[0].seats.insert(0, serde_json::from_value(more).unwrap());
     sim.submit(staff(), Command::AddPlan { name: "more".parse().unwrap(), plan });
     let patch = ShowingPatch { plan: "more".parse().ok(), ..ShowingPatch::default() };
-    sim.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    sim.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
     sim.submit(staff(), Command::Move { booking, seats: seats("A0"), block: Some("broken".to_owned()) });
     sim.log
 }

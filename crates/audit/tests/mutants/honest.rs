@@ -153,9 +153,8 @@ impl HistoryGenerator {
         // The previous command may have made a timer due, for example by cancelling a showing.
         self.run_timers();
         let payment = self.bookings.iter().rev().find_map(|&(booking, ..)| {
-            let result = self.oracle.opening.resource(&Command::AskBooking { booking });
-            let CommandResult::Booking { due, .. } = result else { return None };
-            Some(Command::RecordPayment { booking, amount: due? })
+            let amount = self.oracle.opening.admission_ticket(booking).ok()?.due?;
+            Some(Command::RecordPayment { booking, amount })
         });
         if let Some(command) = payment {
             self.submit(&Actor::Operator("kim".into()), &command);
@@ -200,7 +199,7 @@ impl HistoryGenerator {
             about(&[Waiting, Admitted], |ticket| Command::JoinWaitlist { ticket }),
             about(&[Lobby, Waiting, Away, Admitted, Inside], |ticket| Command::Leave { ticket }),
             about(&[Inside], |ticket| Command::LeaveWindow { ticket }),
-            about(&[Admitted, Inside], |ticket| Command::Decline { ticket }),
+            about(&[Admitted, Inside], |ticket| Command::Decline { ticket, go_away: false }),
         ];
         let [enter, waitlist, leave, leave_window, decline] = choices;
         let count = u32::try_from(self.oracle.opening.queue().len()).unwrap();
@@ -222,7 +221,7 @@ impl HistoryGenerator {
                 }
                 let (ticket, pseudonyms) = (Ticket(self.rng.random()), Some(Pseudonyms { subject, source }));
                 let joiner = Joiner { groups: subject.map(|_| Vec::new()), pseudonyms };
-                Some((ticket, Command::JoinWith { ticket, joiner }))
+                Some((ticket, Command::Join { ticket, joiner }))
             }
         }
     }
@@ -299,7 +298,7 @@ impl HistoryGenerator {
         let (seat, reason) =
             (self.random_seats(1).pop().filter(|_| self.rng.random_bool(0.6)), "resold".to_owned());
         let command = match self.rng.random_range(0..20) {
-            0..4 => Command::Cancel { booking, seat },
+            0..4 => Command::Cancel { booking, seat, as_visitor: false },
             4 => Command::CancelAndBlock { booking, seat, reason },
             5..12 => {
                 let block = self.rng.random_bool(0.2).then_some(reason);
@@ -330,7 +329,8 @@ impl HistoryGenerator {
         let (showing, seats, reason) =
             (self.random_showing(), self.random_seat_selection(), "a script".to_owned());
         let (source, plan) = (self.random_source(), *PLAN_NAMES.choose(&mut self.rng)?);
-        let changed = |patch| Command::ChangeShowing { showing: showing.clone(), patch };
+        let changed =
+            |patch| Command::ChangeShowing { showing: showing.clone(), patch, only_if_unsold: false };
         let (rng, no_patch) = (&mut self.rng, ShowingPatch::default());
         Some(match rng.random_range(0..49) {
             0 => Command::Pause,

@@ -48,9 +48,9 @@ pub(crate) fn may_send(actor: &Actor, command: &Command) -> bool {
         is(ticket) || staff && *ticket == Ticket::HOUSE || channel && *actor == Actor::Channel(*ticket)
     };
     match command {
-        JoinWith { ticket, .. }
+        Join { ticket, .. }
         | JoinWaitlist { ticket }
-        | Decline { ticket }
+        | Decline { ticket, .. }
         | Leave { ticket }
         | Enter { ticket } => is(ticket),
         LeaveWindow { ticket } => is(ticket) || shop || staff,
@@ -77,7 +77,7 @@ impl Oracle {
     fn build_request(&self, actor: &Actor, command: &Command, now: Timestamp) -> Request {
         let digest = Hash(std::array::from_fn(|at| self.event_count.to_le_bytes()[at % 16]));
         let id = command.own_id(&digest).unwrap_or(CommandId(Uuid::from_u128(self.event_count)));
-        Request { id, digest, actor: actor.clone(), now, command: command.clone() }
+        Request::new(id, digest, actor.clone(), now, command.clone())
     }
 
     pub(crate) fn decide(
@@ -169,7 +169,7 @@ impl Oracle {
 
     pub(crate) fn booking_reference(&self, booking: BookingId) -> Option<String> {
         let CommandResult::Booking { reference, .. } =
-            self.opening.resource(&Command::AskBooking { booking })
+            self.opening.resource(&Command::ReplaceCode { booking })
         else {
             return None;
         };
@@ -185,7 +185,7 @@ impl Oracle {
         let join = |ticket, subject: Option<Hash>, source| {
             let pseudonyms = Some(Pseudonyms { subject, source });
             let groups = subject.map(|_| self.opening.policy().groups.clone());
-            vec![C::JoinWith { ticket, joiner: Joiner { groups, pseudonyms } }]
+            vec![C::Join { ticket, joiner: Joiner { groups, pseudonyms } }]
         };
         match event.clone() {
             Event::OpeningScheduled(e) => vec![C::Schedule(Box::new(Schedule {
@@ -281,7 +281,7 @@ impl Oracle {
             Event::VisitorWaitlisted(e) => vec![C::JoinWaitlist { ticket: e.ticket }],
             Event::VisitorsRequeued(e) => e
                 .tickets()
-                .flat_map(|&ticket| [C::Decline { ticket }, C::JoinWaitlist { ticket }])
+                .flat_map(|&ticket| [C::Decline { ticket, go_away: false }, C::JoinWaitlist { ticket }])
                 .chain([C::Requeue])
                 .collect(),
             Event::TicketsAbandoned(e) => vec![C::EndAbandoned { source: e.source }],
@@ -342,7 +342,7 @@ impl Oracle {
             Event::BookingCancelled(e) => {
                 let cancel = |seat| match e.blocked.clone() {
                     Some(reason) => C::CancelAndBlock { booking: e.booking, seat, reason },
-                    None => C::Cancel { booking: e.booking, seat },
+                    None => C::Cancel { booking: e.booking, seat, as_visitor: false },
                 };
                 vec![cancel(None), cancel(e.freed.first().cloned()), C::CallOff { booking: e.booking }]
             }
@@ -446,5 +446,5 @@ fn change_showing_command(showing: Showing) -> Command {
         external_id: Some(showing.external_id),
         prices: Some(showing.prices),
     };
-    Command::ChangeShowing { showing: showing.showing, patch }
+    Command::ChangeShowing { showing: showing.showing, patch, only_if_unsold: false }
 }

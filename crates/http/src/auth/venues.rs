@@ -1,12 +1,13 @@
 //! Keys for one venue. An entry of a key's `prefixes` may end in a venue, as in `national-@Jeju`.
 //!
-//! No opening's id contains `@`, so such an entry matches nothing as a prefix. [`Caller::authorize`] and all releases up
-//! to 0.8.0 therefore refuse it. A route that can keep to a venue opts in through [`authorize_at_venues`].
+//! No opening's id contains `@`, so such an entry matches nothing as a prefix. [`Caller::authorize`] therefore
+//! refuses it. A route that can keep to a venue opts in through [`authorize_at_venues`].
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use usher_events::ids::{InvalidId, OpeningId};
+pub use usher_events::venues::VenueAccess;
 use usher_events::venues::name_key;
 
 use super::{Caller, KeyConfig, KeyKind, Right};
@@ -14,33 +15,9 @@ use crate::problem::Problem;
 
 const SEPARATOR: char = '@';
 
-/// The venues of an opening at which a caller may act.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub enum VenueAccess {
-    /// The whole opening.
-    All,
-    /// The showings at the venues with these [`name_key`]s.
-    Only(BTreeSet<String>),
-}
-
-impl VenueAccess {
-    /// Whether the caller is not restricted to venues.
-    pub fn is_all(&self) -> bool {
-        *self == Self::All
-    }
-
-    /// Whether the caller may act at a showing's `venue`. A showing without one belongs to no venue's key.
-    pub fn includes(&self, venue: Option<&str>) -> bool {
-        match self {
-            Self::All => true,
-            Self::Only(keys) => venue.is_some_and(|venue| keys.contains(&name_key(venue))),
-        }
-    }
-
-    /// The response to a request for something that [`Self::includes`] rules out.
-    pub fn denial() -> Problem {
-        Problem::forbidden("this key is restricted to other venues").with("reason", "other-venue")
-    }
+/// The response to a request for something that [`VenueAccess::includes`] rules out.
+pub fn other_venue() -> Problem {
+    Problem::forbidden("this key is restricted to other venues").with("reason", "other-venue")
 }
 
 /// Like [`Caller::authorize`], but also accepts a key that covers only some venues of `opening`. The caller must then

@@ -9,6 +9,11 @@ use crate::queue::Entry;
 use crate::{ApplyError, Decision, Opening, Refusal, take_within_event_limit};
 
 impl Opening {
+    /// The time from which the visitor may start no hold. `None` unless they are inside.
+    pub fn hold_by(&self, ticket: &Ticket) -> Option<Timestamp> {
+        self.visits.ends_at(ticket)
+    }
+
     /// Enters the seat window. A refusal reports the ticket's position and the serving number.
     pub(crate) fn enter(&self, now: Timestamp, ticket: Ticket) -> Result<Decision, Refusal> {
         let entry = self.queue.require(&ticket)?;

@@ -8,7 +8,7 @@ use usher_events::ids::Ticket;
 use usher_events::time::Timestamp;
 use usher_events::venues::is_wide_sale;
 
-use crate::{Command, Opening};
+use crate::{Command, Decision, Opening, Refusal, Request};
 
 /// The waitlist of a wide sale is limited to the capacity divided by this. One freed seat admits everybody on it, each
 /// with the waitlist's long time to enter.
@@ -27,15 +27,22 @@ impl Opening {
             && self.is_wide(now)
     }
 
-    /// Whether a request to decline and go away has nothing left to do. The skip that identifies other repeated
-    /// declines may have ended since.
-    pub(crate) fn has_gone_away(&self, ticket: &Ticket) -> bool {
-        self.queue.get(ticket).is_some_and(|entry| entry.state == TicketState::Away)
+    /// Declines for a visitor who is to go away. It is a retry if they are away already, because the skip that
+    /// identifies other repeated declines may have ended since.
+    pub(crate) fn decline_to_go_away(&self, now: Timestamp, ticket: Ticket) -> Result<Decision, Refusal> {
+        let is_away = || self.queue.get(&ticket).is_some_and(|entry| entry.state == TicketState::Away);
+        match self.decline(now, ticket) {
+            Err(Refusal::CannotDecline { .. }) if is_away() => Ok(Decision::Repeated),
+            decision => decision,
+        }
     }
 
-    /// The command that marks a visitor away who has just declined. `None` unless the sale is wide.
-    pub(crate) fn command_to_go_away(&self, now: Timestamp, ticket: &Ticket) -> Option<Command> {
+    /// The timer command that the writer decides after `request` and before any other: in a wide sale, a visitor who
+    /// declined with `go_away` is marked away. The two are separate records, so it also follows a retry, in case only
+    /// the first was stored. It is not due for a visitor who is away already, or on the waitlist.
+    pub fn follow_up(&self, request: &Request) -> Option<Command> {
+        let Command::Decline { ticket, go_away: true } = &request.command else { return None };
         let index = self.queue.index_of(ticket)?;
-        self.is_wide(now).then(|| Command::GoAway { indexes: vec![index] })
+        self.is_wide(request.now).then(|| Command::GoAway { indexes: vec![index] })
     }
 }

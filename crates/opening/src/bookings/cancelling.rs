@@ -1,7 +1,7 @@
 //! Cancelling bookings, whole or seat by seat.
 
 use usher_events::event::BookingCancelled;
-use usher_events::ids::{Actor, BookingId, SeatId, Ticket};
+use usher_events::ids::{BookingId, SeatId, Ticket};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
@@ -18,6 +18,8 @@ pub(crate) struct Cancellation<'a> {
     pub(crate) seat: Option<&'a SeatId>,
     /// If set, blocks the cancelled seats with this reason.
     pub(crate) block_reason: Option<&'a String>,
+    /// Whether a visitor's rules apply: the policy's deadline, and that nobody has checked in for the seats.
+    pub(crate) as_visitor: bool,
 }
 
 impl Bookings {
@@ -25,8 +27,7 @@ impl Bookings {
     pub(crate) fn cancel(
         &self,
         now: Timestamp,
-        actor: &Actor,
-        &Cancellation { booking, seat, block_reason: block }: &Cancellation<'_>,
+        &Cancellation { booking, seat, block_reason: block, as_visitor }: &Cancellation<'_>,
         inventory: &Inventory,
         holds: &Holds,
         policy: &Policy,
@@ -44,13 +45,13 @@ impl Bookings {
         }
 
         let until = policy.cancel_until(inventory.showing(found.showing).starts_at);
-        if matches!(actor, Actor::Visitor(_)) && until.is_none_or(|until| now >= until) {
+        if as_visitor && until.is_none_or(|until| now >= until) {
             return Err(Refusal::MerchantCancels { until });
         }
 
         let (freed, remaining): (Vec<_>, _) =
             booked.into_iter().partition(|booked| seat.is_none_or(|seat| seat == booked));
-        if matches!(actor, Actor::Visitor(_)) {
+        if as_visitor {
             found.check_not_checked_in(booking, &freed)?;
         }
 

@@ -14,7 +14,7 @@ impl Opening {
     /// for it. The caller decides that command, and then retries the request.
     pub fn command_to_make_room(request: &Request, refusal: &Refusal) -> Option<Command> {
         match (&request.command, refusal) {
-            (Command::JoinWith { joiner, .. }, Refusal::SourceLimit { .. }) => {
+            (Command::Join { joiner, .. }, Refusal::SourceLimit { .. }) => {
                 Some(Command::EndAbandoned { source: joiner.pseudonyms?.source? })
             }
             _ => None,

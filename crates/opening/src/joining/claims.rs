@@ -14,6 +14,17 @@ impl Opening {
         self.subjects.person(ticket, &self.queue)
     }
 
+    /// Whether the log records the pseudonym of anyone in this opening.
+    pub fn has_subjects(&self) -> bool {
+        self.subjects.count() > 0
+    }
+
+    /// Whether `subject` joined with `ticket`. `None` if the queue ticket is unknown or has no pseudonym.
+    pub fn is_ticket_of(&self, ticket: &Ticket, subject: &Hash) -> Option<bool> {
+        let at = self.queue.find(ticket).filter(|at| self.subjects.is_identified(*at))?;
+        Some(self.subjects.owns(subject, at))
+    }
+
     /// Refuses a repeated join whose claim names somebody other than the ticket's owner. That happens when two
     /// members share a browser.
     pub(super) fn check_same_person(&self, at: TicketIndex, joiner: &Joiner) -> Result<(), Refusal> {

@@ -32,7 +32,15 @@ impl Opening {
     ) -> Result<Decision, Refusal> {
         request.block_reason.map_or(Ok(()), |reason| check_text("block", reason))?;
         self.check_booking_access(actor, request.booking)?;
-        self.bookings.cancel(now, actor, request, &self.inventory, &self.holds, &self.policy)
+
+        let as_visitor = request.as_visitor || matches!(actor, Actor::Visitor(_));
+        self.bookings.cancel(
+            now,
+            &Cancellation { as_visitor, ..*request },
+            &self.inventory,
+            &self.holds,
+            &self.policy,
+        )
     }
 
     /// Cancels a booking of a cancelled showing, so that the shop refunds it.
@@ -44,7 +52,8 @@ impl Opening {
         if self.bookings.next_to_cancel() != Some(booking) {
             return Err(Refusal::NotDue);
         }
-        self.cancel(now, &Actor::Timer("call-off"), &Cancellation { booking, seat: None, block_reason: None })
+        let cancellation = Cancellation { booking, seat: None, block_reason: None, as_visitor: false };
+        self.cancel(now, &Actor::Timer("call-off"), &cancellation)
     }
 
     // --- applying events ---

@@ -5,28 +5,30 @@ use usher_events::ids::{ShowingId, Ticket};
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 
-use crate::{CommandResult, Decision, Opening, Refusal};
+use crate::{CommandResult, Opening, Refusal};
 
 /// Limits the size of the response, because it is built on the writer's thread.
 const MAX_LISTED_SHOWINGS: usize = 100;
 
 impl Opening {
-    /// Refuses unless the visitor is admitted, is inside or has booked, so that the waiting crowd cannot overload the
-    /// writer.
-    pub(crate) fn check_may_list_showings(&self, ticket: &Ticket) -> Result<Decision, Refusal> {
-        match self.queue.require(ticket)?.state {
-            TicketState::Admitted | TicketState::Inside | TicketState::Done => Ok(Decision::Already),
-            state => Err(Refusal::NotInside { state }),
+    /// Lists `preferred`, and then the other showings that are on sale at `at`. Refuses unless the visitor is admitted,
+    /// is inside or has booked, so that the waiting crowd cannot overload the writer.
+    pub fn showings_for(
+        &self,
+        ticket: &Ticket,
+        preferred: Option<&ShowingId>,
+        at: Timestamp,
+    ) -> Result<Vec<CommandResult>, Refusal> {
+        let state = self.queue.require(ticket)?.state;
+        if !matches!(state, TicketState::Admitted | TicketState::Inside | TicketState::Done) {
+            return Err(Refusal::NotInside { state });
         }
-    }
 
-    /// Lists `preferred`, and then the other showings that are on sale at `at`.
-    pub(crate) fn showings_result(&self, preferred: Option<&ShowingId>, at: Timestamp) -> CommandResult {
         let is_on_sale =
             |showing: &&Showing| !showing.cancelled && at < self.policy.sold_until(showing.starts_at);
         let on_sale = self.inventory.all_showings().filter(is_on_sale).map(|showing| &showing.showing);
         let ids = preferred.into_iter().chain(on_sale.filter(|id| Some(*id) != preferred));
         let showings = ids.filter_map(|id| self.inventory.showing_result(id)).take(MAX_LISTED_SHOWINGS);
-        CommandResult::Showings { showings: showings.collect() }
+        Ok(showings.collect())
     }
 }

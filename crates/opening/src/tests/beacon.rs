@@ -133,7 +133,7 @@ fn a_seed_that_does_not_match_the_commitment_is_refused() {
 fn a_join_while_awaiting_the_beacon_is_numbered_behind_the_lobby() {
     let mut waiting = awaiting_beacon().at(at(10));
     let late = visitor_ticket(5);
-    waiting.execute(Command::Join { ticket: late });
+    waiting.execute(Command::join(late));
     assert_eq!(waiting.state_and_number(late), (TicketState::Waiting, Some(5)));
     waiting.execute(bring_beacon_command(&waiting.opening, announced_round()));
     assert_eq!(waiting.state_and_number(late), (TicketState::Waiting, Some(5)));

@@ -4,6 +4,7 @@ use serde_json::json;
 use usher_events::event::Event;
 use usher_events::ids::{Actor, PaymentId, RefundId, Ticket};
 use usher_events::plan::SeatKind;
+use usher_events::venues::VenueAccess;
 use uuid::Uuid;
 
 use super::fixtures::*;
@@ -116,9 +117,11 @@ fn a_channel_is_refused_another_channels_holds_bookings_and_refunds_as_unknown()
     }
     sale.execute_as(Actor::Channel(kiosk()), confirm(1, 1, "card"));
     let booking = booking_id(1);
-    for command in [cancel(1), Command::AskBooking { booking }, Command::ReplaceCode { booking }] {
+    for command in [cancel(1), Command::ReplaceCode { booking }] {
         sale.when_by(Actor::Channel(other), command).then_refused(Refusal::UnknownBooking);
     }
+    let ticket = sale.opening.admission_ticket_for(&Actor::Channel(other), &VenueAccess::All, booking);
+    assert_eq!(ticket, Err(Refusal::UnknownBooking));
     sale.execute_as(Actor::Channel(kiosk()), cancel(1));
     let pay_back = Command::PayBack { refund: RefundId { booking, seats_left: 0 } };
     sale.when_by(Actor::Channel(other), pay_back.clone()).then_refused(Refusal::UnknownRefund);
@@ -127,7 +130,7 @@ fn a_channel_is_refused_another_channels_holds_bookings_and_refunds_as_unknown()
 
 #[test]
 fn nobody_can_join_with_a_channels_ticket() {
-    quiet_sale().when(Command::Join { ticket: kiosk() }).then_invalid("ticket");
+    quiet_sale().when(Command::join(kiosk())).then_invalid("ticket");
 }
 
 #[test]

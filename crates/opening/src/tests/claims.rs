@@ -7,7 +7,7 @@ use usher_events::states::OpeningState;
 
 use super::fixtures::*;
 use super::{Refusal, Scenario, at, given};
-use crate::{Command, Joiner, Pseudonyms, Schedule, internal};
+use crate::{Command, Joiner, Pseudonyms, Schedule};
 
 const KIM_SUBJECT: Hash = Hash([0x6b; 32]);
 const LEE_SUBJECT: Hash = Hash([0x1e; 32]);
@@ -17,7 +17,7 @@ fn claim_policy() -> Policy {
 }
 
 fn join_as(ticket: Ticket, subject: Hash) -> Command {
-    Command::JoinAs { ticket, subject }
+    Command::Join { ticket, joiner: Joiner::person(subject) }
 }
 
 fn joined_with_claim_event(ticket: Ticket, number: Option<u32>, subject: Hash) -> Event {
@@ -50,7 +50,7 @@ fn lobby_with_claims() -> Scenario {
 
 #[test]
 fn joining_without_a_required_claim_is_refused() {
-    two_queued_with_claims().when(Command::Join { ticket: CAT }).then_refused(Refusal::ClaimNeeded);
+    two_queued_with_claims().when(Command::join(CAT)).then_refused(Refusal::ClaimNeeded);
     let third =
         VisitorJoined { at: at(1), ticket: CAT, number: Some(3), subject: Some(Hash([3; 32])), source: None };
     two_queued_with_claims().when(join_as(CAT, Hash([3; 32]))).then(third);
@@ -58,7 +58,7 @@ fn joining_without_a_required_claim_is_refused() {
 
 #[test]
 fn retrying_a_join_needs_no_claim() {
-    two_queued_with_claims().when(Command::Join { ticket: ANN }).then_repeated();
+    two_queued_with_claims().when(Command::join(ANN)).then_repeated();
 }
 
 fn from_snapshot(scenario: Scenario) -> Scenario {
@@ -86,14 +86,14 @@ fn a_repeated_join_with_somebody_elses_claim_is_refused_for_every_ticket_that_th
 fn a_ticket_without_a_pseudonym_repeats_with_any_claim_but_belongs_to_nobody() {
     let queue = two_queued_with_claims().and(joined_event(CAT, 3));
     queue.when(join_as(CAT, KIM_SUBJECT)).then_repeated();
-    let is_kims = |ticket| internal::is_ticket_of(&queue.opening, &ticket, &KIM_SUBJECT);
+    let is_kims = |ticket| queue.opening.is_ticket_of(&ticket, &KIM_SUBJECT);
     assert_eq!([ANN, BEN, CAT].map(is_kims), [Some(true), Some(false), None]);
 }
 
 #[test]
 fn a_repeated_join_with_a_claim_is_refused_while_the_subject_key_is_unavailable() {
     let join =
-        |pseudonyms| Command::JoinWith { ticket: ANN, joiner: Joiner { groups: Some(vec![]), pseudonyms } };
+        |pseudonyms| Command::Join { ticket: ANN, joiner: Joiner { groups: Some(vec![]), pseudonyms } };
     two_queued_with_claims().when(join(None)).then_refused(Refusal::KeyNeeded);
     two_queued_with_claims().when(join(Some(Pseudonyms::default()))).then_refused(Refusal::ClaimNeeded);
 }
@@ -104,8 +104,8 @@ fn a_missed_turn_still_counts_on_the_next_device() {
         .and(admitted_event(at(1), &[(ANN, 1)]))
         .and(AdmissionsExpired { at: at(1), away: vec![ANN], spent: vec![] }.into())
         .and(ticket_moved_event(ANN, CAT, Some(1), TicketState::Waiting).into());
-    assert_eq!(internal::missed_turns(&queue.opening, &CAT), Ok(1));
-    assert_eq!(internal::missed_turns(&queue.opening, &BEN), Ok(0));
+    assert_eq!(queue.opening.missed_turns(&CAT), Ok(1));
+    assert_eq!(queue.opening.missed_turns(&BEN), Ok(0));
 }
 
 #[test]
@@ -117,9 +117,9 @@ fn a_members_ticket_is_found_after_a_change_of_device_and_a_snapshot() {
         .and(held_event(at(1), 1, CAT, &["A1"]))
         .and(booked_event(at(1), 1, CAT, &["A1"]).into());
     let opening = from_snapshot(sale).opening;
-    let tickets = internal::member_tickets(&opening, &KIM_SUBJECT);
+    let tickets = opening.member_tickets(&KIM_SUBJECT);
     assert_eq!(tickets.iter().map(|ticket| ticket.booking).collect::<Vec<_>>(), [booking_id(1)]);
-    assert!(internal::member_tickets(&opening, &LEE_SUBJECT).is_empty());
+    assert!(opening.member_tickets(&LEE_SUBJECT).is_empty());
 }
 
 #[test]
@@ -247,7 +247,7 @@ fn ticket_transfers_work_while_full_or_draining_but_not_after_the_close() {
     let closed = two_queued_with_claims().and(closed_event(at(1)));
     let refusal = Refusal::WrongState { state: OpeningState::Closed };
     closed.when(join_as(CAT, KIM_SUBJECT)).then_refused(refusal.clone());
-    closed.when(Command::Join { ticket: CAT }).then_refused(refusal);
+    closed.when(Command::join(CAT)).then_refused(refusal);
 }
 
 #[test]

@@ -420,11 +420,11 @@ pub(super) fn confirm_with_seats(booking: u8, hold: u8, reference: &str, names: 
 }
 
 pub(super) fn cancel(booking: u8) -> Command {
-    Command::Cancel { booking: booking_id(booking), seat: None }
+    Command::Cancel { booking: booking_id(booking), seat: None, as_visitor: false }
 }
 
 pub(super) fn cancel_seat(booking: u8, name: &str) -> Command {
-    Command::Cancel { booking: booking_id(booking), seat: Some(seats(&[name]).remove(0)) }
+    Command::Cancel { booking: booking_id(booking), seat: Some(seats(&[name]).remove(0)), as_visitor: false }
 }
 
 pub(super) fn admit_manually_command(admission: u8, count: u32) -> Command {
@@ -456,7 +456,7 @@ pub(super) fn command_for_event(event: &Event) -> Option<Command> {
         }
         Event::BookingCancelled(BookingCancelled { booking, freed, remaining, .. }) => {
             let seat = freed.into_iter().next().filter(|_| !remaining.is_empty());
-            Command::Cancel { booking, seat }
+            Command::Cancel { booking, seat, as_visitor: false }
         }
         _ => return None,
     })

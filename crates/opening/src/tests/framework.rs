@@ -21,13 +21,8 @@ fn envelope(id: u128, event: Event) -> EventEnvelope {
 }
 
 fn when(history: Vec<Event>, now: Timestamp, command: Command) -> AggregateResultValidator<Opening> {
-    let request = Request {
-        id: CommandId(Uuid::nil()),
-        digest: Hash::default(),
-        actor: default_actor(&command),
-        now,
-        command,
-    };
+    let request =
+        Request::new(CommandId(Uuid::nil()), Hash::default(), default_actor(&command), now, command);
     TestFramework::with(())
         .given((1..).zip(history).map(|(id, event)| envelope(id, event)).collect())
         .when(request)
@@ -40,9 +35,8 @@ fn single_event(event: impl Into<Event>) -> Vec<EventEnvelope> {
 #[test]
 fn a_join_gets_the_next_number_and_a_repeated_join_changes_nothing() {
     let fifth = joined_event(visitor_ticket(5), 5);
-    when(four_queued(), fifth.at(), Command::Join { ticket: visitor_ticket(5) })
-        .then_expect_events(single_event(fifth));
-    when(four_queued(), at(1), Command::Join { ticket: ANN }).then_expect_events(vec![]);
+    when(four_queued(), fifth.at(), Command::join(visitor_ticket(5))).then_expect_events(single_event(fifth));
+    when(four_queued(), at(1), Command::join(ANN)).then_expect_events(vec![]);
 }
 
 #[test]

@@ -146,7 +146,7 @@ fn house_seats_stay_reserved_after_a_box_office_hold_expires() {
 
 #[test]
 fn joining_with_the_reserved_house_ticket_is_refused() {
-    given(open_events()).when(Command::Join { ticket: HOUSE_TICKET }).then_invalid("ticket");
+    given(open_events()).when(Command::join(HOUSE_TICKET)).then_invalid("ticket");
 }
 
 // --- seats that are sold later ---------------------------------------------------

@@ -93,8 +93,8 @@ fn a_command_digest_depends_on_the_opening_the_command_and_its_fields() {
     let other = OpeningId::new("second-night").unwrap();
     let mut digests = HashSet::new();
     for command in [
-        Command::Join { ticket: ANN },
-        Command::Join { ticket: BEN },
+        Command::join(ANN),
+        Command::join(BEN),
         Command::Leave { ticket: ANN },
         Command::Enter { ticket: ANN },
         Command::LeaveWindow { ticket: ANN },
@@ -142,8 +142,7 @@ fn creating_commands_use_the_resource_id_and_updates_need_an_idempotency_key() {
     ] {
         assert_eq!(id(&command), None, "{command:?}");
     }
-    let join: Vec<Option<Uuid>> =
-        [ANN, ANN, BEN].iter().map(|ticket| id(&Command::Join { ticket: *ticket })).collect();
+    let join: Vec<Option<Uuid>> = [ANN, ANN, BEN].iter().map(|ticket| id(&Command::join(*ticket))).collect();
     assert!(join[0].is_some() && join[0] == join[1] && join[0] != join[2]);
     assert_ne!(schedule_id(&opening_id()), schedule_id(&OpeningId::new("second-night").unwrap()));
 }
@@ -205,7 +204,7 @@ fn taking_another_visitors_predictable_command_id_does_not_block_them() {
         Command::Enter { ticket: CAT },
         Command::LeaveWindow { ticket: CAT },
         Command::Leave { ticket: DAN },
-        Command::Join { ticket: visitor_ticket(5) },
+        Command::join(visitor_ticket(5)),
         cancel(1),
     ] {
         let taken = command.own_id(&command.digest(&opening_id())).unwrap();

@@ -9,7 +9,7 @@ use super::{CommandResult, Refusal, at, given};
 use crate::{Command, Schedule};
 
 fn join_command(ticket: usher_events::ids::Ticket) -> Command {
-    Command::Join { ticket }
+    Command::join(ticket)
 }
 
 #[test]

@@ -13,7 +13,7 @@ const KIM_SUBJECT: Hash = Hash([0x6b; 32]);
 
 fn join_as_kim(ticket: Ticket, groups: &[&str]) -> Command {
     let groups = Some(groups.iter().map(ToString::to_string).collect());
-    Command::JoinWith { ticket, joiner: Joiner { groups, ..Joiner::person(KIM_SUBJECT) } }
+    Command::Join { ticket, joiner: Joiner { groups, ..Joiner::person(KIM_SUBJECT) } }
 }
 
 /// Members may book two seats. From `at(100)` anyone may book three.
@@ -45,7 +45,7 @@ const ALREADY_SERVED_REFUSAL: Refusal = Refusal::AlreadyServed { state: TicketSt
 fn only_listed_groups_can_join_a_presale_until_the_next_phase_starts() {
     let sale = given(open_events_with_policy(presale_policy()));
     sale.when(join_as_kim(ANN, &["press"])).then_refused(Refusal::NotInGroup { retry_at: Some(at(100)) });
-    sale.when(Command::Join { ticket: BEN }).then_refused(Refusal::ClaimNeeded);
+    sale.when(Command::join(BEN)).then_refused(Refusal::ClaimNeeded);
     assert_eq!(sale.opening.next_due(at(0)), Some(at(100)));
     let mut general = sale.at(at(100));
     let changed = ["groups", "join", "max_seats", "phases"].map(ToOwned::to_owned).into();
@@ -90,7 +90,11 @@ fn a_customer_who_cancelled_joins_again_at_the_back_only_if_the_policy_allows_it
 fn a_customer_whose_showing_the_venue_cancelled_can_always_book_another() {
     let mut sale = scenario_where_kim_booked(Policy { join: Join::Claim, ..policy() });
     let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
-    sale.execute(Command::ChangeShowing { showing: showing_id(EVENING_SHOWING), patch });
+    sale.execute(Command::ChangeShowing {
+        showing: showing_id(EVENING_SHOWING),
+        patch,
+        only_if_unsold: false,
+    });
     sale.run_due_timers();
     join_and_enter(&mut sale, BEN);
     let (showing, seats, ticket_types) = (showing_id("matinee"), seats(&["A1"]), [].into());

@@ -91,7 +91,11 @@ fn the_seats_of_a_hold_are_withheld_only_in_a_sold_out_showing() {
 fn no_seats_are_withheld_if_the_policy_is_off_or_the_showing_is_cancelled() {
     let cancelled = crate::ShowingPatch { cancelled: Some(true), ..Default::default() };
     let mut called_off = sold_out_scenario();
-    called_off.execute(Command::ChangeShowing { showing: showing_id(EVENING_SHOWING), patch: cancelled });
+    called_off.execute(Command::ChangeShowing {
+        showing: showing_id(EVENING_SHOWING),
+        patch: cancelled,
+        only_if_unsold: false,
+    });
     assert_eq!(run_withholding_timers(&mut called_off), None);
     let mut plain = sold_out_scenario();
     plain.execute(change_policy(json!({"return_within_s": null})));

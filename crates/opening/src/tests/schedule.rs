@@ -29,13 +29,9 @@ fn scheduling_records_every_field_of_the_request() {
 
 #[test]
 fn commands_to_an_unscheduled_opening_are_refused() {
-    for command in [
-        Command::Pause,
-        Command::Join { ticket: ANN },
-        hold(1, ANN, &["A1"]),
-        confirm(1, 1, "p-1"),
-        Command::AdmitNext,
-    ] {
+    for command in
+        [Command::Pause, Command::join(ANN), hold(1, ANN, &["A1"]), confirm(1, 1, "p-1"), Command::AdmitNext]
+    {
         unscheduled_opening().when(command).then_refused(Refusal::UnknownOpening);
     }
 }

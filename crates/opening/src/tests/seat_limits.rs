@@ -7,6 +7,7 @@ use uuid::Uuid;
 
 use super::fixtures::*;
 use super::{Command, CommandResult, Refusal, Scenario, at, given};
+use crate::Joiner;
 
 const KIM_SUBJECT: Hash = Hash([0x6b; 32]);
 const ROW_A_SEATS: [&str; 4] = ["A1", "A2", "A3", "A4"];
@@ -125,10 +126,10 @@ fn all_tickets_of_one_person_share_one_seat_limit() {
 #[test]
 fn a_person_who_left_and_then_booked_late_cannot_rejoin() {
     let mut kim = scenario_where_kim_rejoined().and(visit_ended_event(at(303), BEN, TicketState::Left));
-    kim.when(Command::JoinAs { ticket: CAT, subject: KIM_SUBJECT }).then_accepted();
+    kim.when(Command::Join { ticket: CAT, joiner: Joiner::person(KIM_SUBJECT) }).then_accepted();
     kim.execute(confirm(1, 1, "p-1"));
     let refusal = Refusal::AlreadyServed { state: TicketState::Done };
-    kim.when(Command::JoinAs { ticket: CAT, subject: KIM_SUBJECT }).then_refused(refusal);
+    kim.when(Command::Join { ticket: CAT, joiner: Joiner::person(KIM_SUBJECT) }).then_refused(refusal);
 }
 
 #[test]

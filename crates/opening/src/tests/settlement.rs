@@ -7,7 +7,7 @@ use usher_events::reference::BookingReference;
 use usher_events::states::BookingState;
 
 use super::fixtures::*;
-use super::{CommandResult, Refusal, Scenario, at, at_ms, given};
+use super::{Command, CommandResult, Refusal, Scenario, at, at_ms, given};
 use crate::{SeatConflict, SeatProblem};
 
 /// Ann is in the seat window, and holds A1 and A2 from second 2 until second 302.
@@ -356,4 +356,16 @@ fn visitors_can_cancel_their_own_bookings_only_until_the_policys_deadline() {
     late.when_by(by(ANN), cancel(1)).then_refused(Refusal::MerchantCancels { until: Some(at(100)) });
     late.when(cancel(1)).then_accepted();
     until(None).when_by(by(ANN), cancel(1)).then_refused(Refusal::MerchantCancels { until: None });
+}
+
+#[test]
+fn a_shop_that_cancels_as_the_visitor_is_held_to_the_visitors_deadline() {
+    let events = ann_inside_with(Policy { cancel_until_s: Some(86_300), ..policy() });
+    let booked = given(events)
+        .and(held_event(at(2), 1, ANN, &["A1"]))
+        .and(booked_event(at(3), 1, ANN, &["A1"]).into());
+    let cancel = Command::Cancel { booking: booking_id(1), seat: None, as_visitor: true };
+
+    booked.when(cancel.clone()).then(cancelled_event(at(3), 1, ANN, &["A1"]));
+    booked.at(at(100)).when(cancel).then_refused(Refusal::MerchantCancels { until: Some(at(100)) });
 }

@@ -5,11 +5,10 @@ use usher_events::plan::Showing;
 
 use super::fixtures::*;
 use super::{Command, Refusal, Scenario, at, given};
-use crate::internal::decide_if_unsold;
 use crate::{Alternative, Decision, SeatConflict, SeatProblem, ShowingPatch};
 
 pub(super) fn change_showing_command(patch: ShowingPatch) -> Command {
-    Command::ChangeShowing { showing: showing_id(EVENING_SHOWING), patch }
+    Command::ChangeShowing { showing: showing_id(EVENING_SHOWING), patch, only_if_unsold: false }
 }
 
 fn cancel_showing() -> Command {
@@ -44,8 +43,9 @@ fn seats_blocked_event(names: &[&str]) -> Event {
 #[test]
 fn a_change_only_if_unsold_is_refused_while_a_seat_is_held_or_booked() {
     let cancel_if_unsold = |scenario: &Scenario| {
-        let request = scenario.when(cancel_showing()).request;
-        decide_if_unsold(&scenario.opening, &request)
+        let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
+        let showing = showing_id(EVENING_SHOWING);
+        scenario.when(Command::ChangeShowing { showing, patch, only_if_unsold: true }).decision
     };
     let taken = |why| Refusal::SeatsTaken {
         showing: showing_id(EVENING_SHOWING),
@@ -68,7 +68,11 @@ fn changing_a_showing_keeps_omitted_fields() {
     let event = ShowingChanged { at: at(0), showing: postponed };
     given(open_events()).when(change_showing_command(patch.clone())).then(event.clone());
     given(open_events()).and(event.into()).when(change_showing_command(patch)).then_already_applied();
-    let unknown = Command::ChangeShowing { showing: showing_id("dawn"), patch: ShowingPatch::default() };
+    let unknown = Command::ChangeShowing {
+        showing: showing_id("dawn"),
+        patch: ShowingPatch::default(),
+        only_if_unsold: false,
+    };
     given(open_events()).when(unknown).then_refused(Refusal::UnknownShowing { showing: showing_id("dawn") });
 }
 

@@ -128,7 +128,7 @@ fn the_shop_releases_a_hold_only_while_it_waits_for_a_slow_payment() {
 fn end_showing_at(ends_at: i64) -> Command {
     let (starts_at, ends_at) = (Some(at(ends_at - 100)), Some(Some(at(ends_at))));
     let patch = ShowingPatch { starts_at, ends_at, ..ShowingPatch::default() };
-    Command::ChangeShowing { showing: showing_id(EVENING_SHOWING), patch }
+    Command::ChangeShowing { showing: showing_id(EVENING_SHOWING), patch, only_if_unsold: false }
 }
 
 #[test]

@@ -14,7 +14,7 @@ const HOME_SOURCE: Source = Source([7; 8]);
 
 fn join_command(ticket: Ticket, source: Source, subject: Option<Hash>) -> Command {
     let pseudonyms = Some(Pseudonyms { subject, source: Some(source) });
-    Command::JoinWith { ticket, joiner: Joiner { groups: subject.map(|_| Vec::new()), pseudonyms } }
+    Command::Join { ticket, joiner: Joiner { groups: subject.map(|_| Vec::new()), pseudonyms } }
 }
 
 fn join_from(source: Source, number: u32) -> Command {
@@ -71,7 +71,7 @@ fn a_person_with_a_claim_gets_only_one_place_even_if_claims_are_optional() {
 
 #[test]
 fn a_source_is_recorded_only_where_the_policy_limits_sources() {
-    lobby_at_source_limit().when(Command::Join { ticket: CAT }).then_refused(Refusal::KeyNeeded);
+    lobby_at_source_limit().when(Command::join(CAT)).then_refused(Refusal::KeyNeeded);
     let plain = given(open_events()).when(join_from(BOT_SOURCE, 1)).then_accepted();
     assert_eq!(plain, joined_event(visitor_ticket(1), 1));
     assert_eq!(plain.format(), 1);
@@ -130,7 +130,7 @@ fn the_source_report_lists_the_largest_sources_and_blocked_ones() {
     lobby.execute(join_with_claim(Source([39; 8]), 1 + 40));
     lobby.execute(join_with_claim(Source([39; 8]), 2 + 40));
     lobby.execute(Command::RuleSource { source: Source([38; 8]), rule: SourceRule::Blocked });
-    let report = json!(lobby.command_result(&Command::AskSources));
+    let report = json!(lobby.opening.source_report());
     let sources = report["sources"].as_array().unwrap();
     assert_eq!((&report["tickets"], sources.len()), (&json!(34), 21));
     let largest = json!({

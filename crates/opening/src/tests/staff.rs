@@ -23,7 +23,7 @@ impl Scenario {
         change(&mut plan);
         self.execute_with_fresh_id(Command::AddPlan { name: plan_name(name), plan: plan.into() });
         let patch = ShowingPatch { plan: Some(plan_name(name)), ..ShowingPatch::default() };
-        Command::ChangeShowing { showing: showing_id(EVENING_SHOWING), patch }
+        Command::ChangeShowing { showing: showing_id(EVENING_SHOWING), patch, only_if_unsold: false }
     }
 
     /// Filters a space-separated list of seats to those that Ben may hold.
@@ -155,7 +155,11 @@ fn a_showing_id_is_reusable_only_if_it_was_cancelled_unsold() {
     unsold.when(again()).then_refused(Refusal::IdReused);
     for opening in [&mut unsold, &mut sold] {
         let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
-        opening.execute_with_fresh_id(Command::ChangeShowing { showing: showing_id(EVENING_SHOWING), patch });
+        opening.execute_with_fresh_id(Command::ChangeShowing {
+            showing: showing_id(EVENING_SHOWING),
+            patch,
+            only_if_unsold: false,
+        });
         opening.run_due_timers();
     }
     sold.when(again()).then_refused(Refusal::IdReused);

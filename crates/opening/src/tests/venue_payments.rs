@@ -45,7 +45,7 @@ fn check_in(refuses_unpaid: bool, offline_s: Option<i64>) -> Command {
 }
 
 fn amount_due(sale: &Scenario) -> Option<Money> {
-    match sale.command_result(&Command::AskBooking { booking: booking_id(1) }) {
+    match sale.command_result(&cancel(1)) {
         CommandResult::Booking { due, .. } => due,
         other => panic!("{other:?}"),
     }
@@ -106,7 +106,11 @@ fn a_move_or_a_new_price_keeps_the_amount_due_and_a_cancelled_seat_lowers_it() {
     sale.execute_with_fresh_id(move_booking_command(&["A3", "A2"], None));
     let prices = serde_json::from_value(json!({"seat_prices": {"A3": won(50_000)}})).unwrap();
     let patch = ShowingPatch { prices: Some(prices), ..ShowingPatch::default() };
-    sale.execute_with_fresh_id(Command::ChangeShowing { showing: showing_id(EVENING_SHOWING), patch });
+    sale.execute_with_fresh_id(Command::ChangeShowing {
+        showing: showing_id(EVENING_SHOWING),
+        patch,
+        only_if_unsold: false,
+    });
     assert_eq!(amount_due(&sale), Some(won(18_000)));
     sale.execute(cancel_seat(1, "A2"));
     assert_payment_due(&sale, pay(18_000), 9_000);

@@ -7,7 +7,6 @@ use usher_events::policy::Policy;
 
 use super::fixtures::*;
 use super::{Refusal, Scenario, at, given};
-use crate::internal::{command_to_go_away, decide_to_go_away, hold_by};
 use crate::{Command, Decision, Schedule};
 
 const SEAT_COUNT: u32 = 14;
@@ -34,12 +33,12 @@ fn national_sale(capacity: u32) -> Scenario {
 impl Scenario {
     /// Does what the writer does for `DELETE .../admission?away=true`, and returns the ticket's state.
     fn decline_and_go_away(&mut self, ticket: Ticket) -> Result<TicketState, Refusal> {
-        let request = self.request(Actor::Visitor(ticket), Command::Decline { ticket });
-        if let Decision::Accepted(event) = decide_to_go_away(&self.opening, &request)? {
+        let request = self.request(Actor::Visitor(ticket), Command::Decline { ticket, go_away: true });
+        if let Decision::Accepted(event) = self.opening.decide(&request)? {
             self.apply_event(event);
         }
 
-        let follow_up = command_to_go_away(&self.opening, &request);
+        let follow_up = self.opening.follow_up(&request);
         if let Some(Ok(Decision::Accepted(event))) = follow_up.map(|command| self.when(command).decision) {
             self.apply_event(event);
         }
@@ -65,7 +64,7 @@ fn a_visitor_who_goes_away_keeps_their_number_and_is_admitted_only_after_returni
     sale.execute(Command::Return { indexes: vec![0] });
     sale.run_due_timers();
     assert_eq!(sale.state_and_number(ANN), (TicketState::Admitted, Some(1)));
-    assert_eq!(crate::internal::missed_turns(&sale.opening, &ANN), Ok(0));
+    assert_eq!(sale.opening.missed_turns(&ANN), Ok(0));
 }
 
 #[test]
@@ -81,7 +80,7 @@ fn a_retry_leaves_the_visitor_away_even_after_all_skips_have_ended() {
 #[test]
 fn a_retry_marks_the_visitor_away_if_only_the_decline_was_recorded() {
     let mut sale = national_sale(3);
-    sale.execute(Command::Decline { ticket: ANN });
+    sale.execute(Command::Decline { ticket: ANN, go_away: false });
     assert_eq!(sale.decline_and_go_away(ANN), Ok(TicketState::Away));
 }
 
@@ -117,7 +116,7 @@ fn the_waitlist_of_a_wide_sale_takes_a_tenth_of_the_capacity_rounded_up() {
     for (mut sale, expected) in [(national_sale(10), 1), (national_sale(11), 2), (one_venue, 3)] {
         let mut listed = 0;
         for ticket in [ANN, BEN, CAT] {
-            sale.execute(Command::Decline { ticket });
+            sale.execute(Command::Decline { ticket, go_away: false });
             match sale.when(Command::JoinWaitlist { ticket }).decision {
                 Ok(Decision::Accepted(event)) => {
                     sale.apply_event(event);
@@ -135,7 +134,7 @@ fn the_waitlist_of_a_wide_sale_takes_a_tenth_of_the_capacity_rounded_up() {
 #[test]
 fn a_visitor_on_the_waitlist_stays_on_it_instead_of_going_away() {
     let mut sale = national_sale(3);
-    sale.execute(Command::Decline { ticket: ANN });
+    sale.execute(Command::Decline { ticket: ANN, go_away: false });
     sale.execute(Command::JoinWaitlist { ticket: ANN });
     sale.free_a_seat();
 
@@ -146,8 +145,8 @@ fn a_visitor_on_the_waitlist_stays_on_it_instead_of_going_away() {
 fn the_last_moment_to_hold_is_postponed_by_a_takeover_but_not_by_a_hold() {
     let mut sale = given(ann_inside()).at(at(600));
     sale.execute(hold(1, ANN, &["A1"]));
-    assert_eq!(hold_by(&sale.opening, &ANN), Some(at(601)));
-    assert_eq!(hold_by(&sale.opening, &BEN), None);
+    assert_eq!(sale.opening.hold_by(&ANN), Some(at(601)));
+    assert_eq!(sale.opening.hold_by(&BEN), None);
 
-    assert_eq!(hold_by(&sale.after_takeover().opening, &ANN), Some(at(630)));
+    assert_eq!(sale.after_takeover().opening.hold_by(&ANN), Some(at(630)));
 }

@@ -244,13 +244,13 @@ impl Person {
         self.device_tickets.push(ticket);
         let subject = Hash([100 + self.number; 32]);
         let command = match self.sale_kind {
-            SaleKind::Plain if self.uses_claims => Command::JoinAs { ticket, subject },
-            SaleKind::Plain => Command::Join { ticket },
+            SaleKind::Plain if self.uses_claims => Command::Join { ticket, joiner: Joiner::person(subject) },
+            SaleKind::Plain => Command::join(ticket),
             SaleKind::WithAntiAbuseRules => {
                 let subject = random.random_bool(0.7).then_some(subject);
                 let groups = subject.map(|_| vec![if self.number > 1 { "fans" } else { "press" }.to_owned()]);
                 let pseudonyms = Some(Pseudonyms { subject, source: Some(self.source()) });
-                Command::JoinWith { ticket, joiner: Joiner { groups, pseudonyms } }
+                Command::Join { ticket, joiner: Joiner { groups, pseudonyms } }
             }
         };
         self.send_as_visitor(ticket, command, random)
@@ -279,7 +279,7 @@ impl Person {
             _ => {
                 let patch =
                     ShowingPatch { cancelled: Some(random.random_bool(0.3)), ..ShowingPatch::default() };
-                Command::ChangeShowing { showing, patch }
+                Command::ChangeShowing { showing, patch, only_if_unsold: false }
             }
         };
         Step::SendCommand { actor: Actor::Operator("desk".into()), key: random.random(), command }
@@ -324,7 +324,7 @@ impl Person {
     /// The shop confirms a payment for a hold, or cancels a booking.
     fn pay_or_cancel_step(&mut self, act: Action, random: &mut StdRng) -> Step {
         let command = match (act, self.bookings.choose(random).copied()) {
-            (Action::Cancel, Some(booking)) => Command::Cancel { booking, seat: None },
+            (Action::Cancel, Some(booking)) => Command::Cancel { booking, seat: None, as_visitor: false },
             _ => {
                 let Some((hold, _)) = self.holds.choose(random).copied() else {
                     return Step::AdvanceTime(1_000);

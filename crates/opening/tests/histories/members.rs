@@ -10,8 +10,7 @@ use crate::simulation::HistoryEntry;
 pub(crate) fn joins_with_anothers_ticket(history: &[HistoryEntry], command: &Command) -> bool {
     let is_anothers = |ticket, subject| recorded_owner(history, ticket).is_some_and(|owner| owner != subject);
     match command {
-        Command::JoinAs { ticket, subject } => is_anothers(*ticket, *subject),
-        Command::JoinWith { ticket, joiner } => {
+        Command::Join { ticket, joiner } => {
             let subject = joiner.pseudonyms.and_then(|pseudonyms| pseudonyms.subject);
             subject.is_some_and(|subject| is_anothers(*ticket, subject))
         }

@@ -121,11 +121,14 @@ impl Sale {
                 let (starts_at, ends_at) = (Some(starts_at), Some(Some(starts_at.plus_s(5))));
                 let patch = ShowingPatch { starts_at, ends_at, ..ShowingPatch::default() };
                 let showing = self.schedule.showings[1].showing.clone();
-                Some((Actor::Operator("desk".into()), Command::ChangeShowing { showing, patch }))
+                Some((
+                    Actor::Operator("desk".into()),
+                    Command::ChangeShowing { showing, patch, only_if_unsold: false },
+                ))
             }
             17..21 => {
                 let (booking, ticket) = *self.bookings.choose(&mut self.random)?;
-                Some((self.any_actor_for(ticket), Command::Cancel { booking, seat: None }))
+                Some((self.any_actor_for(ticket), Command::Cancel { booking, seat: None, as_visitor: false }))
             }
             21 => {
                 let (hold, payment) = *self.slow_payments.choose(&mut self.random)?;

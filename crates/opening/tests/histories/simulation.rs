@@ -123,7 +123,7 @@ impl Simulation {
             Some(job) => job.run(Some(DRAW_SEED)),
             None => command,
         };
-        Some(Request { id, digest: command.digest(&opening_id()), actor, now: self.now, command })
+        Some(Request::new(id, command.digest(&opening_id()), actor, self.now, command))
     }
 
     /// An id that has not been used before.
@@ -218,7 +218,7 @@ impl Simulation {
                 }
                 let shop = Actor::Merchant("shop".into());
                 let actor = if pick.is_multiple_of(2) { shop } else { Actor::Visitor(ticket) };
-                return Some((actor, Command::Cancel { booking: booking?, seat: None }));
+                return Some((actor, Command::Cancel { booking: booking?, seat: None, as_visitor: false }));
             }
             Some(_) => Command::Enter { ticket },
         };
@@ -233,7 +233,7 @@ impl Simulation {
         let timers = timers.iter().filter_map(|timer| {
             self.opening.due_at(timer, self.now).map(|due| timer.timer_id(&opening_id(), due))
         });
-        let others = [Join { ticket }, Enter { ticket }, LeaveWindow { ticket }, Leave { ticket }];
+        let others = [Command::join(ticket), Enter { ticket }, LeaveWindow { ticket }, Leave { ticket }];
         let others = others.iter().filter_map(|command| command.own_id(&command.digest(&opening_id())));
         timers.chain(others).collect()
     }
@@ -267,7 +267,7 @@ impl Simulation {
         let digest = command.digest(&opening_id());
         let id = command.timer_id(&opening_id(), self.now);
         let actor = Actor::Timer(command.name());
-        let request = Request { id, digest, actor, now: self.now, command: command.clone() };
+        let request = Request::new(id, digest, actor, self.now, command.clone());
         match self.opening.decide(&request) {
             Ok(Decision::Accepted(event)) => self.apply_event(&request, event)?,
             Err(Refusal::NotDue | Refusal::UnknownOpening) => return Ok(()),
@@ -298,7 +298,7 @@ impl Simulation {
                 self.opening.due_at(&command, self.now).or(at_once).ok_or("a due timer has no deadline")?;
             let id = command.timer_id(&opening_id(), due);
             let actor = Actor::Timer(command.name());
-            let request = Request { id, digest, actor, now: self.now, command };
+            let request = Request::new(id, digest, actor, self.now, command);
             match self.opening.decide(&request) {
                 Ok(Decision::Accepted(event)) => self.apply_event(&request, event)?,
                 other => {
@@ -319,7 +319,7 @@ impl Simulation {
             _ => false,
         };
         // Events do not record a claim's groups, so check them here.
-        if let (Event::VisitorJoined(_), Command::JoinWith { joiner, .. }) = (&event, &request.command) {
+        if let (Event::VisitorJoined(_), Command::Join { joiner, .. }) = (&event, &request.command) {
             let required = &self.opening.policy().groups;
             let is_member = joiner.groups.iter().flatten().any(|group| required.contains(group));
             rule!(required.is_empty() || is_member, "{joiner:?} joined a presale for {required:?}");
@@ -475,10 +475,9 @@ impl Simulation {
 /// them.
 fn sending_actor(actor: &Actor, command: &Command) -> Actor {
     match command {
-        Command::Join { ticket }
-        | Command::JoinWith { ticket, .. }
+        Command::Join { ticket, .. }
         | Command::JoinWaitlist { ticket }
-        | Command::Decline { ticket }
+        | Command::Decline { ticket, .. }
         | Command::Leave { ticket }
         | Command::Enter { ticket }
         | Command::LeaveWindow { ticket } => Actor::Visitor(*ticket),

@@ -90,7 +90,7 @@ fn visitor_step() -> impl Strategy<Value = Step> {
             .prop_map(|(ticket, command)| send_command_step(Actor::Visitor(ticket), command(ticket)))
     };
     prop_oneof![
-        2 => visitor(|ticket| Command::Join { ticket }),
+        2 => visitor(|ticket| Command::join(ticket)),
         4 => (any_ticket(), any::<u8>()).prop_map(|(ticket, pick)| send_command_step(Actor::Visitor(ticket), join_command(ticket, pick))),
         2 => visitor(|ticket| Command::JoinWaitlist { ticket }),
         10 => visitor(|ticket| Command::Enter { ticket }),
@@ -113,7 +113,7 @@ pub(crate) fn join_command(ticket: Ticket, pick: u8) -> Command {
     let subject = pick.is_multiple_of(2).then_some(Hash([100 + pick / 2 % 4; 32]));
     let groups = subject.map(|_| vec![if pick < 200 { "fans" } else { "press" }.to_owned()]);
     let source = (!pick.is_multiple_of(7)).then_some(Source([pick % 3 % 2; 8]));
-    Command::JoinWith { ticket, joiner: Joiner { groups, pseudonyms: Some(Pseudonyms { subject, source }) } }
+    Command::Join { ticket, joiner: Joiner { groups, pseudonyms: Some(Pseudonyms { subject, source }) } }
 }
 
 /// Generates operator commands against bots and resellers.
@@ -126,7 +126,6 @@ fn any_moderation_command() -> impl Strategy<Value = Command> {
         2 => (source(), any::<bool>(), reason())
             .prop_map(|(source, signed_in, reason)| Command::RemoveSource { source, signed_in, reason }),
         3 => (source(), rule).prop_map(|(source, rule)| Command::RuleSource { source, rule }),
-        1 => Just(Command::AskSources),
         1 => (any_colliding_id(), prop::option::of(any_seat()), reason())
             .prop_map(|(booking, seat, reason)| Command::CancelAndBlock { booking: BookingId(booking), seat, reason }),
     ]
@@ -158,8 +157,7 @@ pub(crate) fn holding_actor(ticket: Ticket) -> Actor {
 /// API, not the aggregate, keeps others from sending them.
 pub(crate) fn audited_actor(request: &Request) -> String {
     use Command::*;
-    let is_queueing =
-        matches!(request.command, Join { .. } | JoinAs { .. } | JoinWith { .. } | JoinWaitlist { .. });
+    let is_queueing = matches!(request.command, Join { .. } | JoinWaitlist { .. });
     let is_visiting =
         matches!(request.command, Enter { .. } | Decline { .. } | Leave { .. } | LeaveWindow { .. });
     let is_holding = matches!(
@@ -209,7 +207,7 @@ fn any_operator_command() -> impl Strategy<Value = Command> {
         4 => any_showing().prop_map(|showing| Command::AddShowing { showing }),
         1 => any_showing_change(),
         4 => (any_showing_id(), any_plan_name()).prop_map(|(showing, plan)| {
-            Command::ChangeShowing { showing, patch: ShowingPatch { plan: Some(plan), ..ShowingPatch::default() } }
+            Command::ChangeShowing { showing, patch: ShowingPatch { plan: Some(plan), ..ShowingPatch::default() }, only_if_unsold: false }
         }),
         1 => (any_showing_id(), prop::collection::vec(any_seat(), 0..4)).prop_map(|(showing, seats)| {
             Command::BlockSeats { showing, seats, reason: "a camera".to_owned() }
@@ -230,7 +228,7 @@ fn any_hostile_step() -> impl Strategy<Value = Step> {
 
 fn any_command() -> impl Strategy<Value = Command> {
     prop_oneof![
-        any_ticket().prop_map(|ticket| Command::Join { ticket }),
+        any_ticket().prop_map(|ticket| Command::join(ticket)),
         any_ticket().prop_map(|ticket| Command::Enter { ticket }),
         any_ticket().prop_map(|ticket| Command::LeaveWindow { ticket }),
         any_hold_command(),
@@ -342,8 +340,11 @@ fn any_confirm_command() -> impl Strategy<Value = Command> {
 }
 
 fn any_cancel_command() -> impl Strategy<Value = Command> {
-    (any_colliding_id(), prop::option::of(any_seat()))
-        .prop_map(|(booking, seat)| Command::Cancel { booking: BookingId(booking), seat })
+    (any_colliding_id(), prop::option::of(any_seat())).prop_map(|(booking, seat)| Command::Cancel {
+        booking: BookingId(booking),
+        seat,
+        as_visitor: false,
+    })
 }
 
 fn any_reschedule_command() -> impl Strategy<Value = Command> {
@@ -395,7 +396,7 @@ fn any_showing_change() -> impl Strategy<Value = Command> {
     let cancelled = prop_oneof![4 => Just(None), 2 => Just(Some(false)), 1 => Just(Some(true))];
     (any_showing_id(), starts_at, cancelled).prop_map(|(showing, starts_at, cancelled)| {
         let patch = ShowingPatch { starts_at, cancelled, ..ShowingPatch::default() };
-        Command::ChangeShowing { showing, patch }
+        Command::ChangeShowing { showing, patch, only_if_unsold: false }
     })
 }
 

@@ -121,7 +121,7 @@ impl Sale {
         self.step(&Step::PresenceChange(Command::EndAbandoned { source }))?;
         let joiner =
             Joiner { groups: None, pseudonyms: Some(Pseudonyms { subject: None, source: Some(source) }) };
-        self.send(Actor::Visitor(ticket), Command::JoinWith { ticket, joiner })?;
+        self.send(Actor::Visitor(ticket), Command::Join { ticket, joiner })?;
         let party = Party {
             ticket,
             size: self.random.random_range(1..=3),
@@ -188,8 +188,11 @@ impl Sale {
                 let command = self.usable_seats(party, hold);
                 party.hold = command.is_some().then_some(hold);
                 let leaves = self.invariants.is_sold_out(self.simulation.now) && self.random.random();
-                let no_seats =
-                    if leaves { Command::LeaveWindow { ticket } } else { Command::Decline { ticket } };
+                let no_seats = if leaves {
+                    Command::LeaveWindow { ticket }
+                } else {
+                    Command::Decline { ticket, go_away: false }
+                };
                 self.send(visitor, command.unwrap_or(no_seats))
             }
             _ => Ok(()),
@@ -225,7 +228,7 @@ impl Sale {
         let (seats, reason) = (vec![seat(SEAT_NAMES.choose(random).unwrap())], "staff".to_owned());
         let command = match (random.random_range(0..40), self.bookings.choose(random), parties.choose(random))
         {
-            (0..6, Some(booking), _) => Command::Cancel { booking: *booking, seat: None },
+            (0..6, Some(booking), _) => Command::Cancel { booking: *booking, seat: None, as_visitor: false },
             (6..10, ..) => Command::BlockSeats { showing, seats, reason },
             (10..13, ..) => Command::UnblockSeats { showing, seats },
             (13, _, Some(party)) => Command::Remove { ticket: party.ticket, reason },

@@ -18,7 +18,7 @@ fn time(text: &str) -> Timestamp {
 fn reschedule(sale: &mut ScriptedSale, starts_at: &str, zone: &str) {
     let time_zone = Some(Some(zone.to_owned()));
     let patch = ShowingPatch { starts_at: Some(time(starts_at)), time_zone, ..ShowingPatch::default() };
-    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
 }
 
 /// Each seat costs 11,000 won. A1 is paid online, A2 at the door a day later, and A3 at the box office. A4 and A5 are
@@ -127,7 +127,10 @@ async fn the_documented_query_counts_a_films_formats_as_one_film() {
     for (title, film) in [("Dune (IMAX 3D)", "Dune"), ("듄 [2D·자막]", "듄"), ("Dune (1984)", "Dune (1984)")]
     {
         let patch = ShowingPatch { title: Some(title.to_owned()), ..ShowingPatch::default() };
-        sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+        sale.submit(
+            staff(),
+            Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false },
+        );
 
         let database = database_with(&sale).await;
         let found =

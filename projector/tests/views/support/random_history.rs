@@ -125,7 +125,7 @@ impl HistoryGenerator {
             generator.find_visitor_in_state(at, visitor_pick, state).unwrap_or(anyone)
         };
         let (ticket, command) = match action % 32 {
-            0..=7 => (anyone, Command::Join { ticket: anyone }),
+            0..=7 => (anyone, Command::join(anyone)),
             8 if variant % 2 == 0 => {
                 let command = Command::Remove { ticket: anyone, reason: "a script".to_owned() };
                 self.submit_command(at, Actor::Operator("op".into()), command);
@@ -237,7 +237,11 @@ impl HistoryGenerator {
     fn cancel_recent_booking(&mut self, visitor_pick: u8) {
         if let Some((at, booking)) = self.bookings.iter().rev().nth(usize::from(visitor_pick % 3)).copied() {
             let seat = visitor_pick.is_multiple_of(2).then(|| self.pick_seats(visitor_pick).remove(0));
-            self.submit_command(at, Actor::Merchant("shop".into()), Command::Cancel { booking, seat });
+            self.submit_command(
+                at,
+                Actor::Merchant("shop".into()),
+                Command::Cancel { booking, seat, as_visitor: false },
+            );
         }
     }
 
@@ -314,7 +318,7 @@ impl HistoryGenerator {
             command => command.own_id(&digest),
         };
         let id = own.unwrap_or_else(|| CommandId(self.next_id()));
-        let request = Request { id, digest, actor, now: self.now, command };
+        let request = Request::new(id, digest, actor, self.now, command);
         if let Ok(Decision::Accepted(event)) = self.openings[at].1.decide(&request) {
             self.apply_event(at, id, digest, event);
         }

@@ -93,7 +93,7 @@ fn each_booking_event_says_whether_its_seats_are_paid_online_collected_or_due() 
 fn a_booking_event_has_the_film_start_and_hall_of_its_time() {
     let (mut sale, [_, booking]) = pay_at_venue_sale();
     let patch = ShowingPatch { title: Some("Dune".to_owned()), ..ShowingPatch::default() };
-    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
     sale.pay_at_venue(booking, 22_000);
     let events = translate(&sale.log);
     let starts_at = &data_of(&events, "showing.added")[0]["starts_at"];
@@ -162,7 +162,7 @@ fn refunds_have_their_amounts_after_many_other_openings_have_closed() {
     let booking = sale.pay(hold, "p-1");
     sale.submit(staff(), Command::Close);
     let closed_at = sale.log.len();
-    sale.submit(shop(), Command::Cancel { booking, seat: None });
+    sale.submit(shop(), Command::Cancel { booking, seat: None, as_visitor: false });
     sale.pay(hold, "p-2");
     let for_each_opening = |records: &[StoredRecord]| {
         let mut copies = Vec::new();

@@ -27,8 +27,9 @@ struct RefusalTally {
 impl RefusalCounts {
     /// Counts one refusal. The opening must exist.
     pub(crate) fn add(&mut self, opening: &OpeningId, refusal: &Refusal, now: Timestamp) {
-        // Do not count `KeyNeeded`: the handler retries with the subject key, so no client sees it.
-        if *refusal == Refusal::KeyNeeded {
+        // No client sees `KeyNeeded`, because the handler retries with the subject key. `OtherVenue` is about a key's
+        // rights, like the other 403 responses that never reach the writer.
+        if matches!(refusal, Refusal::KeyNeeded | Refusal::OtherVenue) {
             return;
         }
         let tally = self.by_opening.entry(opening.clone()).or_insert_with(|| RefusalTally {

@@ -100,7 +100,7 @@ impl Crowd {
             fans.push(Fan { venue, random, would_wait, has_waited: false, first_called_s: None });
 
             let ticket = ticket_of(number);
-            sale.send(Actor::Visitor(ticket), Command::Join { ticket });
+            sale.send(Actor::Visitor(ticket), Command::join(ticket));
         }
 
         let outcome = Outcome { fans: fans.len(), ..Outcome::default() };
@@ -186,7 +186,7 @@ impl Crowd {
             Step::Choose => self.choose(number),
             Step::Pay(pair) => self.pay_or_give_up(number, pair),
             Step::Cancel(pair) => {
-                let cancel = Command::Cancel { booking: booking_of(number), seat: None };
+                let cancel = Command::Cancel { booking: booking_of(number), seat: None, as_visitor: false };
                 self.sale.send(Actor::Merchant("shop".into()), cancel);
                 self.free_pairs(number).push(pair);
             }

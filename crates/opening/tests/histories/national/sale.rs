@@ -6,7 +6,6 @@ use usher_events::ids::{Actor, PlanName, SeatId, ShowingId, Ticket};
 use usher_events::plan::Showing;
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
-use usher_opening::internal::{command_to_go_away, decide_to_go_away};
 use usher_opening::{Command, Decision, DueTimer, EventEnvelope, Opening, Request, Schedule, schedule_id};
 use usher_testing::HistoryChecker;
 use usher_testing::halls;
@@ -103,9 +102,9 @@ impl Sale {
     }
 
     pub(super) fn decline_and_go_away(&mut self, ticket: Ticket) {
-        let request = self.request(Actor::Visitor(ticket), Command::Decline { ticket });
-        self.record(&request, decide_to_go_away(&self.opening, &request).unwrap());
-        self.run_timer(command_to_go_away(&self.opening, &request).expect("the sale must be wide"));
+        let request = self.request(Actor::Visitor(ticket), Command::Decline { ticket, go_away: true });
+        self.record(&request, self.opening.decide(&request).unwrap());
+        self.run_timer(self.opening.follow_up(&request).expect("the sale must be wide"));
     }
 
     /// Returns an away visitor to their place, as a heartbeat does.
@@ -117,7 +116,7 @@ impl Sale {
     fn request(&self, actor: Actor, command: Command) -> Request {
         let digest = command.digest(&opening_id());
         let id = command.own_id(&digest).unwrap_or_else(|| schedule_id(&opening_id()));
-        Request { id, digest, actor, now: self.now, command }
+        Request::new(id, digest, actor, self.now, command)
     }
 
     fn run_timer(&mut self, command: Command) -> Event {

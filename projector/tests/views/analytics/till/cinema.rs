@@ -234,8 +234,10 @@ impl Cinema {
         let seats_left = purchase.seats.len().saturating_sub(count);
         let freed = purchase.seats.split_off(seats_left);
         let booking = purchase.booking;
-        self.sale
-            .submit(staff(), Command::Cancel { booking, seat: (seats_left > 0).then(|| freed[0].clone()) });
+        self.sale.submit(
+            staff(),
+            Command::Cancel { booking, seat: (seats_left > 0).then(|| freed[0].clone()), as_visitor: false },
+        );
         if purchase.is_paid {
             let refund = RefundId { booking, seats_left: seats_left.try_into().unwrap() };
             self.owe(refund, purchase.place, purchase.seat_price * freed.len() as u64);
@@ -268,7 +270,10 @@ impl Cinema {
     }
 
     pub(crate) fn change_showing(&mut self, patch: ShowingPatch) {
-        self.sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+        self.sale.submit(
+            staff(),
+            Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false },
+        );
     }
 
     /// Alternates between the plan's price, which events leave out, and others.

@@ -46,7 +46,11 @@ impl HistoryGenerator {
     }
 
     fn change_showing(&mut self, showing: &str, patch: ShowingPatch) {
-        self.staff_command(Command::ChangeShowing { showing: ShowingId::new(showing).unwrap(), patch });
+        self.staff_command(Command::ChangeShowing {
+            showing: ShowingId::new(showing).unwrap(),
+            patch,
+            only_if_unsold: false,
+        });
     }
 
     /// A visitor joins, enters and holds seats. Some start a payment, and half book.
@@ -107,7 +111,11 @@ impl HistoryGenerator {
             }
             8 => {
                 let (booking, seats) = booked?;
-                Command::Cancel { booking, seat: seats.into_iter().next().filter(|_| variant < 180) }
+                Command::Cancel {
+                    booking,
+                    seat: seats.into_iter().next().filter(|_| variant < 180),
+                    as_visitor: false,
+                }
             }
             9 if pick < 60 => Command::CancelAndBlock { booking: booked?.0, seat: None, reason },
             9 => Command::PayBack { refund: self.pick_recent::<RefundId>(pick, |entry| entry.refund_due())? },
@@ -132,15 +140,23 @@ impl HistoryGenerator {
                 let prices =
                     json!({"seat_prices": {"A2": money_in_krw(u64::from(pick)), "C1": money_in_krw(7)}});
                 let prices = serde_json::from_value(prices).ok();
-                Command::ChangeShowing { showing, patch: ShowingPatch { prices, ..ShowingPatch::default() } }
+                Command::ChangeShowing {
+                    showing,
+                    patch: ShowingPatch { prices, ..ShowingPatch::default() },
+                    only_if_unsold: false,
+                }
             }
             14 if pick < 16 => {
                 let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
-                Command::ChangeShowing { showing, patch }
+                Command::ChangeShowing { showing, patch, only_if_unsold: false }
             }
             14 => {
                 let plan = PlanName::new(if pick.is_multiple_of(2) { "cheap" } else { "dear" }).ok();
-                Command::ChangeShowing { showing, patch: ShowingPatch { plan, ..ShowingPatch::default() } }
+                Command::ChangeShowing {
+                    showing,
+                    patch: ShowingPatch { plan, ..ShowingPatch::default() },
+                    only_if_unsold: false,
+                }
             }
             _ => Command::ReplaceCode { booking: booked?.0 },
         };

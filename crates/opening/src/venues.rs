@@ -1,0 +1,73 @@
+//! Keeps a key for one venue to that venue's showings.
+
+use usher_events::ids::HoldId;
+use usher_events::venues::{VenueAccess, name_key};
+
+use crate::command::Resource;
+use crate::indexes::ShowingIndex;
+use crate::{Opening, Refusal};
+
+impl Opening {
+    /// The opening's own spelling of the venue `name`. `None` if none of its showings is there.
+    pub fn venue_named(&self, name: &str) -> Option<&str> {
+        let venues = || self.inventory.all_showings().filter_map(|showing| showing.venue.as_deref());
+
+        // Pages send the opening's spelling, which saves the writer from normalising every showing's venue.
+        venues().find(|venue| *venue == name).or_else(|| {
+            let key = name_key(name);
+            venues().find(|venue| name_key(venue) == key)
+        })
+    }
+
+    /// Runs `act`, unless `resource` lies outside `venues`. That check comes first, because a retry has no event but
+    /// still returns its booking, and a refusal may describe one.
+    pub(crate) fn within_venues<T>(
+        &self,
+        venues: &VenueAccess,
+        resource: Resource<'_>,
+        act: impl FnOnce() -> Result<T, Refusal>,
+    ) -> Result<T, Refusal> {
+        if venues.is_all() {
+            return act();
+        }
+
+        let showings = self.showings_of(resource);
+        let is_included = |at: &ShowingIndex| venues.includes(self.inventory.showing(*at).venue.as_deref());
+        if !showings.iter().flatten().all(is_included) {
+            return Err(Refusal::OtherVenue);
+        }
+
+        // A request without a showing may be refused for its unknown id, but must never succeed.
+        let outcome = act()?;
+        if showings.iter().any(Option::is_some) { Ok(outcome) } else { Err(Refusal::OtherVenue) }
+    }
+
+    /// The showing that `resource` belongs to and, if it is to be created, the showing in which its id is in use.
+    fn showings_of(&self, resource: Resource<'_>) -> [Option<ShowingIndex>; 2] {
+        let Self { inventory, holds, bookings, settlements, .. } = self;
+        let of_hold = |hold: HoldId| holds.get(hold).map(|hold| hold.showing());
+
+        match resource {
+            Resource::Seats(showing) => [inventory.find(showing), None],
+            Resource::NewHold(hold, showing) => [inventory.find(showing), of_hold(hold)],
+            Resource::Hold(hold) | Resource::Extension(hold, _) => [of_hold(hold), None],
+            Resource::Payment(hold, _, booking) => [of_hold(hold), bookings.showing_of(booking)],
+            Resource::Booking(booking) => [bookings.showing_of(booking), None],
+            Resource::NewCheckIn(check_in, reference) => {
+                [bookings.showing_of_reference(reference), bookings.showing_of_check_in(check_in)]
+            }
+            Resource::CheckIn(check_in) => [bookings.showing_of_check_in(check_in), None],
+            Resource::Refund(refund) => {
+                let unbooked = || of_hold(settlements.unbooked_hold(refund)?);
+                [bookings.showing_of(refund.booking).or_else(unbooked), None]
+            }
+            Resource::Opening
+            | Resource::Plan(_)
+            | Resource::Showing(_)
+            | Resource::Ticket(_)
+            | Resource::Visit(_)
+            | Resource::Source(_)
+            | Resource::Admission(_) => [None, None],
+        }
+    }
+}
