@@ -262,11 +262,11 @@ impl Cli {
 
         match self.role {
             Role::Serve(options) => server.with_pinned_workers().run_role(async |settings, shutdown| {
-                roles::serve::run(settings.config, settings.extra, options, shutdown).await
+                roles::serve::run(settings.config, options, shutdown).await
             }),
             #[cfg(feature = "servers")]
             Role::Command { sample } => server.run_role(async |settings, shutdown| {
-                roles::command::run(settings.config, settings.extra, sample, shutdown).await
+                roles::command::run(settings.config, sample, shutdown).await
             }),
             #[cfg(feature = "servers")]
             Role::Projector(ProjectorArgs { act: None }) => server

@@ -57,15 +57,11 @@ impl Claims {
     pub async fn start(
         issuers: Vec<IssuerConfig>,
         store: Arc<dyn SubjectKeyStore>,
+        gives_member_tickets: bool,
     ) -> Result<Self, IssuerError> {
         let issuers = Issuers::start(issuers).await;
         let issuers = issuers.map_err(|(issuer, error)| IssuerError { issuer, error })?;
-        Ok(Self { issuers, subject_keys: Some(SubjectKeys::new(store)), gives_member_tickets: false })
-    }
-
-    /// Sets whether a claim also gives its member's tickets (`claims.member_tickets`).
-    pub fn set_member_tickets(&mut self, is_enabled: bool) {
-        self.gives_member_tickets = is_enabled;
+        Ok(Self { issuers, subject_keys: Some(SubjectKeys::new(store)), gives_member_tickets })
     }
 
     /// Whether any issuer is configured. A policy may require entry claims only if one is.

@@ -8,7 +8,6 @@ use std::time::Duration;
 
 use tokio::runtime::Runtime;
 use usher_config::Config;
-use usher_config::internal::ExtraSettings;
 use usher_runtime::RoleError;
 use usher_runtime::log_queue::{finish_logging, start_log_queue};
 use usher_runtime::shutdown::Shutdown;
@@ -34,8 +33,6 @@ pub(super) enum Purpose {
 pub(super) struct Settings {
     pub(super) file: Option<PathBuf>,
     pub(super) config: Config,
-    /// Only loaded for servers.
-    pub(super) extra: ExtraSettings,
 }
 
 pub(super) struct Launcher<'a> {
@@ -120,14 +117,11 @@ impl<'a> Launcher<'a> {
         let given = self.file.map(Path::to_owned);
         let service = ServicePaths::packaged();
         let file = match self.purpose {
-            Purpose::Server => {
-                let (config, extra) = usher_config::internal::load(self.file)?;
-                return Ok(Settings { file: given, config, extra });
-            }
+            Purpose::Server => return Ok(Settings { file: given, config: Config::load(self.file)? }),
             Purpose::Tool => given.or_else(|| service.readable_settings()),
             Purpose::SettingsCheck => given.or_else(|| service.existing_settings()),
         };
         let config = service.load(file.as_deref())?;
-        Ok(Settings { file, config, extra: ExtraSettings::default() })
+        Ok(Settings { file, config })
     }
 }

@@ -14,7 +14,6 @@ use usher_command::claims::Claims;
 use usher_command::http::{CommandState, Forwarder};
 use usher_command::writer::{WriterThreads, Writers};
 use usher_config::Config;
-use usher_config::internal::ExtraSettings;
 use usher_events::formats;
 use usher_http::server::{ApiGate, Readiness};
 use usher_keys::{LogWriterContext, Registrar};
@@ -37,12 +36,7 @@ const SAMPLE_POLL_INTERVAL: Duration = Duration::from_millis(200);
 const WRITER_STOP_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Runs the command role until shutdown.
-pub(crate) async fn run(
-    config: Config,
-    extra: ExtraSettings,
-    sample: bool,
-    shutdown: Shutdown,
-) -> Result<(), RoleError> {
+pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Result<(), RoleError> {
     let stop = shutdown.stop.clone();
     let kafka = connect::kafka(&config)?;
     config.check_timeouts()?;
@@ -70,7 +64,7 @@ pub(crate) async fn run(
     format.store(1, Ordering::Relaxed);
     let writers = Arc::new(WriterThreads::start(writer_config, Arc::clone(&log) as Arc<dyn Log>)?);
 
-    let claims = claim_verifier(&config, extra, writers.writers(), stop.clone()).await?;
+    let claims = claim_verifier(&config, writers.writers(), stop.clone()).await?;
     let join_rates = shared::join_rate_limits(&config)?;
     shared::report_proxies(&join_rates, readiness.clone());
     let has_database = !config.postgres.url.expose_secret().is_empty();
@@ -198,7 +192,6 @@ async fn add_sample(state: CommandState, partitions: u32, format: Arc<AtomicU32>
 /// issuers are configured.
 async fn claim_verifier(
     config: &Config,
-    extra: ExtraSettings,
     writers: Writers,
     stop: CancellationToken,
 ) -> Result<Arc<Claims>, RoleError> {
@@ -206,7 +199,7 @@ async fn claim_verifier(
         return Ok(Arc::new(Claims::none()));
     }
     let store = connect::subject_keys(config)?;
-    let claims = subjects::claim_verifier(config, extra, &store).await?;
+    let claims = subjects::claim_verifier(config, &store).await?;
     subjects::spawn_key_expiry(config, store, writers, stop);
     Ok(claims)
 }

@@ -20,7 +20,6 @@ use usher_command::claims::{Claims, SubjectKeyStore};
 use usher_command::draw_keys::DrawKeys;
 use usher_command::http::CommandState;
 use usher_command::writer::{self, WriterThreads};
-use usher_config::internal::ExtraSettings;
 use usher_config::{Config, TraceFormat};
 use usher_events::event::{KeyPurpose, KeysChanged};
 use usher_events::ids::Hash;
@@ -85,7 +84,6 @@ fn parse_listen_address(text: &str) -> Result<String, &'static str> {
 /// Runs all roles until shutdown.
 pub(crate) async fn run(
     mut config: Config,
-    extra: ExtraSettings,
     options: ServeOptions,
     shutdown: Shutdown,
 ) -> Result<(), RoleError> {
@@ -106,7 +104,7 @@ pub(crate) async fn run(
     let file = open_log(&dir, partitions)?;
     let log: Arc<dyn Log> = file.clone();
     writer::check_partition_count(&*log, partitions).await?;
-    let keys = load_or_generate_keys(&config, extra, &dir).await?;
+    let keys = load_or_generate_keys(&config, &dir).await?;
     let webhooks = Webhooks::in_directory(&config, &dir)?;
 
     let listening = listener.local_addr()?;
@@ -412,11 +410,7 @@ struct ServerKeys {
     draw: Arc<DrawKeys>,
 }
 
-async fn load_or_generate_keys(
-    config: &Config,
-    extra: ExtraSettings,
-    dir: &Path,
-) -> Result<ServerKeys, RoleError> {
+async fn load_or_generate_keys(config: &Config, dir: &Path) -> Result<ServerKeys, RoleError> {
     // Keep using a generated draw key if there is one, because openings scheduled with it need it for their
     // draw.
     let generated = (config.draw.keys.is_empty() || dir.join(DRAW_KEY_FILE).exists())
@@ -435,7 +429,7 @@ async fn load_or_generate_keys(
     let receipts = key_rings::receipt_keys(config, generated)?;
 
     let subject_keys = subjects::store_in_directory(dir);
-    let claims = subjects::claim_verifier(config, extra, &subject_keys).await?;
+    let claims = subjects::claim_verifier(config, &subject_keys).await?;
 
     let (api, operator_key_source) = api_keys(config, dir)?;
     Ok(ServerKeys {

@@ -10,7 +10,6 @@ use usher_backup::inventory::LOG_FILE;
 use usher_backup::logs::LogStorage;
 use usher_command::writer::StartError;
 use usher_config::Config;
-use usher_config::internal::ExtraSettings;
 use usher_http::auth;
 use usher_http::cors::Cors;
 use usher_runtime::{RoleError, key_rings};
@@ -83,7 +82,7 @@ async fn check_command_settings(config: &Config) -> Result<(), RoleError> {
     key_rings::receipt_keys(config, None)?;
     shared::join_rate_limits(config)?;
     let store = subjects::store_in_directory(&config.data.dir);
-    subjects::claim_verifier(config, ExtraSettings::default(), &store).await.map(drop)
+    subjects::claim_verifier(config, &store).await.map(drop)
 }
 
 /// Compares `log.partitions` with the log in the data directory, if there is one.

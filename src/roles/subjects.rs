@@ -9,7 +9,6 @@ use usher_audit_cli::opening_state::has_closed;
 use usher_command::claims::{Claims, KeyFiles, SubjectKeyStore};
 use usher_command::writer::Writers;
 use usher_config::Config;
-use usher_config::internal::ExtraSettings;
 use usher_events::ids::OpeningId;
 use usher_runtime::{RoleError, other_error};
 use usher_text::bounded_file::{MAX_FILE_BYTES, read_bounded};
@@ -30,17 +29,16 @@ pub(crate) fn store_in_directory(dir: &Path) -> Arc<dyn SubjectKeyStore> {
 /// Builds the entry claim verifier from the settings.
 pub(crate) async fn claim_verifier(
     config: &Config,
-    extra: ExtraSettings,
     store: &Arc<dyn SubjectKeyStore>,
 ) -> Result<Arc<Claims>, RoleError> {
     for file in key_set_files(config) {
         read_bounded(file, MAX_FILE_BYTES)
             .map_err(|error| RoleError::Setting(format!("claims.issuers: {}: {error}", file.display())))?;
     }
-    let claims = Claims::start(config.claims.issuers.clone(), Arc::clone(store)).await;
-    let mut claims = claims.map_err(|error| RoleError::Setting(format!("claims.issuers: {error}")))?;
-    claims.set_member_tickets(extra.member_tickets);
-    Ok(Arc::new(claims))
+
+    let claims =
+        Claims::start(config.claims.issuers.clone(), Arc::clone(store), config.claims.member_tickets).await;
+    claims.map(Arc::new).map_err(|error| RoleError::Setting(format!("claims.issuers: {error}")))
 }
 
 /// The files from which the issuers' public keys are read.

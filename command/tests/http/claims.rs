@@ -57,8 +57,7 @@ impl ClaimsFixture {
         let jwks = file.to_str().unwrap().to_owned();
         let issuer = IssuerConfig { issuer: "shop".to_owned(), audience: String::new(), jwks };
         let store: Arc<dyn SubjectKeyStore> = Arc::new(KeyFiles::new(dir.path().join("subjects")));
-        let mut claims = Claims::start(vec![issuer], Arc::clone(&store)).await.unwrap();
-        claims.set_member_tickets(member_tickets);
+        let claims = Claims::start(vec![issuer], Arc::clone(&store), member_tickets).await.unwrap();
         Self { instance: Instance::with_claims(claims, set).await, subject_key_store: store, _dir: dir }
     }
 

@@ -9,8 +9,6 @@ mod environment;
 mod errors;
 mod file;
 mod gate;
-#[doc(hidden)]
-pub mod internal;
 mod pages;
 pub mod secrets;
 mod servers;
@@ -239,12 +237,14 @@ pub struct SigningKey {
 }
 
 #[derive(Debug, Deserialize, Validate)]
-#[serde(from = "internal::ClaimsSection")]
+#[serde(deny_unknown_fields)]
 pub struct Claims {
     #[garde(range(min = 1, max = 3_650))]
     pub keep_days: u32,
     #[garde(length(max = 100), custom(validate_issuers))]
     pub issuers: Vec<usher_command::claims::IssuerConfig>,
+    #[garde(skip)]
+    pub member_tickets: bool,
 }
 
 #[derive(Debug, Deserialize, Validate)]
@@ -332,15 +332,10 @@ fn defaults_and_file(file: Option<&Path>) -> Result<Figment, ConfigError> {
     Ok(defaults.merge(file::SettingsFile::read(file)?))
 }
 
-/// Returns the defaults, overridden by `file` and then by the environment.
-fn all_layers(file: Option<&Path>) -> Result<Figment, ConfigError> {
-    Ok(environment::merge_environment(defaults_and_file(file)?, &defaults()))
-}
-
 impl Config {
     /// Reads the defaults, then `file` if there is one, then the environment.
     pub fn load(file: Option<&Path>) -> Result<Self, ConfigError> {
-        Self::from_layers(all_layers(file)?)
+        Self::from_layers(environment::merge_environment(defaults_and_file(file)?, &defaults()))
     }
 
     /// Like `load`, with another default for `data.dir`.

@@ -120,9 +120,9 @@ fn secrets_do_not_show_when_the_settings_are_printed() {
 #[allow(clippy::result_large_err, reason = "figment defines the error type")]
 fn member_tickets_are_off_unless_the_settings_say_true() {
     figment::Jail::expect_with(|jail| {
-        assert!(!internal::load(None).unwrap().1.member_tickets);
+        assert!(!Config::load(None).unwrap().claims.member_tickets);
         jail.set_env("USHER_CLAIMS__MEMBER_TICKETS", "true");
-        assert!(internal::load(None).unwrap().1.member_tickets);
+        assert!(Config::load(None).unwrap().claims.member_tickets);
         jail.set_env("USHER_CLAIMS__MEMBER_TICKETS", "maybe");
         let error = Config::load(None).unwrap_err().to_string();
         assert!(error.starts_with("claims.member_tickets: true or false is needed"), "{error}");
