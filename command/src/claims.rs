@@ -65,12 +65,12 @@ impl Claims {
     }
 
     /// Whether any issuer is configured. A policy may require entry claims only if one is.
-    pub fn has_issuers(&self) -> bool {
+    pub(crate) fn has_issuers(&self) -> bool {
         !self.issuers.is_empty()
     }
 
     /// Verifies `claim` for `opening` at `now` and returns the person that it identifies.
-    pub async fn verify(
+    pub(crate) async fn verify(
         &self,
         claim: &str,
         opening: &OpeningId,
@@ -89,15 +89,8 @@ impl Claims {
     }
 
     /// Returns the subject hash of `person` in `opening`, if the opening's key is cached.
-    pub fn cached_subject(&self, opening: &OpeningId, person: &Person) -> Option<Hash> {
+    pub(crate) fn cached_subject(&self, opening: &OpeningId, person: &Person) -> Option<Hash> {
         self.cached_subject_key(opening)?.subject_hash(person)
-    }
-
-    /// Returns the subject hash of `person` in `opening`. Call this only for openings that require claims,
-    /// because it creates the opening's key.
-    pub async fn subject(&self, opening: &OpeningId, person: &Person) -> Result<Hash, SubjectKeyError> {
-        let key = self.subject_key(opening, async { Ok(true) }).await?;
-        key.subject_hash(person).ok_or_else(|| KeyStoreError("invalid key length".to_owned()).into())
     }
 
     /// Returns the opening's subject key, if it is cached.

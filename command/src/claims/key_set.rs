@@ -6,6 +6,7 @@ use std::sync::{Arc, Weak};
 use std::time::{Duration, Instant};
 
 use axum::http::Uri;
+use jsonwebtoken::jwk::{AlgorithmParameters, EllipticCurve, Jwk, PublicKeyUse};
 use jsonwebtoken::{Algorithm, DecodingKey};
 use parking_lot::Mutex;
 use serde::Deserialize;
@@ -72,38 +73,35 @@ pub(super) struct IssuerKey {
     pub(super) key: DecodingKey,
 }
 
-/// A JSON Web Key as issuers publish it (RFC 7517, 7518, 8037). Unknown fields are ignored, as are keys for
-/// other algorithms or uses.
+/// A JSON Web Key as issuers publish it.
 #[derive(Deserialize)]
 struct PublishedJwk {
-    kty: String,
-    kid: Option<String>,
-    #[serde(rename = "use")]
-    usage: Option<String>,
+    /// Read here, because `Jwk` cannot tell the name `Ed25519` from an unknown one.
     alg: Option<String>,
-    crv: Option<String>,
-    x: Option<String>,
-    y: Option<String>,
-    n: Option<String>,
-    e: Option<String>,
+    #[serde(flatten)]
+    jwk: Jwk,
 }
 
 impl PublishedJwk {
+    /// Returns `None` for a key with another algorithm or use.
     fn into_issuer_key(self) -> Option<IssuerKey> {
-        let (algorithm, key) = match (self.kty.as_str(), self.crv.as_deref()) {
-            ("OKP", Some("Ed25519")) => (Algorithm::EdDSA, DecodingKey::from_ed_components(&self.x?)),
-            ("EC", Some("P-256")) => (Algorithm::ES256, DecodingKey::from_ec_components(&self.x?, &self.y?)),
-            ("RSA", _) => (Algorithm::RS256, DecodingKey::from_rsa_components(&self.n?, &self.e?)),
+        let Self { alg, jwk } = self;
+        let algorithm = match &jwk.algorithm {
+            AlgorithmParameters::OctetKeyPair(key) if key.curve == EllipticCurve::Ed25519 => Algorithm::EdDSA,
+            AlgorithmParameters::EllipticCurve(key) if key.curve == EllipticCurve::P256 => Algorithm::ES256,
+            AlgorithmParameters::RSA(_) => Algorithm::RS256,
             _ => return None,
         };
-        let key = key.ok()?;
-        let fits = self.usage.is_none_or(|usage| usage == "sig")
-            && self.alg.is_none_or(|name| verify::parse_algorithm(&name) == Some(algorithm));
-        fits.then_some(IssuerKey { id: self.kid, algorithm, key })
+        let key = DecodingKey::from_jwk(&jwk).ok()?;
+
+        let fits = jwk.common.public_key_use.is_none_or(|usage| usage == PublicKeyUse::Signature)
+            && alg.is_none_or(|name| verify::parse_algorithm(&name) == Some(algorithm));
+        fits.then_some(IssuerKey { id: jwk.common.key_id, algorithm, key })
     }
 }
 
 fn parse_key_set(bytes: &[u8]) -> Result<Vec<Arc<IssuerKey>>, KeySetError> {
+    /// Unlike the library's `JwkSet`, this does not let one malformed key invalidate the others.
     #[derive(Deserialize)]
     struct JwkSet {
         keys: Vec<serde_json::Value>,
@@ -327,6 +325,7 @@ mod tests {
             json!({"kty": "OKP", "crv": "X25519", "kid": "x", "x": PUBLIC_KEY_X}),
             json!({"kty": "RSA", "kid": "e", "n": PUBLIC_KEY_X, "e": "AQAB", "use": "enc"}),
             json!({"kty": "RSA", "kid": "p", "n": PUBLIC_KEY_X, "e": "AQAB", "alg": "PS256"}),
+            json!({"kty": "OKP", "crv": "Ed25519", "kid": "u", "x": PUBLIC_KEY_X, "alg": "Ed448"}),
             json!({"kty": "RSA", "kid": "m"}),
             json!("a key"),
         ];

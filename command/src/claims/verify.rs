@@ -1,4 +1,7 @@
 //! Verifies an entry claim's signature, audience and validity period.
+//!
+//! `jsonwebtoken::decode` refuses a header whose `alg` is `Ed25519`, which issuers may send. The token is therefore
+//! split here, and the library verifies only its signature.
 
 #[cfg(test)]
 mod tests;
