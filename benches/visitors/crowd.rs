@@ -5,7 +5,6 @@ use std::time::{Duration, Instant};
 
 use serde::{Deserialize, Serialize};
 use usher_events::ids::OpeningId;
-use usher_rehearsal::internal::run_whole_visitors;
 use usher_rehearsal::load::{Load, RequestKind};
 use usher_testing::Nginx;
 
@@ -63,7 +62,7 @@ pub(super) fn run_as_child(address: SocketAddr) {
         linger,
     };
     let started_at = Instant::now();
-    let result = block_on(run_whole_visitors(&load)).unwrap();
+    let result = block_on(load.run_whole_visitors()).unwrap();
     let timings = |kind| result.requests.timings.iter().filter(move |timing| timing.kind == kind);
     let joined = timings(RequestKind::Join).filter(|join| matches!(join.status, Some(200 | 201)));
     assert_eq!(joined.count(), visitors as usize, "every visitor must join");

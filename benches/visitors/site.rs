@@ -18,7 +18,7 @@ const SEAT_COUNT: usize = 400;
 /// The hall then sells out within the measured minute.
 const ADMISSIONS_PER_MINUTE: u32 = 300;
 /// The release whose manual has the baseline's server block.
-const BASELINE_COMMIT: &str = "96cd86d9";
+const BASELINE_COMMIT: &str = "f6213c77";
 const MANUAL_PAGE: &str = "docs/operate/install.md";
 /// The visitors who come before the measurement, so that each file is compressed already.
 pub(super) const WARM_UP_VISITORS: u32 = 2;

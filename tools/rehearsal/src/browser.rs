@@ -94,9 +94,8 @@ impl Browsers {
             PageRequest::TicketFiles => Fetch::Paths(urls.ticket_files.clone()),
             PageRequest::Stream(showing) => Fetch::Stream(urls.updates(showing)),
             PageRequest::Plan(showing) => Fetch::Paths(vec![urls.plan(showing)]),
-            PageRequest::Seats { showing, since: None } => Fetch::Seats(urls.seats(showing)),
-            PageRequest::Seats { showing, since: Some(version) } => {
-                Fetch::Seats(format!("{}?since={version}", urls.seats(showing)))
+            PageRequest::Seats { showing, since } => {
+                Fetch::Seats(format!("{}?since={since}", urls.seats(showing)))
             }
             PageRequest::SeatsLeft(at_venue_of) => Fetch::Paths(vec![urls.seats_left(at_venue_of)]),
             PageRequest::Venues => Fetch::Paths(vec![urls.venues()]),

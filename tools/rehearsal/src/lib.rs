@@ -15,8 +15,6 @@ mod dial;
 pub mod draft;
 mod error;
 mod identity;
-#[doc(hidden)]
-pub mod internal;
 mod ledger;
 mod listen;
 pub mod load;

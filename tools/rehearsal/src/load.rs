@@ -60,9 +60,18 @@ pub struct LoadResult {
     ledger: ResponseLedger,
 }
 
+/// What a load of whole visitors observed.
+pub struct WholeVisitorResult {
+    pub requests: LoadResult,
+    pub mean_page_bytes: u64,
+    /// The requests that got 429, 5xx or no response, not counting event streams.
+    pub failed_requests: u64,
+    pub peak_streams: usize,
+}
+
 /// How a load's visitors reach usher.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Transport {
+enum Transport {
     SharedConnections,
     Browsers,
 }
@@ -74,10 +83,20 @@ impl Load {
         sent.map(|(result, _)| result).map_err(|error| error.to_string())
     }
 
-    pub(crate) async fn send_load(
-        &self,
-        transport: Transport,
-    ) -> Result<(LoadResult, RunStats), RehearsalError> {
+    /// Sends the load as `rehearse --whole-visitors` does, to the `query` URL. At most `connections` pages load at once.
+    pub async fn run_whole_visitors(&self) -> Result<WholeVisitorResult, String> {
+        let (requests, stats) =
+            self.send_load(Transport::Browsers).await.map_err(|error| error.to_string())?;
+
+        Ok(WholeVisitorResult {
+            requests,
+            mean_page_bytes: stats.mean_page_bytes(),
+            failed_requests: stats.failure_count,
+            peak_streams: stats.peak_listeners,
+        })
+    }
+
+    async fn send_load(&self, transport: Transport) -> Result<(LoadResult, RunStats), RehearsalError> {
         let query = Address::parse(&self.query)?;
         let page_urls = match transport {
             Transport::SharedConnections => None,

@@ -8,10 +8,10 @@ pub(super) enum PageRequest {
     /// Replaces the event stream with one that has this showing's seats, or only the status.
     Stream(Option<u32>),
     Plan(u32),
-    /// A whole seat map, or its changes since a version.
+    /// A seat map's changes since a version.
     Seats {
         showing: u32,
-        since: Option<u64>,
+        since: u64,
     },
     /// The programme's counts, at the venue of this showing or at all venues.
     SeatsLeft(Option<u32>),
@@ -23,7 +23,6 @@ pub(super) enum PageRequest {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum OwnRead {
     TicketDetails,
-    History,
     Hold,
     Booking,
     DoorCode,

@@ -199,7 +199,6 @@ impl RequestFactory {
         let after = after_query(visitor);
         let (method, path) = match read {
             OwnRead::TicketDetails => (Method::POST, format!("tickets/{}/details", self.ticket(index))),
-            OwnRead::History => (Method::GET, format!("tickets/{}/history{after}", self.ticket(index))),
             OwnRead::Hold => (Method::GET, format!("holds/{}{after}", self.hold_id(index))),
             OwnRead::Booking => (Method::GET, format!("bookings/{}{after}", self.booking_id(index))),
             OwnRead::DoorCode => (Method::POST, format!("bookings/{}/code", self.booking_id(index))),

@@ -57,7 +57,7 @@ pub(super) fn policy(options: &Options, merchant: bool) -> Value {
         "max_seats": options.max_seats(),
         "payment": payment,
     });
-    // Omit these policy fields unless they are set, because earlier usher releases reject them.
+    // Omit these policy fields unless they are set, so that a draft keeps its own values.
     for (rule, value) in
         [("max_per_source", options.max_per_source()), ("return_within_s", options.return_within_s())]
     {

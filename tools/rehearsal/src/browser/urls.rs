@@ -17,9 +17,6 @@ pub(super) const RECEIPT_KEYS: &str = "/.well-known/usher-receipts.json";
 const PAGE_SCRIPT: &str = "waiting-room/waiting-room.js";
 const VENUE_STYLES: &str = "venues/venues.css";
 const SERVICE_WORKER: &str = "/web/seats/ticket-worker.js";
-/// What the page of 0.8.0 and older imports for a ticket, and what its service worker then stores.
-const OLD_TICKET_SCRIPTS: [&str; 6] =
-    ["seats/saved-tickets", "languages/de", "languages/es", "languages/ja", "languages/ko", "languages/zh"];
 /// With more showings than this, or several films, a waiting page shows the programme.
 const FEW_SHOWINGS: usize = 8;
 /// A programme that has not been scrolled asks for the seats left of this many showings.
@@ -29,8 +26,6 @@ const SHOWINGS_IN_VIEW: usize = 20;
 #[derive(Debug)]
 pub(crate) struct PageUrls {
     pub(super) address: Address,
-    /// Whether this is the page of 0.8.0 or older, which has no parts and repeats many reads.
-    pub(crate) is_old: bool,
     /// Whether the page shows the programme until the visitor has chosen a showing.
     pub(crate) has_programme: bool,
     /// Whether the page follows the seats left at several venues.
@@ -69,17 +64,6 @@ struct LazyScripts {
 }
 
 impl LazyScripts {
-    fn of_old_page(folder: &str) -> Self {
-        let script = |name: &str| format!("{folder}{name}.js");
-        Self {
-            language: vec![script("languages/en")],
-            programme: Vec::new(),
-            venues: vec![script("venues/venue-room")],
-            seat_window: Vec::new(),
-            ticket: OLD_TICKET_SCRIPTS.map(script).into(),
-        }
-    }
-
     fn from_parts(mut parts: Vec<String>, has_choice: bool, has_venues: bool) -> Self {
         let mut take = |is_needed: bool, names: &[&str]| {
             if is_needed { take_files_of(names, &mut parts) } else { Vec::new() }
@@ -113,15 +97,9 @@ impl PageUrls {
         let first = showings.first().ok_or_else(|| unavailable(&programme, "it lists no showing"))?;
         let has_programme =
             showings.len() > FEW_SHOWINGS || showings.iter().any(|other| other.title != first.title);
-        // Releases before 0.8.0 lack the route.
-        let has_venues = showings.iter().any(|other| other.venue != first.venue)
-            && get(address, &format!("{api}/venues")).await.is_ok();
+        let has_venues = showings.iter().any(|other| other.venue != first.venue);
 
-        let is_old = parts.is_empty();
-        let scripts = match is_old {
-            true => LazyScripts::of_old_page(&folder),
-            false => LazyScripts::from_parts(parts, showings.len() > 1, has_venues),
-        };
+        let scripts = LazyScripts::from_parts(parts, showings.len() > 1, has_venues);
         let ticket_files = [scripts.ticket, vec![SERVICE_WORKER.to_owned(), page.clone()]].concat();
         let status = format!("{api}?compact=true");
         let mut load_steps =
@@ -132,7 +110,6 @@ impl PageUrls {
 
         Ok(Self {
             address: address.clone(),
-            is_old,
             has_programme,
             has_venues,
             load_steps,
@@ -154,7 +131,7 @@ impl PageUrls {
 
     /// The showing whose hall a first visit loads.
     pub(crate) fn default_showing(&self) -> Option<u32> {
-        (self.is_old || !self.asks_for_venue()).then_some(0)
+        (!self.asks_for_venue()).then_some(0)
     }
 
     pub(crate) fn first_at_venue_of(&self, showing: u32) -> u32 {

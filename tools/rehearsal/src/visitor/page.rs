@@ -60,8 +60,6 @@ impl Default for PageState {
             opening_state: None,
             serving_number: 0,
             poll_after_ms: 5_000,
-            // The waiting room page uses this default with releases before 0.4.0, whose status has no
-            // `poll_within_ms`.
             poll_within_ms: 50_000,
         }
     }

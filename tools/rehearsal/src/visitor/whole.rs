@@ -1,5 +1,5 @@
 //! What a whole visitor's page sends besides the requests of `waiting.rs`, from the choice of a cinema to the ticket.
-//! It follows `web/seats/` and `web/venues/`. Each `is_old` is a request that only the page of 0.8.0 sends.
+//! It follows `web/seats/` and `web/venues/`.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -23,8 +23,6 @@ const PAYING_TICKET_POLL_MS: u64 = 1_800;
 const EVENT_DELAY_MS: u64 = 200;
 /// A page does not ask for missed turns this soon after its join.
 const MIN_TURN_MS: u64 = 5_000;
-/// How often the order of its responses makes the old page repeat further reads after a booking, as recorded in Chromium.
-const OLD_PAGE_RACE_PERCENT: f64 = 33.0;
 
 #[derive(Debug, Clone, Copy)]
 enum Poll {
@@ -98,14 +96,7 @@ impl OpenPage {
     }
 
     fn choose_venue_of(&mut self, showing: u32) {
-        let first = self.urls.first_at_venue_of(showing);
-        if self.urls.is_old && self.selected != Some(first) {
-            self.seats_version = 0;
-            self.push(PageRequest::Seats { showing: first, since: None });
-            self.select(first);
-        }
-
-        self.load_plan(first);
+        self.load_plan(self.urls.first_at_venue_of(showing));
         self.push(PageRequest::SeatsLeft(Some(showing)));
     }
 
@@ -117,9 +108,7 @@ impl OpenPage {
 
     fn request_of(&self, poll: Poll, own_showing: u32) -> Option<PageRequest> {
         match poll {
-            Poll::Seats => {
-                Some(PageRequest::Seats { showing: self.selected?, since: Some(self.seats_version) })
-            }
+            Poll::Seats => Some(PageRequest::Seats { showing: self.selected?, since: self.seats_version }),
             Poll::SeatsLeft => self
                 .is_programme_open
                 .then(|| PageRequest::SeatsLeft(self.urls.has_venues.then_some(own_showing))),
@@ -240,23 +229,19 @@ impl Visitor {
     }
 
     fn polls_ticket_for_payment(&self) -> bool {
-        let can_poll = self.open_page.as_ref().is_some_and(|page| page.has_shop && !page.urls.is_old);
+        let can_poll = self.open_page.as_ref().is_some_and(|page| page.has_shop);
         can_poll && self.is_paying() && !self.receives_events
     }
 
     fn poll_due_at(&self, poll: Poll) -> Option<u64> {
         let page = self.open_page.as_ref()?;
         page.request_of(poll, 0)?;
-        let is_old = page.urls.is_old;
         let status_ms = self.page.poll_after_ms;
         let is_inside = self.page.ticket_state == Some(TicketState::Inside);
-        let needs_seats =
-            is_inside && (is_old || !(page.is_programme_open || self.polls_ticket_for_payment()));
+        let needs_seats = is_inside && !(page.is_programme_open || self.polls_ticket_for_payment());
 
         let interval_ms = match poll {
-            Poll::Seats if self.receives_events && !is_old => return None,
-            Poll::Seats if self.receives_events && is_inside => SAFETY_POLL_MS,
-            Poll::Seats if self.receives_events => SAFETY_POLL_MS.max(4 * status_ms),
+            Poll::Seats if self.receives_events => return None,
             Poll::Seats if needs_seats => SEAT_POLL_MS,
             Poll::Seats => SEAT_POLL_MS.max(4 * status_ms),
             Poll::SeatsLeft if is_inside => COUNT_POLL_MS.max(status_ms),
@@ -264,7 +249,6 @@ impl Visitor {
             Poll::Venues if self.has_turn() => COUNT_POLL_MS,
             Poll::Venues => COUNT_POLL_MS.max(2 * status_ms),
             Poll::Hold if !self.is_paying() || !is_inside => return None,
-            Poll::Hold if is_old && page.has_shop => PAYMENT_POLL_MS,
             Poll::Hold => SAFETY_POLL_MS,
         };
         let PollTimer { started_at, percent } = page.timers[poll as usize];
@@ -347,21 +331,18 @@ impl Visitor {
 
     fn show_turn(&mut self, now: u64) {
         let Some(page) = &mut self.open_page else { return };
-        let PageUrls { is_old, has_venues, .. } = *page.urls;
+        let has_venues = page.urls.has_venues;
 
         page.load_seat_window();
-        if is_old || now - self.joined_at_ms >= MIN_TURN_MS {
+        if now - self.joined_at_ms >= MIN_TURN_MS {
             page.read(&[OwnRead::TicketDetails]);
-        }
-        if is_old && !self.page.number_was_reached {
-            page.steps.push_back(NextAction::Send(RequestKind::Place));
         }
 
         if has_venues {
             self.send_poll(now, Poll::Venues);
             self.send_poll(now, Poll::SeatsLeft);
         }
-        if has_venues && (is_old || !self.receives_events) {
+        if has_venues && !self.receives_events {
             self.send_poll(now, Poll::Seats);
         }
     }
@@ -369,7 +350,6 @@ impl Visitor {
     fn show_seat_window(&mut self, now: u64) {
         let own_showing = self.own_showing();
         let Some(page) = &mut self.open_page else { return };
-        let is_old = page.urls.is_old;
         self.page.ticket_state = Some(TicketState::Inside);
 
         // A visitor who picks a showing loads its seat map then. The others choose from a map that is read at the end.
@@ -379,13 +359,9 @@ impl Visitor {
             self.phase = VisitorPhase::Choosing { until: now + programme_ms };
         }
 
-        if is_old {
-            page.read(&[OwnRead::TicketDetails]);
-        } else {
-            self.schedule_ticket_poll(now, INSIDE_TICKET_POLL_MS);
-        }
+        self.schedule_ticket_poll(now, INSIDE_TICKET_POLL_MS);
         self.send_poll(now, Poll::SeatsLeft);
-        if is_old || !self.receives_events {
+        if !self.receives_events {
             self.send_poll(now, Poll::Seats);
         }
     }
@@ -402,19 +378,11 @@ impl Visitor {
         if let Some(seat_map_ms) = page.seat_map_ms.take() {
             self.phase = VisitorPhase::Deciding { until: now + seat_map_ms };
         }
-
-        // The old page polls once more before it relies on the new stream.
-        if page.urls.is_old && matches!(self.phase, VisitorPhase::Deciding { .. }) {
-            self.send_poll(now, Poll::Seats);
-        }
         self.restart_poll(now, Poll::Seats);
     }
 
     fn show_hold(&mut self, now: u64) {
-        let polls_at_once = self.open_page.as_ref().is_some_and(|page| page.urls.is_old && page.has_shop);
-        let head_start_ms = if polls_at_once { PAYMENT_POLL_MS - EVENT_DELAY_MS } else { 0 };
-
-        self.restart_poll(now.saturating_sub(head_start_ms), Poll::Hold);
+        self.restart_poll(now, Poll::Hold);
         if self.polls_ticket_for_payment() {
             self.schedule_ticket_poll(now, INSIDE_TICKET_POLL_MS);
         }
@@ -436,9 +404,6 @@ impl Visitor {
     pub(super) fn show_ticket(&mut self, now: u64) {
         self.phase = VisitorPhase::ViewingTicket { until: now + self.plan.seat_choice_ms / 6 };
         self.page.cancel(RequestKind::Place);
-        if !self.receives_events && self.open_page.as_ref().is_some_and(|page| page.urls.is_old) {
-            self.send_poll(now, Poll::Seats);
-        }
 
         let Some(page) = &mut self.open_page else { return };
         if page.has_shop {
@@ -446,12 +411,6 @@ impl Visitor {
         }
         page.read(&[OwnRead::DoorCode]);
         page.steps.push_back(NextAction::Send(RequestKind::Place));
-        if page.urls.is_old {
-            page.read(&[OwnRead::History, OwnRead::Booking]);
-            if self.rng.chance(OLD_PAGE_RACE_PERCENT) {
-                page.read(&[OwnRead::DoorCode, OwnRead::TicketDetails]);
-            }
-        }
 
         page.selected = None;
         page.push(PageRequest::Stream(None));
