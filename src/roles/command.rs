@@ -71,7 +71,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let database = has_database.then(|| connect::postgres(&config)).transpose()?;
     let state =
         CommandState { writers: writers.writers(), keys, draw_keys, passes, receipts, claims, join_rates };
-    let staff = staff_dependencies(&config, &state, database.clone(), &log, &format)?;
+    let staff = staff_dependencies(&config, &state, database.clone(), &log)?;
 
     shared::spawn_beacon_fetcher(&config, state.clone(), stop.clone())?;
     if sample {
@@ -128,12 +128,10 @@ fn staff_dependencies(
     state: &CommandState,
     database: Option<Database>,
     log: &Arc<KafkaLog>,
-    format: &Arc<AtomicU32>,
 ) -> Result<StaffRoutes, RoleError> {
     let staff = StaffRoutes::with_database(database.clone(), "command", state.keys.clone(), config)?;
 
-    let writing =
-        LogWriterContext { state: state.clone(), format: Arc::clone(format), generated_pass_key: None };
+    let writing = LogWriterContext { state: state.clone(), generated_pass_key: None };
     let registrar = Registrar::new(state.keys.clone(), database.into(), Some(writing));
     let extract_log = ExtractLog { log: Arc::clone(log) as Arc<dyn Log>, receipts: state.receipts.clone() };
     Ok(StaffRoutes {

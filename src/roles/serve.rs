@@ -6,7 +6,6 @@ use std::convert::Infallible;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::sync::atomic::AtomicU32;
 use std::time::Duration;
 
 use futures::future::OptionFuture;
@@ -108,7 +107,7 @@ pub(crate) async fn run(
     let webhooks = Webhooks::in_directory(&config, &dir)?;
 
     let listening = listener.local_addr()?;
-    let (writers, format) = start_writers(&config, listening, &keys.draw, &log)?;
+    let writers = start_writers(&config, listening, &keys.draw, &log)?;
     let views = Views::start(&config, &log, webhooks.as_ref(), &stop).await;
 
     let state = CommandState {
@@ -128,8 +127,7 @@ pub(crate) async fn run(
         .map(|webhooks| webhooks.start_delivery(&names, (&log, partitions), &stop))
         .transpose()?;
 
-    let writing =
-        LogWriterContext { state: state.clone(), format, generated_pass_key: keys.generated_pass_key };
+    let writing = LogWriterContext { state: state.clone(), generated_pass_key: keys.generated_pass_key };
     let registrar = Registrar::new(keys.api.clone(), KeyStore::in_directory(&dir), Some(writing));
     let (commands, mut openapi) = usher_command::http::router(state.clone(), None);
     let (commands, site_gate) = shared::with_gate(&config, &state, commands, None, stop.clone());
@@ -180,20 +178,19 @@ pub(crate) async fn run(
     Ok(())
 }
 
-/// Starts the writers of all partitions. Also returns the event format that they may write.
+/// Starts the writers of all partitions.
 fn start_writers(
     config: &Config,
     listening: SocketAddr,
     draw_keys: &Arc<DrawKeys>,
     log: &Arc<dyn Log>,
-) -> Result<(WriterThreads, Arc<AtomicU32>), RoleError> {
+) -> Result<WriterThreads, RoleError> {
     let address = shared::advertised_url(config, listening);
     let writer_config = shared::writer_config(config, address, Arc::clone(draw_keys));
-    let format = Arc::clone(&writer_config.format);
 
     let writers = WriterThreads::start(writer_config, Arc::clone(log))?;
     writers.set_wanted_partitions(&(0..config.log.partitions).collect::<Vec<_>>());
-    Ok((writers, format))
+    Ok(writers)
 }
 
 /// The in-memory views and the projections that update them.

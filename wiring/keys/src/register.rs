@@ -107,8 +107,7 @@ impl FromIterator<KeyChange> for KeyRegister {
     }
 }
 
-/// The serialised form of the key register. Earlier releases read its `made` and `withdrawn` fields during a
-/// rolling upgrade.
+/// The serialised form of the key register. `keys.json`, Postgres and backups hold it under these field names.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
 struct StoredRegister {

@@ -3,7 +3,6 @@
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
 use parking_lot::Mutex;
@@ -26,14 +25,10 @@ const STORE_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long to wait for a change to reach the log: enough for another instance to poll the store and append
 /// it.
 const LOG_FLUSH_TIMEOUT: Duration = Duration::from_secs(6);
-/// The first event format that has events for changes to API keys and signing keys.
-const KEY_EVENT_FORMAT: u32 = 3;
 
 /// What a process needs in order to write changes to the key register to the log.
 pub struct LogWriterContext {
     pub state: CommandState,
-    /// The newest event format that all instances can read.
-    pub format: Arc<AtomicU32>,
     /// The public half of the pass key that `serve` generated, if that key signs passes. Configured pass keys
     /// are not recorded, because removing one from the settings is how it is rotated.
     pub generated_pass_key: Option<PublicKey>,
@@ -59,8 +54,8 @@ impl LogWriterContext {
         active
     }
 
-    /// Returns the key changes that must be written to the log. Older releases cannot read key events, so
-    /// there are none while the register holds only the signing keys in use.
+    /// Returns the key changes that must be written to the log. There are none while the register holds only
+    /// the signing keys in use, which are known without it.
     fn changes_to_log(&self, known: KeyRegister) -> KeyRegister {
         if self.active_keys().includes(&known) { KeyRegister::default() } else { known }
     }
@@ -240,11 +235,9 @@ impl Registrar {
     }
 
     /// Waits until the log contains every change in the in-memory register. Returns at once in a role that
-    /// does not write the log, and while an older instance prevents key events from being written.
+    /// does not write the log.
     pub async fn flush(&self) -> Result<(), KeyRegisterError> {
-        let can_log =
-            |log_writer: &&LogWriterContext| log_writer.format.load(Ordering::Relaxed) >= KEY_EVENT_FORMAT;
-        let Some(log_writer) = self.log_writer.as_ref().filter(can_log) else { return Ok(()) };
+        let Some(log_writer) = &self.log_writer else { return Ok(()) };
         let wanted = log_writer.changes_to_log(self.sync().await?);
         let is_logged = |keys: &Option<LoggedKeys>| keys.as_ref().is_some_and(|keys| has_all(keys, &wanted));
         let mut logged = log_writer.state.writers.logged_keys();
