@@ -12,7 +12,6 @@ use serde::{Deserialize, Deserializer, Serialize};
 /// know are ignored. No member is free text, so that personal data cannot enter the log.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct Metadata {
     /// The venue that a visitor came for (`VisitorEntered`) or waits for (`VisitorsRequeued`), as one of the opening's
     /// showings spells it.
@@ -26,7 +25,6 @@ pub struct Metadata {
 /// How money changed hands at the venue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum PaymentMethod {
     /// Notes and coins.
     Cash,

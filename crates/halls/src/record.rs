@@ -1,5 +1,4 @@
-//! Encodes a hall record as a plan that no showing uses, which every release can store. `docs/reference/formats.md`
-//! specifies the encoding.
+//! Encodes a hall record as a plan that no showing uses. `docs/reference/formats.md` specifies the encoding.
 
 use std::collections::BTreeSet;
 

@@ -27,7 +27,7 @@ fn is_valid(id: &[u8]) -> bool {
 }
 
 /// The request ids of the commands in a forwarded batch, in order and each followed by a comma. They travel in a
-/// header, because older releases reject a batch whose body has an unknown field.
+/// header, because release 0.9.0 rejects a batch whose body has an unknown field.
 #[derive(Debug, Default)]
 pub struct BatchRequestIds(String);
 

@@ -44,9 +44,9 @@ impl Packed {
 
     /// Checks received `bytes` against `digest` while writing them to the spill file, which hashes them
     /// anyway.
-    pub fn spill_verified(bytes: &[u8], digest: &[u8], shelf: &SpillFile) -> Result<SpillHandle, SpillError> {
-        let shelved = shelf.put_bytes(bytes)?;
-        if shelved.extent().hash == digest { Ok(shelved) } else { Err(SpillError::Damaged) }
+    pub fn spill_verified(bytes: &[u8], digest: &[u8], spill: &SpillFile) -> Result<SpillHandle, SpillError> {
+        let handle = spill.put_bytes(bytes)?;
+        if handle.extent().hash == digest { Ok(handle) } else { Err(SpillError::Damaged) }
     }
 }
 
@@ -77,16 +77,16 @@ mod tests {
 
     #[test]
     fn a_packed_value_is_smaller_and_reads_back_from_another_spill_file() {
-        let shelf = || SpillFile::temporary(&std::env::temp_dir()).unwrap();
+        let spill = || SpillFile::temporary(&std::env::temp_dir()).unwrap();
         let value = vec!["a booking".to_owned(); 1_000];
-        let sent = shelf().put(&value).unwrap().pack().unwrap();
+        let sent = spill().put(&value).unwrap().pack().unwrap();
         assert!(sent.bytes().len() < 1_000);
-        let truncated = Packed::spill_verified(&sent.bytes()[1..], &sent.digest(), &shelf());
+        let truncated = Packed::spill_verified(&sent.bytes()[1..], &sent.digest(), &spill());
         assert!(matches!(truncated, Err(SpillError::Damaged)));
-        let shelved = Packed::spill_verified(sent.bytes(), &sent.digest(), &shelf()).unwrap();
-        assert_eq!(shelf().copy(&shelved).unwrap().get::<Vec<String>>().unwrap(), value);
+        let handle = Packed::spill_verified(sent.bytes(), &sent.digest(), &spill()).unwrap();
+        assert_eq!(spill().copy(&handle).unwrap().get::<Vec<String>>().unwrap(), value);
         assert_eq!(
-            shelved.pack().unwrap().bytes(),
+            handle.pack().unwrap().bytes(),
             sent.bytes(),
             "a packed value must not be compressed again"
         );

@@ -46,15 +46,15 @@ fn write_to<I: Serialize>(
 
     let version = version_line(version);
     file.write_all_at(version.as_bytes(), 0)?;
-    let shelf = SpillFile::from_file(file, version.len() as u64);
-    let mut index = encode(&fill(&shelf)?)?;
-    let at = shelf.end_position();
+    let spill = SpillFile::from_file(file, version.len() as u64);
+    let mut index = encode(&fill(&spill)?)?;
+    let at = spill.end_position();
     index.extend(at.to_le_bytes());
     index.extend(blake3::hash(&index).as_bytes());
-    shelf.file().write_all_at(&index, at)?;
+    spill.file().write_all_at(&index, at)?;
     // Sync, because values load lazily and a torn one would be discovered only much later.
-    shelf.file().sync_data()?;
-    Ok(shelf)
+    spill.file().sync_data()?;
+    Ok(spill)
 }
 
 /// Deletes the temporary files of processes that were killed while they wrote `snapshot`.
@@ -117,8 +117,8 @@ mod tests {
     use crate::Extent;
 
     fn write_test_snapshot(path: &Path) {
-        write(path, "seats 1", |shelf| {
-            Ok(vec![shelf.put(&"A1")?.extent(), shelf.put(&vec!["B1", "B2"])?.extent()])
+        write(path, "seats 1", |spill| {
+            Ok(vec![spill.put(&"A1")?.extent(), spill.put(&vec!["B1", "B2"])?.extent()])
         })
         .unwrap();
     }
@@ -128,10 +128,10 @@ mod tests {
         let directory = tempfile::tempdir().unwrap();
         let path = directory.path().join("0.snapshot");
         write_test_snapshot(&path);
-        let (places, shelf) = read::<Vec<Extent>>(&path, "seats 1").unwrap();
+        let (places, spill) = read::<Vec<Extent>>(&path, "seats 1").unwrap();
         write_test_snapshot(&path);
-        assert_eq!(shelf.at(places[1]).get::<Vec<String>>().unwrap(), ["B1", "B2"]);
-        assert_eq!(shelf.at(places[0]).get::<String>().unwrap(), "A1");
+        assert_eq!(spill.at(places[1]).get::<Vec<String>>().unwrap(), ["B1", "B2"]);
+        assert_eq!(spill.at(places[0]).get::<String>().unwrap(), "A1");
         assert_eq!(fs::read_dir(directory.path()).unwrap().count(), 1, "no temporary file may remain");
     }
 

@@ -116,8 +116,8 @@ impl SpillFile {
     }
 
     /// Copies a value from another spill file into this one.
-    pub fn copy(&self, shelved: &SpillHandle) -> Result<SpillHandle, SpillError> {
-        self.put_bytes(&shelved.read()?)
+    pub fn copy(&self, handle: &SpillHandle) -> Result<SpillHandle, SpillError> {
+        self.put_bytes(&handle.read()?)
     }
 
     pub(super) fn put_bytes(&self, bytes: &[u8]) -> Result<SpillHandle, SpillError> {
@@ -213,12 +213,12 @@ mod tests {
             asked in prop::collection::vec(any::<prop::sample::Index>(), 1..24),
         ) {
             let directory = tempfile::tempdir().unwrap();
-            let (shelf, other) = (SpillFile::temporary(directory.path()).unwrap(), SpillFile::temporary(directory.path()).unwrap());
-            let shelved: Vec<SpillHandle> = values.iter().map(|value| shelf.put(value).unwrap()).collect();
+            let (spill, other) = (SpillFile::temporary(directory.path()).unwrap(), SpillFile::temporary(directory.path()).unwrap());
+            let handle: Vec<SpillHandle> = values.iter().map(|value| spill.put(value).unwrap()).collect();
             for asked in asked {
                 let asked = asked.index(values.len());
-                prop_assert_eq!(&shelved[asked].get::<Vec<u32>>().unwrap(), &values[asked]);
-                let copy = other.copy(&shelved[asked]).unwrap();
+                prop_assert_eq!(&handle[asked].get::<Vec<u32>>().unwrap(), &values[asked]);
+                let copy = other.copy(&handle[asked]).unwrap();
                 prop_assert_eq!(&copy.get::<Vec<u32>>().unwrap(), &values[asked]);
             }
         }
@@ -227,23 +227,23 @@ mod tests {
     #[test]
     fn dropping_a_spilled_value_frees_its_disk_space() {
         let directory = tempfile::tempdir().unwrap();
-        let shelf = SpillFile::temporary(directory.path()).unwrap();
-        let retained = shelf.put(&"kept").unwrap();
+        let spill = SpillFile::temporary(directory.path()).unwrap();
+        let retained = spill.put(&"kept").unwrap();
         for _ in 0..100 {
-            let large = shelf.put(&vec![7_u32; 50_000]).unwrap();
+            let large = spill.put(&vec![7_u32; 50_000]).unwrap();
             drop(large.clone());
             assert_eq!(large.get::<Vec<u32>>().unwrap().len(), 50_000);
         }
-        let bytes = shelf.file().metadata().unwrap().blocks() * 512;
+        let bytes = spill.file().metadata().unwrap().blocks() * 512;
         assert!(bytes < 100_000, "the file still occupies {bytes} bytes");
         assert_eq!(retained.get::<String>().unwrap(), "kept");
     }
 
     #[test]
     fn spilling_a_value_of_any_size_to_a_full_disk_returns_a_storage_full_error() {
-        let shelf = SpillFile::from_file(File::options().write(true).open("/dev/full").unwrap(), 0);
+        let spill = SpillFile::from_file(File::options().write(true).open("/dev/full").unwrap(), 0);
         for len in [1, 2 * WRITE_BUFFER_BYTES] {
-            let fault = shelf.put(&vec![7_u8; len]).unwrap_err();
+            let fault = spill.put(&vec![7_u8; len]).unwrap_err();
             assert!(
                 matches!(&fault, SpillError::File(error) if error.kind() == io::ErrorKind::StorageFull),
                 "{fault}"
@@ -254,11 +254,11 @@ mod tests {
     #[test]
     fn a_corrupted_value_is_reported_as_damaged() {
         let directory = tempfile::tempdir().unwrap();
-        let shelf = SpillFile::temporary(directory.path()).unwrap();
-        let shelved = shelf.put(&"a booking").unwrap();
-        shelf.file().write_all_at(b"x", shelved.extent().at + 3).unwrap();
-        assert!(matches!(shelved.get::<String>(), Err(SpillError::Damaged)));
-        let beyond = shelf.at(Extent { len: u64::MAX / 2, ..shelved.extent() });
+        let spill = SpillFile::temporary(directory.path()).unwrap();
+        let handle = spill.put(&"a booking").unwrap();
+        spill.file().write_all_at(b"x", handle.extent().at + 3).unwrap();
+        assert!(matches!(handle.get::<String>(), Err(SpillError::Damaged)));
+        let beyond = spill.at(Extent { len: u64::MAX / 2, ..handle.extent() });
         assert!(matches!(beyond.get::<String>(), Err(SpillError::Damaged)));
     }
 }

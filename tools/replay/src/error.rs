@@ -9,7 +9,6 @@ use usher_runtime::RoleError;
 
 /// Why events cannot be replayed. `cqrs-es` carries it boxed, inside its own error types.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum ReplayError {
     #[error("cannot open the log: {0}")]
     Open(#[from] RoleError),

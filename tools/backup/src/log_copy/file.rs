@@ -27,8 +27,8 @@ pub(super) struct Manifest {
     pub(super) partitions: u32,
     /// Where each partition ends in the earlier backup that this one continues. Empty in a full backup.
     pub(super) base: BTreeMap<Partition, PartitionTip>,
-    /// The point from which the next copy can resume without rescanning the file. Releases up to 0.3.0 neither write
-    /// nor read this field.
+    /// The point from which the next copy can resume without rescanning the file. Backups of releases up to 0.3.0
+    /// lack it.
     #[serde(default)]
     pub(super) resume: Option<ResumePoint>,
 }
