@@ -2,8 +2,8 @@
 
 use crate::event::{Event, TicketsRemoved, VisitsEnded};
 use crate::ids::{RefundId, SeatId, ShowingId, Ticket};
+use crate::ledger;
 use crate::states::SeatState;
-use crate::{ledger, sale_events, setup_events, writer_events};
 
 /// A showing, some of its seats, and their new state.
 pub type SeatStateChange<'a> = (&'a ShowingId, &'a [SeatId], SeatState);

@@ -1,14 +1,16 @@
-//! Every event type in the log, with its name and version.
+//! Every event type in the log, with its group, its versions and their [formats](crate::formats).
 //!
 //! Every version ever written stays readable, and is upcast to the newest on read. Any change to an event,
 //! including an added field, needs a new version, so that an older binary stops instead of silently ignoring
-//! the change. `formats.rs` decides which version is written. There are two ways to read an old version:
+//! the change. `fixtures/` permanently stores a JSON sample of every version.
 //!
-//! * Keep the old layout as a struct and convert it with `From`: `SeatsHeld = 2 { 1 => SeatsHeldV1 }`.
-//! * If the new fields have defaults that match the old meaning, let the newest struct read it:
-//!   `SeatsHeld = 2 { 1 => SeatsHeld }`.
-//!
-//! `fixtures/` permanently stores a JSON sample of every version.
+//! * `2 in format 3 if CONDITION` declares a version, the first format that has it, and which events need it. An event
+//!   is written in the newest version that it needs, or else in version 1.
+//! * The event's struct reads all versions, so a new field needs a default that matches the old meaning. If there is
+//!   none, keep the old layout as a struct with a `From` conversion, and name it: `1 in format 1 as SeatsHeldV1`. That
+//!   layout cannot be written, so the next version's condition is `always`.
+//! * Each group becomes a macro, such as `sale_events!()`, whose pattern matches the group's events. A lint forbids
+//!   wildcard arms over `Event`, so code that has no interest in a group names the group instead.
 
 use std::fmt;
 
@@ -21,6 +23,7 @@ pub use crate::opening::*;
 pub use crate::tenure_records::*;
 pub use crate::waiting::*;
 
+use crate::formats::{self, LaterVersion, Version, always};
 use crate::time::Timestamp;
 
 /// Serializes an event with its type and version as the first fields.
@@ -32,8 +35,24 @@ struct TaggedEvent<'a, T> {
     body: &'a T,
 }
 
+const fn last<const N: usize>(versions: [u32; N]) -> u32 {
+    versions[N - 1]
+}
+
 macro_rules! events {
-    ($($name:ident = $version:literal $({ $($older:literal => $shape:ty),+ $(,)? })?),+ $(,)?) => {
+    ($($(#[$doc:meta])+ $group:ident { $($name:ident { $($versions:tt)+ },)+ })+) => {
+        $($(#[$doc])+
+        #[macro_export]
+        macro_rules! $group {
+            () => { $($crate::event::Event::$name(_))|+ };
+        })+
+
+        events! { @ungrouped $($($name { $($versions)+ })+)+ }
+    };
+    (@ungrouped $($name:ident {
+        1 in format $first_format:literal $(as $first_layout:ident)?
+        $(, $version:literal in format $format:literal $(as $layout:ident)? if $is_needed:expr)* $(,)?
+    })+) => {
         /// An event in the log. An accepted command produces exactly one.
         ///
         /// As JSON: `{"type": "SeatsHeld", "v": 1, ...}`, with type and version first. Times are milliseconds
@@ -46,7 +65,7 @@ macro_rules! events {
 
         impl Event {
             /// Every event's type with its newest version.
-            pub const TYPES: &'static [(&'static str, u32)] = &[$((stringify!($name), $version)),+];
+            pub const TYPES: &'static [(&'static str, u32)] = &[$((stringify!($name), last([1 $(, $version)*]))),+];
 
             /// The event's type name, as in the JSON field `type`.
             pub fn kind(&self) -> &'static str {
@@ -55,12 +74,31 @@ macro_rules! events {
 
             /// The newest version of this event's type.
             pub fn newest_version(&self) -> u32 {
-                match self { $(Self::$name(_) => $version),+ }
+                match self { $(Self::$name(_) => last([1 $(, $version)*])),+ }
+            }
+
+            /// The event version to write: the oldest one that can represent this event.
+            pub fn version(&self) -> u32 {
+                self.written_version().number
+            }
+
+            /// The oldest log format that a build must support to read this event.
+            pub fn format(&self) -> u32 {
+                self.written_version().format
+            }
+
+            fn written_version(&self) -> Version {
+                match self {
+                    $(Self::$name(event) => formats::oldest_sufficient(event, $first_format, &[$(LaterVersion::<$name> {
+                        version: Version { number: $version, format: $format },
+                        is_needed: $is_needed,
+                    }),*])),+
+                }
             }
 
             /// Whether this build can read events of this type and version.
             pub fn is_known(kind: &str, version: u32) -> bool {
-                $((kind == stringify!($name) && [$version $($(, $older)+)?].contains(&version)))||+
+                $((kind == stringify!($name) && [1 $(, $version)*].contains(&version)))||+
             }
 
             /// When the writer decided the event.
@@ -110,8 +148,12 @@ macro_rules! events {
         fn decode_body<'de, A: MapAccess<'de>>(kind: &str, v: u32, map: A) -> Result<Event, A::Error> {
             let body = MapAccessDeserializer::new(map);
             match (kind, v) {
-                $((stringify!($name), $version) => Ok(Event::$name(Deserialize::deserialize(body)?)),
-                $($((stringify!($name), $older) => Ok(Event::$name(<$shape>::deserialize(body)?.into())),)+)?)+
+                $((stringify!($name), 1) => {
+                    Deserialize::deserialize(body)$(.map(|old: $first_layout| old.into()))?.map(Event::$name)
+                }
+                $((stringify!($name), $version) => {
+                    Deserialize::deserialize(body)$(.map(|old: $layout| old.into()))?.map(Event::$name)
+                })*)+
                 _ => Err(de::Error::custom(format_args!("unknown event {kind} of version {v}"))),
             }
         }
@@ -125,61 +167,119 @@ macro_rules! events {
 }
 
 events! {
-    OpeningScheduled = 5 {
-        1 => OpeningScheduled, 2 => OpeningScheduled, 3 => OpeningScheduled, 4 => OpeningScheduled,
-    },
-    OpeningRescheduled = 3 { 1 => OpeningRescheduled, 2 => OpeningRescheduled },
-    PlanAdded = 4 { 1 => PlanAdded, 2 => PlanAdded, 3 => PlanAdded },
-    ShowingAdded = 3 { 1 => ShowingAdded, 2 => ShowingAdded },
-    ShowingChanged = 2 { 1 => ShowingChanged },
-    HallChanged = 2 { 1 => HallChanged },
-    HouseSeatsReleased = 2 { 1 => HouseSeatsReleased },
-    SeatsBlocked = 2 { 1 => SeatsBlocked },
-    SeatsUnblocked = 2 { 1 => SeatsUnblocked },
-    PolicyChanged = 5 { 1 => PolicyChanged, 2 => PolicyChanged, 3 => PolicyChanged, 4 => PolicyChanged },
-    MessageChanged = 1,
-    GateChanged = 1,
-    OpeningOpened = 1,
-    OpeningPaused = 1,
-    OpeningResumed = 1,
-    OpeningDrained = 1,
-    OpeningClosed = 1,
-    RefusalsCounted = 1,
-    VisitorJoined = 2 { 1 => VisitorJoined },
-    TicketMoved = 1,
-    VisitorLeft = 1,
-    LobbyClosed = 1,
-    DrawHeld = 1,
-    VisitorsAdmitted = 2 { 1 => VisitorsAdmitted },
-    AdmissionsExpired = 1,
-    VisitorsWentAway = 1,
-    VisitorsReturned = 1,
-    VisitorEntered = 1,
-    VisitsEnded = 1,
-    VisitorWaitlisted = 1,
-    VisitorsRequeued = 1,
-    TicketsAbandoned = 1,
-    TicketsRemoved = 1,
-    SourceRuled = 1,
-    SeatsHeld = 3 { 1 => SeatsHeld, 2 => SeatsHeld },
-    HoldSwapped = 2 { 1 => HoldSwapped },
-    HoldExtended = 1,
-    PaymentStarted = 2 { 1 => PaymentStarted },
-    PaymentEnded = 2 { 1 => PaymentEnded },
-    HoldReleased = 1,
-    HoldsExpired = 1,
-    BookingConfirmed = 3 { 1 => BookingConfirmed, 2 => BookingConfirmed },
-    BookingPaid = 1,
-    BookingCancelled = 3 { 1 => BookingCancelled, 2 => BookingCancelled },
-    BookingMoved = 2 { 1 => BookingMoved },
-    CheckedIn = 2 { 1 => CheckedIn },
-    CheckInUndone = 1,
-    CodeReplaced = 1,
-    RefundDue = 4 { 1 => RefundDue, 2 => RefundDue, 3 => RefundDue },
-    RefundPaid = 1,
-    WriterClaimed = 1,
-    WriterAlive = 1,
-    KeysChanged = 1,
+    /// Matches events that change an opening's schedule, halls, policy or state.
+    setup_events {
+        OpeningScheduled {
+            1 in format 1,
+            2 in format 1 if always,
+            3 in format 2 if formats::schedule_needs_2,
+            4 in format 3 if formats::schedule_needs_3,
+            5 in format 4 if |event| formats::policy_needs(&event.policy).format_4,
+        },
+        OpeningRescheduled {
+            1 in format 1,
+            2 in format 2 if |event| !event.titles.is_empty(),
+            3 in format 3 if |event| event.poster.is_some(),
+        },
+        PlanAdded {
+            1 in format 1,
+            2 in format 1 if always,
+            3 in format 2 if |event| !event.plan.fits_format_1(),
+            4 in format 3 if |event| !event.plan.details.ticket_types.is_empty(),
+        },
+        ShowingAdded {
+            1 in format 1,
+            2 in format 2 if |event| formats::showing_needs_2(&event.showing),
+            3 in format 3 if |event| formats::showing_needs_3(&event.showing),
+        },
+        ShowingChanged { 1 in format 2, 2 in format 3 if |event| formats::showing_needs_3(&event.showing) },
+        HallChanged { 1 in format 2, 2 in format 3 if |event| formats::showing_needs_3(&event.showing) },
+        HouseSeatsReleased { 1 in format 2, 2 in format 3 if |event| formats::showing_needs_3(&event.showing) },
+        PolicyChanged {
+            1 in format 1,
+            2 in format 1 if always,
+            3 in format 2 if formats::policy_change_needs_2,
+            4 in format 3 if |event| formats::policy_needs(&event.policy).format_3,
+            5 in format 4 if |event| formats::policy_needs(&event.policy).format_4,
+        },
+        MessageChanged { 1 in format 1 },
+        GateChanged { 1 in format 4 },
+        OpeningOpened { 1 in format 1 },
+        OpeningPaused { 1 in format 1 },
+        OpeningResumed { 1 in format 1 },
+        OpeningDrained { 1 in format 1 },
+        OpeningClosed { 1 in format 1 },
+    }
+
+    /// Matches events for the queue, the draw and visits.
+    queue_events {
+        VisitorJoined { 1 in format 1, 2 in format 3 if |event| event.source.is_some() },
+        TicketMoved { 1 in format 1 },
+        VisitorLeft { 1 in format 1 },
+        LobbyClosed { 1 in format 1 },
+        DrawHeld { 1 in format 1 },
+        VisitorsAdmitted { 1 in format 1, 2 in format 3 if |event| event.waitlist },
+        AdmissionsExpired { 1 in format 1 },
+        VisitorsWentAway { 1 in format 1 },
+        VisitorsReturned { 1 in format 1 },
+        VisitorEntered { 1 in format 1 },
+        VisitsEnded { 1 in format 1 },
+        VisitorWaitlisted { 1 in format 3 },
+        VisitorsRequeued { 1 in format 4 },
+        TicketsAbandoned { 1 in format 4 },
+        TicketsRemoved { 1 in format 3 },
+        SourceRuled { 1 in format 3 },
+    }
+
+    /// Matches events for seats, holds, bookings and payments. Read these through the [ledger](crate::ledger).
+    sale_events {
+        SeatsBlocked { 1 in format 1, 2 in format 3 if |event| event.until.is_some() || !event.kept.is_empty() },
+        SeatsUnblocked { 1 in format 1, 2 in format 2 if |event| event.by_hand },
+        SeatsHeld {
+            1 in format 1,
+            2 in format 3 if |event| !event.fares.is_empty(),
+            // Older builds would mistake a channel's hold for a visitor's.
+            3 in format 4 if |event| event.ticket.is_channel(),
+        },
+        HoldSwapped { 1 in format 1, 2 in format 3 if |event| !event.fares.is_empty() },
+        HoldExtended { 1 in format 1 },
+        PaymentStarted { 1 in format 2, 2 in format 3 if |event| event.pay_by.is_some() },
+        PaymentEnded { 1 in format 2, 2 in format 3 if |event| event.expires_at.is_some() },
+        HoldReleased { 1 in format 1 },
+        HoldsExpired { 1 in format 1 },
+        BookingConfirmed {
+            1 in format 1,
+            2 in format 2 if |event| !event.payment_reference.fits_format_1(),
+            3 in format 3 if |event| !event.fares.is_empty(),
+        },
+        BookingPaid { 1 in format 4 },
+        BookingCancelled {
+            1 in format 1,
+            2 in format 2 if |event| !event.payment_reference.fits_format_1(),
+            3 in format 3 if |event| !event.fares.is_empty() || event.unpaid || event.blocked.is_some(),
+        },
+        BookingMoved { 1 in format 2, 2 in format 3 if |event| !event.fares.is_empty() },
+        CheckedIn { 1 in format 2, 2 in format 3 if |event| !event.seats.is_empty() },
+        CheckInUndone { 1 in format 3 },
+        CodeReplaced { 1 in format 3 },
+        RefundDue {
+            1 in format 1,
+            2 in format 1 if always,
+            3 in format 2 if |event| {
+                event.reason == RefundReason::TooManySeats || !event.payment_reference.fits_format_1()
+            },
+            4 in format 3 if |event| event.seats.is_some() || !event.fares.is_empty(),
+        },
+        RefundPaid { 1 in format 2 },
+    }
+
+    /// Matches the writer's housekeeping events.
+    writer_events {
+        RefusalsCounted { 1 in format 1 },
+        WriterClaimed { 1 in format 1 },
+        WriterAlive { 1 in format 1 },
+        KeysChanged { 1 in format 3 },
+    }
 }
 
 #[cfg(test)]
@@ -217,14 +317,9 @@ mod tests {
         }
 
         events! {
-            DoorOpened = 2 { 1 => DoorOpenedV1 },
-            DoorClosed = 3 { 1 => DoorClosed, 2 => DoorClosed },
-        }
-
-        impl Event {
-            fn version(&self) -> u32 {
-                self.newest_version()
-            }
+            @ungrouped
+            DoorOpened { 1 in format 1 as DoorOpenedV1, 2 in format 2 if always }
+            DoorClosed { 1 in format 1, 2 in format 1 if always, 3 in format 2 if |event| event.slammed }
         }
     }
 

@@ -13,7 +13,6 @@ use crate::plan::Money;
 use crate::prices::{Fare, Fares};
 use crate::states::SeatState;
 use crate::time::Timestamp;
-use crate::writer_events;
 
 /// A check-in at a door.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

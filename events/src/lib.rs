@@ -7,12 +7,15 @@
 #![warn(missing_docs)]
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
+// First, because this crate cannot import the groups' macros by path: another macro defines them.
+#[macro_use]
+pub mod event;
+
 pub mod about;
 mod booking;
 pub mod calendar;
 pub mod demand;
 pub mod film;
-mod groups;
 mod keys;
 pub mod limits;
 pub mod merkle;
@@ -26,7 +29,6 @@ mod waiting;
 
 mod channel;
 pub mod draw;
-pub mod event;
 pub mod formats;
 pub mod ids;
 pub mod ledger;

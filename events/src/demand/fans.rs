@@ -8,7 +8,6 @@ use crate::ids::{ShowingId, Ticket};
 use crate::ledger::{self, Cause};
 use crate::time::Timestamp;
 use crate::venues::name_key;
-use crate::{sale_events, setup_events, writer_events};
 
 /// What became of a fan. The first variant that fits applies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
