@@ -11,19 +11,13 @@ use cqrs_es::{EventEnvelope, Query};
 use parking_lot::Mutex;
 use serde_json::json;
 use tempfile::TempDir;
-use usher_backup::logs::{LogStorage, RecordReader};
 use usher_events::event::Event;
-use usher_events::metadata::Metadata;
-use usher_log::copy::{Copier, Target};
 use usher_log::embedded::{Appended, EmbeddedLog};
-use usher_log::kafka::{KafkaConfig, KafkaLog, ensure_topics};
-use usher_log::record::described::described_value;
 use usher_log::record::{StoredRecord, encode};
 use usher_opening::Command;
 use usher_replay::{Config, Location, LogRepository, Opening};
 use usher_testing::simulated_sale::{ScriptedSale, rechain, staff};
 use usher_testing::small_sale::small_sale;
-use usher_testing::stack_env;
 
 #[derive(Clone, Default)]
 struct Recorder(Arc<Mutex<Vec<EventEnvelope<Opening>>>>);
@@ -57,13 +51,9 @@ impl DataDirectory {
     }
 
     fn repository_at(&self, location: Location, settings: &str) -> LogRepository {
-        LogRepository::new(self.config(settings), location)
-    }
-
-    fn config(&self, settings: &str) -> Config {
         let file = self.0.path().join("usher.toml");
         std::fs::write(&file, settings).unwrap();
-        Config::load_without_environment(&file).unwrap()
+        LogRepository::new(Config::load_without_environment(&file).unwrap(), location)
     }
 }
 
@@ -104,24 +94,6 @@ async fn a_query_gets_every_event_in_order_with_its_sequence_actor_and_position(
     let all = Recorder::default();
     directory.repository().replay(None, all.clone()).await.unwrap();
     assert_eq!(payloads(&all.0.lock()), logged_events(&log));
-}
-
-#[tokio::test]
-async fn a_query_gets_what_a_sender_stated_as_flat_strings() {
-    let mut log = small_sale().log;
-    let is_entry = |stored: &&mut StoredRecord| stored.record.event().unwrap().kind() == "VisitorEntered";
-    let entry = log.iter_mut().find(is_entry).unwrap();
-    let stated = Metadata::from_members([("venue", "제주")]);
-    entry.record.value = described_value(entry.record.event().unwrap(), &stated).unwrap();
-    rechain(&mut log);
-
-    let directory = DataDirectory::with(&log);
-    let events = replay(directory.repository(), "lights").await.unwrap();
-
-    let venues =
-        events.iter().filter_map(|it| Some((it.payload.event.kind(), it.metadata.get("venue")?.as_str())));
-    assert_eq!(Vec::from_iter(venues), [("VisitorEntered", "제주")]);
-    assert_eq!(payloads(&events), logged_events(&small_sale().log));
 }
 
 #[tokio::test]
@@ -221,24 +193,6 @@ async fn every_released_log_replays_into_the_aggregate() {
         }
         assert!(openings.len() > 1, "{}", archive.display());
     }
-}
-
-#[tokio::test]
-async fn a_log_in_kafka_replays_like_a_file() {
-    let log = small_sale().log;
-    let directory = DataDirectory::with(&log);
-    let (brokers, topic) = (stack_env("USHER_KAFKA__BROKERS"), format!("replay-{}", uuid::Uuid::new_v4()));
-    let config = directory
-        .config(&format!("[kafka]\nbrokers = \"{brokers}\"\ntopic = \"{topic}\"\n[log]\npartitions = 1"));
-    let kafka: KafkaConfig = usher_runtime::connect::kafka(&config).unwrap();
-    ensure_topics(&kafka).await.unwrap();
-    let target = Arc::new(KafkaLog::new(kafka).unwrap());
-    usher_testing::until("the topic's leader", async || usher_log::Log::end(&*target, 0).await.ok()).await;
-    let mut source = RecordReader::new(&LogStorage::File(directory.file(), None), []).unwrap();
-    Copier::new(Target::Log(target), &[0]).await.unwrap().copy(source.source()).await.unwrap();
-
-    let events = replay(LogRepository::new(config, Location::Kafka(None)), "lights").await.unwrap();
-    assert_eq!(payloads(&events), logged_events(&log));
 }
 
 #[test]

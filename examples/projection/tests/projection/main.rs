@@ -2,6 +2,9 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod sale;
+mod supported_items;
+
 use std::process::{Command, Output};
 
 const EXTRACT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/samples/extract.usher");
@@ -16,7 +19,7 @@ fn prints_the_counts_that_the_guide_shows() {
     assert!(output.status.success(), "{output:?}");
     let printed = String::from_utf8(output.stdout).unwrap();
     assert!(
-        include_str!("../../../docs/audit/rust.md").contains(&format!("```json\n{printed}```")),
+        include_str!("../../../../docs/audit/rust.md").contains(&format!("```json\n{printed}```")),
         "{printed}"
     );
 }
