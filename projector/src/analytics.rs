@@ -15,7 +15,6 @@ use sqlx::PgConnection;
 use usher_outbound::database::Database;
 
 use crate::checkpoints::Checkpoints;
-use crate::metadata::BatchMetadata;
 use crate::store::Batch;
 use crate::tables::{BUSY_REPORTING_BATCH_INTERVAL, REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
 
@@ -54,7 +53,6 @@ impl Tables for PostgresAnalytics {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
-        _: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         Ok(rows::write_changes(connection, batch, AnalyticsChanges::from_batch(batch), JoinWriteMode::Upsert)
             .await?)
@@ -64,7 +62,6 @@ impl Tables for PostgresAnalytics {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
-        _: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         Ok(rows::write_changes(connection, batch, AnalyticsChanges::from_batch(batch), JoinWriteMode::Insert)
             .await?)

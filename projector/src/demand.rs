@@ -14,8 +14,7 @@ use usher_log::Partition;
 use usher_outbound::database::Database;
 
 use crate::checkpoints::{Checkpoints, from_bigint};
-use crate::metadata::BatchMetadata;
-use crate::store::{AsOf, Batch, ViewError};
+use crate::store::{AsOf, Batch, PositionedEvent, ViewError};
 use crate::tables::{
     BUSY_REPORTING_BATCH_INTERVAL, REPORTING_BATCH_INTERVAL, TableWriteError, Tables, clear_before_replay,
 };
@@ -60,11 +59,10 @@ impl Tables for PostgresDemand {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
-        metadata: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         clear_before_replay(connection, batch, DEMAND_TABLES).await?;
 
-        let stated = Vec::from_iter(batch.events.iter().map(|located| metadata.of(located)));
+        let stated = Vec::from_iter(batch.events.iter().map(PositionedEvent::metadata));
         let mut by_opening = BTreeMap::<_, Vec<DemandRecord<'_>>>::new();
         for (located, stated) in batch.events.iter().zip(&stated) {
             by_opening.entry(&located.opening).or_default().push(located.demand_record(stated));

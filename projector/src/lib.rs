@@ -28,7 +28,6 @@ pub mod lineage;
 #[cfg(feature = "servers")]
 pub mod lost_records;
 pub mod memory_store;
-pub mod metadata;
 pub mod page;
 #[cfg(feature = "servers")]
 mod pool;

@@ -26,7 +26,6 @@ use self::outage::Outage;
 use self::stored_positions::StoredPositions;
 use crate::dead_letter::{DeadLetter, DeadLetters};
 use crate::lag::{self, LagTracker, LagTrackers};
-use crate::metadata::BatchMetadata;
 use crate::prefetch::{PrefetchedBatch, Prefetcher};
 use crate::store::{Batch, Checkpoint, Halt, Store, StoreError, ViewChange};
 use crate::traced;
@@ -409,15 +408,14 @@ impl Projection {
 
         if batch.to.position > checkpoint.position {
             self.tracker.set_drawing(batch.has_draw_step());
-            let metadata = BatchMetadata::new(&records);
-            match self.store.apply_with_metadata(&batch, metadata).await {
+            match self.store.apply(&batch).await {
                 Ok(()) => {
                     *checkpoint = batch.to;
                     self.announce(&batch);
                     traced::record_view_spans(&records, self.store.projection());
                 }
                 Err(StoreError::Poison { offset, reason }) => {
-                    self.apply_events_before(&batch, metadata, offset).await?;
+                    self.apply_events_before(&batch, offset).await?;
                     poison = Some((offset, reason));
                 }
                 Err(error) => return Err(error.into()),
@@ -439,15 +437,10 @@ impl Projection {
 
     /// Applies the events that precede a poison event in its batch, so that the checkpoint is exactly at that
     /// event.
-    async fn apply_events_before(
-        &self,
-        batch: &Batch,
-        metadata: BatchMetadata<'_>,
-        offset: Offset,
-    ) -> Result<(), Interruption> {
+    async fn apply_events_before(&self, batch: &Batch, offset: Offset) -> Result<(), Interruption> {
         let stored = self.store.checkpoint(self.partition).await?;
         if let Some(part) = batch.between(stored, offset) {
-            self.store.apply_with_metadata(&part, metadata).await?;
+            self.store.apply(&part).await?;
         }
         let mut applied = batch.clone();
         applied.events.retain(|located| located.offset < offset);

@@ -5,15 +5,16 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
+use usher_events::demand::DemandRecord;
 use usher_events::event::{Event, TAKEOVER_GRACE_S};
 use usher_events::ids::{ActorHeader, OpeningId};
 use usher_events::ledger::{self, Entry};
+use usher_events::metadata::Metadata;
 use usher_events::time::Timestamp;
-use usher_log::record::Offset;
+use usher_log::record::{Offset, Value};
 use usher_log::tenure::Cursor;
 use usher_log::{Log, Partition};
 
-use crate::metadata::BatchMetadata;
 use crate::progress::EndOffsets;
 use crate::repair::Repair;
 
@@ -75,6 +76,8 @@ pub struct PositionedEvent {
     pub opening: OpeningId,
     /// The decoded event.
     pub event: Arc<Event>,
+    /// The record's value, from which the event's metadata is decoded.
+    pub value: Value,
     /// If an operator caused the event, the name of their key, optionally followed by a space and their
     /// reason.
     pub operator: Option<Box<str>>,
@@ -98,6 +101,15 @@ impl PositionedEvent {
             reason: Some(reason).filter(|reason| !reason.is_empty()),
         });
         ledger::entries(&self.event, staff)
+    }
+
+    /// Returns what the event's sender stated. It is decoded on each call, so that other views do not pay for it.
+    pub(crate) fn metadata(&self) -> Metadata {
+        self.value.metadata()
+    }
+
+    pub(crate) fn demand_record<'a>(&'a self, metadata: &'a Metadata) -> DemandRecord<'a> {
+        DemandRecord { offset: self.offset, event: &self.event, metadata, by_visitor: self.by_visitor }
     }
 
     /// Returns the checkpoint immediately after the event.
@@ -281,12 +293,6 @@ pub trait Store: Send + Sync + 'static {
     /// Applies a batch and stores its checkpoint atomically. A batch with a poison event is applied up to
     /// that event, or not at all.
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError>;
-
-    /// Like [`Self::apply`], for views that read event metadata. Any release may change this method.
-    #[doc(hidden)]
-    async fn apply_with_metadata(&self, batch: &Batch, _: BatchMetadata<'_>) -> Result<(), StoreError> {
-        self.apply(batch).await
-    }
 
     /// Runs background maintenance alongside a partition's projection. The future is dropped when the
     /// projection stops.

@@ -10,7 +10,6 @@ use usher_outbound::database::pooled_connection::PooledConnection;
 use usher_outbound::database::{timeout_error, with_response_timeout};
 
 use crate::checkpoints::{Checkpoints, store_error};
-use crate::metadata::BatchMetadata;
 use crate::progress::EndOffsets;
 use crate::repair::Repair;
 use crate::store::{
@@ -60,7 +59,6 @@ pub(crate) trait Tables: Send + Sync + 'static {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
-        metadata: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError>;
 
     /// Like [`Self::write_in_transaction`], but may assume that rows which are normally new do not exist, because
@@ -70,9 +68,8 @@ pub(crate) trait Tables: Send + Sync + 'static {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
-        metadata: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
-        self.write_in_transaction(connection, batch, metadata).await
+        self.write_in_transaction(connection, batch).await
     }
 
     /// How the view recovers after the log was restored from a backup; see [`Store::repair`].
@@ -110,15 +107,9 @@ const BATCH_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Applies a batch within `BATCH_TIMEOUT`. After a timeout, the stored checkpoint shows whether the batch was
 /// committed.
-async fn apply_with_timeout(
-    tables: &impl Tables,
-    batch: &Batch,
-    metadata: BatchMetadata<'_>,
-) -> Result<(), StoreError> {
+async fn apply_with_timeout(tables: &impl Tables, batch: &Batch) -> Result<(), StoreError> {
     let mut connection = PooledConnection::acquire(&tables.checkpoints().pool).await.map_err(store_error)?;
-    match tokio::time::timeout(BATCH_TIMEOUT, write_in_transaction(tables, &mut connection, batch, metadata))
-        .await
-    {
+    match tokio::time::timeout(BATCH_TIMEOUT, write_in_transaction(tables, &mut connection, batch)).await {
         Ok(applied) => applied,
         Err(_) => {
             // Close the connection, because it may be stuck in the middle of a message.
@@ -132,14 +123,13 @@ async fn write_in_transaction(
     tables: &impl Tables,
     connection: &mut PgConnection,
     batch: &Batch,
-    metadata: BatchMetadata<'_>,
 ) -> Result<(), StoreError> {
     let mut transaction = tables.checkpoints().begin_batch(connection, batch).await?;
-    let mut written = tables.write_optimistically(&mut transaction, batch, metadata).await;
+    let mut written = tables.write_optimistically(&mut transaction, batch).await;
     if written.as_ref().is_err_and(is_unique_violation) {
         transaction.rollback().await.map_err(store_error)?;
         transaction = tables.checkpoints().begin_batch(connection, batch).await?;
-        written = tables.write_in_transaction(&mut transaction, batch, metadata).await;
+        written = tables.write_in_transaction(&mut transaction, batch).await;
     }
     written.map_err(|write_error| match write_error {
         TableWriteError::Database(error) if is_data_error(&error) => poison_error(batch, error.to_string()),
@@ -207,19 +197,11 @@ impl<T: Tables> Store for T {
     }
 
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {
-        self.apply_with_metadata(batch, BatchMetadata::default()).await
-    }
-
-    async fn apply_with_metadata(
-        &self,
-        batch: &Batch,
-        metadata: BatchMetadata<'_>,
-    ) -> Result<(), StoreError> {
-        match apply_with_timeout(self, batch, metadata).await {
+        match apply_with_timeout(self, batch).await {
             // One of the batch's events cannot be applied, so apply them one at a time up to that event.
             Err(StoreError::Poison { .. }) if batch.events.len() > 1 => {
                 for single in batch.split_per_event() {
-                    apply_with_timeout(self, &single, metadata).await?;
+                    apply_with_timeout(self, &single).await?;
                 }
                 Ok(())
             }

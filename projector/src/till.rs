@@ -26,7 +26,6 @@ use self::facts::{FactStore, FactTable};
 use self::rows::{LineRow, StoredLine, add_to_sums};
 use crate::checkpoints::Checkpoints;
 use crate::json_rows::insert_rows;
-use crate::metadata::BatchMetadata;
 use crate::store::{AsOf, Batch, ViewError};
 use crate::tables::{
     BUSY_REPORTING_BATCH_INTERVAL, FREQUENT_QUEUE_EVENTS, REPORTING_BATCH_INTERVAL, TableWriteError, Tables,
@@ -63,12 +62,11 @@ impl Tables for PostgresTill {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
-        metadata: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         clear_before_replay(connection, batch, TILL_TABLES).await?;
 
         let mut tills = BTreeMap::<_, Till>::new();
-        for (opening, _, line) in movements(connection, batch, metadata, FactTable::Till).await? {
+        for (opening, _, line) in movements(connection, batch, FactTable::Till).await? {
             tills.entry(opening).or_default().extend([line]);
         }
 
@@ -88,10 +86,9 @@ type Movement<'a> = (&'a OpeningId, Entry<'a>, TillLine);
 async fn movements<'a>(
     connection: &mut PgConnection,
     batch: &'a Batch,
-    metadata: BatchMetadata<'_>,
     table: FactTable,
 ) -> Result<Vec<Movement<'a>>, TableWriteError> {
-    let methods = Vec::from_iter(batch.events.iter().map(|located| metadata.of(located).method));
+    let methods = Vec::from_iter(batch.events.iter().map(|located| located.metadata().method));
 
     // One fact leads to the next, as from a showing to its plan's prices. So fold the batch, load all the facts that
     // were missing in one query, and start again. That takes at most three queries.

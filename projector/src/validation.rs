@@ -85,6 +85,7 @@ impl ValidatedBatch {
                     offset,
                     opening,
                     event,
+                    value: stored.record.value.clone(),
                     operator,
                     by_visitor,
                     before,

@@ -60,6 +60,11 @@ impl Value {
         self.json_bytes.clone().into()
     }
 
+    /// Decodes the metadata that follows the event; see [`Record::metadata`].
+    pub fn metadata(&self) -> Metadata {
+        described::metadata_in(self)
+    }
+
     fn event(&self) -> Result<Arc<Event>, DecodeError> {
         if let Some(event) = &self.event {
             return Ok(Arc::clone(event));
@@ -204,7 +209,7 @@ impl Record {
     /// What the command's sender stated about the event. Metadata that cannot be read counts as not stated, because it
     /// must never stop a reader.
     pub fn metadata(&self) -> Metadata {
-        described::metadata_in(&self.value)
+        self.value.metadata()
     }
 }
 

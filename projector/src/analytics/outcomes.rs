@@ -20,7 +20,6 @@ use super::outcome_rows::{
 };
 use crate::checkpoints::{Checkpoints, to_bigint};
 use crate::json_rows::{execute_with_rows, insert_rows};
-use crate::metadata::BatchMetadata;
 use crate::store::{Batch, PositionedEvent};
 use crate::tables::{
     BUSY_REPORTING_BATCH_INTERVAL, REPORTING_BATCH_INTERVAL, TableWriteError, Tables, clear_before_replay,
@@ -278,7 +277,6 @@ impl Tables for PostgresOutcomes {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
-        _: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         let partition = batch.partition.cast_signed();
         clear_before_replay(connection, batch, &OUTCOME_TABLES).await?;

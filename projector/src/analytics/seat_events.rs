@@ -15,7 +15,6 @@ use usher_outbound::database::Database;
 use uuid::Uuid;
 
 use crate::checkpoints::{Checkpoints, store_error, to_bigint};
-use crate::metadata::BatchMetadata;
 use crate::progress::EndOffsets;
 use crate::store::{Batch, PositionedEvent, StoreError};
 use crate::tables::{
@@ -174,7 +173,6 @@ impl Tables for PostgresSeatEvents {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
-        _: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         let partition = batch.partition.cast_signed();
         clear_before_replay(connection, batch, &SEAT_EVENT_TABLES).await?;

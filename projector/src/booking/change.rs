@@ -306,6 +306,7 @@ mod tests {
             offset: 0,
             opening: OpeningId::new("concert").unwrap(),
             event: Event::from(replaced).into(),
+            value: Vec::new().into(),
             operator: None,
             by_visitor: false,
             before: Checkpoint::default(),

@@ -21,7 +21,6 @@ use usher_events::event::Event;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId,
 };
-use usher_events::metadata::Metadata;
 use usher_events::plan::{Plan, Showing};
 use usher_events::reference::BookingReference;
 use usher_events::till::TillLine;
@@ -39,7 +38,6 @@ use super::{
 };
 use crate::directory::DirectoryReader;
 use crate::memory_store::{MemoryStore, PartitionState, impl_memory_view};
-use crate::metadata::BatchMetadata;
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Batch, Checkpoint, PositionedEvent, StoreError, ViewError};
 
@@ -52,14 +50,10 @@ pub struct MemoryBookings {
 impl_memory_view!(MemoryBookings, Bookings);
 
 impl PartitionState<Bookings> {
-    fn apply(
-        &mut self,
-        located: &PositionedEvent,
-        stated: &Metadata,
-        houses: &PlanCache,
-    ) -> Result<(), StoreError> {
+    fn apply(&mut self, located: &PositionedEvent, houses: &PlanCache) -> Result<(), StoreError> {
         let changes = Change::try_from_event(located)
             .map_err(|error| StoreError::Poison { offset: located.offset, reason: error.to_string() })?;
+        let stated = &located.metadata();
         let changes_entry = matches!(
             *located.event,
             Event::OpeningScheduled(_) | Event::OpeningRescheduled(_) | Event::OpeningClosed(_)
@@ -87,12 +81,12 @@ impl PartitionState<Bookings> {
 }
 
 impl MemoryBookings {
-    async fn apply_batch(&self, batch: &Batch, metadata: BatchMetadata<'_>) -> Result<(), StoreError> {
+    async fn apply_batch(&self, batch: &Batch) -> Result<(), StoreError> {
         let mut at = 0;
         loop {
             self.store.prepare_event(batch, at).await?;
             let apply = |state: &mut PartitionState<Bookings>, located: &PositionedEvent| {
-                state.apply(located, &metadata.of(located), &self.store.shared_data)
+                state.apply(located, &self.store.shared_data)
             };
             at = self.store.apply_until_blocked(batch, at, |_| false, apply)?;
             if at >= batch.events.len() {

@@ -19,7 +19,6 @@ use super::rows::BookingRows;
 use crate::checkpoints::Checkpoints;
 use crate::directory::postgres::PostgresDirectory;
 use crate::lost_records::ProtectedTopic;
-use crate::metadata::BatchMetadata;
 use crate::store::Batch;
 use crate::tables::{FREQUENT_QUEUE_EVENTS, TableWriteError, Tables};
 
@@ -61,7 +60,6 @@ impl Tables for PostgresBookings {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
-        _: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         hall_history::write_steps(connection, &batch.events).await?;
         let parts = BookingRows::from_events(&batch.events);

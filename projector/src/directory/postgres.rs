@@ -19,7 +19,6 @@ use usher_outbound::database::Database;
 use super::{DirectoryEntry, showings_in};
 use crate::checkpoints::Checkpoints;
 use crate::json_rows::{TableRow, insert_rows};
-use crate::metadata::BatchMetadata;
 use crate::store::Batch;
 use crate::tables::{
     FREQUENT_QUEUE_EVENTS, REPORTING_BATCH_INTERVAL, TableWriteError, Tables, clear_before_replay,
@@ -126,7 +125,6 @@ impl Tables for PostgresDirectory {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
-        metadata: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         clear_before_replay(connection, batch, DIRECTORY_TABLES).await?;
         if batch.events.is_empty() {
@@ -135,7 +133,7 @@ impl Tables for PostgresDirectory {
 
         write_details(connection, batch).await?;
         write_entries(connection, batch).await?;
-        by_key::write(connection, batch, metadata).await
+        by_key::write(connection, batch).await
     }
 }
 

@@ -16,7 +16,6 @@ use super::{
     for_each_ticket_detail,
 };
 use crate::checkpoints::{Checkpoints, from_bigint, to_bigint, view_error};
-use crate::metadata::BatchMetadata;
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Batch, PositionedEvent, ViewError};
 use crate::tables::{BUSY_REPORTING_BATCH_INTERVAL, REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
@@ -197,7 +196,6 @@ impl Tables for PostgresHistory {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
-        _: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         insert_history(connection, batch, "ON CONFLICT DO NOTHING").await
     }
@@ -206,7 +204,6 @@ impl Tables for PostgresHistory {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
-        _: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         insert_history(connection, batch, "").await
     }

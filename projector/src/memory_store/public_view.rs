@@ -13,7 +13,6 @@ macro_rules! impl_memory_view {
             use usher_log::{Log, Partition};
             use usher_spill::{SpillError, SpillFile};
             use $crate::memory_store::{MemoryStore, OpeningView, SnapshotStore, SnapshotTrigger};
-            use $crate::metadata::BatchMetadata;
             use $crate::store::{Batch, Checkpoint, Halt, OperatorAction, Skip, Store, StoreError};
 
             impl $view {
@@ -65,14 +64,6 @@ macro_rules! impl_memory_view {
                 }
 
                 async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {
-                    self.apply_batch(batch, BatchMetadata::default()).await
-                }
-
-                async fn apply_with_metadata(
-                    &self,
-                    batch: &Batch,
-                    metadata: BatchMetadata<'_>,
-                ) -> Result<(), StoreError> {
                     self.apply_batch(batch, metadata).await
                 }
 

@@ -19,7 +19,6 @@ use super::change::QueueChangeError;
 use super::{HallChanges, OpeningStatus, QueueChange, QueueReader, StatusPatch, TicketView};
 use crate::history::{FunnelStage, MAX_HISTORY_ENTRIES, OpeningFunnel};
 use crate::memory_store::{MemoryStore, PartitionState, impl_memory_view};
-use crate::metadata::BatchMetadata;
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Batch, Checkpoint, PositionedEvent, StoreError, ViewError};
 
@@ -35,7 +34,7 @@ pub struct MemoryQueues {
 impl_memory_view!(MemoryQueues, Queue);
 
 impl MemoryQueues {
-    async fn apply_batch(&self, batch: &Batch, _: BatchMetadata<'_>) -> Result<(), StoreError> {
+    async fn apply_batch(&self, batch: &Batch) -> Result<(), StoreError> {
         let mut at = 0;
         loop {
             self.store.prepare_event(batch, at).await?;

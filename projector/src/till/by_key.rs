@@ -10,7 +10,6 @@ use usher_events::till::{KeyTill, KeyTillLine};
 use super::rows::{LineRow, add_to_sums};
 use super::{FactTable, movements};
 use crate::json_rows::{TableRow, insert_rows};
-use crate::metadata::BatchMetadata;
 use crate::store::Batch;
 use crate::tables::TableWriteError;
 
@@ -25,13 +24,9 @@ impl TableRow for KeyLineRow<'_> {
     const TABLE: &'static str = "analytics.key_till";
 }
 
-pub(crate) async fn write(
-    connection: &mut PgConnection,
-    batch: &Batch,
-    metadata: BatchMetadata<'_>,
-) -> Result<(), TableWriteError> {
+pub(crate) async fn write(connection: &mut PgConnection, batch: &Batch) -> Result<(), TableWriteError> {
     let mut tills = BTreeMap::<_, KeyTill>::new();
-    for (opening, entry, line) in movements(connection, batch, metadata, FactTable::Directory).await? {
+    for (opening, entry, line) in movements(connection, batch, FactTable::Directory).await? {
         tills.entry(opening).or_default().extend(line.by_key(&entry));
     }
 

@@ -25,7 +25,6 @@ use super::message::{Message, MessageOrder, messages_for_receivers};
 use super::outbox::{DeliveryFailure, DeliveryQueue, DeliveryQueueStatus, Outbox, OutboxError};
 use super::receiver::Receiver;
 use crate::checkpoints::{Checkpoints, from_bigint, to_bigint};
-use crate::metadata::BatchMetadata;
 use crate::repair::Repair;
 use crate::store::{Batch, PositionedEvent};
 use crate::tables::{FREQUENT_QUEUE_EVENTS, TableWriteError, Tables};
@@ -207,7 +206,6 @@ impl Tables for PostgresOutbox {
         &self,
         connection: &mut PgConnection,
         batch: &Batch,
-        _: BatchMetadata<'_>,
     ) -> Result<(), TableWriteError> {
         let registered = self.registered_since.read().clone();
         let was_registered = |receiver: &str, located: &PositionedEvent| {

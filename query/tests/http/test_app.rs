@@ -192,6 +192,7 @@ impl TestApp {
                 offset: before.position,
                 opening: opening.clone(),
                 event: event.clone().into(),
+                value: Vec::new().into(),
                 operator: operator.map(Box::from),
                 // When a visitor confirms a booking, the page sends a payment reference that starts with `none-`.
                 by_visitor: matches!(event, Event::BookingConfirmed(it) if it.payment_reference.as_str().starts_with("none-")),

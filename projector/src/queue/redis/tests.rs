@@ -99,6 +99,7 @@ pub(super) async fn apply_events(store: &dyn Store, events: &[(&str, Event)], si
                 offset: to.position,
                 opening: opening_id(name),
                 event,
+                value: Vec::new().into(),
                 operator: None,
                 by_visitor: false,
                 before: to,

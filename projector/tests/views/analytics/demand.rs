@@ -15,7 +15,6 @@ use usher_opening::Command;
 use usher_projector::booking::BookingReader;
 use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::booking::postgres::PostgresBookings;
-use usher_projector::metadata::BatchMetadata;
 use usher_projector::store::{Checkpoint, Store};
 use usher_projector::validation::validate_records;
 use usher_testing::seed_count;
@@ -97,7 +96,7 @@ fn name_venues(stored: &mut StoredRecord) {
 async fn waiting_fans_in_memory(log: &[StoredRecord], opening: &OpeningId) -> Option<WaitingFans> {
     let view = MemoryBookings::new(1);
     let batch = validate_records(0, Checkpoint::default(), log).batch;
-    view.apply_with_metadata(&batch, BatchMetadata::new(log)).await.unwrap();
+    view.apply(&batch).await.unwrap();
 
     view.waiting_fans(opening, 0).await.unwrap().value
 }

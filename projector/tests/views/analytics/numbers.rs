@@ -12,7 +12,6 @@ use usher_log::record::StoredRecord;
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
 use usher_projector::demand::PostgresDemand;
 use usher_projector::directory::postgres::PostgresDirectory;
-use usher_projector::metadata::BatchMetadata;
 use usher_projector::progress::EndOffsets;
 use usher_projector::store::{Checkpoint, Store};
 use usher_projector::till::PostgresTill;
@@ -54,7 +53,7 @@ pub(crate) async fn project_analytics(database: &PostgresDatabase, log: &[Stored
         for records in log.chunks(size) {
             let batch = validate_records(0, checkpoint, records).batch;
             checkpoint = batch.to;
-            store.apply_with_metadata(&batch, BatchMetadata::new(records)).await.unwrap();
+            store.apply(&batch).await.unwrap();
         }
     }
 }

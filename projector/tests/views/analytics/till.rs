@@ -18,7 +18,6 @@ use usher_projector::booking::payments::refund_payment_place;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::booking::{BookingReader, RefundFilter};
 use usher_projector::checkpoints::{MIGRATIONS, migrate};
-use usher_projector::metadata::BatchMetadata;
 use usher_projector::page::Paging;
 use usher_projector::store::Store;
 use usher_projector::till::PostgresTill;
@@ -41,10 +40,7 @@ pub(crate) async fn catch_up(store: &dyn Store, log: &[StoredRecord]) {
     let checkpoint = store.checkpoint(0).await.unwrap();
     let new = &log[usize::try_from(checkpoint.position).unwrap()..];
     if !new.is_empty() {
-        store
-            .apply_with_metadata(&validate_records(0, checkpoint, new).batch, BatchMetadata::new(new))
-            .await
-            .unwrap();
+        store.apply(&validate_records(0, checkpoint, new).batch).await.unwrap();
     }
 }
 

@@ -55,6 +55,7 @@ impl DrawnLobby {
             offset,
             opening: opening("a"),
             event: Arc::new(event),
+            value: Vec::new().into(),
             operator: None,
             by_visitor: false,
             before: checkpoint(offset),
