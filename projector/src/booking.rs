@@ -14,7 +14,6 @@ pub mod postgres;
 mod record;
 mod refund;
 mod rows;
-pub mod scoped_lists;
 mod seat_history;
 mod staff_actions;
 
@@ -39,14 +38,13 @@ use usher_halls::HallHistory;
 use usher_log::Partition;
 use usher_log::record::Offset;
 
-use self::scoped_lists::ScopedListReader;
 use crate::directory::DirectoryReader;
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Checkpoint, Deadline, Takeover, ViewError};
 
 pub use change::{Change, HoldEdit};
 pub use description::SeatDescription;
-pub use filter::{BookingFilter, CheckInFilter, CommonFilter, HoldFilter, RefundFilter};
+pub use filter::{BookingFilter, BookingOrder, CheckInFilter, CommonFilter, HoldFilter, RefundFilter};
 pub use names::{NamedHall, SeatNames};
 pub use record::{BookingEdit, BookingView, CheckIn};
 pub use refund::{Refund, RefundState, RefundView};
@@ -310,7 +308,7 @@ pub trait BookingReader: Send + Sync + 'static {
         &self,
         opening: &OpeningId,
         partition: Partition,
-        asked: &BookingFilter,
+        filter: &BookingFilter,
         paging: Paging<BookingId>,
     ) -> Result<AsOf<Page<BookingView>>, ViewError>;
 
@@ -319,7 +317,7 @@ pub trait BookingReader: Send + Sync + 'static {
         &self,
         opening: &OpeningId,
         partition: Partition,
-        asked: &HoldFilter,
+        filter: &HoldFilter,
         paging: Paging<HoldId>,
     ) -> Result<AsOf<Page<HoldView>>, ViewError>;
 
@@ -328,7 +326,7 @@ pub trait BookingReader: Send + Sync + 'static {
         &self,
         opening: &OpeningId,
         partition: Partition,
-        asked: &RefundFilter,
+        filter: &RefundFilter,
         paging: Paging<RefundId>,
     ) -> Result<AsOf<Page<RefundView>>, ViewError>;
 
@@ -472,12 +470,6 @@ pub trait BookingReader: Send + Sync + 'static {
     /// Returns the view that answers questions across openings. Any release may change this method.
     #[doc(hidden)]
     fn directory(&self) -> Option<&dyn DirectoryReader> {
-        None
-    }
-
-    /// Returns the lists that can be limited to some showings. Any release may change this method.
-    #[doc(hidden)]
-    fn scoped_lists(&self) -> Option<&dyn ScopedListReader> {
         None
     }
 

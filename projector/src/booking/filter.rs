@@ -1,5 +1,7 @@
 //! Filters for listing an opening's bookings, holds and refunds.
 
+use std::collections::BTreeSet;
+
 use serde::Deserialize;
 use usher_events::ids::{PaymentReference, RefundId, SeatId, ShowingId, Ticket};
 use usher_events::reference::BookingReference;
@@ -12,6 +14,8 @@ use super::{BookingView, HoldView, RefundState, RefundView};
 pub struct CommonFilter {
     /// Matches only items of this showing.
     pub showing: Option<ShowingId>,
+    /// Matches only items of one of these showings, such as those that a venue's key may read.
+    pub showings: Option<BTreeSet<ShowingId>>,
     /// Matches only items of this queue ticket, which may be the house's.
     pub ticket: Option<Ticket>,
     /// Matches only items that include this seat.
@@ -30,6 +34,18 @@ pub enum CheckInFilter {
     Twice,
 }
 
+/// The order of a list of bookings. It does not apply to a page with
+/// [`Paging::changed_from`](crate::page::Paging::changed_from).
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum BookingOrder {
+    /// By id.
+    #[default]
+    Id,
+    /// By `booked_at`, latest first, and then by id. That time never changes, so a booking's id still works as a cursor.
+    Newest,
+}
+
 /// Criteria for listing bookings.
 #[derive(Debug, Clone, Default)]
 pub struct BookingFilter {
@@ -45,8 +61,8 @@ pub struct BookingFilter {
     pub checked_in: Option<CheckInFilter>,
     /// Whether to match only bookings that are [`BookingView::unpaid`].
     pub only_unpaid: bool,
-    /// Whether to match only bookings whose ticket starts with [`Ticket::CHANNEL_PREFIX`].
-    pub has_channel_prefix: bool,
+    /// The order of the matching bookings.
+    pub order: BookingOrder,
 }
 
 /// Criteria for listing holds.
@@ -78,6 +94,7 @@ fn matches_if_set<T: PartialEq>(expected: &Option<T>, actual: &T) -> bool {
 impl CommonFilter {
     fn matches(&self, showing: &ShowingId, ticket: &Ticket, seats: &[SeatId]) -> bool {
         matches_if_set(&self.showing, showing)
+            && self.showings.as_ref().is_none_or(|showings| showings.contains(showing))
             && matches_if_set(&self.ticket, ticket)
             && self.seat.as_ref().is_none_or(|seat| seats.contains(seat))
     }
@@ -96,7 +113,6 @@ impl BookingFilter {
 
     pub(super) fn matches(&self, booking: &BookingView) -> bool {
         self.about.matches(&booking.showing, &booking.ticket, &booking.seats)
-            && (!self.has_channel_prefix || booking.ticket.0.starts_with(&Ticket::CHANNEL_PREFIX))
             && (!self.only_unpaid || booking.unpaid)
             && matches_if_set(&self.state, &booking.state)
             && matches_if_set(&self.payment_reference, &booking.payment_reference)

@@ -30,7 +30,6 @@ use usher_log::record::Offset;
 
 use self::bookings::Bookings;
 use self::shared_plans::PlanCache;
-use super::scoped_lists::{BookingOrder, ScopedListReader};
 use super::{
     BookingFilter, BookingReader, BookingSale, BookingView, Change, GuestCounts, HoldFilter, HoldView,
     RefundFilter, RefundView, SeatChanges, SeatCounts, SeatHistoryEntry, SeatMap, SettlementView,
@@ -227,7 +226,7 @@ impl BookingReader for MemoryBookings {
         filter: &BookingFilter,
         paging: Paging<BookingId>,
     ) -> Result<AsOf<Page<BookingView>>, ViewError> {
-        self.booking_page(opening, partition, None, filter, BookingOrder::Id, paging).await
+        self.store.read_opening(opening, partition, |all| pages::bookings(all, filter, paging)).await
     }
 
     async fn holds(
@@ -237,7 +236,7 @@ impl BookingReader for MemoryBookings {
         filter: &HoldFilter,
         paging: Paging<HoldId>,
     ) -> Result<AsOf<Page<HoldView>>, ViewError> {
-        self.hold_page(opening, partition, None, filter, paging).await
+        self.store.read_opening(opening, partition, |all| pages::holds(all, filter, paging)).await
     }
 
     async fn refunds(
@@ -247,7 +246,7 @@ impl BookingReader for MemoryBookings {
         filter: &RefundFilter,
         paging: Paging<RefundId>,
     ) -> Result<AsOf<Page<RefundView>>, ViewError> {
-        self.refund_page(opening, partition, None, filter, paging).await
+        self.store.read_opening(opening, partition, |all| pages::refunds(all, filter, paging)).await
     }
 
     async fn guests(
@@ -375,10 +374,6 @@ impl BookingReader for MemoryBookings {
     }
 
     fn directory(&self) -> Option<&dyn DirectoryReader> {
-        Some(self)
-    }
-
-    fn scoped_lists(&self) -> Option<&dyn ScopedListReader> {
         Some(self)
     }
 

@@ -3,7 +3,6 @@
 mod hall_history;
 mod halls;
 mod lists;
-mod pages;
 mod purchases;
 mod read;
 mod seats;

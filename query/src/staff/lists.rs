@@ -11,6 +11,7 @@ mod visible;
 mod visitors;
 mod workbook;
 
+use std::collections::BTreeSet;
 use std::fmt::Display;
 
 use axum::body::Body;
@@ -28,7 +29,6 @@ use usher_http::auth::venues::VenueAccess;
 use usher_http::body::Query;
 use usher_http::problem::Problem;
 use usher_log::record::Offset;
-use usher_projector::booking::scoped_lists::ListedShowings;
 use usher_projector::page::{Page, Paging};
 use usher_projector::store::{self, ViewError};
 use utoipa::IntoParams;
@@ -45,6 +45,8 @@ const MAX_PAGE_SIZE: usize = 1_000;
 /// Rows read per query during an export. It is large because in-memory views scan all rows for each query.
 const EXPORT_PAGE_SIZE: usize = 5_000;
 
+/// The showings whose rows a list may have. `None` means all.
+pub(crate) type ListedShowings<'a> = Option<&'a BTreeSet<ShowingId>>;
 /// The result of reading one page of a list.
 pub(crate) type PageResult<Row> = Result<store::AsOf<Page<Row>>, ViewError>;
 /// An export column's heading, and the function that formats its cell.

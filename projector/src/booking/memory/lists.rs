@@ -6,8 +6,9 @@ use usher_events::ids::{RefundId, ShowingId, Ticket};
 use usher_events::ledger;
 use usher_log::record::Offset;
 
-use super::super::scoped_lists::ListedShowings;
-use super::super::{BookingSale, BookingView, GuestCounts, HoldView, Refund, RefundView, booked_seats};
+use super::super::{
+    BookingSale, BookingView, CommonFilter, GuestCounts, HoldView, Refund, RefundView, booked_seats,
+};
 use super::bookings::Bookings;
 
 impl Bookings {
@@ -52,15 +53,14 @@ impl Bookings {
         self.by_showing().bookings_if_changed(showing, from).iter().filter_map(|id| self.bookings.get(id))
     }
 
-    /// Returns at least those bookings that are of `showing`, among `listed`, and changed at `from` or later, in arbitrary
+    /// Returns at least those bookings that are of the filter's showings and changed at `from` or later, in arbitrary
     /// order.
     pub(super) fn candidates<'a>(
         &'a self,
-        showing: Option<&ShowingId>,
-        listed: ListedShowings<'a>,
+        filter: &'a CommonFilter,
         from: Offset,
     ) -> Box<dyn Iterator<Item = &'a BookingView> + 'a> {
-        match (showing, listed) {
+        match (&filter.showing, &filter.showings) {
             (Some(showing), _) => Box::new(self.of_showing(showing, from)),
             (None, Some(listed)) => Box::new(listed.iter().flat_map(move |it| self.of_showing(it, from))),
             (None, None) if from == 0 => Box::new(self.bookings.iter().map(|(_, booking)| booking)),

@@ -1,20 +1,46 @@
-//! Reads pages of the lists of bookings, holds and refunds from memory.
+//! Selects pages of the lists of bookings, holds and refunds in memory. `all` is `None` for an unknown opening.
 
 use std::cmp::Reverse;
 
-use async_trait::async_trait;
-use usher_events::ids::{BookingId, HoldId, OpeningId, RefundId, ShowingId};
-use usher_log::Partition;
+use usher_events::ids::{BookingId, HoldId, RefundId};
 
-use super::super::scoped_lists::{BookingOrder, ListedShowings, ScopedListReader};
-use super::super::{BookingFilter, BookingView, HoldFilter, HoldView, RefundFilter, RefundView};
-use super::MemoryBookings;
+use super::super::{
+    BookingFilter, BookingOrder, BookingView, HoldFilter, HoldView, RefundFilter, RefundView,
+};
 use super::bookings::Bookings;
 use crate::page::{Page, Paging};
-use crate::store::{AsOf, ViewError};
 
-fn is_listed(showings: ListedShowings<'_>, showing: &ShowingId) -> bool {
-    showings.is_none_or(|showings| showings.contains(showing))
+pub(super) fn bookings(
+    all: Option<&Bookings>,
+    filter: &BookingFilter,
+    paging: Paging<BookingId>,
+) -> Page<BookingView> {
+    let from = paging.changed_from.unwrap_or(0);
+    let candidates = all.into_iter().flat_map(|all| all.candidates(&filter.about, from));
+    let rows = candidates.filter(|booking| filter.matches(booking));
+
+    match (filter.order, paging.changed_from) {
+        (BookingOrder::Newest, None) => select_newest(all, rows, paging).cloned(),
+        _ => paging.select_changing(rows, |it| (it.changed, it.booking)).cloned(),
+    }
+}
+
+pub(super) fn holds(all: Option<&Bookings>, filter: &HoldFilter, paging: Paging<HoldId>) -> Page<HoldView> {
+    let holds = all.into_iter().flat_map(|all| all.holds.iter()).map(|(_, hold)| hold);
+    let rows = holds.filter(|hold| filter.matches(hold));
+
+    paging.select_changing(rows, |it| (it.changed, it.hold)).cloned()
+}
+
+pub(super) fn refunds(
+    all: Option<&Bookings>,
+    filter: &RefundFilter,
+    paging: Paging<RefundId>,
+) -> Page<RefundView> {
+    let refunds = all.into_iter().flat_map(|all| all.refund_views(filter.refund));
+    let rows = refunds.filter(|refund| filter.matches(refund));
+
+    paging.select_changing(rows, |it| (it.changed, it.refund))
 }
 
 /// Selects a page of `rows`, newest first. It is empty if its cursor is none of the bookings in `all`.
@@ -31,65 +57,4 @@ fn select_newest<'a>(
     }
 
     Paging { behind: behind.as_ref().map(key), ..Paging::first(paging.limit) }.select_page(rows, key)
-}
-
-#[async_trait]
-impl ScopedListReader for MemoryBookings {
-    async fn booking_page(
-        &self,
-        opening: &OpeningId,
-        partition: Partition,
-        showings: ListedShowings<'_>,
-        filter: &BookingFilter,
-        order: BookingOrder,
-        paging: Paging<BookingId>,
-    ) -> Result<AsOf<Page<BookingView>>, ViewError> {
-        let read = |all: Option<&Bookings>| {
-            let from = paging.changed_from.unwrap_or(0);
-            let rows = all
-                .into_iter()
-                .flat_map(|all| all.candidates(filter.about.showing.as_ref(), showings, from))
-                .filter(|booking| is_listed(showings, &booking.showing) && filter.matches(booking));
-
-            match (order, paging.changed_from) {
-                (BookingOrder::Newest, None) => select_newest(all, rows, paging).cloned(),
-                _ => paging.select_changing(rows, |it| (it.changed, it.booking)).cloned(),
-            }
-        };
-        self.store.read_opening(opening, partition, read).await
-    }
-
-    async fn hold_page(
-        &self,
-        opening: &OpeningId,
-        partition: Partition,
-        showings: ListedShowings<'_>,
-        filter: &HoldFilter,
-        paging: Paging<HoldId>,
-    ) -> Result<AsOf<Page<HoldView>>, ViewError> {
-        let read = |all: Option<&Bookings>| {
-            let all = all.into_iter().flat_map(|all| all.holds.iter()).map(|(_, hold)| hold);
-            let rows = all.filter(|hold| is_listed(showings, &hold.showing) && filter.matches(hold));
-
-            paging.select_changing(rows, |it| (it.changed, it.hold)).cloned()
-        };
-        self.store.read_opening(opening, partition, read).await
-    }
-
-    async fn refund_page(
-        &self,
-        opening: &OpeningId,
-        partition: Partition,
-        showings: ListedShowings<'_>,
-        filter: &RefundFilter,
-        paging: Paging<RefundId>,
-    ) -> Result<AsOf<Page<RefundView>>, ViewError> {
-        let read = |all: Option<&Bookings>| {
-            let all = all.into_iter().flat_map(|all| all.refund_views(filter.refund));
-            let rows = all.filter(|refund| is_listed(showings, &refund.showing) && filter.matches(refund));
-
-            paging.select_changing(rows, |it| (it.changed, it.refund))
-        };
-        self.store.read_opening(opening, partition, read).await
-    }
 }

@@ -12,10 +12,9 @@ use usher_log::Partition;
 use usher_log::record::Offset;
 use uuid::Uuid;
 
-use super::super::scoped_lists::{BookingOrder, ListedShowings};
 use super::super::{
-    BookedSeats, BookingFilter, BookingSale, CommonFilter, GuestCounts, HoldFilter, RefundFilter,
-    RefundState, RefundView,
+    BookedSeats, BookingFilter, BookingOrder, BookingSale, CommonFilter, GuestCounts, HoldFilter,
+    RefundFilter, RefundState, RefundView,
 };
 use super::read::{booking_columns, former_plan_from_row, json_or_default};
 use super::write::hold_state_code;
@@ -45,8 +44,8 @@ macro_rules! matching_bookings {
                    AND ($7 IS NULL OR seats ? $7) AND ($8 IS NULL OR cancelled = $8)
                    AND ($9 IS NULL OR payment_reference = $9) AND ($10 IS NULL OR reference = $10)
                    AND ($11 OR COALESCE(scans, jsonb_array_length(check_ins)) BETWEEN $12 AND $13)
-                   AND ($14 IS NULL OR changed >= $14) AND ($15 IS NULL OR substring(ticket FOR 2) = $15)
-                   AND (NOT $16 OR is_unpaid(bookings)) AND ($17 IS NULL OR showing = ANY($17))"
+                   AND ($14 IS NULL OR changed >= $14) AND (NOT $15 OR is_unpaid(bookings))
+                   AND ($16 IS NULL OR showing = ANY($16))"
         )
     };
 }
@@ -70,8 +69,8 @@ fn optional_text(value: &Option<impl ToString>) -> Option<String> {
     value.as_ref().map(ToString::to_string)
 }
 
-fn showing_texts(showings: ListedShowings<'_>) -> Option<Vec<&str>> {
-    showings.map(|showings| showings.iter().map(ShowingId::as_str).collect())
+fn showing_texts(filter: &CommonFilter) -> Option<Vec<&str>> {
+    filter.showings.as_ref().map(|showings| showings.iter().map(ShowingId::as_str).collect())
 }
 
 impl<'a> ListQueries<'a> {
@@ -94,22 +93,16 @@ impl<'a> ListQueries<'a> {
             .bind(optional_text(&common.seat))
     }
 
-    pub(super) fn bookings(
-        self,
-        showings: ListedShowings<'a>,
-        filter: &BookingFilter,
-        order: BookingOrder,
-        paging: Paging<BookingId>,
-    ) -> Query<'a> {
-        let query = match order {
-            BookingOrder::Id => paged_by_id_or_change!(
+    pub(super) fn bookings(self, filter: &BookingFilter, paging: Paging<BookingId>) -> Query<'a> {
+        let query = match (filter.order, paging.changed_from) {
+            (BookingOrder::Id, _) | (BookingOrder::Newest, Some(_)) => paged_by_id_or_change!(
                 paging,
                 "booking" > "$4",
                 "changed, booking" > "$14, $4",
                 matching_bookings!()
             ),
             // The first expression is that of the index `bookings_newest_first`.
-            BookingOrder::Newest => paged!(
+            (BookingOrder::Newest, None) => paged!(
                 "booking",
                 "-coalesce(booked_at, 0), booking"
                     > "SELECT -coalesce(booked_at, 0), booking FROM bookings WHERE opening = $2 AND booking = $4",
@@ -125,17 +118,11 @@ impl<'a> ListQueries<'a> {
             .bind(i64::from(*filter.check_in_range().start()))
             .bind(i64::from(*filter.check_in_range().end()))
             .bind(paging.changed_from.map(to_bigint))
-            .bind(filter.has_channel_prefix.then_some(Ticket::CHANNEL_PREFIX))
             .bind(filter.only_unpaid)
-            .bind(showing_texts(showings))
+            .bind(showing_texts(&filter.about))
     }
 
-    pub(super) fn holds(
-        self,
-        showings: ListedShowings<'a>,
-        filter: &HoldFilter,
-        paging: Paging<HoldId>,
-    ) -> Query<'a> {
+    pub(super) fn holds(self, filter: &HoldFilter, paging: Paging<HoldId>) -> Query<'a> {
         let query = paged_by_id_or_change!(
             paging, "hold" > "$4", "changed, hold" > "$9, $4",
             "SELECT hold, ticket, showing, seats::text AS seats, state, expires_at, given, former_plan,
@@ -150,15 +137,10 @@ impl<'a> ListQueries<'a> {
         self.bind_common_params(query, paging.limit, paging.behind.map(|hold| hold.0), &filter.about)
             .bind(filter.state.map(hold_state_code))
             .bind(paging.changed_from.map(to_bigint))
-            .bind(showing_texts(showings))
+            .bind(showing_texts(&filter.about))
     }
 
-    pub(super) fn refunds(
-        self,
-        showings: ListedShowings<'a>,
-        filter: &RefundFilter,
-        paging: Paging<RefundId>,
-    ) -> Query<'a> {
+    pub(super) fn refunds(self, filter: &RefundFilter, paging: Paging<RefundId>) -> Query<'a> {
         let query = paged_by_id_or_change!(
             paging, "booking, seats_left" > "$4, $10", "changed, booking, seats_left" > "$11, $4, $10",
             "SELECT due.booking, seats_left, due.payment_reference, due_at, paid_at, reference, holds.ticket,
@@ -187,7 +169,7 @@ impl<'a> ListQueries<'a> {
         .bind(paging.changed_from.map(to_bigint))
         .bind(filter.refund.map(|refund| refund.booking.0))
         .bind(filter.refund.map(|refund| i64::from(refund.seats_left)))
-        .bind(showing_texts(showings))
+        .bind(showing_texts(&filter.about))
     }
 
     pub(super) fn booking_sales(self, showings: &'a [ShowingId]) -> Query<'a> {

@@ -1,5 +1,6 @@
 //! Reading booking views from Postgres.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
@@ -23,21 +24,21 @@ use usher_log::record::Offset;
 use uuid::Uuid;
 
 use super::super::counts::SeatStateCounts;
-use super::super::scoped_lists::{BookingOrder, ScopedListReader};
 use super::super::{
-    BookingFilter, BookingReader, BookingSale, BookingView, GuestCounts, HoldFilter, HoldView,
+    BookingFilter, BookingOrder, BookingReader, BookingSale, BookingView, GuestCounts, HoldFilter, HoldView,
     MAX_SEAT_HISTORY_ENTRIES, MAX_STAFF_ACTIONS, RefundFilter, RefundView, SeatChanges, SeatCounts,
     SeatHistoryEntry, SeatMap, SeatView, SettlementView, StaffAction,
 };
 use super::halls::hall_from_row;
-use super::lists::{ListQueries, booking_sale_from_row, guest_counts_from_row};
+use super::lists::{ListQueries, booking_sale_from_row, guest_counts_from_row, refund_from_row};
 use super::{PostgresBookings, purchases};
 use crate::checkpoints::{from_bigint, to_bigint, view_error};
 use crate::directory::DirectoryReader;
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Checkpoint, Deadline, ViewError};
 use crate::view_queries::{
-    Query, decode_id, decode_json, decode_rows, decode_ticket, fetch_rows, sort_by_column, with_checkpoint,
+    Query, decode_id, decode_json, decode_page, decode_rows, decode_ticket, fetch_rows, sort_by_column,
+    with_checkpoint,
 };
 
 impl PostgresBookings {
@@ -342,7 +343,12 @@ impl BookingReader for PostgresBookings {
         filter: &BookingFilter,
         paging: Paging<BookingId>,
     ) -> Result<AsOf<Page<BookingView>>, ViewError> {
-        self.booking_page(opening, partition, None, filter, BookingOrder::Id, paging).await
+        let rows = self.fetch(ListQueries(opening, partition).bookings(filter, paging)).await?;
+        decode_page(rows, paging, booking_from_row, |it| match (paging.changed_from, filter.order) {
+            (Some(_), _) => (it.changed, Reverse(None), it.booking),
+            (None, BookingOrder::Newest) => (0, Reverse(it.booked_at), it.booking),
+            (None, BookingOrder::Id) => (0, Reverse(None), it.booking),
+        })
     }
 
     async fn holds(
@@ -352,7 +358,8 @@ impl BookingReader for PostgresBookings {
         filter: &HoldFilter,
         paging: Paging<HoldId>,
     ) -> Result<AsOf<Page<HoldView>>, ViewError> {
-        self.hold_page(opening, partition, None, filter, paging).await
+        let rows = self.fetch(ListQueries(opening, partition).holds(filter, paging)).await?;
+        decode_page(rows, paging, hold_from_row, |it| (paging.changed_from.map(|_| it.changed), it.hold))
     }
 
     async fn refunds(
@@ -362,7 +369,8 @@ impl BookingReader for PostgresBookings {
         filter: &RefundFilter,
         paging: Paging<RefundId>,
     ) -> Result<AsOf<Page<RefundView>>, ViewError> {
-        self.refund_page(opening, partition, None, filter, paging).await
+        let rows = self.fetch(ListQueries(opening, partition).refunds(filter, paging)).await?;
+        decode_page(rows, paging, refund_from_row, |it| (paging.changed_from.map(|_| it.changed), it.refund))
     }
 
     async fn guests(
@@ -519,10 +527,6 @@ impl BookingReader for PostgresBookings {
 
     fn directory(&self) -> Option<&dyn DirectoryReader> {
         Some(&self.directory)
-    }
-
-    fn scoped_lists(&self) -> Option<&dyn ScopedListReader> {
-        Some(self)
     }
 
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {

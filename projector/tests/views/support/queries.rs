@@ -6,8 +6,9 @@ use usher_events::event::Event;
 use usher_events::ids::{BookingId, HoldId, OpeningId, PaymentReference, PlanName, ShowingId, Ticket};
 use usher_events::plan::Showing;
 use usher_events::states::BookingState;
-use usher_projector::booking::scoped_lists::BookingOrder;
-use usher_projector::booking::{BookingFilter, BookingReader, HoldFilter, RefundFilter, SeatCounts};
+use usher_projector::booking::{
+    BookingFilter, BookingOrder, BookingReader, CommonFilter, HoldFilter, RefundFilter, SeatCounts,
+};
 use usher_projector::history::HistoryReader;
 use usher_projector::page::Paging;
 use usher_projector::queue::{DrawList, QueueReader};
@@ -165,15 +166,14 @@ impl QuerySet {
         showings: &BTreeSet<ShowingId>,
         lines: &mut Vec<String>,
     ) {
-        let lists = view.scoped_lists().unwrap();
-        let showings = BTreeSet::from_iter(showings.iter().step_by(2).cloned());
-        let filter = BookingFilter::default();
-        let bookings =
-            |order, paging| lists.booking_page(opening, PARTITION, Some(&showings), &filter, order, paging);
+        let showings = Some(showings.iter().step_by(2).cloned().collect());
+        let about = CommonFilter { showings, ..CommonFilter::default() };
+        let newest =
+            BookingFilter { about: about.clone(), order: BookingOrder::Newest, ..Default::default() };
 
         let mut paging = Paging::first(2);
         loop {
-            let page = bookings(BookingOrder::Newest, paging).await.unwrap();
+            let page = view.bookings(opening, PARTITION, &newest, paging).await.unwrap();
             lines.push(format!("{opening} newest {page:?}"));
             let Some(last) = page.value.rows.get(1) else { break };
             paging.behind = Some(last.booking);
@@ -182,12 +182,12 @@ impl QuerySet {
         fn by_change<Id>() -> Paging<Id> {
             Paging { changed_from: Some(0), ..Paging::first(1_000) }
         }
-        let holds =
-            lists.hold_page(opening, PARTITION, Some(&showings), &HoldFilter::default(), by_change()).await;
-        let refunds = lists
-            .refund_page(opening, PARTITION, Some(&showings), &RefundFilter::default(), by_change())
-            .await;
-        lines.push(format!("{opening} changed {:?}", bookings(BookingOrder::Id, by_change()).await.unwrap()));
+        let bookings = view.bookings(opening, PARTITION, &newest, by_change()).await;
+        let holds = HoldFilter { about: about.clone(), state: None };
+        let holds = view.holds(opening, PARTITION, &holds, by_change()).await;
+        let refunds = RefundFilter { about, ..Default::default() };
+        let refunds = view.refunds(opening, PARTITION, &refunds, by_change()).await;
+        lines.push(format!("{opening} changed {:?}", bookings.unwrap()));
         lines.push(format!("{opening} changed {:?} {:?}", holds.unwrap(), refunds.unwrap()));
     }
 

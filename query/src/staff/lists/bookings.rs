@@ -8,15 +8,16 @@ use usher_events::states::BookingState;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::auth::Right;
 use usher_log::record::Offset;
-use usher_projector::booking::scoped_lists::{BookingOrder, ListedShowings};
-use usher_projector::booking::{BookingFilter, BookingView, CheckIn, CheckInFilter, CommonFilter};
+use usher_projector::booking::{
+    BookingFilter, BookingOrder, BookingView, CheckIn, CheckInFilter, CommonFilter,
+};
 use usher_projector::directory::BookingSearch;
 use usher_projector::page::{Page, Paging};
 use usher_projector::store::{AsOf, ViewError};
 use utoipa::{IntoParams, ToSchema};
 
 use super::seat_details::PricedSeats;
-use super::{Column, EXPORT_PAGE_SIZE, LastChange, PageResult, StaffList, cursor};
+use super::{Column, EXPORT_PAGE_SIZE, LastChange, ListedShowings, PageResult, StaffList, cursor};
 use crate::staff::spreadsheet::{format_amount, format_cell, format_time_cell};
 use crate::state::QueryState;
 
@@ -221,8 +222,12 @@ impl BookingList {
         showings: ListedShowings<'_>,
         paging: Paging<BookingId>,
     ) -> PageResult<ListedBooking> {
-        let about =
-            CommonFilter { showing: self.showing.clone(), ticket: self.ticket, seat: self.seat.clone() };
+        let about = CommonFilter {
+            showing: self.showing.clone(),
+            showings: showings.cloned(),
+            ticket: self.ticket,
+            seat: self.seat.clone(),
+        };
         let filter = BookingFilter {
             about,
             state: self.state,
@@ -230,23 +235,11 @@ impl BookingList {
             reference: self.reference.map(|typed| typed.0),
             checked_in: self.checked_in,
             only_unpaid: self.unpaid == Some(true),
-            has_channel_prefix: false,
+            order: self.order,
         };
 
         let partition = state.partition_of(opening);
-        let read_page = || async {
-            match (showings, self.order) {
-                (None, BookingOrder::Id) => {
-                    state.bookings.bookings(opening, partition, &filter, paging).await
-                }
-                (_, order) => {
-                    state
-                        .scoped_lists()?
-                        .booking_page(opening, partition, showings, &filter, order, paging)
-                        .await
-                }
-            }
-        };
+        let read_page = || state.bookings.bookings(opening, partition, &filter, paging);
         ListedBooking::with_seats(state, opening, self.showing.as_ref(), read_page).await
     }
 

@@ -6,13 +6,12 @@ use usher_events::states::HoldState;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::auth::Right;
 use usher_log::record::Offset;
-use usher_projector::booking::scoped_lists::ListedShowings;
 use usher_projector::booking::{CommonFilter, HoldFilter, HoldView};
 use usher_projector::page::Paging;
 use utoipa::{IntoParams, ToSchema};
 
 use super::seat_details::PricedSeats;
-use super::{Column, LastChange, PageResult, StaffList};
+use super::{Column, LastChange, ListedShowings, PageResult, StaffList};
 use crate::staff::spreadsheet::{format_cell, format_time_cell};
 use crate::state::QueryState;
 
@@ -104,18 +103,15 @@ impl StaffList for HoldList {
         showings: ListedShowings<'_>,
         paging: Paging<HoldId>,
     ) -> PageResult<ListedHold> {
-        let about =
-            CommonFilter { showing: self.showing.clone(), ticket: self.ticket, seat: self.seat.clone() };
+        let about = CommonFilter {
+            showing: self.showing.clone(),
+            showings: showings.cloned(),
+            ticket: self.ticket,
+            seat: self.seat.clone(),
+        };
         let filter = HoldFilter { about, state: self.state };
         let partition = state.partition_of(opening);
-        let read_page = || async {
-            match showings {
-                None => state.bookings.holds(opening, partition, &filter, paging).await,
-                Some(_) => {
-                    state.scoped_lists()?.hold_page(opening, partition, showings, &filter, paging).await
-                }
-            }
-        };
+        let read_page = || state.bookings.holds(opening, partition, &filter, paging);
 
         let row = |view: HoldView, seated, takeover| {
             let HoldView { hold, state, ticket, booking, changed, .. } = view;

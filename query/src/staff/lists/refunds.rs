@@ -12,7 +12,6 @@ use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
 use usher_log::record::Offset;
 use usher_projector::booking::payments::refund_payment_place;
-use usher_projector::booking::scoped_lists::ListedShowings;
 use usher_projector::booking::{CommonFilter, RefundFilter, RefundState, RefundView};
 use usher_projector::page::{Page, Paging};
 use utoipa::{IntoParams, ToSchema};
@@ -20,7 +19,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::seat_details::PricedSeats;
-use super::{Column, LastChange, PageResult, StaffList};
+use super::{Column, LastChange, ListedShowings, PageResult, StaffList};
 use crate::callers::SaleReader;
 use crate::response::private_json;
 use crate::staff::spreadsheet::{format_cell, format_time_cell};
@@ -165,8 +164,12 @@ impl StaffList for RefundList {
         showings: ListedShowings<'_>,
         paging: Paging<RefundId>,
     ) -> PageResult<ListedRefund> {
-        let about =
-            CommonFilter { showing: self.showing.clone(), ticket: self.ticket, seat: self.seat.clone() };
+        let about = CommonFilter {
+            showing: self.showing.clone(),
+            showings: showings.cloned(),
+            ticket: self.ticket,
+            seat: self.seat.clone(),
+        };
         let filter = RefundFilter {
             about,
             refund: self.refund,
@@ -175,14 +178,7 @@ impl StaffList for RefundList {
         };
 
         let partition = state.partition_of(opening);
-        let read_page = || async {
-            match showings {
-                None => state.bookings.refunds(opening, partition, &filter, paging).await,
-                Some(_) => {
-                    state.scoped_lists()?.refund_page(opening, partition, showings, &filter, paging).await
-                }
-            }
-        };
+        let read_page = || state.bookings.refunds(opening, partition, &filter, paging);
         let found = state
             .with_priced_seats(
                 opening,

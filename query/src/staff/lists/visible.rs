@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use usher_events::ids::{OpeningId, ShowingId};
 use usher_http::auth::venues::VenueAccess;
-use usher_projector::booking::scoped_lists::ScopedListReader;
 use usher_projector::page::Paging;
 use usher_projector::store::{AsOf, ViewError};
 
@@ -58,13 +57,5 @@ impl QueryState {
                 .map(|it| it.showing)
                 .collect()
         })))
-    }
-
-    pub(super) fn scoped_lists(&self) -> Result<&dyn ScopedListReader, ViewError> {
-        let missing = || ViewError {
-            view: "list",
-            reason: "this booking view lists only whole openings by id".to_owned(),
-        };
-        self.bookings.scoped_lists().ok_or_else(missing)
     }
 }

@@ -4,12 +4,11 @@ use futures::future::try_join_all;
 use serde::{Deserialize, Serialize};
 use usher_events::event::TicketState;
 use usher_events::ids::{OpeningId, Ticket};
-use usher_projector::booking::scoped_lists::ListedShowings;
 use usher_projector::history::FunnelStage;
 use usher_projector::page::{Page, Paging};
 use utoipa::{IntoParams, ToSchema};
 
-use super::{Column, PageResult, StaffList};
+use super::{Column, ListedShowings, PageResult, StaffList};
 use crate::staff::spreadsheet::format_cell;
 use crate::state::QueryState;
 use crate::views::after::RequiredViews;
