@@ -1,6 +1,5 @@
 //! Booking views: the state of seats, holds, bookings and refunds.
 
-mod booked_seats;
 mod change;
 mod counts;
 mod description;
@@ -157,14 +156,6 @@ pub struct BookedSeats {
     pub fares: Fares,
     /// Whether the booking is [`BookingView::unpaid`].
     pub unpaid: bool,
-}
-
-/// An active booking's seats, with the times that tell when its money was taken.
-#[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct BookingSale {
-    /// The booking's seats and fares.
-    pub booked: BookedSeats,
     /// See [`BookingView::booked_at`].
     pub booked_at: Option<Timestamp>,
     /// See [`BookingView::paid_at`].
@@ -349,39 +340,13 @@ pub trait BookingReader: Send + Sync + 'static {
         Ok(None)
     }
 
-    /// Returns the active bookings of `showings`, in arbitrary order. The default implementation reads all of the
-    /// opening's through [`Self::bookings`].
-    async fn booking_sales(
-        &self,
-        opening: &OpeningId,
-        partition: Partition,
-        showings: &[ShowingId],
-    ) -> Result<AsOf<Vec<BookingSale>>, ViewError> {
-        booked_seats::read_from_list(self, opening, partition, showings, booked_seats::PAGE_SIZE).await
-    }
-
-    /// Like [`Self::booking_sales`], but without the times.
+    /// Returns the active bookings of `showings`, in arbitrary order.
     async fn booked_seats(
         &self,
         opening: &OpeningId,
         partition: Partition,
         showings: &[ShowingId],
-    ) -> Result<AsOf<Vec<BookedSeats>>, ViewError> {
-        let found = self.booking_sales(opening, partition, showings).await?;
-        Ok(found.map(|sales| sales.into_iter().map(|sale| sale.booked).collect()))
-    }
-
-    /// The fares of a showing's booked seats.
-    #[deprecated(note = "use `booked_seats`")]
-    async fn booked_fares(
-        &self,
-        opening: &OpeningId,
-        partition: Partition,
-        showing: &ShowingId,
-    ) -> Result<AsOf<Fares>, ViewError> {
-        let found = self.booked_seats(opening, partition, std::slice::from_ref(showing)).await?;
-        Ok(found.map(|all| Fares(all.into_iter().flat_map(|booking| booking.fares.0).collect())))
-    }
+    ) -> Result<AsOf<Vec<BookedSeats>>, ViewError>;
 
     /// Returns a seat's latest [`MAX_SEAT_HISTORY_ENTRIES`] state changes since its showing's seats were last
     /// reset, oldest first.

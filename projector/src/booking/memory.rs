@@ -31,7 +31,7 @@ use usher_log::record::Offset;
 use self::bookings::Bookings;
 use self::shared_plans::PlanCache;
 use super::{
-    BookingFilter, BookingReader, BookingSale, BookingView, Change, GuestCounts, HoldFilter, HoldView,
+    BookedSeats, BookingFilter, BookingReader, BookingView, Change, GuestCounts, HoldFilter, HoldView,
     RefundFilter, RefundView, SeatChanges, SeatCounts, SeatHistoryEntry, SeatMap, SettlementView,
     StaffAction,
 };
@@ -271,13 +271,13 @@ impl BookingReader for MemoryBookings {
         self.store.read_opening(opening, partition, read).await.map(Some)
     }
 
-    async fn booking_sales(
+    async fn booked_seats(
         &self,
         opening: &OpeningId,
         partition: Partition,
         showings: &[ShowingId],
-    ) -> Result<AsOf<Vec<BookingSale>>, ViewError> {
-        let read = |all: Option<&Bookings>| all.map(|all| all.booking_sales(showings)).unwrap_or_default();
+    ) -> Result<AsOf<Vec<BookedSeats>>, ViewError> {
+        let read = |all: Option<&Bookings>| all.map(|all| all.booked_seats(showings)).unwrap_or_default();
         self.store.read_opening(opening, partition, read).await
     }
 

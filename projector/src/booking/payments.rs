@@ -3,7 +3,7 @@
 use usher_events::ids::{BookingId, Ticket};
 use usher_events::takings::{BookingPayment, PaymentPlace};
 
-use super::{BookingSale, BookingView, RefundView};
+use super::{BookedSeats, BookingView, RefundView};
 
 impl BookingView {
     pub(super) fn is_confirmed_by_visitor(&self) -> bool {
@@ -11,13 +11,15 @@ impl BookingView {
     }
 }
 
-/// Returns what the view knows about the payment of `sale`.
-pub fn sale_payment(sale: &BookingSale) -> BookingPayment {
-    let is_recorded = sale.paid_at.is_some();
-    BookingPayment {
-        is_house: sale.booked.ticket == Ticket::HOUSE,
-        by_visitor: sale.booked.unpaid || is_recorded,
-        is_recorded,
+impl BookedSeats {
+    /// Returns what the view knows about the booking's payment.
+    pub fn payment(&self) -> BookingPayment {
+        let is_recorded = self.paid_at.is_some();
+        BookingPayment {
+            is_house: self.ticket == Ticket::HOUSE,
+            by_visitor: self.unpaid || is_recorded,
+            is_recorded,
+        }
     }
 }
 

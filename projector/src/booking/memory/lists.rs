@@ -6,9 +6,7 @@ use usher_events::ids::{RefundId, ShowingId, Ticket};
 use usher_events::ledger;
 use usher_log::record::Offset;
 
-use super::super::{
-    BookingSale, BookingView, CommonFilter, GuestCounts, HoldView, Refund, RefundView, booked_seats,
-};
+use super::super::{BookedSeats, BookingView, CommonFilter, GuestCounts, HoldView, Refund, RefundView};
 use super::bookings::Bookings;
 
 impl Bookings {
@@ -70,9 +68,20 @@ impl Bookings {
         }
     }
 
-    pub(super) fn booking_sales(&self, showings: &[ShowingId]) -> Vec<BookingSale> {
+    pub(super) fn booked_seats(&self, showings: &[ShowingId]) -> Vec<BookedSeats> {
+        let booked = |booking: &BookingView| BookedSeats {
+            showing: booking.showing.clone(),
+            ticket: booking.ticket,
+            seats: booking.seats.clone(),
+            fares: booking.fares.clone(),
+            unpaid: booking.unpaid,
+            booked_at: booking.booked_at,
+            paid_at: booking.paid_at,
+        };
+
         let distinct = BTreeSet::from_iter(showings);
-        booked_seats::select(distinct.into_iter().flat_map(|showing| self.of_showing(showing, 0)), showings)
+        let bookings = distinct.into_iter().flat_map(|showing| self.of_showing(showing, 0));
+        bookings.filter(|booking| !booking.seats.is_empty()).map(booked).collect()
     }
 
     /// Counts the guests of each showing in which a booking changed at `from` or later.

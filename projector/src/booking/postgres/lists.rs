@@ -13,8 +13,8 @@ use usher_log::record::Offset;
 use uuid::Uuid;
 
 use super::super::{
-    BookedSeats, BookingFilter, BookingOrder, BookingSale, CommonFilter, GuestCounts, HoldFilter,
-    RefundFilter, RefundState, RefundView,
+    BookedSeats, BookingFilter, BookingOrder, CommonFilter, GuestCounts, HoldFilter, RefundFilter,
+    RefundState, RefundView,
 };
 use super::read::{booking_columns, former_plan_from_row, json_or_default};
 use super::write::hold_state_code;
@@ -172,7 +172,7 @@ impl<'a> ListQueries<'a> {
         .bind(showing_texts(&filter.about))
     }
 
-    pub(super) fn booking_sales(self, showings: &'a [ShowingId]) -> Query<'a> {
+    pub(super) fn booked_seats(self, showings: &'a [ShowingId]) -> Query<'a> {
         let query = with_checkpoint!(
             "SELECT true AS found, showing, ticket, seats::text AS seats, fares::text AS fares,
                     is_unpaid(bookings) AS unpaid, booked_at, collected_at
@@ -246,16 +246,17 @@ pub(super) fn refund_from_row(row: &PgRow) -> Result<RefundView, sqlx::Error> {
     })
 }
 
-pub(super) fn booking_sale_from_row(row: &PgRow) -> Result<BookingSale, sqlx::Error> {
+pub(super) fn booked_seats_from_row(row: &PgRow) -> Result<BookedSeats, sqlx::Error> {
     let time = |column| row.try_get::<Option<i64>, _>(column).map(|at| at.map(Timestamp));
-    let booked = BookedSeats {
+    Ok(BookedSeats {
         showing: decode_id(ShowingId::new(row.try_get("showing")?))?,
         ticket: decode_ticket(row)?,
         seats: decode_json(row.try_get("seats")?)?,
         fares: json_or_default(row, "fares")?,
         unpaid: row.try_get("unpaid")?,
-    };
-    Ok(BookingSale { booked, booked_at: time("booked_at")?, paid_at: time("collected_at")? })
+        booked_at: time("booked_at")?,
+        paid_at: time("collected_at")?,
+    })
 }
 
 pub(super) fn guest_counts_from_row(row: &PgRow) -> Result<(ShowingId, GuestCounts), sqlx::Error> {

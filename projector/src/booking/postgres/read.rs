@@ -25,12 +25,12 @@ use uuid::Uuid;
 
 use super::super::counts::SeatStateCounts;
 use super::super::{
-    BookingFilter, BookingOrder, BookingReader, BookingSale, BookingView, GuestCounts, HoldFilter, HoldView,
+    BookedSeats, BookingFilter, BookingOrder, BookingReader, BookingView, GuestCounts, HoldFilter, HoldView,
     MAX_SEAT_HISTORY_ENTRIES, MAX_STAFF_ACTIONS, RefundFilter, RefundView, SeatChanges, SeatCounts,
     SeatHistoryEntry, SeatMap, SeatView, SettlementView, StaffAction,
 };
 use super::halls::hall_from_row;
-use super::lists::{ListQueries, booking_sale_from_row, guest_counts_from_row, refund_from_row};
+use super::lists::{ListQueries, booked_seats_from_row, guest_counts_from_row, refund_from_row};
 use super::{PostgresBookings, purchases};
 use crate::checkpoints::{from_bigint, to_bigint, view_error};
 use crate::directory::DirectoryReader;
@@ -392,14 +392,14 @@ impl BookingReader for PostgresBookings {
         decode_rows(rows, |rows| rows.iter().map(guest_counts_from_row).collect()).map(Some)
     }
 
-    async fn booking_sales(
+    async fn booked_seats(
         &self,
         opening: &OpeningId,
         partition: Partition,
         showings: &[ShowingId],
-    ) -> Result<AsOf<Vec<BookingSale>>, ViewError> {
-        let rows = self.fetch(ListQueries(opening, partition).booking_sales(showings)).await?;
-        decode_rows(rows, |rows| rows.iter().map(booking_sale_from_row).collect())
+    ) -> Result<AsOf<Vec<BookedSeats>>, ViewError> {
+        let rows = self.fetch(ListQueries(opening, partition).booked_seats(showings)).await?;
+        decode_rows(rows, |rows| rows.iter().map(booked_seats_from_row).collect())
     }
 
     async fn seat_steps(

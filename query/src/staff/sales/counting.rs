@@ -7,7 +7,7 @@ use usher_events::ids::{OpeningId, ShowingId};
 use usher_events::plan::Showing;
 use usher_events::states::SeatState;
 use usher_http::problem::Problem;
-use usher_projector::booking::{BookingSale, GuestCounts, SeatCounts};
+use usher_projector::booking::{BookedSeats, GuestCounts, SeatCounts};
 
 use super::figures::{CategoryFigures, count_by_category};
 use super::takings::Payment;
@@ -41,12 +41,12 @@ impl QueryState {
             let ids: Vec<_> = batch.iter().map(|(it, _)| it.showing.clone()).collect();
             count_booking_view_read("sales");
             let booked =
-                self.bookings.booking_sales(opening, partition, &ids).await.map_err(view_unavailable)?;
+                self.bookings.booked_seats(opening, partition, &ids).await.map_err(view_unavailable)?;
             let states = self.bookings.counts_of(opening, partition, &ids).await.map_err(view_unavailable)?;
 
             let mut by_showing = HashMap::<_, Vec<_>>::new();
-            for sale in booked.value {
-                by_showing.entry(sale.booked.showing.clone()).or_default().push(sale);
+            for booking in booked.value {
+                by_showing.entry(booking.showing.clone()).or_default().push(booking);
             }
 
             for (&(showing, has_ended), id) in batch.iter().zip(ids) {
@@ -66,7 +66,7 @@ impl QueryState {
         opening: &OpeningId,
         showing: &Showing,
         has_ended: bool,
-        sales: Vec<BookingSale>,
+        bookings: Vec<BookedSeats>,
         states: Option<&SeatCounts>,
     ) -> Result<ShowingCount, Problem> {
         let mut hall = self.seat_names.hall(opening, &showing.plan).await.map_err(view_unavailable)?;
@@ -88,11 +88,11 @@ impl QueryState {
             changed = changes.seats;
         }
 
-        let with_payment = |sale: BookingSale| {
-            let payment = Payment::of(&sale, has_ended);
-            (sale.booked, payment)
+        let with_payment = |booking: BookedSeats| {
+            let payment = Payment::of(&booking, has_ended);
+            (booking, payment)
         };
-        let bookings: Vec<_> = sales.into_iter().map(with_payment).collect();
+        let bookings: Vec<_> = bookings.into_iter().map(with_payment).collect();
         Ok(ShowingCount {
             categories: count_by_category(showing, &hall, &changed, &bookings),
             tickets: ShowingTickets::count(showing, &hall, &bookings),

@@ -4,8 +4,7 @@ use serde::Serialize;
 use usher_events::plan::Money;
 use usher_events::takings::TakingsPart;
 use usher_events::time::Timestamp;
-use usher_projector::booking::BookingSale;
-use usher_projector::booking::payments::sale_payment;
+use usher_projector::booking::BookedSeats;
 use utoipa::ToSchema;
 
 use super::tickets::Subtotal;
@@ -19,8 +18,8 @@ pub(super) struct Payment {
 }
 
 impl Payment {
-    pub(super) fn of(sale: &BookingSale, has_showing_ended: bool) -> Self {
-        Self { part: sale_payment(sale).part(has_showing_ended), at: sale.paid_at.or(sale.booked_at) }
+    pub(super) fn of(booking: &BookedSeats, has_showing_ended: bool) -> Self {
+        Self { part: booking.payment().part(has_showing_ended), at: booking.paid_at.or(booking.booked_at) }
     }
 }
 
