@@ -17,12 +17,9 @@ mod seat_history;
 mod staff_actions;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::RangeInclusive;
 
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
-use usher_events::calendar::BusinessDay;
-use usher_events::demand::WaitingFans;
 use usher_events::event::RefundReason;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId, Ticket,
@@ -31,13 +28,11 @@ use usher_events::plan::{Plan, Showing};
 use usher_events::prices::Fares;
 use usher_events::reference::BookingReference;
 use usher_events::states::{HoldState, SeatState};
-use usher_events::till::TillLine;
 use usher_events::time::Timestamp;
 use usher_halls::HallHistory;
 use usher_log::Partition;
 use usher_log::record::Offset;
 
-use crate::directory::DirectoryReader;
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Checkpoint, Deadline, Takeover, ViewError};
 
@@ -184,17 +179,13 @@ pub trait BookingReader: Send + Sync + 'static {
         partition: Partition,
     ) -> Result<AsOf<Vec<Showing>>, ViewError>;
 
-    /// Returns those of the distinct showings `ids` that exist, in arbitrary order. Any release may change this method.
-    #[doc(hidden)]
+    /// Returns those of the distinct showings `ids` that exist, in arbitrary order.
     async fn showings_of(
         &self,
         opening: &OpeningId,
         partition: Partition,
         ids: &[ShowingId],
-    ) -> Result<AsOf<Vec<Showing>>, ViewError> {
-        let all = self.showings(opening, partition).await?;
-        Ok(all.map(|all| all.into_iter().filter(|showing| ids.contains(&showing.showing)).collect()))
-    }
+    ) -> Result<AsOf<Vec<Showing>>, ViewError>;
 
     /// Returns a seating plan by name.
     async fn plan(
@@ -243,31 +234,27 @@ pub trait BookingReader: Send + Sync + 'static {
         opening: &OpeningId,
         partition: Partition,
         hold: HoldId,
-    ) -> Result<AsOf<Option<HoldView>>, ViewError>;
+    ) -> Result<AsOf<Option<HoldView>>, ViewError> {
+        let found = self.hold_with_plan(opening, partition, hold).await?;
+        Ok(found.map(|found| found.map(|(hold, _)| hold)))
+    }
 
     /// Like [`Self::hold`], with the plan that the hold's seats belong to, even if its showing has moved to another one
-    /// since. Any release may change this method.
-    #[doc(hidden)]
+    /// since.
     async fn hold_with_plan(
         &self,
         opening: &OpeningId,
         partition: Partition,
         hold: HoldId,
-    ) -> Result<AsOf<Option<(HoldView, Option<PlanName>)>>, ViewError> {
-        names::read_hold_with_plan(self, opening, partition, hold).await
-    }
+    ) -> Result<AsOf<Option<(HoldView, Option<PlanName>)>>, ViewError>;
 
-    /// Like [`Self::booking`], with its showing's plan. Any release may change this method.
-    #[doc(hidden)]
+    /// Like [`Self::booking`], with its showing's plan.
     async fn booking_with_plan(
         &self,
         opening: &OpeningId,
         partition: Partition,
         booking: BookingId,
-    ) -> Result<AsOf<Option<(BookingView, Option<PlanName>)>>, ViewError> {
-        let found = self.booking(opening, partition, booking).await?;
-        names::with_plan_of_booking(self, opening, partition, found).await
-    }
+    ) -> Result<AsOf<Option<(BookingView, Option<PlanName>)>>, ViewError>;
 
     /// Returns a booking by id.
     async fn booking(
@@ -275,7 +262,10 @@ pub trait BookingReader: Send + Sync + 'static {
         opening: &OpeningId,
         partition: Partition,
         booking: BookingId,
-    ) -> Result<AsOf<Option<BookingView>>, ViewError>;
+    ) -> Result<AsOf<Option<BookingView>>, ViewError> {
+        let found = self.booking_with_plan(opening, partition, booking).await?;
+        Ok(found.map(|found| found.map(|(booking, _)| booking)))
+    }
 
     /// Returns a booking by its human-readable reference.
     async fn booking_called(
@@ -329,16 +319,13 @@ pub trait BookingReader: Send + Sync + 'static {
     ) -> Result<AsOf<BTreeMap<ShowingId, GuestCounts>>, ViewError>;
 
     /// Like [`Self::guests`], for the showings in which a booking changed at the log offset `from` or later. It includes
-    /// those that have no active booking left. `None` if this view cannot tell. Any release may change this method.
-    #[doc(hidden)]
+    /// those that have no active booking left.
     async fn changed_guests(
         &self,
-        _opening: &OpeningId,
-        _partition: Partition,
-        _from: Offset,
-    ) -> Result<Option<AsOf<BTreeMap<ShowingId, GuestCounts>>>, ViewError> {
-        Ok(None)
-    }
+        opening: &OpeningId,
+        partition: Partition,
+        from: Offset,
+    ) -> Result<AsOf<BTreeMap<ShowingId, GuestCounts>>, ViewError>;
 
     /// Returns the active bookings of `showings`, in arbitrary order.
     async fn booked_seats(
@@ -373,71 +360,25 @@ pub trait BookingReader: Send + Sync + 'static {
         partition: Partition,
     ) -> Result<AsOf<Vec<StaffAction>>, ViewError>;
 
-    /// Returns the till of each of `openings` on `days`, in arbitrary order. In Postgres it is a projection of its own,
-    /// whose position may be behind this view's. Any release may change this method.
-    #[doc(hidden)]
-    async fn till(
-        &self,
-        _openings: &[OpeningId],
-        _partition: Partition,
-        _days: &RangeInclusive<BusinessDay>,
-    ) -> Result<AsOf<Vec<(OpeningId, TillLine)>>, ViewError> {
-        Err(ViewError { view: "till", reason: "this booking view has no till".to_owned() })
-    }
-
-    /// Returns the openings of `partition` whose till has a line on `days`. Any release may change this method.
-    #[doc(hidden)]
-    async fn till_openings(
-        &self,
-        _partition: Partition,
-        _days: &RangeInclusive<BusinessDay>,
-    ) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
-        Err(ViewError { view: "till", reason: "this booking view has no till".to_owned() })
-    }
-
-    /// Returns how many fans asked to wait for each venue, or `None` for an unknown opening. In Postgres it is a
-    /// projection of its own, whose position may be behind this view's. Any release may change this method.
-    #[doc(hidden)]
-    async fn waiting_fans(
-        &self,
-        _opening: &OpeningId,
-        _partition: Partition,
-    ) -> Result<AsOf<Option<WaitingFans>>, ViewError> {
-        Err(ViewError { view: "demand", reason: "this booking view does not count fans".to_owned() })
-    }
-
-    /// Returns those of `bookings` that their visitors confirmed. Any release may change this method.
-    #[doc(hidden)]
+    /// Returns those of `bookings` that their visitors confirmed.
     async fn confirmed_by_visitors(
         &self,
         opening: &OpeningId,
         partition: Partition,
         bookings: &[BookingId],
-    ) -> Result<BTreeSet<BookingId>, ViewError> {
-        let mut confirmed = BTreeSet::new();
-        for id in bookings {
-            let found = self.booking(opening, partition, *id).await?.value;
-            confirmed.extend(found.filter(BookingView::is_confirmed_by_visitor).map(|found| found.booking));
-        }
-        Ok(confirmed)
-    }
-
-    /// Returns what staff did to an opening's showings and seats. Any release may change this method.
-    #[doc(hidden)]
-    async fn hall_history(
-        &self,
-        _opening: &OpeningId,
-        _partition: Partition,
-    ) -> Result<AsOf<HallHistory>, ViewError> {
-        Err(ViewError { view: "booking view", reason: "it has no history of halls".to_owned() })
-    }
-
-    /// Returns the view that answers questions across openings. Any release may change this method.
-    #[doc(hidden)]
-    fn directory(&self) -> Option<&dyn DirectoryReader> {
-        None
-    }
+    ) -> Result<BTreeSet<BookingId>, ViewError>;
 
     /// Returns the view's checkpoint for `partition`.
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError>;
+}
+
+/// Read access to what staff did to showings and seats, which the booking view records.
+#[async_trait]
+pub trait HallHistoryReader: Send + Sync + 'static {
+    /// Returns an opening's history, which is empty for an unknown opening.
+    async fn hall_history(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+    ) -> Result<AsOf<HallHistory>, ViewError>;
 }

@@ -1,109 +1,25 @@
-//! The demand for each venue, in Postgres. `migrations/0047_demand.sql` defines its tables and SQL views.
+//! The demand for each venue.
 
-mod load;
-mod save;
-
-use std::collections::BTreeMap;
-use std::time::Duration;
+#[cfg(feature = "servers")]
+pub(crate) mod postgres;
 
 use async_trait::async_trait;
-use sqlx::{PgConnection, Row};
-use usher_events::demand::{DemandRecord, VenueKey, WaitingFans};
+use usher_events::demand::WaitingFans;
 use usher_events::ids::OpeningId;
 use usher_log::Partition;
-use usher_outbound::database::Database;
 
-use crate::checkpoints::{Checkpoints, from_bigint};
-use crate::store::{AsOf, Batch, PositionedEvent, ViewError};
-use crate::tables::{
-    BUSY_REPORTING_BATCH_INTERVAL, REPORTING_BATCH_INTERVAL, TableWriteError, Tables, clear_before_replay,
-};
-use crate::view_queries::{decode_rows, fetch_rows, with_checkpoint};
+use crate::store::{AsOf, ViewError};
 
-pub(crate) const DEMAND_TABLES: &[&str] = &[
-    "analytics.demand_venues",
-    "analytics.demand_fans",
-    "analytics.demand_showings",
-    "analytics.demand_plans",
-    "analytics.demand_policies",
-];
+#[cfg(feature = "servers")]
+pub use postgres::PostgresDemand;
 
-/// Stands for the [`VenueKey`] `None` in primary keys. No real key contains punctuation.
-const NO_VENUE: &str = "-";
-
-/// The projection of which venue each fan came for, and of when each venue sold out. Cheap to clone.
-#[derive(Debug, Clone)]
-pub struct PostgresDemand {
-    checkpoints: Checkpoints,
-}
-
-impl PostgresDemand {
-    /// Uses the tables in the database of `pool`, which must already be migrated.
-    pub fn new(pool: impl Into<Database>) -> Self {
-        Self { checkpoints: Checkpoints::new(pool.into(), "demand") }
-    }
-}
-
+/// Read access to the demand. In Postgres it is a projection of its own, which may be behind the booking view.
 #[async_trait]
-impl Tables for PostgresDemand {
-    const STEP_INTERVAL: Duration = REPORTING_BATCH_INTERVAL;
-    const BUSY_STEP_INTERVAL: Duration = BUSY_REPORTING_BATCH_INTERVAL;
-    const IGNORED_EVENTS: &'static [&'static str] =
-        &["VisitorsAdmitted", "VisitorsReturned", "VisitorWaitlisted"];
-
-    fn checkpoints(&self) -> &Checkpoints {
-        &self.checkpoints
-    }
-
-    async fn write_in_transaction(
+pub trait DemandReader: Send + Sync + 'static {
+    /// Returns how many fans asked to wait for each venue, or `None` for an unknown opening.
+    async fn waiting_fans(
         &self,
-        connection: &mut PgConnection,
-        batch: &Batch,
-    ) -> Result<(), TableWriteError> {
-        clear_before_replay(connection, batch, DEMAND_TABLES).await?;
-
-        let stated = Vec::from_iter(batch.events.iter().map(PositionedEvent::metadata));
-        let mut by_opening = BTreeMap::<_, Vec<DemandRecord<'_>>>::new();
-        for (located, stated) in batch.events.iter().zip(&stated) {
-            by_opening.entry(&located.opening).or_default().push(located.demand_record(stated));
-        }
-
-        for (opening, records) in by_opening {
-            let before = load::state_for(connection, opening, &records).await?;
-            let mut after = before.clone();
-            records.iter().for_each(|record| after.apply(record));
-
-            save::changes(connection, opening, batch.partition.cast_signed(), &before, &after).await?;
-        }
-        Ok(())
-    }
-}
-
-fn venue_column(key: &VenueKey) -> &str {
-    key.as_deref().unwrap_or(NO_VENUE)
-}
-
-/// See [`BookingReader::waiting_fans`](crate::booking::BookingReader::waiting_fans).
-pub(crate) async fn read_waiting_fans(
-    pool: &Database,
-    opening: &OpeningId,
-    partition: Partition,
-) -> Result<AsOf<Option<WaitingFans>>, ViewError> {
-    // Every opening that the projection has reached has the row for no venue.
-    let query = with_checkpoint!(
-        "demand",
-        "SELECT true AS found, nullif(venue_key, $3) AS venue_key, asked_to_wait FROM analytics.demand_venues
-         WHERE opening = $2 AND (asked_to_wait > 0 OR venue_key = $3)"
-    );
-    let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(NO_VENUE);
-
-    decode_rows(fetch_rows(pool, query).await?, |rows| {
-        let mut waiting = WaitingFans::new();
-        for row in &rows {
-            waiting.insert(row.try_get("venue_key")?, from_bigint(row.try_get("asked_to_wait")?));
-        }
-        waiting.retain(|_, fans| *fans > 0);
-
-        Ok((!rows.is_empty()).then_some(waiting))
-    })
+        opening: &OpeningId,
+        partition: Partition,
+    ) -> Result<AsOf<Option<WaitingFans>>, ViewError>;
 }

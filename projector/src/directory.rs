@@ -197,7 +197,7 @@ pub struct DirectoryProgress {
 }
 
 #[async_trait]
-pub trait DirectoryReader: Send + Sync {
+pub trait DirectoryReader: Send + Sync + 'static {
     async fn progress(&self) -> Result<BTreeMap<Partition, DirectoryProgress>, ViewError>;
 
     async fn entries(&self, selection: OpeningSelection<'_>) -> Result<DirectoryEntries, ViewError>;

@@ -15,7 +15,6 @@ use usher_events::ledger::{self, Cause, Entry};
 use usher_events::time::Timestamp;
 use usher_events::{sale_events, setup_events, writer_events};
 use usher_log::Partition;
-use usher_log::partition::partition_of;
 use usher_log::record::Offset;
 
 use crate::page::{Page, Paging};
@@ -210,22 +209,13 @@ pub trait HistoryReader: Send + Sync + 'static {
         ticket: &Ticket,
     ) -> Result<AsOf<Vec<HistoryEntry>>, ViewError>;
 
-    /// Returns those of `openings` that `ticket` has joined. Any release may change this method.
-    #[doc(hidden)]
+    /// Returns those of `openings` that `ticket` has joined.
     async fn openings_of(
         &self,
         openings: &[OpeningId],
         partitions: u32,
         ticket: &Ticket,
-    ) -> Result<Vec<OpeningId>, ViewError> {
-        let mut joined = Vec::new();
-        for opening in openings {
-            if !self.of(opening, partition_of(opening, partitions), ticket).await?.value.is_empty() {
-                joined.push(opening.clone());
-            }
-        }
-        Ok(joined)
-    }
+    ) -> Result<Vec<OpeningId>, ViewError>;
 
     /// Lists an opening's visitors with the furthest stage of the sale that each reached. A visitor who moved
     /// to a new ticket is listed under that one.

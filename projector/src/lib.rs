@@ -16,7 +16,6 @@ pub mod booking;
 pub mod checkpoints;
 pub mod dead_letter;
 pub mod deferral;
-#[cfg(feature = "servers")]
 pub mod demand;
 pub mod directory;
 mod halt_state;
@@ -39,7 +38,6 @@ pub mod repair;
 pub mod store;
 #[cfg(feature = "servers")]
 mod tables;
-#[cfg(feature = "servers")]
 pub mod till;
 mod traced;
 pub mod validation;

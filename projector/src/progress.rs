@@ -64,11 +64,8 @@ pub trait ProgressReader: Send + Sync + 'static {
     /// Returns the progress of each projection of `partition`.
     async fn progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError>;
 
-    /// Like [`Self::progress`], for all of the log's `partitions`, in order. Any release may change this method.
-    #[doc(hidden)]
-    async fn progress_by_partition(&self, partitions: u32) -> Result<Vec<Vec<Progress>>, ViewError> {
-        try_join_all((0..partitions).map(|partition| self.progress(partition))).await
-    }
+    /// Like [`Self::progress`], for all of the log's `partitions`, in order.
+    async fn progress_by_partition(&self, partitions: u32) -> Result<Vec<Vec<Progress>>, ViewError>;
 
     /// Returns the progress of at least the queue view, without depending on the other views' store.
     async fn queue_progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError> {
@@ -129,5 +126,9 @@ impl ProgressReader for InProcessProgress {
         let offset = self.log.end(partition).await.map_err(|error| unreadable(error.to_string()))?;
         let end = EndOffset { offset, at: Timestamp::now() };
         Ok(progress.into_iter().map(|entry| Progress { end: Some(end), ..entry }).collect())
+    }
+
+    async fn progress_by_partition(&self, partitions: u32) -> Result<Vec<Vec<Progress>>, ViewError> {
+        try_join_all((0..partitions).map(|partition| self.progress(partition))).await
     }
 }

@@ -232,8 +232,7 @@ pub trait Store: Send + Sync + 'static {
         DEFAULT_BATCH_INTERVAL
     }
 
-    /// What [`Self::step_interval`] grows to while records keep arriving. Any release may change this method.
-    #[doc(hidden)]
+    /// What [`Self::step_interval`] grows to while records keep arriving.
     fn busy_step_interval(&self) -> Duration {
         self.step_interval()
     }
@@ -250,7 +249,6 @@ pub trait Store: Send + Sync + 'static {
     }
 
     /// Whether a call that panics leaves the view unchanged, so that its projection can retry.
-    #[doc(hidden)]
     fn is_transactional(&self) -> bool {
         false
     }
@@ -280,8 +278,7 @@ pub trait Store: Send + Sync + 'static {
         Ok(self.checkpoint(partition).await?.position)
     }
 
-    /// Like [`Self::position`], for all of the log's `partitions`, in order. Any release may change this method.
-    #[doc(hidden)]
+    /// Like [`Self::position`], for all of the log's `partitions`, in order.
     async fn positions(&self, partitions: u32) -> Result<Vec<Offset>, StoreError> {
         let mut positions = Vec::new();
         for partition in 0..partitions {

@@ -18,7 +18,7 @@ use usher_http::as_of::AsOf;
 use usher_http::problem::{Problem, ProblemType};
 use usher_log::Partition;
 use usher_log::record::Offset;
-use usher_projector::directory::{DirectoryEntries, DirectoryProgress, DirectoryReader, OpeningSelection};
+use usher_projector::directory::{DirectoryEntries, DirectoryProgress, OpeningSelection};
 use utoipa_axum::router::OpenApiRouter;
 
 use crate::state::{QueryState, view_unavailable};
@@ -74,17 +74,11 @@ fn filling_error() -> Problem {
 }
 
 impl QueryState {
-    pub(crate) fn directory(&self) -> Result<&dyn DirectoryReader, Problem> {
-        let missing =
-            || Problem::of(ProblemType::ViewUnavailable).detail("this booking view has no directory");
-        self.bookings.directory().ok_or_else(missing)
-    }
-
     pub(crate) async fn directory_entries(
         &self,
         selection: OpeningSelection<'_>,
     ) -> Result<DirectoryEntries, Problem> {
-        let read = async { self.directory()?.entries(selection).await.map_err(view_unavailable) };
+        let read = async { self.directory.entries(selection).await.map_err(view_unavailable) };
         self.booking_view_breaker.guard(read).await
     }
 
@@ -97,7 +91,7 @@ impl QueryState {
             }
 
             let read_at = Instant::now();
-            let progress = self.directory()?.progress().await.map_err(view_unavailable)?;
+            let progress = self.directory.progress().await.map_err(view_unavailable)?;
             *known = Some((progress.clone(), read_at));
             Ok(progress)
         };

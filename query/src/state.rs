@@ -14,12 +14,15 @@ use usher_http::problem::{Problem, ProblemType};
 use usher_log::Partition;
 use usher_log::partition::partition_of;
 use usher_log::record::Offset;
-use usher_projector::booking::{BookingReader, SeatNames};
+use usher_projector::booking::{BookingReader, HallHistoryReader, SeatNames};
+use usher_projector::demand::DemandReader;
+use usher_projector::directory::DirectoryReader;
 use usher_projector::history::HistoryReader;
 use usher_projector::progress::ProgressReader;
 use usher_projector::projection::Announcer;
 use usher_projector::queue::QueueReader;
 use usher_projector::store::{ViewChange, ViewError};
+use usher_projector::till::TillReader;
 
 use crate::callers::ApiKeys;
 use crate::directory::DirectoryCache;
@@ -69,6 +72,14 @@ pub struct Readers {
     pub queues: Arc<dyn QueueReader>,
     /// The booking view: seats, holds, bookings and refunds.
     pub bookings: Arc<dyn BookingReader>,
+    /// What staff did to each opening's showings and seats.
+    pub hall_histories: Arc<dyn HallHistoryReader>,
+    /// The directory, which answers questions across openings.
+    pub directory: Arc<dyn DirectoryReader>,
+    /// The money that moved on each business day.
+    pub till: Arc<dyn TillReader>,
+    /// The fans who asked to wait for each venue.
+    pub demand: Arc<dyn DemandReader>,
     /// The history view: each visitor's events, and how many visitors reached each stage of an opening.
     pub histories: Arc<dyn HistoryReader>,
     /// The projections' positions and lag.
@@ -83,6 +94,10 @@ pub struct QueryState(pub(crate) Arc<QueryServices>);
 pub struct QueryServices {
     pub(crate) queues: Arc<dyn QueueReader>,
     pub(crate) bookings: Arc<dyn BookingReader>,
+    pub(crate) hall_histories: Arc<dyn HallHistoryReader>,
+    pub(crate) directory: Arc<dyn DirectoryReader>,
+    pub(crate) till: Arc<dyn TillReader>,
+    pub(crate) demand: Arc<dyn DemandReader>,
     pub(crate) histories: Arc<dyn HistoryReader>,
     pub(crate) progress: Arc<dyn ProgressReader>,
     pub(crate) announcer: Announcer,
@@ -134,11 +149,16 @@ impl QueryState {
         config: QueryConfig,
         stop: CancellationToken,
     ) -> Self {
-        let Readers { queues, bookings, histories, progress } = readers;
+        let Readers { queues, bookings, hall_histories, directory, till, demand, histories, progress } =
+            readers;
         let names = SeatNames::new(Arc::clone(&bookings), config.partitions);
         let state = Self(Arc::new(QueryServices {
             queues,
             bookings,
+            hall_histories,
+            directory,
+            till,
+            demand,
             histories,
             progress,
             api_keys: keys.into(),

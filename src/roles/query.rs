@@ -8,10 +8,13 @@ use usher_http::server::{ApiGate, Readiness};
 use usher_outbound::database::Database;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::checkpoints::rebuild::read_generations;
+use usher_projector::demand::PostgresDemand;
+use usher_projector::directory::postgres::PostgresDirectory;
 use usher_projector::history::postgres::PostgresHistory;
 use usher_projector::progress::StoredProgress;
 use usher_projector::projection::Announcer;
 use usher_projector::queue::redis::{self, RedisQueues};
+use usher_projector::till::PostgresTill;
 use usher_query::views::rebuilds::watch_rebuilds_together;
 use usher_query::{QueryState, Readers};
 use usher_runtime::listener::ServerLayers;
@@ -48,7 +51,11 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
 
     let readers = Readers {
         queues: Arc::new(queues.clone()),
-        bookings: Arc::new(bookings),
+        bookings: Arc::new(bookings.clone()),
+        hall_histories: Arc::new(bookings),
+        directory: Arc::new(PostgresDirectory::new(pool.clone())),
+        till: Arc::new(PostgresTill::new(pool.clone())),
+        demand: Arc::new(PostgresDemand::new(pool.clone())),
         histories: Arc::new(PostgresHistory::new(pool.clone())),
         progress: Arc::new(StoredProgress { queues: queues.clone(), pool: pool.clone() }),
     };

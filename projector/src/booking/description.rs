@@ -10,7 +10,6 @@ use super::NamedHall;
 
 /// The seats that an event is about, with their labels and price.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SeatDescription {
     /// The seats that `amount` covers.
     pub seats: Vec<SeatId>,

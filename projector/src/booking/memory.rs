@@ -11,19 +11,16 @@ mod shared_plans;
 mod till;
 mod waiting_fans;
 
-use std::collections::BTreeMap;
-use std::ops::RangeInclusive;
+use std::collections::{BTreeMap, BTreeSet};
 
 use async_trait::async_trait;
-use usher_events::calendar::BusinessDay;
-use usher_events::demand::{WaitingFans, fan_steps};
+use usher_events::demand::fan_steps;
 use usher_events::event::Event;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId,
 };
 use usher_events::plan::{Plan, Showing};
 use usher_events::reference::BookingReference;
-use usher_events::till::TillLine;
 use usher_halls::HallHistory;
 use usher_log::Partition;
 use usher_log::record::Offset;
@@ -31,11 +28,10 @@ use usher_log::record::Offset;
 use self::bookings::Bookings;
 use self::shared_plans::PlanCache;
 use super::{
-    BookedSeats, BookingFilter, BookingReader, BookingView, Change, GuestCounts, HoldFilter, HoldView,
-    RefundFilter, RefundView, SeatChanges, SeatCounts, SeatHistoryEntry, SeatMap, SettlementView,
-    StaffAction,
+    BookedSeats, BookingFilter, BookingReader, BookingView, Change, GuestCounts, HallHistoryReader,
+    HoldFilter, HoldView, RefundFilter, RefundView, SeatChanges, SeatCounts, SeatHistoryEntry, SeatMap,
+    SettlementView, StaffAction,
 };
-use crate::directory::DirectoryReader;
 use crate::memory_store::{MemoryStore, PartitionState, impl_memory_view};
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Batch, Checkpoint, PositionedEvent, StoreError, ViewError};
@@ -189,24 +185,30 @@ impl BookingReader for MemoryBookings {
         })
     }
 
-    async fn hold(
+    async fn hold_with_plan(
         &self,
         opening: &OpeningId,
         partition: Partition,
         hold: HoldId,
-    ) -> Result<AsOf<Option<HoldView>>, ViewError> {
-        let read = |bookings: &Bookings| bookings.holds.get(&hold).cloned();
-        self.store.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
+    ) -> Result<AsOf<Option<(HoldView, Option<PlanName>)>>, ViewError> {
+        let read = |all: &Bookings| {
+            let hold = all.holds.get(&hold)?;
+            Some((hold.clone(), hold.former_plan.clone().or_else(|| all.brief.plan_of(&hold.showing))))
+        };
+        self.store.read_opening(opening, partition, |all| all.and_then(read)).await
     }
 
-    async fn booking(
+    async fn booking_with_plan(
         &self,
         opening: &OpeningId,
         partition: Partition,
         booking: BookingId,
-    ) -> Result<AsOf<Option<BookingView>>, ViewError> {
-        let read = |bookings: &Bookings| bookings.bookings.get(&booking).cloned();
-        self.store.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
+    ) -> Result<AsOf<Option<(BookingView, Option<PlanName>)>>, ViewError> {
+        let read = |all: &Bookings| {
+            let booking = all.bookings.get(&booking)?;
+            Some((booking.clone(), all.brief.plan_of(&booking.showing)))
+        };
+        self.store.read_opening(opening, partition, |all| all.and_then(read)).await
     }
 
     async fn booking_called(
@@ -266,9 +268,9 @@ impl BookingReader for MemoryBookings {
         opening: &OpeningId,
         partition: Partition,
         from: Offset,
-    ) -> Result<Option<AsOf<BTreeMap<ShowingId, GuestCounts>>>, ViewError> {
+    ) -> Result<AsOf<BTreeMap<ShowingId, GuestCounts>>, ViewError> {
         let read = |all: Option<&Bookings>| all.map(|all| all.guest_counts(from)).unwrap_or_default();
-        self.store.read_opening(opening, partition, read).await.map(Some)
+        self.store.read_opening(opening, partition, read).await
     }
 
     async fn booked_seats(
@@ -326,44 +328,26 @@ impl BookingReader for MemoryBookings {
         self.store.read_opening(opening, partition, read).await
     }
 
-    async fn waiting_fans(
+    async fn confirmed_by_visitors(
         &self,
         opening: &OpeningId,
         partition: Partition,
-    ) -> Result<AsOf<Option<WaitingFans>>, ViewError> {
-        self.store.read_summary(opening, partition, |summary| summary.map(|it| it.waiting_fans.clone()))
+        bookings: &[BookingId],
+    ) -> Result<BTreeSet<BookingId>, ViewError> {
+        let read = |all: Option<&Bookings>| {
+            let found = bookings.iter().filter_map(|id| all?.bookings.get(id));
+            found.filter(|found| found.is_confirmed_by_visitor()).map(|found| found.booking).collect()
+        };
+        Ok(self.store.read_opening(opening, partition, read).await?.value)
     }
 
-    async fn till(
-        &self,
-        openings: &[OpeningId],
-        partition: Partition,
-        days: &RangeInclusive<BusinessDay>,
-    ) -> Result<AsOf<Vec<(OpeningId, TillLine)>>, ViewError> {
-        let Checkpoint { position, takeover, .. } = self.store.checkpoint(partition)?;
-        let mut lines = Vec::new();
-        for opening in openings {
-            self.store.read_summary(opening, partition, |summary| {
-                let all = summary.into_iter().flat_map(|summary| summary.till.lines());
-                lines.extend(
-                    all.filter(|line| days.contains(&line.day)).map(|line| (opening.clone(), line.clone())),
-                );
-            })?;
-        }
-        Ok(AsOf { position, takeover, value: lines })
+    async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {
+        self.store.checkpoint(partition)
     }
+}
 
-    async fn till_openings(
-        &self,
-        partition: Partition,
-        days: &RangeInclusive<BusinessDay>,
-    ) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
-        self.store.openings_where(partition, |summary| {
-            let latest_first = summary.till.lines().iter().rev();
-            latest_first.take_while(|line| line.day >= *days.start()).any(|line| line.day <= *days.end())
-        })
-    }
-
+#[async_trait]
+impl HallHistoryReader for MemoryBookings {
     async fn hall_history(
         &self,
         opening: &OpeningId,
@@ -371,13 +355,5 @@ impl BookingReader for MemoryBookings {
     ) -> Result<AsOf<HallHistory>, ViewError> {
         let read = |all: Option<&Bookings>| all.map(Bookings::hall_history).unwrap_or_default();
         self.store.read_opening(opening, partition, read).await
-    }
-
-    fn directory(&self) -> Option<&dyn DirectoryReader> {
-        Some(self)
-    }
-
-    async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {
-        self.store.checkpoint(partition)
     }
 }

@@ -193,7 +193,7 @@ impl SeatNames {
 
 /// Returns the plan that the seats of `hold` belong to.
 async fn plan_of_hold(
-    bookings: &(impl BookingReader + ?Sized),
+    bookings: &dyn BookingReader,
     opening: &OpeningId,
     partition: Partition,
     hold: &HoldView,
@@ -208,24 +208,9 @@ async fn plan_of_hold(
     Ok(reread.and_then(|hold| hold.former_plan.or(current)))
 }
 
-/// Reads a hold and then its plan, for views in which a read is cheap.
-pub(super) async fn read_hold_with_plan(
-    bookings: &(impl BookingReader + ?Sized),
-    opening: &OpeningId,
-    partition: Partition,
-    hold: HoldId,
-) -> Result<AsOf<Option<(HoldView, Option<PlanName>)>>, ViewError> {
-    let found = bookings.hold(opening, partition, hold).await?;
-    let plan = match &found.value {
-        Some(hold) => plan_of_hold(bookings, opening, partition, hold).await?,
-        None => None,
-    };
-    Ok(found.map(|hold| hold.map(|hold| (hold, plan))))
-}
-
 /// Adds its showing's plan to a booking. A later plan is as good, because it keeps the seats of every booking.
 pub async fn with_plan_of_booking(
-    bookings: &(impl BookingReader + ?Sized),
+    bookings: &dyn BookingReader,
     opening: &OpeningId,
     partition: Partition,
     found: AsOf<Option<BookingView>>,

@@ -16,7 +16,6 @@ use usher_outbound::database::Database;
 use self::halls::HallCache;
 use super::rows::BookingRows;
 use crate::checkpoints::Checkpoints;
-use crate::directory::postgres::PostgresDirectory;
 use crate::lost_records::ProtectedTopic;
 use crate::store::Batch;
 use crate::tables::{FREQUENT_QUEUE_EVENTS, TableWriteError, Tables};
@@ -26,18 +25,12 @@ use crate::tables::{FREQUENT_QUEUE_EVENTS, TableWriteError, Tables};
 pub struct PostgresBookings {
     checkpoints: Checkpoints,
     halls: HallCache,
-    directory: PostgresDirectory,
 }
 
 impl PostgresBookings {
     /// Uses the views in the database of `pool`, which must already be migrated.
     pub fn new(pool: impl Into<Database>) -> Self {
-        let pool = pool.into();
-        Self {
-            directory: PostgresDirectory::new(pool.clone()),
-            checkpoints: Checkpoints::new(pool, "booking"),
-            halls: HallCache::default(),
-        }
+        Self { checkpoints: Checkpoints::new(pool.into(), "booking"), halls: HallCache::default() }
     }
 
     /// Halts the projection, instead of rebuilding the view, if `topic` loses records that the view has applied.

@@ -11,12 +11,12 @@ use usher_outbound::database::Database;
 use uuid::Uuid;
 
 use super::{Checkpoints, partition_column, store_error, to_bigint};
-use crate::demand::DEMAND_TABLES;
+use crate::demand::postgres::DEMAND_TABLES;
 use crate::directory::postgres::DIRECTORY_TABLES;
 use crate::pool::{CancellableConnection, Session};
 use crate::repair::{AWAITING_CLEAR, Generation, Rebuild};
 use crate::store::{Batch, Checkpoint, StoreError};
-use crate::till::TILL_TABLES;
+use crate::till::postgres::TILL_TABLES;
 use crate::view_rebuild::ClearOnRequest;
 
 /// Timeout for clearing a view. Deleting years of history takes longer than the normal statement timeout.

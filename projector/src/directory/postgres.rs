@@ -23,7 +23,7 @@ use crate::store::Batch;
 use crate::tables::{
     FREQUENT_QUEUE_EVENTS, REPORTING_BATCH_INTERVAL, TableWriteError, Tables, clear_before_replay,
 };
-use crate::till::{by_key, plans_in};
+use crate::till::postgres::{by_key, plans_in};
 
 pub(crate) const DIRECTORY_TABLES: &[&str] = &[
     "directory_openings",

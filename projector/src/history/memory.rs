@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use usher_events::ids::{OpeningId, Ticket};
+use usher_log::partition::partition_of;
 use usher_log::record::{Offset, StoredRecord};
 use usher_log::{Log, Partition, ReadError};
 
@@ -66,6 +67,21 @@ impl HistoryReader for LogBackedHistory {
         }
 
         Ok(AsOf { position, takeover, value: entries })
+    }
+
+    async fn openings_of(
+        &self,
+        openings: &[OpeningId],
+        partitions: u32,
+        ticket: &Ticket,
+    ) -> Result<Vec<OpeningId>, ViewError> {
+        let mut joined = Vec::new();
+        for opening in openings {
+            if !self.of(opening, partition_of(opening, partitions), ticket).await?.value.is_empty() {
+                joined.push(opening.clone());
+            }
+        }
+        Ok(joined)
     }
 
     async fn visitors(

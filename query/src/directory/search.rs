@@ -118,7 +118,7 @@ async fn search(
         Vec::from_iter(first.into_iter().chain(others.into_iter().map(|(opening, _)| opening.clone())));
 
     let search = BookingSearch::new(q.trim());
-    let booked = state.directory()?.openings_with(&ids, &search).await.map_err(view_unavailable)?;
+    let booked = state.directory.openings_with(&ids, &search).await.map_err(view_unavailable)?;
     let sees_visitors = |opening: &&OpeningId| staff.venues_in(opening).is_ok_and(|venues| venues.is_all());
     let with_visitors = Vec::from_iter(ids.iter().filter(sees_visitors).cloned());
     let joined = if sees_all { state.openings_joined(&with_visitors, q.trim()).await? } else { Vec::new() };

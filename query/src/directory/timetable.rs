@@ -158,7 +158,7 @@ async fn get_timetable(
     let current = state.current_openings(&AfterParam::new(params.after.take())).await?;
 
     let filter = params.into_filter(&current.value.entries);
-    let mut slots = state.directory()?.slots(&filter).await.map_err(view_unavailable)?;
+    let mut slots = state.directory.slots(&filter).await.map_err(view_unavailable)?;
     if slots.len() > MAX_SLOTS {
         return Err(Problem::invalid("venue", format!("more than {MAX_SLOTS} showings match: name a venue")));
     }

@@ -60,7 +60,8 @@ async fn list_halls(
 
     // The showings come first, so that the history has all their plans and steps.
     let showings = state.bookings.showings(&opening, partition).await.map_err(view_unavailable)?;
-    let history = state.bookings.hall_history(&opening, partition).await.map_err(view_unavailable)?.value;
+    let history =
+        state.hall_histories.hall_history(&opening, partition).await.map_err(view_unavailable)?.value;
     if history.plans.is_empty() {
         state.reject_unknown_opening(&opening, at_least).await?;
     }

@@ -282,10 +282,9 @@ impl QueryState {
     ) -> Result<BTreeMap<ShowingId, GuestCounts>, Problem> {
         if let Some(previous) = previous {
             let changed = self.bookings.changed_guests(opening, partition, previous.position).await;
+            let changed = changed.map_err(view_unavailable)?;
             // A view that has lost its latest writes does not list the changes that it lost.
-            if let Some(changed) =
-                changed.map_err(view_unavailable)?.filter(|it| it.position >= previous.position)
-            {
+            if changed.position >= previous.position {
                 let known =
                     previous.value.showings.iter().map(|old| (old.showing.clone(), old.guests.clone()));
                 return Ok(known.chain(changed.value).collect());

@@ -140,7 +140,7 @@ async fn get_till(
     let mut positions = Vec::new();
     for partition in 0..state.config.partitions {
         let booked = state.bookings.reached(partition).await.map_err(view_unavailable)?;
-        let read = || state.bookings.till_openings(partition, &days);
+        let read = || state.till.till_openings(partition, &days);
         let store::AsOf { position, value: mut openings, .. } =
             state.poll_until_position("till", partition, booked.position, read).await?;
         positions.push((partition, position));
@@ -211,7 +211,7 @@ impl QueryState {
 
         let mut lines = Vec::new();
         for (venues, openings) in by_venues {
-            let found = self.directory()?.key_till(&openings, days).await.map_err(view_unavailable)?;
+            let found = self.directory.key_till(&openings, days).await.map_err(view_unavailable)?;
             lines.extend(found.into_iter().filter(|it| venues.includes(it.line.venue.as_deref())));
         }
 
@@ -244,7 +244,7 @@ impl QueryState {
         booking_position: Offset,
     ) -> Result<store::AsOf<Vec<(OpeningId, TillLine)>>, Problem> {
         self.poll_until_position("till", partition, booking_position, || {
-            self.bookings.till(openings, partition, days)
+            self.till.till(openings, partition, days)
         })
         .await
     }

@@ -228,7 +228,7 @@ impl QueryState {
         };
 
         let mut slots = BTreeMap::<_, Vec<_>>::new();
-        for slot in self.directory()?.slots(&filter).await.map_err(view_unavailable)? {
+        for slot in self.directory.slots(&filter).await.map_err(view_unavailable)? {
             slots.entry(slot.opening.clone()).or_default().push(slot);
         }
         Ok(slots)

@@ -97,6 +97,10 @@ impl TestApp {
                 cohort_read_count: Arc::clone(&cohort_reads),
             }),
             bookings: Arc::new(bookings.clone()),
+            hall_histories: Arc::new(bookings.clone()),
+            directory: Arc::new(bookings.clone()),
+            till: Arc::new(bookings.clone()),
+            demand: Arc::new(bookings.clone()),
             histories: Arc::new(LogBackedHistory {
                 queues: queues.clone(),
                 log: Arc::new(history_log.clone()),

@@ -1,10 +1,15 @@
 //! Counts, in memory, the fans who asked to wait for each venue.
 
-use usher_events::demand::{Fan, FanOutcome, FanStep};
-use usher_events::ids::Ticket;
+use async_trait::async_trait;
+use usher_events::demand::{Fan, FanOutcome, FanStep, WaitingFans};
+use usher_events::ids::{OpeningId, Ticket};
 use usher_events::venues::name_key;
+use usher_log::Partition;
 
+use super::MemoryBookings;
 use super::bookings::Bookings;
+use crate::demand::DemandReader;
+use crate::store::{AsOf, ViewError};
 
 impl Bookings {
     pub(super) fn apply_fan_step(&mut self, ticket: Ticket, step: &FanStep<'_>) {
@@ -33,5 +38,16 @@ impl Bookings {
         if after > 0 {
             self.brief.waiting_fans.insert(fan.venue(), after);
         }
+    }
+}
+
+#[async_trait]
+impl DemandReader for MemoryBookings {
+    async fn waiting_fans(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+    ) -> Result<AsOf<Option<WaitingFans>>, ViewError> {
+        self.store.read_summary(opening, partition, |summary| summary.map(|it| it.waiting_fans.clone()))
     }
 }

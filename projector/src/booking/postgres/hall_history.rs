@@ -2,16 +2,17 @@
 
 use std::collections::HashMap;
 
+use async_trait::async_trait;
 use sqlx::{PgConnection, Row};
 use usher_events::event::Event;
 use usher_events::ids::{OpeningId, SeatId, ShowingId};
 use usher_events::prices::Prices;
 use usher_halls::{HallHistory, HallStep};
 use usher_log::Partition;
-use usher_outbound::database::Database;
 
-use super::super::SeatHistoryEntry;
 use super::super::seat_history::RELEASE_EVENTS;
+use super::super::{HallHistoryReader, SeatHistoryEntry};
+use super::PostgresBookings;
 use super::read::json_or_default;
 use super::write::{column_values, json_column};
 use crate::checkpoints::to_bigint;
@@ -82,33 +83,36 @@ pub(super) async fn write_steps(
     Ok(())
 }
 
-pub(super) async fn read(
-    pool: &Database,
-    opening: &OpeningId,
-    partition: Partition,
-) -> Result<AsOf<HallHistory>, ViewError> {
-    // Only a step by staff can be a statement. The patterns skip their sales without parsing them.
-    let patterns =
-        Vec::from_iter(RELEASE_EVENTS.iter().chain(&["blocked"]).map(|word| format!("%\"{word}\"%")));
-    let query = with_checkpoint!(
-        r#"SELECT true AS found,
-             (SELECT json_agg(plan ORDER BY plan COLLATE "C")::text FROM plans WHERE opening = $2) AS plans,
-             (SELECT json_agg(step ORDER BY at_offset)::text FROM hall_steps WHERE opening = $2) AS steps,
-             (SELECT json_agg(json_build_array(showing, seats, step::json) ORDER BY showing COLLATE "C", at_offset, nth)::text
-              FROM seat_steps WHERE opening = $2 AND step LIKE '%"by":%' AND step LIKE ANY($3)) AS entries"#
-    );
-    let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(patterns);
+#[async_trait]
+impl HallHistoryReader for PostgresBookings {
+    async fn hall_history(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+    ) -> Result<AsOf<HallHistory>, ViewError> {
+        // Only a step by staff can be a statement. The patterns skip their sales without parsing them.
+        let patterns =
+            Vec::from_iter(RELEASE_EVENTS.iter().chain(&["blocked"]).map(|word| format!("%\"{word}\"%")));
+        let query = with_checkpoint!(
+            r#"SELECT true AS found,
+                 (SELECT json_agg(plan ORDER BY plan COLLATE "C")::text FROM plans WHERE opening = $2) AS plans,
+                 (SELECT json_agg(step ORDER BY at_offset)::text FROM hall_steps WHERE opening = $2) AS steps,
+                 (SELECT json_agg(json_build_array(showing, seats, step::json) ORDER BY showing COLLATE "C", at_offset, nth)::text
+                  FROM seat_steps WHERE opening = $2 AND step LIKE '%"by":%' AND step LIKE ANY($3)) AS entries"#
+        );
+        let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(patterns);
 
-    decode_rows(fetch_rows(pool, query).await?, |rows| {
-        let row = rows.first().ok_or(sqlx::Error::RowNotFound)?;
-        let entries: Vec<(ShowingId, Vec<SeatId>, SeatHistoryEntry)> = json_or_default(row, "entries")?;
-        Ok(HallHistory {
-            plans: json_or_default(row, "plans")?,
-            steps: json_or_default(row, "steps")?,
-            statements: entries
-                .iter()
-                .filter_map(|(showing, seats, entry)| entry.statement(showing, seats))
-                .collect(),
+        decode_rows(fetch_rows(&self.checkpoints.pool, query).await?, |rows| {
+            let row = rows.first().ok_or(sqlx::Error::RowNotFound)?;
+            let entries: Vec<(ShowingId, Vec<SeatId>, SeatHistoryEntry)> = json_or_default(row, "entries")?;
+            Ok(HallHistory {
+                plans: json_or_default(row, "plans")?,
+                steps: json_or_default(row, "steps")?,
+                statements: entries
+                    .iter()
+                    .filter_map(|(showing, seats, entry)| entry.statement(showing, seats))
+                    .collect(),
+            })
         })
-    })
+    }
 }

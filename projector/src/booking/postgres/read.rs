@@ -2,23 +2,18 @@
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::RangeInclusive;
 
 use async_trait::async_trait;
 use serde::de::DeserializeOwned;
 use sqlx::Row;
 use sqlx::postgres::PgRow;
-use usher_events::calendar::BusinessDay;
-use usher_events::demand::WaitingFans;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId,
 };
 use usher_events::plan::{Plan, Showing};
 use usher_events::reference::BookingReference;
 use usher_events::states::{BookingState, HoldState, SeatState};
-use usher_events::till::TillLine;
 use usher_events::time::Timestamp;
-use usher_halls::HallHistory;
 use usher_log::Partition;
 use usher_log::record::Offset;
 use uuid::Uuid;
@@ -33,7 +28,6 @@ use super::halls::hall_from_row;
 use super::lists::{ListQueries, booked_seats_from_row, guest_counts_from_row, refund_from_row};
 use super::{PostgresBookings, purchases};
 use crate::checkpoints::{from_bigint, to_bigint, view_error};
-use crate::directory::DirectoryReader;
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Checkpoint, Deadline, ViewError};
 use crate::view_queries::{
@@ -280,16 +274,6 @@ impl BookingReader for PostgresBookings {
         decode_rows(self.fetch(query).await?, |rows| rows.iter().map(counts).collect())
     }
 
-    async fn hold(
-        &self,
-        opening: &OpeningId,
-        partition: Partition,
-        hold: HoldId,
-    ) -> Result<AsOf<Option<HoldView>>, ViewError> {
-        let found = self.hold_with_plan(opening, partition, hold).await?;
-        Ok(found.map(|found| found.map(|(hold, _)| hold)))
-    }
-
     async fn hold_with_plan(
         &self,
         opening: &OpeningId,
@@ -297,16 +281,6 @@ impl BookingReader for PostgresBookings {
         hold: HoldId,
     ) -> Result<AsOf<Option<(HoldView, Option<PlanName>)>>, ViewError> {
         purchases::read_hold(&self.checkpoints.pool, opening, partition, hold).await
-    }
-
-    async fn booking(
-        &self,
-        opening: &OpeningId,
-        partition: Partition,
-        booking: BookingId,
-    ) -> Result<AsOf<Option<BookingView>>, ViewError> {
-        let found = self.booking_with_plan(opening, partition, booking).await?;
-        Ok(found.map(|found| found.map(|(booking, _)| booking)))
     }
 
     async fn booking_with_plan(
@@ -387,9 +361,9 @@ impl BookingReader for PostgresBookings {
         opening: &OpeningId,
         partition: Partition,
         from: Offset,
-    ) -> Result<Option<AsOf<BTreeMap<ShowingId, GuestCounts>>>, ViewError> {
+    ) -> Result<AsOf<BTreeMap<ShowingId, GuestCounts>>, ViewError> {
         let rows = self.fetch(ListQueries(opening, partition).changed_guest_counts(from)).await?;
-        decode_rows(rows, |rows| rows.iter().map(guest_counts_from_row).collect()).map(Some)
+        decode_rows(rows, |rows| rows.iter().map(guest_counts_from_row).collect())
     }
 
     async fn booked_seats(
@@ -482,31 +456,6 @@ impl BookingReader for PostgresBookings {
         })
     }
 
-    async fn waiting_fans(
-        &self,
-        opening: &OpeningId,
-        partition: Partition,
-    ) -> Result<AsOf<Option<WaitingFans>>, ViewError> {
-        crate::demand::read_waiting_fans(&self.checkpoints.pool, opening, partition).await
-    }
-
-    async fn till(
-        &self,
-        openings: &[OpeningId],
-        partition: Partition,
-        days: &RangeInclusive<BusinessDay>,
-    ) -> Result<AsOf<Vec<(OpeningId, TillLine)>>, ViewError> {
-        crate::till::read(&self.checkpoints.pool, openings, partition, days).await
-    }
-
-    async fn till_openings(
-        &self,
-        partition: Partition,
-        days: &RangeInclusive<BusinessDay>,
-    ) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
-        crate::till::read_openings(&self.checkpoints.pool, partition, days).await
-    }
-
     async fn confirmed_by_visitors(
         &self,
         opening: &OpeningId,
@@ -515,18 +464,6 @@ impl BookingReader for PostgresBookings {
     ) -> Result<BTreeSet<BookingId>, ViewError> {
         let rows = self.fetch(ListQueries(opening, partition).confirmed_by_visitors(bookings)).await?;
         rows.value.iter().map(|row| row.try_get("booking").map(BookingId).map_err(view_error)).collect()
-    }
-
-    async fn hall_history(
-        &self,
-        opening: &OpeningId,
-        partition: Partition,
-    ) -> Result<AsOf<HallHistory>, ViewError> {
-        super::hall_history::read(&self.checkpoints.pool, opening, partition).await
-    }
-
-    fn directory(&self) -> Option<&dyn DirectoryReader> {
-        Some(&self.directory)
     }
 
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {

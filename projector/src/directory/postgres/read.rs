@@ -19,7 +19,7 @@ use super::super::{
 use super::PostgresDirectory;
 use crate::checkpoints::{to_bigint, view_error};
 use crate::store::ViewError;
-use crate::till::rows::StoredLine;
+use crate::till::postgres::rows::StoredLine;
 use crate::view_queries::{Query, decode_json, id_texts};
 
 const PROGRESS_SQL: &str = "

@@ -12,9 +12,8 @@ use usher_events::venues::showings_in;
 use usher_log::record::described::described_value;
 use usher_log::record::{StoredRecord, encode};
 use usher_opening::Command;
-use usher_projector::booking::BookingReader;
 use usher_projector::booking::memory::MemoryBookings;
-use usher_projector::booking::postgres::PostgresBookings;
+use usher_projector::demand::{DemandReader, PostgresDemand};
 use usher_projector::store::{Checkpoint, Store};
 use usher_projector::validation::validate_records;
 use usher_testing::seed_count;
@@ -106,7 +105,7 @@ async fn waiting_fans_are_counted_by_venue_however_the_log_is_split_into_batches
     let log = sale_with_waiting_fans();
     let expected = Some(WaitingFans::from([(None, 1), (Some("gangnam".to_owned()), 2)]));
     let database = PostgresDatabase::new().await;
-    let in_postgres = PostgresBookings::new(database.pool.clone());
+    let in_postgres = PostgresDemand::new(database.pool.clone());
 
     assert_eq!(in_postgres.waiting_fans(&opening(), 0).await.unwrap().value, None);
     assert_eq!(waiting_fans_in_memory(&log, &opening()).await, expected);

@@ -3,7 +3,7 @@
 use serde_json::{from_value, json};
 use usher_halls::HallHistory;
 use usher_opening::{Command, ShowingPatch};
-use usher_projector::booking::BookingReader;
+use usher_projector::booking::HallHistoryReader;
 use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::store::Store;
@@ -35,7 +35,7 @@ fn changed_programme() -> ScriptedSale {
 
 async fn history_after(
     sale: &ScriptedSale,
-    view: impl Store + BookingReader,
+    view: impl Store + HallHistoryReader,
     batch_size: usize,
 ) -> HallHistory {
     for batch in split_into_batches(&sale.log, &[batch_size]) {

@@ -7,8 +7,8 @@ use usher_events::plan::{Money, Showing};
 use usher_events::states::{HoldState, SeatState};
 use usher_projector::analytics::{PostgresAnalytics, PostgresSeatEvents};
 use usher_projector::booking::{
-    BookingFilter, BookingReader, CheckInFilter, CommonFilter, HoldFilter, RefundFilter, RefundState,
-    RefundView,
+    BookingFilter, BookingReader, CheckInFilter, CommonFilter, HallHistoryReader, HoldFilter, RefundFilter,
+    RefundState, RefundView,
 };
 use usher_projector::history::memory::LogBackedHistory;
 use usher_projector::history::postgres::PostgresHistory;
@@ -152,7 +152,7 @@ pub(crate) async fn all_refunds(view: &dyn BookingReader, filter: &RefundFilter)
 }
 
 /// Runs every operator query with every filter, and returns each result as a line of text.
-pub(crate) async fn query_results(view: &dyn BookingReader) -> Vec<String> {
+pub(crate) async fn query_results(view: &(impl BookingReader + HallHistoryReader)) -> Vec<String> {
     let (opening_id, seat) =
         (&opening(), |name| CommonFilter { seat: seats(&[name]).pop(), ..CommonFilter::default() });
     let mut lines = vec![format!("{:?}", view.guests(opening_id, PARTITION).await.unwrap())];

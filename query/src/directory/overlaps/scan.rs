@@ -105,7 +105,7 @@ impl VenueScan {
         // Reads from memory never wait, so the scans of a whole chain would delay other requests.
         tokio::task::yield_now().await;
 
-        let mut slots = state.directory()?.slots(&filter).await.map_err(view_unavailable)?;
+        let mut slots = state.directory.slots(&filter).await.map_err(view_unavailable)?;
         slots.sort_by_cached_key(|slot| (slot.starts_at, slot.opening.clone(), slot.showing.clone()));
         Ok(slots)
     }

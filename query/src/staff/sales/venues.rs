@@ -97,7 +97,7 @@ async fn waiting_fans(
     partition: Partition,
     at_least: Offset,
 ) -> Option<WaitingFans> {
-    let read = || state.bookings.waiting_fans(opening, partition);
+    let read = || state.demand.waiting_fans(opening, partition);
 
     state.poll_until_position("demand", partition, at_least, read).await.ok()?.value
 }
