@@ -6,40 +6,39 @@
 mod batches;
 pub(crate) mod cow_map;
 mod eviction;
-mod public_view;
 mod snapshot;
+mod store;
 mod stored;
 
 use std::collections::{BTreeSet, HashMap};
 use std::fmt::Debug;
+use std::path::PathBuf;
 use std::sync::Arc;
 
+use async_trait::async_trait;
 use parking_lot::RwLock;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tracing::warn;
 use usher_events::event::Event;
 use usher_events::ids::{Hash, OpeningId};
-use usher_log::Partition;
 use usher_log::record::Offset;
+use usher_log::{Log, Partition};
 use usher_spill::{SpillError, SpillFile, SpillHandle};
 use usher_telemetry::spawn_blocking_in_context;
 
 pub use self::eviction::{run_maintenance, take_final_snapshots};
 pub use self::snapshot::VERSION;
 
-pub(crate) use self::public_view::impl_memory_view;
-use self::snapshot::LastSnapshot;
-pub(crate) use self::snapshot::{SnapshotStore, SnapshotTrigger};
+use self::snapshot::{LastSnapshot, SnapshotStore};
 use self::stored::OpeningSlot;
 use crate::halt_state::HaltState;
 use crate::queue::is_unclosed_after;
-use crate::store::{AsOf, Checkpoint, StoreError, ViewError};
+use crate::store::{AsOf, Batch, Checkpoint, StoreError, ViewError};
 
 /// A view's state for one opening. Clones are cheap because they share large data.
-pub(crate) trait OpeningView:
-    Debug + Clone + Serialize + DeserializeOwned + Send + Sync + 'static
-{
+#[async_trait]
+pub trait OpeningView: Debug + Clone + Serialize + DeserializeOwned + Send + Sync + 'static {
     /// The view's name in error messages, e.g. `queue view`.
     const DISPLAY_NAME: &'static str;
     /// The projection's name, e.g. `queue`.
@@ -51,6 +50,9 @@ pub(crate) trait OpeningView:
 
     /// Returns the opening's summary, which stays in memory for listing openings.
     fn summary(&self) -> &Self::Summary;
+
+    /// Applies a batch to the openings of `view`; see [`Store::apply`](crate::store::Store::apply).
+    async fn apply_batch(view: &MemoryView<Self>, batch: &Batch) -> Result<(), StoreError>;
 
     /// Writes the view to a spill file.
     fn spill(&self, spill_file: &SpillFile, _: &Self::Shared) -> Result<SpillHandle, SpillError> {
@@ -141,9 +143,9 @@ impl<P: OpeningView> PartitionState<P> {
     }
 }
 
-/// All partitions of a view. Cheap to clone.
+/// All partitions of an in-memory view whose openings have the state `P`. Cheap to clone.
 #[derive(Debug)]
-pub(crate) struct MemoryStore<P: OpeningView> {
+pub struct MemoryView<P: OpeningView> {
     partitions: Arc<Vec<RwLock<PartitionState<P>>>>,
     pub(crate) shared_data: Arc<P::Shared>,
     /// Ensures that only one opening is reloaded at a time, however many are requested.
@@ -151,7 +153,7 @@ pub(crate) struct MemoryStore<P: OpeningView> {
     snapshots: Option<SnapshotStore>,
 }
 
-impl<P: OpeningView> Clone for MemoryStore<P> {
+impl<P: OpeningView> Clone for MemoryView<P> {
     fn clone(&self) -> Self {
         Self {
             partitions: Arc::clone(&self.partitions),
@@ -166,16 +168,21 @@ fn view_error<P: OpeningView>(reason: impl ToString) -> ViewError {
     ViewError { view: P::DISPLAY_NAME, reason: reason.to_string() }
 }
 
-impl<P: OpeningView> MemoryStore<P> {
-    /// Creates empty partitions, which later resume from `snapshots` if there are any.
-    pub(crate) fn new(partitions: u32, snapshots: Option<SnapshotStore>) -> Self {
+impl<P: OpeningView> MemoryView<P> {
+    /// Creates an empty view of `partitions` partitions.
+    pub fn new(partitions: u32) -> Self {
         let partitions = (0..partitions).map(|_| RwLock::default()).collect();
         Self {
             partitions: Arc::new(partitions),
             shared_data: Arc::default(),
             reload_lock: Arc::default(),
-            snapshots,
+            snapshots: None,
         }
+    }
+
+    /// Creates a view that stores snapshots in `directory` and resumes from the latest snapshot of `log`.
+    pub fn in_directory(partitions: u32, directory: PathBuf, log: Arc<dyn Log>) -> Self {
+        Self { snapshots: Some(SnapshotStore { directory, log }), ..Self::new(partitions) }
     }
 
     fn partition_state(&self, partition: Partition) -> Result<&RwLock<PartitionState<P>>, ViewError> {
@@ -201,7 +208,7 @@ impl<P: OpeningView> MemoryStore<P> {
     }
 
     /// Returns the checkpoint of `partition`.
-    pub(crate) fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, ViewError> {
+    pub(crate) fn current_checkpoint(&self, partition: Partition) -> Result<Checkpoint, ViewError> {
         self.read(partition, |state| state.checkpoint)
     }
 
@@ -214,7 +221,7 @@ impl<P: OpeningView> MemoryStore<P> {
     }
 
     /// Returns all openings, ordered by id.
-    pub(crate) fn openings(&self) -> Result<Vec<OpeningId>, ViewError> {
+    pub(crate) fn opening_ids(&self) -> Result<Vec<OpeningId>, ViewError> {
         let mut openings = Vec::new();
         for state in self.partitions.iter() {
             let state = state.read();
@@ -226,7 +233,7 @@ impl<P: OpeningView> MemoryStore<P> {
     }
 
     /// Returns the position of each partition.
-    pub(crate) fn positions(&self) -> impl Iterator<Item = (Partition, Offset)> {
+    pub(crate) fn partition_positions(&self) -> impl Iterator<Item = (Partition, Offset)> {
         (0..).zip(self.partitions.iter().map(|state| state.read().checkpoint.position))
     }
 
@@ -263,7 +270,7 @@ impl<P: OpeningView> MemoryStore<P> {
     }
 
     /// Returns the number of openings that are fully in memory.
-    pub(crate) fn resident_count(&self) -> usize {
+    pub fn resident_count(&self) -> usize {
         let partitions = self.partitions.iter().map(|state| state.read());
         partitions.map(|state| state.openings.values().filter(|stored| stored.view().is_some()).count()).sum()
     }
@@ -325,12 +332,12 @@ impl<P: OpeningView> MemoryStore<P> {
             return Ok(());
         }
         let reload_guard = Arc::clone(&self.reload_lock).lock_owned().await;
-        let store = self.clone();
+        let view = self.clone();
         let opening = opening.clone();
         // The reload continues even if this caller is cancelled, so that the next caller benefits.
         let reading = spawn_blocking_in_context(move || {
             let _turn = reload_guard;
-            store.reload_opening(&opening, partition)
+            view.reload_opening(&opening, partition)
         });
         reading.await.map_err(view_error::<P>)?
     }

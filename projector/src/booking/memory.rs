@@ -32,17 +32,12 @@ use super::{
     HoldFilter, HoldView, RefundFilter, RefundView, SeatChanges, SeatCounts, SeatHistoryEntry, SeatMap,
     SettlementView, StaffAction,
 };
-use crate::memory_store::{MemoryStore, PartitionState, impl_memory_view};
+use crate::memory_store::{MemoryView, PartitionState};
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Batch, Checkpoint, PositionedEvent, StoreError, ViewError};
 
 /// Booking views in memory. Cheap to clone.
-#[derive(Debug, Clone)]
-pub struct MemoryBookings {
-    store: MemoryStore<Bookings>,
-}
-
-impl_memory_view!(MemoryBookings, Bookings);
+pub type MemoryBookings = MemoryView<Bookings>;
 
 impl PartitionState<Bookings> {
     fn apply(&mut self, located: &PositionedEvent, houses: &PlanCache) -> Result<(), StoreError> {
@@ -79,11 +74,11 @@ impl MemoryBookings {
     async fn apply_batch(&self, batch: &Batch) -> Result<(), StoreError> {
         let mut at = 0;
         loop {
-            self.store.prepare_event(batch, at).await?;
+            self.prepare_event(batch, at).await?;
             let apply = |state: &mut PartitionState<Bookings>, located: &PositionedEvent| {
-                state.apply(located, &self.store.shared_data)
+                state.apply(located, &self.shared_data)
             };
-            at = self.store.apply_until_blocked(batch, at, |_| false, apply)?;
+            at = self.apply_until_blocked(batch, at, |_| false, apply)?;
             if at >= batch.events.len() {
                 return Ok(());
             }
@@ -98,7 +93,7 @@ impl BookingReader for MemoryBookings {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<Vec<Showing>>, ViewError> {
-        self.store.read_summary(opening, partition, |summary| {
+        self.read_summary(opening, partition, |summary| {
             summary
                 .into_iter()
                 .flat_map(|summary| &summary.showings)
@@ -113,7 +108,7 @@ impl BookingReader for MemoryBookings {
         partition: Partition,
         ids: &[ShowingId],
     ) -> Result<AsOf<Vec<Showing>>, ViewError> {
-        self.store.read_summary(opening, partition, |summary| {
+        self.read_summary(opening, partition, |summary| {
             ids.iter().filter_map(|id| Some(summary?.showing_summary(id)?.showing.clone())).collect()
         })
     }
@@ -125,7 +120,7 @@ impl BookingReader for MemoryBookings {
         plan: &PlanName,
     ) -> Result<AsOf<Option<Plan>>, ViewError> {
         let read = |bookings: &Bookings| bookings.houses.get(plan).map(|house| house.plan.clone());
-        self.store.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
+        self.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn seats(
@@ -142,7 +137,7 @@ impl BookingReader for MemoryBookings {
                 seats: seats.all_seats(hall),
             })
         };
-        self.store.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
+        self.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn changes(
@@ -159,7 +154,7 @@ impl BookingReader for MemoryBookings {
                 || SeatChanges { plan, version: seats.version, seats: seats.changed_since(hall, since) };
             (since <= seats.version).then(changes)
         };
-        self.store.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
+        self.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn counts(
@@ -167,7 +162,7 @@ impl BookingReader for MemoryBookings {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<BTreeMap<ShowingId, SeatCounts>>, ViewError> {
-        self.store.read_summary(opening, partition, |summary| {
+        self.read_summary(opening, partition, |summary| {
             let showings = summary.into_iter().flat_map(|summary| &summary.showings);
             showings.map(|entry| (entry.showing.showing.clone(), entry.counts.to_map())).collect()
         })
@@ -179,7 +174,7 @@ impl BookingReader for MemoryBookings {
         partition: Partition,
         showings: &[ShowingId],
     ) -> Result<AsOf<BTreeMap<ShowingId, SeatCounts>>, ViewError> {
-        self.store.read_summary(opening, partition, |summary| {
+        self.read_summary(opening, partition, |summary| {
             let found = showings.iter().filter_map(|showing| summary?.showing_summary(showing));
             found.map(|entry| (entry.showing.showing.clone(), entry.counts.to_map())).collect()
         })
@@ -195,7 +190,7 @@ impl BookingReader for MemoryBookings {
             let hold = all.holds.get(&hold)?;
             Some((hold.clone(), hold.former_plan.clone().or_else(|| all.brief.plan_of(&hold.showing))))
         };
-        self.store.read_opening(opening, partition, |all| all.and_then(read)).await
+        self.read_opening(opening, partition, |all| all.and_then(read)).await
     }
 
     async fn booking_with_plan(
@@ -208,7 +203,7 @@ impl BookingReader for MemoryBookings {
             let booking = all.bookings.get(&booking)?;
             Some((booking.clone(), all.brief.plan_of(&booking.showing)))
         };
-        self.store.read_opening(opening, partition, |all| all.and_then(read)).await
+        self.read_opening(opening, partition, |all| all.and_then(read)).await
     }
 
     async fn booking_called(
@@ -218,7 +213,7 @@ impl BookingReader for MemoryBookings {
         reference: &BookingReference,
     ) -> Result<AsOf<Option<BookingView>>, ViewError> {
         let read = |bookings: &Bookings| bookings.booking_called(reference).cloned();
-        self.store.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
+        self.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn bookings(
@@ -228,7 +223,7 @@ impl BookingReader for MemoryBookings {
         filter: &BookingFilter,
         paging: Paging<BookingId>,
     ) -> Result<AsOf<Page<BookingView>>, ViewError> {
-        self.store.read_opening(opening, partition, |all| pages::bookings(all, filter, paging)).await
+        self.read_opening(opening, partition, |all| pages::bookings(all, filter, paging)).await
     }
 
     async fn holds(
@@ -238,7 +233,7 @@ impl BookingReader for MemoryBookings {
         filter: &HoldFilter,
         paging: Paging<HoldId>,
     ) -> Result<AsOf<Page<HoldView>>, ViewError> {
-        self.store.read_opening(opening, partition, |all| pages::holds(all, filter, paging)).await
+        self.read_opening(opening, partition, |all| pages::holds(all, filter, paging)).await
     }
 
     async fn refunds(
@@ -248,7 +243,7 @@ impl BookingReader for MemoryBookings {
         filter: &RefundFilter,
         paging: Paging<RefundId>,
     ) -> Result<AsOf<Page<RefundView>>, ViewError> {
-        self.store.read_opening(opening, partition, |all| pages::refunds(all, filter, paging)).await
+        self.read_opening(opening, partition, |all| pages::refunds(all, filter, paging)).await
     }
 
     async fn guests(
@@ -260,7 +255,7 @@ impl BookingReader for MemoryBookings {
             let counted = all.into_iter().flat_map(|all| all.guest_counts(0));
             counted.filter(|(_, guests)| guests.bookings > 0).collect()
         };
-        self.store.read_opening(opening, partition, read).await
+        self.read_opening(opening, partition, read).await
     }
 
     async fn changed_guests(
@@ -270,7 +265,7 @@ impl BookingReader for MemoryBookings {
         from: Offset,
     ) -> Result<AsOf<BTreeMap<ShowingId, GuestCounts>>, ViewError> {
         let read = |all: Option<&Bookings>| all.map(|all| all.guest_counts(from)).unwrap_or_default();
-        self.store.read_opening(opening, partition, read).await
+        self.read_opening(opening, partition, read).await
     }
 
     async fn booked_seats(
@@ -280,7 +275,7 @@ impl BookingReader for MemoryBookings {
         showings: &[ShowingId],
     ) -> Result<AsOf<Vec<BookedSeats>>, ViewError> {
         let read = |all: Option<&Bookings>| all.map(|all| all.booked_seats(showings)).unwrap_or_default();
-        self.store.read_opening(opening, partition, read).await
+        self.read_opening(opening, partition, read).await
     }
 
     async fn seat_steps(
@@ -291,9 +286,7 @@ impl BookingReader for MemoryBookings {
         seat: &SeatId,
     ) -> Result<AsOf<Vec<SeatHistoryEntry>>, ViewError> {
         let read = |bookings: &Bookings| Some(bookings.seats_and_hall(showing)?.0.history_of(seat));
-        self.store
-            .read_opening(opening, partition, |bookings| bookings.and_then(read).unwrap_or_default())
-            .await
+        self.read_opening(opening, partition, |bookings| bookings.and_then(read).unwrap_or_default()).await
     }
 
     async fn plan_of(
@@ -302,7 +295,7 @@ impl BookingReader for MemoryBookings {
         partition: Partition,
         showing: &ShowingId,
     ) -> Result<AsOf<Option<PlanName>>, ViewError> {
-        self.store.read_summary(opening, partition, |summary| summary?.plan_of(showing))
+        self.read_summary(opening, partition, |summary| summary?.plan_of(showing))
     }
 
     async fn settlement(
@@ -314,7 +307,7 @@ impl BookingReader for MemoryBookings {
     ) -> Result<AsOf<Option<SettlementView>>, ViewError> {
         let read =
             |bookings: &Bookings| bookings.settlements.get(&(hold, payment_reference.clone())).cloned();
-        self.store.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
+        self.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn operated(
@@ -325,7 +318,7 @@ impl BookingReader for MemoryBookings {
         let read = |bookings: Option<&Bookings>| {
             bookings.into_iter().flat_map(|bookings| &bookings.operated).cloned().collect()
         };
-        self.store.read_opening(opening, partition, read).await
+        self.read_opening(opening, partition, read).await
     }
 
     async fn confirmed_by_visitors(
@@ -338,11 +331,11 @@ impl BookingReader for MemoryBookings {
             let found = bookings.iter().filter_map(|id| all?.bookings.get(id));
             found.filter(|found| found.is_confirmed_by_visitor()).map(|found| found.booking).collect()
         };
-        Ok(self.store.read_opening(opening, partition, read).await?.value)
+        Ok(self.read_opening(opening, partition, read).await?.value)
     }
 
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {
-        self.store.checkpoint(partition)
+        self.current_checkpoint(partition)
     }
 }
 
@@ -354,6 +347,6 @@ impl HallHistoryReader for MemoryBookings {
         partition: Partition,
     ) -> Result<AsOf<HallHistory>, ViewError> {
         let read = |all: Option<&Bookings>| all.map(Bookings::hall_history).unwrap_or_default();
-        self.store.read_opening(opening, partition, read).await
+        self.read_opening(opening, partition, read).await
     }
 }

@@ -4,7 +4,7 @@
 use usher_log::Partition;
 use usher_log::record::Offset;
 
-use super::{MemoryStore, OpeningView, PartitionState};
+use super::{MemoryView, OpeningView, PartitionState};
 use crate::store::{Batch, PositionedEvent, StoreError};
 
 /// Returns the view's position before the batch's event at index `at`.
@@ -13,7 +13,7 @@ fn position_at(batch: &Batch, at: usize) -> Offset {
     next.map_or(batch.follows, |next| next.before).position
 }
 
-impl<P: OpeningView> MemoryStore<P> {
+impl<P: OpeningView> MemoryView<P> {
     /// Reloads the opening that the event at index `at` changes. Refuses a batch that does not continue from
     /// the view's position.
     pub(crate) async fn prepare_event(&self, batch: &Batch, at: usize) -> Result<(), StoreError> {

@@ -8,17 +8,17 @@ use tokio_util::sync::CancellationToken;
 use tracing::warn;
 use usher_spill::{SpillError, SpillFile};
 
-use super::{MemoryStore, OpeningView};
+use super::{MemoryView, OpeningView};
 use crate::booking::memory::MemoryBookings;
 use crate::queue::memory::MemoryQueues;
 
 /// How often unused openings are evicted.
 const EVICTION_INTERVAL: Duration = Duration::from_secs(60);
 
-impl<P: OpeningView> MemoryStore<P> {
+impl<P: OpeningView> MemoryView<P> {
     /// Evicts to `spill_file` the closed openings that were not used since the previous pass. Blocks on disk
     /// I/O, but holds no lock during it.
-    pub(crate) fn evict(&self, spill_file: &SpillFile) -> Result<(), SpillError> {
+    pub fn evict(&self, spill_file: &SpillFile) -> Result<(), SpillError> {
         for state in self.partitions.iter() {
             let found: Vec<_> = {
                 let state = state.read();

@@ -15,7 +15,7 @@ use usher_log::{Log, Partition, ReadError};
 use usher_spill::{SpillError, SpillFile, SpillHandle, snapshot};
 
 use super::stored::OpeningSlot;
-use super::{MemoryStore, OpeningView, PartitionState};
+use super::{MemoryView, OpeningView, PartitionState};
 use crate::halt_state::HaltState;
 use crate::store::{Checkpoint, StoreError};
 
@@ -30,7 +30,7 @@ const SNAPSHOT_BYTES_PER_REPLAYED_RECORD: u64 = 10_000;
 
 /// The directory of the in-memory views' snapshots, and the log that they derive from.
 #[derive(Clone)]
-pub(crate) struct SnapshotStore {
+pub(super) struct SnapshotStore {
     pub(crate) directory: PathBuf,
     pub(crate) log: Arc<dyn Log>,
 }
@@ -50,7 +50,7 @@ pub(super) struct LastSnapshot {
 
 /// Why a snapshot is being taken.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum SnapshotTrigger {
+enum SnapshotTrigger {
     /// A periodic snapshot, which competes with the running process for CPU and disk.
     Periodic,
     /// The final snapshot, taken while the process shuts down.
@@ -160,9 +160,19 @@ fn snapshot_version_tag<P: OpeningView>() -> String {
     format!("{} {VERSION}", P::PROJECTION_NAME)
 }
 
-impl<P: OpeningView> MemoryStore<P> {
+impl<P: OpeningView> MemoryView<P> {
+    /// Takes a snapshot of each partition that has changed enough since its last one.
+    pub async fn take_due_snapshots(&self) -> Result<(), SpillError> {
+        self.take_snapshots(SnapshotTrigger::Periodic).await
+    }
+
+    /// Takes snapshots at shutdown, to speed up the next start.
+    pub async fn take_final_snapshots(&self) -> Result<(), SpillError> {
+        self.take_snapshots(SnapshotTrigger::Shutdown).await
+    }
+
     /// Takes a snapshot of each partition for which one is due.
-    pub(crate) async fn take_snapshots(&self, trigger: SnapshotTrigger) -> Result<(), SpillError> {
+    async fn take_snapshots(&self, trigger: SnapshotTrigger) -> Result<(), SpillError> {
         let Some(snapshots) = &self.snapshots else { return Ok(()) };
         for (partition, state) in (0u32..).zip(self.partitions.iter()) {
             let captured = {
@@ -209,7 +219,7 @@ impl<P: OpeningView> MemoryStore<P> {
     }
 
     /// Loads an empty partition from its snapshot, if the snapshot belongs to this log.
-    pub(crate) async fn load_snapshot(&self, partition: Partition) -> Result<(), StoreError> {
+    pub(super) async fn load_snapshot(&self, partition: Partition) -> Result<(), StoreError> {
         let Some(snapshots) = &self.snapshots else { return Ok(()) };
         // Skip a partition that is already loaded, or is being rebuilt because its snapshot was unreadable.
         if self.write(partition, |state| Ok(state.checkpoint.position > 0 || state.rebuild_until > 0))? {

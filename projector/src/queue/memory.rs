@@ -18,7 +18,7 @@ use self::queue::{PreparedDraw, Queue};
 use super::change::QueueChangeError;
 use super::{HallChanges, OpeningStatus, QueueChange, QueueReader, StatusPatch, TicketView};
 use crate::history::{FunnelStage, MAX_HISTORY_ENTRIES, OpeningFunnel};
-use crate::memory_store::{MemoryStore, PartitionState, impl_memory_view};
+use crate::memory_store::{MemoryView, PartitionState};
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Batch, Checkpoint, PositionedEvent, StoreError, ViewError};
 
@@ -26,23 +26,18 @@ use crate::store::{AsOf, Batch, Checkpoint, PositionedEvent, StoreError, ViewErr
 const DRAWN_NUMBERS_PER_WRITE_LOCK: usize = 1_024;
 
 /// Queue views in memory. Cheap to clone.
-#[derive(Debug, Clone)]
-pub struct MemoryQueues {
-    store: MemoryStore<Queue>,
-}
-
-impl_memory_view!(MemoryQueues, Queue);
+pub type MemoryQueues = MemoryView<Queue>;
 
 impl MemoryQueues {
     async fn apply_batch(&self, batch: &Batch) -> Result<(), StoreError> {
         let mut at = 0;
         loop {
-            self.store.prepare_event(batch, at).await?;
+            self.prepare_event(batch, at).await?;
             let mut prepared = match batch.events.get(at) {
                 Some(located) => self.prepare_draw(batch.partition, located).await?,
                 None => PreparedDraw::NotNeeded,
             };
-            at = self.store.apply_until_blocked(batch, at, is_lobby_close_or_draw, |state, located| {
+            at = self.apply_until_blocked(batch, at, is_lobby_close_or_draw, |state, located| {
                 state.apply(located, std::mem::replace(&mut prepared, PreparedDraw::NotNeeded))
             })?;
             if at >= batch.events.len() {
@@ -57,8 +52,8 @@ impl MemoryQueues {
         opening: &OpeningId,
         find: impl FnOnce(&Queue) -> T,
     ) -> Result<T, ViewError> {
-        let Some(partition) = self.store.find_partition(opening) else { return Ok(T::default()) };
-        let found = self.store.read_opening(opening, partition, |queue| queue.map(find)).await?;
+        let Some(partition) = self.find_partition(opening) else { return Ok(T::default()) };
+        let found = self.read_opening(opening, partition, |queue| queue.map(find)).await?;
         Ok(found.value.unwrap_or_default())
     }
 }
@@ -100,7 +95,7 @@ impl MemoryQueues {
         let offsets = |queue: Option<&Queue>| {
             queue.map_or_else(Vec::new, |queue| queue.history_offsets(ticket, MAX_HISTORY_ENTRIES))
         };
-        self.store.read_opening(opening, partition, offsets).await
+        self.read_opening(opening, partition, offsets).await
     }
 
     /// Returns a page of an opening's visitors. Scans a copy, so that the projection is not blocked.
@@ -111,8 +106,7 @@ impl MemoryQueues {
         reached: Option<FunnelStage>,
         paging: Paging<Ticket>,
     ) -> Result<AsOf<Page<(Ticket, FunnelStage)>>, ViewError> {
-        let copy =
-            self.store.read_opening(opening, partition, |queue| queue.cloned().unwrap_or_default()).await?;
+        let copy = self.read_opening(opening, partition, |queue| queue.cloned().unwrap_or_default()).await?;
         let page = move |queue: Queue| {
             let matching =
                 queue.visitor_stages().filter(|(_, stage)| reached.is_none_or(|reached| reached == *stage));
@@ -129,7 +123,7 @@ impl MemoryQueues {
         partition: Partition,
     ) -> Result<AsOf<OpeningFunnel>, ViewError> {
         let funnel = |queue: &Queue| queue.tally.course.clone();
-        self.store.read_opening(opening, partition, |queue| queue.map(funnel).unwrap_or_default()).await
+        self.read_opening(opening, partition, |queue| queue.map(funnel).unwrap_or_default()).await
     }
 
     /// Computes the result of a lobby close or draw without blocking readers, since a million tickets take a
@@ -153,12 +147,10 @@ impl MemoryQueues {
 
         let prepare = move || match held {
             None => views
-                .store
                 .resident_view(&opening, partition)
                 .map(|queue| PreparedDraw::Cohort(queue.lobby_tickets())),
             Some((seed, beacon)) => {
-                let draw =
-                    views.store.resident_view(&opening, partition)?.draw_input(&seed, beacon.as_ref())?;
+                let draw = views.resident_view(&opening, partition)?.draw_input(&seed, beacon.as_ref())?;
                 let order = draw.order();
                 let absent = views.assign_drawn_numbers(partition, &opening, &order)?;
                 Some(PreparedDraw::Drawn { order, absent })
@@ -182,7 +174,7 @@ impl MemoryQueues {
         for (first, chunk) in
             (1u32..).step_by(DRAWN_NUMBERS_PER_WRITE_LOCK).zip(order.chunks(DRAWN_NUMBERS_PER_WRITE_LOCK))
         {
-            let assigned = self.store.write(partition, |state| {
+            let assigned = self.write(partition, |state| {
                 Ok(state.view_mut(opening).map(|queue| queue.assign_drawn_numbers(first, chunk, &mut absent)))
             });
             assigned.ok().flatten()?;
@@ -198,11 +190,11 @@ fn is_lobby_close_or_draw(located: &PositionedEvent) -> bool {
 #[async_trait]
 impl QueueReader for MemoryQueues {
     async fn openings(&self) -> Result<Vec<OpeningId>, ViewError> {
-        self.store.openings()
+        self.opening_ids()
     }
 
     async fn current(&self, partition: Partition) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
-        self.store.unclosed_openings(partition)
+        self.unclosed_openings(partition)
     }
 
     async fn hall_changes(
@@ -211,7 +203,7 @@ impl QueueReader for MemoryQueues {
         partition: Partition,
         since: Offset,
     ) -> Result<AsOf<HallChanges>, ViewError> {
-        self.store.read_summary(opening, partition, |summary| {
+        self.read_summary(opening, partition, |summary| {
             summary.map(|summary| summary.halls.changed_after(since)).unwrap_or_default()
         })
     }
@@ -221,7 +213,7 @@ impl QueueReader for MemoryQueues {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<Option<OpeningStatus>>, ViewError> {
-        self.store.read_summary(opening, partition, |summary| summary.map(|summary| summary.status.clone()))
+        self.read_summary(opening, partition, |summary| summary.map(|summary| summary.status.clone()))
     }
 
     async fn ticket(
@@ -230,9 +222,7 @@ impl QueueReader for MemoryQueues {
         partition: Partition,
         ticket: &Ticket,
     ) -> Result<AsOf<Option<TicketView>>, ViewError> {
-        self.store
-            .read_opening(opening, partition, |queue| queue.and_then(|queue| queue.ticket_view(ticket)))
-            .await
+        self.read_opening(opening, partition, |queue| queue.and_then(|queue| queue.ticket_view(ticket))).await
     }
 
     async fn nth_waiting(
@@ -244,7 +234,7 @@ impl QueueReader for MemoryQueues {
         // No ticket has a position before the draw.
         let drawn = |queue: &&Queue| queue.brief.status.draw.seed.is_some();
         let nth = |queue: Option<&Queue>| queue.filter(drawn).and_then(|queue| queue.present.nth(skip));
-        Ok(self.store.read_opening(opening, partition, nth).await?.value)
+        Ok(self.read_opening(opening, partition, nth).await?.value)
     }
 
     async fn cohort(&self, opening: &OpeningId) -> Result<Arc<[Ticket]>, ViewError> {
@@ -256,6 +246,6 @@ impl QueueReader for MemoryQueues {
     }
 
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {
-        self.store.checkpoint(partition)
+        self.current_checkpoint(partition)
     }
 }

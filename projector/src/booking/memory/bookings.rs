@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, VecDeque};
 use std::sync::{Arc, OnceLock};
 
+use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use usher_events::demand::{Fan, WaitingFans};
 use usher_events::event::{Event, HallChanged};
@@ -26,12 +27,13 @@ use super::by_showing::ShowingIndex;
 use super::directory::DirectoryPart;
 use super::seats::ShowingSeats;
 use super::shared_plans::{PlanCache, SharedPlan};
-use crate::memory_store::OpeningView;
 use crate::memory_store::cow_map::CowMap;
+use crate::memory_store::{MemoryView, OpeningView};
+use crate::store::{Batch, StoreError};
 
 /// An opening's showings, seat counts and till, which stay in memory when its bookings are evicted.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub(crate) struct BookingSummary {
+pub struct BookingSummary {
     pub(super) showings: Vec<ShowingSummary>,
     pub(super) till: Till,
     pub(super) key_till: KeyTill,
@@ -68,7 +70,7 @@ pub(super) struct ShowingSummary {
 
 /// One opening's bookings.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub(crate) struct Bookings {
+pub struct Bookings {
     pub(super) brief: BookingSummary,
     /// The opening's plans by name. They are shared with other openings, so they are serialised separately.
     #[serde(skip)]
@@ -91,6 +93,7 @@ pub(crate) struct Bookings {
     pub(super) fans: CowMap<Ticket, Fan>,
 }
 
+#[async_trait]
 impl OpeningView for Bookings {
     const DISPLAY_NAME: &'static str = "booking view";
     const PROJECTION_NAME: &'static str = "booking";
@@ -99,6 +102,10 @@ impl OpeningView for Bookings {
 
     fn summary(&self) -> &BookingSummary {
         &self.brief
+    }
+
+    async fn apply_batch(view: &MemoryView<Self>, batch: &Batch) -> Result<(), StoreError> {
+        view.apply_batch(batch).await
     }
 
     fn spill(&self, spill_file: &SpillFile, houses: &PlanCache) -> Result<SpillHandle, SpillError> {

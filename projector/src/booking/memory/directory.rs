@@ -93,7 +93,7 @@ impl Bookings {
 #[async_trait]
 impl DirectoryReader for MemoryBookings {
     async fn progress(&self) -> Result<BTreeMap<Partition, DirectoryProgress>, ViewError> {
-        let positions = self.store.positions();
+        let positions = self.partition_positions();
         Ok(positions
             .map(|(partition, booking)| (partition, DirectoryProgress { directory: booking, booking }))
             .collect())
@@ -102,7 +102,7 @@ impl DirectoryReader for MemoryBookings {
     async fn entries(&self, selection: OpeningSelection<'_>) -> Result<DirectoryEntries, ViewError> {
         let only = if let OpeningSelection::Named(openings) = selection { Some(openings) } else { None };
         let mut entries = DirectoryEntries::new();
-        self.store.for_each_summary(only, |opening, summary| {
+        self.for_each_summary(only, |opening, summary| {
             let entry = summary.directory_entry();
             let is_selected = match selection {
                 OpeningSelection::CurrentAt(now) => entry.current_until() >= now,
@@ -116,7 +116,7 @@ impl DirectoryReader for MemoryBookings {
 
     async fn slots(&self, filter: &SlotFilter) -> Result<Vec<TimetableSlot>, ViewError> {
         let mut slots = Vec::new();
-        self.store.for_each_summary(Some(&filter.openings), |opening, summary| {
+        self.for_each_summary(Some(&filter.openings), |opening, summary| {
             let found =
                 summary.showings.iter().filter_map(|it| summary.matching_slot(opening, &it.showing, filter));
             slots.extend(found.take(filter.limit - slots.len()));
@@ -131,9 +131,9 @@ impl DirectoryReader for MemoryBookings {
     ) -> Result<BTreeSet<OpeningId>, ViewError> {
         let mut found = BTreeSet::new();
         for opening in openings {
-            let Some(partition) = self.store.find_partition(opening) else { continue };
+            let Some(partition) = self.find_partition(opening) else { continue };
             let has_match = |all: Option<&Bookings>| all.is_some_and(|all| all.has_match(search));
-            if self.store.read_opening(opening, partition, has_match).await?.value {
+            if self.read_opening(opening, partition, has_match).await?.value {
                 found.insert(opening.clone());
             }
         }
@@ -146,7 +146,7 @@ impl DirectoryReader for MemoryBookings {
         days: &RangeInclusive<BusinessDay>,
     ) -> Result<Vec<KeyTillLine>, ViewError> {
         let mut lines = Vec::new();
-        self.store.for_each_summary(Some(openings), |_, summary| {
+        self.for_each_summary(Some(openings), |_, summary| {
             lines.extend(summary.key_till.lines().iter().filter(|it| days.contains(&it.line.day)).cloned());
         })?;
         Ok(lines)

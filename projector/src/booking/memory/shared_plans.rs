@@ -42,7 +42,7 @@ fn content_hash(plan: &Plan) -> Hash {
 /// The plans of all booking views, by content hash. A plan stays in memory while an opening that is not
 /// evicted uses it.
 #[derive(Debug, Default)]
-pub(crate) struct PlanCache(Mutex<HashMap<Hash, PlanCacheEntry>>);
+pub struct PlanCache(Mutex<HashMap<Hash, PlanCacheEntry>>);
 
 #[derive(Debug, Default)]
 struct PlanCacheEntry {

@@ -61,10 +61,10 @@ impl TillReader for MemoryBookings {
         partition: Partition,
         days: &RangeInclusive<BusinessDay>,
     ) -> Result<AsOf<Vec<(OpeningId, TillLine)>>, ViewError> {
-        let Checkpoint { position, takeover, .. } = self.store.checkpoint(partition)?;
+        let Checkpoint { position, takeover, .. } = self.current_checkpoint(partition)?;
         let mut lines = Vec::new();
         for opening in openings {
-            self.store.read_summary(opening, partition, |summary| {
+            self.read_summary(opening, partition, |summary| {
                 let all = summary.into_iter().flat_map(|summary| summary.till.lines());
                 lines.extend(
                     all.filter(|line| days.contains(&line.day)).map(|line| (opening.clone(), line.clone())),
@@ -79,7 +79,7 @@ impl TillReader for MemoryBookings {
         partition: Partition,
         days: &RangeInclusive<BusinessDay>,
     ) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
-        self.store.openings_where(partition, |summary| {
+        self.openings_where(partition, |summary| {
             let latest_first = summary.till.lines().iter().rev();
             latest_first.take_while(|line| line.day >= *days.start()).any(|line| line.day <= *days.end())
         })

@@ -48,6 +48,6 @@ impl DemandReader for MemoryBookings {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<Option<WaitingFans>>, ViewError> {
-        self.store.read_summary(opening, partition, |summary| summary.map(|it| it.waiting_fans.clone()))
+        self.read_summary(opening, partition, |summary| summary.map(|it| it.waiting_fans.clone()))
     }
 }

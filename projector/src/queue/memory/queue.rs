@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use usher_events::draw::drawn_indices;
 use usher_events::draw::large_lobby::sort_in_buckets;
@@ -17,10 +18,10 @@ use super::super::{
 use super::history_index::HistoryIndex;
 use super::packed;
 use crate::history::{FunnelStage, FunnelTracker};
-use crate::memory_store::OpeningView;
 use crate::memory_store::cow_map::CowMap;
+use crate::memory_store::{MemoryView, OpeningView};
 use crate::queue::change::QueueChangeError;
-use crate::store::{Deadline, PositionedEvent};
+use crate::store::{Batch, Deadline, PositionedEvent, StoreError};
 
 /// The stored state of one queue ticket.
 #[derive(Debug, Clone, Copy)]
@@ -36,14 +37,14 @@ pub(super) struct TicketEntry {
 
 /// An opening's status and hall changes, which stay in memory when its tickets are evicted.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub(super) struct QueueSummary {
+pub struct QueueSummary {
     pub(super) status: OpeningStatus,
     pub(super) halls: HallChanges,
 }
 
 /// One opening's queue.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub(super) struct Queue {
+pub struct Queue {
     pub(super) brief: QueueSummary,
     #[serde(with = "packed::entries")]
     tickets: CowMap<Ticket, TicketEntry>,
@@ -60,6 +61,7 @@ pub(super) struct Queue {
     pub(super) tally: FunnelTracker,
 }
 
+#[async_trait]
 impl OpeningView for Queue {
     const DISPLAY_NAME: &'static str = "queue view";
     const PROJECTION_NAME: &'static str = "queue";
@@ -68,6 +70,10 @@ impl OpeningView for Queue {
 
     fn summary(&self) -> &QueueSummary {
         &self.brief
+    }
+
+    async fn apply_batch(view: &MemoryView<Self>, batch: &Batch) -> Result<(), StoreError> {
+        view.apply_batch(batch).await
     }
 }
 
