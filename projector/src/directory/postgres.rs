@@ -9,8 +9,7 @@ use async_trait::async_trait;
 use serde::Serialize;
 use sqlx::PgConnection;
 use sqlx::types::Json;
-use usher_events::ids::{OpeningId, PaymentReference, PlanName, ShowingId};
-use usher_events::ledger::Cause;
+use usher_events::ids::{OpeningId, PlanName, ShowingId};
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 use usher_halls::{hall_key, hall_name, venue_key};
@@ -29,6 +28,7 @@ pub(crate) const DIRECTORY_TABLES: &[&str] = &[
     "directory_openings",
     "directory_halls",
     "directory_showings",
+    // Only releases up to 0.9.0 write this table. It can be dropped once rollback to them is unsupported.
     "directory_payments",
     "directory_facts",
     "analytics.key_till",
@@ -64,17 +64,6 @@ struct ShowingRow<'a> {
 
 impl TableRow for ShowingRow<'_> {
     const TABLE: &'static str = "directory_showings";
-}
-
-/// Only `query` of 0.7.0 reads this table, during a rolling upgrade or after a rollback.
-#[derive(Serialize)]
-struct PaymentRow<'a> {
-    opening: &'a OpeningId,
-    payment_reference: &'a PaymentReference,
-}
-
-impl TableRow for PaymentRow<'_> {
-    const TABLE: &'static str = "directory_payments";
 }
 
 #[derive(Serialize)]
@@ -137,11 +126,10 @@ impl Tables for PostgresDirectory {
     }
 }
 
-/// Writes the batch's halls, showings and payment references.
+/// Writes the batch's halls and showings.
 async fn write_details(connection: &mut PgConnection, batch: &Batch) -> Result<(), sqlx::Error> {
     let mut halls = Vec::new();
     let mut showings = BTreeMap::new();
-    let mut payments = Vec::new();
     for located in &batch.events {
         let opening = &located.opening;
         for (name, plan) in plans_in(&located.event) {
@@ -151,19 +139,11 @@ async fn write_details(connection: &mut PgConnection, batch: &Batch) -> Result<(
         for showing in showings_in(&located.event) {
             showings.insert((opening, &showing.showing), showing_row(opening, showing));
         }
-        let settled = located
-            .ledger()
-            .into_iter()
-            .filter(|it| matches!(it.cause, Cause::Booked { .. } | Cause::Unbooked(_)));
-        payments.extend(
-            settled.filter_map(|entry| Some(PaymentRow { opening, payment_reference: entry.payment? })),
-        );
     }
 
     let partition = batch.partition.cast_signed();
     insert_rows(connection, partition, &halls, "DO NOTHING").await?;
-    insert_rows(connection, partition, &Vec::from_iter(showings.into_values()), REPLACE_SHOWING).await?;
-    insert_rows(connection, partition, &payments, "DO NOTHING").await
+    insert_rows(connection, partition, &Vec::from_iter(showings.into_values()), REPLACE_SHOWING).await
 }
 
 fn showing_row<'a>(opening: &'a OpeningId, showing: &'a Showing) -> ShowingRow<'a> {

@@ -111,9 +111,6 @@ pub(crate) struct HallChangeLog {
     is_tracked: bool,
     /// The position of the last change to the list of showings.
     list_changed_at: Offset,
-    /// The position of the last such change that named no showing, as in projectors up to 0.8.0. Any seat may have
-    /// changed then.
-    all_changed_at: Offset,
     /// When each showing's seats last changed. Shared between copies of this log, so an older copy may see a
     /// change early, which only causes an extra read.
     seat_changes: Arc<RwLock<SeatChangePositions>>,
@@ -138,28 +135,24 @@ impl SeatChangePositions {
 }
 
 impl HallChangeLog {
+    /// Returns a log of only the changes in `all`.
+    fn new(all: HallChanges) -> Self {
+        Self::default().merged_with(all)
+    }
+
     /// Returns a copy that also includes the changes in `since`.
     fn merged_with(&self, since: HallChanges) -> Self {
         let newest = since.seats.values().copied().max().unwrap_or(0);
         let mut changes = self.seat_changes.write();
         since.seats.into_iter().for_each(|(showing, at)| changes.record(showing, at));
-        let seats = Arc::clone(&self.seat_changes);
+
         // A view that is being rebuilt reports earlier positions than before, so take the maximum.
-        let from = self.list_changed_at.max(since.listed.unwrap_or(0));
-        let seats_changed_at = self.seats_changed_at.max(newest);
         Self {
             is_tracked: since.listed.is_some(),
-            list_changed_at: from,
-            all_changed_at: if seats_changed_at < from { from } else { self.all_changed_at },
-            seat_changes: seats,
-            seats_changed_at,
+            list_changed_at: self.list_changed_at.max(since.listed.unwrap_or(0)),
+            seat_changes: Arc::clone(&self.seat_changes),
+            seats_changed_at: self.seats_changed_at.max(newest),
         }
-    }
-
-    /// Returns a log of only the changes in `all`. After an opening's queue is archived, the view starts its record
-    /// anew, and what was merged before may then lack a change.
-    fn replaced_with(&self, all: HallChanges) -> Self {
-        Self { all_changed_at: self.all_changed_at, ..Self::default() }.merged_with(all)
     }
 
     /// Whether the list of showings is unchanged since `position`.
@@ -180,7 +173,7 @@ impl HallChangeLog {
     /// The position after the latest change to `showing` or its seats. `None` if changes are not tracked.
     pub(crate) fn last_seat_change(&self, showing: &ShowingId) -> Option<Offset> {
         let own = self.seat_changes.read().by_showing.get(showing).copied();
-        self.is_tracked.then(|| own.unwrap_or(self.list_changed_at).max(self.all_changed_at))
+        self.is_tracked.then(|| own.unwrap_or(self.list_changed_at))
     }
 
     /// The showings whose seats changed after `position`.
@@ -206,11 +199,13 @@ impl QueryState {
             let found = read_since(since).await?;
 
             let change_log = match cached {
+                // After an opening's queue is archived, the view starts its record anew, and what was merged before may
+                // then lack a change.
                 Some(cached) if found.value.listed > Some(cached.value.list_changed_at) => {
-                    read_since(0).await?.map(|all| cached.value.replaced_with(all))
+                    read_since(0).await?.map(HallChangeLog::new)
                 }
                 Some(cached) => found.map(|changes| cached.value.merged_with(changes)),
-                None => found.map(|all| HallChangeLog::default().merged_with(all)),
+                None => found.map(HallChangeLog::new),
             };
             // Never lower the position: changes already seen remain valid while the view is rebuilt.
             Ok::<_, Problem>((change_log.value, change_log.position.max(since)))
@@ -357,7 +352,7 @@ mod tests {
 
     #[test]
     fn only_data_read_before_a_relevant_change_is_stale() {
-        let change_log = HallChangeLog::default().merged_with(hall_changes(Some(3), &[("evening", 5)]));
+        let change_log = HallChangeLog::new(hall_changes(Some(3), &[("evening", 5)]));
         assert_eq!(unchanged_since(&change_log, 2), [false, false, false]);
         assert_eq!(unchanged_since(&change_log, 4), [false, false, true]);
         assert_eq!(unchanged_since(&change_log, 5), [true, true, true]);
@@ -365,32 +360,30 @@ mod tests {
         assert_eq!(unchanged_since(&later, 8), [true, false, true]);
         assert_eq!(unchanged_since(&later.merged_with(hall_changes(Some(3), &[])), 8), [true, false, true]);
         assert_eq!(
-            unchanged_since(&later.merged_with(hall_changes(Some(12), &[])), 11),
+            unchanged_since(&later.merged_with(hall_changes(Some(12), &[("evening", 12)])), 11),
             [false, false, false]
         );
     }
 
     #[test]
     fn change_to_one_showing_leaves_the_seats_of_the_others_valid() {
-        let scheduled = HallChangeLog::default().merged_with(hall_changes(Some(3), &[("evening", 3)]));
-        let added = scheduled.replaced_with(hall_changes(Some(9), &[("evening", 3), ("extra", 9)]));
+        let added = HallChangeLog::new(hall_changes(Some(9), &[("evening", 3), ("extra", 9)]));
         assert_eq!(unchanged_since(&added, 3), [true, false, false]);
     }
 
     #[test]
     fn showing_is_stale_if_the_view_has_started_its_record_anew() {
-        let known = HallChangeLog::default().merged_with(hall_changes(Some(3), &[("evening", 5)]));
-        let after_archiving = known.replaced_with(hall_changes(Some(9), &[("matinee", 9)]));
+        let after_archiving = HallChangeLog::new(hall_changes(Some(9), &[("matinee", 9)]));
         assert_eq!(unchanged_since(&after_archiving, 8), [false, false, false]);
     }
 
     #[test]
     fn everything_is_stale_while_hall_changes_are_not_tracked() {
         assert_eq!(
-            unchanged_since(&HallChangeLog::default().merged_with(hall_changes(None, &[])), Offset::MAX),
+            unchanged_since(&HallChangeLog::new(hall_changes(None, &[])), Offset::MAX),
             [false, false, false]
         );
-        let tracked = HallChangeLog::default().merged_with(hall_changes(Some(7), &[]));
+        let tracked = HallChangeLog::new(hall_changes(Some(7), &[]));
         // A view that is being rebuilt first tracks nothing, and then reports an earlier position.
         let lost = tracked.merged_with(hall_changes(None, &[]));
         assert_eq!(unchanged_since(&lost, Offset::MAX), [false, false, false]);

@@ -131,7 +131,7 @@ pub(crate) struct ShowingList {
 impl ShowingList {
     fn new(showings: Vec<Showing>, hall_names: HashMap<PlanName, String>) -> Result<Self, Problem> {
         let json = serialise(showings.iter(), &hall_names)?;
-        // Hash the list without hall names, as older releases do. Otherwise the version would differ between instances
+        // Hash the list without hall names, as 0.9.0 does. Otherwise the version would differ between instances
         // during a rolling release, and pages would reload the list at every poll. The plans determine the names
         // anyway.
         let without_names = serialise(showings.iter(), &HashMap::new())?;

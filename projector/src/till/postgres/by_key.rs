@@ -1,5 +1,5 @@
-//! Each staff key's share of the till. The directory's projection writes it, because a 0.6.0 projector advances the
-//! till's checkpoint without it.
+//! Each staff key's share of the till. The directory's projection writes it, because it was added after the till,
+//! whose stored checkpoints may be past events that it needs.
 
 use std::collections::BTreeMap;
 

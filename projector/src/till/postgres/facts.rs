@@ -22,12 +22,10 @@ use crate::json_rows::MAX_ROWS_PER_STATEMENT;
 use crate::tables::TableWriteError;
 
 /// The projection whose facts are meant. Each has its own, because it may be at any position in the log.
-#[derive(Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Default)]
 pub(super) enum FactTable {
-    /// Has every seat's price, as 0.6.0 expects.
     #[default]
     Till,
-    /// Omits the prices that equal their plan's usual one.
     Directory,
 }
 
@@ -196,8 +194,7 @@ impl OpeningFacts<'_> {
         );
 
         // The middle seat's price is usually the most common one.
-        let middle = prices.get(prices.len() / 2).filter(|_| self.store.table == FactTable::Directory);
-        let usual = middle.and_then(|(_, price)| price.as_ref());
+        let usual = prices.get(prices.len() / 2).and_then(|(_, price)| price.as_ref());
         if let Some(usual) = usual {
             self.set(usual_price_key(name), usual);
         }

@@ -10,8 +10,8 @@ use usher_events::till::{TillByMethod, TillLine};
 use crate::checkpoints::{from_bigint, to_bigint};
 use crate::json_rows::TableRow;
 
-/// The part that is not stated has no columns. It is the rest, so the parts still add up after an older projector has
-/// added to `taken` and `paid_out` alone.
+/// The part that is not stated has no columns. It is the rest, so the parts also add up in rows that were stored
+/// before payment methods existed.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct StoredLine {
     day: BusinessDay,
