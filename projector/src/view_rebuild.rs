@@ -28,8 +28,8 @@ pub(crate) trait ClearOnRequest: Rebuild {
     /// Flags `partitions` as rebuilding and as awaiting their clearing.
     async fn request_clear(&self, partitions: &[Partition]) -> Result<(), StoreError>;
 
-    /// Clears `partition` if it still awaits that. It is then flagged as rebuilding, even if a projector of release
-    /// 0.6.0 has removed the flag meanwhile. After [`StoreError::Refused`], try again.
+    /// Clears `partition` if it still awaits that. It is then flagged as rebuilding, even if a projector that was
+    /// finishing an earlier rebuild has removed the flag meanwhile. After [`StoreError::Refused`], try again.
     async fn clear_requested(&self, partition: Partition, partitions: u32) -> Result<(), StoreError>;
 }
 
