@@ -212,7 +212,7 @@ async fn report_counts_visitor_sales_separately_from_house_bookings() {
             "paid_online": one, "collected": one, "due": none, "never_collected": none,
         },
         "free": 10, "kept": 0, "held": 1, "booked": 2, "blocked": 3,
-        "sold": 1, "revenue": [money_in_krw(19_000)], "house_booked": 1, "house_value": [money_in_krw(19_000)],
+        "sold": 1, "house_booked": 1, "house_value": [money_in_krw(19_000)],
         "bookings": 2, "checked_in": 1, "guests_in": 1, "twice": 1, "no_shows": 1,
     });
     assert_eq!(report["total"], total);

@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 
 use super::takings::{Payment, Takings};
 
-/// Seat counts by state, and revenue. Every seat is free, kept (reserved for the house), held, booked or
+/// Seat counts by state, and takings. Every seat is free, kept (reserved for the house), held, booked or
 /// blocked.
 #[derive(Debug, Clone, Default, Serialize, ToSchema)]
 pub(super) struct Figures {
@@ -32,9 +32,6 @@ pub(super) struct Figures {
     /// Number of seats booked by visitors and sales channels. Box office sales are in `house_booked`.
     #[schema(example = 234)]
     sold: u64,
-    /// The price of the `sold` seats, by currency. This is not the whole revenue, which is `takings.revenue`: it leaves
-    /// out box office sales, and includes amounts that were never collected.
-    revenue: Vec<Money>,
     /// Number of seats booked by staff.
     #[schema(example = 2)]
     house_booked: u64,
@@ -62,7 +59,6 @@ impl Figures {
         self.blocked += other.blocked;
         self.sold += other.sold;
         self.house_booked += other.house_booked;
-        add_money(&mut self.revenue, &other.revenue);
         add_money(&mut self.house_value, &other.house_value);
         self.takings.add(&other.takings);
         self
@@ -70,14 +66,13 @@ impl Figures {
 
     fn add_booked_seat(&mut self, price: Option<Money>, by_house: bool, payment: Payment) {
         self.takings.add_seat(price.as_ref(), payment);
-        let (count, sums) = if by_house {
-            (&mut self.house_booked, &mut self.house_value)
-        } else {
-            (&mut self.sold, &mut self.revenue)
-        };
-        *count += 1;
-        add_money(sums, price.as_slice());
         self.booked += 1;
+        if by_house {
+            self.house_booked += 1;
+            add_money(&mut self.house_value, price.as_slice());
+        } else {
+            self.sold += 1;
+        }
     }
 }
 
