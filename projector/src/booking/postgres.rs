@@ -1,5 +1,7 @@
 //! Booking views in Postgres.
 
+mod bookings;
+mod columns;
 mod hall_history;
 mod halls;
 mod lists;

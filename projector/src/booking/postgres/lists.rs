@@ -16,7 +16,8 @@ use super::super::{
     BookedSeats, BookingFilter, BookingOrder, CommonFilter, GuestCounts, HoldFilter, RefundFilter,
     RefundState, RefundView,
 };
-use super::read::{booking_columns, former_plan_from_row, json_or_default};
+use super::bookings::booking_columns;
+use super::read::{former_plan_from_row, json_or_default};
 use super::write::hold_state_code;
 use crate::checkpoints::{from_bigint, to_bigint};
 use crate::page::Paging;

@@ -7,7 +7,8 @@ use usher_log::Partition;
 use usher_outbound::database::Database;
 
 use super::super::{BookingView, HoldView};
-use super::read::{booking_columns, booking_from_row, hold_from_row};
+use super::bookings::{booking_columns, booking_from_row};
+use super::read::hold_from_row;
 use crate::store::{AsOf, ViewError};
 use crate::view_queries::{Query, decode_id, decode_rows, fetch_rows, with_checkpoint};
 

@@ -12,7 +12,7 @@ use usher_events::ids::{
 };
 use usher_events::plan::{Plan, Showing};
 use usher_events::reference::BookingReference;
-use usher_events::states::{BookingState, HoldState, SeatState};
+use usher_events::states::{HoldState, SeatState};
 use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_log::record::Offset;
@@ -24,6 +24,7 @@ use super::super::{
     MAX_SEAT_HISTORY_ENTRIES, MAX_STAFF_ACTIONS, RefundFilter, RefundView, SeatChanges, SeatCounts,
     SeatHistoryEntry, SeatMap, SeatView, SettlementView, StaffAction,
 };
+use super::bookings::{booking_columns, booking_from_row};
 use super::halls::hall_from_row;
 use super::lists::{ListQueries, booked_seats_from_row, guest_counts_from_row, refund_from_row};
 use super::{PostgresBookings, purchases};
@@ -72,38 +73,6 @@ pub(super) fn hold_from_row(row: &PgRow) -> Result<HoldView, sqlx::Error> {
         former_plan: former_plan_from_row(row)?,
         fares: json_or_default(row, "fares")?,
         slow: row.try_get("slow")?,
-        changed: from_bigint(row.try_get("changed")?),
-    })
-}
-
-/// The columns that [`booking_from_row`] decodes.
-macro_rules! booking_columns {
-    () => {
-        "booking, ticket, hold, showing, seats::text AS seats, cancelled, payment_reference, reference, late, booked_at,
-         check_ins::text AS check_ins, fares::text AS fares, former_references::text AS former_references, changed,
-         is_unpaid(bookings) AS unpaid, collected_at"
-    };
-}
-pub(super) use booking_columns;
-
-pub(super) fn booking_from_row(row: &PgRow) -> Result<BookingView, sqlx::Error> {
-    let cancelled: bool = row.try_get("cancelled")?;
-    Ok(BookingView {
-        booking: BookingId(row.try_get("booking")?),
-        ticket: decode_ticket(row)?,
-        hold: HoldId(row.try_get("hold")?),
-        showing: decode_id(ShowingId::new(row.try_get("showing")?))?,
-        seats: decode_json(row.try_get("seats")?)?,
-        state: if cancelled { BookingState::Cancelled } else { BookingState::Booked },
-        payment_reference: decode_id(PaymentReference::new(row.try_get("payment_reference")?))?,
-        reference: row.try_get("reference")?,
-        late: row.try_get("late")?,
-        booked_at: row.try_get::<Option<i64>, _>("booked_at")?.map(Timestamp),
-        unpaid: row.try_get("unpaid")?,
-        paid_at: row.try_get::<Option<i64>, _>("collected_at")?.map(Timestamp),
-        check_ins: decode_json(row.try_get("check_ins")?)?,
-        fares: json_or_default(row, "fares")?,
-        former_references: json_or_default(row, "former_references")?,
         changed: from_bigint(row.try_get("changed")?),
     })
 }

@@ -1,23 +1,21 @@
 //! Writes a batch's booking rows to Postgres, with one statement per kind of row.
 
-use std::collections::HashMap;
-
 use serde::Serialize;
-use sqlx::{PgConnection, Row};
+use sqlx::PgConnection;
+use sqlx::types::Json;
 use usher_events::event::TAKEOVER_GRACE_S;
-use usher_events::ids::{BookingId, OpeningId};
+use usher_events::ids::{HoldId, OpeningId, PaymentReference};
 use usher_events::prices::Fares;
-use usher_events::states::{BookingState, HoldState};
+use usher_events::states::HoldState;
 use usher_log::record::Offset;
 
 use super::super::rows::BookingRows;
-use super::super::{BookingEdit, BookingView, HoldEdit, HoldView, Refund, SettlementView, StaffAction};
+use super::super::{BookingEdit, HoldEdit, HoldView, Refund, SettlementView, StaffAction};
+use super::columns::Columns;
 use super::halls::HallCache;
-use super::read::{booking_columns, booking_from_row};
-use super::seats;
+use super::{bookings, seats};
 use crate::checkpoints::to_bigint;
 use crate::tables::TableWriteError;
-use crate::view_queries::decode_id;
 
 /// Returns the code under which a hold state is stored.
 pub(super) fn hold_state_code(state: HoldState) -> i16 {
@@ -57,7 +55,8 @@ pub(super) async fn write_rows(
     }
 
     if !rows.bookings.is_empty() {
-        add_bookings(connection, &rows.bookings.into_iter().collect::<Vec<_>>()).await?;
+        let new = Vec::from_iter(rows.bookings.into_iter().map(|((opening, _), booking)| (opening, booking)));
+        bookings::add(connection, &new).await?;
     }
     let mut new_references = Vec::new();
     for (key, edits) in &rows.booking_edits {
@@ -65,7 +64,7 @@ pub(super) async fn write_rows(
         new_references.extend(last.map(|(offset, _)| (key.clone(), *offset)));
     }
     if !rows.booking_edits.is_empty() {
-        edit_bookings(connection, rows.booking_edits).await?;
+        bookings::edit(connection, rows.booking_edits).await?;
     }
 
     if !rows.refunds.is_empty() {
@@ -123,67 +122,49 @@ pub(super) fn json_column<R, T: Serialize + ?Sized>(
 }
 
 /// Encodes fares for storage: null when the plan's prices apply, which is the usual case.
-fn fares_to_json(fares: &Fares) -> Result<Option<String>, serde_json::Error> {
-    (!fares.is_empty()).then(|| serde_json::to_string(fares)).transpose()
-}
-
-fn fares_column<R>(
-    rows: &[R],
-    extract: impl Fn(&R) -> &Fares,
-) -> Result<Vec<Option<String>>, serde_json::Error> {
-    rows.iter().map(|row| fares_to_json(extract(row))).collect()
+pub(super) fn stored_fares(fares: &Fares) -> Option<Json<&Fares>> {
+    (!fares.is_empty()).then_some(Json(fares))
 }
 
 async fn add_holds(
     connection: &mut PgConnection,
-    rows: &[((OpeningId, usher_events::ids::HoldId), HoldView)],
-) -> Result<(), TableWriteError> {
-    let insert = sqlx::query(
-        "INSERT INTO holds (opening, hold, ticket, showing, seats, state, expires_at, given, fares, slow, changed)
-         SELECT opening, hold, ticket, showing, seats::jsonb, state, expires_at, given, fares::jsonb, slow, changed
-         FROM UNNEST($1::text[], $2::uuid[], $3::bytea[], $4::text[], $5::text[], $6::smallint[], $7::bigint[], $8::bigint[],
-                     $9::text[], $10::boolean[], $11::bigint[])
-              AS new (opening, hold, ticket, showing, seats, state, expires_at, given, fares, slow, changed)",
-    );
-
-    let insert = insert
-        .bind(column_values(rows, |((opening, _), _)| opening.to_string()))
-        .bind(column_values(rows, |((_, hold), _)| hold.0))
-        .bind(column_values(rows, |(_, hold)| hold.ticket.0.to_vec()))
-        .bind(column_values(rows, |(_, hold)| hold.showing.to_string()))
-        .bind(json_column(rows, |(_, hold)| &hold.seats[..])?)
-        .bind(column_values(rows, |(_, hold)| hold_state_code(hold.state)))
-        .bind(column_values(rows, |(_, hold)| hold.expires_at.at.0))
-        .bind(column_values(rows, |(_, hold)| to_bigint(hold.expires_at.given)))
-        .bind(fares_column(rows, |(_, hold)| &hold.fares)?)
-        .bind(column_values(rows, |(_, hold)| hold.slow))
-        .bind(column_values(rows, |(_, hold)| to_bigint(hold.changed)));
-    insert.execute(connection).await?;
-    Ok(())
+    rows: &[((OpeningId, HoldId), HoldView)],
+) -> Result<(), sqlx::Error> {
+    let columns = Columns::of(rows)
+        .with("opening", |((opening, _), _)| opening.as_str())
+        .with("hold", |(_, it)| it.hold.0)
+        .with("ticket", |(_, it)| it.ticket.0)
+        .with("showing", |(_, it)| it.showing.as_str())
+        .with("seats", |(_, it)| Json(&it.seats))
+        .with("state", |(_, it)| hold_state_code(it.state))
+        .with("expires_at", |(_, it)| it.expires_at.at.0)
+        .with("given", |(_, it)| to_bigint(it.expires_at.given))
+        .with("fares", |(_, it)| stored_fares(&it.fares))
+        .with("slow", |(_, it)| it.slow)
+        .with("changed", |(_, it)| to_bigint(it.changed));
+    columns.insert(connection, "holds").await
 }
 
 async fn change_holds(
     connection: &mut PgConnection,
-    rows: &[((OpeningId, usher_events::ids::HoldId), HoldEdit)],
+    rows: &[((OpeningId, HoldId), HoldEdit)],
 ) -> Result<(), TableWriteError> {
     let seats = rows
         .iter()
         .map(|(_, patch)| patch.seats.as_ref().map(|(seats, _)| serde_json::to_string(seats)).transpose());
-    let fares = rows
-        .iter()
-        .map(|(_, patch)| patch.seats.as_ref().map_or(Ok(None), |(_, fares)| fares_to_json(fares)));
+    let fares = rows.iter().map(|(_, patch)| stored_fares(&patch.seats.as_ref()?.1));
 
     let update = sqlx::query(
         "UPDATE holds SET
              state = COALESCE(new.state, holds.state),
              seats = COALESCE(new.seats::jsonb, holds.seats),
-             fares = CASE WHEN new.seats IS NULL THEN holds.fares ELSE new.fares::jsonb END,
+             fares = CASE WHEN new.seats IS NULL THEN holds.fares ELSE new.fares END,
              slow = COALESCE(new.slow, holds.slow),
              expires_at = GREATEST(COALESCE(new.expires_at, holds.expires_at),
                                    CASE WHEN COALESCE(new.given, holds.given) < new.takeover THEN new.floor END),
              given = COALESCE(new.given, holds.given),
              changed = new.changed
-         FROM UNNEST($1::text[], $2::uuid[], $3::smallint[], $4::text[], $5::bigint[], $6::bigint[], $7::text[],
+         FROM UNNEST($1::text[], $2::uuid[], $3::smallint[], $4::text[], $5::bigint[], $6::bigint[], $7::jsonb[],
                      $8::boolean[], $9::bigint[], $10::bigint[], $11::bigint[])
               AS new (opening, hold, state, seats, expires_at, given, fares, slow, takeover, floor, changed)
          WHERE holds.opening = new.opening AND holds.hold = new.hold",
@@ -196,7 +177,7 @@ async fn change_holds(
         .bind(seats.collect::<Result<Vec<_>, _>>()?)
         .bind(column_values(rows, |(_, patch)| patch.expires_at.map(|deadline| deadline.at.0)))
         .bind(column_values(rows, |(_, patch)| patch.expires_at.map(|deadline| to_bigint(deadline.given))))
-        .bind(fares.collect::<Result<Vec<_>, _>>()?)
+        .bind(Vec::from_iter(fares))
         .bind(column_values(rows, |(_, patch)| patch.awaits_slow_payment))
         .bind(column_values(rows, |(_, patch)| {
             patch.takeover_at_end.map(|takeover| to_bigint(takeover.offset))
@@ -208,108 +189,7 @@ async fn change_holds(
     require_row_count(update.execute(connection).await?.rows_affected(), rows.len(), "hold")
 }
 
-async fn add_bookings(
-    connection: &mut PgConnection,
-    rows: &[((OpeningId, usher_events::ids::BookingId), BookingView)],
-) -> Result<(), TableWriteError> {
-    let insert = sqlx::query(
-        "INSERT INTO bookings (opening, booking, ticket, hold, showing, seats, cancelled, payment_reference, late,
-                               reference, booked_at, fares, changed, by_visitor)
-         SELECT opening, booking, ticket, hold, showing, seats::jsonb, cancelled, payment_reference, late, reference,
-                booked_at, fares::jsonb, changed, by_visitor
-         FROM UNNEST($1::text[], $2::uuid[], $3::bytea[], $4::uuid[], $5::text[], $6::text[], $7::boolean[], $8::text[], $9::boolean[],
-                     $10::text[], $11::bigint[], $12::text[], $13::bigint[], $14::boolean[])
-              AS new (opening, booking, ticket, hold, showing, seats, cancelled, payment_reference, late, reference,
-                      booked_at, fares, changed, by_visitor)",
-    );
-
-    let insert = insert
-        .bind(column_values(rows, |((opening, _), _)| opening.to_string()))
-        .bind(column_values(rows, |((_, booking), _)| booking.0))
-        .bind(column_values(rows, |(_, booking)| booking.ticket.0.to_vec()))
-        .bind(column_values(rows, |(_, booking)| booking.hold.0))
-        .bind(column_values(rows, |(_, booking)| booking.showing.to_string()))
-        .bind(json_column(rows, |(_, booking)| &booking.seats[..])?)
-        .bind(column_values(rows, |(_, booking)| booking.state == BookingState::Cancelled))
-        .bind(column_values(rows, |(_, booking)| booking.payment_reference.to_string()))
-        .bind(column_values(rows, |(_, booking)| booking.late))
-        .bind(column_values(rows, |(_, booking)| booking.reference.clone()))
-        .bind(column_values(rows, |(_, booking)| booking.booked_at.map(|at| at.0)))
-        .bind(fares_column(rows, |(_, booking)| &booking.fares)?)
-        .bind(column_values(rows, |(_, booking)| to_bigint(booking.changed)))
-        .bind(column_values(rows, |(_, booking)| booking.unpaid));
-    insert.execute(connection).await?;
-    Ok(())
-}
-
-/// Reads the bookings, applies the same edits as the in-memory view, and writes them back.
-async fn edit_bookings(
-    connection: &mut PgConnection,
-    mut edits: HashMap<(OpeningId, BookingId), Vec<(Offset, BookingEdit)>>,
-) -> Result<(), TableWriteError> {
-    let (openings, ids): (Vec<_>, Vec<_>) =
-        edits.keys().map(|(opening, booking)| (opening.to_string(), booking.0)).unzip();
-    let query = sqlx::query(concat!(
-        "SELECT opening, ",
-        booking_columns!(),
-        " FROM UNNEST($1::text[], $2::uuid[]) AS asked (opening, booking) JOIN bookings USING (opening, booking)",
-    ));
-    let found = query.bind(openings).bind(ids).fetch_all(&mut *connection).await?;
-    require_row_count(found.len() as u64, edits.len(), "booking")?;
-
-    let mut rows = Vec::with_capacity(found.len());
-    for row in found {
-        let opening = decode_id(OpeningId::new(row.try_get("opening")?))?;
-        let mut booking = booking_from_row(&row)?;
-        let own = edits.remove(&(opening.clone(), booking.booking)).unwrap_or_default();
-        for (offset, edit) in own {
-            booking.edit(edit);
-            booking.changed = offset;
-        }
-        rows.push((opening, booking));
-    }
-
-    let update = sqlx::query(
-        "UPDATE bookings SET seats = new.seats::jsonb, cancelled = new.cancelled, reference = new.reference,
-             check_ins = new.check_ins::jsonb, fares = new.fares::jsonb, seats_in = new.seats_in, scans = new.scans,
-             former_references = nullif(new.former, '[]')::jsonb, changed = new.changed, collected_at = new.paid_at
-         FROM UNNEST($1::text[], $2::uuid[], $3::text[], $4::boolean[], $5::text[], $6::text[], $7::text[], $8::bigint[],
-                     $9::bigint[], $10::text[], $11::bigint[], $12::bigint[])
-              AS new (opening, booking, seats, cancelled, reference, check_ins, fares, seats_in, scans, former, changed,
-                      paid_at)
-         WHERE bookings.opening = new.opening AND bookings.booking = new.booking",
-    );
-
-    // Store a booking's check-in counts only if it has per-seat check-ins, because a 0.2.0 projector may add
-    // whole-booking check-ins without updating the counts.
-    let if_by_seat = |count: fn(&BookingView) -> usize| {
-        column_values(&rows, |(_, booking)| {
-            booking
-                .check_ins
-                .iter()
-                .any(|check_in| !check_in.seats.is_empty())
-                .then(|| to_bigint(count(booking) as u64))
-        })
-    };
-    let update = update
-        .bind(column_values(&rows, |(opening, _)| opening.to_string()))
-        .bind(column_values(&rows, |(_, booking)| booking.booking.0))
-        .bind(json_column(&rows, |(_, booking)| &booking.seats)?)
-        .bind(column_values(&rows, |(_, booking)| booking.state == BookingState::Cancelled))
-        .bind(column_values(&rows, |(_, booking)| booking.reference.clone()))
-        .bind(json_column(&rows, |(_, booking)| &booking.check_ins)?)
-        .bind(fares_column(&rows, |(_, booking)| &booking.fares)?)
-        .bind(if_by_seat(BookingView::checked_in_seats))
-        .bind(if_by_seat(BookingView::max_check_ins))
-        .bind(json_column(&rows, |(_, booking)| &booking.former_references)?)
-        .bind(column_values(&rows, |(_, booking)| to_bigint(booking.changed)))
-        .bind(column_values(&rows, |(_, booking)| booking.paid_at.map(|at| at.0)));
-    update.execute(connection).await?;
-    Ok(())
-}
-
-type SettlementRow =
-    (OpeningId, usher_events::ids::HoldId, usher_events::ids::PaymentReference, SettlementView);
+type SettlementRow = (OpeningId, HoldId, PaymentReference, SettlementView);
 
 async fn add_settlements(
     connection: &mut PgConnection,
@@ -333,20 +213,15 @@ async fn add_settlements(
 async fn add_staff_actions(
     connection: &mut PgConnection,
     rows: &[(OpeningId, Offset, StaffAction)],
-) -> Result<(), TableWriteError> {
-    let insert = sqlx::query(
-        "INSERT INTO operated (opening, at_offset, at, by_whom, what, detail)
-         SELECT * FROM UNNEST($1::text[], $2::bigint[], $3::bigint[], $4::text[], $5::text[], $6::text[])",
-    );
-    let insert = insert
-        .bind(column_values(rows, |row| row.0.to_string()))
-        .bind(column_values(rows, |row| to_bigint(row.1)))
-        .bind(column_values(rows, |row| row.2.at.0))
-        .bind(column_values(rows, |row| row.2.by.clone()))
-        .bind(column_values(rows, |row| row.2.what.clone()))
-        .bind(column_values(rows, |row| row.2.detail.clone()));
-    insert.execute(connection).await?;
-    Ok(())
+) -> Result<(), sqlx::Error> {
+    let columns = Columns::of(rows)
+        .with("opening", |(opening, ..)| opening.as_str())
+        .with("at_offset", |(_, offset, _)| to_bigint(*offset))
+        .with("at", |(.., it)| it.at.0)
+        .with("by_whom", |(.., it)| &it.by)
+        .with("what", |(.., it)| &it.what)
+        .with("detail", |(.., it)| &it.detail);
+    columns.insert(connection, "operated").await
 }
 
 async fn add_refunds(
@@ -357,11 +232,11 @@ async fn add_refunds(
         "INSERT INTO refunds (opening, booking, seats_left, payment_reference, hold, cancelled, due_at, fares, changed,
                               showing_cancelled)
          SELECT opening, booking, seats_left, payment_reference, hold, nullif(cancelled, 'null')::jsonb, due_at,
-                fares::jsonb, changed,
+                fares, changed,
                 EXISTS (SELECT FROM showings WHERE opening = new.opening AND showings.cancelled AND showing = COALESCE(
                     (SELECT showing FROM holds WHERE opening = new.opening AND hold = new.hold),
                     (SELECT showing FROM bookings WHERE opening = new.opening AND booking = new.booking)))
-         FROM UNNEST($1::text[], $2::uuid[], $3::bigint[], $4::text[], $5::uuid[], $6::text[], $7::bigint[], $8::text[],
+         FROM UNNEST($1::text[], $2::uuid[], $3::bigint[], $4::text[], $5::uuid[], $6::text[], $7::bigint[], $8::jsonb[],
                      $9::bigint[])
               AS new (opening, booking, seats_left, payment_reference, hold, cancelled, due_at, fares, changed)
          ON CONFLICT DO NOTHING",
@@ -375,7 +250,7 @@ async fn add_refunds(
         .bind(column_values(rows, |(_, due)| due.unbooked.map(|(hold, _)| hold.0)))
         .bind(json_column(rows, |(_, due)| &due.seats)?)
         .bind(column_values(rows, |(_, due)| due.due_at.0))
-        .bind(fares_column(rows, |(_, due)| &due.fares)?)
+        .bind(Vec::from_iter(rows.iter().map(|(_, due)| stored_fares(&due.fares))))
         .bind(column_values(rows, |(_, due)| to_bigint(due.changed)));
     insert.execute(connection).await?;
     Ok(())
