@@ -2,7 +2,6 @@
 //! comparisons are built from it.
 
 mod actions;
-mod concessions;
 mod exceptions;
 mod hold_log;
 mod outages;
@@ -38,11 +37,10 @@ use crate::halls::Halls;
 use crate::validation::ValidRecord;
 
 pub(crate) use actions::{Action, ActionKind, Effect, Terms};
-pub(crate) use concessions::{CancelledAfterCheckIn, Underpayment};
-pub(crate) use exceptions::{Buyer, RelaxedRule};
+pub(crate) use exceptions::RelaxedRule;
 pub(crate) use hold_log::{HoldChange, HoldRecord};
 pub use prices::{CurrencyTotals, add_totals, currency_totals};
-pub(crate) use releases::{ReleasedFrom, SeatRelease};
+pub(crate) use releases::SeatRelease;
 pub use sales::{
     BookedSeatPeriod, Booking, BookingFollowUp, Cancellation, Hold, HoldEnd, HoldSpan, Refund, RefundAmount,
     Sales,
@@ -168,10 +166,10 @@ pub struct History {
     pub joins_without_source: u64,
     /// The staff member, shop or gate that ended a visit, keyed by the offset of that event's record.
     pub(crate) visits_ended_by: HashMap<Offset, Box<str>>,
-    pub(crate) concessions: concessions::Concessions,
     pub(crate) till: Till,
     pub(crate) key_till: KeyTill,
     actions: actions::Actions,
+    quoted_fares: prices::QuotedFares,
     has_per_source_limit: bool,
     seat_changes: stock::SeatChanges,
     releases: releases::SeatReleases,
@@ -234,9 +232,9 @@ impl History {
         self.record_venue_wishes(valid_record);
         self.apply_queue_event(when, event, &headers.actor);
         self.seat_changes.apply(when, event, &entries, &self.halls, added);
-        self.record_concessions(when, &headers.actor, &entries);
         for entry in &entries {
             let visitor = entry.ticket.and_then(|ticket| self.find(&ticket));
+            self.quoted_fares.apply(entry);
             self.record_release(when, &headers.actor, entry);
             self.sales.apply((when, event.kind(), &headers.actor), entry, &self.halls, visitor);
             self.record_hold_change(when, &headers.actor, entry);

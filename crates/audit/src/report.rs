@@ -10,7 +10,6 @@ macro_rules! t {
 }
 
 mod action_totals;
-mod benefits;
 mod checks;
 mod drawing;
 mod figures;
@@ -45,7 +44,6 @@ use usher_events::time::Timestamp;
 use usher_halls::place_name;
 
 use self::action_totals::{ActionTotals, KeyTotals};
-use self::benefits::Findings;
 use self::key_names::KeyNames;
 use self::venues::VenueFigures;
 use crate::formatting::{Language, TimeFormatter, api_name};
@@ -55,7 +53,6 @@ use crate::rule_checker::Rule;
 use crate::setting_text::SettingText;
 use crate::validation::LogValidator;
 
-pub use benefits::{Benefit, BenefitCase, BenefitKind, TemporaryRule};
 pub use figures::ReportFigures;
 pub use limits::{Unprovable, UnprovableKind};
 pub use removals::{Removal, SourceRuling};
@@ -108,8 +105,7 @@ impl<'a> Report<'a> {
     /// Computes the report's content.
     pub fn content(&self, options: ReportOptions) -> ReportContent {
         let takings = Takings::of(self, options.now);
-        let findings = Findings::of(self.history, takings.at, options.omit_reasons);
-        let figures = ReportFigures::from_report(self, findings.benefits(), options);
+        let figures = ReportFigures::from_report(self, options);
         ReportContent {
             figures,
             takings,

@@ -30,25 +30,6 @@ pub(crate) enum Unit {
     Prices,
 }
 
-/// What the log shows that a visitor can gain while a setting is looser than usual.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Gain {
-    /// A booking that the usual value would have refused, as `History::rules_needed` decides.
-    Purchase,
-    /// A place in the queue while it was open to other groups.
-    Group,
-    /// A place in a queue that would have been full.
-    Place,
-    /// An entry after the usual deadline.
-    Entry,
-    /// A wheelchair space that would have been reserved.
-    Wheelchair,
-    /// A returned seat that would have been withheld.
-    Return,
-    /// A cancellation after the usual deadline.
-    Cancellation,
-}
-
 /// How the audit displays and classifies one setting.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Setting {
@@ -57,8 +38,6 @@ pub(crate) struct Setting {
     pub(crate) unit: Unit,
     /// The row of the report's first page that counts changes of this setting.
     pub(crate) kind: ActionKind,
-    /// `None` if the log does not show who gained from a change of the policy.
-    pub(crate) gain: Option<Gain>,
     /// The audited rule next to which the report lists changes of this setting.
     pub(crate) rule: Option<Rule>,
 }
@@ -99,29 +78,28 @@ pub(crate) trait Settings {
 }
 
 /// Returns null for `false` and for an empty list, and otherwise the value.
-pub(crate) fn null_if_off(value: Value) -> Value {
+fn null_if_off(value: Value) -> Value {
     if value == false || value.as_array().is_some_and(Vec::is_empty) { Value::Null } else { value }
 }
 
-macro_rules! optional {
-    ($kind:ident -) => {
+macro_rules! optional_rule {
+    (-) => {
         None
     };
-    ($kind:ident $variant:ident) => {
-        Some($kind::$variant)
+    ($variant:ident) => {
+        Some(Rule::$variant)
     };
 }
 
-/// Implements [`Settings`] from rows of `field: unit kind gain rule`, where `-` stands for `None`.
+/// Implements [`Settings`] from rows of `field: unit kind rule`, where `-` stands for `None`.
 macro_rules! classify {
-    ($type:ident $(except $ignored:ident)? { $($field:ident: $unit:ident $kind:ident $gain:tt $rule:tt,)+ }) => {
+    ($type:ident $(except $ignored:ident)? { $($field:ident: $unit:ident $kind:ident $rule:tt,)+ }) => {
         impl Settings for $type {
             const ALL: &'static [Setting] = &[$(Setting {
                 name: stringify!($field),
                 unit: Unit::$unit,
                 kind: ActionKind::$kind,
-                gain: optional!(Gain $gain),
-                rule: optional!(Rule $rule),
+                rule: optional_rule!($rule),
             }),+];
 
             fn values(&self) -> Vec<Value> {
@@ -133,59 +111,59 @@ macro_rules! classify {
 }
 
 classify!(Policy {
-    join:                      Choice      JoinRules    Purchase     Joins,
-    groups:                    Text        JoinRules    Group        Joins,
-    rejoin:                    Switch      JoinRules    Purchase     Joins,
-    max_per_source:            Count       JoinRules    -            Joins,
-    max_per_source_after_draw: Count       JoinRules    -            Joins,
-    max_tickets:               Count       JoinRules    Place        Joins,
-    phases:                    Phases      JoinRules    -            Phases,
-    capacity:                  Count       Pace         -            Capacity,
-    admissions_per_minute:     Count       Pace         -            Capacity,
-    only_while_seats_last:     Switch      Pace         -            Capacity,
-    away_after_s:              Seconds     TimeLimits   -            Order,
-    misses:                    Count       TimeLimits   -            Order,
-    enter_within_s:            Seconds     TimeLimits   Entry        Deadlines,
-    waitlist_enter_within_s:   Seconds     TimeLimits   -            Deadlines,
-    stay_for_s:                Seconds     TimeLimits   Purchase     Deadlines,
-    hold_for_s:                Seconds     TimeLimits   Purchase     Deadlines,
-    max_extensions:            Count       TimeLimits   Purchase     Deadlines,
-    max_payment_s:             Seconds     TimeLimits   Purchase     Deadlines,
-    max_seats:                 Count       SeatRules    Purchase     Shares,
-    books_again:               Switch      SeatRules    Purchase     Shares,
-    payment:                   Choice      PaymentRules Purchase     Payments,
-    late_payment_grace_s:      Seconds     TimeLimits   Purchase     Payments,
-    return_within_s:           Seconds     SeatRules    Return       Returns,
-    sold_until_s:              AfterStart  TimeLimits   Purchase     -,
-    wheelchair_until_s:        BeforeStart SeatRules    Wheelchair   -,
-    companion_with_wheelchair: Switch      SeatRules    -            -,
-    no_single_seat:            Switch      SeatRules    -            -,
-    booking_names_seats:       Switch      PaymentRules -            Payments,
-    cancel_until_s:            BeforeStart PaymentRules Cancellation -,
+    join:                      Choice      JoinRules    Joins,
+    groups:                    Text        JoinRules    Joins,
+    rejoin:                    Switch      JoinRules    Joins,
+    max_per_source:            Count       JoinRules    Joins,
+    max_per_source_after_draw: Count       JoinRules    Joins,
+    max_tickets:               Count       JoinRules    Joins,
+    phases:                    Phases      JoinRules    Phases,
+    capacity:                  Count       Pace         Capacity,
+    admissions_per_minute:     Count       Pace         Capacity,
+    only_while_seats_last:     Switch      Pace         Capacity,
+    away_after_s:              Seconds     TimeLimits   Order,
+    misses:                    Count       TimeLimits   Order,
+    enter_within_s:            Seconds     TimeLimits   Deadlines,
+    waitlist_enter_within_s:   Seconds     TimeLimits   Deadlines,
+    stay_for_s:                Seconds     TimeLimits   Deadlines,
+    hold_for_s:                Seconds     TimeLimits   Deadlines,
+    max_extensions:            Count       TimeLimits   Deadlines,
+    max_payment_s:             Seconds     TimeLimits   Deadlines,
+    max_seats:                 Count       SeatRules    Shares,
+    books_again:               Switch      SeatRules    Shares,
+    payment:                   Choice      PaymentRules Payments,
+    late_payment_grace_s:      Seconds     TimeLimits   Payments,
+    return_within_s:           Seconds     SeatRules    Returns,
+    sold_until_s:              AfterStart  TimeLimits   -,
+    wheelchair_until_s:        BeforeStart SeatRules    -,
+    companion_with_wheelchair: Switch      SeatRules    -,
+    no_single_seat:            Switch      SeatRules    -,
+    booking_names_seats:       Switch      PaymentRules Payments,
+    cancel_until_s:            BeforeStart PaymentRules -,
 });
 
 classify!(OpeningRescheduled except at {
-    opens_at:  Time Schedule - -,
-    drains_at: Time Schedule - -,
-    closes_at: Time Schedule - -,
-    title:     Text Notice   - -,
-    titles:    Text Notice   - -,
-    poster:    Text Notice   - -,
+    opens_at:  Time Schedule -,
+    drains_at: Time Schedule -,
+    closes_at: Time Schedule -,
+    title:     Text Notice   -,
+    titles:    Text Notice   -,
+    poster:    Text Notice   -,
 });
 
 classify!(Showing except showing {
-    starts_at:   Time   ShowingTime         - -,
-    ends_at:     Time   ShowingTime         - -,
-    cancelled:   Switch ShowingCancellation - -,
-    plan:        Text   Plan                - -,
-    released:    Text   Plan                - -,
-    prices:      Prices Price               - -,
-    title:       Text   Notice              - -,
-    titles:      Text   Notice              - -,
-    time_zone:   Text   ShowingTime         - -,
-    venue:       Text   Notice              - -,
-    region:      Text   Notice              - -,
-    external_id: Text   Notice              - -,
+    starts_at:   Time   ShowingTime         -,
+    ends_at:     Time   ShowingTime         -,
+    cancelled:   Switch ShowingCancellation -,
+    plan:        Text   Plan                -,
+    released:    Text   Plan                -,
+    prices:      Prices Price               -,
+    title:       Text   Notice              -,
+    titles:      Text   Notice              -,
+    time_zone:   Text   ShowingTime         -,
+    venue:       Text   Notice              -,
+    region:      Text   Notice              -,
+    external_id: Text   Notice              -,
 });
 
 /// Returns every setting of the policy, the schedule and a showing.

@@ -3,8 +3,6 @@
 //! Seating rules and groups are not compared: the log has neither a visitor's need for a wheelchair space nor
 //! the groups in their claim.
 
-use std::collections::HashMap;
-
 use usher_events::event::Event;
 use usher_events::policy::{Join, Payment, Phase, Policy};
 use usher_events::time::Timestamp;
@@ -22,8 +20,8 @@ pub(crate) struct RelaxedRule {
 }
 
 /// The holds and bookings of one person, across all of their queue tickets.
-#[derive(Debug, Default)]
-pub(crate) struct Buyer<'a> {
+#[derive(Debug)]
+struct Buyer<'a> {
     holds: Vec<&'a Hold>,
     bookings: Vec<(&'a Hold, &'a Booking)>,
 }
@@ -105,53 +103,15 @@ impl History {
 
     /// Returns the relaxed rules that a booking relied on, each once.
     pub(crate) fn relaxed_rules(&self, booking: &Booking) -> Vec<RelaxedRule> {
-        let Some(visitor) = self.sales.hold_by_index(booking.hold).visitor else { return Vec::new() };
-        let person = self.person_of(visitor);
-        let buyer = self.buyers_by_person(|other| other == person).remove(&person).unwrap_or_default();
-        let entered =
-            self.steps.iter().find(|step| step.visitor == visitor && step.how == TransitionCause::Entered);
-        let policies = |_, when| self.announced_policy(when).zip(self.policy_in_force(when));
-        self.rules_needed(booking, &buyer, entered.map(|step| step.when), policies)
-    }
-
-    /// Returns the index of the first visitor who was the same person, as far as identity claims show.
-    pub(crate) fn person_of(&self, visitor: u32) -> u32 {
-        self.first_visitor_of_person.get(&visitor).copied().unwrap_or(visitor)
-    }
-
-    /// Returns the holds and bookings of the persons that `is_wanted` selects, by [`Self::person_of`].
-    pub(crate) fn buyers_by_person(&self, is_wanted: impl Fn(u32) -> bool) -> HashMap<u32, Buyer<'_>> {
-        let person = |hold: &Hold| Some(self.person_of(hold.visitor?)).filter(|person| is_wanted(*person));
-        let mut buyers = HashMap::<_, Buyer<'_>>::new();
-        for hold in &self.sales.holds {
-            if let Some(person) = person(hold) {
-                buyers.entry(person).or_default().holds.push(hold);
-            }
-        }
-        for booking in &self.sales.bookings {
-            let hold = self.sales.hold_by_index(booking.hold);
-            if let Some(person) = person(hold) {
-                buyers.entry(person).or_default().bookings.push((hold, booking));
-            }
-        }
-        buyers
-    }
-
-    /// Returns the rules, each once, under which a booking would have been refused by another policy. For a rule and a
-    /// moment, `policies` returns that policy and the one in force, or `None` to skip the comparison.
-    pub(crate) fn rules_needed<'a>(
-        &self,
-        booking: &Booking,
-        buyer: &Buyer<'_>,
-        entered: Option<EventTime>,
-        policies: impl Fn(&'static str, EventTime) -> Option<(Policy, &'a Policy)>,
-    ) -> Vec<RelaxedRule> {
         let hold = self.sales.hold_by_index(booking.hold);
         let (Some(visitor), Some(chosen)) = (hold.visitor, hold.spans.last().map(|span| span.from)) else {
             return Vec::new();
         };
+        let buyer = &self.buyer(visitor);
+        let mut steps = self.steps.iter().filter(|step| step.visitor == visitor);
+        let entered = steps.find(|step| step.how == TransitionCause::Entered).map(|step| step.when);
 
-        let mut search = RuleSearch { policies: &policies, found: Vec::new() };
+        let mut search = RuleSearch { history: self, found: Vec::new() };
         self.check_join_rules(&mut search, visitor);
         check_visit_rules(&mut search, hold, buyer, visitor, entered);
         self.check_seat_rules(&mut search, booking, hold, buyer, chosen);
@@ -160,7 +120,23 @@ impl History {
         search.found
     }
 
-    fn check_join_rules(&self, search: &mut RuleSearch<'_, '_>, visitor: u32) {
+    /// Returns the index of the first visitor who was the same person, as far as identity claims show.
+    fn person_of(&self, visitor: u32) -> u32 {
+        self.first_visitor_of_person.get(&visitor).copied().unwrap_or(visitor)
+    }
+
+    fn buyer(&self, visitor: u32) -> Buyer<'_> {
+        let person = self.person_of(visitor);
+        let is_own = |hold: &Hold| hold.visitor.is_some_and(|other| self.person_of(other) == person);
+        let bookings = self.sales.bookings.iter().map(|it| (self.sales.hold_by_index(it.hold), it));
+
+        Buyer {
+            holds: self.sales.holds.iter().filter(|hold| is_own(hold)).collect(),
+            bookings: bookings.filter(|(hold, _)| is_own(hold)).collect(),
+        }
+    }
+
+    fn check_join_rules(&self, search: &mut RuleSearch<'_>, visitor: u32) {
         let joined = self.visitors[visitor as usize].joined;
         let person = self.first_visitor_of_person.get(&visitor);
         search.check("join", joined, |promised_policy, current| {
@@ -173,7 +149,7 @@ impl History {
 
     fn check_seat_rules(
         &self,
-        search: &mut RuleSearch<'_, '_>,
+        search: &mut RuleSearch<'_>,
         booking: &Booking,
         hold: &Hold,
         buyer: &Buyer<'_>,
@@ -193,7 +169,7 @@ impl History {
         });
     }
 
-    fn check_deadline_rules(&self, search: &mut RuleSearch<'_, '_>, booking: &Booking, hold: &Hold) {
+    fn check_deadline_rules(&self, search: &mut RuleSearch<'_>, booking: &Booking, hold: &Hold) {
         let mut extensions = 0;
         let lasts = |policy: &Policy| {
             hold.created_at().at.plus_s(policy.hold_for_s.saturating_mul(1 + hold.extensions))
@@ -228,7 +204,7 @@ impl History {
 }
 
 fn check_visit_rules(
-    search: &mut RuleSearch<'_, '_>,
+    search: &mut RuleSearch<'_>,
     hold: &Hold,
     buyer: &Buyer<'_>,
     visitor: u32,
@@ -247,7 +223,7 @@ fn check_visit_rules(
     }
 }
 
-fn check_payment_rules(search: &mut RuleSearch<'_, '_>, booking: &Booking, hold: &Hold) {
+fn check_payment_rules(search: &mut RuleSearch<'_>, booking: &Booking, hold: &Hold) {
     if let Some((ended, _)) = hold.ended.filter(|_| booking.late) {
         search.check("late_payment_grace_s", booking.when, |promised_policy, current| {
             current.late_payment_grace_s > promised_policy.late_payment_grace_s
@@ -259,19 +235,18 @@ fn check_payment_rules(search: &mut RuleSearch<'_, '_>, booking: &Booking, hold:
     });
 }
 
-/// See the `policies` parameter of [`History::rules_needed`].
-type PolicyLookup<'a, 'p> = &'a dyn Fn(&'static str, EventTime) -> Option<(Policy, &'p Policy)>;
-
 /// Collects the relaxed rules that one booking relied on, each once.
-struct RuleSearch<'a, 'p> {
-    policies: PolicyLookup<'a, 'p>,
+struct RuleSearch<'a> {
+    history: &'a History,
     found: Vec<RelaxedRule>,
 }
 
-impl RuleSearch<'_, '_> {
-    /// Records `rule` if `needed`, given both policies, finds that the booking relied on the change.
+impl RuleSearch<'_> {
+    /// Records `rule` if `needed`, given the announced policy and the one in force, finds that the booking relied
+    /// on the change.
     fn check(&mut self, rule: &'static str, when: EventTime, needed: impl Fn(&Policy, &Policy) -> bool) {
-        if (self.policies)(rule, when).is_some_and(|(promised, current)| needed(&promised, current))
+        let policies = self.history.announced_policy(when).zip(self.history.policy_in_force(when));
+        if policies.is_some_and(|(promised, current)| needed(&promised, current))
             && self.found.iter().all(|known| known.rule != rule)
         {
             self.found.push(RelaxedRule { rule, when });

@@ -1,8 +1,11 @@
 //! Seat prices and the amounts paid for seats.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 
+use usher_events::ids::HoldId;
+use usher_events::ledger::{Cause, Entry};
 use usher_events::plan::Money;
+use usher_events::prices::Fares;
 
 use super::{Booking, History};
 
@@ -20,6 +23,27 @@ pub fn add_totals(totals: &mut CurrencyTotals, more: &CurrencyTotals) {
 /// Converts an amount to totals by currency. An unknown amount gives empty totals.
 pub fn currency_totals(amount: Option<&Money>) -> CurrencyTotals {
     amount.map(|money| (money.currency.clone(), money.amount)).into_iter().collect()
+}
+
+/// The fares of the holds that have not been booked, unless they are the plan's.
+#[derive(Debug, Default)]
+pub(super) struct QuotedFares(HashMap<HoldId, Fares>);
+
+impl QuotedFares {
+    pub(super) fn apply(&mut self, entry: &Entry<'_>) {
+        let Some(hold) = entry.hold else { return };
+        let is_quote = matches!(entry.cause, Cause::Held | Cause::Swapped);
+
+        if is_quote && !entry.fares.is_empty() {
+            self.0.insert(hold, entry.fares.clone());
+        } else if is_quote || matches!(entry.cause, Cause::Booked { .. }) {
+            self.0.remove(&hold);
+        }
+    }
+
+    pub(super) fn of(&self, hold: HoldId) -> Option<&Fares> {
+        self.0.get(&hold)
+    }
 }
 
 impl History {

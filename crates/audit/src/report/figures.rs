@@ -6,7 +6,6 @@ use serde::Serialize;
 use usher_events::time::{Timestamp, rfc3339};
 
 use super::Report;
-use super::benefits::Benefit;
 use super::limits::{Unprovable, find_unprovable};
 use super::removals::{Removal, SourceRuling, removals, source_rules};
 use crate::evidence::Evidence;
@@ -97,8 +96,6 @@ pub struct ReportFigures {
     /// Number of joins that escaped the limit per source, because they had neither an identity claim nor a
     /// source.
     pub joins_without_source: u64,
-    /// The cases in which somebody gained from a staff action, grouped by kind.
-    pub benefits: Vec<Benefit>,
     /// Whether the draw depends on a public random value. If not, the holder of the draw key can choose a
     /// winner.
     pub beacon: bool,
@@ -109,11 +106,7 @@ pub struct ReportFigures {
 }
 
 impl ReportFigures {
-    pub(super) fn from_report(
-        report: &Report<'_>,
-        benefits: Vec<Benefit>,
-        options: super::ReportOptions,
-    ) -> Self {
+    pub(super) fn from_report(report: &Report<'_>, options: super::ReportOptions) -> Self {
         let reasons_omitted = options.omit_reasons;
         let history = report.history;
         let validator = report.judge;
@@ -161,7 +154,6 @@ impl ReportFigures {
             removals: removals(history),
             source_rules: source_rules(history),
             joins_without_source: history.joins_without_source,
-            benefits,
             beacon: history.initial_schedule().is_some_and(|announced| announced.beacon.is_some()),
             evidence: validator.evidence.clone(),
             unprovable: Vec::new(),

@@ -12,7 +12,6 @@ use usher_events::{queue_events, sale_events, writer_events};
 use usher_halls::{HallRecord, place_name, price_list};
 
 use super::action_totals::{ActionTotals, kind_id};
-use super::benefits::find_seats;
 use super::{ReportPage, actor_without_reason, policy};
 use crate::formatting::format_count;
 use crate::history::{Action, ActionKind, Effect, Terms};
@@ -151,8 +150,11 @@ impl ReportPage<'_> {
         let is_of_kind = |difference: &&Difference| difference.setting.kind == kind;
         let count = self.count_with_unit("seats", action.effect.seat_count);
         let named = |showing: &ShowingId, seats: &[SeatId]| {
-            let found = find_seats(self.history, showing, seats);
-            found.map(|(showing, seats)| self.seats_with_showing(showing, &seats)).unwrap_or_default()
+            let halls = &self.history.halls;
+            let found = halls.find(showing).and_then(|at| Some((at, &halls.showing_at(at)?.hall)));
+            found.map_or_else(String::new, |(at, hall)| {
+                self.seats_with_showing(at, &Vec::from_iter(seats.iter().filter_map(|seat| hall.find(seat))))
+            })
         };
         let on_seats = |id: &str, showing: &ShowingId, seats: &[SeatId]| {
             t!(self, id, count = self.count_with_unit("seats", seats.len()), seats = named(showing, seats))

@@ -7,7 +7,7 @@ use super::{
     ExplainError, Explanation, LocalizedExplainer, Statement, describe_showing, join_sentences, statement,
 };
 use crate::history::{
-    Booking, BookingFollowUp, EventTime, HoldChange, ReleasedFrom, SeatHolder, SeatLossReason, SeatRelease,
+    Booking, BookingFollowUp, EventTime, HoldChange, SeatHolder, SeatLossReason, SeatRelease,
 };
 use crate::messages::say;
 
@@ -180,8 +180,7 @@ impl LocalizedExplainer<'_> {
     ) -> Vec<String> {
         let halls = &self.history.halls;
         let freed = self.history.seat_releases().iter().filter(|release| {
-            !matches!(release.from, ReleasedFrom::ExpiredStaffHold | ReleasedFrom::Channel)
-                && halls.find(&release.showing) == Some(showing)
+            halls.find(&release.showing) == Some(showing)
                 && halls.seat(showing, seat).is_some_and(|id| release.seats.contains(id))
         });
 

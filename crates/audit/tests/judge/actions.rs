@@ -14,9 +14,9 @@ use usher_opening::{Command, ShowingPatch};
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, seats, shop, staff};
 use usher_testing::small_sale::small_sale;
 
-use crate::benefits::{Steps, kiosk, kiosk_ticket};
 use crate::protected::protected_sale_log;
 use crate::report_statements::{assert_contains_all, english_report, with_report};
+use crate::steps::{Steps, kiosk, kiosk_ticket};
 use crate::validate_log;
 
 fn totals(log: &[StoredRecord]) -> Vec<Value> {

@@ -5,7 +5,6 @@ use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, Ticket};
 use usher_opening::Command;
 use usher_testing::simulated_sale::{ScriptedSale, evening_showing, seats, staff};
 
-use crate::benefits::Steps;
 use crate::explain_ticket;
 use crate::report_statements::{assert_contains_all, join_and_enter, reports};
 
@@ -49,16 +48,6 @@ fn the_report_counts_each_channels_sales_apart_from_the_visitors_bookings() {
         ],
     );
     assert_contains_all(&korean, &["(대기열 1석, 매표소 0석, 판매 창구 3석)", "그중 판매 창구 phone 판매분"]);
-}
-
-#[test]
-fn the_report_names_the_channel_that_got_seats_from_a_staff_action() {
-    let mut sale = sale_with_two_channels();
-    let booking = sell_through_channel(&mut sale, "kiosk-1", "A5");
-    sale.submit(staff(), Command::UnblockSeats { showing: evening_showing(), seats: seats("A6") });
-    sale.submit(staff(), Command::Move { booking, seats: seats("A6"), block: None });
-    sale.assert_case(json!({"channel": "kiosk-1", "seats": ["A6"], "taken_after_ms": 0}));
-    sale.assert_case(json!({"channel": "kiosk-1", "seats": ["A6"], "former_seats": ["A5"]}));
 }
 
 #[test]

@@ -4,7 +4,6 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod actions;
-mod benefits;
 mod channels;
 mod duplicates;
 mod endings;
@@ -15,9 +14,11 @@ mod report;
 mod report_chain;
 mod report_claims;
 mod report_statements;
+mod report_wording;
 mod reproduction;
 mod requeues;
 mod staff;
+mod steps;
 mod stories;
 mod takeovers;
 mod takings;

@@ -7,9 +7,9 @@ use usher_opening::Command;
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, rechain, seats, staff};
 use usher_testing::small_sale::small_sale;
 
-use crate::benefits::Steps;
 use crate::faults::tamper_event;
 use crate::report_statements::{assert_contains_all, english_report, reports, with_report};
+use crate::steps::Steps;
 use crate::validate_log;
 
 fn add_showing(sale: &mut ScriptedSale, id: &str, title: &str, venue: &str) -> ShowingId {

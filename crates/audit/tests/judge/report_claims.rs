@@ -7,9 +7,9 @@ use usher_events::ids::Ticket;
 use usher_testing::simulated_sale::{ScriptedSale, shop};
 use usher_testing::small_sale::small_sale;
 
-use crate::benefits::Steps;
 use crate::protected::join;
 use crate::report_statements::{assert_contains_all, reports, with_report};
+use crate::steps::Steps;
 use crate::validate_log;
 
 fn first_page(page: &str) -> &str {
@@ -88,13 +88,12 @@ fn the_first_page_counts_joins_without_a_source_only_while_a_limit_applied() {
 }
 
 #[test]
-fn a_coupon_user_is_a_case_only_in_the_json() {
+fn the_report_does_not_name_a_coupon_user() {
     let mut sale = ScriptedSale::open(json!({}));
     let fan = sale.arrive(1);
     let hold = sale.hold(fan, "A1");
     sale.confirm(shop(), hold, "A1", 10_000);
 
-    sale.assert_case(json!({"numbers": [1], "seats": ["A1"]}));
     for page in reports(&sale.log) {
         let mut rows = page.split("<tr").skip(1).map(|row| row.split_once("</tr>").unwrap().0);
         assert_eq!(rows.find(|row| row.contains("No. 1") || row.contains("대기 1번")), None);

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 use usher_audit::evidence::Evidence;
 use usher_audit::formatting::{Language, TimeFormatter};
-use usher_audit::report::{BenefitKind, Report};
+use usher_audit::report::Report;
 use usher_audit::validation::LogValidator;
 use usher_audit::why::Explainer;
 use usher_events::ids::{Actor, BookingId, HoldId, Ticket};
@@ -15,7 +15,6 @@ use usher_opening::{Command, ShowingPatch};
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, rechain, seats, shop, staff};
 use usher_testing::small_sale::small_sale;
 
-use crate::benefits::Steps;
 use crate::faults::tamper_event;
 use crate::{valid_history, validate_log};
 
@@ -120,23 +119,10 @@ fn the_report_lists_staff_favours_and_shows_the_rules_as_first_announced() {
             "Held, as changed",
         ],
     );
-    let figures =
-        with_report(&log, &validate_log(&log).unwrap(), Language::English, |report| report.figures());
-    let totals: Vec<_> = figures.benefits.iter().map(|it| (it.kind, it.count, it.seats)).collect();
-    assert_eq!(
-        totals,
-        [
-            (BenefitKind::Release, 2, 2),
-            (BenefitKind::Move, 1, 1),
-            (BenefitKind::TemporaryRule, 1, 2),
-            (BenefitKind::Reassignment, 1, 1),
-            (BenefitKind::Removal, 1, 0),
-        ]
-    );
 }
 
 #[test]
-fn the_report_truncates_long_lists_of_cases() {
+fn the_timeline_merges_staff_actions_at_the_same_moment_into_one_mark() {
     let mut sim = ScriptedSale::new(json!({}));
     sim.advance_to(1);
     let friend = join_and_enter(&mut sim, 1);
@@ -158,8 +144,6 @@ fn the_report_truncates_long_lists_of_cases() {
     sim.hold(friend, "A1");
     let page = english_report(&sim.log);
     assert_contains_all(&page, &[">2–123</b>"]);
-    let releases = &sim.benefits()[0];
-    assert_eq!((releases.count, releases.cases.len()), (61, 50));
     assert_eq!(page.matches("<g class=\"hand\">").count(), 1);
 }
 
@@ -310,7 +294,7 @@ fn the_report_lists_indirect_staff_favours() {
     };
     // Visitor 1 has booked A1. Staff then perform `favour`, and their friend books the seats `wanted`.
     // Finally, staff restore the seat limit and the price.
-    let check = |favour: &dyn Fn(&mut ScriptedSale, BookingId), wanted: &str, case: Value, further: &str| {
+    let check = |favour: &dyn Fn(&mut ScriptedSale, BookingId), wanted: &str, further: &str| {
         let mut sim = ScriptedSale::new(json!({"max_seats": 1}));
         sim.advance_to(1);
         let (first, friend) = (join_and_enter(&mut sim, 1), join_and_enter(&mut sim, 2));
@@ -323,51 +307,30 @@ fn the_report_lists_indirect_staff_favours() {
         sim.submit(staff(), Command::ChangePolicy { patch: json!({"max_seats": 1, "misses": 2}) });
         showing(&mut sim, ShowingPatch { title: Some("Late".to_owned()), ..priced(11_000) });
         let page = english_report(&sim.log);
-        sim.assert_case(case);
         let (history, clock) = (valid_history(&sim.log), TimeFormatter::default());
         let explanation =
             Explainer { history: &history, clock: &clock }.booking("p-2").unwrap().text(&clock, 0);
         assert_contains_all(&(page + &explanation), &[further]);
     };
     let policy = |sim: &mut ScriptedSale, patch| drop(sim.submit(staff(), Command::ChangePolicy { patch }));
-    check(
-        &|sim, _| policy(sim, json!({"max_seats": 3})),
-        "A2 A3",
-        json!({"rule": {"setting": "max_seats", "value": 3, "lasted_ms": 2_000}}),
-        "`kim` set",
-    );
+    check(&|sim, _| policy(sim, json!({"max_seats": 3})), "A2 A3", "`kim` set");
     let phases =
         json!({"phases": [{"starts_at": OPENS_AT.plus_s(21).to_string(), "join": "anyone", "max_seats": 3}]});
-    check(
-        &|sim, _| policy(sim, phases.clone()),
-        "A2 A3",
-        json!({"rule": {"setting": "max_seats", "value": 3, "lasted_ms": 1_000}}),
-        "`kim` set",
-    );
-    check(
-        &|sim, _| showing(sim, priced(1)),
-        "A2",
-        json!({"numbers": [2], "seats": ["A2"]}),
-        "changed the showing's prices",
-    );
+    check(&|sim, _| policy(sim, phases.clone()), "A2 A3", "`kim` set");
+    check(&|sim, _| showing(sim, priced(1)), "A2", "changed the showing's prices");
     let reinstate = |sim: &mut ScriptedSale, _| {
         for cancelled in [true, false] {
             showing(sim, ShowingPatch { cancelled: Some(cancelled), ..ShowingPatch::default() });
             sim.advance_to(21);
         }
     };
-    check(&reinstate, "A1", json!({"numbers": [2], "taken_after_ms": 1_000}), "Reinstated the showing");
+    check(&reinstate, "A1", "Reinstated the showing");
     let move_away = |sim: &mut ScriptedSale, booking| {
         sim.submit(staff(), Command::Move { booking, seats: seats("A5"), block: None });
         let earlier = ShowingPatch { starts_at: Some(OPENS_AT.plus_s(3_600)), ..ShowingPatch::default() };
         showing(sim, earlier);
     };
-    check(
-        &move_away,
-        "A1",
-        json!({"numbers": [2], "taken_after_ms": 2_000}),
-        "start time from 2026-12-16 11:00:00 to 2026-12-15 12:00:00",
-    );
+    check(&move_away, "A1", "start time from 2026-12-16 11:00:00 to 2026-12-15 12:00:00");
 }
 
 #[test]

@@ -10,8 +10,8 @@ use usher_log::record::{Offset, StoredRecord};
 use usher_opening::Command;
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, staff};
 
-use crate::benefits::Steps;
 use crate::report_statements::{assert_contains_all, english_report};
+use crate::steps::Steps;
 use crate::validate_log;
 
 /// Renders the report an hour after opening time.

@@ -9,7 +9,7 @@ use usher_opening::Command;
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, seats, staff};
 use usher_testing::small_sale::small_sale;
 
-use crate::benefits::Steps;
+use crate::steps::Steps;
 use crate::valid_history;
 
 fn with_explainer(explain: impl FnOnce(Explainer<'_>, &[usher_events::ids::Ticket]) -> String) -> String {

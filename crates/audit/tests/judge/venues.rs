@@ -14,7 +14,7 @@ use usher_log::record::described::described_value;
 use usher_opening::{Command, Joiner, Pseudonyms, ShowingPatch};
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, rechain, seats, shop, staff};
 
-use crate::benefits::Steps;
+use crate::steps::Steps;
 
 const ALL_SEATS: &str = "A1 A2 A3 A4 A5";
 

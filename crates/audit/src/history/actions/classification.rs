@@ -275,7 +275,7 @@ impl History {
         let ShowingState { showing, hall } = self.halls.showing_at(index)?;
         let total = |fares: &Fares, seats: &[SeatId]| fares.total(seats, |seat| hall.plan_price(seat));
         let standard = Fares::default();
-        let quoted = self.concessions.quoted.get(&confirmed.hold?).unwrap_or(&standard);
+        let quoted = self.quoted_fares.of(confirmed.hold?).unwrap_or(&standard);
         let has_key_chosen = confirmed.ticket?.is_reserved();
 
         let mut seats_by_kind = BTreeMap::<_, Vec<SeatId>>::new();

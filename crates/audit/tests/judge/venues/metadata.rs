@@ -17,7 +17,7 @@ use usher_testing::simulated_sale::{rechain, seats, shop, staff};
 
 use super::report::report_json;
 use super::{ChainSale, exported, set_venue, table_source};
-use crate::benefits::Steps;
+use crate::steps::Steps;
 use crate::{explain_ticket, violated_rules};
 
 const STEPS_PER_SALE: usize = 150;

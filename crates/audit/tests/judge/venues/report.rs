@@ -10,8 +10,8 @@ use usher_opening::ShowingPatch;
 use usher_testing::small_sale::small_sale;
 
 use super::{ChainSale, sale_with_every_outcome};
-use crate::benefits::Steps;
 use crate::report_statements::{assert_contains_all, english_report, reports, with_report};
+use crate::steps::Steps;
 use crate::{valid_history, validate_log};
 
 pub(super) fn report_json(log: &[StoredRecord]) -> Value {
@@ -107,16 +107,6 @@ fn silence_after_a_plain_decline_counts_as_an_absence() {
         &page,
         &["Marked away or missed their turn: 1.", "Nobody was still waiting for a venue."],
     );
-}
-
-#[test]
-fn a_box_office_sale_is_not_out_of_turn_merely_because_a_fan_waits_for_another_venue() {
-    let mut chain = ChainSale::open(json!({}));
-    chain.arrive_and_wait(Some("Jeju"));
-    chain.sale.wait(30);
-    chain.sale.buy(Ticket::HOUSE, "A1");
-
-    assert_eq!(report_json(&chain.log())["benefits"], json!([]));
 }
 
 #[test]

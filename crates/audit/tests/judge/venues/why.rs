@@ -8,8 +8,8 @@ use usher_opening::{Command, ShowingPatch};
 use usher_testing::simulated_sale::{evening_showing, staff};
 
 use super::{ALL_SEATS, ChainSale};
-use crate::benefits::Steps;
 use crate::report_statements::assert_contains_all;
+use crate::steps::Steps;
 use crate::{explain_ticket, valid_history};
 
 const GANGNAM: Option<&str> = Some("Gangnam");

@@ -1,25 +1,13 @@
-//! Tests of the report's cases. Every seat costs 11,000 won.
-
-mod favours;
-mod handovers;
-mod ordinary;
-mod reverted;
+//! The steps from which the tests build their sales. Every seat costs 11,000 won.
 
 use serde_json::{Value, json};
-use usher_audit::formatting::Language;
-use usher_audit::report::{Benefit, BenefitKind};
 use usher_events::ids::{Actor, BookingId, CheckInId, HoldId, PaymentReference, Ticket};
 use usher_events::plan::Money;
-use usher_events::time::Timestamp;
 use usher_opening::{Arrival, Command, ShowingPatch};
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, seats, staff};
 
-use crate::report_statements::with_report;
-use crate::{valid_history, validate_log};
+use crate::valid_history;
 
-const NOBODY: [(BenefitKind, Vec<u32>); 0] = [];
-
-/// The steps of which the tests' sales consist.
 pub(crate) trait Steps {
     /// Returns a sale that has just opened with an empty lobby.
     fn open(policy: Value) -> Self;
@@ -32,20 +20,12 @@ pub(crate) trait Steps {
     fn hold_in_kiosk(&mut self, names: &str) -> HoldId;
     fn set_policy(&mut self, patch: Value);
     fn patch_showing(&mut self, patch: ShowingPatch);
-    fn set_price(&mut self, won: u64);
     /// Switches to a hall in which the seat A5 is of this kind.
     fn set_kind_of_a5(&mut self, kind: &str);
     fn block(&mut self, names: &str);
     fn unblock(&mut self, names: &str);
     fn cancel(&mut self, actor: Actor, booking: BookingId);
     fn check_in(&mut self, booking: BookingId, names: &str) -> CheckInId;
-    /// With `entered_at`, uploads the check-in of an offline door.
-    fn check_in_at(&mut self, booking: BookingId, names: &str, entered_at: Option<Timestamp>) -> CheckInId;
-    fn benefits(&self) -> Vec<Benefit>;
-    /// Returns each case's kind and queue numbers.
-    fn named(&self) -> Vec<(BenefitKind, Vec<u32>)>;
-    /// Asserts that a case has these fields in the JSON.
-    fn assert_case(&self, fields: Value);
 }
 
 pub(crate) fn kiosk_ticket() -> Ticket {
@@ -100,14 +80,6 @@ impl Steps for ScriptedSale {
         self.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
     }
 
-    fn set_price(&mut self, won: u64) {
-        let prices = json!({"category_prices": {"Floor": {"amount": won, "currency": "KRW"}}});
-        self.patch_showing(ShowingPatch {
-            prices: serde_json::from_value(prices).ok(),
-            ..Default::default()
-        });
-    }
-
     fn set_kind_of_a5(&mut self, kind: &str) {
         let mut plan = valid_history(&self.log).halls.showings[0].hall.plan.clone().unwrap();
         plan.details.kinds = serde_json::from_value(json!({"A5": kind})).unwrap();
@@ -129,10 +101,6 @@ impl Steps for ScriptedSale {
     }
 
     fn check_in(&mut self, booking: BookingId, names: &str) -> CheckInId {
-        self.check_in_at(booking, names, None)
-    }
-
-    fn check_in_at(&mut self, booking: BookingId, names: &str, entered_at: Option<Timestamp>) -> CheckInId {
         let history = valid_history(&self.log);
         let reference = history.sales.bookings.iter().find(|it| it.id == booking).unwrap().reference.clone();
         let arrival = Arrival {
@@ -140,31 +108,11 @@ impl Steps for ScriptedSale {
             showing: None,
             door: "north".to_owned(),
             seats: if names.is_empty() { Vec::new() } else { seats(names) },
-            entered_at,
+            entered_at: None,
             refuses_unpaid: false,
         };
         let check_in = CheckInId(self.id());
         self.submit(staff(), Command::CheckIn { check_in, arrival });
         check_in
-    }
-
-    fn benefits(&self) -> Vec<Benefit> {
-        let judge = validate_log(&self.log).unwrap();
-        with_report(&self.log, &judge, Language::English, |it| it.figures().benefits)
-    }
-
-    fn named(&self) -> Vec<(BenefitKind, Vec<u32>)> {
-        let cases =
-            |benefit: Benefit| benefit.cases.into_iter().map(move |case| (benefit.kind, case.numbers));
-        self.benefits().into_iter().flat_map(cases).collect()
-    }
-
-    #[track_caller]
-    fn assert_case(&self, fields: Value) {
-        let cases =
-            Vec::from_iter(self.benefits().into_iter().flat_map(|it| it.cases).map(|case| json!(case)));
-        let has_fields =
-            |case: &Value| fields.as_object().unwrap().iter().all(|(name, value)| case[name] == *value);
-        assert!(cases.iter().any(has_fields), "no case has {fields}: {}", json!(cases));
     }
 }
