@@ -34,18 +34,15 @@ mod verdict;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
-use serde::Serialize;
 use sha2::{Digest as _, Sha256};
 use usher_events::event::{Event, LobbyClosed};
 use usher_events::ids::ActorHeader;
 use usher_events::plan::Showing;
-use usher_events::till::Till;
 use usher_events::time::Timestamp;
 use usher_halls::place_name;
 
-use self::action_totals::{ActionTotals, KeyTotals};
+use self::action_totals::KeyTotals;
 use self::key_names::KeyNames;
-use self::venues::VenueFigures;
 use crate::formatting::{Language, TimeFormatter, api_name};
 use crate::halls::{Hall, ShowingState};
 use crate::history::{History, OpeningEvent};
@@ -77,7 +74,6 @@ pub struct Report<'a> {
 
 /// Choices that affect a report's content.
 #[derive(Debug, Clone, Copy, Default)]
-#[non_exhaustive]
 pub struct ReportOptions {
     /// Whether to leave out free text typed by staff, which can contain names.
     pub omit_reasons: bool,
@@ -86,72 +82,15 @@ pub struct ReportOptions {
     pub now: Option<Timestamp>,
 }
 
-/// Everything that a report states. It is the JSON output, and the HTML page is rendered from it.
-#[derive(Debug, Clone, Serialize)]
-#[non_exhaustive]
-pub struct ReportContent {
-    #[serde(flatten)]
-    pub figures: ReportFigures,
-    pub takings: Takings,
-    till: Till,
-    actions: Vec<ActionTotals>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    venues: Vec<VenueFigures>,
-    /// How many of the opening's records, counted from its first, every verified witness cosigned.
-    witnessed_records: u64,
-}
-
-impl<'a> Report<'a> {
-    /// Computes the report's content.
-    pub fn content(&self, options: ReportOptions) -> ReportContent {
-        let takings = Takings::of(self, options.now);
-        let figures = ReportFigures::from_report(self, options);
-        ReportContent {
-            figures,
-            takings,
-            till: self.history.till.clone(),
-            actions: ActionTotals::all(self.history),
-            venues: VenueFigures::all(self.history),
-            witnessed_records: self.judge.witnessed_records(),
-        }
+impl Report<'_> {
+    /// Computes everything that the report states.
+    pub fn figures(&self, options: ReportOptions) -> ReportFigures {
+        ReportFigures::from_report(self, options)
     }
 
-    /// Renders the result of [`Self::content`] as an HTML page.
-    pub fn render(&self, content: &ReportContent) -> String {
-        ReportPage::new(*self, content).html()
-    }
-
-    /// Returns the report's machine-readable figures.
-    pub fn figures(&self) -> ReportFigures {
-        self.content(ReportOptions::default()).figures
-    }
-
-    /// Renders the report as an HTML page.
-    pub fn html(&self) -> String {
-        self.render(&self.content(ReportOptions::default()))
-    }
-
-    /// Returns the same report without free text typed by staff, which can contain names.
-    pub fn without_reasons(self) -> WithoutReasons<'a> {
-        WithoutReasons(self)
-    }
-}
-
-/// A report that omits reasons, messages and the details of violations, and states that they were omitted.
-#[derive(Debug, Clone, Copy)]
-pub struct WithoutReasons<'a>(Report<'a>);
-
-impl WithoutReasons<'_> {
-    const OPTIONS: ReportOptions = ReportOptions { omit_reasons: true, now: None };
-
-    /// Returns the report's machine-readable figures.
-    pub fn figures(&self) -> ReportFigures {
-        self.0.content(Self::OPTIONS).figures
-    }
-
-    /// Renders the report as an HTML page.
-    pub fn html(&self) -> String {
-        self.0.render(&self.0.content(Self::OPTIONS))
+    /// Renders the result of [`Self::figures`] as an HTML page.
+    pub fn render(&self, figures: &ReportFigures) -> String {
+        ReportPage::new(*self, figures).html()
     }
 }
 
@@ -161,10 +100,6 @@ struct ReportPage<'a> {
     history: &'a History,
     clock: &'a TimeFormatter,
     figures: &'a ReportFigures,
-    takings: &'a Takings,
-    witnessed_records: u64,
-    actions: &'a [ActionTotals],
-    venues: &'a [VenueFigures],
     key_names: KeyNames<'a>,
     policy_changes: Vec<policy::SettingChange<'a>>,
     /// When the sale opened, or is scheduled to open. Chart time axes start here.
@@ -189,17 +124,13 @@ fn actor_without_reason(actor: &str) -> String {
 }
 
 impl<'a> ReportPage<'a> {
-    fn new(report: Report<'a>, content: &'a ReportContent) -> Self {
+    fn new(report: Report<'a>, figures: &'a ReportFigures) -> Self {
         Self {
             report,
             history: report.history,
             clock: report.clock,
-            figures: &content.figures,
-            takings: &content.takings,
-            witnessed_records: content.witnessed_records,
-            actions: &content.actions,
-            venues: &content.venues,
-            key_names: KeyNames::new(content.actions.iter().flat_map(|row| &row.keys).map(KeyTotals::name)),
+            figures,
+            key_names: KeyNames::new(figures.actions.iter().flat_map(|row| &row.keys).map(KeyTotals::name)),
             policy_changes: policy::setting_changes(report.history),
             opened_at: report.history.began_at(),
         }

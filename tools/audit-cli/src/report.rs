@@ -48,9 +48,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     let mut history = History::default();
     // Part of a log may lack later payments, so it says nothing about the present.
     let is_whole_log = source.as_of.is_none() && reading::open_if_extract(config, source)?.is_none();
-    let mut report_options = ReportOptions::default();
-    report_options.omit_reasons = options.omit_reasons;
-    report_options.now = options.at.or_else(|| is_whole_log.then(Timestamp::now));
+    let now = options.at.or_else(|| is_whole_log.then(Timestamp::now));
 
     let note = |seen: &RecordClass<'_>| reading::apply_to_history(&mut history, seen);
     let (read, compared) = evidence::read(config, source, Some(opening), &options.evidence, note).await?;
@@ -77,11 +75,11 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
         language: options.lang.into(),
         version: env!("CARGO_PKG_VERSION"),
     };
-    let content = report.content(report_options);
-    super::write_json(&content, options.json.as_deref())?;
+    let figures = report.figures(ReportOptions { omit_reasons: options.omit_reasons, now });
+    super::write_json(&figures, options.json.as_deref())?;
     if let Some(file) = &options.html {
-        super::write_file(file, &report.render(&content))?;
+        super::write_file(file, &report.render(&figures))?;
     }
 
-    Ok(if content.figures.held { ExitCode::SUCCESS } else { EXIT_VIOLATION.into() })
+    Ok(if figures.held { ExitCode::SUCCESS } else { EXIT_VIOLATION.into() })
 }

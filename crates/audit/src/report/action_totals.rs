@@ -95,7 +95,7 @@ impl ReportPage<'_> {
     /// Returns how many lines of keys each row may have.
     fn max_key_lines(&self) -> usize {
         let total_lines =
-            |limit| self.actions.iter().map(|row| row.key_lines().len().min(limit)).sum::<usize>();
+            |limit| self.figures.actions.iter().map(|row| row.key_lines().len().min(limit)).sum::<usize>();
         (1..=KEY_LINES).rfind(|limit| total_lines(*limit) <= KEY_LINES).unwrap_or(1)
     }
 
@@ -106,7 +106,7 @@ impl ReportPage<'_> {
             Vec::from_iter(keys.iter().map(|key| format!("{} ×{}", key.name(), key.count))).join("  ")
         };
 
-        Vec::from_iter(self.actions.iter().map(|totals| {
+        Vec::from_iter(self.figures.actions.iter().map(|totals| {
             let mut key_lines = Vec::from_iter(totals.key_lines().take(max_lines).map(line_text));
             if totals.key_lines().len() > max_lines {
                 key_lines.push(t!(self, "summary-more-keys", n = totals.keys.len()));
@@ -129,7 +129,7 @@ impl ReportPage<'_> {
                         @for column in &columns { th.n scope="col" { (column) } }
                         th scope="col" { (t!(self, "column-keys")) }
                     } }
-                    tbody { @for totals in self.actions { "\n" (self.summary_row(totals, &columns, max_lines)) } }
+                    tbody { @for totals in &self.figures.actions { "\n" (self.summary_row(totals, &columns, max_lines)) } }
                 }
             }
         }

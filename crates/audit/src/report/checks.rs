@@ -138,10 +138,10 @@ impl ReportPage<'_> {
         }
     }
 
-    /// The JSON's released count for the tail trusts the organiser's own signatures, which the page must not.
+    /// The JSON's count for the tail trusts the organiser's own signatures, which the page must not.
     fn unprovable_count(&self, limit: &Unprovable) -> u64 {
         if limit.question == UnprovableKind::Tail {
-            self.history.records.saturating_sub(self.witnessed_records)
+            self.history.records.saturating_sub(self.figures.witnessed_records)
         } else {
             limit.count.unwrap_or_default()
         }

@@ -3,11 +3,15 @@
 use std::collections::BTreeMap;
 
 use serde::Serialize;
+use usher_events::till::Till;
 use usher_events::time::{Timestamp, rfc3339};
 
-use super::Report;
+use super::action_totals::ActionTotals;
 use super::limits::{Unprovable, find_unprovable};
 use super::removals::{Removal, SourceRuling, removals, source_rules};
+use super::takings::Takings;
+use super::venues::VenueFigures;
+use super::{Report, ReportOptions};
 use crate::evidence::Evidence;
 use crate::history::{
     Booking, CurrencyTotals, History, SeatCounts, TransitionCause, add_totals, currency_totals,
@@ -78,7 +82,7 @@ pub struct ReportFigures {
     /// All payments received. The amounts are the sum of `kept`, `house`, `back` and `refunded`.
     pub payments: PaymentTotals,
     /// Payments for visitors' and sales channels' bookings that have not been cancelled. Unpaid bookings and the box
-    /// office are left out: [`Takings`](super::Takings) has the revenue.
+    /// office are left out: `takings` has the revenue.
     pub kept: PaymentTotals,
     /// Payments for each sales channel's bookings that have not been cancelled, by channel name. They are included in
     /// `kept`.
@@ -103,10 +107,17 @@ pub struct ReportFigures {
     pub unprovable: Vec<Unprovable>,
     /// Whether the report leaves out free text that staff typed, such as their reasons for an action.
     pub reasons_omitted: bool,
+    pub takings: Takings,
+    pub(super) till: Till,
+    pub(super) actions: Vec<ActionTotals>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) venues: Vec<VenueFigures>,
+    /// How many of the opening's records, counted from its first, every verified witness cosigned.
+    pub(super) witnessed_records: u64,
 }
 
 impl ReportFigures {
-    pub(super) fn from_report(report: &Report<'_>, options: super::ReportOptions) -> Self {
+    pub(super) fn from_report(report: &Report<'_>, options: ReportOptions) -> Self {
         let reasons_omitted = options.omit_reasons;
         let history = report.history;
         let validator = report.judge;
@@ -158,6 +169,11 @@ impl ReportFigures {
             evidence: validator.evidence.clone(),
             unprovable: Vec::new(),
             reasons_omitted,
+            takings: Takings::of(report, options.now),
+            till: history.till.clone(),
+            actions: ActionTotals::all(history),
+            venues: VenueFigures::all(history),
+            witnessed_records: validator.witnessed_records(),
         };
 
         figures.unprovable = find_unprovable(history, &validator.referee, &figures);

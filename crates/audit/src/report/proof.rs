@@ -55,7 +55,7 @@ impl ReportPage<'_> {
                 @if evidence.checkpoints > 0 { " --published DIR" }
                 @for _ in &evidence.witnesses { " --witness-key KEY" }
                 @if evidence.receipts > 0 { " --receipts FILE" }
-                @if self.takings.at > last.0.at { " --at " (self.takings.at) }
+                @if self.figures.takings.at > last.0.at { " --at " (self.figures.takings.at) }
                 @if *reasons_omitted { " --omit-reasons" }
                 " --html audit.html"
             } }

@@ -48,7 +48,7 @@ impl ReportPage<'_> {
         let lists = html! {
             p.note { (t!(self, "hand-note")) }
             (self.key_names.legend())
-            @for totals in self.actions { (self.action_list(totals)) }
+            @for totals in &self.figures.actions { (self.action_list(totals)) }
         };
         self.section("hand", &t!(self, "hand-answer", n = self.history.action_count()), lists)
     }

@@ -15,7 +15,6 @@ use crate::formatting::format_count;
 /// The bookings that stand, from every seller, by how they were paid. Amounts are the prices of the seats that are
 /// still booked.
 #[derive(Debug, Clone, Default, Serialize)]
-#[non_exhaustive]
 pub struct Takings {
     /// The time that divides `due` from `never_collected`: that of the last record, or the later end of a showing with
     /// unpaid bookings.
@@ -82,7 +81,7 @@ impl Takings {
 
 impl ReportPage<'_> {
     pub(super) fn takings_section(&self) -> Markup {
-        let takings = self.takings;
+        let takings = &self.figures.takings;
         if takings.bookings == 0 {
             return html! {};
         }

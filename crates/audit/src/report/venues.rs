@@ -99,10 +99,10 @@ impl ReportPage<'_> {
     /// States how many venues sold out, and how many visitors still waited for one.
     pub(super) fn venues_summary(&self) -> Option<String> {
         // A renamed venue keeps a row under its former name, but must not count twice.
-        let current = || self.venues.iter().filter(|it| it.venue.is_some() && it.has_showings);
+        let current = || self.figures.venues.iter().filter(|it| it.venue.is_some() && it.has_showings);
         let sold_out = current().filter(|it| it.sold_out_at.is_some()).count();
 
-        (!self.venues.is_empty()).then(|| {
+        (!self.figures.venues.is_empty()).then(|| {
             let venues = t!(self, "lead-venues", sold_out = sold_out, venues = current().count());
             format!("{venues} {}", t!(self, "lead-still-waiting", n = self.still_waiting_count()))
         })
@@ -110,13 +110,13 @@ impl ReportPage<'_> {
 
     /// Counts the visitors who had asked to wait for a venue, and were still without seats at the last record.
     pub(super) fn still_waiting_count(&self) -> u64 {
-        self.venues.iter().map(|it| it.asked_to_wait).sum()
+        self.figures.venues.iter().map(|it| it.asked_to_wait).sum()
     }
 
     pub(super) fn venues_section(&self) -> Markup {
         let Some(answer) = self.venues_summary() else { return html! {} };
         let labels = COUNT_COLUMNS.map(|column| t!(self, &format!("column-{column}")));
-        let totals = std::array::from_fn(|nth| self.venues.iter().map(|it| it.counts()[nth]).sum());
+        let totals = std::array::from_fn(|nth| self.figures.venues.iter().map(|it| it.counts()[nth]).sum());
 
         let cells = |counts: [u64; COUNT_COLUMNS.len()]| {
             html! {
@@ -144,7 +144,7 @@ impl ReportPage<'_> {
                             td.zero {}
                             (cells(totals))
                         }
-                        @for venue in self.venues {
+                        @for venue in &self.figures.venues {
                             "\n" tr { (self.venue_heading(venue)) (self.sell_out_cell(venue)) (cells(venue.counts())) }
                         }
                     }

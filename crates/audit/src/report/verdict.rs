@@ -119,7 +119,7 @@ impl ReportPage<'_> {
     fn sales_sentence(&self, is_open: bool) -> Option<String> {
         let by_channels = self.history.seats_booked_from(|hold| hold.channel.is_some());
         let by_staff = self.history.seats_booked_from(Hold::is_house);
-        // The released figures leave out the seats of the box office.
+        // The JSON's figures leave out the seats of the box office.
         let sold = self.figures.sold + by_staff;
         let seats = self.figures.seats + by_staff + self.history.seats_held_by_staff();
 
@@ -161,7 +161,7 @@ impl ReportPage<'_> {
             covered = evidence.records,
             records = self.history.records,
         );
-        let caveat = match self.witnessed_records {
+        let caveat = match self.figures.witnessed_records {
             0 => t!(self, "evidence-unwitnessed"),
             records => {
                 t!(self, "evidence-witnessed", witnessed = records, names = short_list(&evidence.witnesses))

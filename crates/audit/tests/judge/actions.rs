@@ -21,7 +21,7 @@ use crate::validate_log;
 
 fn totals(log: &[StoredRecord]) -> Vec<Value> {
     let validator = validate_log(log).unwrap();
-    let content = with_report(log, &validator, Language::English, |it| it.content(ReportOptions::default()));
+    let content = with_report(log, &validator, Language::English, |it| it.figures(ReportOptions::default()));
     json!(content)["actions"].as_array().unwrap().clone()
 }
 

@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 use usher_audit::formatting::{Language, TimeFormatter, api_name};
-use usher_audit::report::Report;
+use usher_audit::report::{Report, ReportOptions};
 use usher_audit::what_if::{RuleOverrides, SaleOutcome};
 use usher_audit::why::Explainer;
 use usher_events::event::{Event, SourceRule, VisitorsWentAway};
@@ -13,6 +13,7 @@ use usher_opening::{Command, Joiner, Pseudonyms, ShowingPatch};
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, rechain, seats, shop, staff};
 
 use crate::faults::tamper_event;
+use crate::report_statements::html;
 use crate::{valid_history, validate_log};
 
 const BOT_SOURCE: Source = Source([1; 8]);
@@ -253,7 +254,7 @@ fn the_report_lists_removals_and_source_rules_and_counts_withheld_seats_as_for_s
         (valid_history(&log), validate_log(&log).unwrap(), TimeFormatter::new("Asia/Seoul").unwrap());
     let report =
         |language| Report { history: &history, judge: &validator, clock: &clock, language, version: "1" };
-    let figures = report(Language::English).figures();
+    let figures = report(Language::English).figures(ReportOptions::default());
     assert_eq!(
         json!(figures.removals),
         json!([
@@ -275,7 +276,7 @@ fn the_report_lists_removals_and_source_rules_and_counts_withheld_seats_as_for_s
     for_sale.dedup();
     assert_eq!(for_sale, [5, 4, 3, 4, 3], "only staff actions may change the number of seats for sale");
 
-    let [english, korean] = [Language::English, Language::Korean].map(|language| report(language).html());
+    let [english, korean] = [Language::English, Language::Korean].map(|language| html(report(language)));
     for expected_text in [
         "removed 4 queue tickets, 1 of them before",
         "Numbers: 3–5",
@@ -298,14 +299,13 @@ fn the_report_shows_a_disabled_setting_and_escapes_group_names() {
     sim.submit(staff(), Command::ChangePolicy { patch });
     let (history, validator, clock) =
         (valid_history(&sim.log), validate_log(&sim.log).unwrap(), TimeFormatter::default());
-    let page = Report {
+    let page = html(Report {
         history: &history,
         judge: &validator,
         clock: &clock,
         language: Language::English,
         version: "1",
-    }
-    .html();
+    });
     assert!(page.contains("queue tickets per address from 3 to none") && page.contains("&lt;i&gt;"));
 }
 

@@ -1,18 +1,19 @@
 //! Tests of the audit report's figures and HTML page.
 
 use usher_audit::formatting::{Language, TimeFormatter};
-use usher_audit::report::Report;
+use usher_audit::report::{Report, ReportOptions};
 use usher_audit::validation::LogValidator;
 use usher_log::record::StoredRecord;
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, rechain, staff};
 use usher_testing::small_sale::small_sale;
 
+use crate::report_statements::html;
 use crate::{valid_history, validate_log};
 
 fn render_report(log: &[StoredRecord], validator: &LogValidator, language: Language) -> String {
     let (history, clock) = (valid_history(log), TimeFormatter::new("Asia/Seoul").unwrap());
     let report = Report { history: &history, judge: validator, clock: &clock, language, version: "1.0.0" };
-    report.html()
+    html(report)
 }
 
 #[test]
@@ -28,7 +29,7 @@ fn report_figures_match_the_known_sale() {
         language: Language::English,
         version: "1.0.0",
     };
-    let figures = report.figures();
+    let figures = report.figures(ReportOptions::default());
     assert_eq!((figures.came, figures.called, figures.entered), (6, 6, 5));
     assert_eq!((figures.seats, figures.sold), (5, 4), "the cancelled seat A5 must not count as sold");
     assert_eq!(figures.sold_out_at, Some(OPENS_AT.plus_s(120)));

@@ -2,13 +2,14 @@
 
 use serde_json::json;
 use usher_audit::formatting::Language;
+use usher_audit::report::ReportOptions;
 use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, ShowingId, Ticket};
 use usher_opening::Command;
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, rechain, seats, staff};
 use usher_testing::small_sale::small_sale;
 
 use crate::faults::tamper_event;
-use crate::report_statements::{assert_contains_all, english_report, reports, with_report};
+use crate::report_statements::{assert_contains_all, english_report, html, reports, with_report};
 use crate::steps::Steps;
 use crate::validate_log;
 
@@ -119,8 +120,9 @@ fn a_shortened_list_of_violations_has_every_broken_rule() {
     rechain(&mut rewritten);
 
     let validator = validate_log(&rewritten).unwrap();
-    let (page, figures) =
-        with_report(&sale.log, &validator, Language::English, |it| (it.html(), it.figures()));
+    let (page, figures) = with_report(&sale.log, &validator, Language::English, |it| {
+        (html(it), it.figures(ReportOptions::default()))
+    });
     let broken = figures.rules.iter().filter(|rule| rule.broken > 0).count();
     let listed = rows(&page, "broken");
     let rules = listed.iter().take(broken).map(|row| row.split("<td").nth(1).unwrap());

@@ -8,7 +8,7 @@ use usher_testing::simulated_sale::{ScriptedSale, shop};
 use usher_testing::small_sale::small_sale;
 
 use crate::protected::join;
-use crate::report_statements::{assert_contains_all, reports, with_report};
+use crate::report_statements::{assert_contains_all, html, reports, with_report};
 use crate::steps::Steps;
 use crate::validate_log;
 
@@ -37,8 +37,7 @@ fn reports_with_evidence(checkpointed: u64, witness: Option<&str>) -> [String; 2
     };
     validator.set_checkpointed_records(checkpointed);
 
-    [Language::English, Language::Korean]
-        .map(|language| with_report(&log, &validator, language, |it| it.html()))
+    [Language::English, Language::Korean].map(|language| with_report(&log, &validator, language, html))
 }
 
 #[test]

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 use usher_audit::evidence::Evidence;
 use usher_audit::formatting::{Language, TimeFormatter};
-use usher_audit::report::Report;
+use usher_audit::report::{Report, ReportOptions};
 use usher_audit::validation::LogValidator;
 use usher_audit::why::Explainer;
 use usher_events::ids::{Actor, BookingId, HoldId, Ticket};
@@ -35,11 +35,14 @@ pub(crate) fn with_report<T>(
     })
 }
 
+pub(crate) fn html(report: Report<'_>) -> String {
+    report.render(&report.figures(ReportOptions::default()))
+}
+
 /// Renders the report in English and in Korean.
 pub(crate) fn reports(log: &[StoredRecord]) -> [String; 2] {
     let validator = validate_log(log).unwrap();
-    [Language::English, Language::Korean]
-        .map(|language| with_report(log, &validator, language, |it| it.html()))
+    [Language::English, Language::Korean].map(|language| with_report(log, &validator, language, html))
 }
 
 /// Renders the English report. It also renders the Korean one, to detect missing messages and values.
@@ -155,12 +158,14 @@ fn omitting_reasons_removes_all_free_text_even_from_violations() {
     removal.record.headers.actor = shop().with_reason(STAFF_FREE_TEXT).header();
     rechain(&mut forged);
     with_report(&log, &validate_log(&forged).unwrap(), Language::English, |report| {
-        assert!(!report.figures().held);
+        let figures = report.figures(ReportOptions::default());
+        assert!(!figures.held);
         assert!(
-            report.html().contains(STAFF_FREE_TEXT)
-                && json!(report.figures()).to_string().contains(STAFF_FREE_TEXT)
+            html(report).contains(STAFF_FREE_TEXT) && json!(figures).to_string().contains(STAFF_FREE_TEXT)
         );
-        let (page, figures) = (report.without_reasons().html(), json!(report.without_reasons().figures()));
+
+        let figures = report.figures(ReportOptions { omit_reasons: true, now: None });
+        let (page, figures) = (report.render(&figures), json!(figures));
         assert!(
             !page.contains(STAFF_FREE_TEXT) && !figures.to_string().contains(STAFF_FREE_TEXT),
             "{page}\n{figures}"
@@ -247,7 +252,7 @@ fn the_verdict_has_caveats_for_the_opening_state_the_draw_and_the_evidence() {
         legacy_records: 3,
     };
     with_report(&log, &validator, Language::English, |report| {
-        let page = report.html();
+        let page = html(report);
         assert_contains_all(
             page.split_once("</header>").unwrap().0,
             &[

@@ -33,9 +33,8 @@ fn later_report(log: &[StoredRecord], mut validator: LogValidator) -> String {
         language: Language::English,
         version: "1",
     };
-    let mut options = ReportOptions::default();
-    options.now = Some(OPENS_AT.plus_s(3_600));
-    report.render(&report.content(options))
+    let options = ReportOptions { now: Some(OPENS_AT.plus_s(3_600)), omit_reasons: false };
+    report.render(&report.figures(options))
 }
 
 fn printed_position(page: &str) -> Option<Offset> {

@@ -18,8 +18,7 @@ const DAY_S: u32 = 86_400;
 fn report_at(sale: &ScriptedSale, now_s: u32) -> (Value, [String; 2]) {
     let (history, judge) = (&valid_history(&sale.log), &validate_log(&sale.log).unwrap());
     let clock = &TimeFormatter::new("Asia/Seoul").unwrap();
-    let mut options = ReportOptions::default();
-    options.now = Some(OPENS_AT.plus_s(now_s));
+    let options = ReportOptions { now: Some(OPENS_AT.plus_s(now_s)), omit_reasons: false };
     let reports = [Language::English, Language::Korean].map(|language| Report {
         history,
         judge,
@@ -27,8 +26,8 @@ fn report_at(sale: &ScriptedSale, now_s: u32) -> (Value, [String; 2]) {
         language,
         version: "1",
     });
-    let content = reports[0].content(options);
-    (json!(content), reports.map(|report| report.render(&content)))
+    let figures = reports[0].figures(options);
+    (json!(figures), reports.map(|report| report.render(&figures)))
 }
 
 fn won(count: u32, amount: u32) -> Value {
@@ -140,7 +139,7 @@ fn a_report_in_utc_collects_by_utc_days_while_the_till_keeps_the_venues() {
         language: Language::English,
         version: "1",
     };
-    let json = json!(report.content(ReportOptions::default()));
+    let json = json!(report.figures(ReportOptions::default()));
     assert_eq!(json["till"][0]["day"], "2026-12-14");
     assert_eq!(json["takings"]["collected_by_day"], json!({"2026-12-15": won(1, 11_000)}));
 }

@@ -93,7 +93,7 @@ fn till_in_audit_report(log: &[StoredRecord]) -> Value {
         language: Language::English,
         version: "1",
     };
-    json!(report.content(ReportOptions::default()))["till"].take()
+    json!(report.figures(ReportOptions::default()))["till"].take()
 }
 
 async fn refund_places(view: &dyn BookingReader) -> Value {

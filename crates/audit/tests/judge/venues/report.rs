@@ -16,7 +16,7 @@ use crate::{valid_history, validate_log};
 
 pub(super) fn report_json(log: &[StoredRecord]) -> Value {
     with_report(log, &validate_log(log).unwrap(), Language::English, |report| {
-        serde_json::to_value(report.content(ReportOptions::default())).unwrap()
+        serde_json::to_value(report.figures(ReportOptions::default())).unwrap()
     })
 }
 
