@@ -158,7 +158,7 @@ impl Printer {
         from: Offset,
     ) -> Result<(), AuditError> {
         let print = |events, after| self.output.add(ResumableEvent::for_record(partition, events, after));
-        self.translator.translate_detailed(partition, records, from, print).map_err(AuditError::log)
+        self.translator.translate(partition, records, from, print).map_err(AuditError::log)
     }
 
     async fn flush(&mut self) -> Result<(), Interruption> {

@@ -13,7 +13,7 @@ use usher_log::Partition;
 use usher_log::record::Offset;
 use usher_projector::store::Checkpoint;
 
-use crate::vocabulary::DetailedEvent;
+use crate::vocabulary::PublicEvent;
 
 /// A position in each of several partitions, written as `PARTITION.OFFSET.FINGERPRINT` and joined by `_`. A position
 /// without a fingerprint, such as a response's `as_of`, cannot be checked against a log.
@@ -23,7 +23,6 @@ pub struct EventCursor(BTreeMap<Partition, (Offset, Option<u64>)>);
 /// The text is neither a cursor nor a position.
 #[derive(Debug, thiserror::Error)]
 #[error("expected an event's `cursor`, such as 3.1043.9f31c2aa0b8e4c9f, or a position, such as 3.1043")]
-#[non_exhaustive]
 pub struct ParseCursorError;
 
 fn fingerprint(at: Checkpoint) -> u64 {
@@ -101,10 +100,9 @@ impl Serialize for EventCursor {
 
 /// A public event as it is printed and published: with the cursor from which to continue after it.
 #[derive(Debug, Serialize)]
-#[non_exhaustive]
 pub struct ResumableEvent {
     #[serde(flatten)]
-    pub event: DetailedEvent,
+    pub event: PublicEvent,
     pub cursor: EventCursor,
 }
 
@@ -113,7 +111,7 @@ impl ResumableEvent {
     /// as their `position` does, so that continuing skips none of its events.
     pub fn for_record(
         partition: Partition,
-        events: Vec<impl Into<DetailedEvent>>,
+        events: Vec<PublicEvent>,
         after: Checkpoint,
     ) -> impl Iterator<Item = Self> {
         let mut before = after;
@@ -121,7 +119,7 @@ impl ResumableEvent {
         before.position = after.position.saturating_sub(1);
         before.cursor.n = after.cursor.n.saturating_sub(1);
         (1..).zip(events).map(move |(nth, event)| Self {
-            event: event.into(),
+            event,
             cursor: EventCursor::at([(partition, if nth == count { after } else { before })]),
         })
     }
@@ -136,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn cursors_and_released_positions_can_be_mixed() {
+    fn cursors_and_plain_positions_can_be_mixed() {
         assert_eq!(parse("7.12,3.1043.00000000000000ff_3.9").unwrap(), "3.1043.00000000000000ff_7.12");
     }
 

@@ -18,7 +18,6 @@ pub fn json_schema() -> Value {
     let mut components = Components::new();
     let attributes = register::<Attributes>(&mut components);
     let context = register::<OpeningContext>(&mut components);
-    let booking_details = register::<BookingDetails>(&mut components);
     let types = Payload::types(&mut components);
 
     let mut definitions = json!(components.schemas);
@@ -26,9 +25,7 @@ pub fn json_schema() -> Value {
     definitions[&*Policy::name()]["required"] = json!([]);
     // The topic still has events that an older release published without these fields.
     definitions[&*PaymentStatus::name()]["required"] = json!([]);
-    for part in definitions[&*BookingDetails::name()]["allOf"].as_array_mut().into_iter().flatten() {
-        part.as_object_mut().map(|schema| schema.remove("required"));
-    }
+    definitions[&*BookingDetails::name()]["required"] = json!([]);
 
     let envelope = &mut definitions[&*Attributes::name()];
     envelope["description"] = json!("The CloudEvents attributes, which are those of the webhooks.");
@@ -37,10 +34,6 @@ pub fn json_schema() -> Value {
     );
 
     for EventType { schema_name, name, summary, payload } in &types {
-        let mut data = vec![&context, payload];
-        if name.starts_with("booking.") || name.starts_with("refund.") {
-            data.push(&booking_details);
-        }
         definitions[schema_name] = json!({
             "description": summary,
             "type": "object",
@@ -50,7 +43,7 @@ pub fn json_schema() -> Value {
                 "type": {"const": name},
                 "position": {"type": "string", "description": "The log position after the event, as in `as_of`."},
                 "cursor": {"type": "string", "description": "Where `usher events --after` continues."},
-                "data": {"allOf": data},
+                "data": {"allOf": [context, payload]},
             },
         });
     }

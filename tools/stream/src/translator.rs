@@ -23,7 +23,7 @@ use usher_projector::webhooks::{Attributes, MessageOrder};
 use usher_spill::SpillError;
 
 use self::openings::Openings;
-use crate::vocabulary::{Data, DetailedEvent, PublicEvent};
+use crate::vocabulary::{Data, PublicEvent};
 
 /// Why the public events of a record cannot be derived. All earlier records were translated.
 #[derive(Debug, thiserror::Error)]
@@ -83,27 +83,14 @@ impl Translator {
         self.openings.contains(opening)
     }
 
-    /// Like [`Self::translate_detailed`], but without the fields of [`crate::vocabulary::BookingDetails`].
+    /// Translates the next `records` of `partition`. For each record at or after offset `from` that has public
+    /// events, calls `emit` with those events and the checkpoint after the record.
     pub fn translate(
         &mut self,
         partition: Partition,
         records: &[StoredRecord],
         from: Offset,
         mut emit: impl FnMut(Vec<PublicEvent>, Checkpoint),
-    ) -> Result<(), TranslationError> {
-        self.translate_detailed(partition, records, from, |events, after| {
-            emit(events.into_iter().map(|detailed| detailed.event).collect(), after);
-        })
-    }
-
-    /// Translates the next `records` of `partition`. For each record at or after offset `from` that has public
-    /// events, calls `emit` with those events and the checkpoint after the record.
-    pub fn translate_detailed(
-        &mut self,
-        partition: Partition,
-        records: &[StoredRecord],
-        from: Offset,
-        mut emit: impl FnMut(Vec<DetailedEvent>, Checkpoint),
     ) -> Result<(), TranslationError> {
         let expected = self.checkpoint(partition).position;
         if let Some(&StoredRecord { offset, .. }) = records.first()
@@ -134,7 +121,7 @@ impl Translator {
         partition: Partition,
         records: &[StoredRecord],
         from: Offset,
-        emit: &mut impl FnMut(Vec<DetailedEvent>, Checkpoint),
+        emit: &mut impl FnMut(Vec<PublicEvent>, Checkpoint),
     ) -> Result<(), TranslationError> {
         // Before `from`, skip joins without decoding them. They are most of the records, and no later event depends
         // on them.
@@ -164,7 +151,7 @@ impl Translator {
         &mut self,
         partition: Partition,
         PositionedEvent { offset, opening, event, by_visitor, .. }: &PositionedEvent,
-    ) -> Result<Vec<DetailedEvent>, TranslationError> {
+    ) -> Result<Vec<PublicEvent>, TranslationError> {
         // These records have no public events and are frequent after closing, so do not reload an evicted opening for
         // them.
         if matches!(**event, Event::CheckedIn(_) | Event::CheckInUndone(_) | Event::RefusalsCounted(_)) {
@@ -182,21 +169,18 @@ impl Translator {
 
         // Put the sales events first, so that they get the same ids as their webhooks. An id contains the event's
         // index within its record.
-        let (mut facts, details): (Vec<_>, Vec<_>) =
-            state.sales.apply(event, *by_visitor).map_err(invalid)?.into_iter().unzip();
-        let mut details = details.into_iter();
+        let mut facts = state.sales.apply(event, *by_visitor).map_err(invalid)?;
         payloads::add_queue_and_opening_facts(opening, event, &mut facts);
 
         let count = facts.len();
         let events = (0..).zip(facts).map(|(part, (subject, payload))| {
             let is_last = part as usize + 1 == count;
             let order = MessageOrder { offset, part };
-            let event = PublicEvent {
+            PublicEvent {
                 attributes: Attributes::new(opening, order, event.at(), payload.name(), subject),
                 position: Some(AsOf::one(partition, offset + u64::from(is_last)).to_string()),
                 data: Data { context: state.context.clone(), payload },
-            };
-            DetailedEvent { event, booking: details.next().flatten() }
+            }
         });
         Ok(events.collect())
     }

@@ -123,18 +123,14 @@ impl<'a> Follower<'a> {
 
         let mut batch = Vec::new();
         let mut encoded = Ok(());
-        let translated = session.progress.translator.lock().translate_detailed(
-            partition,
-            records,
-            from,
-            |events, checkpoint| {
+        let translated =
+            session.progress.translator.lock().translate(partition, records, from, |events, checkpoint| {
                 if encoded.is_ok() {
                     let events = ResumableEvent::for_record(partition, events, checkpoint);
-                    let events = events.map(|it| (it.event.event.data.context.opening.clone(), it));
+                    let events = events.map(|it| (it.event.data.context.opening.clone(), it));
                     encoded = Origin::Record(checkpoint).encode(partition, events, &mut batch);
                 }
-            },
-        );
+            });
         encoded?;
 
         // Record the outcome before waiting, because the session may end meanwhile and the translator has moved on.

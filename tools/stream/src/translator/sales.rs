@@ -69,11 +69,7 @@ fn known<T>(value: Option<T>, kind: &'static str) -> Found<T> {
 
 impl Sales {
     /// Applies `event`. Returns a public event for each resulting entry in the seat ledger that has a webhook type.
-    pub(super) fn apply(
-        &mut self,
-        event: &Event,
-        by_visitor: bool,
-    ) -> Found<Vec<(Fact, Option<BookingDetails>)>> {
+    pub(super) fn apply(&mut self, event: &Event, by_visitor: bool) -> Found<Vec<Fact>> {
         self.apply_setup(event);
         let entries = ledger::entries(event, None);
         let vacated = entries.first().map_or(&[][..], |first| first.seats);
@@ -85,35 +81,9 @@ impl Sales {
                 Some(booking) => format!("bookings/{booking}"),
                 None => format!("holds/{}", known(entry.hold, "hold")?),
             };
-            let details = self.booking_details(entry, &payload)?;
-            facts.push(((subject, payload), details));
+            facts.push((subject, payload));
         }
         Ok(facts)
-    }
-
-    /// Describes the showing and the payment, if `payload` is about a booking or a refund.
-    fn booking_details(&self, entry: &Entry<'_>, payload: &Payload) -> Found<Option<BookingDetails>> {
-        let payment = |total| Some(self.venue_payments.status(entry, total));
-        let (booking, payment) = match payload {
-            Payload::BookingConfirmed(Confirmation { booked, .. })
-            | Payload::BookingCancelled(Cancellation { booked, .. })
-            | Payload::BookingMoved(Move { booked, .. }) => (&booked.booking, payment(booked.total.as_ref())),
-            Payload::BookingPaid(VenuePayment { booking, amount }) => (booking, payment(Some(amount))),
-            Payload::CodeReplaced(booking)
-            | Payload::RefundPaid(Refund { booking, .. })
-            | Payload::RefundDue(UnbookedPayment { refund: Refund { booking, .. }, .. }) => (booking, None),
-            _ => return Ok(None),
-        };
-        let showing = self.showing(&booking.sale.showing)?;
-        let hall = self.current_hall(&booking.sale.showing)?;
-        Ok(Some(BookingDetails {
-            title: showing.title.clone(),
-            starts_at: Time(showing.starts_at),
-            ends_at: showing.ends_at.map(Time),
-            venue: showing.venue.clone(),
-            hall: if hall.name.trim().is_empty() { showing.plan.to_string() } else { hall.name.clone() },
-            payment,
-        }))
     }
 
     fn apply_setup(&mut self, event: &Event) {
@@ -165,8 +135,9 @@ impl Sales {
                 Payload::BookingConfirmed(Confirmation { amount, booked, hold, late })
             }
             Cause::Paid(amount) => Payload::BookingPaid(VenuePayment {
-                booking: booking_context(entry, known(entry.showing, "showing")?)?,
+                booking: self.booking_context(entry, known(entry.showing, "showing")?)?,
                 amount: amount.clone(),
+                payment: self.venue_payments.status(entry, Some(amount)),
             }),
             Cause::Cancelled => Payload::BookingCancelled(self.cancel(entry)?),
             Cause::MovedTo => Payload::BookingMoved(Move {
@@ -175,12 +146,12 @@ impl Sales {
                 taken: entry.seats.to_vec(),
             }),
             Cause::CodeReplaced => {
-                Payload::CodeReplaced(booking_context(entry, known(entry.showing, "showing")?)?)
+                Payload::CodeReplaced(self.booking_context(entry, known(entry.showing, "showing")?)?)
             }
             Cause::Unbooked(reason) => Payload::RefundDue(self.refuse_payment(entry, reason)?),
             Cause::Refunded => {
                 let due = known(entry.refund.and_then(|refund| self.due_refunds.remove(&refund)), "refund")?;
-                Payload::RefundPaid(due.into_payload(entry)?)
+                Payload::RefundPaid(self.refund(entry, due)?)
             }
             Cause::Blocked(_)
             | Cause::Unblocked
@@ -231,7 +202,7 @@ impl Sales {
             amount,
             seats,
         };
-        let refund = due.clone().into_payload(entry)?;
+        let refund = self.refund(entry, due.clone())?;
         self.due_refunds.insert(refund.refund, due);
         Ok(UnbookedPayment { refund, hold: id, reason, places })
     }
@@ -255,9 +226,35 @@ impl Sales {
         let showing = known(entry.showing, "showing")?;
         let hall = self.current_hall(showing)?;
         let SeatDescription { places, amount, .. } = hall.describe(seats, others, entry.fares);
-        let booking = booking_context(entry, showing)?;
+        let booking = self.booking_context(entry, showing)?;
         let total = hall.total(entry.remaining, entry.fares);
-        Ok((BookedSeats { booking, seats: entry.remaining.to_vec(), places, total }, amount))
+        let payment = self.venue_payments.status(entry, total.as_ref());
+        Ok((BookedSeats { booking, seats: entry.remaining.to_vec(), places, total, payment }, amount))
+    }
+
+    fn refund(&self, entry: &Entry<'_>, due: DueRefund) -> Found<Refund> {
+        let DueRefund { showing, seats, cause, amount } = due;
+        let booking = self.booking_context(entry, &showing)?;
+        let refund = known(entry.refund, "refund")?;
+        Ok(Refund { booking, refund, cause, seats, amount })
+    }
+
+    fn booking_context(&self, entry: &Entry<'_>, id: &ShowingId) -> Found<BookingContext> {
+        let showing = self.showing(id)?;
+        let hall = self.current_hall(id)?;
+        let details = BookingDetails {
+            title: showing.title.clone(),
+            starts_at: Time(showing.starts_at),
+            ends_at: showing.ends_at.map(Time),
+            venue: showing.venue.clone(),
+            hall: if hall.name.trim().is_empty() { showing.plan.to_string() } else { hall.name.clone() },
+        };
+
+        Ok(BookingContext {
+            sale: sale_context(entry, id)?,
+            booking: known(entry.booking, "booking")?,
+            details,
+        })
     }
 
     /// Returns the hold that a ledger entry refers to, with the hall that its seats belong to.
@@ -278,20 +275,7 @@ impl Sales {
     }
 }
 
-impl DueRefund {
-    fn into_payload(self, entry: &Entry<'_>) -> Found<Refund> {
-        let Self { showing, seats, cause, amount } = self;
-        let booking = booking_context(entry, &showing)?;
-        let refund = known(entry.refund, "refund")?;
-        Ok(Refund { booking, refund, cause, seats, amount })
-    }
-}
-
 fn sale_context(entry: &Entry<'_>, showing: &ShowingId) -> Found<SaleContext> {
     let ticket = known(entry.ticket, "ticket")?;
     Ok(SaleContext { showing: showing.clone(), ticket, channel: ticket.channel(), house: entry.is_house() })
-}
-
-fn booking_context(entry: &Entry<'_>, showing: &ShowingId) -> Found<BookingContext> {
-    Ok(BookingContext { sale: sale_context(entry, showing)?, booking: known(entry.booking, "booking")? })
 }

@@ -6,7 +6,7 @@ use usher_events::ids::{BookingId, HoldId, RefundId, SeatId, ShowingId, Ticket};
 use usher_events::plan::{Money, SeatLabel};
 use utoipa::ToSchema;
 
-use super::Time;
+use super::{BookingDetails, PaymentStatus, Time};
 
 /// The showing, and who holds or booked its seats.
 #[derive(Debug, Serialize, ToSchema)]
@@ -61,6 +61,8 @@ pub struct BookingContext {
     pub sale: SaleContext,
     #[schema(value_type = String, format = Uuid)]
     pub booking: BookingId,
+    #[serde(flatten)]
+    pub details: BookingDetails,
 }
 
 /// A booking's seats and total after the change that this event reports.
@@ -75,6 +77,8 @@ pub struct BookedSeats {
     pub places: Vec<SeatLabel>,
     /// The price of `seats`; null if there are none.
     pub total: Option<Money>,
+    #[serde(flatten)]
+    pub payment: PaymentStatus,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -95,6 +99,8 @@ pub struct VenuePayment {
     pub booking: BookingContext,
     /// The amount that staff collected. The booking's earlier events already include it, so do not count it twice.
     pub amount: Money,
+    #[serde(flatten)]
+    pub payment: PaymentStatus,
 }
 
 #[derive(Debug, Serialize, ToSchema)]

@@ -12,9 +12,8 @@ pub(crate) fn try_translate(
 ) -> (Vec<Value>, Result<(), TranslationError>) {
     let (mut translator, mut all) = (Translator::new(selection, &[&std::env::temp_dir()]), Vec::new());
     let result = log.chunks(3).try_for_each(|records| {
-        translator.translate_detailed(0, records, from, |events, _| {
-            all.extend(events.iter().map(|event| json!(event)))
-        })
+        translator
+            .translate(0, records, from, |events, _| all.extend(events.iter().map(|event| json!(event))))
     });
     (all, result)
 }
