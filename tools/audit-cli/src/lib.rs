@@ -31,7 +31,6 @@ use std::process::ExitCode;
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
 use usher_audit::formatting::{Language, TimeFormatter};
-use usher_audit::history::History;
 use usher_backup::logs::Location;
 use usher_config::Config;
 use usher_events::ids::OpeningId;
@@ -163,11 +162,6 @@ pub fn exit_code(result: Result<ExitCode, AuditError>) -> ExitCode {
     };
     terminal::fail(&message);
     code.into()
-}
-
-/// Reads the log and returns the history of one opening.
-pub async fn read_history(config: &Config, options: &OpeningOptions) -> Result<History, AuditError> {
-    reading::read_opening_history(config, options).await.map(|(history, _)| history)
 }
 
 /// Writes `value` as JSON to `file`, if one is given. Returns true if it went to standard output, in which
