@@ -7,6 +7,7 @@
 
 mod attributes;
 mod contents;
+pub mod data;
 mod dispatcher;
 mod embedded;
 mod enrichment;
@@ -14,6 +15,7 @@ mod kind;
 mod message;
 mod orphans;
 mod outbox;
+mod payloads;
 #[cfg(feature = "servers")]
 mod postgres;
 mod receiver;

@@ -12,21 +12,22 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use parking_lot::Mutex;
+use serde::Serialize;
 use serde::de::DeserializeOwned;
-use serde_json::{Value, json};
-use usher_events::ids::{OpeningId, SeatId, Ticket};
+use serde_json::{Map, Value};
+use usher_events::ids::{HoldId, OpeningId, RefundId, ShowingId, Ticket};
 use usher_events::prices::Fares;
-use usher_events::takings::BookingPayment;
+use usher_events::takings::{BookingPayment, TakingsPart};
 use usher_events::time::Timestamp;
 use usher_log::Partition;
 
+use super::data::{
+    BookingCancelledData, BookingConfirmedData, BookingMovedData, HoldEndedData, RefundDueData, SeatsHeldData,
+};
 use super::kind::WebhookKind;
-use super::message::Message;
+use super::message::{Body, Message, StoredData};
 use crate::booking::{HoldView, NamedHall, SeatNames};
 use crate::store::{AsOf, ViewError};
-
-/// The JSON field for a stored message's fares. On delivery, they move into the `places` field.
-pub(super) const FARES_FIELD: &str = "fares";
 
 /// Delay before querying the views again when they have not caught up with a message.
 pub(super) const VIEW_RETRY_DELAY: Duration = Duration::from_millis(20);
@@ -53,40 +54,6 @@ fn including_event<T>(message: &Message, read: AsOf<T>) -> Result<T, ViewNotRead
     if read.position > message.order.offset { Ok(read.value) } else { Err(ViewNotReady) }
 }
 
-/// What a webhook with seats is about.
-#[derive(Clone, Copy)]
-enum SeatEvent {
-    Held,
-    HoldEnded,
-    Booked,
-    Cancelled,
-    Moved,
-    Unbooked,
-}
-
-impl SeatEvent {
-    fn of(kind: WebhookKind) -> Option<Self> {
-        match kind {
-            WebhookKind::SeatsHeld => Some(Self::Held),
-            WebhookKind::HoldReleased | WebhookKind::HoldExpired => Some(Self::HoldEnded),
-            WebhookKind::BookingConfirmed => Some(Self::Booked),
-            WebhookKind::BookingCancelled => Some(Self::Cancelled),
-            WebhookKind::BookingMoved => Some(Self::Moved),
-            WebhookKind::RefundDue => Some(Self::Unbooked),
-            WebhookKind::HoldExtended
-            | WebhookKind::ShowingChanged
-            | WebhookKind::BookingPaid
-            | WebhookKind::RefundPaid
-            | WebhookKind::CodeReplaced
-            | WebhookKind::VisitorAdmitted => None,
-        }
-    }
-}
-
-fn parse_field<T: DeserializeOwned>(data: &Value, name: &str) -> Option<T> {
-    T::deserialize(data.get(name)?).ok()
-}
-
 impl MessageEnricher {
     pub(super) fn new(names: &Arc<SeatNames>) -> Self {
         Self { seat_names: Arc::clone(names), unusable_since: Mutex::default() }
@@ -100,21 +67,46 @@ impl MessageEnricher {
         message: &Message,
         max_wait: Duration,
     ) -> Option<String> {
-        let parse = |event| Some((event, serde_json::from_str::<Value>(&message.body).ok()?));
-        let Some((event, mut body)) = SeatEvent::of(message.kind).and_then(parse) else {
+        match message.kind {
+            WebhookKind::SeatsHeld => self.enrich::<SeatsHeldData>(opening, message, max_wait).await,
+            WebhookKind::HoldReleased | WebhookKind::HoldExpired => {
+                self.enrich::<HoldEndedData>(opening, message, max_wait).await
+            }
+            WebhookKind::BookingConfirmed => {
+                self.enrich::<BookingConfirmedData>(opening, message, max_wait).await
+            }
+            WebhookKind::BookingCancelled => {
+                self.enrich::<BookingCancelledData>(opening, message, max_wait).await
+            }
+            WebhookKind::BookingMoved => self.enrich::<BookingMovedData>(opening, message, max_wait).await,
+            WebhookKind::RefundDue => self.enrich::<RefundDueData>(opening, message, max_wait).await,
+            WebhookKind::HoldExtended
+            | WebhookKind::ShowingChanged
+            | WebhookKind::BookingPaid
+            | WebhookKind::RefundPaid
+            | WebhookKind::CodeReplaced
+            | WebhookKind::VisitorAdmitted => Some(message.body.clone()),
+        }
+    }
+
+    async fn enrich<D: SeatData>(
+        &self,
+        opening: &OpeningId,
+        message: &Message,
+        max_wait: Duration,
+    ) -> Option<String> {
+        // After a failed attempt, `serve` up to release 0.4.0 stored the body that it had sent, which has no fares. That
+        // is sent as it is, like a body that only a newer release can read.
+        let stored = serde_json::from_str::<Body<Map<String, Value>, StoredData<D>>>(&message.body).ok();
+        let Some(Body { attributes, data: StoredData { mut data, fares } }) =
+            stored.filter(|body| !body.data.data.has_places())
+        else {
             return Some(message.body.clone());
         };
-        let data = &mut body["data"];
-        // After a failed attempt, `serve` up to release 0.4.0 stored the body that it had sent, which has no fares.
-        if data.get("places").is_some() {
-            return Some(message.body.clone());
-        }
-
-        let fares = parse_field(data, FARES_FIELD).unwrap_or_default();
-        data.as_object_mut().map(|fields| fields.remove(FARES_FIELD));
 
         let partition = self.seat_names.partition_of(opening);
-        match self.add_details(opening, message, event, data, &fares).await {
+        let lookup = Lookup { seat_names: &self.seat_names, opening, message };
+        match data.add_details(&lookup, &fares).await {
             Ok(()) => drop(self.unusable_since.lock().remove(&partition)),
             // An old message waits too, because the view may have only just begun to rebuild.
             Err(ViewNotReady) => {
@@ -125,92 +117,161 @@ impl MessageEnricher {
                 }
             }
         }
-        Some(body.to_string())
+        Some(Body { attributes, data }.to_json())
+    }
+}
+
+/// Reads what one message needs from the booking view.
+struct Lookup<'a> {
+    seat_names: &'a SeatNames,
+    opening: &'a OpeningId,
+    message: &'a Message,
+}
+
+impl Lookup<'_> {
+    async fn hall(&self, showing: &ShowingId) -> Result<Option<Arc<NamedHall>>, ViewNotReady> {
+        including_event(self.message, self.seat_names.hall_of(self.opening, showing).await?)
     }
 
-    async fn add_details(
-        &self,
-        opening: &OpeningId,
-        message: &Message,
-        event: SeatEvent,
-        data: &mut Value,
-        fares: &Fares,
-    ) -> Result<(), ViewNotReady> {
-        let hold = match (event, parse_field(data, "hold")) {
-            (SeatEvent::Held | SeatEvent::HoldEnded | SeatEvent::Unbooked, Some(hold)) => {
-                including_event(message, self.seat_names.hold(opening, hold).await?)?
-            }
-            _ => None,
+    /// Returns a hold with its hall. `None` if a restore has lost the hold, and its dead letter was redriven.
+    async fn hold(&self, hold: HoldId) -> Result<Option<(HoldView, Arc<NamedHall>)>, ViewNotReady> {
+        let Some(hold) = including_event(self.message, self.seat_names.hold(self.opening, hold).await?)?
+        else {
+            return Ok(None);
         };
-        let hall = match (&hold, parse_field(data, "showing")) {
-            (Some(hold), _) => Some(self.seat_names.hall_of_hold(opening, hold).await?.ok_or(ViewNotReady)?),
-            // A booking, or a hold that a restore has lost and whose dead letter was redriven.
-            (None, Some(showing)) => {
-                including_event(message, self.seat_names.hall_of(opening, &showing).await?)?
-            }
-            (None, None) => None,
-        };
+        let hall = self.seat_names.hall_of_hold(self.opening, &hold).await?.ok_or(ViewNotReady)?;
+        Ok(Some((hold, hall)))
+    }
 
-        if let Some(refund) = parse_field(data, "refund")
-            && let Some(refund) = self.seat_names.refund(opening, refund).await?
-        {
-            data["cause"] = json!(refund.cause());
-        }
-        if let Some(hall) = hall {
-            add_places_and_amount(data, event, &hall, hold.as_ref(), fares);
+    /// Like [`Self::hold`], but a lost hold gets the current hall of `showing`.
+    async fn hold_in(
+        &self,
+        hold: HoldId,
+        showing: &ShowingId,
+    ) -> Result<Option<(Option<HoldView>, Arc<NamedHall>)>, ViewNotReady> {
+        Ok(match self.hold(hold).await? {
+            Some((hold, hall)) => Some((Some(hold), hall)),
+            None => self.hall(showing).await?.map(|hall| (None, hall)),
+        })
+    }
+
+    async fn refund_cause(&self, refund: Option<RefundId>) -> Result<Option<String>, ViewNotReady> {
+        let Some(refund) = refund else { return Ok(None) };
+        Ok(self.seat_names.refund(self.opening, refund).await?.map(|refund| refund.cause().to_owned()))
+    }
+}
+
+/// The `data` of a webhook with seats.
+trait SeatData: Serialize + DeserializeOwned {
+    fn has_places(&self) -> bool;
+
+    /// Adds the fields that come from the booking view. After an error, it has added none.
+    async fn add_details(&mut self, lookup: &Lookup<'_>, fares: &Fares) -> Result<(), ViewNotReady>;
+}
+
+impl SeatData for SeatsHeldData {
+    fn has_places(&self) -> bool {
+        self.hall.places.is_some()
+    }
+
+    async fn add_details(&mut self, lookup: &Lookup<'_>, fares: &Fares) -> Result<(), ViewNotReady> {
+        if let Some((_, hall)) = lookup.hold_in(self.hold.hold, &self.hall.showing).await? {
+            let freed = self.freed.as_deref().unwrap_or_default();
+            self.hall.places = Some(hall.describe(&self.seats, freed, fares).places);
         }
         Ok(())
     }
 }
 
-/// Returns the field that says how a new booking is paid for. `None` for a message that a release before 0.5.0 stored.
-fn payment_field(data: &Value) -> Option<&'static str> {
-    let payment = BookingPayment {
-        is_house: parse_field::<Ticket>(data, "ticket")? == Ticket::HOUSE,
-        by_visitor: parse_field(data, "pay_at_venue")?,
-        is_recorded: false,
-    };
-    Some(payment.part(false).name())
+impl SeatData for HoldEndedData {
+    fn has_places(&self) -> bool {
+        self.hall.places.is_some()
+    }
+
+    async fn add_details(&mut self, lookup: &Lookup<'_>, fares: &Fares) -> Result<(), ViewNotReady> {
+        if let Some((hold, hall)) = lookup.hold_in(self.hold.hold, &self.hall.showing).await? {
+            // The event that ends a hold does not repeat its fares.
+            let fares = hold.as_ref().map_or(fares, |hold| &hold.fares);
+            self.hall.places = Some(hall.describe(&self.seats, &[], fares).places);
+        }
+        Ok(())
+    }
 }
 
-fn add_places_and_amount(
-    data: &mut Value,
-    event: SeatEvent,
-    hall: &NamedHall,
-    hold: Option<&HoldView>,
-    fares: &Fares,
-) {
-    let listed = |name| parse_field::<Vec<SeatId>>(data, name).unwrap_or_default();
-    let described = match event {
-        SeatEvent::Held => hall.describe(&listed("seats"), &listed("freed"), fares),
-        // The event that ends a hold does not repeat its fares.
-        SeatEvent::HoldEnded => hall.describe(&listed("seats"), &[], hold.map_or(fares, |hold| &hold.fares)),
-        SeatEvent::Booked => hall.describe(&listed("seats"), &[], fares),
-        SeatEvent::Cancelled => hall.describe(&listed("freed"), &listed("remaining"), fares),
-        SeatEvent::Moved => hall.describe(&listed("seats"), &listed("left"), fares),
-        SeatEvent::Unbooked => {
-            let held = hold.map_or(&[][..], |hold| &hold.seats);
-            hall.describe_unbooked(parse_field(data, "reason"), &listed("seats"), held, fares)
-        }
-    };
-    data["places"] = json!(described.places);
+impl SeatData for BookingConfirmedData {
+    fn has_places(&self) -> bool {
+        self.hall.places.is_some()
+    }
 
-    match event {
-        SeatEvent::Held | SeatEvent::HoldEnded | SeatEvent::Moved => {}
-        SeatEvent::Booked => {
-            data["amount"] = json!(described.amount);
-            if described.amount.is_some_and(|total| total.amount > 0)
-                && let Some(field) = payment_field(data)
-            {
-                data[field] = data["amount"].clone();
-            }
+    async fn add_details(&mut self, lookup: &Lookup<'_>, fares: &Fares) -> Result<(), ViewNotReady> {
+        let Some(hall) = lookup.hall(&self.hall.showing).await? else { return Ok(()) };
+        let described = hall.describe(&self.seats, &[], fares);
+        self.hall.places = Some(described.places);
+        self.amount = Some(described.amount.clone());
+
+        // A message that a release before 0.5.0 stored does not say how the booking is paid for.
+        let Some(by_visitor) = self.pay_at_venue else { return Ok(()) };
+        let is_house = self.booking.ticket == Ticket::HOUSE;
+        let payment = BookingPayment { is_house, by_visitor, is_recorded: false };
+        let part = match payment.part(false) {
+            TakingsPart::PaidOnline => &mut self.paid_online,
+            TakingsPart::Collected => &mut self.collected,
+            TakingsPart::Due | TakingsPart::NeverCollected => &mut self.due,
+        };
+        *part = described.amount.filter(|total| total.amount > 0);
+        Ok(())
+    }
+}
+
+impl SeatData for BookingCancelledData {
+    fn has_places(&self) -> bool {
+        self.hall.places.is_some()
+    }
+
+    async fn add_details(&mut self, lookup: &Lookup<'_>, fares: &Fares) -> Result<(), ViewNotReady> {
+        let refund = self.refund.flatten();
+        let hall = lookup.hall(&self.hall.showing).await?;
+        self.cause = lookup.refund_cause(refund).await?;
+
+        if let Some(hall) = hall {
+            let described = hall.describe(&self.freed, &self.remaining, fares);
+            self.hall.places = Some(described.places);
+            self.amount = Some(described.amount.filter(|_| refund.is_some()));
         }
-        SeatEvent::Cancelled => {
-            data["amount"] = json!(described.amount.filter(|_| !data["refund"].is_null()))
+        Ok(())
+    }
+}
+
+impl SeatData for BookingMovedData {
+    fn has_places(&self) -> bool {
+        self.hall.places.is_some()
+    }
+
+    async fn add_details(&mut self, lookup: &Lookup<'_>, fares: &Fares) -> Result<(), ViewNotReady> {
+        if let Some(hall) = lookup.hall(&self.hall.showing).await? {
+            self.hall.places = Some(hall.describe(&self.seats, &self.left, fares).places);
         }
-        SeatEvent::Unbooked => {
-            data["showing"] = json!(hold.map(|hold| &hold.showing));
-            (data["seats"], data["amount"]) = (json!(described.seats), json!(described.amount));
+        Ok(())
+    }
+}
+
+impl SeatData for RefundDueData {
+    fn has_places(&self) -> bool {
+        self.places.is_some()
+    }
+
+    async fn add_details(&mut self, lookup: &Lookup<'_>, fares: &Fares) -> Result<(), ViewNotReady> {
+        let hold = lookup.hold(self.hold).await?;
+        self.cause = lookup.refund_cause(self.refund).await?;
+
+        if let Some((hold, hall)) = hold {
+            let listed = self.seats.as_deref().unwrap_or_default();
+            let described = hall.describe_unbooked(Some(self.reason), listed, &hold.seats, fares);
+            self.showing = Some(hold.showing);
+            self.seats = Some(described.seats);
+            self.places = Some(described.places);
+            self.amount = Some(described.amount);
         }
+        Ok(())
     }
 }

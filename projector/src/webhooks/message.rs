@@ -1,17 +1,14 @@
 //! Builds webhook messages from events, as CloudEvents in structured JSON form.
 
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
-use usher_events::event::{Admitted, Event, HallChanged, ShowingChanged};
-use usher_events::ids::{OpeningId, SeatId};
-use usher_events::ledger::{self, Cause, Entry};
-use usher_events::plan::Showing;
+use usher_events::ids::OpeningId;
+use usher_events::prices::Fares;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 
 use super::attributes::Attributes;
-use super::enrichment;
 use super::kind::WebhookKind;
+use super::payloads::{Payload, webhook_payloads};
 use super::receiver::Receiver;
 use crate::store::PositionedEvent;
 
@@ -53,6 +50,31 @@ pub(crate) struct AddressedMessage {
     pub(crate) message: Message,
 }
 
+/// A CloudEvent in structured JSON form.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct Body<A, D> {
+    #[serde(flatten)]
+    pub(super) attributes: A,
+    pub(super) data: D,
+}
+
+impl<A: Serialize, D: Serialize> Body<A, D> {
+    #[allow(clippy::expect_used, reason = "every map in a webhook has string keys")]
+    pub(super) fn to_json(&self) -> String {
+        serde_json::to_string(self).expect("a webhook is valid JSON")
+    }
+}
+
+/// A webhook's `data` as the outbox stores it.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct StoredData<D> {
+    #[serde(flatten)]
+    pub(super) data: D,
+    /// On delivery, the fares move into `places`.
+    #[serde(default, skip_serializing_if = "Fares::is_empty")]
+    pub(super) fares: Fares,
+}
+
 /// Returns the messages that `events` produce for `receivers`, in order. `was_registered` tests whether a
 /// receiver existed when an event happened.
 pub(crate) fn messages_for_receivers(
@@ -62,13 +84,14 @@ pub(crate) fn messages_for_receivers(
 ) -> Vec<AddressedMessage> {
     let mut all = Vec::new();
     for located in events {
-        for (part, (kind, subject, data)) in (0..).zip(webhook_payloads(located)) {
+        for (part, payload) in (0..).zip(webhook_payloads(located)) {
+            let kind = payload.kind();
             let interested = receivers.iter().filter(|receiver| {
                 receiver.is_subscribed(&located.opening, kind) && was_registered(&receiver.name, located)
             });
             let mut message = None;
             for receiver in interested {
-                let build = || cloud_event(located, part, kind, &subject, &data);
+                let build = || cloud_event(located, part, &payload);
                 let message = message.get_or_insert_with(build).clone();
                 let receiver = receiver.name.clone();
                 let opening = located.opening.clone();
@@ -79,128 +102,12 @@ pub(crate) fn messages_for_receivers(
     all
 }
 
-fn cloud_event(
-    located: &PositionedEvent,
-    part: u32,
-    kind: WebhookKind,
-    subject: &str,
-    data: &Value,
-) -> Message {
-    let opening = &located.opening;
-    let offset = located.offset;
+fn cloud_event(located: &PositionedEvent, part: u32, payload: &Payload) -> Message {
     let at = located.event.at();
-    let order = MessageOrder { offset, part };
-    let attributes = Attributes::new(opening, order, at, kind.name(), subject.to_owned());
-    let mut body = json!(attributes);
-    body["data"] = data.clone();
-    body["data"]["opening"] = json!(opening);
-    let id = attributes.id;
-    let body = body.to_string();
-    Message { order, id, kind, body, since: at, attempts: 0, refusals: 0, fault: None }
-}
+    let kind = payload.kind();
+    let order = MessageOrder { offset: located.offset, part };
 
-/// Returns the type, subject and data of each webhook that an event produces.
-fn webhook_payloads(located: &PositionedEvent) -> Vec<(WebhookKind, String, Value)> {
-    let event = &*located.event;
-    if let Event::ShowingChanged(ShowingChanged { showing, .. })
-    | Event::HallChanged(HallChanged { showing, .. }) = event
-    {
-        let Showing {
-            showing,
-            title,
-            titles,
-            starts_at,
-            time_zone,
-            cancelled,
-            plan,
-            ends_at,
-            venue,
-            region,
-            external_id,
-            prices,
-            ..
-        } = showing;
-        let data = json!({
-            "showing": showing, "title": title, "titles": titles, "starts_at": starts_at.to_rfc3339(),
-            "time_zone": time_zone, "cancelled": cancelled, "plan": plan,
-            "ends_at": ends_at.map(Timestamp::to_rfc3339), "venue": venue, "region": region, "prices": prices,
-            "external_id": external_id,
-        });
-        return vec![(WebhookKind::ShowingChanged, format!("showings/{showing}"), data)];
-    }
-
-    if let Event::VisitorsAdmitted(event) = event {
-        let listed = event.admitted.iter().filter(|_| event.waitlist);
-        let to_payload = |&Admitted { ticket, number }| {
-            let data = json!({"ticket": ticket, "number": number, "enter_by": event.enter_by.to_rfc3339()});
-            (WebhookKind::VisitorAdmitted, format!("tickets/{ticket}"), data)
-        };
-        return listed.map(to_payload).collect();
-    }
-
-    let entries = ledger::entries(event, None);
-    let vacated = entries.first().map_or(&[][..], |first| first.seats);
-    entries.iter().filter_map(|entry| entry_payload(entry, vacated, located.by_visitor)).collect()
-}
-
-/// Returns the webhook for a ledger entry, if any. `vacated` holds the seats that a swap or move gave up.
-fn entry_payload(
-    entry: &Entry<'_>,
-    vacated: &[SeatId],
-    by_visitor: bool,
-) -> Option<(WebhookKind, String, Value)> {
-    let Entry { seats, remaining, reference, refund, .. } = entry;
-    let (kind, mut data) = match entry.cause {
-        Cause::Held => (WebhookKind::SeatsHeld, json!({"seats": seats})),
-        Cause::Swapped => (WebhookKind::SeatsHeld, json!({"seats": seats, "freed": vacated})),
-        Cause::Extended => (WebhookKind::HoldExtended, json!({})),
-        Cause::PaymentStarted | Cause::PaymentEnded => {
-            entry.deadline.map(|_| (WebhookKind::HoldExtended, json!({})))?
-        }
-        Cause::Released => (WebhookKind::HoldReleased, json!({"seats": seats})),
-        Cause::Expired => (WebhookKind::HoldExpired, json!({"seats": seats})),
-        Cause::Booked { late } => (
-            WebhookKind::BookingConfirmed,
-            json!({"seats": seats, "reference": reference, "late": late, "pay_at_venue": by_visitor}),
-        ),
-        Cause::Paid(amount) => (WebhookKind::BookingPaid, json!({"amount": amount})),
-        Cause::Cancelled => {
-            (WebhookKind::BookingCancelled, json!({"freed": seats, "remaining": remaining, "refund": refund}))
-        }
-        Cause::MovedTo => {
-            (WebhookKind::BookingMoved, json!({"seats": remaining, "left": vacated, "taken": seats}))
-        }
-        Cause::Unbooked(reason) if seats.is_empty() => {
-            (WebhookKind::RefundDue, json!({"reason": reason, "refund": refund}))
-        }
-        Cause::Unbooked(reason) => {
-            (WebhookKind::RefundDue, json!({"reason": reason, "refund": refund, "seats": seats}))
-        }
-        Cause::Refunded => (WebhookKind::RefundPaid, json!({"refund": refund})),
-        Cause::CodeReplaced => (WebhookKind::CodeReplaced, json!({"reference": reference})),
-        Cause::Blocked(_)
-        | Cause::Unblocked
-        | Cause::SwappedOut
-        | Cause::MovedFrom { .. }
-        | Cause::CheckedIn(_)
-        | Cause::CheckInUndone(_) => return None,
-    };
-
-    let common = [
-        ("showing", json!(entry.showing)),
-        ("hold", json!(entry.hold)),
-        ("booking", json!(entry.booking)),
-        ("ticket", json!(entry.ticket)),
-        ("channel", json!(entry.ticket.and_then(|ticket| ticket.channel()))),
-        ("payment_reference", json!(entry.payment)),
-        ("expires_at", json!(entry.deadline.map(Timestamp::to_rfc3339))),
-        (enrichment::FARES_FIELD, json!(Some(entry.fares).filter(|fares| !fares.is_empty()))),
-    ];
-    common.into_iter().filter(|(_, value)| !value.is_null()).for_each(|(field, value)| data[field] = value);
-
-    let subject = match entry.booking {
-        Some(booking) => format!("bookings/{booking}"),
-        None => format!("holds/{}", entry.hold?),
-    };
-    Some((kind, subject, data))
+    let attributes = Attributes::new(&located.opening, order, at, kind.name(), payload.subject.clone());
+    let body = Body { attributes: &attributes, data: &payload.stored }.to_json();
+    Message { order, id: attributes.id, kind, body, since: at, attempts: 0, refusals: 0, fault: None }
 }

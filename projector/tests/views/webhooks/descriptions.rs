@@ -15,6 +15,7 @@ use usher_projector::booking::{BookingReader, SeatNames};
 use usher_projector::store::Store;
 use usher_projector::webhooks::{DeliveryFailure, Dispatcher, Message, Outbox, Receiver, RetryPolicy};
 
+use crate::contents::every_event::every_event;
 use crate::support::fixtures::*;
 use crate::support::harness::WAIT;
 use crate::support::history::{LogEntry, PARTITION};
@@ -215,4 +216,55 @@ async fn a_body_that_release_0_4_0_stored_after_a_failed_attempt_keeps_its_price
     let failure = DeliveryFailure { fault: "answered 503".to_owned(), refused: false };
     delivery.outbox.failed(&queue, &sent, &failure, Duration::ZERO).await.unwrap();
     assert_eq!(delivery.start(view, LONG_WAIT).holds(1).await, json!([["seats.held", "A", 7_000]]));
+}
+
+/// Delivers the webhooks of every event, as if they had been stored without `fields`. Returns their bodies.
+async fn deliver_every_event_without(fields: &[&str]) -> Vec<Value> {
+    let (history, _) = every_event();
+    let view = Arc::new(MemoryBookings::new(1));
+    apply_history(&*view, &history, 100).await;
+
+    let delivery = Delivery::new(&history, 0).await;
+    let lease = async || delivery.outbox.take("shop", 1, LONG_WAIT).await.unwrap().remove(0);
+    let queue = lease().await;
+    let messages = delivery.outbox.next(&queue, 1_000).await.unwrap();
+    delivery.outbox.give_back(&queue).await.unwrap();
+
+    let failure = DeliveryFailure { fault: "answered 503".to_owned(), refused: false };
+    for message in &messages {
+        let mut body: Value = serde_json::from_str(&message.body).unwrap();
+        body["data"].as_object_mut().unwrap().retain(|name, _| !fields.contains(&name.as_str()));
+        let stored = Message { body: body.to_string(), ..message.clone() };
+        delivery.outbox.failed(&lease().await, &stored, &failure, Duration::ZERO).await.unwrap();
+    }
+
+    let delivery = delivery.start(view, LONG_WAIT);
+    WAIT.until("all webhooks", async || delivery.shop.accepted().len() == messages.len()).await;
+    delivery.shop.request_bodies.lock().unwrap().clone()
+}
+
+fn first_data<'a>(bodies: &'a [Value], kind: &str) -> &'a Value {
+    &bodies.iter().find(|body| body["type"] == kind).unwrap()["data"]
+}
+
+#[tokio::test]
+async fn messages_that_release_0_1_0_stored_get_labels_but_no_fields_that_it_did_not_know() {
+    let bodies = deliver_every_event_without(&["refund", "pay_at_venue", "fares"]).await;
+
+    for kind in ["booking.confirmed", "booking.cancelled", "refund.due"] {
+        let data = first_data(&bodies, kind);
+        assert!(data["places"][0]["row"].is_string() && data.get("amount").is_some(), "{data}");
+        // A null `refund` would tell the shop that nothing was paid.
+        for field in ["refund", "cause", "pay_at_venue", "paid_online"] {
+            assert_eq!(data.get(field), None, "{data}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_message_that_cannot_be_read_is_delivered_as_it_was_stored() {
+    let bodies = deliver_every_event_without(&["late"]).await;
+
+    let data = first_data(&bodies, "booking.confirmed");
+    assert_eq!((&data["seats"], data.get("places")), (&json!(["A2", "A3"]), None));
 }

@@ -1,0 +1,225 @@
+//! Derives the webhooks' subjects and data from events.
+
+use usher_events::event::{Admitted, Event, HallChanged, RefundReason, ShowingChanged};
+use usher_events::ids::{OpeningId, SeatId};
+use usher_events::ledger::{self, Cause, Entry};
+use usher_events::plan::Showing;
+use usher_events::prices::Fares;
+use usher_events::time::Timestamp;
+
+use super::data::{
+    BookingCancelledData, BookingConfirmedData, BookingFields, BookingMovedData, BookingPaidData,
+    CodeReplacedData, HoldEndedData, HoldExtendedData, HoldFields, RefundDueData, RefundPaidData, SeatFields,
+    SeatsHeldData, ShowingChangedData, VisitorAdmittedData, WebhookData,
+};
+use super::kind::WebhookKind;
+use super::message::StoredData;
+use crate::store::PositionedEvent;
+
+/// What one webhook says.
+pub(super) struct Payload {
+    /// The CloudEvent's `subject`.
+    pub(super) subject: String,
+    pub(super) stored: StoredData<WebhookData>,
+}
+
+impl Payload {
+    fn without_fares(subject: String, data: WebhookData) -> Self {
+        Self { subject, stored: StoredData { data, fares: Fares::default() } }
+    }
+
+    pub(super) fn kind(&self) -> WebhookKind {
+        self.stored.data.kind()
+    }
+}
+
+/// Returns the webhooks that an event produces, in order.
+pub(super) fn webhook_payloads(located: &PositionedEvent) -> Vec<Payload> {
+    let event = &*located.event;
+    if let Event::ShowingChanged(ShowingChanged { showing, .. })
+    | Event::HallChanged(HallChanged { showing, .. }) = event
+    {
+        return vec![showing_payload(&located.opening, showing)];
+    }
+
+    if let Event::VisitorsAdmitted(event) = event {
+        let listed = event.admitted.iter().filter(|_| event.waitlist);
+        let to_payload = |&Admitted { ticket, number }| {
+            let opening = located.opening.clone();
+            let data = VisitorAdmittedData { opening, ticket, number, enter_by: event.enter_by.to_rfc3339() };
+            Payload::without_fares(format!("tickets/{ticket}"), WebhookData::VisitorAdmitted(data))
+        };
+        return listed.map(to_payload).collect();
+    }
+
+    let entries = ledger::entries(event, None);
+    let vacated = entries.first().map_or(&[][..], |first| first.seats);
+    entries.iter().filter_map(|entry| SaleChange { located, entry, vacated }.payload()).collect()
+}
+
+fn showing_payload(opening: &OpeningId, showing: &Showing) -> Payload {
+    let data = ShowingChangedData {
+        opening: opening.clone(),
+        showing: showing.showing.clone(),
+        title: showing.title.clone(),
+        titles: showing.titles.clone(),
+        starts_at: showing.starts_at.to_rfc3339(),
+        ends_at: showing.ends_at.map(Timestamp::to_rfc3339),
+        time_zone: showing.time_zone.clone(),
+        cancelled: showing.cancelled,
+        plan: showing.plan.clone(),
+        venue: showing.venue.clone(),
+        region: showing.region.clone(),
+        external_id: showing.external_id.clone(),
+        prices: Some(showing.prices.clone()),
+    };
+    Payload::without_fares(format!("showings/{}", showing.showing), WebhookData::ShowingChanged(data))
+}
+
+/// A ledger entry with its event.
+struct SaleChange<'a> {
+    located: &'a PositionedEvent,
+    entry: &'a Entry<'a>,
+    /// The seats that a swap or move gave up.
+    vacated: &'a [SeatId],
+}
+
+impl SaleChange<'_> {
+    /// Returns the entry's webhook, if it has one.
+    fn payload(&self) -> Option<Payload> {
+        let data = self.data()?;
+        let subject = match self.entry.booking {
+            Some(booking) => format!("bookings/{booking}"),
+            None => format!("holds/{}", self.entry.hold?),
+        };
+        Some(Payload { subject, stored: StoredData { data, fares: self.entry.fares.clone() } })
+    }
+
+    fn data(&self) -> Option<WebhookData> {
+        let entry = self.entry;
+        Some(match entry.cause {
+            Cause::Held => WebhookData::SeatsHeld(self.held(None)?),
+            Cause::Swapped => WebhookData::SeatsHeld(self.held(Some(self.vacated.to_vec()))?),
+            // A payment that leaves the deadline as it is has no webhook.
+            Cause::Extended | Cause::PaymentStarted | Cause::PaymentEnded => {
+                let expires_at = entry.deadline?.to_rfc3339();
+                WebhookData::HoldExtended(HoldExtendedData { hold: self.hold()?, expires_at })
+            }
+            Cause::Released => WebhookData::HoldReleased(self.hold_ended()?),
+            Cause::Expired => WebhookData::HoldExpired(self.hold_ended()?),
+            Cause::Booked { late } => WebhookData::BookingConfirmed(self.confirmed(late)?),
+            Cause::Paid(amount) => WebhookData::BookingPaid(BookingPaidData {
+                booking: self.booking()?,
+                showing: entry.showing?.clone(),
+                payment_reference: entry.payment?.clone(),
+                amount: amount.clone(),
+            }),
+            Cause::Cancelled => WebhookData::BookingCancelled(self.cancelled()?),
+            Cause::MovedTo => WebhookData::BookingMoved(self.moved()?),
+            Cause::Unbooked(reason) => WebhookData::RefundDue(self.unbooked(reason)?),
+            Cause::Refunded => WebhookData::RefundPaid(RefundPaidData {
+                booking: self.booking()?,
+                payment_reference: entry.payment?.clone(),
+                refund: entry.refund?,
+            }),
+            Cause::CodeReplaced => WebhookData::CodeReplaced(CodeReplacedData {
+                booking: self.booking()?,
+                showing: entry.showing?.clone(),
+                reference: entry.reference?.to_owned(),
+                payment_reference: entry.payment?.clone(),
+            }),
+            Cause::Blocked(_)
+            | Cause::Unblocked
+            | Cause::SwappedOut
+            | Cause::MovedFrom { .. }
+            | Cause::CheckedIn(_)
+            | Cause::CheckInUndone(_) => return None,
+        })
+    }
+
+    fn held(&self, freed: Option<Vec<SeatId>>) -> Option<SeatsHeldData> {
+        Some(SeatsHeldData {
+            hold: self.hold()?,
+            hall: self.hall()?,
+            seats: self.entry.seats.to_vec(),
+            freed,
+            expires_at: self.entry.deadline?.to_rfc3339(),
+        })
+    }
+
+    fn hold_ended(&self) -> Option<HoldEndedData> {
+        Some(HoldEndedData { hold: self.hold()?, hall: self.hall()?, seats: self.entry.seats.to_vec() })
+    }
+
+    fn confirmed(&self, late: bool) -> Option<BookingConfirmedData> {
+        Some(BookingConfirmedData {
+            booking: self.booking()?,
+            hall: self.hall()?,
+            hold: self.entry.hold?,
+            seats: self.entry.seats.to_vec(),
+            reference: self.entry.reference.map(ToOwned::to_owned),
+            payment_reference: self.entry.payment?.clone(),
+            late,
+            amount: None,
+            pay_at_venue: Some(self.located.by_visitor),
+            paid_online: None,
+            collected: None,
+            due: None,
+        })
+    }
+
+    fn cancelled(&self) -> Option<BookingCancelledData> {
+        Some(BookingCancelledData {
+            booking: self.booking()?,
+            hall: self.hall()?,
+            freed: self.entry.seats.to_vec(),
+            remaining: self.entry.remaining.to_vec(),
+            payment_reference: self.entry.payment?.clone(),
+            refund: Some(self.entry.refund),
+            cause: None,
+            amount: None,
+        })
+    }
+
+    fn moved(&self) -> Option<BookingMovedData> {
+        Some(BookingMovedData {
+            booking: self.booking()?,
+            hall: self.hall()?,
+            seats: self.entry.remaining.to_vec(),
+            left: self.vacated.to_vec(),
+            taken: self.entry.seats.to_vec(),
+            payment_reference: self.entry.payment?.clone(),
+        })
+    }
+
+    fn unbooked(&self, reason: RefundReason) -> Option<RefundDueData> {
+        Some(RefundDueData {
+            booking: self.booking()?,
+            hold: self.entry.hold?,
+            payment_reference: self.entry.payment?.clone(),
+            refund: self.entry.refund,
+            reason,
+            cause: None,
+            amount: None,
+            showing: None,
+            seats: Some(self.entry.seats.to_vec()).filter(|seats| !seats.is_empty()),
+            places: None,
+        })
+    }
+
+    fn hold(&self) -> Option<HoldFields> {
+        let ticket = self.entry.ticket?;
+        let opening = self.located.opening.clone();
+        Some(HoldFields { opening, ticket, channel: ticket.channel(), hold: self.entry.hold? })
+    }
+
+    fn booking(&self) -> Option<BookingFields> {
+        let ticket = self.entry.ticket?;
+        let opening = self.located.opening.clone();
+        Some(BookingFields { opening, ticket, channel: ticket.channel(), booking: self.entry.booking? })
+    }
+
+    fn hall(&self) -> Option<SeatFields> {
+        Some(SeatFields { showing: self.entry.showing?.clone(), places: None })
+    }
+}
