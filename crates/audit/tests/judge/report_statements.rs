@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::{Value, json};
+use serde_json::json;
 use usher_audit::evidence::Evidence;
 use usher_audit::formatting::{Language, TimeFormatter};
 use usher_audit::report::{Report, ReportOptions};

@@ -4,7 +4,6 @@ use serde_json::{Value, json};
 use usher_audit::formatting::Language;
 use usher_audit::report::ReportOptions;
 use usher_audit::what_if::{RuleOverrides, SaleOutcome};
-use usher_events::ids::Ticket;
 use usher_log::record::StoredRecord;
 use usher_opening::ShowingPatch;
 use usher_testing::small_sale::small_sale;
