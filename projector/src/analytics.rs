@@ -5,6 +5,7 @@ mod analyst;
 mod changes;
 mod outcome_rows;
 mod outcomes;
+mod retired;
 mod rows;
 mod seat_events;
 
@@ -21,6 +22,7 @@ use crate::tables::{BUSY_REPORTING_BATCH_INTERVAL, REPORTING_BATCH_INTERVAL, Tab
 pub use crate::ANALYST;
 pub use analyst::{AnalystError, AnalystWriteAccess, analysts_without_temp_file_limit, grant_analyst_access};
 pub use outcomes::PostgresOutcomes;
+pub use retired::{RetiredView, remaining_retired_views};
 pub use seat_events::PostgresSeatEvents;
 
 use changes::AnalyticsChanges;

@@ -9,7 +9,8 @@ use usher_keys::KeyStore;
 use usher_log::kafka::{EventTopic, KafkaConfig, ensure_topics, repair_topic};
 use usher_outbound::database::Database;
 use usher_projector::analytics::{
-    AnalystWriteAccess, analysts_without_temp_file_limit, grant_analyst_access,
+    AnalystWriteAccess, RetiredView, analysts_without_temp_file_limit, grant_analyst_access,
+    remaining_retired_views,
 };
 use usher_projector::checkpoints::migrate;
 use usher_runtime::{RoleError, connect, other_error};
@@ -57,6 +58,7 @@ pub(crate) async fn run(
             migrated.ok_or_else(|| other_error("interrupted: run this command again to continue"))?;
         migrated.map_err(|error| RoleError::Other(format!("the tables: {error}")))?;
         info!("the tables are up to date");
+        warn_of_retired_views(&pool).await?;
         seed_database(&config, &pool).await?;
 
         if let Some(role) = analyst {
@@ -94,6 +96,20 @@ async fn repair_topic_settings(kafka: &KafkaConfig) -> Result<(), RoleError> {
     }
     if mended.is_empty() {
         info!(topic = kafka.topic, "the topic's settings need no repair");
+    }
+    Ok(())
+}
+
+async fn warn_of_retired_views(database: &Database) -> Result<(), RoleError> {
+    let views = remaining_retired_views(database).await.map_err(other_error)?;
+    for RetiredView { name, successor, dependents } in views {
+        warn!(
+            view = name,
+            ?dependents,
+            successor,
+            "this view has wrong figures, and was kept only because other objects depended on it: change them to \
+             read its successor, then run `DROP VIEW analytics.{name}`"
+        );
     }
     Ok(())
 }

@@ -16,11 +16,11 @@ TABLES = [
     "waiting_v1",
     "holds_v2",
     "wanted_v1",
-    "sales_v1",
-    "sell_through_v2",
-    "evenings_v1",
+    "booked_seats_v3",
+    "sell_through_v1",
+    "funnel_v1",
 ]
-OUTCOMES = ["visitors_v1", "bookings_v1", "refunds_v1", "check_ins_v1", "showings_v1"]
+OUTCOMES = ["visitors_v1", "bookings_v1", "refunds_v1", "check_ins_v1", "showings_v2"]
 
 
 def plain(value):
@@ -79,7 +79,7 @@ for folder, name in released + every_table:
 assert hold["seats"] == ["S7", "S8"] and hold["outcome"] == "booked" and hold["booked"] == 2, hold
 assert hold["held_at"] == datetime(2026, 12, 20, 15, 51, 16, 533000, UTC), hold
 
-metadata = f"parquet_kv_metadata('{several}/showings_v1.parquet')"
+metadata = f"parquet_kv_metadata('{several}/showings_v2.parquet')"
 [(as_of,)] = duckdb.sql(f"SELECT decode(value) FROM {metadata} WHERE key = 'as_of'").fetchall()
 assert as_of == "0.12_1.4_2.7_3.39", as_of
 

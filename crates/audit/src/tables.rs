@@ -3,9 +3,9 @@
 
 mod booked_seats;
 mod bookings;
+mod estimates;
 mod ledger_details;
 mod occupancy;
-mod openings;
 mod refusals;
 mod seat_labels;
 mod seats;
@@ -201,7 +201,13 @@ impl TableSource {
 
     /// All tables, in the same order for every opening.
     pub fn tables(&self) -> impl Iterator<Item = Table<'_>> {
-        let more: [fn(&Self) -> Table<'_>; _] = [
+        let tables: [fn(&Self) -> Table<'_>; _] = [
+            |source| times::openings_table(&source.history),
+            |source| times::changes_table(&source.history),
+            |source| times::waiting_table(&source.history),
+            |source| seats::holds_table(&source.history),
+            |source| seats::demand_table(&source.history),
+            |source| estimates::estimates_table(&source.history),
             |source| visitors::visitors_table(&source.history),
             bookings::bookings_table,
             |source| bookings::refunds_table(source).earlier_version("refunds_v1", &["payment_place"]),
@@ -211,10 +217,8 @@ impl TableSource {
                 till::key_till_table(&source.history).earlier_version("till_by_key_v1", till::ADDED_IN_V2)
             },
             bookings::check_ins_table,
-            |source| showings::showings_table(source).earlier_version("showings_v1", showings::ADDED_IN_V2),
             showings::showings_table,
             |source| bookings::channels_table(&source.history),
-            booked_seats::booked_seats_v1,
             booked_seats::booked_seats_v2,
             booked_seats::booked_seats_table,
             |source| seat_labels::seats_table(&source.history),
@@ -229,24 +233,8 @@ impl TableSource {
             |source| till::till_table(&source.history),
             |source| till::key_till_table(&source.history),
         ];
-        history_tables(&self.history).into_iter().chain(more.into_iter().map(|table| table(self)))
+        tables.into_iter().map(|table| table(self))
     }
-}
-
-/// Returns the tables of totals and holds, which need only a history. [`TableSource::tables`] returns all
-/// tables.
-pub fn history_tables(history: &History) -> Vec<Table<'_>> {
-    vec![
-        times::openings_table(history),
-        times::changes_table(history),
-        times::waiting_table(history),
-        seats::holds_table(history),
-        seats::demand_table(history),
-        seats::sales_table(history),
-        openings::sell_through_table(history),
-        openings::opening_summary_table(history),
-        openings::estimates_table(history),
-    ]
 }
 
 impl History {

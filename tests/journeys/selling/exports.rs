@@ -65,7 +65,7 @@ async fn a_months_export_has_only_the_chosen_tables_and_that_months_business_day
     );
 
     for (flags, cause) in [
-        ("--table booked_seats", "choose from booked_seats_v1"),
+        ("--table booked_seats", "choose from booked_seats_v2"),
         ("--from 2031-03-01T10:00", "expected a day"),
         ("--from 2031-03-02 --to 2031-03-01", "is after --to"),
     ] {

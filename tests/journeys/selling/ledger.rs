@@ -27,20 +27,17 @@ const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
 /// The names and keys of two sales channels.
 const CHANNELS: [(&str, &str); 2] =
     [("kiosk-1", "a-key-of-the-first-kiosk-in-the-foyer"), ("app", "a-key-of-the-chains-own-app-server")];
-const ANALYTICS_TABLES: [&str; 13] = [
-    "sales_v1",
+const ANALYTICS_TABLES: [&str; 10] = [
     "holds_v2",
-    "sell_through_v2",
-    "evenings_v1",
+    "sell_through_v1",
+    "funnel_v1",
     "visitors_v1",
     "bookings_v1",
     "refunds_v1",
     "check_ins_v1",
-    "showings_v1",
     "channels_v1",
-    "booked_seats_v1",
     "showings_v2",
-    "booked_seats_v2",
+    "booked_seats_v3",
 ];
 
 /// The HTTP API of one opening.

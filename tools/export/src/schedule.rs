@@ -129,8 +129,7 @@ async fn opening_end_positions(config: &Config) -> Result<BTreeMap<OpeningId, (A
 
 #[cfg(test)]
 mod tests {
-    use usher_audit::history::History;
-    use usher_audit::tables::{self, Table};
+    use usher_audit::tables::Table;
 
     use super::*;
 
@@ -140,7 +139,7 @@ mod tests {
         let create =
             |table: Table<'_>| std::fs::write(folder.path().join(file_name(table.name, format)), "").unwrap();
         assert!(!lacks_tables(folder.path(), format));
-        tables::history_tables(&History::default()).into_iter().for_each(create);
+        TableSource::default().tables().take(1).for_each(create);
         assert!(lacks_tables(folder.path(), format));
         TableSource::default().tables().for_each(create);
         assert!(!lacks_tables(folder.path(), format));

@@ -11,8 +11,6 @@ use super::showings::ShowingFacts;
 use super::{Row, Table, TableSource, time_cell};
 use crate::history::{Booking, Hold};
 
-const ADDED_IN_V2: &[&str] =
-    &["ends_at", "business_day", "paid_online", "collected", "collected_at", "collected_day"];
 const ADDED_IN_V3: &[&str] = &["film", "film_key"];
 
 const COLUMNS: &[(&str, ColumnType)] = &[
@@ -139,8 +137,4 @@ pub(super) fn booked_seats_table(source: &TableSource) -> Table<'_> {
 
 pub(super) fn booked_seats_v2(source: &TableSource) -> Table<'_> {
     booked_seats_table(source).earlier_version("booked_seats_v2", ADDED_IN_V3)
-}
-
-pub(super) fn booked_seats_v1(source: &TableSource) -> Table<'_> {
-    booked_seats_v2(source).earlier_version("booked_seats_v1", ADDED_IN_V2)
 }

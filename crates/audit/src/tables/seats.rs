@@ -1,4 +1,4 @@
-//! Builds the tables of holds, of the demand for each seat, and of sales.
+//! Builds the tables of holds, and of the demand for each seat.
 
 use std::collections::BTreeMap;
 
@@ -167,61 +167,4 @@ pub(super) fn demand_table(history: &History) -> Table<'_> {
         ("taken_after_s", Decimal),
     ];
     Table::new(history, "wanted_v1", columns, showings.flat_map(of_showing))
-}
-
-/// The key by which sales are grouped: a showing index, a price category and a currency.
-pub(super) type CategoryKey = (u32, String, Option<String>);
-/// The sales of one price category: the number of seats for sale, the number sold, and the revenue.
-pub(super) type CategorySales = (i64, i64, i64);
-
-pub(super) fn seat_category(history: &History, showing: u32, seat: u32) -> String {
-    let category =
-        history.halls.showing_at(showing).and_then(|shown| shown.hall.categories().get(seat as usize));
-    category.map(ToString::to_string).unwrap_or_default()
-}
-
-/// Returns the seats for sale, the seats sold and the revenue of each showing and category.
-pub(super) fn sales_by_category(history: &History) -> BTreeMap<CategoryKey, CategorySales> {
-    let mut counts: BTreeMap<CategoryKey, CategorySales> = BTreeMap::new();
-    let mut sold = BTreeMap::new();
-    for booking in &history.sales.bookings {
-        let hold = history.sales.hold_by_index(booking.hold);
-        let paid = history.paid_per_seat(booking).into_iter().filter(|_| !hold.is_house());
-        sold.extend(paid.map(|(seat, paid)| ((hold.showing, seat), paid)));
-    }
-    for (at, shown) in (0_u32..).zip(&history.halls.showings) {
-        for (seat, state) in (0_u32..).zip(history.seats_at(at, history.last.0.offset + 1)) {
-            let paid = sold.get(&(at, seat));
-            let currency =
-                paid.cloned().flatten().or_else(|| history.price(at, seat)).map(|price| price.currency);
-            let (seats, sold, revenue) =
-                counts.entry((at, seat_category(history, at, seat), currency)).or_default();
-            *seats +=
-                i64::from(state != usher_events::states::SeatState::Blocked && !shown.showing.cancelled);
-            *sold += i64::from(paid.is_some());
-            let amount = paid.and_then(Option::as_ref).map_or(0, |paid| paid.amount);
-            *revenue = revenue.saturating_add(i64::try_from(amount).unwrap_or(i64::MAX));
-        }
-    }
-    counts
-}
-
-pub(super) fn sales_table(history: &History) -> Table<'_> {
-    let row = move |(kind, counts): (CategoryKey, CategorySales)| {
-        let (at, category, currency) = kind;
-        let (seats, sold, revenue) = counts;
-        let showing = history.halls.showing_at(at).map(|shown| shown.showing.showing.as_str());
-        let row: Row =
-            vec![showing.into(), category.into(), currency.into(), seats.into(), sold.into(), revenue.into()];
-        row
-    };
-    let columns = &[
-        ("showing", Text),
-        ("category", Text),
-        ("currency", Text),
-        ("seats", Whole),
-        ("sold", Whole),
-        ("revenue", Whole),
-    ];
-    Table::new(history, "sales_v1", columns, sales_by_category(history).into_iter().map(row))
 }

@@ -12,8 +12,6 @@ use super::{Cell, Row, Table, TableSource, time_cell};
 use crate::halls::ShowingState;
 use crate::history::History;
 
-pub(super) const ADDED_IN_V2: &[&str] = &["ends_at", "business_day", "hall", "capacity"];
-
 /// The values of a showing that tables derive rather than copy.
 pub(super) struct ShowingFacts<'a> {
     /// The hall's name, or its plan's id if it has none.

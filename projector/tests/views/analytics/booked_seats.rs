@@ -60,7 +60,7 @@ pub(crate) async fn database_with(sale: &ScriptedSale) -> PostgresDatabase {
 
 async fn booked_seats(database: &PostgresDatabase, columns: &str) -> Value {
     let query = format!(
-        "SELECT jsonb_build_array({columns}) AS cells FROM analytics.booked_seats_v1 ORDER BY seat, cancelled_at"
+        "SELECT jsonb_build_array({columns}) AS cells FROM analytics.booked_seats_v3 ORDER BY seat, cancelled_at"
     );
     query_json_rows(database, &query).await.iter().map(|row| row["cells"].clone()).collect()
 }

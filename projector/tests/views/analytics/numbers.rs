@@ -78,7 +78,7 @@ async fn visitor_views_report_lag_when_only_the_analytics_projection_is_behind()
         .keep_ends(&EndOffsets { offsets: vec![log.len() as u64], at: Timestamp::now() })
         .await
         .unwrap();
-    for view in ["visitors_v1", "waiting_v1", "evenings_v1", "estimates_v1"] {
+    for view in ["visitors_v1", "waiting_v1", "estimates_v1"] {
         let lag = query_json_rows(&database, &format!("SELECT DISTINCT behind FROM analytics.{view}")).await;
         assert_eq!(lag, [json!({"behind": 3})], "{view}");
     }
@@ -89,11 +89,12 @@ async fn visitor_views_report_lag_when_only_the_analytics_projection_is_behind()
 async fn analytics_views_match_the_hand_computed_figures() {
     for size in [1, 7, 1_000] {
         let database = database_with_sample_opening(size).await;
-        let sales = "SELECT category, currency, seats, sold, revenue, rehearsal FROM analytics.sales_v1";
+        let sales = "SELECT category, currency, count(*) AS sold, sum(paid) AS revenue, rehearsal
+                     FROM analytics.booked_seats_v3 WHERE cancelled_at IS NULL GROUP BY category, currency, rehearsal";
         assert_eq!(
             query_json_rows(&database, sales).await,
             [
-                json!({"category": "Floor", "currency": "KRW", "seats": 5, "sold": 4, "revenue": 44_000, "rehearsal": false})
+                json!({"category": "Floor", "currency": "KRW", "sold": 4, "revenue": 44_000, "rehearsal": false})
             ]
         );
         let holds = "SELECT seats, outcome, booked, cancelled, refund, duration_s FROM analytics.holds_v2 ORDER BY held_at, seats";
@@ -133,19 +134,18 @@ async fn analytics_views_match_the_hand_computed_figures() {
         let changes = "SELECT what FROM analytics.changes_v1 ORDER BY at";
         let what = ["OpeningScheduled", "OpeningOpened", "OpeningPaused", "OpeningResumed", "OpeningClosed"];
         assert_eq!(query_json_rows(&database, changes).await, what.map(|what| json!({"what": what})));
-        let sold =
-            "SELECT category, booked, cancelled, sold, seats FROM analytics.sell_through_v2 ORDER BY minute";
-        let minute = |booked, cancelled, sold| json!({"category": "Floor", "booked": booked, "cancelled": cancelled, "sold": sold, "seats": 5});
+        let sold = "SELECT booked, cancelled, sold, for_sale FROM analytics.sell_through_v1
+                    WHERE booked > 0 ORDER BY minute";
+        let minute = |booked, cancelled, sold| json!({"booked": booked, "cancelled": cancelled, "sold": sold, "for_sale": 5});
         assert_eq!(
             query_json_rows(&database, sold).await,
             [minute(2, 0, 2), minute(1, 0, 3), minute(2, 1, 4)]
         );
-        let evening = "SELECT came, called, buyers, seats, sold, mostly_sold_after_s AS mostly, paused_s AS paused, rules_changed AS rules FROM analytics.evenings_v1";
+        let totals = "SELECT joined, admitted, booked, capacity, sold
+                      FROM analytics.funnel_v1 JOIN analytics.showings_v2 USING (opening)";
         assert_eq!(
-            query_json_rows(&database, evening).await,
-            [
-                json!({"came": 6, "called": 6, "buyers": 3, "seats": 5, "sold": 4, "mostly": 120.0, "paused": 30.0, "rules": 0})
-            ]
+            query_json_rows(&database, totals).await,
+            [json!({"joined": 6, "admitted": 6, "booked": 3, "capacity": 5, "sold": 4})]
         );
         let end_offsets =
             EndOffsets { offsets: vec![small_sale().log.len() as u64 + 2], at: Timestamp::now() };

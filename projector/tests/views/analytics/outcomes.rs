@@ -29,7 +29,7 @@ use crate::support::random_history::Choice;
 use crate::support::random_history::box_office::generate_box_office_history;
 use crate::support::servers::PostgresDatabase;
 
-const OUTCOME_TABLES: [&str; 5] = ["visitors_v1", "bookings_v1", "refunds_v1", "check_ins_v1", "showings_v1"];
+const OUTCOME_TABLES: [&str; 5] = ["visitors_v1", "bookings_v1", "refunds_v1", "check_ins_v1", "showings_v2"];
 const LAST_MIGRATION_BEFORE_OUTCOMES: i64 = 22;
 
 /// Runs the query that follows `comment` in `docs/audit/analytics.md`, and returns the named columns of each row.
@@ -111,7 +111,7 @@ async fn documented_queries_report_drop_offs_no_shows_and_refunds_due() {
         json!([["cancelled", "KRW", 1, 11_000]])
     );
     let showing =
-        "SELECT total_seats, blocked, withheld, free, sold, checked_in, no_shows FROM analytics.showings_v1";
+        "SELECT total_seats, blocked, withheld, free, sold, checked_in, no_shows FROM analytics.showings_v2";
     assert_eq!(
         query_json_rows(&database, showing).await,
         [
@@ -138,22 +138,23 @@ pub(crate) async fn replace_analytics(database: &PostgresDatabase, log: &[Stored
     project_analytics(database, log, size).await;
 }
 
-/// Asserts that the booked seats have the same totals as the views of sales, refunds and showings.
+/// Asserts that the booked seats have the same totals as the views of bookings, refunds and showings.
 async fn assert_booked_seats_add_up(database: &PostgresDatabase, seed: u64) {
     let of_seats = "
         SELECT count(*) FILTER (WHERE cancelled_at IS NULL AND sold_by <> 'staff') AS sold,
                coalesce(sum(paid - refunded) FILTER (WHERE sold_by <> 'staff'), 0) AS revenue,
                coalesce(sum(refunded), 0) AS refunded, count(checked_in_at) AS checked_in
-        FROM analytics.booked_seats_v1";
+        FROM analytics.booked_seats_v3";
     let of_others = "
-        SELECT sum(sold) AS sold, sum(revenue) AS revenue,
+        SELECT sum(sold) AS sold,
+               (SELECT coalesce(sum(amount), 0) FROM analytics.bookings_v1 WHERE ticket IS NOT NULL) AS revenue,
                (SELECT coalesce(sum(amount), 0) FROM analytics.refunds_v1 WHERE booking IS NOT NULL) AS refunded,
-               (SELECT sum(checked_in) FROM analytics.showings_v1) AS checked_in
-        FROM analytics.sales_v1";
+               sum(checked_in) AS checked_in
+        FROM analytics.showings_v2";
     assert_eq!(
         query_json_rows(database, of_seats).await,
         query_json_rows(database, of_others).await,
-        "booked_seats_v1 must agree with the other views (seed {seed})"
+        "booked_seats_v3 must agree with the other views (seed {seed})"
     );
 }
 
@@ -234,7 +235,7 @@ async fn outcome_views_cover_openings_projected_before_the_upgrade() {
 
     migrate(pool).await.unwrap();
     let behind =
-        async || query_json_rows(&database, "SELECT behind FROM analytics.showings_v1 LIMIT 1").await;
+        async || query_json_rows(&database, "SELECT behind FROM analytics.showings_v2 LIMIT 1").await;
     assert_eq!(behind().await, [json!({"behind": log.len()})]);
     for batch in split_into_batches(&log, &[3]) {
         PostgresOutcomes::new(pool.clone()).apply(&batch).await.unwrap();

@@ -98,7 +98,7 @@ async fn a_query_for_one_booking_reads_no_more_rows_when_there_are_more_bookings
     let booking = "SELECT booking::text FROM bookings_v1 WHERE opening = 'copy-1' AND booked > 0";
     let booking: String = sqlx::query_scalar(booking).fetch_one(&analyst).await.unwrap();
     let mut queries = Vec::new();
-    for view in ["bookings_v1", "booked_seats_v1", "booked_seats_v2", "booked_seats_v3"] {
+    for view in ["bookings_v1", "booked_seats_v2", "booked_seats_v3"] {
         let by_id = format!("SELECT * FROM {view} WHERE booking = '{booking}'");
         queries.extend([format!("{by_id} AND opening = 'copy-1'"), by_id]);
     }

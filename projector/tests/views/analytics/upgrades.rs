@@ -51,8 +51,11 @@ pub(crate) async fn database_migrated_to(version: i64) -> PostgresDatabase {
 async fn rewritten_views_return_the_same_rows_as_before() {
     let before = database_migrated_to(LAST_MIGRATION_BEFORE_BOOKED_SEATS).await;
     add_venue_payment_tables(&before).await;
-    let (after, views, mut filled) =
-        (PostgresDatabase::new().await, view_names(&before).await, BTreeSet::new());
+    let after = PostgresDatabase::new().await;
+    let current = view_names(&after).await;
+    let views = Vec::from_iter(view_names(&before).await.into_iter().filter(|view| current.contains(view)));
+
+    let mut filled = BTreeSet::new();
     for log in [random_log(5), random_log(11), small_sale().log] {
         replace_analytics(&before, &log, 1_000).await;
         replace_analytics(&after, &log, 1_000).await;
@@ -80,7 +83,7 @@ async fn views_that_start_from_the_showings_return_the_same_rows_as_before() {
     for log in logs.into_iter().chain([sale_with_a_reinstated_showing().log]) {
         replace_analytics(&before, &log, 1_000).await;
         replace_analytics(&after, &log, 1_000).await;
-        for view in ["booked_seats_v1", "booked_seats_v2", "booked_seats_v3", "showings_v1", "showings_v2"] {
+        for view in ["booked_seats_v2", "booked_seats_v3", "showings_v2"] {
             assert_eq!(view_rows(&after.pool, view).await, view_rows(&before.pool, view).await, "{view}");
         }
     }
@@ -123,9 +126,7 @@ async fn migrations_of_views_do_not_wait_for_writers_and_update_existing_analyst
     migrate(&database.pool).await.unwrap();
 
     let analyst = database.connect_as_role(&role).await;
-    for (view, rows) in
-        [("booked_seats_v1", 5), ("booked_seats_v2", 5), ("booked_seats_v3", 5), ("showings_v2", 1)]
-    {
+    for (view, rows) in [("booked_seats_v2", 5), ("booked_seats_v3", 5), ("showings_v2", 1)] {
         assert_eq!(view_rows(&analyst, view).await.len(), rows, "{view}");
     }
     let settings = "SELECT current_setting('temp_file_limit'), current_setting('enable_seqscan')";
@@ -170,7 +171,7 @@ async fn a_migration_that_deadlocks_with_a_projector_is_retried() {
         },
     );
     migrated.unwrap();
-    assert!(view_names(&database).await.iter().any(|view| view == "booked_seats_v1"));
+    assert!(view_names(&database).await.iter().any(|view| view == "booked_seats_v3"));
     database.remove().await;
 }
 
@@ -191,7 +192,7 @@ async fn migration_fills_in_the_hall_names_and_venue_payments_of_earlier_opening
     execute_all(&database.pool, &as_older_releases_left_it.map(ToOwned::to_owned)).await;
 
     migrate(&database.pool).await.unwrap();
-    let due = "SELECT hall, sum(due) AS due FROM analytics.booked_seats_v1 GROUP BY hall";
+    let due = "SELECT hall, sum(due) AS due FROM analytics.booked_seats_v3 GROUP BY hall";
     assert_eq!(query_json_rows(&database, due).await, [json!({"hall": "Hall 1", "due": 22_000})]);
     let collected =
         "SELECT sum(collected) AS collected, count(collected_at) AS times FROM analytics.booked_seats_v2";

@@ -68,12 +68,17 @@ impl FigureSources {
             &[("/sales", &self.sales["showings"]), ("/report", &self.report["showings"])],
         );
         self.compare_seats(&mut found);
+        self.compare_capacity(&mut found);
         self.compare_totals(&mut found);
         self.compare_channels(&mut found);
         self.compare_ticket_totals(&mut found);
         self.compare_refunds(history, &mut found);
         self.compare_tables(&mut found);
         found.0
+    }
+
+    pub(super) fn export(&self, table: &str) -> &[Value] {
+        &self.exports[ANALYTICS_TABLES.iter().position(|name| *name == table).unwrap()]
     }
 
     fn webhook_data(&self, kinds: &[&str]) -> impl Iterator<Item = &Value> {
@@ -106,8 +111,10 @@ impl FigureSources {
                 json_items(&showing["categories"]).map(move |it| (key(showing, it), extract(it)))
             }))
         };
-        let exported = |column: &str| {
-            sum_by_key(self.exports[0].iter().map(|row| (key(row, row), u64_or_zero(&row[column]))))
+        let exported = |extract: fn(&Value) -> u64| {
+            let seats = self.export("booked_seats_v3").iter();
+            let sold = seats.filter(|seat| seat["cancelled_at"].is_null() && seat["sold_by"] != "staff");
+            sum_by_key(sold.map(|seat| (key(seat, seat), extract(seat))))
         };
         let booked = |bookings: &[Value], extract: fn(&Value) -> u64| {
             let sold = bookings.iter().filter(|booking| !belongs_to_house(booking));
@@ -122,7 +129,7 @@ impl FigureSources {
             "sold",
             &[
                 ("/sales", live(&|it| u64_or_zero(&it["sold"]))),
-                ("export", exported("sold")),
+                ("export", exported(|_| 1)),
                 ("/bookings", booked(listed, |_| 1)),
                 ("webhooks", booked(&from_webhooks, |_| 1)),
             ],
@@ -131,28 +138,41 @@ impl FigureSources {
             "revenue",
             &[
                 ("/sales", live(&|it| sum_field(json_items(&it["revenue"]), "/amount"))),
-                ("export", exported("revenue")),
+                ("export", exported(|seat| u64_or_zero(&seat["paid"]))),
                 ("/bookings", booked(listed, price)),
                 ("webhooks", booked(&from_webhooks, price)),
             ],
         );
-        let not_blocked =
-            |it: &Value| ["free", "kept", "held", "booked"].map(|state| u64_or_zero(&it[state])).iter().sum();
-        found.compare("seats", &[("/sales", live(&not_blocked)), ("export", exported("seats"))]);
+    }
+
+    /// Compares the seats of each showing that are not blocked. The API counts withheld seats as blocked.
+    fn compare_capacity(&self, found: &mut Disagreements) {
+        let live = json_items(&self.sales["showings"]).flat_map(|showing| {
+            let states = ["/free", "/kept", "/held", "/booked"];
+            states.map(|state| {
+                (showing["showing"].to_string(), sum_field(json_items(&showing["categories"]), state))
+            })
+        });
+        let exported = self.export("showings_v2").iter().map(|row| {
+            let seats = u64_or_zero(&row["capacity"]).saturating_sub(u64_or_zero(&row["withheld"]));
+            (row["showing"].to_string(), seats)
+        });
+        found.compare("seats", &[("/sales", sum_by_key(live)), ("export", sum_by_key(exported))]);
     }
 
     fn compare_totals(&self, found: &mut Disagreements) {
-        let (total, evening) = (&self.sales["total"], &self.exports[3][0]);
+        let total = &self.sales["total"];
+        let exported_sold = json!(sum_field(self.export("showings_v2"), "/sold"));
         found.compare(
             "all sold",
-            &[("/sales", &total["sold"]), ("audit", &self.audit["sold"]), ("export", &evening["sold"])],
+            &[("/sales", &total["sold"]), ("audit", &self.audit["sold"]), ("export", &exported_sold)],
         );
         found.compare(
             "buyers",
             &[
                 ("/report", &self.report["funnel"]["booked"]),
                 ("audit", &self.audit["buyers"]),
-                ("export", &evening["buyers"]),
+                ("export", &self.export("funnel_v1")[0]["booked"]),
             ],
         );
         let count = |rows: Vec<&Value>, field: &str| {
@@ -183,7 +203,7 @@ impl FigureSources {
             "holds",
             &[
                 ("/holds", outcomes(json_items(&self.holds["holds"]).collect(), "state")),
-                ("export", outcomes(self.exports[1].iter().collect(), "outcome")),
+                ("export", outcomes(self.export("holds_v2").iter().collect(), "outcome")),
             ],
         );
         let is_in = |booking: &Value, seat: &Value| {
@@ -220,7 +240,10 @@ impl FigureSources {
         }
         let of_places = |row: &Value| sum_field(json_items(&row["places"]), "/price/amount");
         let exported = |channel: &Value| {
-            sum_field(self.exports[5].iter().filter(|it| it["ticket"] == channel["ticket"]), "/amount")
+            sum_field(
+                self.export("bookings_v1").iter().filter(|it| it["ticket"] == channel["ticket"]),
+                "/amount",
+            )
         };
         let audited = self.audit["channels"].as_object().into_iter().flatten();
         found.compare(
@@ -234,7 +257,7 @@ impl FigureSources {
                     }),
                 ),
                 ("webhooks", by_channel(self.bookings_from_webhooks().iter(), of_places)),
-                ("export", by_channel(self.exports[9].iter(), exported)),
+                ("export", by_channel(self.export("channels_v1").iter(), exported)),
                 (
                     "audit",
                     sum_by_key(
@@ -314,7 +337,7 @@ impl FigureSources {
             "causes",
             &[
                 ("/refunds", causes(all().collect(), "cause")),
-                ("export", causes(self.exports[6].iter().collect(), "reason")),
+                ("export", causes(self.export("refunds_v1").iter().collect(), "reason")),
             ],
         );
         for (state, figure) in [("due", "back"), ("paid", "refunded")] {
@@ -355,20 +378,44 @@ impl FigureSources {
 
     /// Compares exports with SQL views. Times are left out, because SQL and JSON format them differently.
     fn compare_tables(&self, found: &mut Disagreements) {
-        let columns: [&[&str]; 13] = [
-            &["showing", "category", "currency", "seats", "sold", "revenue"],
+        let columns: [&[&str]; ANALYTICS_TABLES.len()] = [
             &["hold", "showing", "ticket", "outcome", "booked", "cancelled", "refund"],
-            &["showing", "category", "booked", "cancelled", "sold", "seats"],
-            &["came", "called", "buyers", "seats", "sold"],
+            &["showing", "booked", "cancelled", "sold", "for_sale"],
+            &["joined", "admitted", "booked"],
             &["ticket", "stage"],
             &["booking", "ticket", "seats", "cancelled", "currency", "amount", "checked_in", "no_shows"],
             &["refund", "booking", "hold", "reason", "currency", "amount"],
             &["check_in", "booking", "door", "guests"],
-            &["showing", "cancelled", "total_seats", "sold", "house_booked", "checked_in", "no_shows"],
             &["channel", "ticket"],
-            &["booking", "seat", "hall", "ticket_type", "sold_by", "channel", "paid", "refunded"],
-            &["showing", "business_day", "hall", "capacity"],
-            &["booking", "seat", "business_day", "paid_online", "collected", "collected_day", "due"],
+            &[
+                "showing",
+                "business_day",
+                "hall",
+                "cancelled",
+                "capacity",
+                "total_seats",
+                "sold",
+                "house_booked",
+                "checked_in",
+                "no_shows",
+            ],
+            &[
+                "booking",
+                "seat",
+                "business_day",
+                "hall",
+                "category",
+                "ticket_type",
+                "sold_by",
+                "channel",
+                "currency",
+                "paid",
+                "paid_online",
+                "collected",
+                "collected_day",
+                "due",
+                "refunded",
+            ],
         ];
         for (((name, columns), exported), sql) in
             ANALYTICS_TABLES.iter().zip(columns).zip(&self.exports).zip(self.sql.iter().flatten())

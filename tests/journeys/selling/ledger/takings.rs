@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::ANALYTICS_TABLES;
 use super::figures::FigureSources;
 
 /// Sums the amounts that `pointer` finds for each of the three parts in `rows`.
@@ -35,8 +34,7 @@ impl FigureSources {
         let expected = parts([&self.sales["total"]].into_iter(), in_api);
         assert_eq!(parts(self.report["films"].as_array().unwrap().iter(), in_api), expected, "films");
 
-        let table = ANALYTICS_TABLES.iter().position(|name| *name == "booked_seats_v2").unwrap();
-        let booked = self.exports[table].iter().filter(|seat| seat["cancelled_at"].is_null());
+        let booked = self.export("booked_seats_v3").iter().filter(|seat| seat["cancelled_at"].is_null());
         assert_eq!(parts(booked, |part| format!("/{part}")), expected, "export");
 
         let changes =
