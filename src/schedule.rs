@@ -24,9 +24,7 @@ use usher_import::schedule::blocks::BlockChoice;
 use usher_import::schedule::next_opening::EarlierOpening;
 use usher_import::schedule::opening::{ImportContext, PlannedImport};
 use usher_import::schedule::template::limits::{TemplateError, check_time_zone};
-use usher_import::schedule::{
-    ImportFiles, ImportTarget, OpeningContent, ScheduleAnswers, ScheduleError, TemplateLanguage,
-};
+use usher_import::schedule::{ImportFiles, ImportTarget, OpeningContent, ScheduleError, TemplateLanguage};
 use usher_outbound::fetch::FetchError;
 use usher_text::bounded_file::{MAX_FILE_BYTES, read_bounded};
 use usher_text::terminal::{fail, print};
@@ -107,8 +105,6 @@ pub(crate) struct ImportArgs {
     /// With --from and a file that has one venue, it also replaces that venue's region.
     #[arg(long, value_name = "NAME", conflicts_with = "opening", value_parser = NonEmptyStringValueParser::new())]
     region: Option<String>,
-    #[command(flatten)]
-    answers: ScheduleAnswers,
     #[command(flatten)]
     files: ImportFiles,
 }
@@ -273,8 +269,7 @@ async fn import_into_draft(
         draft["policy"] = inherited_policy(api, earlier, &draft["policy"]).await?;
     }
 
-    let mut prepared =
-        context.prepare(content, ImportTarget::Draft, &args.files, &args.answers, Timestamp::now())?;
+    let mut prepared = context.prepare(content, ImportTarget::Draft, &args.files, Timestamp::now())?;
     if let Some(api) = api.as_ref().filter(|_| !args.halls_from.is_empty()) {
         let scheduled = prepared.scheduled_halls();
         let openings =
@@ -350,7 +345,7 @@ async fn import_into_published(key: SecretString, args: &ImportArgs) -> Result<S
     let closes_at = timestamp(&status["closes_at"]);
     let context = ImportContext { closes_at, stated: stated.unwrap_or_default(), ..ImportContext::default() };
     let target = ImportTarget::Published(bookings);
-    let read = context.prepare(content, target, &args.files, &args.answers, Timestamp::now())?.check()?;
+    let read = context.prepare(content, target, &args.files, Timestamp::now())?.check()?;
     let other_openings = api.other_openings(Some(opening), read.venues(), &mut unchecked).await;
 
     let mut planned = read.plan(other_openings)?;

@@ -12,13 +12,12 @@ use usher_events::time::Timestamp;
 use usher_http::auth::{Keys, Right};
 use usher_http::body::Query;
 use usher_http::problem::Problem;
-use usher_import::schedule::answers::has_conflicting_table_purposes;
 use usher_import::schedule::blocks::BlockChoice;
 use usher_import::schedule::programme_check::{PriceChange, ProgrammeChanges, ProgrammeCheck};
 use usher_import::schedule::size::check_programme_size;
 use usher_import::schedule::template::limits::{TemplateError, checked_templates};
 use usher_import::schedule::{
-    OptionsAndAnswers, Programme, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates,
+    Programme, ScheduleCheck, ScheduleOptions, ScheduledShowing, TemplateLanguage, Templates,
 };
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -52,7 +51,7 @@ struct ScheduleCheckBody {
     /// The schedule (CSV or xlsx), base64-encoded.
     schedule: String,
     #[serde(default)]
-    options: OptionsAndAnswers,
+    options: ScheduleOptions,
     #[serde(default)]
     programme: Programme,
 }
@@ -73,7 +72,7 @@ async fn check_schedule(
     let (ScheduleCheckBody { schedule, options, programme }, check_guard) =
         checks.queue.receive(request).await?;
     check_size(&programme)?;
-    if has_conflicting_table_purposes(&options.answers) {
+    if options.has_conflicting_table_purposes() {
         let remedy = "set only one of `new_standard`, `one_off_prices` and `bands_only`";
         return Err(Problem::invalid("options", remedy));
     }
@@ -81,8 +80,7 @@ async fn check_schedule(
     let checking = tokio::task::spawn_blocking(move || {
         let _check_guard = check_guard;
         let file = STANDARD.decode(schedule).map_err(|_| Problem::invalid("schedule", "expected base64"))?;
-        let OptionsAndAnswers { options, answers, .. } = options;
-        let check = ScheduleCheck::with_answers(&file, &options, &answers, &programme, Timestamp::now());
+        let check = ScheduleCheck::new(&file, &options, &programme, Timestamp::now());
         Ok(Json(check).into_response())
     });
     checking.await.map_err(Problem::internal)?

@@ -4,7 +4,6 @@
 //! `POST /v1/schedule-checks`, and `usher schedule import` through [`OpeningContent`]. A file with any error or
 //! open question is not imported at all.
 
-pub mod answers;
 pub mod blocks;
 mod cells;
 mod changes;
@@ -16,6 +15,7 @@ mod inputs;
 mod names;
 pub mod next_opening;
 pub mod opening;
+mod options;
 pub mod other_openings;
 pub mod prepared_halls;
 mod preview;
@@ -43,12 +43,13 @@ use usher_events::time::{Timestamp, rfc3339};
 use usher_halls::ASSUMED_LENGTH_MS;
 use usher_halls::StatedHall;
 
-pub use self::answers::{OptionsAndAnswers, ScheduleAnswers};
 use self::changes::Comparison;
 use self::columns::Columns;
 use self::headings::known_headings;
 pub use self::inputs::ImportFiles;
-pub use self::opening::{ImportTarget, OpeningContent, ScheduleError, ScheduleImport};
+pub use self::opening::{ImportTarget, OpeningContent, ScheduleError};
+pub use self::options::ScheduleOptions;
+use self::options::{DateOrder, EmptyCells, NightTimes, RepeatedTimes, SoldShowings};
 use self::other_openings::OtherOpening;
 use self::requests::PlannedRequest;
 use self::skipped::SkippedLines;
@@ -62,96 +63,6 @@ use crate::sheet::{self, BYTES_PER_MB};
 /// The maximum size of a schedule file: about a kilobyte for each of `MAX_SHOWINGS`.
 const MAX_FILE_MB: usize = 5;
 const MAX_COLUMNS: usize = 100;
-
-/// The order of the numbers in a date such as 03/04/2027.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, clap::ValueEnum, utoipa::ToSchema)]
-#[serde(rename_all = "lowercase")]
-pub enum DateOrder {
-    Ymd,
-    Dmy,
-    Mdy,
-}
-
-impl DateOrder {
-    const ALL: [Self; 3] = [Self::Ymd, Self::Dmy, Self::Mdy];
-
-    fn name(self) -> &'static str {
-        ["ymd", "dmy", "mdy"][self as usize]
-    }
-}
-
-/// Whether a start before 05:00 is on the date in its row or on the next day.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, clap::ValueEnum, utoipa::ToSchema)]
-#[serde(rename_all = "kebab-case")]
-pub enum NightTimes {
-    SameDay,
-    NextDay,
-}
-
-/// Which occurrence to use when a time occurs twice because daylight saving ends.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, clap::ValueEnum, utoipa::ToSchema)]
-#[serde(rename_all = "lowercase")]
-pub enum RepeatedTimes {
-    First,
-    Second,
-}
-
-/// Fills empty film, venue, hall and date cells from the row above. `repeat-with-band` also fills the price band.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, clap::ValueEnum, utoipa::ToSchema)]
-#[serde(rename_all = "kebab-case")]
-pub enum EmptyCells {
-    Repeat,
-    RepeatWithBand,
-}
-
-/// What to do with a row that changes the film or the start of a showing with booked or held seats.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, clap::ValueEnum, utoipa::ToSchema)]
-#[serde(rename_all = "lowercase")]
-pub enum SoldShowings {
-    Keep,
-    Change,
-}
-
-/// The time zone, and the answers to the questions that a file raises.
-#[derive(Debug, Clone, Default, Deserialize, clap::Args, utoipa::ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct ScheduleOptions {
-    /// IANA time zone of the file's times, such as Asia/Seoul. Defaults to that of each hall's showings.
-    #[arg(long, value_name = "ZONE")]
-    pub time_zone: Option<String>,
-    /// Sheet with the schedule, in a workbook that has several.
-    #[arg(long = "sheet", value_name = "NAME")]
-    pub schedule_sheet: Option<String>,
-    /// What a column contains, as ROLE=COLUMN, such as film=2 or ignore=Notes.
-    #[arg(long = "column", value_name = "ROLE=COLUMN")]
-    #[serde(default)]
-    pub schedule_columns: Vec<String>,
-    /// Order of the numbers in dates such as 03/04/2027.
-    #[arg(long)]
-    pub date_order: Option<DateOrder>,
-    /// Year of the first date, if the dates have none.
-    #[arg(long)]
-    #[schema(example = "2036")]
-    pub year: Option<String>,
-    /// Whether a start before 05:00 is on the date in its row or on the next day.
-    #[arg(long)]
-    pub night_times: Option<NightTimes>,
-    /// Which occurrence to use when a time occurs twice because daylight saving ends.
-    #[arg(long)]
-    pub repeated_times: Option<RepeatedTimes>,
-    /// Fill empty film, venue, hall and date cells from the row above, as for merged cells.
-    #[arg(long)]
-    pub empty_cells: Option<EmptyCells>,
-    /// Whether to change the film or the start of all showings with booked or held seats that have no answer of their
-    /// own.
-    #[arg(long)]
-    pub sold_showings: Option<SoldShowings>,
-    /// Remove the showings that the file does not list, on the days that it covers in each hall, unless they have booked
-    /// or held seats. In a published opening, they are cancelled.
-    #[arg(long)]
-    #[serde(default, deserialize_with = "answers::deserialize_switch")]
-    pub remove_omitted: bool,
-}
 
 /// The opening that a schedule is compared with.
 #[derive(Debug, Default, Deserialize, utoipa::ToSchema)]
@@ -188,16 +99,11 @@ pub struct Programme {
 }
 
 impl Programme {
-    /// Returns whether there are more halls or showings than an opening can have, or overlong names.
-    pub fn is_too_large(&self) -> bool {
-        size::check_programme_size(self).is_err()
-    }
-
     fn is_published(&self) -> bool {
         !self.draft && !self.is_file
     }
 
-    /// Programs written for earlier releases send no `stated`, and get only the kinds of request that they know.
+    /// A record needs the revision in its hall's `stated`, which is optional in the API.
     fn accepts_records(&self) -> bool {
         self.is_file || (!self.draft && self.halls.iter().any(|hall| hall.stated.is_some()))
     }
@@ -407,18 +313,7 @@ pub struct ScheduleCheck {
 impl ScheduleCheck {
     /// Reads `file` and compares it with `programme`. Showings that start before `now` are left out.
     pub fn new(file: &[u8], options: &ScheduleOptions, programme: &Programme, now: Timestamp) -> Self {
-        Self::with_answers(file, options, &ScheduleAnswers::default(), programme, now)
-    }
-
-    /// Like [`Self::new`], with answers about single showings and lines.
-    pub fn with_answers(
-        file: &[u8],
-        options: &ScheduleOptions,
-        answers: &ScheduleAnswers,
-        programme: &Programme,
-        now: Timestamp,
-    ) -> Self {
-        let mut check = Self::read(file, options, answers, programme, now)
+        let mut check = Self::read(file, options, programme, now)
             .unwrap_or_else(|faults| Self { faults, ..Self::default() });
         check.faults.truncate(MAX_ERRORS);
         check.faults.iter_mut().for_each(|error| error.file = InputFile::Schedule);
@@ -428,18 +323,17 @@ impl ScheduleCheck {
     fn read(
         file: &[u8],
         options: &ScheduleOptions,
-        answers: &ScheduleAnswers,
         programme: &Programme,
         now: Timestamp,
     ) -> Result<Self, Vec<ImportError>> {
         let FileEntries { entries, ignored_lines, ignored_columns } =
-            FileEntries::read(file, options, answers, programme)?;
+            FileEntries::read(file, options, programme)?;
         let today = times::wall_clock(now, options.time_zone.as_deref());
         let times = times::local_times(&entries, options, today.year())?;
         Ok(Self {
             ignored_lines,
             ignored_columns,
-            ..Comparison::new(programme, options, answers, &entries, now).run(&entries, &times, now)
+            ..Comparison::new(programme, options, &entries, now).run(&entries, &times, now)
         })
     }
 }
@@ -452,19 +346,14 @@ struct FileEntries {
 }
 
 impl FileEntries {
-    fn read(
-        file: &[u8],
-        options: &ScheduleOptions,
-        answers: &ScheduleAnswers,
-        programme: &Programme,
-    ) -> Result<Self, Vec<ImportError>> {
+    fn read(file: &[u8], options: &ScheduleOptions, programme: &Programme) -> Result<Self, Vec<ImportError>> {
         let table = read_table(file, options).map_err(|error| vec![error])?;
-        let columns = Columns::find(&table, &options.schedule_columns, answers, programme)?;
-        let only_date = implied::date(&columns, answers).map_err(|error| vec![error])?;
-        let mut skipped = SkippedLines::new(&columns, programme, answers);
+        let columns = Columns::find(&table, options, programme)?;
+        let only_date = implied::date(&columns, options).map_err(|error| vec![error])?;
+        let mut skipped = SkippedLines::new(&columns, programme, options);
         let mut entries = rows::read(&columns, options.empty_cells, only_date, &mut skipped)?;
         let ignored_lines = skipped.finish(entries.is_empty())?;
-        implied::fill_halls(&mut entries, &columns, programme, answers).map_err(|error| vec![error])?;
+        implied::fill_halls(&mut entries, &columns, programme, options).map_err(|error| vec![error])?;
         Ok(Self { entries, ignored_lines, ignored_columns: columns.ignored })
     }
 }

@@ -22,8 +22,7 @@ use super::standards::Standards;
 use super::times::{LocalTimes, named_zone, wall_clock};
 use super::warnings::Warnings;
 use super::{
-    Change, Hall, MAX_SHOWINGS, Programme, ScheduleAnswers, ScheduleCheck, ScheduleLine, ScheduleOptions,
-    ScheduledShowing,
+    Change, Hall, MAX_SHOWINGS, Programme, ScheduleCheck, ScheduleLine, ScheduleOptions, ScheduledShowing,
 };
 use crate::cause::Cause;
 use crate::files::ImportError;
@@ -47,7 +46,6 @@ struct Placed<'a> {
 pub(super) struct Comparison<'a> {
     programme: &'a Programme,
     options: &'a ScheduleOptions,
-    answers: &'a ScheduleAnswers,
     halls: Halls<'a>,
     bands: BandNames,
     standards: Standards<'a>,
@@ -67,7 +65,6 @@ impl<'a> Comparison<'a> {
     pub(super) fn new(
         programme: &'a Programme,
         options: &'a ScheduleOptions,
-        answers: &'a ScheduleAnswers,
         entries: &[Entry],
         now: Timestamp,
     ) -> Self {
@@ -87,7 +84,6 @@ impl<'a> Comparison<'a> {
         Self {
             programme,
             options,
-            answers,
             halls,
             bands: BandNames::new(programme),
             standards: Standards::new(programme, now),

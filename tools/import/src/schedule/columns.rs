@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use super::headings::{self, ROLES, Role, heading_role, known_headings};
 use super::names::name_key;
-use super::{Programme, ScheduleAnswers, cells, implied, skipped};
+use super::{Programme, ScheduleOptions, cells, implied, skipped};
 use crate::cause::Cause;
 use crate::files::ImportError;
 use crate::sheet::{Row, SAMPLE_ROWS};
@@ -28,11 +28,10 @@ pub(super) struct Columns<'a> {
 }
 
 impl<'a> Columns<'a> {
-    /// Assigns a role to every column that has content. `chosen` has the user's `ROLE=COLUMN` choices.
+    /// Assigns a role to every column that has content. The user's choices in `options` come first.
     pub(super) fn find(
         rows: &'a [Row],
-        chosen: &[String],
-        answers: &ScheduleAnswers,
+        options: &ScheduleOptions,
         programme: &Programme,
     ) -> Result<Self, Vec<ImportError>> {
         let sample = || rows.iter().enumerate().take(SAMPLE_ROWS);
@@ -53,14 +52,15 @@ impl<'a> Columns<'a> {
             ignored: Vec::new(),
         };
 
-        let chosen: Result<BTreeMap<_, _>, _> = chosen.iter().map(|one| columns.parse_choice(one)).collect();
+        let chosen: Result<BTreeMap<_, _>, _> =
+            options.schedule_columns.iter().map(|one| columns.parse_choice(one)).collect();
         let chosen = chosen.map_err(|error| vec![error])?;
         let unknown = columns.assign(&chosen);
         let errors = columns.questions(&unknown, &chosen, programme);
 
         // No answer about another column can supply the dates, so their absence is reported first.
         if errors.iter().all(|error| error.cause == Cause::UnknownScheduleColumn)
-            && let Err(error) = implied::date(&columns, answers)
+            && let Err(error) = implied::date(&columns, options)
             && error.candidates.is_empty()
         {
             return Err(vec![error]);

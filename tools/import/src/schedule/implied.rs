@@ -7,7 +7,7 @@ use super::halls::venue_key;
 use super::headings::Role;
 use super::names::{hall_key, is_numbered_hall, name_key};
 use super::rows::Entry;
-use super::{Hall, Programme, ScheduleAnswers, cells, question};
+use super::{Hall, Programme, ScheduleOptions, cells, question};
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingField};
 use crate::sheet::is_hangul;
@@ -33,11 +33,11 @@ pub(super) fn date_in(text: &str) -> Option<(String, String)> {
 
 /// Returns the date of all showings, or an empty text if the file has its own dates. A date in a title needs an
 /// answer, because it may be the first day of a week or the day of printing.
-pub(super) fn date<'a>(columns: &Columns<'_>, answers: &'a ScheduleAnswers) -> Result<&'a str, ImportError> {
+pub(super) fn date<'a>(columns: &Columns<'_>, options: &'a ScheduleOptions) -> Result<&'a str, ImportError> {
     if columns.has_dates() {
         return Ok("");
     }
-    if let Some(date) = &answers.only_date {
+    if let Some(date) = &options.only_date {
         return Ok(date);
     }
     let is_range = |rest: &str| rest.contains(['~', '–']) || date_in(rest).is_some();
@@ -61,12 +61,12 @@ pub(super) fn fill_halls(
     entries: &mut [Entry],
     columns: &Columns<'_>,
     programme: &Programme,
-    answers: &ScheduleAnswers,
+    options: &ScheduleOptions,
 ) -> Result<(), ImportError> {
     if columns.has(Role::Hall) {
         return Ok(());
     }
-    let named = answers.only_hall.clone().or_else(|| hall_in_titles(columns));
+    let named = options.only_hall.clone().or_else(|| hall_in_titles(columns));
     let mut by_venue = HashMap::new();
     for entry in entries {
         let hall = match named.as_ref().or(by_venue.get(&entry.venue)) {

@@ -15,10 +15,7 @@ use super::other_openings::OtherOpening;
 use super::prepared_halls::{PreparedHalls, ScheduledHalls};
 use super::requests::{PlannedRequest, patch_body, put_body};
 use super::rows::Entry;
-use super::{
-    Change, FileEntries, ScheduleAnswers, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates,
-    preview,
-};
+use super::{Change, FileEntries, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates, preview};
 
 /// Why a schedule cannot be imported.
 #[derive(Debug, thiserror::Error)]
@@ -43,7 +40,6 @@ pub struct OpeningContent {
 
 /// The kind of opening that a schedule is imported into.
 #[derive(Debug)]
-#[non_exhaustive]
 pub enum ImportTarget {
     Draft,
     /// A published opening, with the number of bookings of each showing.
@@ -54,11 +50,11 @@ pub enum ImportTarget {
 #[derive(Debug, Default)]
 pub struct ScheduleImport {
     pub preview: String,
-    pub new_plans: BTreeMap<String, Plan>,
+    new_plans: BTreeMap<String, Plan>,
     /// The `PUT` body of each new showing, by id.
-    pub new_showings: Vec<(String, Map<String, Value>)>,
+    new_showings: Vec<(String, Map<String, Value>)>,
     /// The `PATCH` body of each changed showing, by id.
-    pub changed_showings: Vec<(String, Map<String, Value>)>,
+    changed_showings: Vec<(String, Map<String, Value>)>,
     removed_showings: BTreeSet<String>,
 }
 
@@ -95,7 +91,6 @@ impl ImportContext {
         content: OpeningContent,
         target: ImportTarget,
         files: &'a ImportFiles,
-        answers: &'a ScheduleAnswers,
         now: Timestamp,
     ) -> Result<PreparedImport<'a>, ScheduleError> {
         let schedule = read_file(&files.file)?;
@@ -108,10 +103,10 @@ impl ImportContext {
 
         halls.add_files(files)?;
 
-        let mut prepared = PreparedImport { schedule, files, answers, now, halls, region: self.region };
+        let mut prepared = PreparedImport { schedule, files, now, halls, region: self.region };
         if let Some(earlier) = self.earlier {
             let venues = VenuesInFile::new(&prepared.entries());
-            prepared.halls.add_earlier(earlier, &venues, answers, now)?;
+            prepared.halls.add_earlier(earlier, &venues, &files.options, now)?;
         }
         Ok(prepared)
     }
@@ -134,7 +129,6 @@ impl ImportContext {
 pub struct PreparedImport<'a> {
     schedule: Vec<u8>,
     files: &'a ImportFiles,
-    answers: &'a ScheduleAnswers,
     now: Timestamp,
     halls: PreparedHalls,
     region: Option<String>,
@@ -143,14 +137,13 @@ pub struct PreparedImport<'a> {
 impl<'a> PreparedImport<'a> {
     /// Returns the schedule's rows, or none if it has errors, which [`Self::check`] reports.
     fn entries(&self) -> Vec<Entry> {
-        let listed =
-            FileEntries::read(&self.schedule, &self.files.options, self.answers, &self.halls.programme);
+        let listed = FileEntries::read(&self.schedule, &self.files.options, &self.halls.programme);
         listed.map(|it| it.entries).unwrap_or_default()
     }
 
     fn compare(&self) -> ScheduleCheck {
-        let Self { schedule, files, answers, now, halls, .. } = self;
-        ScheduleCheck::with_answers(schedule, &files.options, answers, &halls.programme, *now)
+        let Self { schedule, files, now, halls, .. } = self;
+        ScheduleCheck::new(schedule, &files.options, &halls.programme, *now)
     }
 
     pub fn scheduled_halls(&self) -> ScheduledHalls {
@@ -163,12 +156,12 @@ impl<'a> PreparedImport<'a> {
         scheduled: &ScheduledHalls,
         openings: Vec<EarlierOpening>,
     ) -> Result<(), ScheduleError> {
-        self.halls.add_from_venues(scheduled, openings, self.answers.single_blocks, self.now)
+        self.halls.add_from_venues(scheduled, openings, self.files.options.single_blocks, self.now)
     }
 
     /// Reads the price table, and checks the schedule against the halls, without changing anything.
     pub fn check(mut self) -> Result<ReadImport<'a>, ScheduleError> {
-        self.halls.read_table(self.files, self.answers, self.now)?;
+        self.halls.read_table(self.files, self.now)?;
 
         let check = self.compare();
         self.halls.check_table(&check)?;
@@ -202,16 +195,16 @@ impl ReadImport<'_> {
             check = prepared.compare();
         }
 
-        let PreparedImport { answers, now, mut halls, region, .. } = prepared;
+        let PreparedImport { files, now, mut halls, region, .. } = prepared;
         if let Some(region) = &region {
             halls.set_region(region, &mut check);
         }
-        halls.check_prices(&check, answers.table_purpose(), now);
+        halls.check_prices(&check, files.options.table_purpose(), now);
         halls.notes.extend(halls.unused_files(&check));
         halls.notes.extend(preview::left_out_of_new_standard(&check, &halls.programme, now));
         halls.notes.extend(check.notes.iter().map(preview::warning));
 
-        let summary = preview::summary(&check, &halls, answers, now);
+        let summary = preview::summary(&check, &halls, &files.options, now);
         let preview =
             halls.describe_files(&check) + &preview::describe(&check, &halls.programme, &halls.notes);
         let mut warnings = std::mem::take(&mut halls.warnings);
@@ -262,23 +255,6 @@ impl OpeningContent {
     pub fn templates(self, language: TemplateLanguage, zone: Option<&str>, now: Timestamp) -> Templates {
         Templates::new(&PreparedHalls::draft(self, now).programme, language, zone, now)
     }
-
-    /// Works out how to import `files` into a draft, without changing anything.
-    pub fn import(self, files: &ImportFiles, now: Timestamp) -> Result<ScheduleImport, ScheduleError> {
-        self.import_into(ImportTarget::Draft, files, &ScheduleAnswers::default(), now)
-    }
-
-    /// Works out how to import `files` into `target`, without changing anything.
-    pub fn import_into(
-        self,
-        target: ImportTarget,
-        files: &ImportFiles,
-        answers: &ScheduleAnswers,
-        now: Timestamp,
-    ) -> Result<ScheduleImport, ScheduleError> {
-        let prepared = ImportContext::default().prepare(self, target, files, answers, now)?;
-        Ok(prepared.check()?.plan(Vec::new())?.import)
-    }
 }
 
 impl ScheduleImport {
@@ -296,12 +272,7 @@ impl ScheduleImport {
         import
     }
 
-    /// Returns the ids of the showings to remove from a draft, or to cancel in a published opening.
-    pub fn removed_showings(&self) -> impl Iterator<Item = &str> {
-        self.removed_showings.iter().map(String::as_str)
-    }
-
-    pub fn is_empty(&self) -> bool {
+    fn is_empty(&self) -> bool {
         self.new_plans.is_empty()
             && self.new_showings.is_empty()
             && self.changed_showings.is_empty()

@@ -13,15 +13,15 @@ use usher_events::time::Timestamp;
 use usher_halls::{HallHistory, HallRecord, Standard, StatedHall, stated_halls};
 
 pub use self::from_venues::ScheduledHalls;
-use super::answers::TablePurpose;
 use super::blocks;
 use super::halls::{VenuesInFile, venue_key};
 use super::inputs::{ImportFiles, SharedPrices, read_hall, set_prices};
 use super::names::{hall_key, hall_slug, name_key, shortened, unique_id};
 use super::next_opening::{EarlierHall, EarlierOpening, add_blocks, unmatched_blocks};
+use super::options::TablePurpose;
 use super::standards::{PriceDoubt, Standards};
 use super::{
-    Hall, OpeningContent, Programme, ScheduleAnswers, ScheduleCheck, ScheduleError, ScheduledShowing,
+    Hall, OpeningContent, Programme, ScheduleCheck, ScheduleError, ScheduleOptions, ScheduledShowing,
 };
 use crate::text::sanitize;
 
@@ -155,11 +155,11 @@ impl PreparedHalls {
         &mut self,
         opening: EarlierOpening,
         venues: &VenuesInFile,
-        answers: &ScheduleAnswers,
+        options: &ScheduleOptions,
         now: Timestamp,
     ) -> Result<(), ScheduleError> {
         let id = opening.id.clone();
-        let halls = opening.halls(answers.single_blocks, &mut self.notes, now)?;
+        let halls = opening.halls(options.single_blocks, &mut self.notes, now)?;
         let existing = Vec::from_iter(halls.iter().map(|it| self.counterpart(&it.stated, &halls, venues)));
 
         for (earlier, existing) in halls.into_iter().zip(existing) {
@@ -168,7 +168,7 @@ impl PreparedHalls {
                 continue;
             };
 
-            if answers.table_purpose() == Some(TablePurpose::BandsOnly) {
+            if options.table_purpose() == Some(TablePurpose::BandsOnly) {
                 self.price_new_layout(at, &earlier.plan);
             }
             self.earlier_standards.push((at, earlier.stated.standard.clone()));
@@ -242,14 +242,9 @@ impl PreparedHalls {
     }
 
     /// Gives each hall the bands of `--prices`. A hall from a file also gets the standard prices in its plan.
-    pub(super) fn read_table(
-        &mut self,
-        files: &ImportFiles,
-        answers: &ScheduleAnswers,
-        now: Timestamp,
-    ) -> Result<(), ScheduleError> {
+    pub(super) fn read_table(&mut self, files: &ImportFiles, now: Timestamp) -> Result<(), ScheduleError> {
         if files.prices.is_none() {
-            answers.check_needs_no_table()?;
+            files.options.check_needs_no_table()?;
         }
 
         let table =
@@ -268,7 +263,7 @@ impl PreparedHalls {
                 Err(error) => return Err(error),
             }
 
-            let takes_table = match answers.table_purpose() {
+            let takes_table = match files.options.table_purpose() {
                 None | Some(TablePurpose::NewStandard) => true,
                 Some(TablePurpose::OneOff) => false,
                 Some(TablePurpose::BandsOnly) => hall.prices.is_empty(),

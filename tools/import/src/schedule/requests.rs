@@ -8,8 +8,7 @@ use serde_json::{Map, Value, json};
 use usher_halls::HallRecord;
 
 use super::{
-    Change, Programme, ScheduleAnswers, ScheduleCheck, ScheduleLine, ScheduleOptions, ScheduledShowing,
-    SoldShowings,
+    Change, Programme, ScheduleCheck, ScheduleLine, ScheduleOptions, ScheduledShowing, SoldShowings,
 };
 
 /// Existing showings are cancelled and changed before new ones are added, so that a new showing never overlaps one that
@@ -142,7 +141,6 @@ pub(super) fn for_import(
     check: &ScheduleCheck,
     programme: &Programme,
     options: &ScheduleOptions,
-    answers: &ScheduleAnswers,
 ) -> Vec<PlannedRequest> {
     let lines = |change| check.showings.iter().filter(move |line| line.change == change);
     let cancelled = check.removed.iter().map(|showing| {
@@ -155,7 +153,7 @@ pub(super) fn for_import(
         let affects_buyers = line.fields.iter().any(|field| ["title", "starts_at"].contains(field));
         let is_accepted = programme.sold_seats(&line.showing) > 0
             || options.sold_showings == Some(SoldShowings::Change)
-            || answers.change_showings.contains(&line.showing.showing);
+            || options.change_showings.contains(&line.showing.showing);
         if affects_buyers && !is_accepted {
             body["only_if_unsold"] = true.into();
         }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::columns::Columns;
 use super::headings::{Role, known_headings, mentions_format};
 use super::names::{hall_key, name_key};
-use super::{Programme, ScheduleAnswers, cells, implied, question};
+use super::{Programme, ScheduleOptions, cells, implied, question};
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingField};
 use crate::prices::heading::{TOTAL_WORDS, is_in_word_list, mentions, words};
@@ -72,8 +72,8 @@ fn is_title(text: &str) -> bool {
 }
 
 impl<'a> SkippedLines<'a> {
-    pub(super) fn new(columns: &'a Columns<'a>, programme: &'a Programme, answers: &ScheduleAnswers) -> Self {
-        let confirmed = answers.skip_notes.iter().filter_map(|line| line.trim().parse().ok()).collect();
+    pub(super) fn new(columns: &'a Columns<'a>, programme: &'a Programme, options: &ScheduleOptions) -> Self {
+        let confirmed = options.skip_notes.iter().filter_map(|line| line.trim().parse().ok()).collect();
         let mut skipped = Self {
             columns,
             programme,

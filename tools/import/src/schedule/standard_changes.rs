@@ -7,7 +7,7 @@ use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
 use usher_halls::{HallPlace, HallRecord, StandardSource};
 
-use super::answers::TablePurpose;
+use super::options::TablePurpose;
 use super::standards::HallStandard;
 use super::{Hall, ScheduledShowing};
 

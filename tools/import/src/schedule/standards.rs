@@ -67,7 +67,7 @@ impl<'a> HallStandard<'a> {
     }
 
     /// A caller without `stated` sends no history, so upcoming showings that share unknown prices count as repriced.
-    fn follow_older_caller(&mut self, now: Timestamp) {
+    fn infer_from_showings(&mut self, now: Timestamp) {
         if let Some(prices) = self.hall.remembered_standard.as_ref().filter(|it| self.is_in_last_week(it)) {
             self.standard.set(self.complete(prices), StandardSource::Change);
         }
@@ -206,7 +206,7 @@ impl<'a> Standards<'a> {
             let own = showings.remove(&(&hall.plan, venue_key(hall.venue.as_ref()))).unwrap_or_default();
             let mut standard = HallStandard::new(hall, own);
             if hall.stated.is_none() && programme.is_published() {
-                standard.follow_older_caller(now);
+                standard.infer_from_showings(now);
             }
             rooms.entry(hall.room()).or_default().push(standard);
         }

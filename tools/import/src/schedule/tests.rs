@@ -21,15 +21,9 @@ fn now() -> Timestamp {
 }
 
 fn check_bytes(file: &[u8], options: &Value, programme: &Value) -> ScheduleCheck {
-    let OptionsAndAnswers { mut options, answers } = serde_json::from_value(options.clone()).unwrap();
+    let mut options: ScheduleOptions = serde_json::from_value(options.clone()).unwrap();
     options.time_zone.get_or_insert("Asia/Seoul".to_owned());
-    ScheduleCheck::with_answers(
-        file,
-        &options,
-        &answers,
-        &serde_json::from_value(programme.clone()).unwrap(),
-        now(),
-    )
+    ScheduleCheck::new(file, &options, &serde_json::from_value(programme.clone()).unwrap(), now())
 }
 
 fn check(file: &str, programme: &Value) -> ScheduleCheck {
@@ -117,7 +111,7 @@ fn every_spelling_of_a_date_and_a_time_gives_the_same_showing() {
 
 #[test]
 fn an_unknown_option_is_refused() {
-    assert!(serde_json::from_value::<OptionsAndAnswers>(json!({"keep_showing": ["a"]})).is_err());
+    assert!(serde_json::from_value::<ScheduleOptions>(json!({"keep_showing": ["a"]})).is_err());
 }
 
 #[test]

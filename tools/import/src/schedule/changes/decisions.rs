@@ -17,7 +17,7 @@ impl Comparison<'_> {
     }
 
     pub(super) fn is_kept(&self, showing: &ScheduledShowing) -> bool {
-        self.answers.keep_showings.contains(&showing.showing)
+        self.options.keep_showings.contains(&showing.showing)
     }
 
     /// Returns why `row` is not applied to `current`, if it is not. `proposed` is set if the row affects buyers. Adds a
@@ -30,7 +30,7 @@ impl Comparison<'_> {
         now: Timestamp,
     ) -> Option<Change> {
         let is_kept = self.is_kept(current);
-        let is_accepted = !is_kept && self.answers.change_showings.contains(&current.showing);
+        let is_accepted = !is_kept && self.options.change_showings.contains(&current.showing);
         match (proposed, self.options.sold_showings) {
             _ if current.cancelled && !is_accepted => Some(Change::Cancelled),
             _ if row.starts_at <= now => Some(Change::Past),
@@ -68,7 +68,7 @@ impl Comparison<'_> {
     pub(super) fn check_answered_ids(&mut self) {
         // A row with an error has no id yet.
         if self.errors.is_empty() {
-            let ids = self.answers.keep_showings.iter().chain(&self.answers.change_showings);
+            let ids = self.options.keep_showings.iter().chain(&self.options.change_showings);
             let unknown = ids.filter(|id| !self.ids.contains(*id));
             self.errors.extend(unknown.map(|id| ImportError::new(Cause::UnknownShowing, &[id])));
         }

@@ -6,7 +6,7 @@ use usher_events::calendar::business_day_at;
 use usher_events::time::Timestamp;
 
 use super::{Comparison, Placed};
-use crate::schedule::answers::TablePurpose;
+use crate::schedule::options::TablePurpose;
 use crate::schedule::warnings::Concern;
 use crate::schedule::{ScheduleLine, ScheduledShowing};
 
@@ -48,7 +48,7 @@ impl Comparison<'_> {
         let rooms = HashSet::<_>::from_iter(rows.iter().map(|row| &row.location.room));
         let omitted = HashSet::<_>::from_iter(omitted);
 
-        let purpose = self.answers.table_purpose();
+        let purpose = self.options.table_purpose();
         // Every hall in the file gets a new standard, so leaving out a whole hall is the way to keep its prices.
         let may_omit_halls = purpose == Some(TablePurpose::NewStandard);
         // A special event's file leaves out the ordinary programme, which has other prices.

@@ -9,7 +9,7 @@ use usher_halls::{HallRecord, price_differences};
 use super::Comparison;
 use super::mistyped_bands::warn_of_mistyped_bands;
 use super::table::{PurposeGuess, warn_of_outdated_table, warn_of_shared_bands};
-use crate::schedule::answers::TablePurpose;
+use crate::schedule::options::TablePurpose;
 use crate::schedule::size::SizeError;
 use crate::schedule::standard_changes::StandardChange;
 use crate::schedule::warnings::Concern;
@@ -29,7 +29,7 @@ impl Comparison<'_> {
         check: &mut ScheduleCheck,
         now: Timestamp,
     ) -> Result<(), SizeError> {
-        let Self { programme, options, answers, .. } = *self;
+        let Self { programme, options, .. } = *self;
         warn_of_mistyped_bands(check, &self.standards, &mut self.warnings);
 
         let PlannedStandards { changes, table_differences, records } = if programme.accepts_records() {
@@ -46,8 +46,8 @@ impl Comparison<'_> {
         let imported = check.showings.iter().filter(|line| line.is_imported());
         let showings = imported
             .map(|line| (&line.showing, line.change == Change::New || line.fields.contains(&"cancelled")));
-        let seats = blocks::requests(showings, &self.standards, answers.single_blocks, &mut self.warnings)?;
-        check.requests = requests::for_import(check, programme, options, answers);
+        let seats = blocks::requests(showings, &self.standards, options.single_blocks, &mut self.warnings)?;
+        check.requests = requests::for_import(check, programme, options);
         check.requests.extend(seats);
         check.requests.extend(records.into_iter().map(requests::record_request));
         Ok(())
@@ -60,7 +60,7 @@ impl Comparison<'_> {
         let repriced = HashSet::<_>::from_iter(repriced.map(|line| &line.showing.showing));
         let used = self.standards.group(imported().map(|line| &line.showing));
 
-        let stated_purpose = self.answers.table_purpose();
+        let stated_purpose = self.options.table_purpose();
         if stated_purpose == Some(TablePurpose::BandsOnly) {
             warn_of_outdated_table(&used, &mut self.warnings);
             warn_of_shared_bands(&used, &mut self.warnings);

@@ -5,7 +5,7 @@ use usher_halls::StandardSource;
 
 use super::{Comparison, Placed, is_same_film_in_any_format};
 use crate::schedule::ScheduledShowing;
-use crate::schedule::answers::TablePurpose;
+use crate::schedule::options::TablePurpose;
 use crate::schedule::warnings::Concern;
 
 impl Comparison<'_> {
@@ -41,7 +41,7 @@ impl Comparison<'_> {
 
     /// Returns whether the table is only for its bands. A hall without prices takes the table's standard all the same.
     fn ignores_table_standard(&self, showing: &ScheduledShowing) -> bool {
-        self.answers.table_purpose() == Some(TablePurpose::BandsOnly)
+        self.options.table_purpose() == Some(TablePurpose::BandsOnly)
             && self.standards.of(showing).is_some_and(|it| !it.standard.prices.is_empty())
     }
 

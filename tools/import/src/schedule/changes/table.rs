@@ -6,7 +6,7 @@ use jiff::civil::Date;
 use usher_events::prices::Prices;
 use usher_halls::{Room, have_conflicting_amounts, price_differences, price_list};
 
-use crate::schedule::answers::TablePurpose;
+use crate::schedule::options::TablePurpose;
 use crate::schedule::standard_changes::StandardChange;
 use crate::schedule::standards::{HallStandard, ShowingsByHall, Standards};
 use crate::schedule::warnings::{Concern, Warnings};

@@ -7,7 +7,7 @@ use usher_events::time::Timestamp;
 use usher_halls::{is_same_list, price_differences, price_list, short_list};
 
 use super::PreparedHalls;
-use crate::schedule::answers::TablePurpose;
+use crate::schedule::options::TablePurpose;
 use crate::schedule::preview::PRICES_REMEDY;
 use crate::schedule::standards::Standards;
 use crate::schedule::{Hall, ScheduleCheck};

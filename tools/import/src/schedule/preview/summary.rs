@@ -10,13 +10,13 @@ use usher_halls::{
 };
 
 use crate::count_with_noun;
-use crate::schedule::answers::TablePurpose;
 use crate::schedule::blocks::{self, is_passed_on};
+use crate::schedule::options::TablePurpose;
 use crate::schedule::other_openings::Occupancy;
 use crate::schedule::prepared_halls::PreparedHalls;
 use crate::schedule::standard_changes::StandardChange;
 use crate::schedule::standards::{HallStandard, ShowingsByHall, Standards};
-use crate::schedule::{Hall, Programme, ScheduleAnswers, ScheduleCheck, ScheduledShowing};
+use crate::schedule::{Hall, Programme, ScheduleCheck, ScheduleOptions, ScheduledShowing};
 use crate::text::sanitize;
 
 pub(super) const NEW_STANDARD_HEADING: &str = "Standard prices from now on";
@@ -24,18 +24,18 @@ pub(super) const NEW_STANDARD_HEADING: &str = "Standard prices from now on";
 pub(in crate::schedule) fn summary(
     check: &ScheduleCheck,
     halls: &PreparedHalls,
-    answers: &ScheduleAnswers,
+    options: &ScheduleOptions,
     now: Timestamp,
 ) -> String {
     let standards = Standards::new(&halls.programme, now);
     let imported = check.showings.iter().filter(|line| line.is_imported());
     let used = standards.group(imported.map(|line| &line.showing));
     let blocked =
-        used.iter().flat_map(|(it, _)| blocked_seats(it.hall, &halls.plans[&it.hall.plan], answers));
+        used.iter().flat_map(|(it, _)| blocked_seats(it.hall, &halls.plans[&it.hall.plan], options));
     let changes = standard_changes(check, &standards);
 
     let sections = [
-        ("Prices", price_lists(&used, check, answers)),
+        ("Prices", price_lists(&used, check, options)),
         (NEW_STANDARD_HEADING, changed_standards(changes.map(|(standard, change)| (standard.hall, change)))),
         ("Blocked seats", blocked.collect()),
     ];
@@ -51,10 +51,10 @@ pub(in crate::schedule) fn summary(
 fn table_source(
     standard: &HallStandard<'_>,
     check: &ScheduleCheck,
-    answers: &ScheduleAnswers,
+    options: &ScheduleOptions,
 ) -> Option<String> {
     let hall = standard.hall;
-    let purpose = answers.table_purpose();
+    let purpose = options.table_purpose();
     let is_changed = check.standard_changes.iter().any(|it| it.is_about(hall));
     let differs = standard.table_difference().is_some();
     if !hall.bands.contains_key("") || (purpose == Some(TablePurpose::BandsOnly) && !is_changed) {
@@ -108,10 +108,10 @@ fn all_amounts(mut prices: Prices) -> String {
     if parts.is_empty() { "no prices".to_owned() } else { parts.join(", ") }
 }
 
-fn price_lists(used: &ShowingsByHall<'_>, check: &ScheduleCheck, answers: &ScheduleAnswers) -> Vec<String> {
+fn price_lists(used: &ShowingsByHall<'_>, check: &ScheduleCheck, options: &ScheduleOptions) -> Vec<String> {
     let mut lists = BTreeMap::<_, (usize, BTreeSet<String>)>::new();
     for (standard, showings) in used {
-        let table_source = table_source(standard, check, answers);
+        let table_source = table_source(standard, check, options);
         for showing in showings {
             let source = source(showing, standard, table_source.as_deref());
             let key = (source, all_amounts(standard.complete(&showing.prices)));
@@ -198,12 +198,12 @@ pub(in crate::schedule) fn left_out_of_new_standard(
     left_out.iter().map(|what| format!("the new standard prices do not change {}", sanitize(what))).collect()
 }
 
-fn blocked_seats(hall: &Hall, plan: &Plan, answers: &ScheduleAnswers) -> Vec<String> {
+fn blocked_seats(hall: &Hall, plan: &Plan, options: &ScheduleOptions) -> Vec<String> {
     let mut layout = BTreeMap::from_iter(&plan.details.blocked);
     let mut lines = Vec::new();
     for block in hall.blocks() {
         let showing = block.showing.as_deref().unwrap_or_default();
-        let effect = match (block.scope, is_passed_on(block, answers.single_blocks)) {
+        let effect = match (block.scope, is_passed_on(block, options.single_blocks)) {
             (BlockScope::Layout, _) | (BlockScope::Released, false) => continue,
             (BlockScope::Released, true) => "released by staff, so on sale in new showings".to_owned(),
             (_, true) => "also in new showings".to_owned(),

@@ -36,8 +36,7 @@ fn import(draft: &mut Value, earlier: Option<&Value>, halls: &[&str], day: &str,
         ..ImportContext::default()
     };
     let content = OpeningContent::from_draft(draft).unwrap();
-    let answers = ScheduleAnswers::default();
-    let prepared = context.prepare(content, ImportTarget::Draft, &files, &answers, now()).unwrap();
+    let prepared = context.prepare(content, ImportTarget::Draft, &files, now()).unwrap();
     let planned = prepared.check().unwrap().plan(Vec::new()).unwrap();
     assert_eq!(planned.warnings, [""; 0], "--strict must accept the import");
 

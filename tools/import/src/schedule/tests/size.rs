@@ -2,7 +2,7 @@
 
 use super::corrections::showing;
 use super::*;
-use crate::schedule::size::SizeError;
+use crate::schedule::size::{SizeError, check_programme_size};
 
 #[test]
 fn a_name_that_every_new_showing_would_repeat_is_at_most_as_long_as_an_openings_text() {
@@ -14,7 +14,7 @@ fn a_name_that_every_new_showing_would_repeat_is_at_most_as_long_as_an_openings_
             });
             programme["showings"][0]["region"] = "Seoul".into();
             *programme.pointer_mut(pointer).unwrap() = "관".repeat(length).into();
-            serde_json::from_value::<Programme>(programme).unwrap().is_too_large()
+            check_programme_size(&serde_json::from_value(programme).unwrap()).is_err()
         };
         assert_eq!([2_000, 2_001].map(is_too_large), [false, true], "{pointer}");
     }

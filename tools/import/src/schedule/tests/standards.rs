@@ -52,9 +52,9 @@ fn a_repriced_or_unused_standard_gets_a_warning_with_both_amounts_unless_a_table
     let unused = stated(PLAN_PRICE, &[(1, PLAN_PRICE), (9, 15_000), (10, 15_000)]);
     let mut repriced = stated(15_000, &[(8, PLAN_PRICE), (9, 15_000), (10, 15_000)]);
     repriced["halls"][0]["stated"]["standard"]["source"] = "repricing".into();
-    let of_older_caller = priced(&[(9, 15_000), (10, 15_000)]);
+    let without_stated = priced(&[(9, 15_000), (10, 15_000)]);
 
-    for (mut opening, price) in [(unused, PLAN_PRICE), (repriced, 15_000), (of_older_caller, 15_000)] {
+    for (mut opening, price) in [(unused, PLAN_PRICE), (repriced, 15_000), (without_stated, 15_000)] {
         assert_eq!(import_with_band("", &opening), (price, vec![UncertainPrices]));
         let message = &answered("B,1,2027-03-20,19:00", json!({}), &opening).warnings[0].message;
         assert!(message.contains("14000 KRW") && message.contains("15000 KRW"), "{message}");
@@ -77,7 +77,7 @@ fn a_table_with_other_standard_prices_is_recorded_only_for_the_halls_in_the_file
     assert_eq!(records(opening(), PLAN_PRICE, json!({})), [won(PLAN_PRICE)]);
     assert!(records(opening(), 15_000, json!({})).is_empty());
     assert!(records(opening(), 16_000, json!({"one_off_prices": true})).is_empty());
-    assert!(records(priced(&[]), 16_000, json!({})).is_empty(), "older callers do not know records");
+    assert!(records(priced(&[]), 16_000, json!({})).is_empty(), "a hall without `stated` must get no record");
 }
 
 #[test]
