@@ -133,10 +133,6 @@ enum CommandError {
     TimeZone(#[from] TemplateError),
     #[error("nothing was changed, because --strict allows no warnings\n{0}")]
     Strict(String),
-    #[error(
-        "usher before 0.7.0 cannot list the standard prices and blocked seats of `{0}`; upgrade the server"
-    )]
-    NoHallList(OpeningId),
     #[error("--halls-from: no current opening's id matches `{0}`; check the pattern, and put it in quotes")]
     NoMatchingOpening(String),
     #[error("--halls-from: the key does not cover `{0}`; narrow the pattern, or use the head office's key")]
@@ -145,10 +141,6 @@ enum CommandError {
     StrictAfterImport(String),
     #[error("{0}: a seat has just been held or booked, so this showing was left as it is")]
     JustSold(String, Vec<Value>),
-    #[error(
-        "{0}: usher before 0.6.0 cannot check that this showing is unsold, so it was left as it is; upgrade first"
-    )]
-    OlderServer(String),
     #[error("{0}\nThe schedule may be imported in part. Run the same command again to import the rest.")]
     Interrupted(Box<Self>),
     #[error("`{0}`: {1}")]
@@ -229,7 +221,7 @@ async fn write_templates(key: SecretString, args: &TemplateArgs) -> Result<Strin
         None => {
             let (api, opening) = args.opening.published(key)?;
             let PublishedOpening { content, stated, .. } = api.opening(opening).await?;
-            let context = ImportContext { stated: stated.unwrap_or_default(), ..ImportContext::default() };
+            let context = ImportContext { stated, ..ImportContext::default() };
             context.templates(content, args.language, zone, Timestamp::now())
         }
     };
@@ -262,7 +254,6 @@ async fn import_into_draft(
     let api = args.opening.url.as_ref().map(|url| Api::new(url, key)).transpose()?;
     if let Some((api, earlier)) = api.as_ref().zip(args.from.as_ref()) {
         let PublishedOpening { content, stated, .. } = api.opening(earlier).await?;
-        let stated = stated.ok_or_else(|| CommandError::NoHallList(earlier.clone()))?;
         let id = earlier.to_string();
         context.earlier = Some(EarlierOpening { id, content, stated, blocked_seats: args.blocked_seats });
         context.region.clone_from(&args.region);
@@ -338,14 +329,13 @@ fn replace_file(file: &Path, text: &str) -> std::io::Result<()> {
 async fn import_into_published(key: SecretString, args: &ImportArgs) -> Result<String, CommandError> {
     let (api, opening) = args.opening.published(key)?;
     let status = api.read(opening, "?compact=true").await?;
-    let mut unchecked = Vec::new();
     let PublishedOpening { content, bookings, stated } = api.opening(opening).await?;
-    unchecked.extend(stated.is_none().then(|| CommandError::NoHallList(opening.clone()).to_string()));
 
     let closes_at = timestamp(&status["closes_at"]);
-    let context = ImportContext { closes_at, stated: stated.unwrap_or_default(), ..ImportContext::default() };
+    let context = ImportContext { closes_at, stated, ..ImportContext::default() };
     let target = ImportTarget::Published(bookings);
     let read = context.prepare(content, target, &args.files, Timestamp::now())?.check()?;
+    let mut unchecked = Vec::new();
     let other_openings = api.other_openings(Some(opening), read.venues(), &mut unchecked).await;
 
     let mut planned = read.plan(other_openings)?;

@@ -69,8 +69,7 @@ pub(super) struct PublishedOpening {
     pub(super) content: OpeningContent,
     /// The number of bookings of each showing.
     pub(super) bookings: BTreeMap<String, u64>,
-    /// `None` if the server is older than 0.7.0.
-    pub(super) stated: Option<Vec<StatedHall>>,
+    pub(super) stated: Vec<StatedHall>,
 }
 
 #[derive(Default)]
@@ -113,8 +112,6 @@ impl Api {
                 Err(if problem["type"].as_str().is_some_and(|kind| kind.ends_with("seats-taken")) {
                     let seats = problem["seats"].as_array().into_iter().flatten();
                     CommandError::JustSold(url, seats.map(|it| it["seat"].clone()).collect())
-                } else if cause.contains("unknown field `only_if_unsold`") {
-                    CommandError::OlderServer(url)
                 } else {
                     CommandError::Refused(url, status, cause.to_owned())
                 })
@@ -149,24 +146,19 @@ impl Api {
     }
 
     /// Returns an opening's showings, without their plans. The list is public and cached, and working from an old one
-    /// would undo what staff have just changed. To get a current one, pass the `as_of` of the uncached [`HallList`].
+    /// would undo what staff have just changed. So `as_of` comes from the uncached [`HallList`].
     pub(super) async fn showings(
         &self,
         opening: &OpeningId,
-        after: Option<&str>,
+        as_of: &str,
     ) -> Result<OpeningContent, CommandError> {
-        let query = after.map(|as_of| format!("?after={as_of}")).unwrap_or_default();
         let listing: Showings<ScheduledShowing> =
-            serde_json::from_value(self.read(opening, &format!("/showings{query}")).await?)?;
+            serde_json::from_value(self.read(opening, &format!("/showings?after={as_of}")).await?)?;
         Ok(OpeningContent { showings: listing.showings, ..OpeningContent::default() })
     }
 
-    /// Returns `None` if the server is older than 0.7.0.
-    pub(super) async fn halls(&self, opening: &OpeningId) -> Result<Option<HallList>, CommandError> {
-        match self.read(opening, "/halls").await {
-            Err(CommandError::Refused(_, StatusCode::NOT_FOUND, _)) => Ok(None),
-            listing => Ok(Some(HallList::deserialize(listing?)?)),
-        }
+    pub(super) async fn halls(&self, opening: &OpeningId) -> Result<HallList, CommandError> {
+        Ok(HallList::deserialize(self.read(opening, "/halls").await?)?)
     }
 
     pub(super) async fn plans(
@@ -184,12 +176,11 @@ impl Api {
     }
 
     pub(super) async fn opening(&self, opening: &OpeningId) -> Result<PublishedOpening, CommandError> {
-        let halls = self.halls(opening).await?;
-        let mut content = self.showings(opening, halls.as_ref().map(|list| list.as_of.as_str())).await?;
-        let stated = halls.map(|list| list.halls);
+        let HallList { halls: stated, as_of } = self.halls(opening).await?;
+        let mut content = self.showings(opening, &as_of).await?;
 
         let mut plans = content.plans_in_use();
-        plans.extend(stated.iter().flatten().map(|hall| hall.plan.clone()));
+        plans.extend(stated.iter().map(|hall| hall.plan.clone()));
         content.plans = self.plans(opening, plans).await?;
 
         let sales: Showings<ShowingSales> = serde_json::from_value(self.read(opening, "/sales").await?)?;

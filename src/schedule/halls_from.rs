@@ -49,14 +49,14 @@ async fn read_opening(
         Err(CommandError::Refused(_, StatusCode::FORBIDDEN, _)) => {
             return Err(CommandError::UncoveredOpening(id.clone()));
         }
-        halls => halls?.ok_or_else(|| CommandError::NoHallList(id.clone()))?,
+        halls => halls?,
     };
     stated.retain(|hall| scheduled.contains(hall));
     if stated.is_empty() {
         return Ok(None);
     }
 
-    let mut content = api.showings(id, Some(&as_of)).await?;
+    let mut content = api.showings(id, &as_of).await?;
     content.plans = api.plans(id, stated.iter().map(|hall| hall.plan.clone()).collect()).await?;
     Ok(Some(EarlierOpening { id: id.to_string(), content, stated, blocked_seats }))
 }

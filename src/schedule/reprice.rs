@@ -67,7 +67,6 @@ async fn plan(api: &Api, opening: &OpeningId, args: &RepriceArgs) -> Result<Plan
     }
 
     let PublishedOpening { content, bookings, stated } = api.opening(opening).await?;
-    let stated = stated.ok_or_else(|| CommandError::NoHallList(opening.clone()))?;
     let repricing = Repricing::new(content, bookings, stated, &args.options, Timestamp::now())
         .map_err(|error| CommandError::InOpening(opening.clone(), error))?;
 

@@ -70,10 +70,10 @@ export function planFileFields(shell) {
     ],
     /** @param {Plan} [old] @returns {Promise<Plan>} */
     async read(old) {
-      /** @type {{plan: Plan, bands?: Record<string, unknown>, faults: import("./file-errors.js").FileError[]}} */
+      /** @type {{plan: Plan, bands: Record<string, unknown>, faults: import("./file-errors.js").FileError[]}} */
       const {
         plan,
-        bands = {},
+        bands,
         faults,
       } = await shell.desk.command("POST", "/v1/plan-checks", {
         plan: await bytes(seating),

@@ -62,7 +62,7 @@ export async function readPriceTable(api, upload, sheet, seating, otherCategorie
   });
 
   const standard = check.plan?.details ?? {};
-  const bands = check.bands ?? {};
+  const { bands } = check;
   return {
     faults: check.faults,
     standard,

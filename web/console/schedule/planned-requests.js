@@ -5,7 +5,6 @@ import { ApiError, errorMessage } from "../shell/api-client.js";
 import { blockUnlessTaken } from "../hall/future-blocks.js";
 import { number } from "../localization/localization.js";
 import { problemKind } from "../localization/problems.js";
-import { explainOlderInstance } from "./programme-checks.js";
 import { groupBy } from "../widgets/group-by.js";
 import { shortList } from "../widgets/long-lists.js";
 import { messages } from "./messages/schedule.messages.js";
@@ -26,8 +25,8 @@ async function send(client, { method, path, body, purpose }, reason) {
     await client.command(method, path, body, reason);
     return "";
   } catch (error) {
-    const isWarning = purpose === "record" && error instanceof ApiError;
-    return isWarning ? messages.notRecorded(errorMessage(error)) : explainOlderInstance(error);
+    if (purpose !== "record" || !(error instanceof ApiError)) throw error;
+    return messages.notRecorded(errorMessage(error));
   }
 }
 

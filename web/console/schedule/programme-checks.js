@@ -3,7 +3,6 @@
 
 import { ApiError, ignoreApiError } from "../shell/api-client.js";
 import { showingsAround } from "./timetable.js";
-import { messages as problemMessages } from "../localization/messages/problems.messages.js";
 
 /**
  * @typedef {import("../shell/shell.js").Shell} Shell
@@ -16,13 +15,6 @@ import { messages as problemMessages } from "../localization/messages/problems.m
 
 /** @type {Warning} */
 const UNCHECKED = { kind: "other-openings-unchecked", message: "", showings: [] };
-
-/** Rethrows an error. An instance of an older release, which refuses the newer fields, is reported as such.
- * @param {unknown} error @returns {never} */
-export function explainOlderInstance(error) {
-  const isOlder = error instanceof ApiError && /unknown field/.test(error.document.detail ?? "");
-  throw isOlder ? new ApiError(error.status, { detail: problemMessages.types["older-instances"] }) : error;
-}
 
 /** The showings that a check concerns, each with its hall's name. A draft is checked as a whole.
  * @param {CheckBody} body
@@ -39,9 +31,7 @@ function checkedShowings({ programme, showings }, { showings: lines = [], new_ha
 export async function sendCheck(shell, opening, url, body) {
   /** @param {object[]} openings */
   const send = (openings) =>
-    shell.desk
-      .command("POST", url, { ...body, programme: { ...body.programme, other_openings: openings } })
-      .catch(explainOlderInstance);
+    shell.desk.command("POST", url, { ...body, programme: { ...body.programme, other_openings: openings } });
 
   const alone = await send([]);
   const around = await showingsAround(shell, checkedShowings(body, alone)).catch(ignoreApiError);
@@ -67,8 +57,7 @@ export const checkShowings = (shell, opening, programme, showings, keepsSingleBl
 
 /** Sends a check that does not concern the other openings.
  * @param {Shell} shell @param {{programme: Programme & {draft?: boolean}, price_changes?: object[]}} body */
-export const checkProgramme = (shell, body) =>
-  shell.desk.command("POST", "/v1/programme-checks", body).catch(explainOlderInstance);
+export const checkProgramme = (shell, body) => shell.desk.command("POST", "/v1/programme-checks", body);
 
 /** Checks only whether other showings use the showings' halls.
  * @param {Shell} shell @param {string} opening @param {ScheduledShowing[]} showings Each with its hall's name

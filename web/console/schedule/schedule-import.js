@@ -113,7 +113,7 @@ async function checkSchedule(shell, target, { bytes, answers }) {
     })),
     requests: check.requests,
     isOneOff: Boolean(answers?.one_off_prices),
-    standardChanges: (check.standard_changes ?? []).map((/** @type {{plan: string}} */ change) => ({
+    standardChanges: check.standard_changes.map((/** @type {{plan: string}} */ change) => ({
       ...change,
       name: hallNames.get(change.plan),
     })),

@@ -1,13 +1,11 @@
 // @ts-check
 // Reads an opening's halls with their standard prices and blocked seats.
 
-import { ApiError } from "../shell/api-client.js";
 import { hallOf } from "../hall/hall-drawing.js";
 import { isSameName, sameSeat } from "../hall/same-hall.js";
 import { groupBy } from "../widgets/group-by.js";
 import { shortList } from "../widgets/long-lists.js";
 import { showingPlace } from "../../shared/showing-name.js";
-import { messages as problemMessages } from "../localization/messages/problems.messages.js";
 
 /**
  * @typedef {import("../prices/fares.js").Prices} Prices
@@ -31,15 +29,7 @@ import { messages as problemMessages } from "../localization/messages/problems.m
  */
 
 /** @param {import("../shell/opening-client.js").OpeningClient} opening @returns {Promise<StatedHall[]>} */
-export async function statedHalls(opening) {
-  try {
-    return (await opening.fresh("/halls")).halls;
-  } catch (error) {
-    // Releases before 0.7.0 lack the route. A response about an unknown opening has an `as_of`.
-    const isOlder = error instanceof ApiError && error.status === 404 && !error.document.as_of;
-    throw isOlder ? new ApiError(error.status, { detail: problemMessages.types["older-instances"] }) : error;
-  }
-}
+export const statedHalls = async (opening) => (await opening.fresh("/halls")).halls;
 
 /** Returns a function that finds a showing's hall. As on the server, another venue with the plan is the fallback.
  * @template {Place} Hall @param {Hall[]} halls @returns {(place: Place) => Hall | undefined} */

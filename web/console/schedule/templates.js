@@ -3,7 +3,6 @@
 
 import { button, saveFile } from "../widgets/markup.js";
 import { language } from "../localization/localization.js";
-import { explainOlderInstance } from "./programme-checks.js";
 import { messages } from "./messages/schedule.messages.js";
 
 /**
@@ -14,9 +13,7 @@ import { messages } from "./messages/schedule.messages.js";
 /** @param {Shell} shell @param {object} programme @param {string} [zone]
  * @returns {Promise<{schedule: string, prices: Record<string, string>}>} */
 const templates = (shell, programme, zone) =>
-  shell.desk
-    .command("POST", "/v1/schedule-templates", { programme, language: language(), time_zone: zone })
-    .catch(explainOlderInstance);
+  shell.desk.command("POST", "/v1/schedule-templates", { programme, language: language(), time_zone: zone });
 
 /** @param {string} name @param {string} text */
 const saveCsv = (name, text) => saveFile(new Blob([text], { type: "text/csv" }), name);
