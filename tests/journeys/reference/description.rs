@@ -101,6 +101,15 @@ fn every_operation_is_listed_under_an_audience_on_the_docs_page() {
 }
 
 #[test]
+fn no_named_schema_is_a_closed_enum() {
+    let closed = everything().into_iter().filter(|(pointer, schema)| {
+        pointer.strip_prefix("/components/schemas/").is_some_and(|name| !name.contains('/'))
+            && schema.get("enum").is_some()
+    });
+    assert_eq!(Vec::from_iter(closed.map(|(pointer, _)| pointer)), [""; 0]);
+}
+
+#[test]
 fn every_state_field_is_an_open_enum() {
     for (pointer, field) in
         everything().into_iter().filter(|(pointer, _)| pointer.ends_with("/properties/state"))

@@ -109,6 +109,8 @@ causes! {
     }
     Twice {
         PricedTwice => "{} `{}` is in line {} too",
+        TwoStandardPrices => "{} `{}` is in line {} too, and both prices count as standard (one without a band always \
+            does): change a band's name, or which band is the standard",
         SeatTwice => "seat `{}` is in line {} too: remove one, or tell them apart in a seat list's `Section`, \
             `Row`, `Seat` or `Id` column",
     }
@@ -173,6 +175,7 @@ causes! {
         NotASchedule => "no showings were found: expected a row for each under the headings Film, Hall, Date and Start",
         UnsupportedLayout => "the times under `{}` cannot be assigned to a day, a hall and a start",
         TooManyShowings => "this makes {} showings, but an opening has at most {}: put the rest into another one",
+        ShowingsTooLarge => "the showings exceed {} MB with their names and prices: add fewer at once",
         MissingScheduleColumn => "no column is headed as each showing's {}",
         UnknownScheduleColumn => "column `{}`, with `{}`, may change what is sold: say what it is, or ignore it",
         EmptyScheduleCell => "the cell under `{}` is empty: fill it, or confirm that empty cells repeat the one above",

@@ -98,9 +98,6 @@ pub(super) enum MappingField {
     NightTimes,
     RepeatedTimes,
     EmptyCells,
-    // Not offered as a candidate, because it answers for all showings at once. Generated clients have the value.
-    #[expect(dead_code, reason = "released in the API's schema")]
-    SoldShowings,
     KeepShowings,
     ChangeShowings,
     RemoveOmitted,
@@ -131,7 +128,6 @@ impl MappingField {
             Self::NightTimes => "--night-times",
             Self::RepeatedTimes => "--repeated-times",
             Self::EmptyCells => "--empty-cells",
-            Self::SoldShowings => "--sold-showings",
             Self::KeepShowings => "--keep",
             Self::ChangeShowings => "--change",
             Self::RemoveOmitted => "--remove-omitted",

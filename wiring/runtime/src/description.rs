@@ -1,7 +1,6 @@
 //! Turns the OpenAPI document that a role's routes declare into the one that is published. No route is listed
 //! here, so a new route or enumeration needs no change here.
 
-mod enum_constants;
 mod examples;
 mod flattened_enums;
 mod open_enums;
@@ -32,7 +31,6 @@ pub(crate) fn publish(openapi: &OpenApi) -> serde_json::Result<Value> {
         "license": {"name": "Apache-2.0", "identifier": "Apache-2.0"},
     });
     open_enums::open(&mut document);
-    enum_constants::add(&mut document);
     flattened_enums::inline(&mut document);
     examples::add(&mut document);
     problems::add(&mut document);

@@ -25,8 +25,6 @@ pub(crate) const MAX_BANDS: usize = 50;
 const MAX_PRICES_IN_BANDS: usize = 1_000_000;
 /// Limits the names of bands and ticket types, because every price stores a copy of them.
 const MAX_NAME_CHARS: usize = 200;
-const TWO_STANDARD_PRICES: &str = ", and both prices count as standard (one without a band always does): change a \
-    band's name, or which band is the standard";
 
 #[derive(Clone, Copy)]
 pub(super) struct PriceReader<'a> {
@@ -395,11 +393,9 @@ impl PriceCells<'_> {
             if let Some(before) = replaced.filter(|_| is_standard[cell.band]) {
                 let values: [&dyn std::fmt::Display; 3] =
                     [&cell.target.noun(), &cell.target.name(), &before.row.line];
-                let mut error = ImportError::new(Cause::PricedTwice, &values).at_line(cell.row.line);
-                if before.band != cell.band {
-                    error.problem += TWO_STANDARD_PRICES;
-                }
-                return Err(vec![error]);
+                let cause =
+                    if before.band == cell.band { Cause::PricedTwice } else { Cause::TwoStandardPrices };
+                return Err(vec![ImportError::new(cause, &values).at_line(cell.row.line)]);
             }
         }
 

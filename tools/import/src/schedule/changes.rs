@@ -17,7 +17,7 @@ use usher_events::time::Timestamp;
 use super::halls::{BandNames, Halls, Location, Room};
 use super::names::{hall_key, name_key, shortened, tidy, unique_id};
 use super::rows::Entry;
-use super::size::{ResultSize, SizeError};
+use super::size::{MAX_SHOWINGS_MB, ResultSize};
 use super::standards::Standards;
 use super::times::{LocalTimes, named_zone, wall_clock};
 use super::warnings::Warnings;
@@ -113,8 +113,8 @@ impl<'a> Comparison<'a> {
         let mut size = ResultSize::default();
         for (row, found) in rows.iter().zip(matches) {
             let line = self.line(row, found.map(|at| &self.programme.showings[at]), now);
-            if let Err(reason) = size.add(&line) {
-                return too_large(&reason, rows.len(), lines.len());
+            if size.add(&line).is_err() {
+                return too_large();
             }
             let is_repriced = line.change == Change::New || line.fields.contains(&"prices");
             if let Some(hall) = self.halls.with_plan(&line.showing.plan)
@@ -330,10 +330,8 @@ impl<'a> Comparison<'a> {
     }
 }
 
-fn too_large(reason: &SizeError, rows: usize, fitting_rows: usize) -> ScheduleCheck {
-    // Released clients reject unknown causes, so reuse this one.
-    let mut error = ImportError::new(Cause::TooManyShowings, &[&rows, &fitting_rows]);
-    error.problem = reason.to_string();
+fn too_large() -> ScheduleCheck {
+    let error = ImportError::new(Cause::ShowingsTooLarge, &[&MAX_SHOWINGS_MB]);
     ScheduleCheck { faults: vec![error], ..ScheduleCheck::default() }
 }
 

@@ -9,7 +9,7 @@ use super::template::limits::names_in;
 use crate::sheet::BYTES_PER_MB;
 
 /// Allows about 6 kB of names and prices for each of `MAX_SHOWINGS`.
-const MAX_SHOWINGS_MB: usize = 30;
+pub(super) const MAX_SHOWINGS_MB: usize = 30;
 
 /// Why a programme is too large to check.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]

@@ -6,6 +6,7 @@ export const en = {
   causes: {
     "not-a-schedule": "no showings were found. Each needs a row under the headings Film, Hall, Date and Start.",
     "too-many-showings": "this makes {0} showings, but an opening has at most {1}. Put the rest into another one.",
+    "showings-too-large": "the showings are larger than {0} MB with their names and prices. Import fewer at once.",
     "missing-schedule-column": "no column is headed as the {0}. Add one, or choose it if it is listed here.",
     "unknown-schedule-column": "what is in the column “{0}”, such as “{1}”? It may change what is sold.",
     "empty-schedule-cell": "the cell under “{0}” is empty. Fill it in, or confirm what empty cells mean.",

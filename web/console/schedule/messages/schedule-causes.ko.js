@@ -6,6 +6,7 @@ export const ko = {
   causes: {
     "not-a-schedule": "회차를 찾지 못했습니다. 영화, 상영관, 날짜, 시작 머리글 아래에 한 줄에 한 회차씩 쓰세요.",
     "too-many-showings": "회차가 {0}개가 됩니다. 티켓 오픈 하나에는 {1}개까지 넣을 수 있으니 나머지는 따로 만드세요.",
+    "showings-too-large": "이름과 가격을 포함한 회차 정보가 {0}MB를 넘습니다. 나누어서 가져오세요.",
     "missing-schedule-column": "{0} 칸을 찾지 못했습니다. 칸을 추가하거나, 아래에 있다면 고르세요.",
     "unknown-schedule-column": "“{0}” 칸(예: {1})은 어떤 내용인가요? 판매 내용이 달라질 수 있습니다.",
     "empty-schedule-cell": "“{0}” 칸이 비어 있습니다. 채우거나 빈 칸의 뜻을 고르세요.",

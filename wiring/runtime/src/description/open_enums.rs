@@ -7,18 +7,6 @@ use usher_http::openapi::OPEN_ENUM_KEYWORD;
 
 use super::{entries_mut, items, referenced_name};
 
-/// The enumerations that releases up to 0.4.0 published with `enum`. They stay closed, because existing client code
-/// may use the types that are generated from them. Do not add to this list.
-const RELEASED_AS_CLOSED: [&str; 8] = [
-    "AmountUnit",
-    "CheckedFile",
-    "DecimalMark",
-    "FileFaultCause",
-    "FileFaultKind",
-    "MappingField",
-    "Right",
-    "Role",
-];
 /// Longer lists of values are not repeated in a field's description.
 const MAX_DESCRIBED_VALUES: usize = 20;
 
@@ -28,9 +16,7 @@ pub(super) fn open(document: &mut Value) {
     let mut opened = Map::new();
     let Some(components) = document.get_mut("components") else { return };
     for (name, schema) in entries_mut(components, "schemas") {
-        if !RELEASED_AS_CLOSED.contains(&name.as_str())
-            && let Some(values) = schema.as_object_mut().and_then(|keywords| keywords.remove("enum"))
-        {
+        if let Some(values) = schema.as_object_mut().and_then(|keywords| keywords.remove("enum")) {
             schema[OPEN_ENUM_KEYWORD] = values;
             opened.insert(name.clone(), schema.clone());
         }

@@ -37,7 +37,7 @@ fn a_file_is_refused_once_its_showings_repeat_more_than_30_mb() {
         let faults = check(&rows(&String::from_iter(days)), &with_huge_prices()).faults;
         Vec::from_iter(faults.iter().map(|fault| fault.cause))
     };
-    assert_eq!([14, 15].map(causes), [vec![], vec![Cause::TooManyShowings]]);
+    assert_eq!([14, 15].map(causes), [vec![], vec![Cause::ShowingsTooLarge]]);
 }
 
 #[test]
