@@ -207,7 +207,7 @@ fn file_error(file: &Path, cause: impl std::fmt::Display) -> CommandError {
 
 fn read_draft(file: &Path) -> Result<(Value, OpeningContent), CommandError> {
     let bytes = read_bounded(file, MAX_FILE_BYTES).map_err(|cause| file_error(file, cause))?;
-    let text = text_file::decode(bytes).map_err(|cause| file_error(file, cause))?;
+    let text = text_file::decode(&bytes).map_err(|cause| file_error(file, cause))?;
     let draft: Value = serde_json::from_str(&text).map_err(|cause| file_error(file, cause))?;
     let content = OpeningContent::from_draft(&draft).map_err(|cause| file_error(file, cause))?;
     Ok((draft, content))

@@ -1,4 +1,4 @@
-"""Imports the repository's sample schedules and price tables with released binaries and with this build.
+"""Imports the repository's sample schedules and price tables with the last release and with this build.
 
 Fails unless corrections.toml lists exactly the cases that differ in showings, prices or exit code.
 The samples are the files in docs/samples, the manual's CSV blocks, and the tables in the tests of tools/import.
@@ -20,6 +20,8 @@ ROOT = Path(__file__).resolve().parents[2]
 SAMPLES = ROOT / "docs/samples"
 HEADINGS = "Film,Hall,Date,Start,End"
 RUST_STRING = re.compile(r'"((?:[^"\\\n]|\\.)*)"', re.DOTALL)
+# The time zone of a venue whose Windows uses the encoding. Any other venue is in Seoul.
+ZONES = {"cp1252": "Europe/Paris", "cp932": "Asia/Tokyo"}
 CATEGORIES = ["Standard", "Prime", "R석", "Bühne"]
 
 
@@ -30,7 +32,6 @@ class Case:
     name: str
     imports: tuple[tuple[str, str | None], ...]
     flags: tuple[str, ...] = ()
-    oldest_release: tuple[int, ...] = ()
     encoding: str = "utf-8"
 
 
@@ -83,9 +84,8 @@ def standard_price_cases() -> Iterator[Case]:
         ("an opera weeks ahead", [28], "20", 40_000),
         ("an opera on every later Saturday", range(8, 30, 7), "20", 40_000),
     ]:
-        # Halls have had recorded standard prices since 0.7.0.
         imports = (week, (showings(days, start), table(price)), later_film)
-        yield Case(name, imports, flags=("--strict",), oldest_release=(0, 7, 0))
+        yield Case(name, imports, flags=("--strict",))
 
 
 def encoding_cases() -> Iterator[Case]:
@@ -93,7 +93,7 @@ def encoding_cases() -> Iterator[Case]:
 
     def case(name: str, encoding: str, table: str, film: str = "Dune", flags: tuple[str, ...] = ()) -> Case:
         imports = ((schedule_with([""], film), table),)
-        return Case(f"{name} in {encoding}", imports, flags, oldest_release=(0, 7, 0), encoding=encoding)
+        return Case(f"{name} in {encoding}", imports, flags, encoding=encoding)
 
     western = ["Réduit", "Tarif « Jeune »", "Carte Ciné®", "„Club“", "“Club”", "Kids™", "Kind ½", "Senior²", "A – B"]
     for name in western:
@@ -172,7 +172,8 @@ def outcome(usher: Path, case: Case) -> tuple[list[int], list[dict[str, Any]]]:
         for schedule, table in case.imports:
             (folder / "schedule.csv").write_text(schedule, case.encoding)
             command = [str(usher), "schedule", "import", "schedule.csv", "--draft", "draft.json", "--apply"]
-            command += ["--time-zone", "Asia/Seoul", "--hall", "Hall 1=hall.json", "--hall", "Hall 2=hall.json"]
+            command += ["--time-zone", ZONES.get(case.encoding, "Asia/Seoul")]
+            command += ["--hall", "Hall 1=hall.json", "--hall", "Hall 2=hall.json"]
             command += table_flags(folder, table, case.encoding) if table else []
             command += case.flags
             codes.append(subprocess.run(command, cwd=folder, capture_output=True, check=False).returncode)
@@ -183,7 +184,7 @@ def outcome(usher: Path, case: Case) -> tuple[list[int], list[dict[str, Any]]]:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("usher", type=lambda name: Path(name).resolve())
-    parser.add_argument("released", type=lambda name: Path(name).resolve(), nargs="+")
+    parser.add_argument("released", type=lambda name: Path(name).resolve())
     arguments = parser.parse_args()
 
     current = {case: outcome(arguments.usher, case) for case in cases(arguments.usher)}
@@ -191,21 +192,17 @@ def main() -> int:
     print(f"{len(current)} cases, of which this build imports {imported}")
 
     corrections = tomllib.loads(Path(__file__).with_name("corrections.toml").read_text())["corrections"]
+    listed = {name for it in corrections for name in it["cases"]}
     failures = []
-    for binary in arguments.released:
-        version = subprocess.check_output([binary, "--version"], text=True).split()[1]
-        listed = {name for it in corrections if version in it["releases"] for name in it["cases"]}
-        differing = set()
-        for case, now in current.items():
-            if tuple(map(int, version.split("."))) < case.oldest_release:
-                continue
-            if (before := outcome(binary, case)) != now:
-                differing.add(case.name)
-                if case.name not in listed:
-                    failures.append(f"{version} differs for {case.name!r}\n  then: {before}\n  now: {now}")
-        failures += [f"{version} no longer differs for {name!r}" for name in listed - differing]
-        print(f"{version}: {len(differing)} differences")
+    differing = set()
+    for case, now in current.items():
+        if (before := outcome(arguments.released, case)) != now:
+            differing.add(case.name)
+            if case.name not in listed:
+                failures.append(f"the release differs for {case.name!r}\n  then: {before}\n  now: {now}")
+    failures += [f"the release no longer differs for {name!r}" for name in listed - differing]
 
+    print(f"{len(differing)} differences")
     print(*failures, sep="\n")
     return int(bool(failures))
 

@@ -1,4 +1,4 @@
-//! Text I/O shared by usher's commands. [`text_file`] reads files in common encodings and replaces them
+//! Text I/O shared by usher's commands. [`text_file`] reads Unicode files and replaces them
 //! atomically, and [`terminal`] prints a subcommand's output.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]

@@ -1,5 +1,6 @@
 //! `usher plan check` as an HTTP route, for the console.
 
+use std::str::FromStr;
 use std::sync::Arc;
 
 use axum::Json;
@@ -11,6 +12,7 @@ use serde::Deserialize;
 use usher_http::auth::{Keys, Right};
 use usher_http::body::Query;
 use usher_http::problem::Problem;
+use usher_import::encoding::{ChosenEncoding, Decoding, UploadLanguage};
 use usher_import::files::ImportResult;
 use usher_import::prices::{Decimal, HallMapping, PriceHints, TableMapping, Unit};
 use utoipa_axum::router::OpenApiRouter;
@@ -72,6 +74,20 @@ struct PlanCheckBody {
     /// `line:7` the note or row in line 7.
     ignore_columns: Option<Vec<String>>,
     unit: Option<Unit>,
+    /// Encoding of the tables that are not Unicode. By default it is guessed, which needs `time_zone` or `language`.
+    #[schema(example = "cp949")]
+    encoding: Option<String>,
+    language: Option<UploadLanguage>,
+    /// The venue's IANA time zone, as a hint for guessing the encoding.
+    time_zone: Option<String>,
+}
+
+pub(super) fn decoding(
+    encoding: Option<&str>,
+    language: Option<UploadLanguage>,
+) -> Result<Decoding, Problem> {
+    let chosen = encoding.map(ChosenEncoding::from_str).transpose();
+    Ok(Decoding::new(chosen.map_err(|error| Problem::invalid("encoding", error.to_string()))?, language))
 }
 
 /// Validate a plan and its prices, returning the parsed result or all errors. Changes nothing.
@@ -97,6 +113,7 @@ async fn check_plan(
             plan_columns: body.plan_columns.unwrap_or_default(),
             plan_marks: body.plan_marks.unwrap_or_default(),
         },
+        decoding: decoding(body.encoding.as_deref(), body.language)?.in_zones(body.time_zone.as_deref()),
         prices_sheet: body.prices_sheet,
         name_column: body.name_column,
         price_columns: body.price_columns.unwrap_or_default(),
@@ -116,7 +133,7 @@ async fn check_plan(
             |field, text| STANDARD.decode(text).map_err(|_| Problem::invalid(field, "expected base64"));
         let plan = bytes("plan", plan)?;
         let prices = prices.map(|prices| bytes("prices", prices)).transpose()?;
-        Ok(Json(ImportResult::with_mapping(plan, prices.as_deref(), &hints, &mapping)).into_response())
+        Ok(Json(ImportResult::read(&plan, prices.as_deref(), &hints, &mapping)).into_response())
     });
     checking.await.map_err(Problem::internal)?
 }

@@ -12,6 +12,7 @@ use usher_events::time::Timestamp;
 use usher_http::auth::{Keys, Right};
 use usher_http::body::Query;
 use usher_http::problem::Problem;
+use usher_import::encoding::UploadLanguage;
 use usher_import::schedule::blocks::BlockChoice;
 use usher_import::schedule::programme_check::{PriceChange, ProgrammeChanges, ProgrammeCheck};
 use usher_import::schedule::size::check_programme_size;
@@ -24,6 +25,7 @@ use utoipa_axum::routes;
 
 use super::NoParams;
 use super::check_queue::CheckQueue;
+use super::plan_checks::decoding;
 
 #[derive(Clone)]
 struct ScheduleChecksState {
@@ -50,6 +52,10 @@ pub(super) fn routes(keys: Keys) -> OpenApiRouter {
 struct ScheduleCheckBody {
     /// The schedule (CSV or xlsx), base64-encoded.
     schedule: String,
+    /// Encoding of a schedule that is not Unicode. By default it is guessed, which needs a time zone or `language`.
+    #[schema(example = "cp949")]
+    encoding: Option<String>,
+    language: Option<UploadLanguage>,
     #[serde(default)]
     options: ScheduleOptions,
     #[serde(default)]
@@ -69,7 +75,7 @@ async fn check_schedule(
     request: Request,
 ) -> Result<Response, Problem> {
     checks.keys.caller(request.headers())?.authorize(Right::Manage, None)?;
-    let (ScheduleCheckBody { schedule, options, programme }, check_guard) =
+    let (ScheduleCheckBody { schedule, encoding, language, options, programme }, check_guard) =
         checks.queue.receive(request).await?;
     check_size(&programme)?;
     if options.has_conflicting_table_purposes() {
@@ -80,7 +86,8 @@ async fn check_schedule(
     let checking = tokio::task::spawn_blocking(move || {
         let _check_guard = check_guard;
         let file = STANDARD.decode(schedule).map_err(|_| Problem::invalid("schedule", "expected base64"))?;
-        let check = ScheduleCheck::new(&file, &options, &programme, Timestamp::now());
+        let decoding = decoding(encoding.as_deref(), language)?.in_zones(options.time_zones(&programme));
+        let check = ScheduleCheck::new(&file, decoding, &options, &programme, Timestamp::now());
         Ok(Json(check).into_response())
     });
     checking.await.map_err(Problem::internal)?

@@ -61,7 +61,7 @@ impl ReceiptChecker {
         let unreadable = |cause: &str| AuditError::Asked(format!("{}: {cause}", file.display()));
         let bytes =
             read_bounded(file, MAX_RECEIPTS_FILE_BYTES).map_err(|error| unreadable(&error.to_string()))?;
-        let text = text_file::decode(bytes).map_err(unreadable)?;
+        let text = text_file::decode(&bytes).map_err(|error| unreadable(&error.to_string()))?;
 
         let mut loaded = Self::default();
         // Skip duplicate receipts, which add no evidence.

@@ -82,7 +82,7 @@ impl VerifyDraw {
 
         let mut proofs = Vec::new();
         for file in &self.proofs {
-            proofs.push(parse_json(self.load_document(&fetcher, Some(file), "").await?, "the proof")?);
+            proofs.push(parse_json(&self.load_document(&fetcher, Some(file), "").await?, "the proof")?);
         }
         for ticket in &self.tickets {
             let proof = match self.load_document(&fetcher, None, &format!("tickets/{ticket}/proof")).await {
@@ -91,16 +91,17 @@ impl VerifyDraw {
                 }
                 proof => proof?,
             };
-            proofs.push(parse_json(proof, "the proof")?);
+            proofs.push(parse_json(&proof, "the proof")?);
         }
 
         let mut saved_draws = Vec::new();
         for file in &self.saved {
             let saved_copy = self.load_document(&fetcher, Some(file), "").await?;
-            saved_draws.push(parse_json(saved_copy, &format!("{}: the draw that was kept", file.display()))?);
+            saved_draws
+                .push(parse_json(&saved_copy, &format!("{}: the draw that was kept", file.display()))?);
         }
 
-        Ok(DrawDocuments { draw: parse_json(draw, "the draw")?, cohort, proofs, saved_draws })
+        Ok(DrawDocuments { draw: parse_json(&draw, "the draw")?, cohort, proofs, saved_draws })
     }
 
     /// Loads a document from `file` if given, or else from `path` under the opening's URL.
@@ -156,7 +157,7 @@ enum InputError {
     #[error("ticket {0} has no proof: only tickets that were in the lobby when it closed have one")]
     NoProof(String),
     #[error("{0}: {1}")]
-    Encoding(String, &'static str),
+    Encoding(String, text_file::DecodeError),
     #[error("{0} is unreadable: {1}")]
     Json(String, serde_json::Error),
 }
@@ -169,7 +170,7 @@ struct DrawDocuments {
     saved_draws: Vec<Draw>,
 }
 
-fn parse_json<T: DeserializeOwned>(document: Vec<u8>, what: &str) -> Result<T, InputError> {
+fn parse_json<T: DeserializeOwned>(document: &[u8], what: &str) -> Result<T, InputError> {
     let text = text_file::decode(document).map_err(|error| InputError::Encoding(what.to_owned(), error))?;
     serde_json::from_str(&text).map_err(|error| InputError::Json(what.to_owned(), error))
 }

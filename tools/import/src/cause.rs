@@ -41,10 +41,11 @@ causes! {
         ReducedBuild => "this is a workbook, which this build cannot read: save it as CSV, or use the full build, \
             `cargo build --release`",
         BrokenWorkbook => "this is not a readable xlsx workbook ({}): save it as xlsx or CSV",
-        UnknownEncoding => "the text encoding is not supported, or cannot be told from so little text: save the file \
-            as UTF-8, in Excel as \"CSV UTF-8\"",
-        TriedEncodings => "this is not UTF-8, so its encoding was detected: if names look wrong, save it as \
-            \"CSV UTF-8\"",
+        UnknownEncoding => "this is not UTF-8: save it as UTF-8, in Excel as \"CSV UTF-8\", or specify `encoding`",
+        InvalidText => "this is not valid {}: save it as UTF-8, in Excel as \"CSV UTF-8\", or specify another \
+            `encoding`",
+        UnmarkedUtf16 => "this is UTF-16 without a byte order mark, or is not text: save it as UTF-8",
+        JsonNotUnicode => "this JSON is neither UTF-8 nor UTF-16 with a byte order mark: save it as UTF-8",
     }
     Table {
         FileTooLarge => "the file is larger than {} MB",

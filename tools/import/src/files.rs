@@ -6,10 +6,11 @@ use std::fmt;
 use serde::Serialize;
 use usher_events::plan::{Plan, PlanError};
 use usher_events::prices::Prices;
-use usher_text::text_file;
+use usher_text::text_file::{self, DecodeError};
 
 use super::cause::Cause;
-use super::halls::{self, HallMapping, IgnoredParts};
+use super::encoding::LegacyEncoding;
+use super::halls::{self, IgnoredParts};
 use super::misplaced;
 use super::prices::{self, AmountReading, PriceHints, PriceLine, TableMapping};
 use super::sheet;
@@ -41,6 +42,12 @@ pub struct ImportResult {
     pub(super) ignored_in_hall: IgnoredParts,
     /// Categories with seats that have no price.
     pub(super) unpriced: BTreeSet<String>,
+    /// Present if the hall is a table that is not Unicode.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) plan_encoding: Option<LegacyEncoding>,
+    /// Present if the price table is not Unicode.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) prices_encoding: Option<LegacyEncoding>,
     /// The first 1,000 errors; empty if the files are valid.
     pub(super) faults: Vec<ImportError>,
 }
@@ -264,22 +271,13 @@ impl fmt::Display for ImportError {
 
 impl ImportResult {
     /// Reads a plan file and an optional price table from their raw bytes.
-    pub fn from_files(plan: Vec<u8>, table: Option<&[u8]>, hints: &PriceHints) -> Self {
-        Self::with_mapping(plan, table, hints, &TableMapping::default())
-    }
-
-    /// Reads both files, with the sheets, columns and unit that `mapping` selects.
-    pub fn with_mapping(
-        plan: Vec<u8>,
-        table: Option<&[u8]>,
-        hints: &PriceHints,
-        mapping: &TableMapping,
-    ) -> Self {
-        let (mut plan, ignored_in_hall) = match read_plan(&plan, &mapping.hall, table == Some(&plan[..])) {
+    pub fn read(plan: &[u8], table: Option<&[u8]>, hints: &PriceHints, mapping: &TableMapping) -> Self {
+        let (hall, plan_encoding) = read_plan(plan, mapping, table == Some(plan));
+        let (mut plan, ignored_in_hall) = match hall {
             Ok(read) => read,
             Err(mut faults) => {
                 faults.iter_mut().for_each(|error| error.file = InputFile::Plan);
-                return Self { faults, ..Self::default() };
+                return Self { plan_encoding, faults, ..Self::default() };
             }
         };
 
@@ -297,47 +295,61 @@ impl ImportResult {
                 && !plan.details.category_prices.contains_key(&seat.category)
         });
         let unpriced = unpriced.map(|seat| seat.category.clone()).collect();
-        let prices::ParsedPrices { lines: prices, ignored_lines, ignored_columns, errors: faults, .. } = read;
         Self {
             seats: plan.seating.seats().count(),
             plan: Some(plan),
-            prices,
+            prices: read.lines,
             bands,
-            ignored_columns,
-            ignored_lines,
+            ignored_columns: read.ignored_columns,
+            ignored_lines: read.ignored_lines,
             ignored_in_hall,
             unpriced,
-            faults,
+            plan_encoding,
+            prices_encoding: read.encoding,
+            faults: read.errors,
         }
     }
 }
 
+type ReadHall = Result<(Plan, IgnoredParts), Vec<ImportError>>;
+
+/// Also returns the encoding of a table with errors, because it may be their cause.
 fn read_plan(
     bytes: &[u8],
-    mapping: &HallMapping,
+    mapping: &TableMapping,
     is_price_table: bool,
-) -> Result<(Plan, IgnoredParts), Vec<ImportError>> {
+) -> (ReadHall, Option<LegacyEncoding>) {
+    if is_json_plan(bytes) {
+        return (read_json(bytes).map(|plan| (plan, IgnoredParts::default())), None);
+    }
+
+    match sheet::open(bytes, mapping.hall.plan_sheet.as_deref(), MappingField::PlanSheet, mapping.decoding) {
+        Ok(sheet) if sheet.is_json_list() => {
+            (Err(vec![ImportError::new(Cause::Unsupported, &[&"JSON (array)"])]), None)
+        }
+        Ok(sheet) => (halls::read(&sheet, &mapping.hall, is_price_table), sheet.encoding),
+        Err(error) => (Err(vec![error]), None),
+    }
+}
+
+fn is_json_plan(bytes: &[u8]) -> bool {
     // Skip byte order marks and UTF-16's zero bytes before the first character.
     let first = bytes.iter().position(u8::is_ascii_graphic).map_or(&[][..], |at| &bytes[at..]);
     let has_seats = || bytes.array_windows().any(|text| text == b"\"seat_guid\":");
-    if (first.starts_with(b"{") && !first.starts_with(b"{\\rtf"))
-        || (!bytes.starts_with(b"PK") && has_seats())
-    {
-        let json = text_file::decode(bytes.to_vec())
-            .map_err(|_| vec![ImportError::new(Cause::UnknownEncoding, &[])])?;
-        return Ok((read_json(&json)?, IgnoredParts::default()));
-    }
-
-    let sheet = match sheet::open(bytes, mapping.plan_sheet.as_deref(), MappingField::PlanSheet) {
-        Ok(sheet) if sheet.is_json_list() => Err(ImportError::new(Cause::Unsupported, &[&"JSON (array)"])),
-        opened => opened,
-    };
-    halls::read(&sheet.map_err(|error| vec![error])?, mapping, is_price_table)
+    (first.starts_with(b"{") && !first.starts_with(b"{\\rtf")) || (!bytes.starts_with(b"PK") && has_seats())
 }
 
-fn read_json(json: &str) -> Result<Plan, Vec<ImportError>> {
-    let mut faults = misplaced::find_errors(json);
-    match Plan::read(json) {
+fn read_json(bytes: &[u8]) -> Result<Plan, Vec<ImportError>> {
+    let json = text_file::decode(bytes).map_err(|error| {
+        let cause = match error {
+            DecodeError::Malformed(_) => Cause::JsonNotUnicode,
+            DecodeError::NulCharacter => Cause::UnmarkedUtf16,
+        };
+        vec![ImportError::new(cause, &[])]
+    })?;
+
+    let mut faults = misplaced::find_errors(&json);
+    match Plan::read(&json) {
         Err(_) if json.contains("\"subChart\"") => {
             return Err(vec![ImportError::new(Cause::Unsupported, &[&"seats.io JSON"])]);
         }

@@ -9,6 +9,7 @@
 mod band_names;
 mod cause;
 mod drawing;
+pub mod encoding;
 pub mod files;
 mod halls;
 mod misplaced;
@@ -30,6 +31,7 @@ use usher_text::bounded_file::read_bounded;
 use usher_text::terminal::{fail, print};
 
 use self::cause::Cause;
+use self::encoding::note_lines;
 use self::files::{ImportError, ImportResult, InputFile, MappingCandidate, MappingField};
 use self::prices::{PriceHints, TableMapping};
 use self::sheet::BYTES_PER_MB;
@@ -107,14 +109,19 @@ fn check_plan(file: &Path, svg: Option<&Path>, pricing: &PricingOptions) -> Resu
     let mut mapping = pricing.mapping.clone();
     let stem = file.file_stem().map(|stem| stem.to_string_lossy().into_owned());
     mapping.hall.hall_name = mapping.hall.hall_name.or(stem);
-    let mut imported = ImportResult::with_mapping(
-        read_file(file)?,
+    let mut imported = ImportResult::read(
+        &read_file(file)?,
         table.map(read_file).transpose()?.as_deref(),
         &pricing.hints,
         &mapping,
     );
+    let notes = note_lines(
+        [(Some(file), &imported.plan_encoding), (table, &imported.prices_encoding)]
+            .into_iter()
+            .filter_map(|(file, encoding)| Some(encoding.as_ref()?.note(file?))),
+    );
     let Some(plan) = imported.plan.take().filter(|_| imported.faults.is_empty()) else {
-        return Err(CheckError::InvalidPlan(describe_errors(imported.faults, file, table)));
+        return Err(CheckError::InvalidPlan(describe_errors(imported.faults, file, table) + &notes));
     };
 
     write_requested_files(&plan, &imported, svg, pricing)?;
@@ -128,6 +135,9 @@ fn check_plan(file: &Path, svg: Option<&Path>, pricing: &PricingOptions) -> Resu
     }
     if table.is_some() {
         output.push_str(&describe_price_table(&plan, imported));
+    }
+    if !notes.is_empty() {
+        let _ = writeln!(output, "{notes}");
     }
     Ok(output)
 }
@@ -234,8 +244,10 @@ fn read_file(file: &Path) -> Result<Vec<u8>, CheckError> {
 /// becomes its flag.
 fn message_with_flags(error: &ImportError) -> String {
     let mut message = error.to_string();
-    if matches!(error.cause, Cause::NoCurrency | Cause::AmbiguousAmount)
-        && let Some((at, _)) = message.rmatch_indices('`').nth(1)
+    if matches!(
+        error.cause,
+        Cause::NoCurrency | Cause::AmbiguousAmount | Cause::UnknownEncoding | Cause::InvalidText
+    ) && let Some((at, _)) = message.rmatch_indices('`').nth(1)
     {
         message.insert_str(at + 1, "--");
     }
@@ -381,7 +393,7 @@ mod tests {
     #[test]
     fn the_errors_of_a_plan_have_causes_that_the_console_can_translate() {
         let causes = |json: &str| {
-            let faults = ImportResult::from_files(json.into(), None, &PriceHints::default()).faults;
+            let faults = ImportResult::from_files(json, None, &PriceHints::default()).faults;
             Vec::from_iter(faults.iter().map(|fault| format!("{:?} {}", fault.cause, fault.values.join("|"))))
         };
         let seats = |seats: &str| {
@@ -393,6 +405,24 @@ mod tests {
         assert_eq!(seats(twice), ["DuplicateSeat A1", "UnknownCategory Gold"]);
         assert!(causes(r#"// Hall 1 {"seat_guid": "A1"}"#)[0].starts_with("NotJson"));
         assert!(causes("{")[0].starts_with("NotJson EOF"));
+    }
+
+    #[test]
+    fn a_guessed_encoding_is_named_below_the_hall_and_below_its_errors() {
+        let check = |table: &str| {
+            let saved = encoding::tests::SavedTable::new(encoding_rs::EUC_KR, table);
+            let file = tempfile::NamedTempFile::new().unwrap();
+            std::fs::write(file.path(), &saved.bytes).unwrap();
+            let mapping = TableMapping { decoding: saved.decoding(), ..TableMapping::default() };
+            check_plan(file.path(), None, &PricingOptions { mapping, ..PricingOptions::default() })
+        };
+
+        let drawn = check("Seat,Category\nA1,R석").unwrap();
+        let errors = check("Seat,Category\nA1,R석\nA1,R석").unwrap_err().to_string();
+        for output in [drawn, errors] {
+            assert!(output.contains("read as EUC-KR, which is a guess: R석"), "{output}");
+            assert!(output.trim_end().ends_with("--encoding"), "{output}");
+        }
     }
 
     #[test]

@@ -36,9 +36,10 @@ use self::reader::PriceReader;
 use self::seats::SeatIndex;
 pub use self::unit::Unit;
 use super::cause::Cause;
-use super::files::{ImportError, ImportErrorKind, MappingCandidate, MappingField, listed};
+use super::encoding::{Decoding, LegacyEncoding};
+use super::files::{ImportError, MappingCandidate, MappingField, listed};
 pub use super::halls::HallMapping;
-use super::sheet::{self, Sheet};
+use super::sheet;
 
 /// Hints for parsing an ambiguous price table.
 #[derive(Debug, Default, clap::Args)]
@@ -51,12 +52,14 @@ pub struct PriceHints {
     pub decimal: Option<Decimal>,
 }
 
-/// The user's choice of sheets, columns and price unit, for tables where they cannot be detected. A column is
+/// The user's choice of encoding, sheets, columns and price unit, for tables where they cannot be detected. A column is
 /// given by its heading, or by its number from 1.
 #[derive(Debug, Clone, Default, clap::Args)]
 pub struct TableMapping {
     #[command(flatten)]
     pub hall: HallMapping,
+    #[command(flatten)]
+    pub decoding: Decoding,
     /// Sheet with the prices, in a workbook that has several.
     #[arg(long, value_name = "NAME", requires = "prices")]
     pub prices_sheet: Option<String>,
@@ -87,6 +90,13 @@ pub struct TableMapping {
     /// Unit of the amounts. Required if the table mentions cents or thousands.
     #[arg(long, requires = "prices")]
     pub unit: Option<Unit>,
+}
+
+impl TableMapping {
+    /// Returns a copy that takes its hint for encodings from `zones`.
+    pub(crate) fn in_zones<'a>(&self, zones: impl IntoIterator<Item = &'a str>) -> Self {
+        Self { decoding: self.decoding.in_zones(zones), ..self.clone() }
+    }
 }
 
 /// What a price applies to.
@@ -217,22 +227,12 @@ pub(super) struct ParsedPrices {
     pub(super) ignored_lines: Vec<usize>,
     pub(super) ignored_columns: Vec<String>,
     pub(super) errors: Vec<ImportError>,
+    pub(super) encoding: Option<LegacyEncoding>,
 }
 
 impl ParsedPrices {
     fn from_error(error: ImportError) -> Self {
         Self { errors: vec![error], ..Self::default() }
-    }
-
-    /// Whether no name can be garbled: either the plan confirms a name outside ASCII, and with it the encoding, or
-    /// the table introduces no such name. Questions about the layout may still be open.
-    fn has_verified_names(&self) -> bool {
-        let mut new_names = self.ticket_types.iter().chain(self.bands.iter().map(|(name, _)| name));
-        let mut named_in_file = self.lines.iter().filter(|line| line.text.contains(line.of.name()));
-        let is_confirmed = named_in_file.any(|line| !line.of.name().is_ascii());
-        let is_question =
-            |error: &ImportError| error.kind != ImportErrorKind::Name && !error.candidates.is_empty();
-        self.errors.iter().all(is_question) && (is_confirmed || new_names.all(|name| name.is_ascii()))
     }
 }
 
@@ -252,33 +252,23 @@ fn index_of_name(names: &[String], name: &str) -> Option<usize> {
 }
 
 pub(super) fn read(bytes: &[u8], plan: &Plan, hints: &PriceHints, mapping: &TableMapping) -> ParsedPrices {
-    let plan_names = &PlanNames::from_plan(plan);
-    let seats = &SeatIndex::from_plan(plan);
-    let plan_currency = plan_currencies(plan).first().copied();
-    let read_sheet = |sheet: &Sheet| {
-        let backslash = Backslash::in_sheet(sheet);
-        answers::read(
-            PriceReader { plan_names, seats, plan, hints, mapping, plan_currency, backslash },
-            sheet,
-        )
+    let chosen = mapping.prices_sheet.as_deref();
+    let sheet = match sheet::open(bytes, chosen, MappingField::PricesSheet, mapping.decoding) {
+        Ok(sheet) => sheet,
+        Err(error) => return ParsedPrices::from_error(error),
     };
 
-    match sheet::open(bytes, mapping.prices_sheet.as_deref(), MappingField::PricesSheet) {
-        Ok(sheet) => {
-            let mut read = read_sheet(&sheet);
-            if sheet.code_page.is_some()
-                && read.errors.iter().any(|error| error.kind == ImportErrorKind::Name)
-            {
-                read.errors.push(ImportError::new(Cause::TriedEncodings, &[]));
-            }
-            read
-        }
-        Err(error) if error.cause == Cause::UnknownEncoding => sheet::unverified_readings(bytes)
-            .map(|sheet| read_sheet(&sheet))
-            .find(ParsedPrices::has_verified_names)
-            .unwrap_or_else(|| ParsedPrices::from_error(error)),
-        Err(error) => ParsedPrices::from_error(error),
-    }
+    let reader = PriceReader {
+        plan_names: &PlanNames::from_plan(plan),
+        seats: &SeatIndex::from_plan(plan),
+        plan,
+        hints,
+        mapping,
+        plan_currency: plan_currencies(plan).first().copied(),
+        backslash: Backslash::in_sheet(&sheet),
+    };
+    let read = answers::read(reader, &sheet);
+    ParsedPrices { encoding: sheet.encoding, ..read }
 }
 
 fn plan_currencies(plan: &Plan) -> BTreeSet<&str> {

@@ -57,8 +57,9 @@ use self::standard_changes::StandardChange;
 pub use self::template::{TemplateLanguage, Templates};
 use self::warnings::Warning;
 use crate::cause::Cause;
+use crate::encoding::{Decoding, LegacyEncoding};
 use crate::files::{ImportError, InputFile, MAX_ERRORS, MappingCandidate, MappingField};
-use crate::sheet::{self, BYTES_PER_MB};
+use crate::sheet::{self, BYTES_PER_MB, Sheet};
 
 /// The maximum size of a schedule file: about a kilobyte for each of `MAX_SHOWINGS`.
 const MAX_FILE_MB: usize = 5;
@@ -99,6 +100,12 @@ pub struct Programme {
 }
 
 impl Programme {
+    /// Returns the time zones of the halls, and then those of the showings.
+    fn time_zones(&self) -> impl Iterator<Item = &str> {
+        let of_showings = self.showings.iter().filter_map(|showing| showing.time_zone.as_ref());
+        self.halls.iter().filter_map(Hall::time_zone).chain(of_showings).map(String::as_str)
+    }
+
     fn is_published(&self) -> bool {
         !self.draft && !self.is_file
     }
@@ -288,6 +295,9 @@ pub struct ScheduleCheck {
     ignored_lines: Vec<usize>,
     /// Headings of the columns that were not read.
     ignored_columns: Vec<String>,
+    /// Present if the schedule is not Unicode.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    schedule_encoding: Option<LegacyEncoding>,
     /// The first 1,000 errors and questions; empty if the file can be imported.
     faults: Vec<ImportError>,
     /// What is allowed, but probably not intended.
@@ -312,22 +322,35 @@ pub struct ScheduleCheck {
 
 impl ScheduleCheck {
     /// Reads `file` and compares it with `programme`. Showings that start before `now` are left out.
-    pub fn new(file: &[u8], options: &ScheduleOptions, programme: &Programme, now: Timestamp) -> Self {
-        let mut check = Self::read(file, options, programme, now)
-            .unwrap_or_else(|faults| Self { faults, ..Self::default() });
+    pub fn new(
+        file: &[u8],
+        decoding: Decoding,
+        options: &ScheduleOptions,
+        programme: &Programme,
+        now: Timestamp,
+    ) -> Self {
+        let failed = |faults| Self { faults, ..Self::default() };
+        let mut check = match open_table(file, decoding, options) {
+            Ok(sheet) => {
+                let check = Self::read(&sheet, options, programme, now).unwrap_or_else(failed);
+                Self { schedule_encoding: sheet.encoding, ..check }
+            }
+            Err(error) => failed(vec![error]),
+        };
+
         check.faults.truncate(MAX_ERRORS);
         check.faults.iter_mut().for_each(|error| error.file = InputFile::Schedule);
         check
     }
 
     fn read(
-        file: &[u8],
+        sheet: &Sheet,
         options: &ScheduleOptions,
         programme: &Programme,
         now: Timestamp,
     ) -> Result<Self, Vec<ImportError>> {
         let FileEntries { entries, ignored_lines, ignored_columns } =
-            FileEntries::read(file, options, programme)?;
+            FileEntries::read(sheet, options, programme)?;
         let today = times::wall_clock(now, options.time_zone.as_deref());
         let times = times::local_times(&entries, options, today.year())?;
         Ok(Self {
@@ -346,8 +369,12 @@ struct FileEntries {
 }
 
 impl FileEntries {
-    fn read(file: &[u8], options: &ScheduleOptions, programme: &Programme) -> Result<Self, Vec<ImportError>> {
-        let table = read_table(file, options).map_err(|error| vec![error])?;
+    fn read(
+        sheet: &Sheet,
+        options: &ScheduleOptions,
+        programme: &Programme,
+    ) -> Result<Self, Vec<ImportError>> {
+        let table = read_rows(sheet).map_err(|error| vec![error])?;
         let columns = Columns::find(&table, options, programme)?;
         let only_date = implied::date(&columns, options).map_err(|error| vec![error])?;
         let mut skipped = SkippedLines::new(&columns, programme, options);
@@ -358,11 +385,14 @@ impl FileEntries {
     }
 }
 
-fn read_table(file: &[u8], options: &ScheduleOptions) -> Result<Vec<sheet::Row>, ImportError> {
+fn open_table(file: &[u8], decoding: Decoding, options: &ScheduleOptions) -> Result<Sheet, ImportError> {
     if file.len() > MAX_FILE_MB * BYTES_PER_MB {
         return Err(ImportError::new(Cause::FileTooLarge, &[&MAX_FILE_MB]));
     }
-    let sheet = sheet::open(file, options.schedule_sheet.as_deref(), MappingField::ScheduleSheet)?;
+    sheet::open(file, options.schedule_sheet.as_deref(), MappingField::ScheduleSheet, decoding)
+}
+
+fn read_rows(sheet: &Sheet) -> Result<Vec<sheet::Row>, ImportError> {
     let (_, rows) = sheet.with_ascii_alphanumerics().rows(MAX_COLUMNS, |row| known_headings(row) >= 2)?;
     // Allow extra rows for titles and repeated headings. The exact limit is checked later, when the opening's
     // existing showings are counted too.

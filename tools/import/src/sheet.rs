@@ -1,6 +1,5 @@
 //! Reads a CSV or xlsx file as rows of text.
 
-mod code_page;
 #[cfg(feature = "xlsx")]
 mod workbook;
 
@@ -8,10 +7,9 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use usher_events::plan::MAX_SEATS;
-use usher_text::text_file;
 
-pub(crate) use self::code_page::CodePage;
 use crate::cause::Cause;
+use crate::encoding::{Decoding, LegacyEncoding};
 use crate::files::{ImportError, MappingField};
 
 pub(crate) const BYTES_PER_MB: usize = 1024 * 1024;
@@ -109,7 +107,12 @@ impl Row {
 
 /// Decodes a CSV or xlsx file. From a workbook it reads the sheet named `chosen`, or the only sheet. Errors
 /// name `field` as the way to choose one.
-pub(crate) fn open(bytes: &[u8], chosen: Option<&str>, field: MappingField) -> Result<Sheet, ImportError> {
+pub(crate) fn open(
+    bytes: &[u8],
+    chosen: Option<&str>,
+    field: MappingField,
+    decoding: Decoding,
+) -> Result<Sheet, ImportError> {
     if let Some((_, format)) = UNSUPPORTED_SIGNATURES.iter().find(|(mark, _)| bytes.starts_with(mark)) {
         return Err(ImportError::new(Cause::Unsupported, &[format]));
     }
@@ -124,23 +127,14 @@ pub(crate) fn open(bytes: &[u8], chosen: Option<&str>, field: MappingField) -> R
         return workbook::read(bytes, chosen, field);
     }
 
-    let sheet = match text_file::decode(bytes.to_vec()) {
-        Ok(text) => Some(Sheet::from_text(&text)),
-        Err(text_file::NOT_UTF_8_MESSAGE) => code_page::decode(bytes).map(Sheet::from_code_page),
-        Err(_) => None,
-    };
-    let sheet = sheet.ok_or_else(|| ImportError::new(Cause::UnknownEncoding, &[]))?;
+    let (text, encoding) = decoding.decode(bytes)?;
+    let sheet = Sheet { encoding, ..Sheet::from_text(&text) };
 
     let start = String::from_iter(sheet.text.trim_start().chars().take(1_000)).to_lowercase();
     match MARKUP_SIGNATURES.iter().find(|(tag, _)| start.starts_with('<') && start.contains(tag)) {
         Some((_, format)) => Err(ImportError::new(Cause::Unsupported, &[format])),
         None => Ok(sheet),
     }
-}
-
-/// Returns what a table that [`open`] refused for its encoding might say. The caller must verify the names in it.
-pub(crate) fn unverified_readings(bytes: &[u8]) -> impl Iterator<Item = Sheet> {
-    code_page::unverified_readings(bytes).map(Sheet::from_code_page)
 }
 
 #[cfg(not(feature = "xlsx"))]
@@ -199,8 +193,8 @@ pub(crate) struct Sheet {
     separators: &'static [u8],
     /// The formats of a workbook's rows, by line number.
     formats: HashMap<usize, Arc<RowFormat>>,
-    /// The detected encoding of a file that was not Unicode.
-    pub(crate) code_page: Option<CodePage>,
+    /// `None` for Unicode and for a workbook.
+    pub(crate) encoding: Option<LegacyEncoding>,
 }
 
 impl Sheet {
@@ -209,12 +203,8 @@ impl Sheet {
             text: text.replace("\r\n", "\n").replace('\r', "\n"),
             separators: &SEPARATORS,
             formats: HashMap::new(),
-            code_page: None,
+            encoding: None,
         }
-    }
-
-    fn from_code_page(reading: code_page::Reading) -> Self {
-        Self { code_page: Some(reading.code_page), ..Self::from_text(&reading) }
     }
 
     pub(crate) fn contains(&self, is_match: impl Fn(char) -> bool) -> bool {
@@ -233,7 +223,7 @@ impl Sheet {
             text: self.text.chars().map(narrow).collect(),
             separators: self.separators,
             formats: self.formats.clone(),
-            code_page: self.code_page,
+            encoding: self.encoding.clone(),
         }
     }
 

@@ -8,6 +8,7 @@ import { layoutForm } from "./draft-layout.js";
 import { draftCopy, draftImport } from "./draft-schedule.js";
 import { blankShowing, showingFields } from "./draft-showings.js";
 import { fileErrorList, ignoredText, needsAnswer } from "../plans/file-errors.js";
+import { encodingNotice } from "../plans/table-encoding.js";
 import { groupBy } from "../widgets/group-by.js";
 import { kindNames, hallPreview } from "../plans/hall-preview.js";
 import {
@@ -105,20 +106,19 @@ function layoutEditor(context, hall, layout) {
 }
 
 /** @param {StepContext} context @param {DraftHall} hall */
-function fileErrors(context, { faults, source, upload }) {
-  return (
+function fileFeedback(context, { faults, source, upload, encoding }) {
+  const retry = (/** @type {import("../plans/file-errors.js").Answers} */ answers) =>
+    upload && addHallFromFile(context, { ...upload, answers });
+  return [
+    encodingNotice([[source, encoding]], upload?.answers, retry),
     faults.length > 0 &&
-    html(
-      "div",
-      { role: "alert" },
-      fileErrorList(
-        upload ?? { name: source },
-        faults,
-        (answers) => upload && addHallFromFile(context, { ...upload, answers }),
+      html(
+        "div",
+        { role: "alert" },
+        fileErrorList(upload ?? { name: source }, faults, retry),
+        !needsAnswer(faults) && html("p", {}, messages.fixFile(source)),
       ),
-      !needsAnswer(faults) && html("p", {}, messages.fixFile(source)),
-    )
-  );
+  ];
 }
 
 /** @param {StepContext} context @param {DraftHall} hall @param {DraftShowing[]} showings */
@@ -141,7 +141,7 @@ function hallSection(context, hall, showings) {
     context.live(() => html("h3", {}, hallName(hall))),
     hall.layout
       ? layoutEditor(context, hall, hall.layout)
-      : [fileErrors(context, hall), ...(importedHallPreview(context, hall) ?? [])],
+      : [...fileFeedback(context, hall), ...(importedHallPreview(context, hall) ?? [])],
     html(
       "div",
       { class: "fields" },

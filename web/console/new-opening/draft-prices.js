@@ -9,7 +9,7 @@ import { placeOf } from "./draft-names.js";
 import { applyPriceTable } from "./draft-price-table.js";
 import { seatsOf } from "./draft.js";
 import { base64, selectInput, currencies, fileInput } from "../widgets/draft-fields.js";
-import { fileErrorList, ignoredText, priceTemplateHint } from "../plans/file-errors.js";
+import { ignoredText } from "../plans/file-errors.js";
 import { programmeHalls } from "./hall-prices.js";
 import { priceTemplateButton } from "../schedule/templates.js";
 import { groupBy } from "../widgets/group-by.js";
@@ -17,7 +17,7 @@ import { lazyDetails, shortList } from "../widgets/long-lists.js";
 import { button, field, html, table } from "../widgets/markup.js";
 import { money, number, formatTotals } from "../localization/localization.js";
 import { copySheet, sharePrices, sheetOf } from "../prices/price-sheets.js";
-import { readPriceTable } from "../prices/price-table.js";
+import { pendingTableFeedback, readPriceTable } from "../prices/price-table.js";
 import { ticketTypesError, typesEditor } from "../prices/ticket-types.js";
 import { messages } from "./messages/new-opening.messages.js";
 import { units } from "../localization/messages/units.messages.js";
@@ -38,14 +38,15 @@ const hallsWithSeats = ({ halls }) => halls.filter(({ plan, faults }) => plan &&
  * @param {StepContext} context @param {DraftHall[]} halls @param {import("./draft.js").Upload} upload */
 async function importPriceTable({ draft, shell, again: rerender }, halls, upload) {
   const [sheet, categories] = [sheetOf(halls[0]), categoriesOf(hallsWithSeats(draft))];
-  const { faults, ignored, ...priceTable } = await readPriceTable(
+  const { pending, ignored, ...priceTable } = await readPriceTable(
     shell.desk,
     upload,
     sheet,
     halls[0].plan?.seating,
     categories,
+    draft.zone,
   );
-  sheet.table = faults.length > 0 ? { ...upload, faults } : undefined;
+  sheet.table = pending;
   sheet.ignoredPrices = sheet.table ? [] : ignored.lines;
   sheet.ignoredPriceColumns = sheet.table ? [] : ignored.columns;
   if (!sheet.table) await applyPriceTable(draft, halls, priceTable, upload.name);
@@ -59,12 +60,11 @@ function priceTableErrors(context, halls) {
   const ignored = ignoredText({ lines: sheet.ignoredPrices ?? [], columns: sheet.ignoredPriceColumns });
   if (!file) return ignored && html("small", {}, messages.ignoredParts(ignored));
   // A missing currency gives the same error on every line, so show it once.
-  const faults = file.faults[0].cause === "no-currency" ? file.faults.slice(0, 1) : file.faults;
+  const faults = file.faults[0]?.cause === "no-currency" ? file.faults.slice(0, 1) : file.faults;
   return html(
     "div",
     { role: "alert" },
-    fileErrorList(file, faults, (answers) => importPriceTable(context, halls, { ...file, answers })),
-    priceTemplateHint(faults),
+    pendingTableFeedback({ ...file, faults }, (upload) => importPriceTable(context, halls, upload)),
     button(messages.discardTable, () => {
       sheet.table = undefined;
       context.again();

@@ -38,7 +38,8 @@ export { detailsOf, displayTitle, hallName, seatsOf };
  * @property {string} [name] The name from a schedule, which the hall keeps whatever its layout is called
  * @property {string} source The file or opening that the hall came from; empty if it was built in the form
  * @property {import("../plans/hall-layout.js").Layout} [layout] Set if the hall was built in the form
- * @property {Upload} [upload] The uploaded file, kept if the import needs or needed an answer from the user
+ * @property {Upload} [upload] The uploaded file, kept if the user may still give or change an answer
+ * @property {import("../plans/table-encoding.js").LegacyEncoding} [encoding] Set if that file is not Unicode
  * @property {{lines: number[], columns: string[]}} [ignored]
  *   The lines and columns of the seat table that the import skipped
  * @property {{seating: any, details?: any} | null} plan If the import had errors, the part that can still be drawn

@@ -103,6 +103,7 @@ function priceError(hall, showings) {
     [...new Set(seatsOf(hall).map(({ amount }) => amount))],
   ];
   const bands = [...new Set(showings.flatMap(({ band }) => band || []))];
+  if (sheet.table?.faults.length === 0) return messages.fileNeedsAnswer(sheet.table.name);
   if (sheet.table) return messages.tableUnreadable(sheet.table.name);
   if (amounts.length === 0 || (!amounts.some(Boolean) && sheet.types.length + bands.length === 0)) return false;
   if (!sheet.currency) return messages.currencyMissing(name);

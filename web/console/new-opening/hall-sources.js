@@ -10,6 +10,8 @@ import { blankShowing } from "./draft-showings.js";
 import { earlierHalls } from "./earlier-halls.js";
 import { findVenueHalls } from "./venue-halls.js";
 import { needsAnswer } from "../plans/file-errors.js";
+import { decodeJson } from "./json-file.js";
+import { checkPlanFiles } from "../plans/table-encoding.js";
 import { hallOf, drawDetailed } from "../hall/hall-drawing.js";
 import { blankLayout } from "../plans/hall-layout.js";
 import { shortList } from "../widgets/long-lists.js";
@@ -25,7 +27,7 @@ import { units } from "../localization/messages/units.messages.js";
  * @typedef {import("./draft.js").StepContext} StepContext
  * @typedef {import("./draft.js").Draft} Draft
  * @typedef {import("./draft.js").DraftHall} DraftHall
- * @typedef {Pick<DraftHall, "source" | "plan" | "faults" | "layout" | "upload" | "ignored" | "priceDoubt" | "origin">} Seats
+ * @typedef {Pick<DraftHall, "source" | "plan" | "faults" | "layout" | "upload" | "encoding" | "ignored" | "priceDoubt" | "origin">} Seats
  */
 
 /** @param {DraftHall} hall */
@@ -52,7 +54,7 @@ function setSeats(halls, { plan, layout, ...rest }) {
     const { name } = hall;
     // Another layout lacks the earlier opening's blocks, so publishing asks about them again.
     const origin = hall.origin && { ...hall.origin, hall: { ...hall.origin.hall, blocks: [] } };
-    Object.assign(hall, { upload: undefined, ignored: undefined, origin, seatAmounts: new Map() }, rest, {
+    Object.assign(hall, { upload: undefined, encoding: undefined, ignored: undefined, origin, seatAmounts: new Map() }, rest, {
       plan: plan && { seating: { ...plan.seating, ...(name && { name }) }, details: structuredClone(plan.details) },
       layout: layout && { ...structuredClone(layout), ...(name && { name }) },
     });
@@ -98,7 +100,7 @@ function addHall({ draft, again: rerender }, name, seats) {
 function drawablePlan(encoded) {
   try {
     const bytes = Uint8Array.from(atob(encoded), (char) => char.charCodeAt(0));
-    const parsed = JSON.parse(new TextDecoder({ 0xff: "utf-16le", 0xfe: "utf-16be" }[bytes[0]]).decode(bytes));
+    const parsed = JSON.parse(decodeJson(bytes) ?? "");
     const plan = { seating: parsed.seating ?? parsed };
     drawDetailed(hallOf(plan), () => "free");
     return plan;
@@ -110,12 +112,13 @@ function drawablePlan(encoded) {
 const withoutExtension = (/** @type {string} */ file) => file.replace(/\.\w+$/, "");
 
 /** @param {StepContext} context @param {import("./draft.js").Upload} upload @returns {Promise<Seats>} */
-async function readSeats({ shell }, upload) {
+async function readSeats({ shell, draft }, upload) {
   const { name: source, bytes, answers = {} } = upload;
   const request = { plan: bytes, hall_name: withoutExtension(source), ...answers };
-  const { plan, faults, ignored_in_hall: ignored } = await shell.desk.command("POST", "/v1/plan-checks", request);
-  const mayRetry = faults.length > 0 && (needsAnswer(faults) || Object.keys(answers).length > 0);
-  return { source, faults, ignored, plan: plan ?? drawablePlan(bytes), upload: mayRetry ? upload : undefined };
+  const check = await checkPlanFiles(shell.desk, request, draft.zone);
+  const { plan, faults, ignored_in_hall: ignored, plan_encoding: encoding } = check;
+  const mayRetry = encoding || (faults.length > 0 && (needsAnswer(faults) || Object.keys(answers).length > 0));
+  return { source, faults, ignored, encoding, plan: plan ?? drawablePlan(bytes), upload: mayRetry ? upload : undefined };
 }
 
 /** @param {File} file */

@@ -1,18 +1,18 @@
 // @ts-check
 // Decodes an uploaded JSON file. `Blob.text()` would replace the letters of any encoding but UTF-8 without an error.
 
-/** Returns the text of a UTF-8 or UTF-16 file, or null for another encoding, which the command line also refuses.
- * @param {Blob} file */
-export async function readJsonText(file) {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  // JSON begins with an ASCII character, so UTF-16 has a byte order mark or a zero byte at the start.
-  let encoding = "utf-8";
-  if (bytes[0] === 0xff || bytes[1] === 0) encoding = "utf-16le";
-  if (bytes[0] === 0xfe || bytes[0] === 0) encoding = "utf-16be";
-
+/** Returns the text of UTF-8, or of UTF-16 with a byte order mark. Returns null for anything else, which the command
+ * line also refuses.
+ * @param {Uint8Array} bytes */
+export function decodeJson(bytes) {
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    const text = new TextDecoder({ 0xff: "utf-16le", 0xfe: "utf-16be" }[bytes[0]], { fatal: true }).decode(bytes);
+    // UTF-16 without a mark can be valid UTF-8, with a NUL beside every ASCII character.
+    return text.includes("\0") ? null : text;
   } catch {
     return null;
   }
 }
+
+/** @param {Blob} file */
+export const readJsonText = async (file) => decodeJson(new Uint8Array(await file.arrayBuffer()));

@@ -54,7 +54,7 @@ function jsonForm(shell) {
   });
   const send = async () => {
     const json = file.files?.[0] ? await readJsonText(file.files[0]) : text.value;
-    if (json === null) return shell.tell(causeText({ cause: "unknown-encoding", problem: "" }), true);
+    if (json === null) return shell.tell(causeText({ cause: "json-not-unicode", problem: "" }), true);
 
     try {
       const opening = id.value.trim();

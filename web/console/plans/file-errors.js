@@ -9,7 +9,8 @@ import { messages } from "./messages/plans.messages.js";
 /**
  * @typedef {import("./file-causes.js").FileError} FileError
  * @typedef {NonNullable<FileError["candidates"]>[number]} Candidate
- * @typedef {Record<string, string | string[] | undefined>} Answers Fields of `POST /v1/plan-checks`
+ * @typedef {Record<string, string | string[] | undefined>} Answers
+ *   Fields of `POST /v1/plan-checks`, and the console's own `names_confirmed`
  * @typedef {{name: string, bytes: string, answers?: Answers}} Upload
  *   A file in base64, with the user's answers to the import's questions
  */

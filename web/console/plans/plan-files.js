@@ -4,11 +4,13 @@
 import { ApiError } from "../shell/api-client.js";
 import { base64 } from "../widgets/draft-fields.js";
 import { fileErrorList, fileErrorText, needsAnswer } from "./file-errors.js";
+import { awaitsConfirmation, checkPlanFiles, encodingNotice } from "./table-encoding.js";
 import { hallOf } from "../hall/hall-drawing.js";
 import { button, field, html } from "../widgets/markup.js";
 import { messages } from "./messages/plans.messages.js";
 
 /** @typedef {{seating: any, details: Record<string, any>}} Plan */
+/** @typedef {import("./table-encoding.js").LegacyEncoding} LegacyEncoding */
 
 /** Copies the prices, seat kinds and other details that the new plan omits from the old plan. A plan editor's file has
  * no prices or seat kinds.
@@ -61,6 +63,10 @@ export function planFileFields(shell) {
   const currency = html("input", { name: "currency", size: 4, pattern: "[A-Za-z]{3}", placeholder: "KRW" });
   const bytes = (/** @type {HTMLInputElement} */ { files }) => (files?.[0] ? base64(files[0]) : undefined);
   const nameOf = (/** @type {HTMLInputElement} */ { files }) => files?.[0]?.name ?? "";
+  const retry = (/** @type {import("./file-errors.js").Answers} */ newAnswers) => {
+    answers = newAnswers;
+    submit(seating.form);
+  };
   return {
     fields: [
       field(messages.planFile, seating, "wide"),
@@ -70,19 +76,27 @@ export function planFileFields(shell) {
     ],
     /** @param {Plan} [old] @returns {Promise<Plan>} */
     async read(old) {
-      /** @type {{plan: Plan, bands: Record<string, unknown>, faults: import("./file-errors.js").FileError[]}} */
-      const {
-        plan,
-        bands,
-        faults,
-      } = await shell.desk.command("POST", "/v1/plan-checks", {
+      const request = {
         plan: await bytes(seating),
         hall_name: old?.seating.name ?? nameOf(seating).replace(/\.\w+$/, ""),
         prices: await bytes(prices),
         currency: currency.value.toUpperCase() || undefined,
         ...answers,
-      });
+      };
+      /** @type {{plan: Plan, bands: Record<string, unknown>, faults: import("./file-errors.js").FileError[], plan_encoding?: LegacyEncoding, prices_encoding?: LegacyEncoding}} */
+      const check = await checkPlanFiles(shell.desk, request, shell.zone);
+      const { plan, bands, faults } = check;
+
+      /** @type {[string, LegacyEncoding | undefined][]} */
+      const tables = [
+        [nameOf(seating), check.plan_encoding],
+        [nameOf(prices), check.prices_encoding],
+      ];
+      const unconfirmed = faults.length === 0 && tables.find(([, read]) => awaitsConfirmation(read, answers));
       errorArea.replaceChildren();
+      if (unconfirmed || faults.length > 0) errorArea.append(encodingNotice(tables, answers, retry, Boolean(unconfirmed)));
+      if (unconfirmed) throw new ApiError(422, { detail: messages.fileNeedsAnswer(unconfirmed[0]) });
+
       // A plan stores only the standard prices, so ask for confirmation before dropping the file's other price bands.
       if (Object.keys(bands).length > 0 && !dropsBands) {
         const confirm = () => {
@@ -97,12 +111,7 @@ export function planFileFields(shell) {
       }
       if (faults.length === 0) return old ? inheritDetails(plan, old) : plan;
       const name = nameOf(faults[0].file === "plan" ? seating : prices);
-      errorArea.append(
-        fileErrorList({ name, answers }, faults, (newAnswers) => {
-          answers = newAnswers;
-          submit(seating.form);
-        }),
-      );
+      errorArea.append(fileErrorList({ name, answers }, faults, retry));
       throw new ApiError(422, {
         detail: needsAnswer(faults) ? messages.fileNeedsAnswer(name) : fileErrorText(name, faults[0]),
       });

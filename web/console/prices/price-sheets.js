@@ -25,8 +25,7 @@ import { messages } from "./messages/prices.messages.js";
  * @property {Map<string, string>} amounts The price texts as typed, by category
  * @property {EditableTicketType[]} types
  * @property {Band[]} [bands]
- * @property {import("../plans/file-errors.js").Upload & {faults: import("../plans/file-errors.js").FileError[]}} [table]
- *   A price table that failed to import
+ * @property {import("./price-table.js").PendingTable} [table] A price table that has not been applied
  * @property {number[]} [ignoredPrices] The lines of the price table that the import skipped
  * @property {string[]} [ignoredPriceColumns] The headings of the columns that it skipped
  */

@@ -2,11 +2,17 @@
 // Reads one price table for several halls.
 
 import { base64 } from "../widgets/draft-fields.js";
+import { fileErrorList, priceTemplateHint } from "../plans/file-errors.js";
+import { awaitsConfirmation, checkPlanFiles, encodingNotice } from "../plans/table-encoding.js";
 import { nameKey } from "../../venues/venue-name.js";
 import { priceListFor } from "./price-sheets.js";
 import { ticketTypesError } from "./ticket-types.js";
 
-/** @typedef {import("./fares.js").Prices} Prices */
+/**
+ * @typedef {import("./fares.js").Prices} Prices
+ * @typedef {import("../plans/file-errors.js").Upload & {faults: import("../plans/file-errors.js").FileError[], encoding?: import("../plans/table-encoding.js").LegacyEncoding}} PendingTable
+ *   A table that has errors, or whose names staff have yet to confirm
+ */
 
 /** The amounts of `standard` that none of the table's standard lines states.
  * @param {Prices} standard @param {{category?: string, ticket_type?: string, band?: string}[]} lines
@@ -42,9 +48,10 @@ function omittedPrices({ category_prices: prices, ticket_types: types = [] }, li
  * @param {import("./price-sheets.js").PriceSheet} sheet
  * @param {any} seating One of the halls, whose seats the table may name
  * @param {string[]} otherCategories The categories of all halls, which the table may also name
- * @returns {Promise<{faults: import("../plans/file-errors.js").FileError[], standard: Prices, inherited: Prices, bands: Record<string, Prices>, ignored: {lines: number[], columns: string[]}}>}
+ * @param {string | undefined} zone The venue's time zone
+ * @returns {Promise<{pending?: PendingTable, standard: Prices, inherited: Prices, bands: Record<string, Prices>, ignored: {lines: number[], columns: string[]}}>}
  */
-export async function readPriceTable(api, upload, sheet, seating, otherCategories) {
+export async function readPriceTable(api, upload, sheet, seating, otherCategories, zone) {
   /** @type {string[]} */
   const own = (seating.categories ?? []).map((/** @type {{name: string}} */ { name }) => name);
   const added = [...new Set(otherCategories)].filter((name) => name && !own.includes(name));
@@ -54,20 +61,35 @@ export async function readPriceTable(api, upload, sheet, seating, otherCategorie
     seating: { ...seating, categories: [...(seating.categories ?? []), ...added.map((name) => ({ name }))] },
     details: priceListFor(known, undefined, [...own, ...added], new Set()),
   };
-  const check = await api.command("POST", "/v1/plan-checks", {
+  const request = {
     plan: await base64(new Blob([JSON.stringify(widened)])),
     prices: upload.bytes,
     currency: sheet.currency || undefined,
     ...upload.answers,
-  });
+  };
+  const check = await checkPlanFiles(api, request, zone);
 
   const standard = check.plan?.details ?? {};
-  const { bands } = check;
+  const { bands, faults, prices_encoding: encoding } = check;
+  const isPending = faults.length > 0 || awaitsConfirmation(encoding, upload.answers);
   return {
-    faults: check.faults,
+    pending: isPending ? { ...upload, faults, encoding } : undefined,
     standard,
     inherited: omittedPrices(standard, check.prices, bands),
     bands,
     ignored: { lines: check.ignored_lines, columns: check.ignored_columns },
   };
+}
+
+/** @param {PendingTable} table
+ * @param {(upload: import("../plans/file-errors.js").Upload) => unknown} importAgain */
+export function pendingTableFeedback(table, importAgain) {
+  const { name, answers, faults, encoding } = table;
+  const retry = (/** @type {import("../plans/file-errors.js").Answers} */ newAnswers) =>
+    importAgain({ ...table, answers: newAnswers });
+  return [
+    encodingNotice([[name, encoding]], answers, retry, faults.length === 0),
+    faults.length > 0 ? fileErrorList(table, faults, retry) : "",
+    priceTemplateHint(faults),
+  ];
 }

@@ -6,13 +6,12 @@ import { amountTexts, parsePrices } from "../prices/amounts.js";
 import { bandFieldset } from "../prices/band-editor.js";
 import { base64, selectInput, currencies, fileInput } from "../widgets/draft-fields.js";
 import { currencyOf, withOverrides, priceListOf } from "../prices/fares.js";
-import { fileErrorList, priceTemplateHint } from "../plans/file-errors.js";
 import { groupBy } from "../widgets/group-by.js";
 import { shortList } from "../widgets/long-lists.js";
 import { button, field, form, html } from "../widgets/markup.js";
 import { planFileFields } from "../plans/plan-files.js";
 import { bandError, bandNamed, priceListFor, setBand } from "../prices/price-sheets.js";
-import { readPriceTable } from "../prices/price-table.js";
+import { pendingTableFeedback, readPriceTable } from "../prices/price-table.js";
 import { recallBands } from "../prices/remembered-bands.js";
 import { editableTypes } from "../prices/ticket-types.js";
 import { hasSameAmounts } from "../prices/price-texts.js";
@@ -215,7 +214,7 @@ export class PublishedHalls {
   }
 
   /** @param {import("../plans/file-errors.js").Upload} upload @param {string[]} ids The plans to price
-   * @returns {Promise<import("../plans/file-errors.js").FileError[]>} */
+   * @returns {Promise<import("../prices/price-table.js").PendingTable | undefined>} Undefined if the table was applied */
   async #importBands(upload, ids) {
     const all = [...this.#plans.values()].flatMap(({ categories }) => categories);
     const updates = [];
@@ -234,8 +233,9 @@ export class PublishedHalls {
         types: editableTypes(list.ticket_types),
       };
       const { seating } = this.added.get(id)?.plan ?? (await this.#shell.read(`/plans/${id}`));
-      const { faults, standard, inherited, bands } = await readPriceTable(this.#shell.desk, upload, base, seating, all);
-      if (faults.length > 0) return faults;
+      const { desk, zone } = this.#shell;
+      const { pending, standard, inherited, bands } = await readPriceTable(desk, upload, base, seating, all, zone);
+      if (pending) return pending;
       updates.push({ sheet, plans, standard, inherited, bands });
     }
     for (const { sheet, plans, standard, inherited, bands } of updates) {
@@ -249,7 +249,7 @@ export class PublishedHalls {
         this.#unconfirmed.delete(bandNamed(sheet, name));
       }
     }
-    return [];
+    return undefined;
   }
 
   /** The form for a price table, and for the prices of each band that the imported showings use.
@@ -260,13 +260,9 @@ export class PublishedHalls {
     const planOf = (/** @type {{plan: string}} */ { plan }) => /** @type {LoadedPlan} */ (this.#plans.get(plan));
     const errorArea = html("div", { class: "file-faults", role: "alert" });
     const importTable = async (/** @type {import("../plans/file-errors.js").Upload} */ upload) => {
-      const faults = await this.#importBands(upload, [...new Set(inKnownHalls.map(({ plan }) => plan))]);
-      if (faults.length === 0) await checkAgain();
-      else
-        errorArea.replaceChildren(
-          fileErrorList(upload, faults, (answers) => importTable({ ...upload, answers })),
-          priceTemplateHint(faults),
-        );
+      const pending = await this.#importBands(upload, [...new Set(inKnownHalls.map(({ plan }) => plan))]);
+      if (pending) errorArea.replaceChildren(...pendingTableFeedback(pending, importTable));
+      else await checkAgain();
     };
     const { picker } = fileInput({ shell: this.#shell }, "band-prices", async (file) =>
       importTable({ name: file.name, bytes: await base64(file) }),

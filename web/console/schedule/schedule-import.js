@@ -5,6 +5,7 @@
 import { bookedShowings, withDecision } from "./booked-showings.js";
 import { base64 } from "../widgets/draft-fields.js";
 import { ignoredText } from "../plans/file-errors.js";
+import { encodingNotice, sendWithEncodingHints } from "../plans/table-encoding.js";
 import { importWarnings } from "./import-warnings.js";
 import { shortList } from "../widgets/long-lists.js";
 import { button, field, html } from "../widgets/markup.js";
@@ -31,6 +32,7 @@ import { units } from "../localization/messages/units.messages.js";
  * @property {ScheduleLine[]} lines The file's showings, and the opening's that it omits
  * @property {import("./schedule-preview.js").NewHall[]} newHalls
  * @property {{lines: number[], columns: string[]}} ignored
+ * @property {import("../plans/table-encoding.js").LegacyEncoding} [encoding] Set if the file is not Unicode
  * @property {import("../plans/file-errors.js").FileError[]} faults
  * @property {import("./schedule-warnings.js").Warning[]} warnings
  * @property {import("./schedule-warnings.js").Warning[]} notes
@@ -68,8 +70,14 @@ function withPurpose(upload, purpose) {
  * @returns {Promise<ScheduleCheck>} */
 async function checkSchedule(shell, target, { bytes, answers }) {
   const { programme, zone } = await target.describe();
-  const options = { time_zone: zone, ...answers, remove_omitted: Boolean(answers?.remove_omitted) };
-  const check = await sendCheck(shell, target.opening, "/v1/schedule-checks", { schedule: bytes, options, programme });
+  const { encoding, ...others } = answers ?? {};
+  const options = { time_zone: zone, ...others, remove_omitted: Boolean(answers?.remove_omitted) };
+  const request = { schedule: bytes, encoding, options, programme };
+  /** @type {any} */
+  const check = await sendWithEncodingHints((hints) =>
+    sendCheck(shell, target.opening, "/v1/schedule-checks", { ...request, ...hints }),
+  );
+
   const hallNames = new Map([...programme.halls, ...check.new_halls].map(({ plan, name }) => [plan, name]));
   /** @type {(change: ScheduleLine["change"], showings: ScheduleLine["showing"][]) => ScheduleLine[]} */
   const linesOf = (change, showings) => showings.map((showing) => ({ change, showing }));
@@ -102,6 +110,7 @@ async function checkSchedule(shell, target, { bytes, answers }) {
     lines,
     newHalls: check.new_halls,
     ignored: { lines: check.ignored_lines, columns: check.ignored_columns },
+    encoding: check.schedule_encoding,
     faults: check.faults,
     warnings: check.warnings,
     notes: check.notes ?? [],
@@ -201,6 +210,7 @@ export function scheduleImport(shell, target) {
     const content = html(
       "div",
       {},
+      encodingNotice([[upload.name, check.encoding]], answers, answer),
       bookedShowings(lines, answers, target.zone, decide),
       errors.length > 0 && html("div", { role: "alert" }, scheduleErrorList(upload, errors, answer)),
       isRefused && html("p", {}, messages.tryTemplate),

@@ -95,7 +95,7 @@ export const timeField = (context, label, name, time) =>
     ),
   );
 
-/** Encodes a file's raw bytes as base64. The server detects the text encoding.
+/** Encodes a file's raw bytes as base64. The server decodes the text.
  * @param {Blob} file @returns {Promise<string>} */
 export const base64 = (file) =>
   new Promise((resolve, reject) => {

@@ -3,20 +3,23 @@ mod sales;
 use encoding_rs::{EUC_KR, GBK, SHIFT_JIS, WINDOWS_1252};
 
 use super::*;
+use crate::encoding::tests::SavedTable;
 use crate::files::ImportResult;
 use crate::prices::{PriceHints, TableMapping};
 
-fn import_hall(table: impl AsRef<[u8]>, columns: &str) -> ImportResult {
+fn import_hall(table: impl Into<SavedTable>, columns: &str) -> ImportResult {
     let plan_columns = columns.split_whitespace().map(str::to_owned).collect();
+    let table = table.into();
     let mapping = TableMapping {
+        decoding: table.decoding(),
         hall: HallMapping { plan_columns, ..HallMapping::default() },
         ..TableMapping::default()
     };
-    ImportResult::with_mapping(table.as_ref().to_vec(), None, &PriceHints::default(), &mapping)
+    ImportResult::read(&table.bytes, None, &PriceHints::default(), &mapping)
 }
 
 /// Returns the hall's rows as the CLI draws them, or the first error.
-fn drawn_rows(table: impl AsRef<[u8]>, columns: &str) -> String {
+fn drawn_rows(table: impl Into<SavedTable>, columns: &str) -> String {
     let ImportResult { plan, faults, .. } = import_hall(table, columns);
     let Some(plan) = plan else { return faults[0].to_string() };
     rows_of(&plan)
@@ -47,7 +50,12 @@ fn lists_and_grids_of_the_same_hall_give_the_same_seats() {
     ] {
         assert_eq!(seat_ids(table), "A1 A2 A4 B2 B4", "{table}");
         for variant in crate::prices::tests::csv_variants(table) {
-            assert_eq!(drawn_rows(&variant, ""), "A:wA A/B: B B", "{}", String::from_utf8_lossy(&variant));
+            assert_eq!(
+                drawn_rows(variant.clone(), ""),
+                "A:wA A/B: B B",
+                "{}",
+                String::from_utf8_lossy(&variant.bytes)
+            );
         }
     }
     let ignored = import_hall("Hall 1\nRow,Seat,Door\nA,1,2\nTotal,1,", "").ignored_in_hall;
@@ -135,16 +143,16 @@ fn ambiguous_columns_give_errors_with_candidates_until_all_are_chosen() {
 }
 
 #[test]
-fn legacy_encodings_are_accepted_only_if_they_can_be_detected() {
+fn a_hall_in_a_code_page_keeps_its_categories() {
     let category = |encoding: &'static encoding_rs::Encoding, name: &str| {
-        let plan = import_hall(encoding.encode(&format!("Seat,Category\nA1,{name}")).0, "").plan;
+        let plan = import_hall(SavedTable::new(encoding, &format!("Seat,Category\nA1,{name}")), "").plan;
         plan.map(|plan| plan.seating.categories[0].name.clone())
     };
     assert_eq!(category(EUC_KR, "R석").as_deref(), Some("R석"));
     assert_eq!(category(WINDOWS_1252, "Äußere Loge").as_deref(), Some("Äußere Loge"));
-    assert_eq!(category(GBK, "一等座位"), None);
+    assert_eq!(category(GBK, "一等座位").as_deref(), Some("一等座位"));
     assert_eq!(category(SHIFT_JIS, "アリーナ").as_deref(), Some("アリーナ"));
-    assert_eq!(category(SHIFT_JIS, "S席"), None);
+    assert_eq!(category(SHIFT_JIS, "S席").as_deref(), Some("S席"));
 }
 
 #[test]

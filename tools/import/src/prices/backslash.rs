@@ -1,10 +1,12 @@
 //! Decides which currency a backslash stands for. Korean Windows displays it as the won sign and Japanese Windows as
 //! the yen sign, and each saves its sign as a backslash.
 
+use encoding_rs::{EUC_KR, SHIFT_JIS};
+
 use super::amount::currency_codes;
 use crate::cause::Cause;
 use crate::files::ImportError;
-use crate::sheet::{CodePage, Sheet, is_hangul};
+use crate::sheet::{Sheet, is_hangul};
 
 const SIGN: &str = "\\";
 const YEN: &str = "JPY";
@@ -24,11 +26,11 @@ pub(super) enum Backslash {
 impl Backslash {
     pub(super) fn in_sheet(sheet: &Sheet) -> Self {
         let is_kana_or_kanji = |c| matches!(c, 'ぁ'..='ヿ' | '一'..='鿿' | 'ｦ'..='ﾟ');
-        match sheet.code_page {
-            Some(CodePage::Korean) => Self::Won,
-            Some(CodePage::Japanese) => Self::Yen,
-            None if sheet.contains(is_kana_or_kanji) && !sheet.contains(is_hangul) => Self::Unknown,
-            None | Some(CodePage::Western) => Self::WonUnlessYenIsStated,
+        match sheet.encoding.as_ref().map(|legacy| legacy.encoding) {
+            Some(encoding) if encoding == EUC_KR => Self::Won,
+            Some(encoding) if encoding == SHIFT_JIS => Self::Yen,
+            _ if sheet.contains(is_kana_or_kanji) && !sheet.contains(is_hangul) => Self::Unknown,
+            _ => Self::WonUnlessYenIsStated,
         }
     }
 

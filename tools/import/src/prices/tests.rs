@@ -8,7 +8,21 @@ use encoding_rs::{EUC_KR, SHIFT_JIS, WINDOWS_1252};
 use serde_json::json;
 
 use super::*;
+use crate::encoding::tests::SavedTable;
 use crate::files::ImportResult;
+
+impl ImportResult {
+    /// Reads Unicode files without any answers.
+    pub(crate) fn from_files(plan: impl Into<Vec<u8>>, table: Option<&[u8]>, hints: &PriceHints) -> Self {
+        Self::read(&plan.into(), table, hints, &TableMapping::default())
+    }
+}
+
+fn import_saved(plan: &[u8], table: impl Into<SavedTable>, hints: &PriceHints) -> ImportResult {
+    let table = table.into();
+    let mapping = TableMapping { decoding: table.decoding(), ..TableMapping::default() };
+    ImportResult::read(plan, Some(&table.bytes), hints, &mapping)
+}
 
 fn plan_json(details: serde_json::Value) -> Vec<u8> {
     let categories = ["Prime", "R석", "Bühne", "B", "Standard"].map(|name| json!({"name": name}));
@@ -34,9 +48,9 @@ fn summarize_import(result: ImportResult) -> String {
     Vec::from_iter(listed(&details.category_prices).into_iter().chain(seats).chain(types)).join("; ")
 }
 
-fn import_summary(table: impl AsRef<[u8]>, currency: &str, decimal: Option<Decimal>) -> String {
+fn import_summary(table: impl Into<SavedTable>, currency: &str, decimal: Option<Decimal>) -> String {
     let hints = PriceHints { currency: Some(currency.to_owned()), decimal };
-    let result = ImportResult::from_files(plan_json(json!({})), Some(table.as_ref()), &hints);
+    let result = import_saved(&plan_json(json!({})), table, &hints);
     let has_prices = !result.plan.as_ref().unwrap().details.prices().is_empty();
     assert_eq!(
         has_prices,
@@ -48,36 +62,30 @@ fn import_summary(table: impl AsRef<[u8]>, currency: &str, decimal: Option<Decim
 
 fn import_summary_with_mapping(table: &str, currency: &str, mapping: &TableMapping) -> String {
     let hints = PriceHints { currency: Some(currency.to_owned()), decimal: None };
-    summarize_import(ImportResult::with_mapping(
-        plan_json(json!({})),
-        Some(table.as_bytes()),
-        &hints,
-        mapping,
-    ))
+    summarize_import(ImportResult::read(&plan_json(json!({})), Some(table.as_bytes()), &hints, mapping))
 }
 
 /// Encodes a table with `|` between its cells in each separator, line ending and encoding that spreadsheets
 /// use.
-pub(crate) fn csv_variants(table: &str) -> Vec<Vec<u8>> {
+pub(crate) fn csv_variants(table: &str) -> Vec<SavedTable> {
     let mut variants = Vec::new();
     for (separator, ending) in [(b',', "\r\n"), (b';', "\n"), (b'\t', "\r")] {
         let mut writer =
             csv::WriterBuilder::new().delimiter(separator).flexible(true).from_writer(Vec::new());
         table.lines().for_each(|line| writer.write_record(line.split('|')).unwrap());
         let text = String::from_utf8(writer.into_inner().unwrap()).unwrap().replace('\n', ending);
-        variants.push(format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect());
-        let legacy = [WINDOWS_1252, EUC_KR].map(|encoding| encoding.encode(&text));
-        let fitting = legacy.into_iter().find(|(_, _, is_lossy)| !is_lossy);
-        variants.extend(fitting.map(|(bytes, ..)| bytes.into_owned()));
-        variants.push(text.into_bytes());
+        variants
+            .push(Vec::from_iter(format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes)).into());
+        variants.extend([WINDOWS_1252, EUC_KR].into_iter().find_map(|it| SavedTable::try_new(it, &text)));
+        variants.push(text.into());
     }
     variants
 }
 
 fn assert_all_csv_variants(table: &str, currency: &str, is_right: impl Fn(&str) -> bool) {
     for variant in csv_variants(table) {
-        let outcome = import_summary(&variant, currency, None);
-        assert!(is_right(&outcome), "{}\n=> {outcome}", String::from_utf8_lossy(&variant));
+        let outcome = import_summary(variant.clone(), currency, None);
+        assert!(is_right(&outcome), "{}\n=> {outcome}", String::from_utf8_lossy(&variant.bytes));
     }
 }
 
@@ -91,20 +99,11 @@ fn the_same_prices_are_read_however_a_spreadsheet_saved_them() {
     ] {
         assert_eq!(import_summary(table, "EUR", None), "Prime 50.00 EUR; seat A1 1219.50 EUR", "{table}");
     }
-    assert_eq!(import_summary(EUC_KR.encode("등급,가격\nR석,\"27,000원\"").0, "", None), "R석 27000 KRW");
-    assert_eq!(import_summary(WINDOWS_1252.encode("Bühne;9,90 €").0, "", None), "Bühne 9.90 EUR");
-}
-
-#[test]
-fn prices_in_an_undetected_encoding_are_read_only_if_no_name_can_be_garbled() {
-    let read = |encoding: &'static encoding_rs::Encoding, table: &str| {
-        import_summary(encoding.encode(table).0, "KRW", None)
-    };
-
-    assert_eq!(read(SHIFT_JIS, "Category,Price,Note\nPrime,5000,2階"), "Prime 5000 KRW");
-    assert_eq!(read(EUC_KR, "Category,Price,Note\nR석,5000,特"), "R석 5000 KRW");
-    let refused = read(SHIFT_JIS, "Category,Ticket type,Price\nPrime,一般,5000\nPrime,Child,3000");
-    assert!(refused.ends_with("in Excel as \"CSV UTF-8\""), "{refused}");
+    assert_eq!(
+        import_summary(SavedTable::new(EUC_KR, "등급,가격\nR석,\"27,000원\""), "", None),
+        "R석 27000 KRW"
+    );
+    assert_eq!(import_summary(SavedTable::new(WINDOWS_1252, "Bühne;9,90 €"), "", None), "Bühne 9.90 EUR");
 }
 
 #[test]

@@ -156,10 +156,8 @@ impl<'a> Comparison<'a> {
             ..ScheduleCheck::default()
         };
 
-        if self.errors.is_empty()
-            && let Err(reason) = self.plan_requests(&mut check, now)
-        {
-            return too_large(&reason, rows.len(), 0);
+        if self.errors.is_empty() && self.plan_requests(&mut check, now).is_err() {
+            return too_large();
         }
 
         let (warnings, notes) = self.warnings.finish();

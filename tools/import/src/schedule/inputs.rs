@@ -9,7 +9,8 @@ use usher_events::prices::Prices;
 use super::size::check_name_lengths;
 use super::{Hall, ScheduleError, ScheduleOptions, preview};
 use crate::CheckError;
-use crate::files::ImportResult;
+use crate::encoding::{LegacyEncoding, note_lines};
+use crate::files::{ImportError, ImportResult};
 use crate::prices::{PriceHints, TableMapping};
 
 /// The files of `usher schedule import`.
@@ -47,22 +48,44 @@ fn named_file(argument: &str) -> (Option<&str>, &Path) {
     }
 }
 
-fn valid_plan(result: &mut ImportResult, file: &Path) -> Result<Plan, ScheduleError> {
-    let plan = result.plan.take().filter(|_| result.faults.is_empty());
-    plan.ok_or_else(|| ScheduleError::Invalid(preview::errors(file, std::mem::take(&mut result.faults))))
+/// A note for each file so far that is not Unicode. Errors end with all of them, because one file's garbled names cause
+/// errors in the others.
+#[derive(Default)]
+pub(super) struct EncodingNotes(BTreeSet<String>);
+
+impl EncodingNotes {
+    pub(super) fn add(&mut self, file: &Path, encoding: Option<&LegacyEncoding>) {
+        self.0.extend(encoding.map(|encoding| encoding.note(file)));
+    }
+
+    pub(super) fn into_notes(self) -> impl Iterator<Item = String> {
+        self.0.into_iter()
+    }
+
+    /// Returns the error for the `faults` of `file`.
+    pub(super) fn error(&self, file: &Path, faults: Vec<ImportError>) -> ScheduleError {
+        ScheduleError::Invalid(preview::errors(file, faults) + &note_lines(&self.0))
+    }
+
+    fn valid_plan(&mut self, result: &mut ImportResult, file: &Path) -> Result<Plan, ScheduleError> {
+        self.add(file, result.prices_encoding.as_ref().or(result.plan_encoding.as_ref()));
+        let plan = result.plan.take().filter(|_| result.faults.is_empty());
+        plan.ok_or_else(|| self.error(file, std::mem::take(&mut result.faults)))
+    }
 }
 
 /// Reads the hall of a `--hall` argument, and returns it with its venue.
 pub(super) fn read_hall<'a>(
     argument: &'a str,
     mapping: &TableMapping,
+    encodings: &mut EncodingNotes,
 ) -> Result<(Option<&'a str>, Plan), ScheduleError> {
     let (name, file) = named_file(argument);
     let mut mapping = mapping.clone();
     let stem = file.file_stem().map(|stem| stem.to_string_lossy().into_owned());
     mapping.hall.hall_name = mapping.hall.hall_name.or(stem);
-    let mut result = ImportResult::with_mapping(read_file(file)?, None, &PriceHints::default(), &mapping);
-    let mut plan = valid_plan(&mut result, file)?;
+    let mut result = ImportResult::read(&read_file(file)?, None, &PriceHints::default(), &mapping);
+    let mut plan = encodings.valid_plan(&mut result, file)?;
     check_name_lengths([name.unwrap_or(&plan.seating.name)])
         .map_err(|error| ScheduleError::Invalid(format!("--hall: {error}")))?;
     let Some(name) = name else { return Ok((None, plan)) };
@@ -110,6 +133,7 @@ impl<'a> SharedPrices<'a> {
         hall: &mut Hall,
         plan: &Plan,
         current: &Prices,
+        encodings: &mut EncodingNotes,
     ) -> Result<(), ScheduleError> {
         let Some((file, table)) = &self.table else { return Ok(()) };
         let mut widened = plan.clone();
@@ -117,8 +141,8 @@ impl<'a> SharedPrices<'a> {
         widened.seating.categories = self.categories.values().cloned().collect();
         let json = serde_json::to_vec(&widened)?;
         let Self { hints, mapping, .. } = *self;
-        let mut result = ImportResult::with_mapping(json, Some(table), hints, mapping);
-        let standard = hall.restricted(valid_plan(&mut result, file)?.details.prices());
+        let mut result = ImportResult::read(&json, Some(table), hints, mapping);
+        let standard = hall.restricted(encodings.valid_plan(&mut result, file)?.details.prices());
 
         hall.inherited = crate::prices::read(table, &widened, hints, mapping).omitted_from(standard.clone());
         hall.bands = result.bands;

@@ -15,7 +15,10 @@ use super::other_openings::OtherOpening;
 use super::prepared_halls::{PreparedHalls, ScheduledHalls};
 use super::requests::{PlannedRequest, patch_body, put_body};
 use super::rows::Entry;
-use super::{Change, FileEntries, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates, preview};
+use super::{
+    Change, FileEntries, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates, open_table, preview,
+};
+use crate::prices::TableMapping;
 
 /// Why a schedule cannot be imported.
 #[derive(Debug, thiserror::Error)]
@@ -101,9 +104,15 @@ impl ImportContext {
         halls.programme.bookings = bookings;
         halls.programme.closes_at = self.closes_at;
 
-        halls.add_files(files)?;
+        // All files get the same hint, so it cannot wait for the halls that the schedule names.
+        let earlier_halls = self.earlier.iter().flat_map(|earlier| &earlier.stated);
+        let earlier_zones = earlier_halls.filter_map(|hall| hall.time_zone.as_deref());
+        let zones = files.options.time_zones(&halls.programme).chain(earlier_zones);
+        let mapping = files.mapping.in_zones(zones);
 
-        let mut prepared = PreparedImport { schedule, files, now, halls, region: self.region };
+        halls.add_files(&files.halls, &mapping)?;
+
+        let mut prepared = PreparedImport { schedule, files, mapping, now, halls, region: self.region };
         if let Some(earlier) = self.earlier {
             let venues = VenuesInFile::new(&prepared.entries());
             prepared.halls.add_earlier(earlier, &venues, &files.options, now)?;
@@ -129,6 +138,8 @@ impl ImportContext {
 pub struct PreparedImport<'a> {
     schedule: Vec<u8>,
     files: &'a ImportFiles,
+    /// That of `files`, with the import's time zone as the hint for encodings.
+    mapping: TableMapping,
     now: Timestamp,
     halls: PreparedHalls,
     region: Option<String>,
@@ -137,13 +148,15 @@ pub struct PreparedImport<'a> {
 impl<'a> PreparedImport<'a> {
     /// Returns the schedule's rows, or none if it has errors, which [`Self::check`] reports.
     fn entries(&self) -> Vec<Entry> {
-        let listed = FileEntries::read(&self.schedule, &self.files.options, &self.halls.programme);
+        let options = &self.files.options;
+        let sheet = open_table(&self.schedule, self.mapping.decoding, options).ok();
+        let listed = sheet.and_then(|sheet| FileEntries::read(&sheet, options, &self.halls.programme).ok());
         listed.map(|it| it.entries).unwrap_or_default()
     }
 
     fn compare(&self) -> ScheduleCheck {
-        let Self { schedule, files, now, halls, .. } = self;
-        ScheduleCheck::new(schedule, &files.options, &halls.programme, *now)
+        let Self { schedule, files, mapping, now, halls, .. } = self;
+        ScheduleCheck::new(schedule, mapping.decoding, &files.options, &halls.programme, *now)
     }
 
     pub fn scheduled_halls(&self) -> ScheduledHalls {
@@ -161,12 +174,13 @@ impl<'a> PreparedImport<'a> {
 
     /// Reads the price table, and checks the schedule against the halls, without changing anything.
     pub fn check(mut self) -> Result<ReadImport<'a>, ScheduleError> {
-        self.halls.read_table(self.files, self.now)?;
+        self.halls.read_table(self.files, &self.mapping, self.now)?;
 
         let check = self.compare();
+        self.halls.encodings.add(&self.files.file, check.schedule_encoding.as_ref());
         self.halls.check_table(&check)?;
         if !check.faults.is_empty() {
-            return Err(ScheduleError::Invalid(preview::errors(&self.files.file, check.faults)));
+            return Err(self.halls.encodings.error(&self.files.file, check.faults));
         }
         Ok(ReadImport { prepared: self, check })
     }
@@ -200,6 +214,7 @@ impl ReadImport<'_> {
             halls.set_region(region, &mut check);
         }
         halls.check_prices(&check, files.options.table_purpose(), now);
+        halls.notes.extend(std::mem::take(&mut halls.encodings).into_notes());
         halls.notes.extend(halls.unused_files(&check));
         halls.notes.extend(preview::left_out_of_new_standard(&check, &halls.programme, now));
         halls.notes.extend(check.notes.iter().map(preview::warning));

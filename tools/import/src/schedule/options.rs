@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Deserializer};
 
-use super::ScheduleError;
 use super::blocks::BlockChoice;
+use super::{Programme, ScheduleError};
 
 /// The order of the numbers in a date such as 03/04/2027.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, clap::ValueEnum, utoipa::ToSchema)]
@@ -137,6 +137,11 @@ pub(super) enum TablePurpose {
 }
 
 impl ScheduleOptions {
+    /// Returns the time zones that the import may use, the stated one first.
+    pub fn time_zones<'a>(&'a self, programme: &'a Programme) -> impl Iterator<Item = &'a str> {
+        self.time_zone.as_deref().into_iter().chain(programme.time_zones())
+    }
+
     fn table_purposes(&self) -> impl Iterator<Item = TablePurpose> {
         let switches = [
             (self.one_off_prices, TablePurpose::OneOff),

@@ -15,7 +15,7 @@ use usher_halls::{HallHistory, HallRecord, Standard, StatedHall, stated_halls};
 pub use self::from_venues::ScheduledHalls;
 use super::blocks;
 use super::halls::{VenuesInFile, venue_key};
-use super::inputs::{ImportFiles, SharedPrices, read_hall, set_prices};
+use super::inputs::{EncodingNotes, ImportFiles, SharedPrices, read_hall, set_prices};
 use super::names::{hall_key, hall_slug, name_key, shortened, unique_id};
 use super::next_opening::{EarlierHall, EarlierOpening, add_blocks, unmatched_blocks};
 use super::options::TablePurpose;
@@ -23,6 +23,7 @@ use super::standards::{PriceDoubt, Standards};
 use super::{
     Hall, OpeningContent, Programme, ScheduleCheck, ScheduleError, ScheduleOptions, ScheduledShowing,
 };
+use crate::prices::TableMapping;
 use crate::text::sanitize;
 
 #[derive(Default)]
@@ -33,6 +34,7 @@ pub(super) struct PreparedHalls {
     /// Unlike `warnings`, these never stop an import.
     pub(super) notes: Vec<String>,
     pub(super) warnings: Vec<String>,
+    pub(super) encodings: EncodingNotes,
     /// The draft's plans that got more blocked seats.
     updated_plans: BTreeSet<String>,
     /// The plans from files that replace the layout of an earlier opening's hall.
@@ -131,9 +133,13 @@ impl PreparedHalls {
     }
 
     /// Adds the halls of `--hall` that the opening lacks.
-    pub(super) fn add_files(&mut self, files: &ImportFiles) -> Result<(), ScheduleError> {
-        for argument in &files.halls {
-            let (venue, plan) = read_hall(argument, &files.mapping)?;
+    pub(super) fn add_files(
+        &mut self,
+        arguments: &[String],
+        mapping: &TableMapping,
+    ) -> Result<(), ScheduleError> {
+        for argument in arguments {
+            let (venue, plan) = read_hall(argument, mapping, &mut self.encodings)?;
             let name = sanitize(&plan.seating.name);
             // An interrupted import leaves a spare plan, which does not know its venue.
             self.programme
@@ -242,13 +248,17 @@ impl PreparedHalls {
     }
 
     /// Gives each hall the bands of `--prices`. A hall from a file also gets the standard prices in its plan.
-    pub(super) fn read_table(&mut self, files: &ImportFiles, now: Timestamp) -> Result<(), ScheduleError> {
+    pub(super) fn read_table(
+        &mut self,
+        files: &ImportFiles,
+        mapping: &TableMapping,
+        now: Timestamp,
+    ) -> Result<(), ScheduleError> {
         if files.prices.is_none() {
             files.options.check_needs_no_table()?;
         }
 
-        let table =
-            SharedPrices::read(files.prices.as_deref(), &files.hints, &files.mapping, self.plans.values())?;
+        let table = SharedPrices::read(files.prices.as_deref(), &files.hints, mapping, self.plans.values())?;
         let standards = Standards::new(&self.programme, now);
         let current = Vec::from_iter(self.programme.halls.iter().map(|hall| {
             let standard = standards.at(&hall.plan, hall.venue.as_ref());
@@ -257,7 +267,7 @@ impl PreparedHalls {
 
         for (hall, (current, is_unused)) in self.programme.halls.iter_mut().zip(current) {
             let Some(plan) = self.plans.get_mut(&hall.plan) else { continue };
-            match table.read_for(hall, plan, &current) {
+            match table.read_for(hall, plan, &current, &mut self.encodings) {
                 Ok(()) => {}
                 Err(error) if is_unused => drop(self.table_errors.insert(hall.plan.clone(), error)),
                 Err(error) => return Err(error),

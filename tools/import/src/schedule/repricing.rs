@@ -11,7 +11,7 @@ use usher_halls::{
 };
 
 use super::halls::venue_key;
-use super::inputs::SharedPrices;
+use super::inputs::{EncodingNotes, SharedPrices};
 use super::names::{hall_key, name_key};
 use super::other_openings::{Occupancy, OtherOpening};
 use super::prepared_halls::PreparedHalls;
@@ -67,6 +67,7 @@ pub struct PlannedRepricing {
 pub struct Repricing {
     programme: Programme,
     all_halls: bool,
+    encoding_notes: Vec<String>,
     now: Timestamp,
 }
 
@@ -85,12 +86,13 @@ impl Repricing {
         programme.halls.retain(|hall| !hall.is_spare());
 
         let standards = Standards::new(&programme, now);
-        let table =
-            SharedPrices::read(Some(&options.prices), &options.hints, &options.mapping, plans.values())?;
+        let mapping = options.mapping.in_zones(programme.time_zones());
+        let table = SharedPrices::read(Some(&options.prices), &options.hints, &mapping, plans.values())?;
+        let mut encodings = EncodingNotes::default();
         let mut priced = Vec::new();
         for standard in options.chosen_halls(&standards)? {
             let mut hall = standard.hall.clone();
-            table.read_for(&mut hall, &plans[&standard.hall.plan], &standard.overrides())?;
+            table.read_for(&mut hall, &plans[&standard.hall.plan], &standard.overrides(), &mut encodings)?;
             check_fully_priced(&hall)?;
             priced.push(hall);
         }
@@ -101,7 +103,12 @@ impl Repricing {
                 *own = hall;
             }
         }
-        Ok(Self { programme, all_halls: options.all_halls, now })
+        Ok(Self {
+            programme,
+            all_halls: options.all_halls,
+            encoding_notes: encodings.into_notes().collect(),
+            now,
+        })
     }
 
     pub fn venues(&self) -> BTreeSet<Option<&str>> {
@@ -182,7 +189,7 @@ impl Repricing {
                 "if one of them needs these prices, name it with --opening",
             ),
         ];
-        notes.into_iter().flatten().collect()
+        self.encoding_notes.iter().cloned().chain(notes.into_iter().flatten()).collect()
     }
 
     fn warnings(&self, changed: &[&HallStandard<'_>], standards: &Standards<'_>) -> Vec<String> {

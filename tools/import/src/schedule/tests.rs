@@ -1,5 +1,6 @@
 mod blocks;
 mod corrections;
+mod encodings;
 mod layouts;
 mod names;
 mod regions;
@@ -12,6 +13,7 @@ use serde_json::{Value, json};
 
 use super::programme_check::{ProgrammeChanges, ProgrammeCheck};
 use super::*;
+use crate::encoding::tests::SavedTable;
 
 const SAMPLE: &str = include_str!("../../../../docs/samples/schedule.csv");
 const HEADINGS: &str = "Film,Hall,Date,Start,End\n";
@@ -20,10 +22,13 @@ fn now() -> Timestamp {
     Timestamp::parse_rfc3339("2027-01-01T00:00:00Z").unwrap()
 }
 
-fn check_bytes(file: &[u8], options: &Value, programme: &Value) -> ScheduleCheck {
+fn check_bytes(file: impl Into<SavedTable>, options: &Value, programme: &Value) -> ScheduleCheck {
     let mut options: ScheduleOptions = serde_json::from_value(options.clone()).unwrap();
     options.time_zone.get_or_insert("Asia/Seoul".to_owned());
-    ScheduleCheck::new(file, &options, &serde_json::from_value(programme.clone()).unwrap(), now())
+
+    let file = file.into();
+    let programme = serde_json::from_value(programme.clone()).unwrap();
+    ScheduleCheck::new(&file.bytes, file.decoding(), &options, &programme, now())
 }
 
 fn check(file: &str, programme: &Value) -> ScheduleCheck {
@@ -129,9 +134,9 @@ fn every_layout_of_a_table_gives_the_same_showing() {
 
 #[test]
 fn a_file_in_the_korean_code_page_keeps_its_titles() {
-    let (bytes, ..) =
-        encoding_rs::EUC_KR.encode("영화,영문 제목,상영관,날짜,시작\n듄,Dune,1관,2027-03-14,19:30");
-    let check = check_bytes(&bytes, &json!({}), &json!({"draft": true}));
+    let file =
+        SavedTable::new(encoding_rs::EUC_KR, "영화,영문 제목,상영관,날짜,시작\n듄,Dune,1관,2027-03-14,19:30");
+    let check = check_bytes(file, &json!({}), &json!({"draft": true}));
     let showing = &check.showings[0].showing;
     assert_eq!((showing.title.as_str(), showing.titles["ko"].as_str()), ("Dune", "듄"));
 }
@@ -142,12 +147,12 @@ fn titles_keep_their_signs_and_hanja_in_every_encoding() {
     {
         let table = format!("Film|Hall|Date|Start\n{title}|1|2027-03-14|19:30");
         for file in crate::prices::tests::csv_variants(&table) {
-            let check = check_bytes(&file, &json!({}), &json!({"draft": true}));
+            let check = check_bytes(file.clone(), &json!({}), &json!({"draft": true}));
             assert_eq!(
                 outcome(&check),
                 [format!("{title} hall-1 2027-03-14 10:30")],
                 "{}",
-                file.escape_ascii()
+                file.bytes.escape_ascii()
             );
         }
     }

@@ -60,6 +60,20 @@ export const en = {
   /** @param {string} count */
   moreErrors: (count) => `and ${count} more`,
   chooseAgain: "Choose again",
+  /** @param {string} file @param {string} encoding @param {string} names */
+  readAs: (file, encoding, names) =>
+    `${file} was read as ${encoding}. If these names look wrong, choose another encoding: ${names}`,
+  encoding: "Encoding",
+  encodings: {
+    "EUC-KR": "Korean (EUC-KR, CP949)",
+    Shift_JIS: "Japanese (Shift_JIS, CP932)",
+    GBK: "Simplified Chinese (GBK)",
+    Big5: "Traditional Chinese (Big5)",
+    "windows-1252": "Western European (windows-1252)",
+    "windows-1250": "Central European (windows-1250)",
+    "windows-1251": "Cyrillic (windows-1251)",
+  },
+  namesAreRight: "The names are right",
   /** @param {number} count @param {string} list */
   ignoredLines: (count, list) => `${count > 1 ? "lines" : "line"} ${list}`,
   /** @param {number} count @param {string} list */

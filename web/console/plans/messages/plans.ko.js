@@ -52,6 +52,19 @@ export const ko = {
   atLine: (line) => ` ${line}번째 줄`,
   moreErrors: (count) => `외 ${count}건`,
   chooseAgain: "처음부터 다시 고르기",
+  readAs: (file, encoding, names) =>
+    `${file} 파일을 ${encoding} 인코딩으로 읽었습니다. 다음 이름이 깨져 보이면 다른 인코딩을 고르세요: ${names}`,
+  encoding: "인코딩",
+  encodings: {
+    "EUC-KR": "한국어 (EUC-KR, CP949)",
+    Shift_JIS: "일본어 (Shift_JIS, CP932)",
+    GBK: "중국어 간체 (GBK)",
+    Big5: "중국어 번체 (Big5)",
+    "windows-1252": "서유럽어 (windows-1252)",
+    "windows-1250": "중부 유럽어 (windows-1250)",
+    "windows-1251": "키릴 문자 (windows-1251)",
+  },
+  namesAreRight: "이름이 맞습니다",
   ignoredLines: (_count, list) => `${list}번째 줄`,
   ignoredColumns: (_count, list) => `${list} 칸`,
   amountUnits: {

@@ -12,7 +12,7 @@ fn answered(table: &str, columns: &str, marks: &[&str]) -> Result<String, Cause>
     };
     let mapping = TableMapping { hall, ..TableMapping::default() };
     let ImportResult { plan, faults, .. } =
-        ImportResult::with_mapping(table.into(), None, &PriceHints::default(), &mapping);
+        ImportResult::read(table.as_bytes(), None, &PriceHints::default(), &mapping);
     plan.map(|plan| rows_of(&plan)).ok_or_else(|| faults[0].cause)
 }
 
@@ -117,8 +117,7 @@ fn an_unknown_column_whose_values_differ_between_seats_raises_a_question() {
 #[test]
 fn a_seat_list_with_prices_can_be_its_own_price_table() {
     let table = "Row,Seat,Price\nA,1,50 €\nA,2,40 €";
-    let plan =
-        ImportResult::from_files(table.into(), Some(table.as_bytes()), &PriceHints::default()).plan.unwrap();
+    let plan = ImportResult::from_files(table, Some(table.as_bytes()), &PriceHints::default()).plan.unwrap();
     assert_eq!(Vec::from_iter(plan.details.seat_prices.values().map(|price| price.amount)), [5_000, 4_000]);
 }
 

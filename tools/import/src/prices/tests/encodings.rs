@@ -5,7 +5,12 @@ use encoding_rs::{Encoding, UTF_8};
 use super::*;
 
 /// Reads `table` for a hall with one category, which may have a price already.
-fn read_for(category: &str, table: &[u8], currency: Option<&str>, plan_currency: Option<&str>) -> String {
+fn read_for(
+    category: &str,
+    table: impl Into<SavedTable>,
+    currency: Option<&str>,
+    plan_currency: Option<&str>,
+) -> String {
     let seats = [json!({"seat_guid": "A1", "category": category})];
     let seating =
         json!({"name": "Hall", "categories": [{"name": category}], "zones": [{"rows": [{"seats": seats}]}]});
@@ -13,13 +18,13 @@ fn read_for(category: &str, table: &[u8], currency: Option<&str>, plan_currency:
     let plan = json!({"seating": seating, "details": plan_currency.map_or(json!({}), priced)});
 
     let hints = PriceHints { currency: currency.map(str::to_owned), decimal: None };
-    summarize_import(ImportResult::from_files(plan.to_string().into_bytes(), Some(table), &hints))
+    summarize_import(import_saved(plan.to_string().as_bytes(), table, &hints))
 }
 
 /// Reads a table in which `category` costs `\2,000`.
 fn read_backslash(encoding: &'static Encoding, category: &str, currency: Option<&str>) -> String {
     let table = format!("Category,Price\r\n{category},\"\\2,000\"\r\n");
-    read_for(category, &encoding.encode(&table).0, currency, None)
+    read_for(category, SavedTable::new(encoding, &table), currency, None)
 }
 
 #[test]
@@ -27,8 +32,12 @@ fn ticket_types_keep_their_signs_and_hanja_in_every_encoding() {
     for name in ["Tarif « Jeune »", "Carte Ciné®", "„Club“", "Kids™ ½", "경로 (老)", "멤버십 ★金"]
     {
         for table in csv_variants(&format!("Category|Type|Price\nPrime|Adult|12\nPrime|{name}|8")) {
-            let read = import_summary(&table, "EUR", None);
-            assert!(read.contains(&format!("{name} [Prime 8.00 EUR]")), "{}: {read}", table.escape_ascii());
+            let read = import_summary(table.clone(), "EUR", None);
+            assert!(
+                read.contains(&format!("{name} [Prime 8.00 EUR]")),
+                "{}: {read}",
+                table.bytes.escape_ascii()
+            );
         }
     }
 }
@@ -44,7 +53,11 @@ fn a_backslash_means_yen_in_the_japanese_code_page() {
 
     for table in ["Category,Price,Note\nPrime,\\2000,2階", "Category,Price (\\),Note\nPrime,2000,アリーナ席"]
     {
-        assert_eq!(read_for("Prime", &SHIFT_JIS.encode(table).0, None, None), "Prime 2000 JPY", "{table}");
+        assert_eq!(
+            read_for("Prime", SavedTable::new(SHIFT_JIS, table), None, None),
+            "Prime 2000 JPY",
+            "{table}"
+        );
     }
 }
 
@@ -57,8 +70,8 @@ fn a_backslash_means_won_in_korean_and_plain_tables() {
         }
     }
 
-    let table = EUC_KR.encode("지정석,\\2000").0;
-    assert!(!read_for("지정석", &table, None, Some("JPY")).contains("2000 JPY"));
+    let table = SavedTable::new(EUC_KR, "지정석,\\2000");
+    assert!(!read_for("지정석", table, None, Some("JPY")).contains("2000 JPY"));
 }
 
 #[test]

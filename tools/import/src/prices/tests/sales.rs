@@ -1,23 +1,28 @@
 //! Tests that the import either applies or asks about everything in a price table that could affect what is sold.
 
 use super::*;
+use crate::files::ImportErrorKind;
 
 const HALL: &str = "Section,Row,Seat,Category\nStalls,A,1,R석\nStalls,A,2,R석\nStalls,C,1,1\nStalls,C,2,2\n\
     Balcony,A,1,Standard\nBalcony,A,2,Standard";
 
 /// Imports `table` in won, with the command line's `flags`.
-fn import(table: impl AsRef<[u8]>, flags: &str) -> ImportResult {
+fn import(table: impl Into<SavedTable>, flags: &str) -> ImportResult {
     import_into(HALL, table, flags)
 }
 
-pub(super) fn import_into(hall: &str, table: impl AsRef<[u8]>, flags: &str) -> ImportResult {
+pub(super) fn import_into(hall: &str, table: impl Into<SavedTable>, flags: &str) -> ImportResult {
     let command = <TableMapping as clap::Args>::augment_args(clap::Command::new("check"))
         .arg(clap::Arg::new("prices").long("prices"));
     let matches =
         command.get_matches_from(["check", "--prices=table"].into_iter().chain(flags.split_whitespace()));
-    let mapping = clap::FromArgMatches::from_arg_matches(&matches).unwrap();
+    let table = table.into();
+    let mapping = TableMapping {
+        decoding: table.decoding(),
+        ..clap::FromArgMatches::from_arg_matches(&matches).unwrap()
+    };
     let hints = PriceHints { currency: Some("KRW".to_owned()), decimal: None };
-    ImportResult::with_mapping(hall.into(), Some(table.as_ref()), &hints, &mapping)
+    ImportResult::read(hall.as_bytes(), Some(&table.bytes), &hints, &mapping)
 }
 
 fn summary(table: &str, flags: &str) -> String {
@@ -29,7 +34,7 @@ fn first_cause(table: &str) -> Option<Cause> {
 }
 
 /// Lists each band's prices of `R석`, one for each ticket type that is sold there.
-fn band_prices(table: impl AsRef<[u8]>, flags: &str) -> String {
+fn band_prices(table: impl Into<SavedTable>, flags: &str) -> String {
     let ImportResult { plan, bands, faults, .. } = import(table, flags);
     assert!(faults.is_empty(), "{faults:?}");
     let listed = [("plan".to_owned(), plan.unwrap().details.prices())].into_iter().chain(bands).map(
@@ -82,7 +87,7 @@ fn bands_are_read_from_a_column_or_from_headings() {
         "구분|등급|권종|요금\n일반|R석|성인|14\n||청소년|11\n조조|R석|성인|10\n||청소년|8",
     ] {
         csv_variants(table)
-            .iter()
+            .into_iter()
             .for_each(|variant| assert_eq!(band_prices(variant, ""), expected, "{table}"));
     }
     for table in [

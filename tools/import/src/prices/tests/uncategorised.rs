@@ -7,7 +7,7 @@ const ONE_CATEGORY: &str = "A,1,2";
 const TWO_CATEGORIES: &str = "A,Prime:1,2";
 
 /// Lists the prices of `Standard` in the plan and in each band, or else the first error's cause and answers.
-fn read(hall: &str, table: impl AsRef<[u8]>, flags: &str) -> String {
+fn read(hall: &str, table: impl Into<SavedTable>, flags: &str) -> String {
     let ImportResult { plan, bands, faults, .. } = import_into(hall, table, flags);
     if let Some(fault) = faults.first() {
         let answers = fault.candidates.iter().map(|one| format!(" {} {}", one.field.flag(), one.value));

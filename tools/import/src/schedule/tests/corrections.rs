@@ -293,8 +293,7 @@ fn the_price_template_has_the_showings_own_prices_and_ticket_types_and_imports_u
         "{table}"
     );
 
-    let read =
-        crate::files::ImportResult::from_files("A,1,2".into(), Some(table.as_bytes()), &Default::default());
+    let read = crate::files::ImportResult::from_files("A,1,2", Some(table.as_bytes()), &Default::default());
     assert!(read.faults.is_empty(), "{:?}", read.faults);
     opening["halls"][0]["bands"] = json!(read.bands);
     opening["halls"][0]["bands"][""] = json!(read.plan.unwrap().details.prices());
@@ -304,7 +303,7 @@ fn the_price_template_has_the_showings_own_prices_and_ticket_types_and_imports_u
 #[test]
 fn the_price_template_imports_unchanged_and_halls_with_other_prices_get_their_own() {
     let read = |table: &str| {
-        let hall = "A,Prime:1,2".into();
+        let hall = "A,Prime:1,2";
         let result =
             crate::files::ImportResult::from_files(hall, Some(table.as_bytes()), &Default::default());
         assert!(result.faults.is_empty(), "{table}: {:?}", result.faults);

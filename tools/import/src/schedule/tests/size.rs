@@ -62,8 +62,14 @@ fn a_long_plan_name_is_shortened_between_characters() {
 #[test]
 fn the_command_line_refuses_a_hall_name_that_schedule_checks_would_refuse() {
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/samples/hall.csv");
-    let error =
-        |length| inputs::read_hall(&format!("{}={file}", "관".repeat(length)), &Default::default()).err();
+    let error = |length| {
+        inputs::read_hall(
+            &format!("{}={file}", "관".repeat(length)),
+            &Default::default(),
+            &mut Default::default(),
+        )
+        .err()
+    };
     assert!(error(2_000).is_none());
     assert!(error(2_001).unwrap().to_string().contains("--hall: longer than 2000 characters"));
 }

@@ -255,7 +255,7 @@ impl<'a> TableWriter<'a> {
         self.write_row()?;
         let below = self.stray_comments(usize::MAX);
         Arc::make_mut(self.formats.entry(self.written_row + 1).or_default()).stray_comments.extend(below);
-        Ok(Sheet { text: self.text, separators: b"\t", formats: self.formats, code_page: None })
+        Ok(Sheet { text: self.text, separators: b"\t", formats: self.formats, encoding: None })
     }
 }
 

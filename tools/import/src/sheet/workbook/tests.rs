@@ -71,15 +71,14 @@ fn a_hall_and_its_prices_are_read_from_the_chosen_sheets_as_from_csv() {
     let prices = rows_xml("2027; \"draft\"\n\nCategory|Price (KWD)\nPrime|1.234\nR석|19.499999999999996");
     let both = workbook(&[("Hall", &rows_xml(SAMPLE_HALL_TABLE)), ("Empty", ""), ("Prices", &prices)], &[]);
     let mut mapping = TableMapping::default();
-    let read = |mapping: &TableMapping| {
-        ImportResult::with_mapping(both.clone(), Some(&both), &PriceHints::default(), mapping)
-    };
+    let read =
+        |mapping: &TableMapping| ImportResult::read(&both, Some(&both), &PriceHints::default(), mapping);
     assert!(read(&mapping).faults[0].problem.ends_with("Candidates: Hall (`Hall`), Prices (`Prices`)"));
     mapping.hall.plan_sheet = Some("Hall".to_owned());
     assert_eq!(read(&mapping).faults[0].candidates[1].field, MappingField::PricesSheet);
     mapping.prices_sheet = Some("Prices".to_owned());
     let csv = ImportResult::from_files(
-        SAMPLE_HALL_TABLE.into(),
+        SAMPLE_HALL_TABLE,
         Some("Prime;1,2340 KWD\nR석;19,5 KWD".as_bytes()),
         &PriceHints::default(),
     );
@@ -109,9 +108,7 @@ fn with_merge(table: &str, range: &str) -> String {
 fn drawn_hall(sheet: &str, others: &[(&str, &str)], answers: bool) -> Result<String, Cause> {
     let bytes = workbook(&[("Hall", sheet)], &[others, &[("xl/styles.xml", STYLES)]].concat());
     let mut mapping = TableMapping::default();
-    let read = |mapping: &TableMapping| {
-        ImportResult::with_mapping(bytes.clone(), None, &PriceHints::default(), mapping)
-    };
+    let read = |mapping: &TableMapping| ImportResult::read(&bytes, None, &PriceHints::default(), mapping);
     for fault in read(&mapping).faults.iter().filter(|_| answers) {
         let MappingCandidate { field, value, .. } = &fault.candidates[0];
         if *field == MappingField::PlanSheet {
@@ -178,7 +175,13 @@ fn a_comment_anywhere_in_a_schedule_raises_a_question() {
         let parts = comment_parts(cell, "private hire");
         let parts = parts.each_ref().map(|(name, xml)| (*name, xml.as_str()));
         let file = workbook(&[("Week", &rows_xml("Film|Hall|Date|Start\n\nA|1|2036-03-14|19:00"))], &parts);
-        let check = ScheduleCheck::new(&file, &Default::default(), &Default::default(), Timestamp(0));
+        let check = ScheduleCheck::new(
+            &file,
+            Default::default(),
+            &Default::default(),
+            &Default::default(),
+            Timestamp(0),
+        );
         let fault = serde_json::to_value(check).unwrap()["faults"][0].take();
         assert_eq!([&fault["cause"], &fault["values"][0]], ["unread-comment", "private hire"], "{cell}");
     }
@@ -193,7 +196,7 @@ fn a_merged_cell_applies_to_every_row_and_column_that_it_covers() {
     }
     let prices = with_merge("등급|성인|청소년\nR석|<c s=\"4\"><v>17</v></c>", "B2:C2");
     let prices = workbook(&[("Prices", &prices)], &[("xl/styles.xml", STYLES)]);
-    let read = ImportResult::from_files(SAMPLE_HALL_TABLE.into(), Some(&prices), &PriceHints::default());
+    let read = ImportResult::from_files(SAMPLE_HALL_TABLE, Some(&prices), &PriceHints::default());
     assert_eq!(Vec::from_iter(read.prices.iter().map(|line| line.price.to_string())), ["170000 KRW"; 2]);
 }
 
