@@ -54,10 +54,15 @@ function setSeats(halls, { plan, layout, ...rest }) {
     const { name } = hall;
     // Another layout lacks the earlier opening's blocks, so publishing asks about them again.
     const origin = hall.origin && { ...hall.origin, hall: { ...hall.origin.hall, blocks: [] } };
-    Object.assign(hall, { upload: undefined, encoding: undefined, ignored: undefined, origin, seatAmounts: new Map() }, rest, {
-      plan: plan && { seating: { ...plan.seating, ...(name && { name }) }, details: structuredClone(plan.details) },
-      layout: layout && { ...structuredClone(layout), ...(name && { name }) },
-    });
+    Object.assign(
+      hall,
+      { upload: undefined, encoding: undefined, ignored: undefined, origin, seatAmounts: new Map() },
+      rest,
+      {
+        plan: plan && { seating: { ...plan.seating, ...(name && { name }) }, details: structuredClone(plan.details) },
+        layout: layout && { ...structuredClone(layout), ...(name && { name }) },
+      },
+    );
     if (hasPrices(pricesOf(hall))) Object.assign(hall, pricesOf(hall), { shared: undefined, bands: undefined });
     if (hall.layout) rebuildPlan(hall, hall.layout);
   }
@@ -118,7 +123,14 @@ async function readSeats({ shell, draft }, upload) {
   const check = await checkPlanFiles(shell.desk, request, draft.zone);
   const { plan, faults, ignored_in_hall: ignored, plan_encoding: encoding } = check;
   const mayRetry = encoding || (faults.length > 0 && (needsAnswer(faults) || Object.keys(answers).length > 0));
-  return { source, faults, ignored, encoding, plan: plan ?? drawablePlan(bytes), upload: mayRetry ? upload : undefined };
+  return {
+    source,
+    faults,
+    ignored,
+    encoding,
+    plan: plan ?? drawablePlan(bytes),
+    upload: mayRetry ? upload : undefined,
+  };
 }
 
 /** @param {File} file */

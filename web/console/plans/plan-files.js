@@ -94,7 +94,8 @@ export function planFileFields(shell) {
       ];
       const unconfirmed = faults.length === 0 && tables.find(([, read]) => awaitsConfirmation(read, answers));
       errorArea.replaceChildren();
-      if (unconfirmed || faults.length > 0) errorArea.append(encodingNotice(tables, answers, retry, Boolean(unconfirmed)));
+      if (unconfirmed || faults.length > 0)
+        errorArea.append(encodingNotice(tables, answers, retry, Boolean(unconfirmed)));
       if (unconfirmed) throw new ApiError(422, { detail: messages.fileNeedsAnswer(unconfirmed[0]) });
 
       // A plan stores only the standard prices, so ask for confirmation before dropping the file's other price bands.

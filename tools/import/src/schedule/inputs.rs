@@ -17,20 +17,20 @@ use crate::prices::{PriceHints, TableMapping};
 #[derive(Debug, clap::Args)]
 pub struct ImportFiles {
     /// Schedule (CSV or xlsx), with each showing's film, hall, date and start.
-    pub file: PathBuf,
+    pub(super) file: PathBuf,
     /// Add a hall from a plan file, unless the opening already has it. NAME defaults to the file's name. Repeatable.
     #[arg(long = "hall", value_name = "[[VENUE/]NAME=]FILE")]
-    pub halls: Vec<String>,
+    pub(super) halls: Vec<String>,
     /// Price table for all halls: the standard prices, and those of the schedule's bands. Say what it is for with
     /// --new-standard, --one-off-prices or --bands-only.
     #[arg(long, value_name = "FILE")]
-    pub prices: Option<PathBuf>,
+    pub(super) prices: Option<PathBuf>,
     #[command(flatten)]
-    pub options: ScheduleOptions,
+    pub(super) options: ScheduleOptions,
     #[command(flatten, next_help_heading = "Reading halls and the price table")]
-    pub hints: PriceHints,
+    pub(super) hints: PriceHints,
     #[command(flatten)]
-    pub mapping: TableMapping,
+    pub(super) mapping: TableMapping,
 }
 
 pub(super) fn read_file(file: &Path) -> Result<Vec<u8>, ScheduleError> {

@@ -57,7 +57,7 @@ pub struct PlannedRequest {
     pub body: Value,
     /// If set, the request adds a hall: send the plan with this name as its body.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub plan: Option<String>,
+    pub(super) plan: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub purpose: Option<RequestPurpose>,
 }

@@ -53,7 +53,7 @@ pub struct Templates {
 
 impl Templates {
     /// Writes `programme`. `zone` is the time zone of showings that have none, and defaults to UTC.
-    pub fn new(
+    pub(super) fn new(
         programme: &Programme,
         language: TemplateLanguage,
         zone: Option<&str>,

@@ -6,7 +6,8 @@ export const en = {
    * API's own English message. The ones here replace messages that name a request field, or are too technical.
    * @type {Partial<Record<import("../file-causes.js").FileError["cause"], string>>} */
   causes: {
-    "invalid-text": "this is not valid {0}. Choose another encoding, or save the file as UTF-8, in Excel as “CSV UTF-8”.",
+    "invalid-text":
+      "this is not valid {0}. Choose another encoding, or save the file as UTF-8, in Excel as “CSV UTF-8”.",
     "json-not-unicode": "this JSON is neither UTF-8 nor UTF-16 with a byte order mark. Save the file as UTF-8.",
     "no-currency": "choose the currency",
     "bad-name": "“{0}” is not a valid name. Use up to {1} characters on one line.",

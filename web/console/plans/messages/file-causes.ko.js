@@ -12,7 +12,8 @@ export const ko = {
     "reduced-build": "이 서버는 엑셀 파일을 읽지 못합니다. CSV로 저장하거나 전체 빌드를 사용하세요.",
     "broken-workbook": "읽을 수 없는 엑셀 파일입니다. xlsx나 CSV로 다시 저장하세요.",
     "unknown-encoding": "UTF-8이 아닙니다. UTF-8(엑셀에서는 “CSV UTF-8”)로 저장하세요.",
-    "invalid-text": "{0} 인코딩으로 읽을 수 없습니다. 다른 인코딩을 고르거나 UTF-8(엑셀에서는 “CSV UTF-8”)로 저장하세요.",
+    "invalid-text":
+      "{0} 인코딩으로 읽을 수 없습니다. 다른 인코딩을 고르거나 UTF-8(엑셀에서는 “CSV UTF-8”)로 저장하세요.",
     "unmarked-utf16": "BOM이 없는 UTF-16이거나 텍스트 파일이 아닙니다. UTF-8로 저장하세요.",
     "json-not-unicode": "JSON은 UTF-8이거나 BOM이 있는 UTF-16이어야 합니다. UTF-8로 저장하세요.",
     "file-too-large": "파일이 {0} MB보다 큽니다.",
