@@ -29,20 +29,14 @@ const FOLDERS: [&str; 8] =
 const PAGE_SCRIPTS: [&str; 3] = ["console/console.js", "openings/openings.js", WAITING_ROOM_SCRIPT];
 const WAITING_ROOM_SCRIPT: &str = "waiting-room/waiting-room.js";
 const WAITING_ROOM_PAGE: &str = "waiting-room/waiting-room.html";
-/// What the pages of 0.8.0 and older import on demand. They expect each to be complete in itself.
-const SCRIPTS_FOR_OLDER_PAGES: [&str; 9] = [
-    "waiting-room/story.js",
-    "seats/saved-tickets.js",
-    "venues/venue-room.js",
-    "languages/de.js",
-    "languages/en.js",
-    "languages/es.js",
-    "languages/ja.js",
-    "languages/ko.js",
-    "languages/zh.js",
+/// The scripts that are not part of a bundle. They import nothing.
+const STANDALONE_SCRIPTS: [&str; 5] = [
+    "console/door-worker.js",
+    "qr/decode.js",
+    "seats/ticket-worker.js",
+    "shared/file-retry.js",
+    "waiting-room/notifier.js",
 ];
-/// What visitors download outside the bundles. Other modules are served as they are written.
-const STANDALONE_SCRIPTS: [&str; 2] = ["shared/file-retry.js", "seats/ticket-worker.js"];
 const BROTLI_QUALITY: i32 = 11;
 
 fn main() -> Result<(), Box<dyn Error>> {
@@ -60,14 +54,14 @@ fn main() -> Result<(), Box<dyn Error>> {
     }
 
     let modules = files.clone();
-    let mut bundles = Files::new();
-    for entry in PAGE_SCRIPTS.into_iter().chain(SCRIPTS_FOR_OLDER_PAGES) {
+    files.retain(|name, _| !name.ends_with(".js") || STANDALONE_SCRIPTS.contains(&name.as_str()));
+    for entry in PAGE_SCRIPTS {
         match bundle::bundle(entry, &modules) {
             Ok(bundle::Bundle { script, parts }) => {
                 if entry == WAITING_ROOM_SCRIPT {
                     files.entry(WAITING_ROOM_PAGE.to_owned()).and_modify(|html| list_parts(html, &parts));
                 }
-                bundles.insert(entry.to_owned(), script);
+                files.insert(entry.to_owned(), script);
                 files.extend(parts);
             }
             Err(error) => println!("cargo::error={error}"),
@@ -79,28 +73,22 @@ fn main() -> Result<(), Box<dyn Error>> {
             *text = styles::compact(text);
         } else if name.ends_with(".html") {
             *text = text.lines().flat_map(|line| [line.trim_start(), "\n"]).collect();
+        } else if name.ends_with(".js") {
+            // The console labels some buttons with the names of their functions.
+            match minify(text, name.starts_with("console/")) {
+                Ok(minified) => *text = minified,
+                Err(error) => println!("cargo::error={name}: {error}"),
+            }
         }
     }
 
-    let is_minified = |name: &str| name.starts_with("parts/") || STANDALONE_SCRIPTS.contains(&name);
-    for (name, text) in files.iter_mut().filter(|(name, _)| is_minified(name)).chain(&mut bundles) {
-        // The console labels some buttons with the names of their functions.
-        match minify(text, name.starts_with("console/")) {
-            Ok(minified) => *text = minified,
-            Err(error) => println!("cargo::error={name}: {error}"),
-        }
-    }
+    Ok(write_table(&PathBuf::from(env::var("OUT_DIR")?), &files)?)
+}
 
-    // Only the files that a crowd downloads are worth the build time. The server compresses the others.
-    let is_for_visitors = |name: &str| !name.starts_with("console/");
-    let out_dir = PathBuf::from(env::var("OUT_DIR")?);
-    write_table(&out_dir.join("bundles"), &bundles, |name| {
-        is_for_visitors(name) && PAGE_SCRIPTS.contains(&name)
-    })?;
-    write_table(&out_dir.join("files"), &files, |name| {
-        is_for_visitors(name) && (name.ends_with(".css") || name.starts_with("parts/"))
-    })?;
-    Ok(())
+/// Only the files that a crowd downloads are worth the build time. The server compresses the others.
+fn is_precompressed(name: &str) -> bool {
+    !name.starts_with("console/")
+        && (name.ends_with(".css") || name.starts_with("parts/") || PAGE_SCRIPTS.contains(&name))
 }
 
 /// `cargo usher` does not wait for the minifier to compile.
@@ -146,13 +134,13 @@ fn content_type(name: &str) -> Option<&'static str> {
 }
 
 /// Writes the served form of `files` into `folder`, and `table.rs`, a slice of `EmbeddedFile` that includes them.
-fn write_table(folder: &Path, files: &Files, precompress: impl Fn(&str) -> bool) -> io::Result<()> {
+fn write_table(folder: &Path, files: &Files) -> io::Result<()> {
     let mut rows = String::new();
     for (name, text) in files {
         let path = folder.join(name);
         fs::create_dir_all(path.parent().unwrap_or(folder))?;
         fs::write(path, text)?;
-        let brotli = if precompress(name) {
+        let brotli = if is_precompressed(name) {
             let compressed_name = format!("{name}.{BROTLI_QUALITY}.br");
             write_brotli(&folder.join(&compressed_name), text.as_bytes())?;
             format!("Some(include_bytes!({compressed_name:?}))")

@@ -56,9 +56,6 @@ struct StaticFile {
 /// The URL path of the organiser's logo.
 const LOGO_PATH: &str = "/web/logo";
 const CONSOLE_PAGE: &str = "console/console.html";
-const CONSOLE_SCRIPT: &str = "console/console.js";
-/// Served in place of every module of the console, which only a console from release 0.4.0 or older requests.
-const CONSOLE_RELOAD_SCRIPT: &str = "console/reload.js";
 /// Inlined into the visitors' pages, where it requests their other files again if those are lost.
 const FILE_RETRY_SCRIPT: &str = "shared/file-retry.js";
 const DOOR_WORKER_SCRIPT: &str = "console/door-worker.js";
@@ -68,17 +65,13 @@ const PERMISSIONS_POLICY: HeaderName = HeaderName::from_static("permissions-poli
 static STATIC_FILES: LazyLock<Vec<StaticFile>> =
     LazyLock::new(|| embedded::FILES.iter().map(StaticFile::embedded).collect());
 
-/// Under `/web/v-{hash}/` a bundle is served at its entry script's URL, so that a release without bundles can
-/// still answer that URL with a working script.
-static SCRIPT_BUNDLES: LazyLock<Vec<StaticFile>> =
-    LazyLock::new(|| embedded::BUNDLES.iter().map(StaticFile::embedded).collect());
-
 /// The URL segment `v-{hash}`, with a hash of all static files. Pages load their files from
 /// `/web/v-{hash}/`, which relative imports inherit.
 static ASSET_VERSION: LazyLock<String> = LazyLock::new(|| {
-    let files = STATIC_FILES.iter().chain(SCRIPT_BUNDLES.iter());
-    let all: Vec<u8> =
-        files.flat_map(|file| [file.name.as_bytes(), file.body.etag().as_bytes()].concat()).collect();
+    let all: Vec<u8> = STATIC_FILES
+        .iter()
+        .flat_map(|file| [file.name.as_bytes(), file.body.etag().as_bytes()].concat())
+        .collect();
     let hash = etag::strong(&all);
     let hash = hash.as_bytes().iter().copied().map(char::from).filter(char::is_ascii_alphanumeric);
     format!("v-{}", hash.take(16).collect::<String>())
@@ -165,15 +158,8 @@ pub(crate) fn router(settings: &Pages) -> Router {
 async fn send_asset(Path(path): Path<String>, headers: HeaderMap) -> Result<Response, Problem> {
     let (version, name) =
         path.split_once('/').filter(|(first, _)| first.starts_with("v-")).unwrap_or(("", &path));
-    let is_console_script =
-        name != DOOR_WORKER_SCRIPT && name.strip_prefix("console/").is_some_and(|file| file.ends_with(".js"));
-    let bundle = SCRIPT_BUNDLES.iter().find(|bundle| bundle.name == name);
-    let file = if is_console_script {
-        if name == CONSOLE_SCRIPT { bundle } else { StaticFile::find(CONSOLE_RELOAD_SCRIPT) }
-    } else {
-        bundle.filter(|_| !version.is_empty()).or_else(|| StaticFile::find(name))
-    };
-    let file = file.ok_or_else(|| Problem::not_found("there is no such page"))?;
+    let file = StaticFile::find(name).ok_or_else(|| Problem::not_found("there is no such page"))?;
+
     let mut response = send_file(file, &headers).await?;
     if version == *ASSET_VERSION || name.starts_with("parts/") {
         response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static(CACHE_IMMUTABLE));
@@ -188,8 +174,6 @@ async fn send_file(file: &StaticFile, headers: &HeaderMap) -> Result<Response, P
         CONSOLE_PAGE => {
             ([(PERMISSIONS_POLICY, "camera=(self), geolocation=(), microphone=()")], response).into_response()
         }
-        // An older door's service worker cannot cache such a response, so it keeps its working copy of the module.
-        CONSOLE_RELOAD_SCRIPT => ([(header::VARY, "*")], response).into_response(),
         DOOR_WORKER_SCRIPT => ([("service-worker-allowed", "/console")], response).into_response(),
         TICKET_WORKER_SCRIPT => ([("service-worker-allowed", "/openings/")], response).into_response(),
         _ => response,
@@ -262,8 +246,8 @@ mod tests {
 
     #[tokio::test]
     async fn a_matching_etag_gets_304() {
-        let etag = get_path("/web/shared/words.js", None).await.headers()[header::ETAG].clone();
-        assert_eq!(get_path("/web/shared/words.js", Some(&etag)).await.status(), StatusCode::NOT_MODIFIED);
+        let etag = get_path("/web/shared/fans.css", None).await.headers()[header::ETAG].clone();
+        assert_eq!(get_path("/web/shared/fans.css", Some(&etag)).await.status(), StatusCode::NOT_MODIFIED);
     }
 
     #[tokio::test]
@@ -285,7 +269,7 @@ mod tests {
 
     #[tokio::test]
     async fn files_requested_under_another_version_are_served_but_not_as_immutable() {
-        for path in ["/web/v-another/shared/words.js", "/web/shared/words.js"] {
+        for path in ["/web/v-another/shared/fans.css", "/web/shared/fans.css"] {
             let response = get_path(path, None).await;
             assert_eq!(response.status(), StatusCode::OK, "{path}");
             assert_eq!(response.headers()[header::CACHE_CONTROL], CACHE_REVALIDATE, "{path}");
@@ -303,7 +287,7 @@ mod tests {
     }
 
     #[test]
-    fn every_file_of_the_pages_is_served_at_a_url_of_its_own() {
+    fn every_file_but_a_module_is_served_at_a_url_of_its_own() {
         let list = |dir| std::fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path());
         let web = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("web");
         let mut pending: Vec<_> =
@@ -312,7 +296,7 @@ mod tests {
             let source = path.strip_prefix(&web).unwrap().to_str().unwrap();
             if path.is_dir() {
                 pending.extend(list(path));
-            } else if !source.contains("/.") {
+            } else if !source.contains("/.") && !source.ends_with(".js") {
                 let name = urls::served_name(source, &std::fs::read_to_string(&path).unwrap());
                 let files = STATIC_FILES.iter().filter(|file| file.name == name).count();
                 assert_eq!(files, 1, "exactly one file must be served as {name}, the URL of {source}");
@@ -322,24 +306,17 @@ mod tests {
 
     #[test]
     fn every_referenced_file_is_embedded_and_none_is_external() {
-        let known = |name: &str| STATIC_FILES.iter().any(|file| file.name == name);
         for file in embedded::FILES {
-            for part in quoted_strings_after(file.text, "\"/web/").filter(|part| !part.is_empty()) {
-                assert!(known(part), "{} refers to {part}, which is not served", file.name);
+            // The minifier chooses each string's quotes.
+            let names = file.text.split(['"', '`']).filter_map(|text| text.strip_prefix("/web/"));
+            for name in names.filter(|name| !name.is_empty()) {
+                assert!(
+                    StaticFile::find(name).is_some(),
+                    "{} refers to {name}, which is not served",
+                    file.name
+                );
             }
-            let folder = file.name.split_once('/').map_or("", |(folder, _)| folder);
-            for before in ["from \"./", "import(\"./"] {
-                for part in quoted_strings_after(file.text, before) {
-                    assert!(
-                        known(&format!("{folder}/{part}")),
-                        "{} imports {part}, which is not served",
-                        file.name
-                    );
-                }
-            }
-            for part in quoted_strings_after(file.text, "from \"../") {
-                assert!(known(part), "{} imports {part}, which is not served", file.name);
-            }
+
             let elsewhere = quoted_strings_after(file.text, "=\"http").next().is_some()
                 && file.content_type == HTML_CONTENT_TYPE;
             assert!(!elsewhere, "{} must not refer to an external URL", file.name);
@@ -359,17 +336,16 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn the_console_is_one_script_and_a_request_for_one_of_its_modules_reloads_the_page() {
-        let text_at = async |path| {
-            let body = get_path(path, None).await.into_body();
-            String::from_utf8(axum::body::to_bytes(body, usize::MAX).await.unwrap().into()).unwrap()
-        };
+    async fn a_page_is_one_script_and_its_modules_are_not_served() {
         for path in ["/web/console/console.js", "/web/v-another/console/console.js"] {
-            let text = text_at(path).await;
+            let body = get_path(path, None).await.into_body();
+            let text =
+                String::from_utf8(axum::body::to_bytes(body, usize::MAX).await.unwrap().into()).unwrap();
             assert!(text.contains("usher-console") && !text.contains("\nimport "), "{path}");
         }
-        for path in ["/web/console/hall.js", "/web/v-another/console/desk.js"] {
-            assert_eq!(text_at(path).await, embedded::text(CONSOLE_RELOAD_SCRIPT).unwrap(), "{path}");
+
+        for path in ["/web/console/hall.js", "/web/v-another/shared/words.js"] {
+            assert_eq!(get_path(path, None).await.status(), StatusCode::NOT_FOUND, "{path}");
         }
     }
 

@@ -14,7 +14,7 @@ use super::module::{Bindings, BundleError, ExportArrays, Files, Import, Module, 
 const LOADER: &str = "shared/part-loader.js";
 
 pub(super) struct Bundle {
-    /// A module with the entry's exports and no static imports.
+    /// A module with no static imports.
     pub(super) script: String,
     /// Named `parts/TARGET.HASH.js`, or `parts/TARGET.TARGET.HASH.js` if two parts share the file.
     pub(super) parts: Files,
@@ -186,14 +186,7 @@ impl Graph<'_> {
                 text += &format!("$modules.load = {loader}($modules, {{ {table}}}, import.meta.url);\n");
             }
         }
-
-        // Bind the entry's exports to `$`-prefixed aliases, so that other modules cannot see their names.
-        let exports = &self.modules[&entry.module].exports;
-        let each = |form: fn(&str) -> String| exports.iter().map(|name| form(name)).collect::<String>();
-        let locals = each(|name| format!("{name}: ${name}, "));
-        let aliases = each(|name| format!("${name} as {name}, "));
-        let index = index_of(&entry.module, self.files)?;
-        Ok(format!("{text}const {{ {locals}}} = $modules[{index}];\nexport {{ {aliases}}};\n"))
+        Ok(text)
     }
 }
 
@@ -263,12 +256,6 @@ mod tests {
             let files: Vec<_> = modules.iter().copied().map(file).collect();
             assert!(script.contains(&format!(": {files:?},")), "expected {files:?} in {script}");
         }
-    }
-
-    #[test]
-    fn the_script_keeps_the_entrys_exports() {
-        let script = bundle_of(&[("page", &[], &[])]).unwrap().script;
-        assert!(script.ends_with("const { Z: $Z, } = $modules[0];\nexport { $Z as Z, };\n"), "{script}");
     }
 
     #[test]

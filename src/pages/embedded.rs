@@ -14,11 +14,8 @@ pub(super) struct EmbeddedFile {
     pub(super) brotli: Option<&'static [u8]>,
 }
 
-/// Each source file, and the parts of the bundles.
-pub(super) static FILES: &[EmbeddedFile] = include!(concat!(env!("OUT_DIR"), "/files/table.rs"));
-
-/// Each entry script bundled with its imports, under the entry script's name.
-pub(super) static BUNDLES: &[EmbeddedFile] = include!(concat!(env!("OUT_DIR"), "/bundles/table.rs"));
+/// The pages, their styles, and their scripts. A bundle has the name of its entry script.
+pub(super) static FILES: &[EmbeddedFile] = include!(concat!(env!("OUT_DIR"), "/table.rs"));
 
 pub(super) fn text(name: &str) -> Option<&'static str> {
     FILES.iter().find(|file| file.name == name).map(|file| file.text)

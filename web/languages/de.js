@@ -194,15 +194,11 @@ const waitingRoomMessages = {
 };
 
 const startPageMessages = {
-  title: "Vorverkauf",
   current: "Im Verkauf und demnächst",
-  none: "Zurzeit gibt es keinen Vorverkauf.",
   failed: "Die Liste konnte nicht geladen werden.",
   retry: "Erneut versuchen",
   mine: "Tickets auf diesem Gerät",
-  region: "Region",
   allRegions: "Alle Regionen",
-  chooseVenue: "Ort wählen",
   mineNote: "Öffnen Sie ein Ticket, um Änderungen zu sehen.",
   opens: (at) => `Verkaufsstart: ${at}`,
   closes: (at) => `Verkaufsende: ${at}`,
@@ -224,7 +220,6 @@ const seatWindowMessages = {
   changeShowing: "Vorstellung wählen",
   search: "Suche",
   steps: { date: "Datum", venue: "Ort" },
-  allVenues: "Alle Orte",
   showMore: "Mehr anzeigen",
   noShowings: "Keine Vorstellung passt zu Ihrer Suche.",
   close: "Schließen",
@@ -321,7 +316,6 @@ const seatWindowMessages = {
   timeShort: "Es bleibt weniger als eine Minute.",
   toHold: "Sichern Sie Plätze, um an der Reihe zu bleiben.",
   toKeep: "Danach werden Ihre Plätze für andere frei.",
-  lastMinute: (left) => `Noch ${left}, um Ihre Plätze zu buchen.`,
   confirm: "Jetzt buchen",
   payAtVenue: "Vor Ort zu zahlen",
   confirming: "Wird gebucht…",

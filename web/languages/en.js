@@ -193,16 +193,11 @@ const waitingRoomMessages = {
 };
 
 const startPageMessages = {
-  title: "Ticket openings",
   current: "On sale and coming up",
-  none: "There are no ticket openings now.",
   failed: "The list could not be loaded.",
   retry: "Try again",
   mine: "Tickets on this device",
   allRegions: "All regions",
-  // Only the pages of 0.7.0 use `title`, `none`, these two and `allVenues`, during a rolling release.
-  region: "Region",
-  chooseVenue: "Choose a venue",
   mineNote: "Open a ticket to see whether anything has changed.",
   opens: (at) => `Opens ${at}`,
   closes: (at) => `Sales end ${at}`,
@@ -224,7 +219,6 @@ const seatWindowMessages = {
   changeShowing: "Choose a showing",
   search: "Search",
   steps: { date: "Date", venue: "Venue" },
-  allVenues: "All venues",
   showMore: "Show more",
   noShowings: "No showing matches your search.",
   close: "Close",
@@ -321,8 +315,6 @@ const seatWindowMessages = {
   timeShort: "Less than a minute is left.",
   toHold: "Hold seats to keep your turn.",
   toKeep: "Then your seats become free for others.",
-  // Only the pages of 0.6.0 and older use this, during a rolling release.
-  lastMinute: (left) => `${left} left to book your seats.`,
   confirm: "Book now",
   payAtVenue: "To pay at the venue",
   confirming: "Booking…",

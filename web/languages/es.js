@@ -191,15 +191,11 @@ const waitingRoomMessages = {
 };
 
 const startPageMessages = {
-  title: "Venta de entradas",
   current: "A la venta y próximamente",
-  none: "Ahora no hay ninguna venta.",
   failed: "No se ha podido cargar la lista.",
   retry: "Reintentar",
   mine: "Entradas en este dispositivo",
-  region: "Región",
   allRegions: "Todas las regiones",
-  chooseVenue: "Elige un lugar",
   mineNote: "Abre una entrada para ver si ha cambiado algo.",
   opens: (at) => `Inicio de la venta: ${at}`,
   closes: (at) => `Fin de la venta: ${at}`,
@@ -221,7 +217,6 @@ const seatWindowMessages = {
   changeShowing: "Elegir función",
   search: "Buscar",
   steps: { date: "Fecha", venue: "Lugar" },
-  allVenues: "Todos los lugares",
   showMore: "Mostrar más",
   noShowings: "Ninguna función coincide con tu búsqueda.",
   close: "Cerrar",
@@ -321,7 +316,6 @@ const seatWindowMessages = {
   timeShort: "Queda menos de un minuto.",
   toHold: "Reserva asientos para no perder tu turno.",
   toKeep: "Después, tus asientos quedarán libres.",
-  lastMinute: (left) => `Quedan ${left} para confirmar tus asientos.`,
   confirm: "Confirmar",
   payAtVenue: "A pagar en el recinto",
   confirming: "Confirmando…",

@@ -187,15 +187,11 @@ const waitingRoomMessages = {
 };
 
 const startPageMessages = {
-  title: "チケット販売",
   current: "販売中・販売予定",
-  none: "現在、販売はありません。",
   failed: "一覧を読み込めませんでした。",
   retry: "再試行",
   mine: "この端末に保存されたチケット",
-  region: "地域",
   allRegions: "すべての地域",
-  chooseVenue: "会場を選択",
   mineNote: "変更の有無はチケットを開いてご確認ください。",
   opens: (at) => `販売開始 ${at}`,
   closes: (at) => `販売終了 ${at}`,
@@ -217,7 +213,6 @@ const seatWindowMessages = {
   changeShowing: "上映回を選ぶ",
   search: "検索",
   steps: { date: "日付", venue: "会場" },
-  allVenues: "すべての会場",
   showMore: "さらに表示",
   noShowings: "該当する上映回はありません。",
   close: "閉じる",
@@ -313,7 +308,6 @@ const seatWindowMessages = {
   timeShort: "残り1分を切りました。",
   toHold: "順番を失わないよう座席を確保してください。",
   toKeep: "時間を過ぎると座席の確保は解除されます。",
-  lastMinute: (left) => `予約できる時間はあと${left}です。`,
   confirm: "予約する",
   payAtVenue: "会場でのお支払い",
   confirming: "予約しています…",

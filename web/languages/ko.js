@@ -187,15 +187,11 @@ const waitingRoomMessages = {
 };
 
 const startPageMessages = {
-  title: "예매 목록",
   current: "판매 중·오픈 예정",
-  none: "지금은 예매가 없습니다.",
   failed: "목록을 불러오지 못했습니다.",
   retry: "다시 시도",
   mine: "이 기기에 저장된 티켓",
-  region: "지역",
   allRegions: "모든 지역",
-  chooseVenue: "장소를 선택하세요",
   mineNote: "변경 사항은 티켓을 열어 확인해 주세요.",
   opens: (at) => `티켓 오픈 ${at}`,
   closes: (at) => `예매 마감 ${at}`,
@@ -217,7 +213,6 @@ const seatWindowMessages = {
   changeShowing: "회차 선택",
   search: "검색",
   steps: { date: "날짜", venue: "장소" },
-  allVenues: "모든 장소",
   showMore: "더 보기",
   noShowings: "검색 결과가 없습니다.",
   close: "닫기",
@@ -313,7 +308,6 @@ const seatWindowMessages = {
   timeShort: "1분도 남지 않았습니다.",
   toHold: "좌석을 선점해야 차례가 유지됩니다.",
   toKeep: "시간이 지나면 좌석 선점이 해제됩니다.",
-  lastMinute: (left) => `예매까지 ${left} 남았습니다.`,
   confirm: "예매하기",
   payAtVenue: "현장에서 결제할 금액",
   confirming: "예매하는 중…",

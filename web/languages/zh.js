@@ -179,15 +179,11 @@ const waitingRoomMessages = {
 };
 
 const startPageMessages = {
-  title: "售票",
   current: "在售及即将开售",
-  none: "目前没有售票。",
   failed: "无法加载列表。",
   retry: "重试",
   mine: "保存在本设备上的票",
-  region: "地区",
   allRegions: "全部地区",
-  chooseVenue: "请选择场馆",
   mineNote: "打开票券可查看是否有变动。",
   opens: (at) => `开售时间 ${at}`,
   closes: (at) => `停售时间 ${at}`,
@@ -209,7 +205,6 @@ const seatWindowMessages = {
   changeShowing: "选择场次",
   search: "搜索",
   steps: { date: "日期", venue: "场馆" },
-  allVenues: "全部场馆",
   showMore: "显示更多",
   noShowings: "没有符合条件的场次。",
   close: "关闭",
@@ -305,7 +300,6 @@ const seatWindowMessages = {
   timeShort: "剩余时间不足一分钟。",
   toHold: "请锁定座位，以免失去本次机会。",
   toKeep: "超时后座位将被释放。",
-  lastMinute: (left) => `预订时间还剩${left}。`,
   confirm: "立即预订",
   payAtVenue: "现场应付",
   confirming: "正在预订…",

@@ -80,6 +80,3 @@ export function drawAreas(areas) {
   });
   return svgElement("g", { "aria-hidden": "true" }, ...elements);
 }
-
-/** @deprecated Use `drawAreas`. */
-export const drawn = drawAreas;

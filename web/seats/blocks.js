@@ -57,6 +57,3 @@ export function separateBlocks(blocks, gap) {
     for (const seat of seats) grid.add(seat);
   }
 }
-
-/** @deprecated Use `separateBlocks`. */
-export const setApart = separateBlocks;

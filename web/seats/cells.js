@@ -43,7 +43,3 @@ export class SpatialGrid {
     return found;
   }
 }
-
-/** @deprecated Use `SpatialGrid`. */
-export const Cells = SpatialGrid;
-/** @template {Point} T @typedef {SpatialGrid<T>} Cells */

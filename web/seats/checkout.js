@@ -188,10 +188,9 @@ export class Checkout {
 
   async release(holdRecord) {
     const { words } = this.page;
-    // The language files of 0.7.0 lack `releaseLate`.
     const warning = holdRecord.payBy
       ? `${words.cancelText} ${words.payingLate}`
-      : this.page.holdDeadline.isNear && (words.releaseLate ?? words.tooLate);
+      : this.page.holdDeadline.isNear && words.releaseLate;
     if (warning && !(await this.page.sure(words.release, warning, words.stay, words.release))) return;
 
     return this.doing(async () => {

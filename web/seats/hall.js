@@ -2,8 +2,8 @@
 // seat stands, what is beside it, what it costs.
 
 import { corners } from "./areas.js";
-import { setApart } from "./blocks.js";
-import { Cells } from "./cells.js";
+import { separateBlocks } from "./blocks.js";
+import { SpatialGrid } from "./cells.js";
 import { Fares } from "./fares.js";
 import { UUID, labelOf } from "./seat-names.js";
 import { sectionsOf } from "./sections.js";
@@ -32,7 +32,7 @@ function median(values) {
 /** How far each seat is from the one that is nearest to it, in whichever row; those
  * that are farther than `far` are left out. */
 function gapsOf(seats, far) {
-  const cells = new Cells(far);
+  const cells = new SpatialGrid(far);
   for (const seat of seats) cells.add(seat);
   const gapOf = (seat) => cells.near(seat).reduce((least, other) => (other === seat ? least : Math.min(least, distance(seat, other))), Infinity);
   return seats.map(gapOf).filter((gap) => gap > 0 && gap <= far);
@@ -140,7 +140,7 @@ export class Hall {
     const gaps = this.rows.flatMap(({ seats }) => seats.slice(1).map((seat, i) => distance(seat, seats[i]))).filter((gap) => gap > 0);
     this.gap = gaps.length > 0 ? median(gaps) : 1;
     const blocks = [...new Set(this.rows.map(({ block }) => block))];
-    if (blocks.length > 1) setApart(blocks.map((one) => this.rows.filter(({ block }) => block === one).flatMap(({ seats }) => seats)), this.gap);
+    if (blocks.length > 1) separateBlocks(blocks.map((one) => this.rows.filter(({ block }) => block === one).flatMap(({ seats }) => seats)), this.gap);
     const between = this.rows.slice(1).map((row, i) => Math.abs(row.seats[0].y - this.rows[i].seats[0].y)).filter((gap) => gap > 0);
     this.rowGap = between.length > 0 ? median(between) : this.gap;
     /** The side of a seat's square. */

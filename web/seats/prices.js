@@ -57,6 +57,3 @@ export class PriceFilter {
     if (chosen) chosen.checked = true;
   }
 }
-
-/** @deprecated Use `PriceFilter`. */
-export const Prices = PriceFilter;

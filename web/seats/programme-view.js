@@ -84,8 +84,6 @@ export class ProgrammeView {
     $("showing").addEventListener("click", () => this.#open());
     $("programme-close").addEventListener("click", () => this.#close());
     $("programme-search").addEventListener("input", () => this.#show());
-    // The HTML has this menu only for the script of 0.7.0, during a rolling release.
-    $("programme-venue").remove();
     $("programme-more").addEventListener("click", () => {
       const firstAdded = this.#limit;
       this.#show(this.#day, firstAdded + PAGE_SIZE);

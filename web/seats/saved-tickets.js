@@ -6,7 +6,6 @@ import { element, fill as renderIfChanged } from "./element.js";
 import { keepingControls } from "./ticket-keeping.js";
 import { hasEnded, inTicketOrder } from "./ticket-order.js";
 import { ticketCard, ticketList } from "./ticket-panel.js";
-import { LANGUAGES } from "../shared/language.js";
 import { bookingInAddress, ticketCode } from "../shared/onward.js";
 import { filmTitle } from "../shared/showing-name.js";
 import { StoredList } from "../shared/stored-list.js";
@@ -19,8 +18,6 @@ import { localMoment as formatLocalDateTime } from "../shared/words.js";
  */
 
 const WORKER_URL = "/web/seats/ticket-worker.js";
-/** What the page of 0.8.0 and older loads on demand. After a rollback, that is the page that the worker stores. */
-const LAZY_IMPORTS = ["seats/saved-tickets.js", ...Object.keys(LANGUAGES).map((tag) => `languages/${tag}.js`)];
 
 /** @template {Ticket} Item @param {Item} ticket */
 const storageId = ({ id, link }) => link ?? id;
@@ -34,7 +31,7 @@ async function storePage() {
       navigator.serviceWorker.register(policy?.createScriptURL("") ?? WORKER_URL, { scope: "/openings/" });
     // The worker's script can be lost like any other response.
     await register().catch(register);
-    (await navigator.serviceWorker.ready).active?.postMessage({ path: location.pathname, imports: LAZY_IMPORTS });
+    (await navigator.serviceWorker.ready).active?.postMessage({ path: location.pathname });
   } catch {
     // Service workers are unavailable over plain HTTP or with site data blocked. The ticket can still be saved as a
     // file.

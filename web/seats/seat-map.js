@@ -2,7 +2,7 @@
 // keyboard: a grid of rows and seats. A free seat has its number, and the tone of
 // its category; one that is gone is a dark dot.
 
-import { drawn } from "./areas.js";
+import { drawAreas } from "./areas.js";
 import { draw } from "./element.js";
 import { distance, extentOf, middle } from "./hall.js";
 import { figure } from "./seat-figure.js";
@@ -42,7 +42,7 @@ export class SeatMap {
     const rows = new Map(this.seats.map((seat) => [seat.row, []]));
     this.seats.forEach((seat) => rows.get(seat.row).push(seat));
     this.rows = [...rows.keys()];
-    if (!section) this.svg.append(drawn(hall.areas), this.#screen());
+    if (!section) this.svg.append(drawAreas(hall.areas), this.#screen());
     this.svg.append(...[...rows].map(([row, seats]) => this.#row(row, seats)));
     this.svg.addEventListener("click", (event) => this.#clicked(event));
     this.svg.addEventListener("keydown", (event) => this.#pressed(event));

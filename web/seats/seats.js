@@ -12,7 +12,7 @@ import { showHeld } from "./held-panel.js";
 import { HoldDeadline } from "./hold-deadline.js";
 import { showNotice } from "./notice.js";
 import { PaymentReturn } from "./payment-return.js";
-import { Prices } from "./prices.js";
+import { PriceFilter } from "./prices.js";
 import { Purchase } from "./purchase.js";
 import { PurchaseChanges } from "./purchase-changes.js";
 import { PurchaseNews } from "./purchase-news.js";
@@ -76,7 +76,7 @@ export class SeatWindow {
       if (wheelchair.isOn && this.#chosen.length === 0) this.map?.reveal?.(wheelchair.spaces);
     };
     this.showSpace = (space) => this.#open(auditorium.hall.isLarge ? auditorium.hall.sectionOf.get(space) : null, space);
-    this.prices = new Prices(() => this.update());
+    this.prices = new PriceFilter(() => this.update());
     $("zoom-in").addEventListener("click", () => this.map?.zoom?.nearer());
     $("zoom-out").addEventListener("click", () => this.map?.zoom?.farther());
     $("zoom-whole").addEventListener("click", () => {

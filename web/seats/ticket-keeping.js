@@ -91,7 +91,7 @@ function calendarControls(words, { id, film, reference, showing, facts, payment 
     checked: calendarLinks.has(url),
     onchange,
   });
-  return [element("label", {}, choice, words.calendarLink ?? ""), download];
+  return [element("label", {}, choice, words.calendarLink), download];
 }
 
 /** @param {{words: any, tag: string}} language @param {Ticket} ticket @param {Element | null} picture Its QR code. */

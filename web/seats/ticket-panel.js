@@ -154,7 +154,7 @@ function renderTicket(context, holdRecord, isCancelled) {
   if (sum) facts.push([words.total, sum]);
   const usedIds = usedSeats(holdRecord);
   const inside = seats.filter(({ place }) => usedIds.includes(place.seat));
-  const used = inside.length > 0 ? `${words.used ?? "✓"}: ${seatList(tag, inside)}` : undefined;
+  const used = inside.length > 0 ? `${words.used}: ${seatList(tag, inside)}` : undefined;
   return { ...ticket, facts, used, payment: paymentAtVenue(context, holdRecord), code: holdRecord.code };
 }
 

@@ -49,19 +49,14 @@ function download(url) {
   return attempt().catch(attempt);
 }
 
-/**
- * Caches the current release's files, and only then deletes those of the previous release.
- * @param {{path: string, imports: string[]}} message `imports` are the files that the page of 0.8.0 and older loads on
- *   demand. A later page links its parts.
- */
-async function cachePage({ path, imports }) {
+/** Caches the current release's files, and only then deletes those of the previous release. @param {{path: string}} message */
+async function cachePage({ path }) {
   const [cache, response] = await Promise.all([caches.open(TICKET_CACHE), download(path)]);
   if (!response.ok) return;
   const linked = [...(await response.clone().text()).matchAll(/(?:src|href)="([^"]+)"/g)]
     .map(([, name]) => name)
     .filter((name) => VERSIONED_FILE_PATTERN.test(name));
-  const unlinked = linked.some((name) => name.includes("/parts/")) ? [] : imports;
-  const files = new Set([...linked, ...unlinked.map((name) => `${linked[0].match(VERSIONED_FILE_PATTERN)}${name}`)]);
+  const files = new Set(linked);
   const cachedPaths = (await cache.keys()).map(({ url }) => normalizedPath(url));
   await Promise.all(
     [...files]

@@ -114,6 +114,3 @@ export class SeatPreferences {
     }
   }
 }
-
-/** @deprecated Use `SeatPreferences`. */
-export const Wishes = SeatPreferences;

@@ -103,6 +103,3 @@ class SharedEventSource extends EventTarget {
     this.dispatchEvent(new MessageEvent(kind, { data }));
   }
 }
-
-/** @deprecated Use `openEventSource`. */
-export const eventsOf = openEventSource;

@@ -2,7 +2,7 @@
 // Language selection. Each language's messages are in `languages/`, and a visitor loads only one language.
 
 /** The languages of the visitors' pages: each tag with the language's native name. @type {Record<string, string>} */
-export const LANGUAGES = { ko: "한국어", en: "English", ja: "日本語", zh: "中文", de: "Deutsch", es: "Español" };
+const LANGUAGES = { ko: "한국어", en: "English", ja: "日本語", zh: "中文", de: "Deutsch", es: "Español" };
 /** @type {Record<string, () => Promise<{default: object}>>} */
 const MESSAGE_LOADERS = {
   ko: () => import("../languages/ko.js"),

@@ -2,8 +2,8 @@
 // Who is signed in on this browser, and under which storage key each person's state in an opening is kept.
 // docs/integrate/members.md has the table of transitions.
 //
-// An opening's first user gets the key that releases before 0.6.0 use, so that a personal device also works with their
-// pages during a rolling release. Everybody else gets a key of their own.
+// An opening's first user gets the key under which releases before 0.6.0 stored everybody's state, so that a personal
+// device keeps it. Everybody else gets a key of their own.
 
 import { clearFragment } from "./onward.js";
 import { Session, stored } from "./session.js";
@@ -11,7 +11,7 @@ import { Session, stored } from "./session.js";
 /**
  * @typedef {{id: string, issuer?: string}} Identity `id` is the member's hash.
  *
- * @typedef {object} SignIns Release 0.6.0 reads and writes only `id` and `openings`.
+ * @typedef {object} SignIns Release 0.6.0 stored only `id` and `openings`.
  * @property {string | null} id The browser's member.
  * @property {string[]} openings Where that member has presented a claim.
  * @property {string} [issuer]

@@ -37,6 +37,3 @@ export function money(language, { amount, currency }) {
   const fractionDigits = amount % 10 ** digits === 0 ? Math.min(customaryDigits, digits) : digits;
   return format(fractionDigits).format(amount / 10 ** digits);
 }
-
-/** @deprecated Use `minorUnitDigits`. */
-export const digitsOf = minorUnitDigits;

@@ -45,10 +45,3 @@ export const ticketCode = () => new URLSearchParams(location.hash.slice(1)).get(
 
 /** The id in the `#booking=` fragment, by which the start page links to one of this device's tickets. */
 export const bookingInAddress = () => new URLSearchParams(location.hash.slice(1)).get("booking");
-
-/** @deprecated Use `organiserUrl`. */
-export const onward = organiserUrl;
-/** @deprecated Use `redirectWithPass`. */
-export const goOn = redirectWithPass;
-/** @deprecated Use `takePaymentResult`. */
-export const takePayment = takePaymentResult;

@@ -16,6 +16,3 @@ export function applyBranding() {
   const colour = readSetting("colour");
   if (colour) document.documentElement.style.setProperty("--brand", colour);
 }
-
-/** @deprecated Use `applyBranding`. */
-export const dress = applyBranding;

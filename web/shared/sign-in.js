@@ -209,7 +209,7 @@ async function verify(session, claim) {
 /** Whom a claim names, unverified. @param {string} claim @returns {Identity} */
 export const identityOf = (claim) => ({ id: memberId(claim), issuer: payloadOf(claim)?.iss });
 
-/** Everybody who is signed in. 0.6.0 stores only the browser's member. */
+/** Everybody who is signed in. 0.6.0 stored only the browser's member. */
 function signedInMembers() {
   const signIns = currentSignIns();
   return signIns ? [signIns, ...(signIns.members ?? [])] : [];

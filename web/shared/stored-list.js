@@ -2,7 +2,7 @@
 // A list in the device's storage that several tabs change at once. Browsers do not lock `localStorage`, so two tabs that
 // rewrite one value at the same instant lose one of the changes. Each item therefore has its own key.
 //
-// The whole list is also kept under the plain name. It gives the order, and releases before 0.5.0 use only that key.
+// The whole list is also kept under the plain name. It gives the order, and releases before 0.5.0 stored only that key.
 //
 // A member's list also has the items of the browser's guests. Those stay in the guests' storage when they change.
 

@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { DESKTOP, Service, launch, open, visitor } from "./service.mjs";
+import { serveSources } from "./support/index.mjs";
 
 let service;
 let browser;
@@ -11,6 +12,7 @@ let page;
 before(async () => {
   [service, browser] = [await Service.start(), await launch()];
   page = await open(await visitor(browser, DESKTOP), `${service.base}/`);
+  await serveSources(page);
 });
 after(async () => {
   await browser.close();
@@ -20,8 +22,8 @@ after(async () => {
 // Runs in the page: random halls of short rows with aisles, of which some
 // seats are free. A line for each fault.
 async function judge(halls) {
-  const { Hall, middle, distance } = await import("/web/seats/hall.js");
-  const { alternative, orphans } = await import("/web/seats/choice.js");
+  const { Hall, middle, distance } = await import("/sources/seats/hall.js");
+  const { alternative, orphans } = await import("/sources/seats/choice.js");
   const faults = [];
   for (let seed = 1; seed <= halls; seed++) faults.push(...judgeOne(seed));
   return faults;

@@ -1,5 +1,5 @@
 // @ts-check
-// The chooser's messages. They are not in `languages/`, whose files can be an older release's during a rolling release.
+// The chooser's messages. They are not in `languages/`, so that a sale at one venue does not download them.
 
 const en = {
   choose: "Choose a cinema",

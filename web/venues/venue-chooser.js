@@ -19,7 +19,7 @@ import { number } from "../shared/words.js";
 /** With no more cinemas than this, the list needs no search. */
 const FEW_VENUES = 8;
 
-/** During a rolling release, the page's HTML and style sheets can be those of a release without this component. */
+/** The HTML does not link these styles, so that a sale at one venue does not download them. */
 function loadStyles() {
   const { href } = /** @type {HTMLLinkElement} */ (document.querySelector("link[href*=fans]"));
   document.head.append(element("link", { rel: "stylesheet", href: href.replace("shared/fans", "venues/venues") }));

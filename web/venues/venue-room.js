@@ -1,6 +1,5 @@
 // @ts-check
-// What the waiting room adds in a sale at several venues: the state of the visitor's cinema, and waiting for it. The page
-// of 0.8.0 gets this script as a bundle of its own, so it must share no module state or class with the page.
+// What the waiting room adds in a sale at several venues: the state of the visitor's cinema, and waiting for it.
 
 import { ADMISSION_DELAY_MS, isNewcomerFaster, noteReturn, swapPlace } from "./new-place.js";
 import { roomMessages } from "./room-messages.js";
@@ -11,6 +10,7 @@ import { VenueWatcher, seatsFor } from "./venue-watcher.js";
 import { returningScene, watchingScene } from "./wait-scenes.js";
 import { element, fill as renderIfChanged } from "../seats/element.js";
 import { chooseVenue } from "../shared/chosen-venue.js";
+import { Problem } from "../shared/session.js";
 import { number } from "../shared/words.js";
 
 /**
@@ -19,7 +19,7 @@ import { number } from "../shared/words.js";
  * @property {import("../seats/auditorium.js").Auditorium} auditorium
  * @property {import("../seats/programme-view.js").ProgrammeView} programme
  * @property {() => void} onChange
- * @property {(secret: string) => Promise<void>} [onNewPlace] The page of 0.8.0 lacks it.
+ * @property {(secret: string) => Promise<void>} onNewPlace
  *
  * @typedef {import("./venue-chooser.js").Venue} Venue
  * @typedef {import("../waiting-room/visit.js").OnRetry} OnRetry
@@ -160,14 +160,14 @@ export class VenueRoom {
   async takeNewPlace(onRetry) {
     const { visit, programme, onNewPlace } = this.#page;
     const onJoined = async (/** @type {string} */ secret) => {
-      await onNewPlace?.(secret);
+      await onNewPlace(secret);
       programme.request();
     };
 
     try {
       await swapPlace(visit, onJoined, onRetry);
     } catch (problem) {
-      if (!this.#returned || !(/** @type {{status?: number}} */ (problem).status)) throw problem;
+      if (!this.#returned || !(problem instanceof Problem) || problem.status === 0) throw problem;
       this.#returned.isRefused = true;
     }
   }
@@ -191,13 +191,12 @@ export class VenueRoom {
 
   /** @returns {import("./wait-scenes.js").NewPlace} */
   get #newPlace() {
-    const { visit, onNewPlace } = this.#page;
-    const { session, status } = visit;
+    const { session, status } = this.#page.visit;
     if (!this.#returned || !isNewcomerFaster(this.#returned, status, Date.now())) return null;
 
     // A join with a member's claim would only take over the place that they have.
     if (session.person !== null || session.guest) return "member";
-    if (!onNewPlace || status.rules.claim_needed || status.rules.presale) return null;
+    if (status.rules.claim_needed || status.rules.presale) return null;
     return this.#returned.isRefused ? "refused" : "offered";
   }
 

@@ -59,12 +59,6 @@ export class VenueSeats {
     return this.#venues.get(nameKey(name));
   }
 
-  /** How many of `seats` this visitor may hold. The page of 0.8.0 calls it during a rolling release.
-   * @param {Seats} [seats] */
-  usable(seats) {
-    return usableSeats(seats, this.wheelchair);
-  }
-
   /** Returns a function that gives a venue's usable seats; null while they are unknown. */
   counter() {
     const counts = this.#counts;

@@ -4,7 +4,7 @@
 
 import { nameKey } from "./venue-name.js";
 import { isOlder } from "../shared/as-of.js";
-import { pause, pollIn } from "../shared/session.js";
+import { Problem, pause, pollIn } from "../shared/session.js";
 
 const MIN_POLL_MS = 5_000;
 /** Visitors return over this time, in the order of their numbers, so that the later ones find the seats gone and are not
@@ -135,7 +135,7 @@ export class VenueWatcher {
       await this.#visit.refreshTicket(asOf);
     } catch (problem) {
       // Without a response the visitor may be away, which `follow` finds out.
-      if (!(/** @type {{passing?: boolean}} */ (problem).passing)) onPresent();
+      if (!(problem instanceof Problem && problem.passing)) onPresent();
       throw problem;
     }
   }
@@ -245,7 +245,7 @@ export class VenueWatcher {
       this.#visit.heartbeat.beat();
     };
     await this.#goAway(next, undefined, stayInQueue).catch((problem) => {
-      if (problem.status === undefined) throw problem;
+      if (!(problem instanceof Problem)) throw problem;
     });
   }
 }

@@ -1,7 +1,7 @@
 // The opening's public status, as it changes: by server-sent events where
 // they work, else by polling at the pace that the server asks for.
 
-import { eventsOf } from "../shared/events.js";
+import { openEventSource } from "../shared/events.js";
 import { Problem, longestPollIn, pause, pollIn, spread } from "../shared/session.js";
 
 const SLOWEST_MS = 30_000;
@@ -67,7 +67,7 @@ export class Feed {
     const watched = this.#watched;
     const asked = new URLSearchParams({ compact: "true" });
     if (watched) asked.set("showing", watched.showing);
-    const source = eventsOf(`${this.session.base}/updates?${asked}`);
+    const source = openEventSource(`${this.session.base}/updates?${asked}`);
     this.#source = source;
     source.addEventListener("status", (event) => {
       this.#failures = 0;

@@ -78,6 +78,3 @@ export class Refusal {
     if (this.isDeferred) this.#deferredJoinTimer ??= setTimeout(this.join, Math.random() * MAX_JITTER_MS);
   }
 }
-
-/** @deprecated Use `PHASE_REFUSALS`. */
-export const BY_PHASE = PHASE_REFUSALS;

@@ -4,7 +4,7 @@
 import { isWindowFull } from "./direct-entry.js";
 import { hasOneTurn } from "./entry-link.js";
 import { aheadNow } from "./place.js";
-import { BY_PHASE } from "./refusal.js";
+import { PHASE_REFUSALS } from "./refusal.js";
 import { takesJoins } from "../seats/allowance.js";
 import { called, clock, localMoment, number, span } from "../shared/words.js";
 
@@ -101,8 +101,8 @@ function chance(words, known, { hasOtherShowings, isShowingGone, hasVenue }) {
 
 const signIn = ({ canSignIn }, words, text = words.signIn) => (canSignIn ? { does: "signIn", text } : null);
 
-/** Warns a member who is about to join without a claim. The language files of 0.6.0 lack the text. */
-const deviceOnly = ({ isDeviceOnly }, words) => (isDeviceOnly && words.deviceOnly ? [words.deviceOnlyTitle, words.deviceOnly] : null);
+/** Warns a member who is about to join without a claim. */
+const deviceOnly = ({ isDeviceOnly }, words) => (isDeviceOnly ? [words.deviceOnlyTitle, words.deviceOnly] : null);
 
 /** Who may join, told before the visitor tries. One who could only be refused is offered to sign in instead. */
 function admission(model, words, language, join) {
@@ -119,7 +119,7 @@ function admission(model, words, language, join) {
 function refusal(name, model, words, language, join) {
   const [headline, why] = REFUSED[name].map((key) => words[key]);
   const signs = BY_CLAIM.includes(name) ? signIn(model, words) : null;
-  const phaseAt = BY_PHASE.includes(name) && model.status.rules.next_phase_at;
+  const phaseAt = PHASE_REFUSALS.includes(name) && model.status.rules.next_phase_at;
   const text = [
     why,
     signs && name.startsWith("source-") && words.sourceSignIn,
@@ -251,8 +251,7 @@ export function scene(model, words, language, now) {
     case "paused": {
       const waits = name === "waiting";
       const ahead = aheadNow(ticket, model.served, status.serving_number);
-      // The language files of 0.7.0 lack the text.
-      const until = status.held_up ? words.heldUp ?? words.noEstimate : waits ? estimate(words, language, !model.areViewsDown && ticket.eta, status.closes_at, now) : words.pausedText;
+      const until = status.held_up ? words.heldUp : waits ? estimate(words, language, !model.areViewsDown && ticket.eta, status.closes_at, now) : words.pausedText;
       return {
         ...shown,
         headline: waits ? words.ahead : words.pausedTitle,

@@ -201,8 +201,3 @@ export class HistoryDialog {
     if (stored) link.href = `data:text/plain;charset=utf-8,${encodeURIComponent(`${stored.receipt}\n`)}`;
   }
 }
-
-/** @deprecated Use `describeHistory`. */
-export const story = describeHistory;
-/** @deprecated Use `HistoryDialog`. */
-export const StoryDialog = HistoryDialog;

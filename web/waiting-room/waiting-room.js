@@ -28,11 +28,11 @@ import { Changes } from "../seats/changes.js";
 import { say as setText } from "../seats/element.js";
 import { showNotice } from "../seats/notice.js";
 import { WheelchairSetting } from "../seats/wheelchair.js";
-import { Wishes } from "../seats/wishes.js";
+import { SeatPreferences } from "../seats/wishes.js";
 import { languageMenu } from "../shared/language.js";
 import { signOut } from "../shared/member.js";
-import { goOn, onward, ticketCode } from "../shared/onward.js";
-import { dress } from "../shared/organiser.js";
+import { organiserUrl, redirectWithPass, ticketCode } from "../shared/onward.js";
+import { applyBranding } from "../shared/organiser.js";
 import { Problem, stored } from "../shared/session.js";
 import { called } from "../shared/words.js";
 
@@ -66,13 +66,13 @@ const auditorium = new Auditorium(session, feed, {
 const changes = new Changes(session, auditorium);
 const programme = new ProgrammeLoader(auditorium, render, () => entersOnPick && acts.join(false));
 const hallView = new HallView(auditorium, changes, programme);
-const wishes = new Wishes(session, render);
+const wishes = new SeatPreferences(session, render);
 const wheelchair = new WheelchairSetting(session, auditorium, { onChange: () => seatWindow.onWheelchair(), onFind: (space) => seatWindow.showSpace(space) });
 let seatWindow = new EmptySeatWindow({ session, auditorium, programme, wheelchair, onChange: render });
 const seatWindowLoader = new SeatWindowLoader(session, createSeatWindow, render);
 const venueLoader = new VenueLoader({ visit, auditorium, programme, onChange: render, onNewPlace });
-const model = { get status() { return visit.status; }, missing: false, busy: false, isDrawn: false, isEntering: false, onward: gate !== null || onward("continue") !== null };
-const offers = { canSignIn: onward("sign-in") !== null, hasWaitlistPage: onward("waitlist") !== null };
+const model = { get status() { return visit.status; }, missing: false, busy: false, isDrawn: false, isEntering: false, onward: gate !== null || organiserUrl("continue") !== null };
+const offers = { canSignIn: organiserUrl("sign-in") !== null, hasWaitlistPage: organiserUrl("waitlist") !== null };
 const $ = (id) => document.getElementById(id);
 
 let tag = "en";
@@ -241,9 +241,9 @@ async function enterDirectly() {
 /** In, and on to the organiser's site if the seats are chosen there. */
 async function enter() {
   const pass = await visit.enter(hindered, auditorium.ownVenue);
-  const address = onward("continue", { opening, language: tag });
+  const address = organiserUrl("continue", { opening, language: tag });
   if (gate && pass) gate.enter(pass);
-  else if (address && pass) goOn(address, pass);
+  else if (address && pass) redirectWithPass(address, pass);
 }
 
 const mostWished = () => Math.max(seatWindow.room, 1);
@@ -273,7 +273,7 @@ const acts = {
   signOut,
   waitlist: () => doing(async () => {
     await place.joinWaitlist(hindered);
-    location.assign(onward("waitlist", { opening, ticket: session.ticket, language: tag }));
+    location.assign(organiserUrl("waitlist", { opening, ticket: session.ticket, language: tag }));
   }),
   look: () => {
     model.isDrawn = false;
@@ -331,10 +331,10 @@ function endVisit() {
 
 /** Few visitors open their history, so the crowd does not download its script. */
 async function openStory() {
-  const { StoryDialog } = await import("./story.js");
+  const { HistoryDialog } = await import("./story.js");
   if ($("story").open) return;
 
-  const dialog = new StoryDialog(session, receipts, (showing) => auditorium.hallOf(showing));
+  const dialog = new HistoryDialog(session, receipts, (showing) => auditorium.hallOf(showing));
   dialog.render(tag, gate ? { ...said.story, events: { ...said.story.events, ...said.gate.events } } : said.story);
   await dialog.open();
 }
@@ -496,7 +496,7 @@ function renderWords() {
 
 async function start() {
   seatWindowLoader.loadForPurchases();
-  dress();
+  applyBranding();
   keepFocusInSight();
   await languageMenu((chosen, all) => {
     [tag, said, words] = [chosen, all, gate ? { ...all.page, ...all.gate.page } : all.page];

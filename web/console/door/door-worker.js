@@ -53,10 +53,7 @@ async function referencesOf(path, response) {
   if (VERSIONED_FILE_PATTERN.test(path)) return [];
   const pattern = path === PAGE_PATH ? /(?:src|href)="(\/web\/[^"]+)"/g : /from ["'](\.[^"']+)["']/g;
   const references = [...(await response.clone().text()).matchAll(pattern)];
-  const paths = references.map(([, name]) => new URL(name, location.origin + path).pathname);
-  if (path === PAGE_PATH && !paths.every((name) => VERSIONED_FILE_PATTERN.test(name)))
-    throw new Error("the page is from a release without versioned files");
-  return paths;
+  return references.map(([, name]) => new URL(name, location.origin + path).pathname);
 }
 
 /** Caches all files of one release. The page comes last, so that the cached page never lacks a file. */

@@ -29,7 +29,7 @@ import {
 } from "../support/index.mjs";
 
 const RELEASED_BINARY = process.env.RELEASED_BINARY;
-assert.ok(RELEASED_BINARY, "set RELEASED_BINARY=$(.ci/released 96cd86d9 release)");
+assert.ok(RELEASED_BINARY, "set RELEASED_BINARY=$(.ci/released f6213c77)");
 const browser = await launchBrowser();
 after(() => browser.close());
 
@@ -57,14 +57,14 @@ async function startProxy(t, choose) {
   return Object.assign(proxy, { choose });
 }
 
-/** The `/web/v-HASH/` from which the server's console loads its files. The unbundled console of 0.4.0 has none. */
+/** The `/web/v-HASH/` from which the server's console loads its files. */
 const versionPrefix = async (server) =>
-  (await (await fetch(`${server.base}/console`)).text()).match(/\/web\/v-\w+\//)?.[0];
+  (await (await fetch(`${server.base}/console`)).text()).match(/\/web\/v-\w+\//)[0];
 
 const waitForBundleOf = async (page, server) =>
   page.locator(`script[src^='${await versionPrefix(server)}']`).waitFor({ state: "attached" });
 
-test("an open console keeps its draft through the upgrade, and reloads itself if it is not bundled", async (t) => {
+test("an open console keeps its draft through the upgrade", async (t) => {
   const [old, current] = [await serve(t, RELEASED_BINARY), await serve(t, BINARY)];
   const proxy = await startProxy(t, () => old);
   const context = await newContext(browser, DESKTOP);
@@ -72,10 +72,9 @@ test("an open console keeps its draft through the upgrade, and reloads itself if
   await page.fill("[name=en]", "Night Ferry");
   const draftUrl = page.url();
 
-  // In 0.4.0, the screen's own module still comes from the older release, but the modules that it imports do not.
-  proxy.choose = (path) => (path === "/web/console/keys.js" ? old : current);
+  proxy.choose = () => current;
   await page.click("#screens [data-screen=keys]");
-  if (await versionPrefix(old)) await page.reload();
+  await page.reload();
   await waitForBundleOf(page, current);
   await page.goto(draftUrl);
   await signIn(page, OPERATOR_KEY);
@@ -121,10 +120,9 @@ test("a door keeps its offline scans through the upgrade, and then reloads offli
   await server.stop();
   assert.equal(await scanAtDoor(page, before.reference), "admitted");
 
-  // Only the console's modules are upgraded yet. The older worker must not cache what it gets for them.
+  // The page is already the new release's, but its files are not. The older worker must not cache that mixture.
   const [old, current] = [await serve(t, RELEASED_BINARY), await serve(t, BINARY)];
-  proxy.choose = (path) =>
-    !path.startsWith("/v1/") && (/\/console\/(?!console|door-worker)/.test(path) ? current : old);
+  proxy.choose = (path) => !path.startsWith("/v1/") && (path.startsWith("/web/") ? old : current);
   await page.reload();
   await waitForText(page, ".net", "waiting to sync: 1");
   proxy.choose = () => null;
@@ -132,8 +130,8 @@ test("a door keeps its offline scans through the upgrade, and then reloads offli
   assert.equal(await scanAtDoor(page, during.reference), "admitted");
 
   proxy.choose = (path) => !path.startsWith("/v1/") && current;
-  // A bundled release may have the same worker as this build, and then only a page load refreshes the cache.
-  if (await versionPrefix(old)) await page.reload();
+  // Both releases may have the same worker, and then only a page load refreshes the cache.
+  await page.reload();
   const cachedPaths = () =>
     page.evaluate(async () => (await (await caches.open("usher-console")).keys()).map(({ url }) => url));
   const prefix = await versionPrefix(current);

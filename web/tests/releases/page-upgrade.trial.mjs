@@ -23,7 +23,7 @@ import {
 import { nationalSale } from "../visitors/national-sale.mjs";
 
 const RELEASED_BINARY = process.env.RELEASED_BINARY;
-assert.ok(RELEASED_BINARY, "set RELEASED_BINARY=$(.ci/released 96cd86d9 release)");
+assert.ok(RELEASED_BINARY, "set RELEASED_BINARY=$(.ci/released f6213c77)");
 
 const { service, browser } = await startBrowserAndService();
 const env = {

@@ -95,7 +95,7 @@ test("the seat window loads in the lobby, so that the turn needs no file", async
   await joinLobby(page);
   await waitUntil("the seat window is requested", () => site.count(SEAT_WINDOW) > 0);
   await waitUntil("all files have responses", () => site.files.every(({ bytes }) => bytes > 0));
-  await page.waitForSelector("#programme-venue", { state: "detached" });
+  await page.waitForSelector("#other-time", { state: "attached" });
 
   site.fault = (url) => url.startsWith("/web/") && "lost";
   await service.openNow(opening);

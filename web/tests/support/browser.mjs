@@ -2,6 +2,7 @@
 // Setup for browser tests, and steps on the visitor's page.
 
 import { after } from "node:test";
+import { fileURLToPath } from "node:url";
 import { Service, launch as launchBrowser, scene as waitForScene } from "../service.mjs";
 import { waitUntil } from "./wait.mjs";
 
@@ -26,6 +27,13 @@ export async function startBrowserAndService(settings = {}, browserFlags = []) {
 /** Starts the whole of Chromium, for features that its headless shell lacks. The shell is the default, because it does
  * not render a browser window for every context, and so needs about half the CPU time. */
 export const launchFullBrowser = () => launchBrowser([], process.env.CHROMIUM ?? "/usr/bin/chromium");
+
+/** Lets the page import the modules of `web/` from `/sources/`. usher serves them only in bundles. @param {Page} page */
+export const serveSources = (page) =>
+  page.route("**/sources/**", (route) => {
+    const [, source] = route.request().url().split("/sources/");
+    return route.fulfill({ path: fileURLToPath(new URL(`../../${source}`, import.meta.url)) });
+  });
 
 /** Waits for the sale to open, and enters the seat window with one tap. Nobody else may be waiting. @param {Page} page */
 export async function joinAndEnter(page) {

@@ -30,8 +30,6 @@ import { SMALL_PHONE, confirmHold } from "./phone-fixtures.mjs";
 
 /** @import { Page, Request, Route } from "playwright-core" */
 
-/** `.ci/trials` checks the log with a release's audit too. */
-const AUDITORS = [BINARY, ...(process.env.RELEASED_BINARY ? [process.env.RELEASED_BINARY] : [])];
 const { service, browser } = await startBrowserAndService({
   USHER_PAGES__WAITLIST_URL: "https://shop.example/waitlist/{ticket}",
 });
@@ -104,9 +102,7 @@ test("a fan waits for her sold-out cinema through a reload and 50 releases elsew
   await page.click("#best-take");
   await confirmHold(page);
 
-  for (const auditor of AUDITORS) {
-    execFileSync(auditor, ["audit", "check"], { env: { USHER_DATA__DIR: service.dir } });
-  }
+  execFileSync(BINARY, ["audit", "check"], { env: { USHER_DATA__DIR: service.dir } });
   await closeContexts(context);
 });
 

@@ -12,6 +12,7 @@ import {
   launchFullBrowser,
   newContext,
   openPage,
+  serveSources,
   startBrowserAndService,
   waitForScene,
   waitForState,
@@ -123,8 +124,9 @@ test("the page can register a service worker and show a notification through it 
   const context = await newContext(browserWithNotifications, PHONE);
   await context.grantPermissions(["notifications"]);
   const page = await openPage(context, openingUrl(opening));
+  await serveSources(page);
   const titles = await page.evaluate(async () => {
-    const { Attention } = await import("/web/waiting-room/attention.js");
+    const { Attention } = await import("/sources/waiting-room/attention.js");
     await new Attention().askToNotify();
     const registration = await navigator.serviceWorker.getRegistration("/web/waiting-room/");
     while (!registration.active) await new Promise((resolve) => setTimeout(resolve, 20));
