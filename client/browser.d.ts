@@ -50,8 +50,8 @@ export interface QueueState extends Activity {
   phase: Phase;
   /** The opening's title, state, times, rules and message. */
   status: Status | null;
-  /** The `memberId` of whoever is signed in, or null for a guest. The SDK always sets it. */
-  member?: string | null;
+  /** The `memberId` of whoever is signed in, or null for a guest. */
+  member: string | null;
   /** The visitor's public queue ticket. */
   ticket: string | null;
   /** The rank in the queue; null before the draw. */
@@ -66,11 +66,10 @@ export interface QueueState extends Activity {
   isWaitlisted: boolean;
   /** Whether the visitor has declined the free seats and waits for others. */
   hasDeclined: boolean;
-  /** What the visitor is waiting for after `waitForVenue`, while the phase is `away`. The SDK always sets it. */
-  awaitedVenue?: { venue: string; hall: string | null } | null;
-  /** Whether a member's place was taken without their claim, so that its booking will be on this device only. The SDK
-   * always sets it. */
-  isDeviceOnly?: boolean;
+  /** What the visitor is waiting for after `waitForVenue`, while the phase is `away`. */
+  awaitedVenue: { venue: string; hall: string | null } | null;
+  /** Whether a member's place was taken without their claim, so that its booking will be on this device only. */
+  isDeviceOnly: boolean;
   /** Whether the phase is `left` because the member took their place to another device. */
   hasMoved: boolean;
   /** While admitted or away, how many turns the visitor has missed; null until usher has said so. Once it reaches
@@ -92,8 +91,17 @@ export interface Queue extends Store<QueueState> {
   join(options?: { claim?: string }): Promise<void>;
   /** Enters the seat window once admitted, and resolves to a pass. Call it again to renew the pass. */
   enter(): Promise<string>;
+  /** Like `enter()`, and states the venue that the visitor has come for, for the organiser's figures. It does not limit
+   * the seats that they may hold. Without a `venue`, the SDK states the one that the visitor has waited for, if any. */
+  enter(request: { venue?: string | null }): Promise<string>;
   /** Gives the turn back and keeps the number, if `status.rules.decline` allows it. */
   decline(): Promise<void>;
+  /** Like `decline`, but in a wide sale the visitor is not admitted for other venues' seats. The SDK watches the venue,
+   * and returns the visitor to the queue with their number when it has more seats. The page must stay open. The
+   * organiser's figures count the visitor as waiting for that venue. */
+  waitForVenue(request: VenueRequest): Promise<void>;
+  /** Returns the visitor to the queue without waiting for the venue any longer. */
+  resume(): Promise<void>;
   joinWaitlist(): Promise<void>;
   /** Gives up the place in the queue, or ends the visit and releases its holds. */
   leave(): Promise<void>;
@@ -113,26 +121,9 @@ export interface VenueRequest {
   wheelchair?: boolean;
 }
 
-/** Waiting for one venue, in a sale at several. */
-export interface VenueWaiting {
-  /** Like `decline`, but in a wide sale the visitor is not admitted for other venues' seats. The SDK watches the venue,
-   * and returns the visitor to the queue with their number when it has more seats. The page must stay open. The
-   * organiser's figures count the visitor as waiting for that venue. */
-  waitForVenue(request: VenueRequest): Promise<void>;
-  /** Returns the visitor to the queue without waiting for the venue any longer. */
-  resume(): Promise<void>;
-}
-
-/** Entering for one venue, in a sale at several. */
-export interface VenueEntry {
-  /** Like `enter()`, and states the venue that the visitor has come for, for the organiser's figures. It does not limit
-   * the seats that they may hold. Without a `venue`, the SDK states the one that the visitor has waited for, if any. */
-  enter(request: { venue?: string | null }): Promise<string>;
-}
-
 /** Creates a visitor's queue store. It sends no request before the first subscription or command. Without a DOM, a
  * subscription that ends at once, as in a server-side render, starts nothing either. */
-export function createQueue(options: QueueOptions): Queue & VenueWaiting & VenueEntry;
+export function createQueue(options: QueueOptions): Queue;
 
 /** Hides the member's places, holds and bookings in all openings and tabs of this origin, until they sign in again. */
 export function signOut(): void;
@@ -241,8 +232,8 @@ export interface SeatsState extends Activity {
    * a person with an entry claim who has had their turn or their seats. */
   canJoin: boolean;
   /** While inside, the last moment to start a hold. Count down to this while the visitor chooses: a hold postpones the
-   * queue's `deadline`, but not this. The SDK always sets it. */
-  holdBy?: string | null;
+   * queue's `deadline`, but not this. */
+  holdBy: string | null;
   /** The visitor's live holds. A hold leaves the list when it expires, is released or is booked. */
   holds: Hold[];
   /** The visitor's last hold, if it expired or was released other than by calling `release`. The next hold clears it.
