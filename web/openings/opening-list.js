@@ -1,5 +1,5 @@
 // @ts-check
-// The plain list of openings. It needs neither the directory nor this release, so it stands in for the timetable.
+// The plain list of openings. It does not need the directory, so it stands in for the timetable.
 
 import { element } from "../seats/element.js";
 import { current as fetchCurrentOpenings, page as fetchPage } from "../shared/listing.js";

@@ -60,12 +60,11 @@ function availability(context, showing) {
   return { text, kind: showing.available < FEW_SEATS ? "few" : "" };
 }
 
-/** What tells a showing from its neighbours. @param {Context} context @param {Showing} showing @param {Showing[]} row */
-function remarks({ language: { tag }, day, filmTitle: film }, showing, row) {
+/** What tells a showing from its neighbours. @param {Context} context @param {Showing} showing */
+function remarks({ language: { tag }, day, filmTitle: film }, showing) {
   const title = titleInLanguage(tag, showing);
   const format = film && nameKey(title) !== nameKey(film) && /[([（]([^([（]+)[)\]）]\s*$/.exec(title)?.[1];
-  // Releases before 0.9.0 do not send `several_halls`.
-  const hall = (showing.several_halls || row.some((other) => other.hall !== showing.hall)) && showing.hall;
+  const hall = showing.several_halls && showing.hall;
   const isFormatInHall = format && hall && nameKey(hall).includes(nameKey(format));
 
   // A showing after midnight is listed under the evening before, so it names its own date.
@@ -74,10 +73,10 @@ function remarks({ language: { tag }, day, filmTitle: film }, showing, row) {
   return [date !== day.day && ownDate, !isFormatInHall && format, hall].filter(Boolean).join(" · ");
 }
 
-/** @param {Context} context @param {Showing} showing @param {Showing[]} row */
-function timeLink(context, showing, row) {
+/** @param {Context} context @param {Showing} showing */
+function timeLink(context, showing) {
   const { text, kind } = availability(context, showing);
-  const remark = remarks(context, showing, row);
+  const remark = remarks(context, showing);
   const time = timeOfDay(context.language.tag, Date.parse(showing.starts_at), zoneOf(zoned(showing)));
 
   // A showing without seats takes nobody into the queue, but its sale may have a waitlist.
@@ -95,7 +94,7 @@ function timeLink(context, showing, row) {
 
 /** @param {Context} context @param {string} label @param {Showing[]} row */
 function times(context, label, row) {
-  const links = row.map((showing) => timeLink(context, showing, row));
+  const links = row.map((showing) => timeLink(context, showing));
   return element("div", { class: "times", role: "group", "aria-label": label }, ...links);
 }
 

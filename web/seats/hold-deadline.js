@@ -42,7 +42,6 @@ export class HoldDeadline {
   follow(ticket, holdCount) {
     if (!ticket) return;
 
-    // Until a hold postpones it, the `leave_by` of an entry is the time itself.
     const isFreshEntry = this.#wasAdmitted && Boolean(ticket.leave_by) && !this.session.recall("held");
     this.#wasAdmitted = ticket.state === "admitted";
     if (ticket.state !== "inside") {
@@ -52,7 +51,7 @@ export class HoldDeadline {
       return;
     }
 
-    // Releases before 0.8.0 do not tell the time, which is the `leave_by` of the entry.
+    // Until a hold postpones it, the `leave_by` of an entry is the time itself.
     if (!this.at && ticket.leave_by) this.#store(ticket.leave_by);
 
     // An outage postpones the time. That shows in the `leave_by` of a visitor without holds, or at zero.
@@ -80,7 +79,7 @@ export class HoldDeadline {
       this.isOver = this.#leftMs <= 0 && Date.parse(leaveBy ?? "") > Date.parse(holdBy);
       this.onChange();
     } catch (problem) {
-      // Releases before 0.6.0 lack the route.
+      // The stored time stays until the next occasion to ask.
       if (!(problem instanceof Problem)) throw problem;
     }
   }

@@ -35,7 +35,7 @@ export class SeatCounts {
     return Boolean(this.#byShowing.get(showing)?.seats_left);
   }
 
-  /** Releases before 0.8.0 do not say how many of the free seats are available to anybody. @param {string[]} showingIds */
+  /** @param {string[]} showingIds */
   async #read(showingIds) {
     const { session, showings } = /** @type {any} */ (this.#auditorium);
     const isAll = showingIds.length === showings.length;
@@ -46,7 +46,7 @@ export class SeatCounts {
     for (let first = 0; first < showingIds.length; first += step) {
       const only = isAll ? "" : `&only=${showingIds.slice(first, first + step).join(",")}`;
       const url = `${session.base}/showings?seats_left=true${only}`;
-      const { seats_left: left, available = left } = await session.request("GET", url);
+      const { seats_left: left, available } = await session.request("GET", url);
       for (const id of Object.keys(left)) counts.push([id, { seats_left: left[id], available: available[id] }]);
     }
     return counts;

@@ -127,8 +127,8 @@ export const backoffMs = (attempt, atLeastMs = 0) => spread(Math.max(atLeastMs, 
  * status's `poll_jitter` of it more. */
 export const pollIn = (ms, jitter = 0.25) => ms * (1 + Math.random() * jitter);
 
-/** The longest wait, with jitter, after which a visitor still learns of their turn in time. Releases before 0.4.0
- * send no limit, and get that of the default policy. */
+/** The longest wait, with jitter, after which a visitor still learns of their turn in time. Until a status has
+ * arrived, the default policy's limit applies. */
 export const longestPollIn = (status) => (status?.poll_within_ms ?? 50_000) * (0.8 + Math.random() * 0.2);
 
 export class Session {

@@ -199,8 +199,7 @@ async function verify(session, claim) {
 
     const id = memberId(claim);
     const member = memberOf(session.opening);
-    // Releases before 0.6.0 lack the route.
-    const isUnanswered = problem.kind === "not-found" || (problem.passing && (member ?? id) === id);
+    const isUnanswered = problem.passing && (member ?? id) === id;
     if (isUnanswered && (member === id || !stored(keyOf(session.opening, id)))) return false;
     throw problem;
   }

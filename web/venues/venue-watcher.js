@@ -16,8 +16,6 @@ const MISS_MARGIN_MS = 5_000;
 const MAX_HEARTBEAT_WAIT_MS = 1_500;
 /** If a page is closed while it declines, heartbeats start again after this time. */
 const MAX_LEAVING_MS = 30_000;
-/** After this many responses in a row without the route, usher has been rolled back. */
-const MAX_MISSING_ROUTES = 10;
 
 /**
  * @typedef {object} Wait
@@ -63,7 +61,6 @@ export class VenueWatcher {
   #stopped;
   #wakeController = new AbortController();
   #isPolling = false;
-  #missingRoutes = 0;
 
   /** @param {import("../waiting-room/visit.js").Visit} visit @param {() => void} onChange @param {AbortSignal} [stopped] */
   constructor(visit, onChange, stopped) {
@@ -90,16 +87,9 @@ export class VenueWatcher {
   }
 
   /** The seats left at a venue; null if they cannot be read now. @param {string} venue @returns {Promise<Counts | null>} */
-  async read(venue) {
+  read(venue) {
     const { session } = this.#visit;
-    try {
-      const counts = await session.request("GET", `${session.base}/venues?venue=${encodeURIComponent(venue)}`);
-      this.#missingRoutes = 0;
-      return counts;
-    } catch (problem) {
-      if (/** @type {{status?: number}} */ (problem).status === 404) this.#missingRoutes += 1;
-      return null;
-    }
+    return session.request("GET", `${session.base}/venues?venue=${encodeURIComponent(venue)}`).catch(() => null);
   }
 
   /**
@@ -215,7 +205,7 @@ export class VenueWatcher {
   /** @param {Counts | null} counts @param {Wait} wait */
   async #compare(counts, wait) {
     const { place, session, status } = this.#visit;
-    if (counts?.wide === false || this.#missingRoutes >= MAX_MISSING_ROUTES) return this.#end();
+    if (counts?.wide === false) return this.#end();
     if (!counts) return;
 
     const seats = seatsFor(counts, wait);

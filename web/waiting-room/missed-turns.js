@@ -33,7 +33,7 @@ export class MissedTurns {
       this.count = missed;
       this.onChange();
     } catch (problem) {
-      // Releases before 0.6.0 lack the route.
+      // The count stays unknown for this turn.
       if (!(problem instanceof Problem)) throw problem;
     }
   }

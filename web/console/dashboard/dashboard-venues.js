@@ -9,7 +9,7 @@ import { number } from "../localization/localization.js";
 import { waitingFans } from "./dashboard-waiting.js";
 import { messages } from "./messages/dashboard.messages.js";
 import { venueUrls } from "./venue-link.js";
-import { VenueSalesFeed, isSoldOut } from "./venue-sales-feed.js";
+import { VenueSalesFeed } from "./venue-sales-feed.js";
 
 /**
  * @import { Schemas, Shell } from "../shell/shell.js"
@@ -19,7 +19,7 @@ import { VenueSalesFeed, isSoldOut } from "./venue-sales-feed.js";
 
 /** The regions and their venues, the fullest first. @param {VenueSales[]} all @returns {Region[]} */
 function regionsOf(all) {
-  const sorted = [...all].sort((a, b) => Number(isSoldOut(b)) - Number(isSoldOut(a)) || shareSold(b) - shareSold(a));
+  const sorted = [...all].sort((a, b) => Number(b.sold_out) - Number(a.sold_out) || shareSold(b) - shareSold(a));
   return [...groupBy(sorted, ({ region }) => venueKey(region)).values()]
     .map((venues) => ({ name: venues[0].region ?? "", venues, seats: sumSeats(venues) }))
     .sort((a, b) => shareSold(b.seats) - shareSold(a.seats) || a.name.localeCompare(b.name));
@@ -53,11 +53,11 @@ function regionTable(regions, open, choose) {
           html(
             "span",
             {},
-            venues.map((venue) => shareBar(venue, isSoldOut(venue))),
+            venues.map((venue) => shareBar(venue, venue.sold_out)),
           ),
         ),
       ),
-      figure(messages.soldOutOf(number(venues.filter(isSoldOut).length), number(venues.length))),
+      figure(messages.soldOutOf(number(venues.filter((venue) => venue.sold_out).length), number(venues.length))),
       figure(seatsLeftAt(venues)),
     ];
   });
@@ -77,8 +77,8 @@ function venueTable(shell, venues, title) {
       html(
         "div",
         { class: "venue-share" },
-        html("b", {}, isSoldOut(sales) ? messages.soldOut : formatShare(sales)),
-        shareBar(sales, isSoldOut(sales)),
+        html("b", {}, sales.sold_out ? messages.soldOut : formatShare(sales)),
+        shareBar(sales, sales.sold_out),
       ),
     ),
     figure(sales.ended ? messages.over : seatsLeftAt([sales])),
@@ -105,7 +105,7 @@ export function venueShares(shell) {
 
   function render() {
     const venues = feed.sales?.venues;
-    const soldOutCount = venues?.filter(isSoldOut).length ?? 0;
+    const soldOutCount = venues?.filter((venue) => venue.sold_out).length ?? 0;
     redraw(
       summary,
       venues && html("b", {}, messages.venuesSoldOut(number(soldOutCount), number(venues.length))),
@@ -116,7 +116,7 @@ export function venueShares(shell) {
     const regions = regionsOf(venues ?? []);
     const open =
       regions.find(({ name }) => name === chosenRegion) ??
-      regions.find((it) => it.venues.some(isSoldOut)) ??
+      regions.find((it) => it.venues.some((venue) => venue.sold_out)) ??
       regions[0];
     const hasRegions = regions.length > 1;
     redraw(regionArea, hasRegions && [html("h3", {}, messages.regionsTitle), regionTable(regions, open, choose)]);

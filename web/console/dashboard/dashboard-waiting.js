@@ -6,7 +6,7 @@ import { currentVenue } from "../shell/venue-showings.js";
 import { html, redraw, table } from "../widgets/markup.js";
 import { messages } from "./messages/dashboard.messages.js";
 import { venueUrls } from "./venue-link.js";
-import { VenueSalesFeed, isSoldOut } from "./venue-sales-feed.js";
+import { VenueSalesFeed } from "./venue-sales-feed.js";
 
 /** @import { Schemas, Shell } from "../shell/shell.js" */
 
@@ -27,7 +27,7 @@ function waitingTable(shell, venues) {
     html(
       "td",
       { class: "n" },
-      sales.ended ? messages.over : isSoldOut(sales) ? messages.soldOut : number(sales.seats_left),
+      sales.ended ? messages.over : sales.sold_out ? messages.soldOut : number(sales.seats_left),
     ),
     ...(mayAdd ? [html("td", {}, addLink(sales.venue))] : []),
   ]);

@@ -3,19 +3,12 @@
 
 import { ignoreApiError } from "../shell/api-client.js";
 import { Poll } from "../shell/polling.js";
-import { seatsOnSale, sumSeats } from "../showings/share-sold.js";
+import { sumSeats } from "../showings/share-sold.js";
 
-/**
- * @import { Schemas, Shell } from "../shell/shell.js"
- * @typedef {Schemas["VenueSales"]} VenueSales
- */
+/** @import { Schemas, Shell } from "../shell/shell.js" */
 
 /** A change of the opening's totals causes a read too. */
 const INTERVALS = { busyMs: 10_000, idleMs: 300_000 };
-
-/** Releases before 0.9.0 do not say `sold_out`. @param {VenueSales} venue */
-export const isSoldOut = (venue) =>
-  venue.sold_out ?? (!venue.ended && venue.seats_left === 0 && seatsOnSale(venue) > 0);
 
 export class VenueSalesFeed {
   /** The last response that could be read. @type {Schemas["VenueSalesDocument"] | null} */

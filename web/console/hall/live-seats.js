@@ -49,7 +49,6 @@ export class LiveSeats {
   /** A text that differs whenever the seats may have changed, and the log position that has this change. */
   get #changeMark() {
     const { watch, selected } = this.#shell;
-    // Releases up to 0.7.0 omit `seats_changed`.
     const changed = watch.unheardSince === null ? this.sales?.seats_changed : undefined;
     if (changed !== undefined) return { mark: String(changed), after: watch.sales?.as_of };
 

@@ -9,7 +9,4 @@ import { showingEnd } from "../../shared/venue-calendar.js";
 export const isOver = (opening, showing) => opening.now() >= showingEnd(showing, opening.status.rules);
 
 /** The seats left in the selected opening. @param {Shell} shell @returns {number} */
-export function seatsLeft({ status, watch: { sales } }) {
-  // An instance of 0.5.0 omits `seats_left`. Its status leaves out past showings, but includes house seats.
-  return sales?.seats_left ?? Math.min(status.seats.free, sales?.total.free ?? Infinity);
-}
+export const seatsLeft = ({ status, watch: { sales } }) => sales?.seats_left ?? status.seats.free;

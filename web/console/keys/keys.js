@@ -152,14 +152,11 @@ function createKeyForm(shell) {
   );
 }
 
-/** @param {Shell} shell @param {string} search @returns {Promise<{keys: Key[], total?: number}>} */
+/** @param {Shell} shell @param {string} search @returns {Promise<{keys: Key[], total: number}>} */
 async function readKeys(shell, search) {
-  if (!shell.may("keys")) return { keys: [shell.me] };
+  if (!shell.may("keys")) return { keys: [shell.me], total: 1 };
 
-  // An instance of 0.6.0 refuses the parameters.
-  return shell.desk
-    .read(`/v1/keys${queryString({ q: search, limit: MAX_LISTED_KEYS })}`)
-    .catch((error) => (error.status === 400 ? shell.desk.read("/v1/keys") : Promise.reject(error)));
+  return shell.desk.read(`/v1/keys${queryString({ q: search, limit: MAX_LISTED_KEYS })}`);
 }
 
 /** @param {Shell} shell @param {Key[]} keys */
@@ -185,7 +182,7 @@ export function mount(section, shell) {
   /** @returns {Promise<void>} */
   async function refresh() {
     const search = searchInput.value;
-    const { keys, total = keys.length } = await readKeys(shell, search);
+    const { keys, total } = await readKeys(shell, search);
     if (search !== searchInput.value) return;
 
     if (total > MAX_KEYS_WITHOUT_SEARCH) searchField.hidden = false;

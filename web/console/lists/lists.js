@@ -31,10 +31,7 @@ async function listHeadline(shell, name, total, isUnfiltered) {
   }
   if (isUnfiltered && name === "bookings") {
     const { total: sales } = await shell.fresh("/sales", listedShowingsParam(shell));
-    // An instance of an earlier release rejects the `unpaid` filter.
-    const { total: unpaid } = await shell
-      .fresh("/bookings", { unpaid: true, limit: 1 })
-      .catch((error) => (error.status === 400 ? { total: 0 } : Promise.reject(error)));
+    const { total: unpaid } = await shell.fresh("/bookings", { unpaid: true, limit: 1 });
     const parts = [
       messages.listTotals.bookings(units.bookings(sales.bookings)),
       units.seats(sales.booked),
@@ -45,14 +42,6 @@ async function listHeadline(shell, name, total, isUnfiltered) {
   }
   const list = /** @type {keyof typeof messages.listTotals} */ (name);
   return messages.listTotals[list](units[list](total));
-}
-
-/** Reads a page in the list's order. An instance of 0.8.0 rejects that parameter.
- * @param {Shell} shell @param {string} name @param {List} list @param {Record<string, string>} params */
-function readPage(shell, name, { order }, params) {
-  return shell
-    .fresh(`/${name}`, { ...params, order })
-    .catch((error) => (order && error.status === 400 ? shell.fresh(`/${name}`, params) : Promise.reject(error)));
 }
 
 /** @param {List} list @param {any[]} rows */
@@ -112,8 +101,9 @@ function mountList(section, heading, shell, name, list) {
   async function refresh() {
     const requestedView = view;
     const { filters, cursors } = requestedView;
-    const page = await readPage(shell, name, list, {
+    const page = await shell.fresh(`/${name}`, {
       ...filters,
+      order: list.order,
       limit: String(PAGE_SIZE),
       ...(cursors.length > 0 && { cursor: cursors[cursors.length - 1] }),
     });

@@ -14,9 +14,9 @@ import { SourceReport } from "../sources/source-report.js";
  * @typedef {import("../shell/shell.js").Schemas} Schemas
  * @typedef {import("../shell/shell.js").Status} Status
  * @typedef {import("../localization/localization.js").Price} Price
- * @typedef {{free: number, kept: number, blocked: number, held: number, booked: number, sold: number, revenue: Price[],
- *   house_booked: number, house_value: Price[]}} SalesFigures
- * @typedef {SalesFigures & {showing: string, bookings: number, guests_in: number, seats_changed?: number, categories: (SalesFigures & {category: string})[]}} ShowingSales
+ * @typedef {{free: number, kept: number, blocked: number, held: number, booked: number, sold: number,
+ *   takings: Schemas["Takings"], house_booked: number, house_value: Price[]}} SalesFigures
+ * @typedef {SalesFigures & {showing: string, bookings: number, guests_in: number, seats_changed: number, categories: (SalesFigures & {category: string})[]}} ShowingSales
  * @typedef {{id: string, type: string, since: string, attempts: number, fault: string | null}} Webhook
  * @typedef {{receiver: string, waiting: number, next: Webhook | null, dead_count: number, dead: Webhook[]}} Receiver
  * @typedef {{requests_per_s: number, errors_per_s: number, p99_ms: number | null, clock_off_ms: number | null,
@@ -192,8 +192,8 @@ export class SaleMonitor {
     for (const method of ["GET", "POST"]) {
       const vitals = await this.#shell.desk.request(method, "/v1/vitals");
       this.#vitalsByInstance.set(`${vitals.role} ${vitals.instance}`, { ...vitals, heardAt: Date.now() });
-      // `query` does not have the gate, and releases up to 0.4.0 do not report it.
-      if (vitals.role !== "query" && vitals.gate_sites) this.#allGateSites = vitals.gate_sites;
+      // `query` does not have the gate.
+      if (vitals.role !== "query") this.#allGateSites = vitals.gate_sites;
       if (vitals.role === "serve") return;
     }
   }

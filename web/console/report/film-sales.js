@@ -69,7 +69,7 @@ export function filmSalesPanel(report, shell) {
       "div",
       { class: "heading" },
       html("h3", {}, messages.byFilm),
-      html("p", { class: "acts" }, reportDownloads(shell, report, "film")),
+      html("p", { class: "acts" }, reportDownloads(shell, "film")),
     ),
     html("div", { class: "films" }, ticketTable(messages.byFilm, messages.film, rows, openingFigures(report))),
     html(

@@ -322,8 +322,7 @@ export async function mount(section, shell) {
         button(messages.print, () => print()),
       ),
     ),
-    // During a rolling release, the report may come from the previous release, which does not send `films`.
-    report.films ? filmSalesPanel(report, shell) : "",
+    filmSalesPanel(report, shell),
     isCashier ? "" : till.element,
     html(
       "div",
@@ -332,7 +331,7 @@ export async function mount(section, shell) {
         "div",
         { class: "heading" },
         html("h3", {}, messages.byShowing),
-        html("p", { class: "acts" }, reportDownloads(shell, report, "showing")),
+        html("p", { class: "acts" }, reportDownloads(shell, "showing")),
       ),
       searchField(shell, show),
       revenueArea,

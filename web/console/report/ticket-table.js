@@ -3,14 +3,14 @@
 
 import { html, table } from "../widgets/markup.js";
 import { number, formatTotals } from "../localization/localization.js";
-import { houseSalesOf, takingsOf } from "./revenue.js";
+import { houseSalesOf } from "./revenue.js";
 import { messages } from "./messages/report.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
 /**
  * @typedef {import("../localization/localization.js").Price} Price
  * @typedef {import("./revenue.js").Subtotal} Subtotal
- * @typedef {import("./revenue.js").Takings & {house?: Subtotal}} Figures
+ * @typedef {import("./revenue.js").Takings & {house: Subtotal}} Figures
  * @typedef {{name: import("../widgets/markup.js").Content, figures: Figures, kind?: "sum" | "detail"}} Row
  */
 
@@ -25,7 +25,7 @@ const partColumns = () =>
   ]);
 
 /** @param {import("./revenue.js").Sales} sales @returns {Figures} */
-export const ticketFigures = (sales) => ({ ...takingsOf(sales), house: houseSalesOf(sales) });
+export const ticketFigures = (sales) => ({ ...sales.takings, house: houseSalesOf(sales) });
 
 /** The figures of the whole opening. @param {any} report */
 export const openingFigures = ({ total }) => ticketFigures(total);
@@ -33,10 +33,11 @@ export const openingFigures = ({ total }) => ticketFigures(total);
 /** @param {Figures[]} all @returns {Figures} */
 export function sumFigures(all) {
   const sum = (/** @type {keyof Figures} */ name) => ({
-    tickets: all.reduce((count, figures) => count + (figures[name]?.tickets ?? 0), 0),
-    amount: all.flatMap((figures) => figures[name]?.amount ?? []),
+    tickets: all.reduce((count, figures) => count + figures[name].tickets, 0),
+    amount: all.flatMap((figures) => figures[name].amount),
   });
-  return { revenue: sum("revenue"), ...Object.fromEntries(partColumns().map(([name]) => [name, sum(name)])) };
+  const parts = Object.fromEntries(partColumns().map(([name]) => [name, sum(name)]));
+  return /** @type {Figures} */ ({ revenue: sum("revenue"), ...parts });
 }
 
 /** Formats the sum of `prices`, with one line per currency. @param {Price[]} prices */
@@ -45,9 +46,8 @@ export const amountLines = (prices) =>
     .sort()
     .map((code) => html("div", {}, formatTotals(prices.filter(({ currency }) => currency === code)), " "));
 
-/** @param {Subtotal | undefined} part */
+/** @param {Subtotal} part */
 function partContent(part) {
-  if (!part) return "";
   return part.tickets > 0 ? [...amountLines(part.amount), html("small", {}, units.tickets(part.tickets))] : "–";
 }
 

@@ -124,18 +124,13 @@ export class TillPanel {
   async refresh() {
     const to = this.#lastDay.value;
     const venue = this.#venue;
-    /** @param {string} only */
-    const read = (only) => this.#shell.desk.read(`/v1/till${queryString({ to, venue: only, after: this.#position })}`);
+    const query = queryString({ to, venue, after: this.#position });
 
-    // An instance of 0.6.0 refuses the filter.
-    const reading = read(venue)
-      .catch((error) => (error.status === 400 ? read("") : Promise.reject(error)))
-      .catch(ignoreApiError);
+    const reading = this.#shell.desk.read(`/v1/till${query}`).catch(ignoreApiError);
     const [response] = await Promise.all([reading, this.#coverage.load(venue)]);
     if (to !== this.#lastDay.value || venue !== this.#venue) return;
 
     this.#lines = response?.till ?? null;
-    // An instance of 0.6.0 omits `by_key`.
     this.#keyLines = response?.by_key ?? null;
     for (const named of [...(this.#lines ?? []), ...(this.#shell.venue.all ?? [])])
       this.#venues.set(venueKey(named.venue), named.venue ?? "");

@@ -175,8 +175,8 @@ export class OpeningsList {
     const count = venue.hasSeveral && !name ? this.#chainListSize : Infinity;
     let filters = this.#filters(name || undefined);
     const page = await this.#fetch(params, filters, count).catch((error) => {
-      // The plain list needs neither Postgres nor this release, and staff must still reach a running sale.
-      if (!filters.some(Boolean) || ![400, 503].includes(error.status)) throw error;
+      // The plain list does not need Postgres, and staff must still reach a running sale.
+      if (!filters.some(Boolean) || error.status !== 503) throw error;
       filters = [""];
       return this.#fetch(params, filters);
     });

@@ -17,6 +17,7 @@ import { reasonField } from "../widgets/dialogs.js";
 import { formatTotals } from "../localization/localization.js";
 import { showingLabel } from "./showing-label.js";
 import { listedShowingsParam } from "./showing-search.js";
+import { revenueOf } from "../report/revenue.js";
 import { messages } from "./messages/showings.messages.js";
 
 /** The fields that decide when a showing occupies its hall. */
@@ -84,20 +85,16 @@ export async function mount(section, shell) {
 
   /** @param {typeof shell.watch.sales} sales @returns {import("./change-kinds.js").ChangeImpact} */
   const impactFrom = (sales) => {
-    const {
-      bookings = 0,
-      guests_in: guestsIn = 0,
-      held = 0,
-      revenue = [],
-      house_value: byStaff = [],
-    } = sales?.showings.find(({ showing }) => showing === id) ?? {};
+    const figures = sales?.showings.find(({ showing }) => showing === id);
+    const { bookings = 0, guests_in: guestsIn = 0, held = 0 } = figures ?? {};
+
     return {
       showing: shell.showings.find(({ showing }) => showing === id) ?? initial,
       form: changeForm,
       bookings,
       guestsIn,
       held,
-      paid: formatTotals([...revenue, ...byStaff]),
+      paid: formatTotals(figures ? revenueOf(figures) : []),
     };
   };
 

@@ -59,8 +59,14 @@ test("a drawer has only its own venue's cash, and a day of refunds has a negativ
   assert.deepEqual(balances(""), [[euros(-800)], [euros(900), euros(500)]]);
 });
 
-test("a line of the till from a release without methods counts as not stated", () => {
-  const line = { day: "2030-07-05", venue: null, payment_place: "venue", taken: euros(900), paid_out: euros(200) };
-  const [day] = tillDays([line], "venue", "");
-  assert.deepEqual([day.balanceOf("cash"), day.balanceOf("not_stated")], [[euros(0)], [euros(700)]]);
+test("a day's balance of a payment method has an amount for each venue", () => {
+  const none = { taken: euros(0), paid_out: euros(0) };
+  const movement = { taken: euros(900), paid_out: euros(200) };
+  const methods = { cash: movement, card: none, other: none, not_stated: none };
+  const north = { ...movement, day: "2030-07-05", venue: "North", payment_place: "venue", by_method: methods };
+
+  const [day] = tillDays([north, { ...north, venue: "South" }], "venue", "");
+
+  assert.deepEqual(day.balanceOf("cash"), [euros(700), euros(700)]);
+  assert.deepEqual(day.balanceOf("card"), [euros(0), euros(0)]);
 });

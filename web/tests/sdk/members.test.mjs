@@ -179,13 +179,13 @@ test("a stored booking waits while usher cannot verify its member, whom 0.5.0 ma
   const { queue, seats, bookingIds } = openApp(t, opening);
   await queue.signIn(as("ben"));
   assert.deepEqual(await bookingIds(), []);
-  const missing = async () => Response.json({ type: "urn:usher:problem:not-found" }, { status: 404 });
-  const olderServer = interceptFetch(t, (request, send) =>
-    /details|member-tickets/.test(request) ? missing() : send(),
+  queue.signOut();
+  const outage = interceptFetch(t, (request, send) =>
+    /details|member-tickets/.test(request) ? Promise.resolve(new Response(null, { status: 503 })) : send(),
   );
   await queue.signIn(as("ann"));
   assert.deepEqual(await bookingIds(), []);
-  olderServer.restore();
+  outage.restore();
   await queue.signIn(as("ann"));
   await seats.cancel(hold.bookingId);
 });

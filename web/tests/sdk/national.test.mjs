@@ -71,13 +71,9 @@ test("only her own hall is watched if the venue's other halls have seats, and sh
   await phaseIs(queue, "admitted");
 });
 
-test("waiting for a venue is an ordinary decline if usher is an older release", async (t) => {
-  const { opening } = await nationalSale(service);
+test("waiting for a venue is an ordinary decline if the sale has too few seats to be wide", async (t) => {
+  const { opening } = await nationalSale(service, { capacity: 10_000 });
   const { queue } = await enterSeatWindow(t, { baseUrl, opening });
-  const realFetch = fetch;
-  t.mock.method(globalThis, "fetch", async (/** @type {string} */ url, /** @type {RequestInit} */ options) =>
-    url.includes("/venues") ? Response.json({}, { status: 404 }) : realFetch(url.replace(/\?away=true.*/, ""), options),
-  );
 
   await queue.waitForVenue({ venue: "Riverside" });
   const { phase, hasDeclined, awaitedVenue } = queue.getSnapshot();

@@ -338,15 +338,15 @@ test("a national onsale leads, and the chosen cinema is remembered, starts its p
   await closeContexts(context);
 });
 
-test("the plain list stands in while the directory is down, or an instance is of an older release", async () => {
+test("the plain list stands in while the directory is down", async () => {
   const context = await newContext(browser, PHONE);
   const atJeju = ["Concert", "Island week", "Tin Heron: live"];
   const all = [...atJeju, "Hongdae's week", "Week of day 2", "Week of day 9"].sort();
 
   for (const [url, status, expected] of /** @type {[RegExp, number, string[]][]} */ ([
-    [/\/v1\/(onsales|films|timetable)/, 404, atJeju],
-    [/\/v1\/timetable/, 404, atJeju],
-    [/\/v1\/venues/, 404, all],
+    [/\/v1\/(onsales|films|timetable)/, 503, atJeju],
+    [/\/v1\/timetable/, 503, atJeju],
+    [/\/v1\/venues/, 503, all],
     [/\/v1\/(onsales|venues|timetable)/, 503, all],
     [/\/v1\/.*[?&]venue=/, 503, all],
   ])) {
@@ -360,9 +360,9 @@ test("the plain list stands in while the directory is down, or an instance is of
   await closeContexts(context);
 });
 
-test("before a cinema is chosen, an instance of an older release still lists openings", async () => {
+test("before a cinema is chosen, the page lists openings while the onsales are unavailable", async () => {
   const context = await newContext(browser, PHONE);
-  await context.route(/\/v1\/onsales/, (/** @type {Route} */ route) => route.fulfill({ status: 404 }));
+  await context.route(/\/v1\/onsales/, (/** @type {Route} */ route) => route.fulfill({ status: 503 }));
 
   const page = await openPage(context, service.base);
   await eventually(async () => assert.equal(await page.locator("#list .lines").count(), 6));
