@@ -5900,7 +5900,8 @@ export interface components {
             plans?: {
                 [key: string]: unknown;
             };
-            policy?: components["schemas"]["PolicySettings"] | Record<string, unknown>;
+            /** @description The policy. Omitted rules use their defaults. */
+            policy?: components["schemas"]["PolicySettings"];
             /** @description HTTPS URL of the poster image that visitors see. */
             poster?: string | null;
             /**
@@ -6440,8 +6441,6 @@ export interface components {
              * @default []
              */
             ticket_types?: components["schemas"]["TicketType"][];
-        } & {
-            [key: string]: unknown;
         };
         /** @description A seat. */
         SeatDocument: {
@@ -6534,8 +6533,6 @@ export interface components {
             size: components["schemas"]["PlanSize"];
             /** @description Areas of the hall, each with its rows. */
             zones: components["schemas"]["PlanZone"][];
-        } & {
-            [key: string]: unknown;
         };
         /** @description A showing's seats, or only those that changed. */
         SeatsDocument: {

@@ -107,6 +107,5 @@ test("the client's types list the current states and problem types, and accept t
     '"teleported" satisfies Schemas["TicketDocument"]["state"];',
     'declare const plan: Schemas["PlanDocument"];',
     "plan.seating.zones[0].rows[0].seats[0].position.x satisfies number;",
-    'plan.details["a key that only a program for release 0.4.0 uses"];',
   ]);
 });
