@@ -16,17 +16,6 @@ theme:
 
 plugins:
   - offline
-  # Keeps the addresses of pages that were merged into others.
-  - redirects:
-      redirect_maps:
-        docs/integrate/events-kafka.md: docs/integrate/events.md
-        docs/integrate/providers.md: docs/integrate/shop.md
-        docs/integrate/refunds.md: docs/integrate/shop.md
-        docs/integrate/sdk-server.md: docs/integrate/sdk.md
-        docs/operate/erasure.md: docs/operate/privacy.md
-        docs/reference/log-copy.md: docs/operate/backup.md
-        docs/run/programme-changes.md: docs/run/import.md
-        docs/run/programme.md: docs/run/import.md
   - search:
       # Also split at underscores and dots, so that `max_seats` and `http.listen` are found by their parts.
       separator: '[\s\-_.,:!=\[\]()"`/]+'
