@@ -37,20 +37,16 @@ READ_ONLY_FIELDS = {
 }
 
 
-def release(  # noqa: PLR0913, the options are keywords
-    ecs: Any, cluster: str, image: str, *, migrations: bool = True, snapshots: bool = True, rollback: bool = True
-) -> None:
+def release(ecs: Any, cluster: str, image: str, *, snapshots: bool = True, rollback: bool = True) -> None:
     """Releases `image` with the newest settings. `rollback` lets ECS go back to the previous image after a failure."""
     services(ecs, cluster, "migrate", *ORDER)
     log_progress(f"{cluster}: {image}")
-    if migrations:
-        try:
-            migrate(ecs, cluster, image)
-        except WaitTimeoutError as error:
-            raise DeployError(f"{error}. Release again when the task has ended") from error
-        except TaskFailedError as error:
-            remedy = "Fix the cause, and release again. Only to go back to 0.5.0 or earlier, add --skip-migrations"
-            raise DeployError(f"{error}. {remedy}") from error
+    try:
+        migrate(ecs, cluster, image)
+    except WaitTimeoutError as error:
+        raise DeployError(f"{error}. Release again when the task has ended") from error
+    except TaskFailedError as error:
+        raise DeployError(f"{error}. Fix the cause, and release again") from error
     # Update the follower after `migrate`: in the first release, it cannot start until that has created the topic.
     update_backup(ecs, cluster, image)
     if snapshots:

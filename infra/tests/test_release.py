@@ -73,22 +73,11 @@ def test_slow_migration_stops_the_release_and_names_the_task_that_keeps_running(
     with (
         mock.patch.object(ecs, "describe_tasks", return_value={"tasks": [{"lastStatus": "RUNNING"}]}),
         mock.patch.object(tasks, "time", clock),
-        pytest.raises(tasks.DeployError, match=r"45 minutes.*keeps running.*/usher-prod/migrate.*again") as raised,
+        pytest.raises(tasks.DeployError, match=r"45 minutes.*keeps running.*/usher-prod/migrate.*again"),
     ):
         rollout.release(ecs, CLUSTER, NEW)
 
-    assert "--skip-migrations" not in str(raised.value), "the new image must not run on half-migrated tables"
     assert ecs.steps == ["migrate"] and deployed("command") == (OLD, "old", "logs")
-
-
-def test_an_earlier_image_that_refuses_the_newer_tables_is_released_without_migrating() -> None:
-    rollout.release(Ecs(), CLUSTER, NEW)
-    ecs = Ecs(failing="migrate")
-    with pytest.raises(tasks.DeployError, match="add --skip-migrations"):
-        rollout.release(ecs, CLUSTER, OLD)
-    rollout.release(ecs, CLUSTER, OLD, migrations=False)
-    assert {deployed(role)[0] for role in rollout.ORDER} == {OLD}
-    assert deployed("migrate")[0] == NEW, "infra/run must keep an image that accepts the tables"
 
 
 def test_release_builds_snapshots_with_the_new_image_as_the_command_role() -> None:
