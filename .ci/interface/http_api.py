@@ -1,10 +1,9 @@
-"""Fails if a build's API would break a client or webhook receiver of any release in tests/released."""
+"""Fails if a build's API would break a client or webhook receiver of the previous release, except as intended."""
 
 import argparse
 import gzip
 import json
 import sys
-from collections import defaultdict
 from pathlib import Path
 from typing import Any
 
@@ -13,57 +12,37 @@ from openapi_changes import breaking_changes
 
 ROOT = Path(__file__).resolve().parents[2]
 
-# Releases up to this one, 0.5.0, were not checked, and added values to closed enumerations. Their changes are accepted,
-# because undoing them would break their own clients. Do not move this to a later release.
-LAST_UNCHECKED = "df24ca8a"
+PREVIOUS_RELEASE = "f6213c77"
+# Written by `curl URL/openapi.json | gzip`.
+RELEASED_DESCRIPTION = f"tests/released/{PREVIOUS_RELEASE}/openapi.json.gz"
+# Written by key_access.py.
+RELEASED_ACCESS = f".ci/interface/access/{PREVIOUS_RELEASE}.json"
+INTENDED_BREAKS = ".ci/interface/intended-breaks.txt"
 
 
-def released_descriptions() -> dict[str, Any]:
-    descriptions = {}
-    for folder in sorted((ROOT / "tests/released").iterdir()):
-        file = folder / "openapi.json.gz"
-        if not file.exists():
-            sys.exit(f"{folder.name} has no API description. Start it, and run: curl URL/openapi.json | gzip >{file}")
-        descriptions[folder.name] = json.loads(gzip.decompress(file.read_bytes()))
-    return descriptions
+def released_description() -> Any:
+    return json.loads(gzip.decompress((ROOT / RELEASED_DESCRIPTION).read_bytes()))
 
 
-def violations(releases: dict[str, Any], current: Any) -> list[str]:
-    affected = defaultdict(list)
-    last_unchecked = releases[LAST_UNCHECKED]
-    for commit, released in releases.items():
-        changes = breaking_changes(released, current)
-        if version(released) < version(last_unchecked):
-            changes -= breaking_changes(released, last_unchecked)
-        for change in changes:
-            affected[f"{change.place} {change.problem}"].append(commit)
-    return [f"{change} (breaks {', '.join(commits)})" for change, commits in sorted(affected.items())]
+def violations(released: Any, current: Any) -> set[str]:
+    return {f"{change.place} {change.problem}" for change in breaking_changes(released, current)}
 
 
-def released_access(releases: dict[str, Any]) -> dict[str, Access]:
-    recorded = {}
-    for commit, released in releases.items():
-        file = ROOT / f".ci/interface/access/{commit}.json"
-        if file.exists():
-            recorded[commit] = json.loads(file.read_text())
-        elif version(released) >= version(releases[LAST_UNCHECKED]):
-            command = f'python3 .ci/interface/key_access.py "$(.ci/released {commit})" >{file}'
-            sys.exit(f"{commit} has no record of its keys' access. Run: {command}")
-    return recorded
-
-
-def lost_access(releases: dict[str, Access], current: Access) -> list[str]:
-    return [
-        f"{route} now refuses a key with the role `{role}` (breaks {commit})"
+def lost_access(released: Access, current: Access) -> set[str]:
+    return {
+        f"{route} now refuses a key with the role `{role}`"
         for route, allowed in current.items()
-        for commit, released in releases.items()
         for role in released.get(route, "").split()
         if role not in allowed.split()
-    ]
+    }
 
 
-def version(description: Any) -> list[int]:
-    return [int(number) for number in description["info"]["version"].split(".")]
+def intended_breaks(text: str) -> set[str]:
+    return {line for line in text.splitlines() if line and not line.startswith("#")}
+
+
+def unexpected(found: set[str], intended: set[str]) -> list[str]:
+    return sorted(found - intended) + [f"listed as intended, but not found: {it}" for it in sorted(intended - found)]
 
 
 def main() -> int:
@@ -73,12 +52,14 @@ def main() -> int:
         description = server.as_operator("GET /openapi.json")
         access = key_access(server, description)
 
-    releases = released_descriptions()
-    found = violations(releases, description) + lost_access(released_access(releases), access)
-    if found:
-        print(*found, sep="\n")
-        print('\nKeep what was released, and add an optional field or a route. See "Compatibility" in CONTRIBUTING.md.')
-    return int(bool(found))
+    released_access = json.loads((ROOT / RELEASED_ACCESS).read_text())
+    found = violations(released_description(), description) | lost_access(released_access, access)
+    problems = unexpected(found, intended_breaks((ROOT / INTENDED_BREAKS).read_text()))
+    if problems:
+        print(*problems, sep="\n")
+        print("\nKeep what was released, and add an optional field or a route.")
+        print(f"If users gain from a break, list it in {INTENDED_BREAKS}, and give its upgrade step in CHANGELOG.md.")
+    return int(bool(problems))
 
 
 if __name__ == "__main__":

@@ -20,7 +20,7 @@ from http.client import HTTPConnection
 from pathlib import Path
 from typing import Any
 
-from openapi_changes import operations
+from openapi_changes import operations, shape_of
 
 TIMEOUT_S = 120
 UNUSED_ID = str(uuid.uuid4())
@@ -76,7 +76,7 @@ def serving(usher: Path) -> Iterator[Server]:
 
 def key_access(server: Server, description: Any) -> Access:
     """The requests have no body and name nothing that exists, so they change nothing."""
-    roles = sorted(description["components"]["schemas"]["Role"]["enum"])
+    roles = sorted(shape_of(description["components"]["schemas"]["Role"], description).values or [])
     keys = {role: server.as_operator("POST /v1/keys", {"name": f"test-{role}", "role": role})["key"] for role in roles}
 
     access = {}

@@ -104,10 +104,8 @@ def output_problems(old: Shape, new: Shape) -> Iterator[str]:
         yield f"no longer has the format {old.keywords['format']}"
     if old.values and new.values:
         yield from (f"lost the value `{value}`" for value in old.values - new.values)
-        if old.is_closed:
+        if old.is_closed and new.is_closed:
             yield from (f"is a closed enumeration, and gained `{value}`" for value in new.values - old.values)
-    elif old.is_closed:
-        yield "is a closed enumeration, and no longer lists its values"
 
 
 def operations(document: Any, section: str) -> dict[str, Any]:
@@ -131,9 +129,7 @@ def needs_credentials(operation: Any) -> bool:
 
 
 def roles(operation: Any) -> set[str]:
-    """Releases before 0.3.0 had a scheme for each role. Later ones list the roles under one scheme."""
-    requirements = operation.get("security", [])
-    return {role for each in requirements for scheme, listed in each.items() for role in listed or [scheme]}
+    return {role for each in operation.get("security", []) for listed in each.values() for role in listed}
 
 
 class Comparison:
@@ -186,9 +182,12 @@ class Comparison:
     def schemas(self, place: str, old_schema: Any, new_schema: Any, is_input: bool) -> Iterator[Change]:
         old = shape_of(old_schema, self.old)
         new = shape_of(new_schema, self.new)
-        # Objects are reported under their schema's name, so that a change appears once and not for every route.
-        if old.name and old.properties and old.types == new.types:
+        # Objects and enumerations are reported under their schema's name, so that a change appears only once.
+        if old.name and (old.properties or old.is_closed) and old.types == new.types:
             place = old.name
+        # A generated client has a type for each closed enumeration, which a program may use.
+        if old.is_closed and not new.is_closed:
+            yield Change(place, "is no longer a closed enumeration")
         yield from (Change(place, problem) for problem in (input_problems if is_input else output_problems)(old, new))
         if old.name and new.name:
             if (old.name, new.name, is_input) in self.compared:

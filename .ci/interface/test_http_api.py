@@ -3,48 +3,43 @@
 import json
 import unittest
 
-from http_api import LAST_UNCHECKED, lost_access, released_descriptions, version, violations
+from http_api import intended_breaks, lost_access, released_description, unexpected, violations
 
-RELEASES = released_descriptions()
-TEXT = json.dumps(RELEASES[LAST_UNCHECKED])
+RELEASED = json.dumps(released_description())
 HOLD = "/v1/openings/{opening}/holds/{hold}"
 
 
 class Changes(unittest.TestCase):
     def setUp(self):
-        self.releases = {LAST_UNCHECKED: RELEASES[LAST_UNCHECKED]}
-        self.current = json.loads(TEXT)
+        self.released = json.loads(RELEASED)
+        self.current = json.loads(RELEASED)
         self.schemas = self.current["components"]["schemas"]
         self.hold = self.current["paths"][HOLD]
 
     def assert_reports(self, *expected):
-        found = violations(self.releases, self.current)
-        self.assertCountEqual([message.partition(" (breaks")[0] for message in found], expected)
+        self.assertCountEqual(violations(self.released, self.current), expected)
 
-    def release(self, version):
-        self.releases[version] = json.loads(json.dumps(self.current)) | {"info": {"version": version}}
+    def release(self):
+        self.released = json.loads(json.dumps(self.current))
 
     def test_a_closed_enumeration_keeps_its_released_values_and_gets_no_more(self):
-        self.releases = {commit: it for commit, it in RELEASES.items() if version(it) <= version(self.current)}
-        self.schemas["FileFaultCause"]["enum"].append("new")
-        self.assert_reports("FileFault.cause is a closed enumeration, and gained `new`")
-
-    def test_an_enumeration_stays_closed_after_a_release_has_published_it_as_open(self):
-        cause = {"type": "string", "x-extensible-enum": self.schemas["FileFaultCause"]["enum"]}
-        self.schemas["FileFault"]["properties"]["cause"] = cause
-        self.release("0.6.0")
-        cause["x-extensible-enum"].append("new")
-        del self.schemas["MappingField"]["enum"]
+        self.schemas["FileFaultCause"] = {"type": "string", "enum": ["old", "kept"]}
+        self.release()
+        self.schemas["FileFaultCause"]["enum"] = ["kept", "new"]
         self.assert_reports(
-            "FileFault.cause is a closed enumeration, and gained `new`",
-            "MappingCandidate.field is a closed enumeration, and no longer lists its values",
+            "FileFaultCause lost the value `old`",
+            "FileFaultCause is a closed enumeration, and gained `new`",
         )
 
-    def test_what_a_later_release_added_cannot_be_removed(self):
-        self.schemas["FileFault"]["properties"]["hint"] = {"type": "string"}
-        self.release("0.10.0")
-        del self.schemas["FileFault"]["properties"]["hint"]
-        self.assert_reports("FileFault.hint was removed")
+    def test_a_closed_enumeration_stays_closed(self):
+        self.schemas["FileFaultCause"] = {"type": "string", "enum": ["old"]}
+        self.release()
+        self.schemas["FileFaultCause"] = {"type": "string", "x-extensible-enum": ["old", "new"]}
+        self.assert_reports("FileFaultCause is no longer a closed enumeration")
+
+    def test_a_field_cannot_be_removed(self):
+        del self.schemas["FileFault"]["properties"]["problem"]
+        self.assert_reports("FileFault.problem was removed")
 
     def test_removed_or_renamed_operations_are_reported(self):
         del self.hold["delete"]
@@ -72,7 +67,7 @@ class Changes(unittest.TestCase):
     def test_a_webhooks_body_is_checked_like_a_response(self):
         added = {"properties": {"till": {"enum": ["door"]}, "note": {}}}
         self.schemas["BookingCancelledEvent"]["allOf"].append(added)
-        self.release("0.6.0")
+        self.release()
         added["properties"] = {"till": {"enum": ["door", "kiosk"]}}
         added["required"] = ["till"]
         self.assert_reports(
@@ -96,13 +91,9 @@ class Changes(unittest.TestCase):
             "SourceRuleBody.rule no longer accepts `exempt`",
         )
 
-    def test_a_route_keeps_the_roles_of_every_release(self):
-        self.releases = {commit: RELEASES[commit] for commit in ("a9d1706", LAST_UNCHECKED)}
+    def test_a_route_keeps_its_roles(self):
         self.hold["put"]["security"].remove({"bearer": ["pass"]})
-        self.assertEqual(
-            violations(self.releases, self.current),
-            [f"PUT {HOLD} no longer allows the role `pass` (breaks a9d1706, {LAST_UNCHECKED})"],
-        )
+        self.assert_reports(f"PUT {HOLD} no longer allows the role `pass`")
 
     def test_a_route_may_gain_a_role_or_become_public(self):
         self.hold["put"]["security"].append({"bearer": ["new"]})
@@ -110,8 +101,8 @@ class Changes(unittest.TestCase):
         self.assert_reports()
 
     def test_a_key_may_gain_access_but_not_lose_it(self):
-        found = lost_access({"0.6.0": {"GET /a": "door operator"}}, {"GET /a": "operator reader", "GET /new": ""})
-        self.assertEqual(found, ["GET /a now refuses a key with the role `door` (breaks 0.6.0)"])
+        found = lost_access({"GET /a": "door operator"}, {"GET /a": "operator reader", "GET /new": ""})
+        self.assertEqual(found, {"GET /a now refuses a key with the role `door`"})
 
     def test_additions_that_old_clients_can_ignore_are_accepted(self):
         self.current["paths"]["/v1/new"] = self.hold
@@ -120,6 +111,15 @@ class Changes(unittest.TestCase):
         self.schemas["HoldDocument"]["properties"]["state"]["x-extensible-enum"].append("new")
         self.schemas["FileFault"] = {"allOf": [self.schemas["FileFault"], {"properties": {"a": {}}, "required": ["a"]}]}
         self.assert_reports()
+
+
+class IntendedBreaks(unittest.TestCase):
+    def test_only_listed_breaks_are_accepted(self):
+        intended = intended_breaks("# It was wrong.\nA.a was removed\n\n")
+        self.assertEqual(unexpected({"A.a was removed", "A.b was removed"}, intended), ["A.b was removed"])
+
+    def test_an_entry_that_matches_no_break_is_reported(self):
+        self.assertEqual(unexpected(set(), {"A.a was removed"}), ["listed as intended, but not found: A.a was removed"])
 
 
 if __name__ == "__main__":
