@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use usher_testing::{ApiClient, OPERATOR_KEY, Process, isolated_command, succeeds, until};
 
 use self::sale::{Books, NationalSale, VENUES, VenueBook};
-use crate::releases::upgrade::released_binary;
+use crate::releases::upgrade::previous_binary;
 use crate::selling::embedded::environment;
 use crate::support::machine;
 use crate::support::roles::RoleProcesses;
@@ -155,27 +155,26 @@ fn run_released(binary: &str, dir: &Path, words: &[&str]) {
 }
 
 #[tokio::test]
-#[ignore = "trial: needs the binaries of releases bf73471c and 96cd86d9"]
-async fn earlier_releases_audit_copy_and_serve_a_log_with_metadata() {
+#[ignore = "trial: needs the binary of the previous release"]
+async fn the_previous_release_audits_copies_and_serves_a_log_with_metadata() {
     let _permit = machine::exclusive_permit().await;
     let original = tempfile::tempdir().unwrap();
     let (sale, mut usher, _) = sell_in_one_process(&environment(&original)).await;
     usher.stop().await;
 
-    for old in [released_binary(&["bf73471c"]), released_binary(&["96cd86d9", "release"])] {
-        let copy = tempfile::tempdir().unwrap();
-        let copy_path = copy.path().to_str().unwrap();
-        run_released(&old, original.path(), &["audit", "check", "--log", "."]);
-        run_released(&old, original.path(), &["log", "copy", "--from", ".", "--to", copy_path]);
+    let old = previous_binary();
+    let copy = tempfile::tempdir().unwrap();
+    let copy_path = copy.path().to_str().unwrap();
+    run_released(&old, original.path(), &["audit", "check", "--log", "."]);
+    run_released(&old, original.path(), &["log", "copy", "--from", ".", "--to", copy_path]);
 
-        let mut served = Process::start_other(&old, &["serve"], &environment(&copy));
-        served.ready().await;
-        let api = ApiClient::new(vec![served.url()], served.url(), OPENING);
-        let sales = ApiClient { calls_older_release: true, ..api }.query("/sales", OPERATOR_KEY).await;
-        let booked: usize = sale.books.values().map(|book| book.seats_booked).sum();
-        assert_eq!(sales.body["total"]["booked"], booked, "{sales:?}");
-        served.stop().await;
+    let mut served = Process::start_other(&old, &["serve"], &environment(&copy));
+    served.ready().await;
+    let api = ApiClient::new(vec![served.url()], served.url(), OPENING);
+    let sales = ApiClient { calls_older_release: true, ..api }.query("/sales", OPERATOR_KEY).await;
+    let booked: usize = sale.books.values().map(|book| book.seats_booked).sum();
+    assert_eq!(sales.body["total"]["booked"], booked, "{sales:?}");
+    served.stop().await;
 
-        assert_export_and_report_agree(&sale, &environment(&copy)).await;
-    }
+    assert_export_and_report_agree(&sale, &environment(&copy)).await;
 }
