@@ -249,6 +249,10 @@ impl Views {
         let readers = Readers {
             queues: Arc::new(self.queues.clone()),
             bookings: Arc::new(self.bookings.clone()),
+            hall_histories: Arc::new(self.bookings.clone()),
+            directory: Arc::new(self.bookings.clone()),
+            till: Arc::new(self.bookings.clone()),
+            demand: Arc::new(self.bookings.clone()),
             histories: Arc::new(LogBackedHistory { queues: self.queues.clone(), log: Arc::clone(log) }),
             progress: self.progress.clone(),
         };

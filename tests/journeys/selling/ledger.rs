@@ -174,11 +174,13 @@ async fn assert_sources_agree(
 fn assert_stream_has_the_sales(stream: &[Value], total: &Value) {
     let bookings = stream.iter().map(|event| &event["data"]).filter(|data| data.get("total").is_some());
     let latest: BTreeMap<_, _> = bookings.map(|data| (data["booking"].as_str(), data)).collect();
-    for (house, seats, money) in [(false, "sold", "revenue"), (true, "house_booked", "house_value")] {
+    let sold_value = figures::value_of_sold_seats(total);
+    let house_value = total["house_value"][0]["amount"].as_u64().unwrap_or(0);
+    for (house, seats, value) in [(false, "sold", sold_value), (true, "house_booked", house_value)] {
         let booked = || latest.values().filter(|data| data["house"] == house);
         assert_eq!(total[seats], booked().map(|data| data["seats"].as_array().unwrap().len()).sum::<usize>());
         let amount: u64 = booked().filter_map(|data| data["total"]["amount"].as_u64()).sum();
-        assert_eq!(total[money][0]["amount"].as_u64().unwrap_or(0), amount, "{money}");
+        assert_eq!(value, amount, "value of {seats}");
     }
 }
 

@@ -33,7 +33,7 @@ fn sale_with_two_channels() -> ScriptedSale {
     sale.pay(hold, "p-1");
     sell_through_channel(&mut sale, "kiosk-1", "A2");
     let booking = sell_through_channel(&mut sale, "phone", "A3 A4 A5");
-    sale.submit(staff(), Command::Cancel { booking, seat: seats("A5").pop() });
+    sale.submit(staff(), Command::Cancel { booking, seat: seats("A5").pop(), as_visitor: false });
     sale
 }
 

@@ -33,7 +33,7 @@ pub(crate) fn join(
 ) -> Ticket {
     let joiner =
         Joiner { groups: subject.map(|_| Vec::new()), pseudonyms: Some(Pseudonyms { subject, source }) };
-    sim.submit(Actor::Visitor(ticket(visitor)), Command::JoinWith { ticket: ticket(visitor), joiner });
+    sim.submit(Actor::Visitor(ticket(visitor)), Command::Join { ticket: ticket(visitor), joiner });
     ticket(visitor)
 }
 
@@ -95,7 +95,7 @@ pub(crate) fn protected_sale_log() -> Vec<StoredRecord> {
         staff(),
         Command::CancelAndBlock { booking: first, seat: seats("A1").pop(), reason: reason.clone() },
     );
-    sim.submit(shop(), Command::Cancel { booking: first, seat: None });
+    sim.submit(shop(), Command::Cancel { booking: first, seat: None, as_visitor: false });
     sim.advance_to(311);
     sim.submit(staff(), Command::BlockSeats { showing: evening_showing(), seats: seats("A2"), reason });
     sim.advance_to(600);
@@ -239,7 +239,7 @@ fn rejoining_after_a_cancelled_showing_is_allowed_even_if_rejoin_is_off() {
     let hold = sim.hold(ann, "A1");
     sim.pay(hold, "p-1");
     let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
-    sim.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    sim.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
     sim.advance_to(20);
     join(&mut sim, 2, Some(ANN_SUBJECT), None);
     assert_eq!(violation_kinds(sim.log.clone()), [""; 0]);

@@ -198,7 +198,7 @@ fn the_report_attributes_each_refund_to_its_real_cause() {
     sim.pay(hold, "booked");
     let hold = sim.hold(paying, "A2");
     let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
-    sim.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    sim.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
     sim.advance_to(80);
     sim.pay(hold, "paying");
     assert_contains_all(
@@ -291,7 +291,10 @@ fn report_links_resolve_and_the_style_sheet_matches_its_csp_hash() {
 #[test]
 fn the_report_lists_indirect_staff_favours() {
     let showing = |sim: &mut ScriptedSale, patch: ShowingPatch| {
-        sim.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+        sim.submit(
+            staff(),
+            Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false },
+        );
     };
     let priced = |amount: u32| {
         let prices = json!({"category_prices": {"Floor": {"amount": amount, "currency": "KRW"}}});

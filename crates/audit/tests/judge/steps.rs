@@ -77,7 +77,10 @@ impl Steps for ScriptedSale {
     }
 
     fn patch_showing(&mut self, patch: ShowingPatch) {
-        self.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+        self.submit(
+            staff(),
+            Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false },
+        );
     }
 
     fn set_kind_of_a5(&mut self, kind: &str) {
@@ -97,7 +100,7 @@ impl Steps for ScriptedSale {
     }
 
     fn cancel(&mut self, actor: Actor, booking: BookingId) {
-        self.submit(actor, Command::Cancel { booking, seat: None });
+        self.submit(actor, Command::Cancel { booking, seat: None, as_visitor: false });
     }
 
     fn check_in(&mut self, booking: BookingId, names: &str) -> CheckInId {

@@ -88,7 +88,7 @@ fn an_unpaid_booking_leaves_the_revenue_when_its_showing_ends() {
 
     let ends_at = Some(Some(OPENS_AT.plus_s(DAY_S + 7_200)));
     let patch = ShowingPatch { ends_at, ..ShowingPatch::default() };
-    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
     assert_eq!(report_at(&sale, DAY_S + 600).0["takings"]["due"], won(1, 11_000));
 }
 
@@ -105,7 +105,7 @@ fn the_time_of_a_report_matters_only_when_an_unpaid_showing_ends_and_the_page_th
 #[test]
 fn cancelled_seats_are_not_takings_whether_or_not_they_were_paid() {
     let (mut sale, [_, unpaid]) = pay_at_venue_sale();
-    sale.submit(staff(), Command::Cancel { booking: unpaid, seat: None });
+    sale.submit(staff(), Command::Cancel { booking: unpaid, seat: None, as_visitor: false });
     let takings = &report_at(&sale, 0).0["takings"];
     assert_eq!([&takings["collected"], &takings["revenue"]], [&won(1, 11_000); 2]);
     assert_eq!(takings["bookings"], 1);
@@ -116,7 +116,7 @@ fn a_free_booking_is_neither_due_nor_never_collected() {
     let mut sale = ScriptedSale::new(json!({"payment": "none"}));
     let prices = json!({"category_prices": {"Floor": {"amount": 0, "currency": "KRW"}}});
     let patch = ShowingPatch { prices: serde_json::from_value(prices).ok(), ..ShowingPatch::default() };
-    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
     sale.advance_to(1);
     let visitor = join_and_enter(&mut sale, 1);
     sale.book_unpaid(visitor, "A1");
@@ -129,7 +129,7 @@ fn a_free_booking_is_neither_due_nor_never_collected() {
 fn a_report_in_utc_collects_by_utc_days_while_the_till_keeps_the_venues() {
     let mut sale = ScriptedSale::new(json!({}));
     let patch = ShowingPatch { time_zone: Some(Some("Pacific/Honolulu".into())), ..ShowingPatch::default() };
-    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
     let hold = sale.hold(Ticket::HOUSE, "A1");
     sale.pay(hold, "cash");
     let report = Report {

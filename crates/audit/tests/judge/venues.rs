@@ -36,7 +36,10 @@ impl ChainSale {
             venue: Some(Some("Gangnam".to_owned())),
             ..ShowingPatch::default()
         };
-        chain.sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+        chain.sale.submit(
+            staff(),
+            Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false },
+        );
         chain.add_showing("s2", "Hongdae");
         chain.add_showing("s3", "Jeju");
         chain
@@ -59,7 +62,10 @@ impl ChainSale {
 
     /// Changes Gangnam's only showing.
     fn change_gangnam(&mut self, patch: ShowingPatch) {
-        self.sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+        self.sale.submit(
+            staff(),
+            Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false },
+        );
     }
 
     /// Adds a statement to the last record.
@@ -81,7 +87,7 @@ impl ChainSale {
 
         (
             ticket,
-            Command::JoinWith {
+            Command::Join {
                 ticket,
                 joiner: Joiner { groups: Some(Vec::new()), pseudonyms: Some(pseudonyms) },
             },
@@ -123,11 +129,11 @@ impl ChainSale {
     }
 
     fn return_seat(&mut self, booking: BookingId, seat: &str) {
-        self.sale.submit(shop(), Command::Cancel { booking, seat: seats(seat).pop() });
+        self.sale.submit(shop(), Command::Cancel { booking, seat: seats(seat).pop(), as_visitor: false });
     }
 
     fn decline(&mut self, ticket: Ticket) {
-        self.sale.submit(Actor::Visitor(ticket), Command::Decline { ticket });
+        self.sale.submit(Actor::Visitor(ticket), Command::Decline { ticket, go_away: false });
     }
 
     fn mark_away(&mut self, ticket: Ticket) {

@@ -20,7 +20,7 @@ fn sale_with_ticket_types() -> ScriptedSale {
     let prices = serde_json::from_value(json!({"ticket_types": [{"name": "Adult"}, youth]})).unwrap();
     let venue = Some(Some("Gangnam".to_owned()));
     let patch = ShowingPatch { prices: Some(prices), venue, ..ShowingPatch::default() };
-    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
     sale.advance_to(1);
     sale
 }
@@ -118,10 +118,10 @@ async fn a_seat_keeps_its_fare_and_check_in_through_a_move_and_a_cancelled_seat_
     };
     let check_in = CheckInId(sale.id());
     sale.submit(staff(), Command::CheckIn { check_in, arrival });
-    sale.submit(shop(), Command::Cancel { booking, seat: seats("A1").pop() });
+    sale.submit(shop(), Command::Cancel { booking, seat: seats("A1").pop(), as_visitor: false });
     sale.submit(shop(), Command::PayBack { refund: RefundId { booking, seats_left: 2 } });
     sale.submit(staff(), Command::Move { booking, seats: seats("A5 A3"), block: None });
-    sale.submit(shop(), Command::Cancel { booking, seat: seats("A3").pop() });
+    sale.submit(shop(), Command::Cancel { booking, seat: seats("A3").pop(), as_visitor: false });
 
     let database = database_with(&sale).await;
     let columns = "seat, ticket_type, paid, refunded, refund_paid_at IS NOT NULL, checked_in_at IS NOT NULL";

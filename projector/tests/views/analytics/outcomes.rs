@@ -68,7 +68,7 @@ async fn documented_queries_report_drop_offs_no_shows_and_refunds_due() {
     let twice = house.pay(holds[1], "p-3");
     house.advance_to(200);
     house.submit(shop(), Command::PayBack { refund: RefundId { booking: twice, seats_left: 0 } });
-    house.submit(shop(), Command::Cancel { booking, seat: seats("A3").pop() });
+    house.submit(shop(), Command::Cancel { booking, seat: seats("A3").pop(), as_visitor: false });
     house.advance_to(201);
     let patient = house.join(7);
     house.submit(Actor::Visitor(patient), Command::JoinWaitlist { ticket: patient });

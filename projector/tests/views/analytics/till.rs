@@ -20,7 +20,7 @@ use usher_projector::booking::{BookingReader, RefundFilter};
 use usher_projector::checkpoints::{MIGRATIONS, migrate};
 use usher_projector::page::Paging;
 use usher_projector::store::Store;
-use usher_projector::till::PostgresTill;
+use usher_projector::till::{PostgresTill, TillReader};
 use usher_projector::validation::validate_records;
 use usher_testing::seed_count;
 use usher_testing::simulated_sale::{opening, staff};
@@ -44,7 +44,7 @@ pub(crate) async fn catch_up(store: &dyn Store, log: &[StoredRecord]) {
     }
 }
 
-async fn till_in_view(view: &dyn BookingReader, opening: OpeningId) -> Value {
+async fn till_in_view(view: &dyn TillReader, opening: OpeningId) -> Value {
     let all_days = BusinessDay::MIN..=BusinessDay::MAX;
     let found = view.till(&[opening], 0, &all_days).await.unwrap();
     for (opening, line) in &found.value {
@@ -113,15 +113,20 @@ async fn on_random_histories_every_output_equals_the_drawer_and_a_day_that_is_ov
         let database = PostgresDatabase::new().await;
         let memory = MemoryBookings::new(1);
         let postgres = PostgresBookings::new(database.pool.clone());
+        let postgres_till = PostgresTill::new(database.pool.clone());
         let mut cinema = Cinema::new(seed);
         let mut earlier_tills = Vec::new();
         for step in 0..STEPS {
             cinema.take_random_step();
             catch_up(&memory, &cinema.sale.log).await;
-            catch_up(&PostgresTill::new(database.pool.clone()), &cinema.sale.log).await;
+            catch_up(&postgres_till, &cinema.sale.log).await;
             let till = till_in_view(&memory, opening()).await;
             assert_eq!(till, cinema.drawer(), "memory, seed {seed}, step {step}");
-            assert_eq!(till_in_view(&postgres, opening()).await, till, "Postgres, seed {seed}, step {step}");
+            assert_eq!(
+                till_in_view(&postgres_till, opening()).await,
+                till,
+                "Postgres, seed {seed}, step {step}"
+            );
             earlier_tills.push((cinema.sale.now, till));
         }
         let drawer = cinema.drawer();
@@ -197,7 +202,7 @@ async fn money_that_an_older_projector_added_counts_as_not_stated() {
         let amount = expected.pointer_mut(amount).unwrap();
         *amount = json!(amount.as_u64().unwrap() + 500);
     }
-    assert_eq!(till_in_view(&PostgresBookings::new(database.pool.clone()), opening()).await, expected);
+    assert_eq!(till_in_view(&PostgresTill::new(database.pool.clone()), opening()).await, expected);
     database.remove().await;
 }
 

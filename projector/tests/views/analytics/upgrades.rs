@@ -206,7 +206,7 @@ async fn migration_fills_in_the_hall_names_and_venue_payments_of_earlier_opening
 
 fn set_showing_cancelled(sale: &mut ScriptedSale, cancelled: bool) {
     let patch = ShowingPatch { cancelled: Some(cancelled), ..ShowingPatch::default() };
-    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
 }
 
 /// A sale with refunds from before, during and after a showing's cancellation. Each payment reference names its case.
@@ -218,7 +218,7 @@ fn sale_with_a_reinstated_showing() -> ScriptedSale {
     };
     sale.advance_to(1);
     let booking = book(&mut sale, "A1", "cancelled-before");
-    sale.submit(shop(), Command::Cancel { booking, seat: None });
+    sale.submit(shop(), Command::Cancel { booking, seat: None, as_visitor: false });
     book(&mut sale, "A2", "cancelled-with-the-showing");
     let hold = sale.hold(Ticket::HOUSE, "A3");
     sale.advance_to(10);
@@ -229,7 +229,7 @@ fn sale_with_a_reinstated_showing() -> ScriptedSale {
     set_showing_cancelled(&mut sale, false);
     sale.advance_to(40);
     let booking = book(&mut sale, "A4", "cancelled-afterwards");
-    sale.submit(shop(), Command::Cancel { booking, seat: None });
+    sale.submit(shop(), Command::Cancel { booking, seat: None, as_visitor: false });
     sale
 }
 

@@ -28,7 +28,10 @@ fn changed_programme() -> ScriptedSale {
         ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() },
         ShowingPatch { cancelled: Some(false), ..ShowingPatch::default() },
     ] {
-        sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+        sale.submit(
+            staff(),
+            Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false },
+        );
     }
     sale
 }

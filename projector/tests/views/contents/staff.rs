@@ -233,14 +233,13 @@ async fn analytics_seat_counts_are_correct_after_hall_changes_and_a_booking_move
         apply_history(&PostgresSeatEvents::new(database.pool.clone()), &facts, size).await;
         let by_minute = "SELECT for_sale FROM analytics.sell_through_v1 WHERE showing <> 'extra' ORDER BY showing, minute";
         assert_eq!(query_numbers(by_minute).await, [11, 12, 11, 6]);
-        let now = "SELECT seats FROM analytics.sales_v1 WHERE showing <> 'extra' ORDER BY showing, category";
-        assert_eq!(query_numbers(now).await, [11, 1, 6]);
-        let sold = "SELECT sold FROM analytics.sales_v1 WHERE showing = 'evening' ORDER BY category";
+        let now = "SELECT capacity FROM analytics.showings_v2 WHERE showing <> 'extra' ORDER BY showing";
+        assert_eq!(query_numbers(now).await, [12, 6]);
+        let sold = "SELECT count(booking) FROM analytics.seats_v1 seats
+                    LEFT JOIN analytics.booked_seats_v3 booked ON (booked.showing, booked.seat) = (seats.showing, seats.seat)
+                         AND cancelled_at IS NULL AND sold_by <> 'staff'
+                    WHERE seats.showing = 'evening' GROUP BY seats.category ORDER BY seats.category";
         assert_eq!(query_numbers(sold).await, [0, 1]);
-        assert_eq!(
-            query_numbers("SELECT sold FROM analytics.sell_through_v2 ORDER BY category").await,
-            [0, 1]
-        );
         query_numbers("DELETE FROM places RETURNING position").await;
     }
     database.remove().await;

@@ -34,6 +34,13 @@ fn sum_field<'a>(rows: impl IntoIterator<Item = &'a Value>, pointer: &str) -> u6
     rows.into_iter().filter_map(|row| row.pointer(pointer)).map(u64_or_zero).sum()
 }
 
+/// Returns the price of the `sold` seats in the API's `figures`: all booked seats, paid or not, except the house's.
+pub(super) fn value_of_sold_seats(figures: &Value) -> u64 {
+    let sum = |amounts: &Value| sum_field(json_items(amounts), "/amount");
+    let part = |name: &str| sum(&figures["takings"][name]["amount"]);
+    part("revenue") + part("never_collected") - sum(&figures["house_value"])
+}
+
 fn belongs_to_house(row: &Value) -> bool {
     row["ticket"] == Ticket::HOUSE.to_string()
 }
@@ -137,7 +144,7 @@ impl FigureSources {
         found.compare(
             "revenue",
             &[
-                ("/sales", live(&|it| sum_field(json_items(&it["revenue"]), "/amount"))),
+                ("/sales", live(&value_of_sold_seats)),
                 ("export", exported(|seat| u64_or_zero(&seat["paid"]))),
                 ("/bookings", booked(listed, price)),
                 ("webhooks", booked(&from_webhooks, price)),

@@ -81,9 +81,12 @@ impl RandomSale {
         if self.rng.random_bool(0.2) {
             let title = Some(self.chain.sale.id().to_string());
             let patch = ShowingPatch { title, cancelled: Some(self.rng.random()), ..ShowingPatch::default() };
-            self.try_submit(staff(), Command::ChangeShowing { showing: "s2".parse().unwrap(), patch });
+            self.try_submit(
+                staff(),
+                Command::ChangeShowing { showing: "s2".parse().unwrap(), patch, only_if_unsold: false },
+            );
         } else if let Some(booking) = self.bookings.pop().filter(|it| !self.is_cancelled(it)) {
-            self.try_submit(shop(), Command::Cancel { booking, seat: None });
+            self.try_submit(shop(), Command::Cancel { booking, seat: None, as_visitor: false });
         }
     }
 
@@ -108,7 +111,7 @@ impl RandomSale {
     }
 
     fn try_to_decline(&mut self, ticket: Ticket, venue: Option<&str>) {
-        if self.try_submit(Actor::Visitor(ticket), Command::Decline { ticket }) {
+        if self.try_submit(Actor::Visitor(ticket), Command::Decline { ticket, go_away: false }) {
             self.chain.state(venue);
             if self.rng.random_bool(0.8) {
                 self.chain.mark_away(ticket);

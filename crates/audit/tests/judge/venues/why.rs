@@ -199,7 +199,9 @@ fn reserved_wheelchair_spaces_are_not_counted_among_a_venues_free_seats() {
     plan.details.kinds = serde_json::from_value(json!({"A4": "house", "A5": "wheelchair"})).unwrap();
     chain.sale.submit(staff(), Command::AddPlan { name: "accessible".parse().unwrap(), plan });
     let patch = ShowingPatch { plan: "accessible".parse().ok(), ..ShowingPatch::default() };
-    chain.sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    chain
+        .sale
+        .submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
 
     let buyer = chain.arrive(GANGNAM);
     chain.buy(buyer, "evening", "A1 A2 A3");
