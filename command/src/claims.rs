@@ -69,17 +69,8 @@ impl Claims {
         !self.issuers.is_empty()
     }
 
-    /// Verifies `claim` for `opening` at `now` and returns the person that it identifies.
+    /// Verifies `claim` for `opening` at `now`.
     pub(crate) async fn verify(
-        &self,
-        claim: &str,
-        opening: &OpeningId,
-        now: Timestamp,
-    ) -> Result<Person, ClaimError> {
-        Ok(self.verify_with_expiry(claim, opening, now).await?.person)
-    }
-
-    pub(crate) async fn verify_with_expiry(
         &self,
         claim: &str,
         opening: &OpeningId,

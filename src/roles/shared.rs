@@ -134,7 +134,7 @@ pub(crate) fn writer_config(config: &Config, address: String, draw_keys: Arc<Dra
         mailbox: config.writer.mailbox,
         patience: Duration::from_millis(config.writer.patience_ms),
         snapshots: Some(snapshots),
-        shelf: spill_file.ok(),
+        spill_file: spill_file.ok(),
         pass_over: config.writer.pass_over.iter().copied().collect(),
         ..WriterConfig::new(config.log.partitions, address, draw_keys)
     }

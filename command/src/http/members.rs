@@ -102,7 +102,7 @@ async fn authenticate_member(
     claim: &SecretString,
 ) -> Result<Person, Problem> {
     // The claim is verified even if the route is disabled, so that a page learns of a bad one at sign-in.
-    let verified = state.claims.verify_with_expiry(claim.expose_secret(), opening, Timestamp::now()).await;
+    let verified = state.claims.verify(claim.expose_secret(), opening, Timestamp::now()).await;
     let verified = verified.map_err(problems::claim_refused)?;
     if !state.claims.gives_member_tickets {
         return Err(Problem::not_found("member tickets are disabled: `claims.member_tickets` is not set"));

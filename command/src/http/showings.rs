@@ -96,8 +96,7 @@ struct ShowingChanges {
     /// Prices for new holds. They override the plan's and replace earlier overrides; `{}` restores the plan's.
     /// Existing holds and bookings keep their prices.
     prices: Option<Prices>,
-    /// True refuses the change if a seat is held or booked. Instances before 0.6.0 refuse this field: try again after
-    /// the upgrade, and never without it.
+    /// True refuses the change if a seat is held or booked.
     #[schema(value_type = bool, required = false)]
     only_if_unsold: Option<bool>,
 }

@@ -81,8 +81,8 @@ async fn get_ticket_details(
     }
     let subject = match claim {
         Some(claim) => {
-            let person = state.claims.verify(claim.expose_secret(), &opening, Timestamp::now()).await;
-            let person = person.map_err(problems::claim_refused)?;
+            let verified = state.claims.verify(claim.expose_secret(), &opening, Timestamp::now()).await;
+            let person = verified.map_err(problems::claim_refused)?.person;
             members::find_subject(&state, &opening, &person).await?
         }
         None => None,

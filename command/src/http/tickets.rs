@@ -97,9 +97,9 @@ async fn join(
             Some(claim) => {
                 // Box this future: most joins have no claim, and it would otherwise enlarge every join's
                 // future.
-                let person =
+                let verified =
                     Box::pin(state.claims.verify(claim.expose_secret(), &opening, Timestamp::now())).await;
-                Some(person.map_err(problems::claim_refused)?)
+                Some(verified.map_err(problems::claim_refused)?.person)
             }
             None => None,
         };

@@ -57,7 +57,7 @@ pub struct WriterConfig {
     /// The snapshot store, if snapshots are enabled.
     pub snapshots: Option<Snapshots>,
     /// The file that idle closed openings are evicted to. If `None`, they stay in memory.
-    pub shelf: Option<SpillFile>,
+    pub spill_file: Option<SpillFile>,
     /// Records that an operator has told the writers to skip.
     pub pass_over: BTreeSet<LogLocation>,
     /// The newest event format that all instances can read; it may change at runtime. Nothing is written in a
@@ -83,7 +83,7 @@ impl WriterConfig {
             presence_second: Duration::from_secs(1),
             hash_inline: 4_096,
             snapshots: None,
-            shelf: None,
+            spill_file: None,
             pass_over: BTreeSet::new(),
             format: Arc::new(formats::NEWEST.into()),
             max_record_bytes: Arc::new(MAX_RECORD_BYTES.into()),

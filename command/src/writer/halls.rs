@@ -56,19 +56,19 @@ impl SharedHalls {
             }
         }
         let halls = opening.exchange_halls(BTreeMap::new());
-        let shelved = spill_file.put(opening);
+        let spilled = spill_file.put(opening);
         let digests = halls.iter().map(|(name, hall)| (name.clone(), hall.plan())).collect();
         opening.exchange_halls(halls);
-        Ok((shelved?, digests))
+        Ok((spilled?, digests))
     }
 
     /// Loads an opening from the spill file and reattaches its halls.
     pub(super) fn load_opening(
         &mut self,
-        shelved: &SpillHandle,
+        spilled: &SpillHandle,
         digests: &HallDigests,
     ) -> Result<Opening, SpillError> {
-        let mut opening: Opening = shelved.get()?;
+        let mut opening: Opening = spilled.get()?;
         let halls = digests.iter().map(|(name, plan)| Ok((name.clone(), self.load_hall(plan)?)));
         let halls = halls.collect::<Result<_, SpillError>>()?;
         opening.exchange_halls(halls);
@@ -90,14 +90,14 @@ impl SharedHalls {
     }
 
     /// Registers halls that are already in a spill file.
-    pub(super) fn add_spilled(&mut self, shelved: impl IntoIterator<Item = (Hash, SpillHandle)>) {
-        self.spilled.extend(shelved);
+    pub(super) fn add_spilled(&mut self, spilled: impl IntoIterator<Item = (Hash, SpillHandle)>) {
+        self.spilled.extend(spilled);
     }
 
-    /// Drops the halls that no opening uses. `shelved` lists the halls of the evicted openings.
-    pub(super) fn drop_unused<'a>(&mut self, shelved: impl Iterator<Item = &'a HallDigests>) {
+    /// Drops the halls that no opening uses. `spilled` lists the halls of the evicted openings.
+    pub(super) fn drop_unused<'a>(&mut self, spilled: impl Iterator<Item = &'a HallDigests>) {
         self.in_memory.retain(|_, hall| hall.strong_count() > 0);
-        let in_use: HashSet<&Hash> = shelved.flat_map(BTreeMap::values).collect();
+        let in_use: HashSet<&Hash> = spilled.flat_map(BTreeMap::values).collect();
         self.spilled.retain(|plan, _| in_use.contains(plan));
     }
 }
@@ -137,20 +137,20 @@ mod tests {
     fn spilled_openings_load_unchanged_and_store_a_shared_hall_once() {
         let spill_file = SpillFile::temporary(&std::env::temp_dir()).unwrap();
         let mut halls = SharedHalls::default();
-        let shelved = [6, 6].map(|seats| {
+        let spilled = [6, 6].map(|seats| {
             let mut opening = test_opening::opening_with_seats(seats);
             let before = serde_json::to_value(&opening).unwrap();
-            let shelved = halls.spill_opening(&mut opening, &spill_file).unwrap();
+            let spilled = halls.spill_opening(&mut opening, &spill_file).unwrap();
             assert_eq!(
                 serde_json::to_value(&opening).unwrap(),
                 before,
                 "spilling must not change the opening"
             );
-            (before, shelved)
+            (before, spilled)
         });
         assert_eq!(halls.spilled().count(), 1);
-        let restored = shelved.map(|(before, (shelved, digests))| {
-            let opening = halls.load_opening(&shelved, &digests).unwrap();
+        let restored = spilled.map(|(before, (spilled, digests))| {
+            let opening = halls.load_opening(&spilled, &digests).unwrap();
             assert_eq!(serde_json::to_value(&opening).unwrap(), before);
             opening
         });

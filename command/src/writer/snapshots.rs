@@ -191,19 +191,19 @@ fn snapshot_version() -> String {
 fn write_snapshot(file: &Path, mut state: PartitionState) -> Result<(), SpillError> {
     let openings = take(&mut state.openings);
     let evicted = take(&mut state.evicted);
-    let shelved = take(&mut state.halls);
+    let spilled = take(&mut state.halls);
     snapshot::write(file, &snapshot_version(), |spill_file| {
         let mut halls = SharedHalls::default();
-        for (plan, hall) in shelved.spilled() {
+        for (plan, hall) in spilled.spilled() {
             halls.add_spilled([(*plan, spill_file.copy(hall)?)]);
         }
-        let to_extent = |shelved: SpillHandle| Ok(shelved.extent());
+        let to_extent = |spilled: SpillHandle| Ok(spilled.extent());
         let in_memory = openings.into_iter().map(|(opening, mut chained)| {
             Ok((opening, EvictedOpening::spill(&mut chained, &mut halls, spill_file)?.map_handle(to_extent)?))
         });
         let mut openings = in_memory.collect::<Result<Vec<_>, SpillError>>()?;
         for (opening, evicted) in evicted {
-            openings.push((opening, evicted.map_handle(|shelved| to_extent(spill_file.copy(&shelved)?))?));
+            openings.push((opening, evicted.map_handle(|spilled| to_extent(spill_file.copy(&spilled)?))?));
         }
         let halls = halls.spilled().map(|(plan, hall)| (*plan, hall.extent())).collect();
         Ok(SnapshotIndex { state, openings, halls })

@@ -128,7 +128,7 @@ impl World {
             // progress.
             patience: Duration::from_secs(if seed.is_multiple_of(4) { 5 } else { 60 }),
             max_in_flight: 64,
-            shelf: Some(SpillFile::temporary(directory.path()).expect("cannot create a spill file")),
+            spill_file: Some(SpillFile::temporary(directory.path()).expect("cannot create a spill file")),
             ..WriterConfig::new(1, String::new(), crowd::draw_keys())
         };
         let crowd = Crowd::new();

@@ -46,7 +46,7 @@ pub(crate) struct TestCluster {
 pub(crate) fn config() -> WriterConfig {
     WriterConfig {
         patience: Duration::from_secs(COMMAND_TIMEOUT_S.cast_unsigned()),
-        shelf: Some(SpillFile::temporary(&std::env::temp_dir()).unwrap()),
+        spill_file: Some(SpillFile::temporary(&std::env::temp_dir()).unwrap()),
         ..WriterConfig::new(1, String::new(), draw_keys("k"))
     }
 }

@@ -115,7 +115,6 @@ async fn receive_batch(State(state): State<SharedState>, request: Request) -> Re
     let mut request_ids = request_ids.iter();
     let batch_context = LogContext::current();
     let respond = |member: BatchMember| {
-        // Older releases send no ids.
         let id = request_ids.next().flatten().or(batch_context.request_id()).unwrap_or_default();
         let context = LogContext::request(id, opening.as_str());
         let throttle = &state.batch_failure_throttle;

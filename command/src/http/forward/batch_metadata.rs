@@ -1,4 +1,4 @@
-//! The metadata of a batch's commands. It travels in a header, because older releases reject a batch whose body has an
+//! The metadata of a batch's commands. It travels in a header, because an instance rejects a batch whose body has an
 //! unknown field.
 
 use axum::http::{HeaderMap, HeaderName, HeaderValue};
@@ -57,7 +57,7 @@ pub(super) fn add_to<'a>(headers: &mut HeaderMap, statements: impl Iterator<Item
     }
 }
 
-/// What each command of a batch stated, in order. Older releases send nothing.
+/// What each command of a batch stated, in order. The header is omitted if none stated anything.
 pub(super) fn from_headers(headers: &HeaderMap) -> Vec<Stated> {
     let list = headers.get(METADATA_HEADER).and_then(|list| list.to_str().ok());
 

@@ -8,7 +8,7 @@
 //! 4. The old opening is closed when it is empty, and the flag is cleared.
 //!
 //! Release 0.3.0 paused the successor instead of setting the flag. A rollover that 0.3.0 began is also finished with a
-//! pause and a resume, which is compatible with instances that still run 0.3.0.
+//! pause and a resume.
 //!
 //! Each step follows from the state in the log, so a new owner continues where
 //! the last one stopped.

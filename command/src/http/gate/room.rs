@@ -35,8 +35,7 @@ pub(super) struct RoomStatus {
     pub(super) is_over: bool,
     /// Whether a new visitor would be admitted within about a second.
     pub(super) has_space: bool,
-    /// Whether an operator lets everybody through. Missing if the partition's owner runs release 0.3.0.
-    #[serde(default)]
+    /// Whether an operator lets everybody through.
     pub(super) is_bypassed: bool,
 }
 

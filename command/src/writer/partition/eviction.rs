@@ -20,7 +20,7 @@ const MAX_EVICTED_ITEMS_PER_PASS: usize = 20_000;
 
 impl<T> Partition<T> {
     /// Evicts idle closed openings, a few at a time. Without a [spill
-    /// file](crate::writer::WriterConfig::shelf), only drops their working copies.
+    /// file](crate::writer::WriterConfig::spill_file), only drops their working copies.
     pub fn evict(&mut self, now: Timestamp) {
         if self.eviction_queue.is_scan_due(now) {
             self.working_set.drop_idle_copies(&self.confirmed_state, |copy| is_evictable(copy, now));
@@ -29,7 +29,7 @@ impl<T> Partition<T> {
             self.eviction_queue.refill(evictable.map(|(opening, _)| opening), now);
         }
 
-        let Some(spill_file) = &self.config.shelf else { return };
+        let Some(spill_file) = &self.config.spill_file else { return };
         let mut budget = MAX_EVICTED_ITEMS_PER_PASS;
         let mut changes = Vec::new();
         while budget > 0

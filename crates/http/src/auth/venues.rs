@@ -7,8 +7,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use usher_events::ids::{InvalidId, OpeningId};
-pub use usher_events::venues::VenueAccess;
-use usher_events::venues::name_key;
+use usher_events::venues::{VenueAccess, name_key};
 
 use super::{Caller, KeyConfig, KeyKind, Right};
 use crate::problem::Problem;

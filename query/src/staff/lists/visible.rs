@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use usher_events::ids::{OpeningId, ShowingId};
-use usher_http::auth::venues::VenueAccess;
+use usher_events::venues::VenueAccess;
 use usher_projector::page::Paging;
 use usher_projector::store::{AsOf, ViewError};
 
