@@ -21,8 +21,10 @@ pub use files::KeyFiles;
 pub use key_set::KeySetError;
 #[cfg(feature = "servers")]
 pub use postgres::PostgresKeys;
-pub use subject_keys::{KeyStoreError, StoredKey, SubjectKey, SubjectKeyError, SubjectKeyStore};
-pub use verify::{ClaimError, IssuerConfig, Person};
+pub(crate) use subject_keys::SubjectKeyError;
+pub use subject_keys::{KeyStoreError, StoredKey, SubjectKey, SubjectKeyStore};
+pub use verify::IssuerConfig;
+pub(crate) use verify::{ClaimError, Person};
 
 use subject_keys::SubjectKeys;
 use verify::{Issuers, VerifiedClaim};

@@ -8,7 +8,7 @@ use usher_events::draw::commitment;
 use usher_events::ids::{CommandId, Hash, OpeningId};
 
 /// The minimum length of a draw key, in bytes.
-pub const MIN_KEY_BYTES: usize = 32;
+pub(crate) const MIN_KEY_BYTES: usize = 32;
 
 /// An error building or rotating the draw key ring, or deriving a seed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]

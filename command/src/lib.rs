@@ -8,7 +8,7 @@
 pub mod claims;
 pub mod draw_keys;
 pub mod http;
-pub mod presence;
+mod presence;
 pub mod quicknet;
 #[cfg(test)]
 mod test_opening;

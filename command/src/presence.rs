@@ -41,9 +41,9 @@ use usher_opening::{GateFlags, MAX_MEMBERS, Refusal};
 use crate::writer::PartitionState;
 
 pub(crate) use change::push_changes;
-pub use change::{PresenceChange, PresenceChangeKind};
+pub(crate) use change::{PresenceChange, PresenceChangeKind};
 use contact::{Arrival, Contact, Missing};
-pub use load::OpeningLoad;
+pub(crate) use load::OpeningLoad;
 use table::PresenceTable;
 pub(crate) use visits::{OverdueCause, VisitTimeouts};
 
@@ -67,7 +67,7 @@ pub(crate) struct OpeningSummary {
 
 /// Tracks which visitors are present, in all openings that this instance owns.
 #[derive(Debug)]
-pub struct Presence {
+pub(crate) struct Presence {
     partitions: Vec<PartitionPresence>,
     current_tick: AtomicU32,
     heartbeat_count: AtomicU64,

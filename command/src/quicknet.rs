@@ -11,7 +11,7 @@ use usher_events::ids::Hash;
 /// The hash that identifies the quicknet chain to drand relays.
 pub const CHAIN_HASH: &str = "52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971";
 /// The length of a round's signature, in bytes.
-pub const SIGNATURE_BYTES: usize = 48;
+pub(crate) const SIGNATURE_BYTES: usize = 48;
 
 /// The quicknet beacon's BLS public key, as a compressed point of the curve group G2.
 const PUBLIC_KEY: [u8; 96] = *b"\x83\xcf\x0f\x28\x96\xad\xee\x7e\xb8\xb5\xf0\x1f\xca\xd3\x91\x22\
@@ -26,12 +26,12 @@ const BLS_DOMAIN_TAG: &[u8] = b"BLS_SIG_BLS12381G1_XMD:SHA-256_SSWU_RO_NUL_";
 /// The signature is not valid for the given beacon round.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("this is not the round's signature")]
-pub struct InvalidRoundSignature;
+pub(crate) struct InvalidRoundSignature;
 
 /// Verifies `signature` for `round` and returns the round's randomness.
 ///
 /// Takes about a millisecond.
-pub fn verify(round: u64, signature: &[u8; SIGNATURE_BYTES]) -> Result<Hash, InvalidRoundSignature> {
+pub(crate) fn verify(round: u64, signature: &[u8; SIGNATURE_BYTES]) -> Result<Hash, InvalidRoundSignature> {
     let point = Signature::sig_validate(signature, true).map_err(|_| InvalidRoundSignature)?;
     let key = PublicKey::from_bytes(&PUBLIC_KEY).map_err(|_| InvalidRoundSignature)?;
     let message = Sha256::digest(round.to_be_bytes());

@@ -6,7 +6,7 @@ use crate::ledger;
 use crate::states::SeatState;
 
 /// A showing, some of its seats, and their new state.
-pub type SeatStateChange<'a> = (&'a ShowingId, &'a [SeatId], SeatState);
+pub(crate) type SeatStateChange<'a> = (&'a ShowingId, &'a [SeatId], SeatState);
 
 impl Event {
     /// Calls `each` for every ticket that the event affects. It takes a callback to avoid an allocation,

@@ -21,7 +21,7 @@ fn is_valid_name(name: &str) -> bool {
 impl Ticket {
     /// The first bytes of every channel's ticket. A visitor's ticket can start with them by chance, so the prefix alone
     /// does not identify a channel.
-    pub const CHANNEL_PREFIX: [u8; 2] = [0, 1];
+    pub(crate) const CHANNEL_PREFIX: [u8; 2] = [0, 1];
 
     /// The ticket of the sales channel whose API key is called `name`. `None` if no key can have that name.
     pub fn for_channel(name: &str) -> Option<Self> {

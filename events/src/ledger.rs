@@ -174,7 +174,7 @@ impl<'a> Entry<'a> {
     }
 
     /// The seats' previous state, or `None` if the entry does not change it.
-    pub fn former_state(&self) -> Option<SeatState> {
+    pub(crate) fn former_state(&self) -> Option<SeatState> {
         self.seat_state_transition().map(|(before, _)| before)
     }
 

@@ -11,7 +11,7 @@
 #[macro_use]
 pub mod event;
 
-pub mod about;
+mod about;
 mod booking;
 pub mod calendar;
 pub mod demand;

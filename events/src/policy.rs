@@ -35,9 +35,9 @@ impl Join {
 
 /// The maximum number of tickets that one opening ever issues, unless `max_tickets` is raised above its
 /// default. See [`Policy::max_tickets_ever`].
-pub const MAX_TICKETS_EVER: u32 = 4_000_000;
+pub(crate) const MAX_TICKETS_EVER: u32 = 4_000_000;
 /// The highest value to which a policy may set `max_tickets`.
-pub const MAX_LIVE_TICKETS: u32 = 15_000_000;
+pub(crate) const MAX_LIVE_TICKETS: u32 = 15_000_000;
 /// The hard limit on the tickets that one opening issues, under any policy. Heartbeat tracking stores a queue number in
 /// 24 bits, and Redis stores the lobby in one string of at most 512 MiB.
 pub const TICKET_CEILING: u32 = 16_000_000;

@@ -136,7 +136,7 @@ pub struct KeyTillLine {
 }
 
 /// A line that a [`Till`] adds up.
-pub trait Summable {
+pub(crate) trait Summable {
     /// Returns what the lines of one sum have in common, which also orders the sums.
     fn group(&self) -> impl Ord;
     /// Adds the amounts of `other`.

@@ -42,8 +42,10 @@ pub use filter::{BookingFilter, BookingOrder, CheckInFilter, CommonFilter, HoldF
 pub use names::{NamedHall, SeatNames};
 pub use record::{BookingEdit, BookingView, CheckIn};
 pub use refund::{Refund, RefundState, RefundView};
-pub use seat_history::{MAX_SEAT_HISTORY_ENTRIES, SeatHistoryEntry};
-pub use staff_actions::{MAX_STAFF_ACTIONS, StaffAction};
+pub(crate) use seat_history::MAX_SEAT_HISTORY_ENTRIES;
+pub use seat_history::SeatHistoryEntry;
+pub(crate) use staff_actions::MAX_STAFF_ACTIONS;
+pub use staff_actions::StaffAction;
 
 /// A seat of a showing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

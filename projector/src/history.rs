@@ -24,7 +24,7 @@ pub(crate) use funnel::FunnelTracker;
 pub use funnel::{FunnelStage, OpeningFunnel};
 
 /// The maximum number of history entries returned for a visitor; the newest are returned.
-pub const MAX_HISTORY_ENTRIES: usize = 200;
+pub(crate) const MAX_HISTORY_ENTRIES: usize = 200;
 
 /// One entry in a visitor's history: an event that affected their queue ticket, or everybody waiting.
 #[derive(Debug, Clone, PartialEq, Eq)]

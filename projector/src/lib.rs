@@ -7,10 +7,10 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 #![cfg_attr(not(feature = "servers"), allow(dead_code, unused_imports, reason = "used only with `servers`"))]
 
-pub mod admin;
+mod admin;
 #[cfg(feature = "servers")]
 pub mod analytics;
-pub mod announcer;
+mod announcer;
 pub mod booking;
 #[cfg(feature = "servers")]
 pub mod checkpoints;

@@ -24,9 +24,11 @@ use usher_log::record::Offset;
 
 use crate::store::{AsOf, Checkpoint, Deadline, ViewError};
 
-pub use change::{QueueChange, StatusPatch, TicketChange};
+pub use change::TicketChange;
+pub(crate) use change::{QueueChange, StatusPatch};
 pub use draw_index::{DrawBlock, DrawList, TICKETS_PER_BLOCK};
-pub use halls::{HallChangeScope, HallChanges};
+pub(crate) use halls::HallChangeScope;
+pub use halls::HallChanges;
 
 /// Length of the event-time buckets in which joins and admissions are counted, in milliseconds.
 pub const BUCKET_MS: i64 = 10_000;

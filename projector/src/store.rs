@@ -19,7 +19,7 @@ use crate::progress::EndOffsets;
 use crate::repair::Repair;
 
 /// The maximum number of operator actions that [`Store::acts`] returns.
-pub const MAX_LISTED_OPERATOR_ACTIONS: usize = 100;
+pub(crate) const MAX_LISTED_OPERATOR_ACTIONS: usize = 100;
 /// The default minimum time between a view's batches; see [`Store::step_interval`].
 pub(crate) const DEFAULT_BATCH_INTERVAL: Duration = Duration::from_millis(2);
 
@@ -139,7 +139,7 @@ impl Batch {
     }
 
     /// Splits the batch into one batch per event, to find the event that cannot be applied.
-    pub fn split_per_event(&self) -> Vec<Self> {
+    pub(crate) fn split_per_event(&self) -> Vec<Self> {
         let nexts = self.events.iter().skip(1).map(|next| next.before).chain([self.to]);
         let mut follows = self.follows;
         let single = |(event, to): (&PositionedEvent, Checkpoint)| {

@@ -123,7 +123,7 @@ pub trait SubjectKeyStore: fmt::Debug + Send + Sync {
 
 /// The reason that an opening's subject key is unavailable.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum SubjectKeyError {
+pub(crate) enum SubjectKeyError {
     /// The opening's key was destroyed.
     #[error("the opening's subject key was destroyed")]
     Destroyed,

@@ -41,7 +41,7 @@ pub struct IssuerConfig {
 
 /// A person's identity from a verified entry claim. It is never logged or stored.
 #[derive(Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-pub struct Person {
+pub(crate) struct Person {
     pub(super) issuer: Arc<str>,
     pub(super) subject: String,
     pub(crate) groups: Vec<String>,
@@ -75,7 +75,7 @@ impl VerifiedClaim {
 
 /// The reason that an entry claim is rejected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub enum ClaimError {
+pub(crate) enum ClaimError {
     /// The claim is not a well-formed token.
     #[error("malformed")]
     Malformed,

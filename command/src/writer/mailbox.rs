@@ -440,7 +440,7 @@ impl Writers {
     }
 
     /// Counts a command authenticated with the visitor's secret as a heartbeat.
-    pub fn record_activity(&self, opening: &OpeningId, ticket: &Ticket) {
+    pub(crate) fn record_activity(&self, opening: &OpeningId, ticket: &Ticket) {
         self.shared.presence.record_activity(self.partition_of(opening), opening, ticket);
     }
 

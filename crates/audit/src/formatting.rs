@@ -125,7 +125,7 @@ impl TimeFormatter {
     }
 
     /// Returns the time zone's IANA name.
-    pub fn zone_name(&self) -> &str {
+    pub(crate) fn zone_name(&self) -> &str {
         self.zone.iana_name().unwrap_or("UTC")
     }
 
@@ -163,7 +163,7 @@ impl TimeFormatter {
     }
 
     /// How far the zone is ahead of UTC, in seconds.
-    pub fn offset_s(&self, at: Timestamp) -> i64 {
+    pub(crate) fn offset_s(&self, at: Timestamp) -> i64 {
         self.to_zoned(at).offset().seconds().into()
     }
 

@@ -12,7 +12,7 @@ use usher_events::{queue_events, sale_events, setup_events, writer_events};
 /// A hall's seating plan, with its seats indexed in plan order.
 #[derive(Debug, Default)]
 pub struct Hall {
-    /// The plan as it was submitted. `None` if only seat ids are tracked.
+    /// The plan as it was submitted. `None` in the default hall, which has no seats.
     pub plan: Option<Box<Plan>>,
     /// Indexes of the seats that start out blocked in a new showing.
     pub blocked: Vec<u32>,
@@ -25,13 +25,13 @@ pub struct Hall {
 }
 
 impl Hall {
-    fn new(plan: &Plan, keeps_plan: bool) -> Self {
+    fn new(plan: &Plan) -> Self {
         let seats: Vec<SeatId> = plan.seating.seats().map(|seat| seat.seat_guid.clone()).collect();
         let index: HashMap<SeatId, u32> = seats.iter().cloned().zip(0..).collect();
         let blocked = plan.details.initially_blocked();
         let blocked = blocked.into_iter().filter_map(|seat| index.get(seat).copied()).collect();
-        let prices = if keeps_plan { plan.details.prices() } else { Prices::default() };
-        let plan = keeps_plan.then(|| Box::new(plan.clone()));
+        let prices = plan.details.prices();
+        let plan = Some(Box::new(plan.clone()));
         Self { plan, blocked, seats, seat_indexes: index, prices, ..Self::default() }
     }
 
@@ -122,7 +122,6 @@ pub struct ShowingState {
 /// All halls and showings of one opening.
 #[derive(Debug, Default)]
 pub struct Halls {
-    without_plans: bool,
     plans: HashMap<PlanName, Arc<Hall>>,
     /// The showings, in the order in which they were added.
     pub showings: Vec<ShowingState>,
@@ -130,11 +129,6 @@ pub struct Halls {
 }
 
 impl Halls {
-    /// Creates an instance that tracks only seat ids, for callers that need neither seat maps nor prices.
-    pub fn without_plans() -> Self {
-        Self { without_plans: true, ..Self::default() }
-    }
-
     /// Applies an event that adds or changes plans or showings. Returns the number of new showings.
     pub fn apply(&mut self, event: &Event) -> usize {
         match event {
@@ -161,7 +155,7 @@ impl Halls {
     }
 
     fn add_plan(&mut self, name: &PlanName, plan: &Plan) {
-        self.plans.insert(name.clone(), Arc::new(Hall::new(plan, !self.without_plans)));
+        self.plans.insert(name.clone(), Arc::new(Hall::new(plan)));
     }
 
     fn add_showing(&mut self, showing: &Showing) -> usize {
@@ -179,7 +173,7 @@ impl Halls {
 
     /// Returns the showing's index and, for each seat of its current hall, the seat's index in the new hall.
     /// Call this before applying the hall change.
-    pub fn seat_mapping(&self, showing: &Showing) -> Option<(u32, Vec<Option<u32>>)> {
+    pub(crate) fn seat_mapping(&self, showing: &Showing) -> Option<(u32, Vec<Option<u32>>)> {
         let index = self.find(&showing.showing)?;
         let new = self.hall(&showing.plan)?;
         Some((index, self.showing_at(index)?.hall.seats.iter().map(|seat| new.find(seat)).collect()))

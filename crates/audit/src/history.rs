@@ -39,7 +39,8 @@ use crate::validation::ValidRecord;
 pub(crate) use actions::{Action, ActionKind, Effect, Terms};
 pub(crate) use exceptions::RelaxedRule;
 pub(crate) use hold_log::{HoldChange, HoldRecord};
-pub use prices::{CurrencyTotals, add_totals, currency_totals};
+pub use prices::CurrencyTotals;
+pub(crate) use prices::{add_totals, currency_totals};
 pub(crate) use releases::SeatRelease;
 pub use sales::{
     BookedSeatPeriod, Booking, BookingFollowUp, Cancellation, Hold, HoldEnd, HoldSpan, Refund, RefundAmount,
@@ -461,7 +462,7 @@ impl History {
     }
 
     /// How many visitors booked, whether or not they cancelled later.
-    pub fn buyer_count(&self) -> usize {
+    pub(crate) fn buyer_count(&self) -> usize {
         let buyers =
             self.sales.bookings.iter().filter_map(|booking| self.sales.hold_by_index(booking.hold).visitor);
         buyers.collect::<std::collections::HashSet<u32>>().len()
@@ -469,7 +470,7 @@ impl History {
 
     /// Returns each visitor's wait for their first admission, in milliseconds. A wait starts when admissions
     /// began, or at the join if that was later.
-    pub fn admission_waits_ms(&self) -> Vec<Option<i64>> {
+    pub(crate) fn admission_waits_ms(&self) -> Vec<Option<i64>> {
         let began = self.began_at();
         let mut waits = vec![None; self.visitors.len()];
         for step in self.steps.iter().filter(|step| step.how == TransitionCause::Admitted) {
@@ -492,7 +493,7 @@ impl History {
     }
 
     /// Returns the policy that was in effect at `at`.
-    pub fn policy_at(&self, at: Timestamp) -> Option<&Policy> {
+    pub(crate) fn policy_at(&self, at: Timestamp) -> Option<&Policy> {
         self.policies().take_while(|(from, _)| from.at <= at).last().map(|(_, policy)| policy)
     }
 }

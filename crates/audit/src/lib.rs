@@ -8,7 +8,7 @@ mod deadlines;
 pub mod draw;
 pub mod evidence;
 pub mod formatting;
-pub mod halls;
+mod halls;
 pub mod history;
 mod messages;
 pub mod published_heads;

@@ -227,7 +227,7 @@ impl RuleChecker {
 
     /// Sets the usher version whose rules apply to the partition's following events. The default is the
     /// current version.
-    pub fn set_writer_version(&mut self, partition: Partition, version: &str) {
+    pub(crate) fn set_writer_version(&mut self, partition: Partition, version: &str) {
         let writer = self.writers_by_partition.entry(partition).or_default();
         writer.is_legacy_release = version == LEGACY_VERSION;
         writer.is_before_0_4 = is_before_minor(version, 4);

@@ -174,7 +174,7 @@ pub struct ValidRecord<'a> {
 
 impl ValidRecord<'_> {
     /// Returns the event and its metadata as input for the rule checker.
-    pub fn recorded_event(&self) -> RecordedEvent<'_> {
+    pub(crate) fn recorded_event(&self) -> RecordedEvent<'_> {
         RecordedEvent {
             partition: self.partition,
             offset: self.stored.offset,
@@ -271,7 +271,7 @@ impl LogValidator {
     }
 
     /// Compares the log read so far with the hash chain heads published in receipts and checkpoints.
-    pub fn compare_published_heads(&mut self) {
+    pub(crate) fn compare_published_heads(&mut self) {
         let ends: Vec<_> =
             self.fencing_states.iter().map(|(partition, tenure)| (*partition, tenure.next_offset)).collect();
         ends.into_iter().for_each(|(partition, next)| self.compare_heads_up_to(partition, next));

@@ -23,7 +23,7 @@ pub use self::roles::{KeyKind, Right, Scope};
 use crate::problem::{Problem, ProblemType};
 
 /// The minimum length of an API key, in characters.
-pub const MIN_KEY_CHARS: usize = 32;
+pub(crate) const MIN_KEY_CHARS: usize = 32;
 
 /// The settings of an API key. They contain only the key's hash.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
@@ -422,18 +422,9 @@ impl Caller {
 
     /// Checks that the caller is the merchant of `opening`, or staff who may read all of it.
     pub fn authorize_opening_read(&self, opening: &OpeningId) -> Result<(), Problem> {
-        self.authorize_merchant_or_right(Right::See, opening)
-    }
-
-    /// Checks that the caller may read the guest list of `opening`. Door keys have this right too.
-    pub fn authorize_guest_list_read(&self, opening: &OpeningId) -> Result<(), Problem> {
-        self.authorize_merchant_or_right(Right::Guests, opening)
-    }
-
-    fn authorize_merchant_or_right(&self, right: Right, opening: &OpeningId) -> Result<(), Problem> {
         match self {
-            Self::Merchant(key) => key.check_access(right.scope(), Some(opening)),
-            _ => self.authorize(right, Some(opening)).map(drop),
+            Self::Merchant(key) => key.check_access(Right::See.scope(), Some(opening)),
+            _ => self.authorize(Right::See, Some(opening)).map(drop),
         }
     }
 

@@ -21,7 +21,7 @@ use crate::key_ring::{KeyRing, KeyRingError};
 use crate::problem::{Problem, ProblemType};
 
 /// The maximum lifetime of a pass, in seconds.
-pub const MAX_LIFETIME_S: i64 = 60;
+pub(crate) const MAX_LIFETIME_S: i64 = 60;
 /// The maximum size of a pass, in bytes; real ones are a quarter of this.
 const MAX_PASS_BYTES: usize = 2_048;
 /// The key ring that signs and verifies passes.

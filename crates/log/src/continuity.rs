@@ -59,7 +59,7 @@ impl CheckedReader {
     }
 
     /// Fails if the log now ends before the last record that was seen.
-    pub async fn check_length(&mut self) -> Result<(), ReadError> {
+    pub(crate) async fn check_length(&mut self) -> Result<(), ReadError> {
         let Some(SeenRecord { offset, .. }) = self.last_seen else { return Ok(()) };
         self.has_diverged |= self.log.end(self.partition).await? <= offset;
         self.ensure_not_diverged()

@@ -23,7 +23,7 @@ pub fn write(record: &Record, out: &mut Vec<u8>) {
 }
 
 /// Appends the binary encoding of a record's headers to `out`.
-pub fn write_head(headers: &Headers, out: &mut Vec<u8>) {
+pub(crate) fn write_head(headers: &Headers, out: &mut Vec<u8>) {
     out.push(HEADER_VERSION);
     out.extend_from_slice(&headers.tenure.to_be_bytes());
     out.extend_from_slice(&headers.n.to_be_bytes());
@@ -55,7 +55,7 @@ pub fn read(whole: &Bytes, key_hint: Option<&OpeningId>) -> Result<Record, Decod
 }
 
 /// Decodes and consumes the headers that [`write_head()`] wrote at the start of `blob`.
-pub fn read_head(blob: &mut &[u8]) -> Result<Headers, DecodeError> {
+pub(crate) fn read_head(blob: &mut &[u8]) -> Result<Headers, DecodeError> {
     let stamp = read_stamp(blob)?;
     let seq = u64::from_be_bytes(take_array(blob, "seq")?);
     let command_id = CommandId(Uuid::from_bytes(take_array(blob, "command_id")?));
@@ -66,7 +66,7 @@ pub fn read_head(blob: &mut &[u8]) -> Result<Headers, DecodeError> {
 }
 
 /// Decodes and consumes the version and fencing token at the start of the encoded headers.
-pub fn read_stamp(blob: &mut &[u8]) -> Result<FencingToken, DecodeError> {
+pub(crate) fn read_stamp(blob: &mut &[u8]) -> Result<FencingToken, DecodeError> {
     match take_array(blob, "version")? {
         [HEADER_VERSION] => {}
         // A first byte of 0x20 or more is text from another producer, not a newer version.

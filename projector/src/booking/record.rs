@@ -127,13 +127,13 @@ impl BookingView {
     }
 
     /// Returns the number of the booking's seats that are checked in.
-    pub fn checked_in_seats(&self) -> usize {
+    pub(crate) fn checked_in_seats(&self) -> usize {
         self.seats.iter().filter(|seat| self.check_in_count(seat) > 0).count()
     }
 
     /// Returns the highest number of check-ins of any one seat. For a cancelled booking, its former seats
     /// count.
-    pub fn max_check_ins(&self) -> usize {
+    pub(crate) fn max_check_ins(&self) -> usize {
         let whole = self.check_ins.iter().filter(|existing| existing.seats.is_empty()).count();
         let listed = self.check_ins.iter().flat_map(|existing| &existing.seats);
         let counted = listed.filter(|seat| self.seats.is_empty() || self.seats.contains(seat));

@@ -9,7 +9,7 @@ use usher_events::time::Timestamp;
 use usher_halls::SeatStatement;
 
 /// The maximum number of history entries returned for a seat; the newest are returned.
-pub const MAX_SEAT_HISTORY_ENTRIES: usize = 100;
+pub(crate) const MAX_SEAT_HISTORY_ENTRIES: usize = 100;
 
 /// The types of the events that put blocked seats on sale.
 pub(super) const RELEASE_EVENTS: [&str; 2] = ["SeatsUnblocked", "HouseSeatsReleased"];

@@ -13,7 +13,7 @@ use usher_halls::{HallRecord, price_list};
 use crate::store::PositionedEvent;
 
 /// The maximum number of operator actions returned for an opening; the newest are returned.
-pub const MAX_STAFF_ACTIONS: usize = 200;
+pub(crate) const MAX_STAFF_ACTIONS: usize = 200;
 
 /// One action by an operator.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -162,7 +162,7 @@ fn snapshot_version_tag<P: OpeningView>() -> String {
 
 impl<P: OpeningView> MemoryView<P> {
     /// Takes a snapshot of each partition that has changed enough since its last one.
-    pub async fn take_due_snapshots(&self) -> Result<(), SpillError> {
+    pub(crate) async fn take_due_snapshots(&self) -> Result<(), SpillError> {
         self.take_snapshots(SnapshotTrigger::Periodic).await
     }
 

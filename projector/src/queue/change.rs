@@ -31,7 +31,7 @@ pub struct TicketChange {
 
 /// A change to an opening's status.
 #[derive(Debug, Clone, PartialEq)]
-pub enum StatusPatch {
+pub(crate) enum StatusPatch {
     /// Creates the opening with this initial status.
     Scheduled(Box<OpeningStatus>),
     /// Changes the opening's title, poster and times.
@@ -79,7 +79,7 @@ pub enum StatusPatch {
 
 /// The change that one event makes to a queue view.
 #[derive(Debug, Clone, PartialEq)]
-pub enum QueueChange {
+pub(crate) enum QueueChange {
     /// A change to individual tickets or the status, as opposed to closing the lobby or the draw.
     Small {
         /// Changes to tickets, in order.
@@ -109,7 +109,7 @@ pub enum QueueChange {
 
 impl QueueChange {
     /// Returns the change that an event makes to the queue view, if any.
-    pub fn from_event(located: &PositionedEvent) -> Option<Self> {
+    pub(crate) fn from_event(located: &PositionedEvent) -> Option<Self> {
         let hall_changes = HallChangeScope::from_event(located);
         match Self::without_hall_changes(located) {
             Some(Self::Small { tickets, status, .. }) => {

@@ -28,7 +28,7 @@ pub struct HallChanges {
 
 /// The part of an opening's showings that an event changes.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub enum HallChangeScope {
+pub(crate) enum HallChangeScope {
     /// The list of showings.
     List,
     /// The seats of one showing.

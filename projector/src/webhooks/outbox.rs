@@ -47,7 +47,7 @@ pub struct DeliveryQueueStatus {
 
 impl DeliveryQueueStatus {
     /// The maximum number of dead letters that are listed.
-    pub const MAX_LISTED_DEAD_LETTERS: usize = 100;
+    pub(crate) const MAX_LISTED_DEAD_LETTERS: usize = 100;
 }
 
 /// Why an outbox operation failed.

@@ -10,7 +10,6 @@ use usher_projector::webhooks::data::{
     VisitorAdmittedData,
 };
 use usher_projector::webhooks::{Attributes, WebhookKind};
-use utoipa::ToSchema;
 use utoipa::openapi::path::{OperationBuilder, ParameterBuilder, ParameterIn};
 use utoipa::openapi::request_body::RequestBodyBuilder;
 use utoipa::openapi::schema::AllOfBuilder;

@@ -73,7 +73,7 @@ pub enum AuditCommand {
 
 /// The log to read.
 #[derive(Debug, Args)]
-pub struct LogOptions {
+pub(crate) struct LogOptions {
     /// Log location: the data directory of `serve`, a backup or an extract (`.usher`), `kafka` for the
     /// configured brokers, or `kafka:FILE` to use the settings in FILE. Defaults to `kafka` if brokers are
     /// configured, otherwise to the configured data directory.

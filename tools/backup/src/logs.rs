@@ -100,7 +100,7 @@ impl LogStorage {
     }
 }
 
-pub fn open_frames(file: &Path) -> Result<Frames, RoleError> {
+pub(crate) fn open_frames(file: &Path) -> Result<Frames, RoleError> {
     Frames::open(file).map_err(|error| RoleError::Other(format!("{}: {error}", file.display())))
 }
 

@@ -11,4 +11,4 @@ pub mod description;
 #[cfg(feature = "kafka")]
 pub mod publisher;
 pub mod translator;
-pub mod vocabulary;
+mod vocabulary;

@@ -19,10 +19,10 @@ use usher_projector::webhooks::{Attributes, WebhookKind};
 use utoipa::ToSchema;
 use utoipa::openapi::{Components, Ref};
 
-pub use self::details::*;
-pub use self::opening::*;
-pub use self::queue::*;
-pub use self::sale::*;
+pub(crate) use self::details::*;
+pub(crate) use self::opening::*;
+pub(crate) use self::queue::*;
+pub(crate) use self::sale::*;
 
 /// A CloudEvent in structured JSON mode.
 #[derive(Debug, Serialize)]

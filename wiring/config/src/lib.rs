@@ -372,7 +372,7 @@ impl Config {
     }
 
     /// Builds and validates the settings from `layers`, with secret references resolved from `contents`.
-    pub fn with_secrets(layers: &Figment, contents: &SecretContents) -> Result<Self, ConfigError> {
+    pub(crate) fn with_secrets(layers: &Figment, contents: &SecretContents) -> Result<Self, ConfigError> {
         let to_config_error = |error| ConfigError::Form(Box::new(error));
         let fetched =
             ResolvedSecrets::new(&layers.find_value("").map_err(to_config_error)?, &defaults(), contents)?;

@@ -12,11 +12,13 @@ use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::OnceCell;
 use usher_outbound::aws::Aws;
 
-pub use self::reference::{SecretReference, SecretReferenceError, SecretSource};
-pub use self::refresher::{Rotation, SecretRefresher};
+pub use self::reference::SecretReferenceError;
+pub(crate) use self::reference::{SecretReference, SecretSource};
+pub use self::refresher::Rotation;
+pub(crate) use self::refresher::SecretRefresher;
 
 /// The fetched content of each secret source.
-pub type SecretContents = BTreeMap<SecretSource, SecretString>;
+pub(crate) type SecretContents = BTreeMap<SecretSource, SecretString>;
 
 /// Whether both maps have the same sources with the same contents.
 fn contents_equal(one: &SecretContents, other: &SecretContents) -> bool {
@@ -27,7 +29,7 @@ fn contents_equal(one: &SecretContents, other: &SecretContents) -> bool {
 }
 
 /// Returns all secret sources that `settings` reference.
-pub fn find_sources(settings: &Value) -> Result<BTreeSet<SecretSource>, SecretReferenceError> {
+pub(crate) fn find_sources(settings: &Value) -> Result<BTreeSet<SecretSource>, SecretReferenceError> {
     let mut sources = BTreeSet::new();
     reference::collect_sources(settings, "", &mut sources)?;
     Ok(sources)
@@ -35,14 +37,14 @@ pub fn find_sources(settings: &Value) -> Result<BTreeSet<SecretSource>, SecretRe
 
 /// Fetches secrets from files and AWS Secrets Manager.
 #[derive(Debug, Default)]
-pub struct SecretFetcher {
+pub(crate) struct SecretFetcher {
     /// The AWS client. It is created on first use, because that may query the machine's metadata service for
     /// credentials.
     aws: OnceCell<Aws>,
 }
 
 impl SecretFetcher {
-    pub async fn get(&self, source: &SecretSource) -> Result<SecretString, String> {
+    pub(crate) async fn get(&self, source: &SecretSource) -> Result<SecretString, String> {
         match source {
             SecretSource::File(path) => usher_text::text_file::read(path).map(SecretString::from),
             SecretSource::Aws(name) => {
@@ -54,7 +56,7 @@ impl SecretFetcher {
 
     /// Fetches all `sources`, or returns the first error. It uses its own thread, so it can be called inside
     /// or outside a tokio runtime.
-    pub fn fetch_all_blocking(sources: &BTreeSet<SecretSource>) -> Result<SecretContents, String> {
+    pub(crate) fn fetch_all_blocking(sources: &BTreeSet<SecretSource>) -> Result<SecretContents, String> {
         let fetching = async {
             let fetch = Self::default();
             let mut contents = SecretContents::new();
@@ -75,12 +77,12 @@ impl SecretFetcher {
 }
 
 /// The resolved secret values, as a settings layer above all others.
-pub struct ResolvedSecrets(Dict);
+pub(crate) struct ResolvedSecrets(Dict);
 
 impl ResolvedSecrets {
     /// Resolves the references in `settings` from `contents`. `defaults` determine whether each value is text
     /// or a list.
-    pub fn new(
+    pub(crate) fn new(
         settings: &Value,
         defaults: &Value,
         contents: &SecretContents,

@@ -123,7 +123,10 @@ pub fn receipt_keys(config: &Config, generated: Option<SecretString>) -> Result<
     Ok(ring)
 }
 
-pub fn receipt_ring(config: &Config, keys: Vec<(String, SecretString)>) -> Result<ReceiptKeys, KeyRingError> {
+pub(crate) fn receipt_ring(
+    config: &Config,
+    keys: Vec<(String, SecretString)>,
+) -> Result<ReceiptKeys, KeyRingError> {
     let issuer = &config.pass.issuer;
     if keys.is_empty() { Ok(ReceiptKeys::without_secrets(issuer)) } else { ReceiptKeys::new(issuer, keys) }
 }

@@ -29,7 +29,7 @@ fn open_file_limit() -> u64 {
 }
 
 /// Returns the limit on client connections, after reserving the files that the role itself opens.
-pub fn connection_limit(config: &Config) -> ConnectionLimit {
+pub(crate) fn connection_limit(config: &Config) -> ConnectionLimit {
     // An instance has a connection to the owner of each partition.
     let reserved =
         RESERVED_FILES + u64::from(config.log.partitions) + u64::from(config.postgres.max_connections);

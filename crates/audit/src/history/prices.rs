@@ -13,7 +13,7 @@ use super::{Booking, History};
 pub type CurrencyTotals = BTreeMap<String, u64>;
 
 /// Adds the amounts in `more` to the totals, currency by currency.
-pub fn add_totals(totals: &mut CurrencyTotals, more: &CurrencyTotals) {
+pub(crate) fn add_totals(totals: &mut CurrencyTotals, more: &CurrencyTotals) {
     for (currency, amount) in more {
         let sum = totals.entry(currency.clone()).or_default();
         *sum = sum.saturating_add(*amount);
@@ -21,7 +21,7 @@ pub fn add_totals(totals: &mut CurrencyTotals, more: &CurrencyTotals) {
 }
 
 /// Converts an amount to totals by currency. An unknown amount gives empty totals.
-pub fn currency_totals(amount: Option<&Money>) -> CurrencyTotals {
+pub(crate) fn currency_totals(amount: Option<&Money>) -> CurrencyTotals {
     amount.map(|money| (money.currency.clone(), money.amount)).into_iter().collect()
 }
 
@@ -63,7 +63,7 @@ impl History {
     }
 
     /// The seats that are still booked, each with what was paid for it.
-    pub fn paid_per_seat(&self, booking: &Booking) -> Vec<(u32, Option<Money>)> {
+    pub(crate) fn paid_per_seat(&self, booking: &Booking) -> Vec<(u32, Option<Money>)> {
         let Some(state) = self.halls.showing_at(self.sales.hold_by_index(booking.hold).showing) else {
             return Vec::new();
         };

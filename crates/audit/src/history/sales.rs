@@ -73,7 +73,7 @@ impl Hold {
     }
 
     /// Returns each seat selection of the hold with its end time, which is `None` while it is current.
-    pub fn spans_with_ends(&self) -> impl Iterator<Item = (&HoldSpan, Option<EventTime>)> {
+    pub(crate) fn spans_with_ends(&self) -> impl Iterator<Item = (&HoldSpan, Option<EventTime>)> {
         let ends = self.spans.iter().skip(1).map(|next| Some(next.from));
         self.spans.iter().zip(ends.chain([self.ended.map(|(at, _)| at)]))
     }
@@ -203,7 +203,7 @@ impl Sales {
     }
 
     /// Returns the hold at `index`, as stored in a booking or a refund.
-    pub fn hold_by_index(&self, index: u32) -> &Hold {
+    pub(crate) fn hold_by_index(&self, index: u32) -> &Hold {
         &self.holds[index as usize]
     }
 

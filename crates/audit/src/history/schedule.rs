@@ -7,7 +7,7 @@ use super::{EventTime, History};
 
 impl History {
     /// Returns the event that first scheduled the opening.
-    pub fn initial_schedule(&self) -> Option<&OpeningScheduled> {
+    pub(crate) fn initial_schedule(&self) -> Option<&OpeningScheduled> {
         if let Event::OpeningScheduled(event) = self.scheduled.as_deref()? { Some(event) } else { None }
     }
 
@@ -31,7 +31,7 @@ impl History {
     }
 
     /// Returns the scheduled opening time, at which the lobby closes.
-    pub fn opened_at(&self) -> Timestamp {
+    pub(crate) fn opened_at(&self) -> Timestamp {
         self.opening_times().0
     }
 

@@ -36,7 +36,7 @@ impl History {
     }
 
     /// Returns the holders of every seat of a showing, by seat index.
-    pub fn all_holders(&self, showing: u32) -> Vec<Vec<SeatHolder>> {
+    pub(crate) fn all_holders(&self, showing: u32) -> Vec<Vec<SeatHolder>> {
         let size = self.halls.showing_at(showing).map_or(0, |shown| shown.hall.seats.len());
         let mut all: Vec<Vec<SeatHolder>> = vec![Vec::new(); size];
         for (hold, hold_index) in self.sales.holds.iter().zip(0..).filter(|(hold, _)| hold.showing == showing)

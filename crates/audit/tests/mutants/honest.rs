@@ -14,7 +14,7 @@ use usher_events::ids::{
 };
 use usher_events::time::Timestamp;
 use usher_opening::{
-    Arrival, BestSeatsRequest, Command, CommandResult, DueTimer, Joiner, Pseudonyms, Relaxation, ShowingPatch,
+    Arrival, BestSeatsRequest, Command, DueTimer, Joiner, Pseudonyms, Relaxation, ShowingPatch,
 };
 use uuid::Uuid;
 

@@ -155,7 +155,7 @@ fn each_role_has_exactly_its_permissions_and_only_in_its_openings() {
         let actions = [
             ("figures", caller.authorize_staff_read(Some(&at)).is_ok()),
             ("histories", caller.can_read(&at, &Ticket([0; 32]))),
-            ("guests", caller.authorize_guest_list_read(&at).is_ok()),
+            ("guests", caller.authorize(Right::Guests, Some(&at)).is_ok()),
             ("sell", caller.box_office(&at).is_ok()),
             ("door", caller.door(&at).is_ok()),
             ("manage", caller.operator(&at).is_ok()),
@@ -174,7 +174,7 @@ fn each_role_has_exactly_its_permissions_and_only_in_its_openings() {
         (KeyKind::BoxOffice, "figures histories guests sell"),
         (KeyKind::Door, "guests door"),
         (KeyKind::Reader, "figures histories guests"),
-        (KeyKind::Merchant, "histories guests settle"),
+        (KeyKind::Merchant, "histories settle"),
     ] {
         assert_eq!(allowed_actions(kind, &[], &[]), allowed);
         assert_eq!(allowed_actions(kind, &[], &["play-"]), "");

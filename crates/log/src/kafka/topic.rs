@@ -57,7 +57,7 @@ impl Setting {
     }
 
     /// Whether a wrong value lets the brokers delete records.
-    pub fn can_delete_records(self) -> bool {
+    pub(crate) fn can_delete_records(self) -> bool {
         matches!(self, Self::CleanupPolicy | Self::RetentionMs | Self::RetentionBytes)
     }
 

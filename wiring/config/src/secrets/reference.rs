@@ -11,7 +11,7 @@ use super::SecretContents;
 
 /// The location of a referenced secret.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub enum SecretSource {
+pub(crate) enum SecretSource {
     File(PathBuf),
     /// A secret of AWS Secrets Manager, by name or ARN.
     Aws(String),
@@ -42,7 +42,7 @@ enum ReferenceError {
 
 /// A reference to a secret, written in place of a setting's value.
 #[derive(Debug)]
-pub struct SecretReference {
+pub(crate) struct SecretReference {
     source: SecretSource,
     /// The field to extract, if the secret is a JSON object.
     key: Option<String>,
@@ -55,7 +55,7 @@ const KEY_FIELD: &str = "key";
 impl SecretReference {
     /// Whether `value` is a secret reference: a table with a `file` or `aws_secret` key, which no ordinary
     /// setting has.
-    pub fn is_reference(value: &Value) -> bool {
+    pub(crate) fn is_reference(value: &Value) -> bool {
         value.as_dict().is_some_and(|table| table.contains_key(FILE_FIELD) || table.contains_key(AWS_FIELD))
     }
 

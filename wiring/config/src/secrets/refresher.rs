@@ -74,7 +74,7 @@ impl Rotation {
 }
 
 /// Refreshes secrets on its own thread for as long as the process runs.
-pub struct SecretRefresher {
+pub(crate) struct SecretRefresher {
     /// The settings layers, with secret references unresolved.
     pub layers: Figment,
     /// The most recently fetched secrets.
@@ -83,7 +83,7 @@ pub struct SecretRefresher {
 }
 
 impl SecretRefresher {
-    pub fn start(self) -> Result<Rotation, std::io::Error> {
+    pub(crate) fn start(self) -> Result<Rotation, std::io::Error> {
         let shared = Arc::new(RotationState::default());
         let rotation = Rotation(Some(Arc::clone(&shared)));
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
