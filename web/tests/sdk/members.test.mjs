@@ -183,7 +183,7 @@ test("a stored booking waits while usher cannot verify its member, whom 0.5.0 ma
   const outage = interceptFetch(t, (request, send) =>
     /details|member-tickets/.test(request) ? Promise.resolve(new Response(null, { status: 503 })) : send(),
   );
-  await queue.signIn(as("ann"));
+  await assert.rejects(queue.signIn(as("ann")), { status: 503 });
   assert.deepEqual(await bookingIds(), []);
   outage.restore();
   await queue.signIn(as("ann"));
