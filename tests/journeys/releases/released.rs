@@ -8,11 +8,14 @@
 //! USHER_RELEASED=COMMIT=path/to/usher compose/stack run -- cargo test --test journeys released::
 //! ```
 
+mod every_command;
 mod format_3;
 mod format_4;
 mod hall_records;
+mod retries;
 mod staff;
 mod till;
+mod venues;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -22,7 +25,7 @@ use std::time::Duration;
 use reqwest::Method;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait, binary};
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait, binary, succeeds};
 use uuid::Uuid;
 
 use crate::support::roles::PARTITIONS;
@@ -58,11 +61,43 @@ pub(crate) struct RecordedState {
     format_4: Option<format_4::RecordedFormat4>,
     /// `None` for releases before 0.7.0.
     halls: Option<hall_records::RecordedHalls>,
+    /// `None` for releases before 0.9.0.
+    venues: Option<venues::RecordedVenues>,
+    /// Empty for releases before 0.9.0.
+    #[serde(default)]
+    commands: Vec<retries::RecordedCommands>,
 }
 
 impl RecordedState {
-    /// Checks the scenarios that only some releases have recorded.
-    async fn assert_later_formats_valid(&self, at: impl Fn(&str) -> ApiClient) {
+    /// Runs every scenario on the release `binary`. `halfway` runs during the first.
+    async fn record(at: impl Fn(&str) -> ApiClient, binary: &str, halfway: impl FnOnce()) -> Self {
+        let staff = Some(staff::record_scenario(&at(staff::OPENING_ID), halfway).await);
+        let format_3 = Some(format_3::record_scenario(&at(format_3::OPENING_ID)).await);
+        let format_4 = Some(format_4::record_scenario(&at(format_4::OPENING_ID)).await);
+        let halls = Some(hall_records::record_scenario(&at(hall_records::OPENING_ID), binary).await);
+        let (venues, venue_commands) = venues::record_scenario(&at(venues::OPENING_ID)).await;
+        let mut commands = Vec::from(every_command::record_scenario(&at).await);
+        commands.push(venue_commands);
+
+        Self { staff, format_3, format_4, halls, venues: Some(venues), commands, ..record_scenario(at).await }
+    }
+
+    /// Checks every scenario that the release has recorded, and then audits `log`.
+    async fn assert_still_valid(
+        &self,
+        at: impl Fn(&str) -> ApiClient,
+        shop: &WebhookReceiver,
+        log: &str,
+        settings: &[(String, String)],
+    ) {
+        assert_scenario_continues(self, &at, shop).await;
+        for sent in &self.commands {
+            sent.assert_retries_change_nothing(&at(&sent.opening), log, settings).await;
+        }
+
+        if let Some(issued) = &self.staff {
+            issued.assert_still_valid(&at(staff::OPENING_ID), log, settings).await;
+        }
         if let Some(issued) = &self.format_3 {
             issued.assert_still_valid(&at(format_3::OPENING_ID)).await;
         }
@@ -72,6 +107,12 @@ impl RecordedState {
         if let Some(stated) = &self.halls {
             stated.assert_still_valid(&at(hall_records::OPENING_ID)).await;
         }
+        if let Some(issued) = &self.venues {
+            issued.assert_still_valid(&at(venues::OPENING_ID)).await;
+        }
+
+        till::assert_matches_log(self, at, log, settings).await;
+        succeeds(&["audit", "check", "--log", log], settings).await;
     }
 }
 
@@ -112,11 +153,10 @@ pub(crate) fn claim_issuer_setting(dir: &Path) -> (String, String) {
 
 /// An opening whose lobby is open until the year 2100.
 async fn schedule_far_future(doors: &ApiClient, join: &str) {
-    let seats = json!([{"seat_guid": "S0", "category": "All"}]);
     let body = json!({
         "title": "For years", "opens_at": "2100-01-01T20:00:00Z", "closes_at": "2100-01-02T20:00:00Z",
-        "policy": {"capacity": 10, "join": join},
-        "plans": {"hall": {"name": "Hall", "categories": [{"name": "All"}], "zones": [{"rows": [{"seats": seats}]}]}},
+        "policy": {"capacity": 10, "join": join, "payment": "none"},
+        "plans": {"hall": staff::hall(10)},
         "showings": [{"showing": "evening", "title": "Evening", "starts_at": "2100-02-01T20:00:00Z", "plan": "hall"}],
     });
     let scheduled = doors.command(Method::PUT, "", OPERATOR_KEY, Some(body)).await;
@@ -127,9 +167,10 @@ async fn schedule_far_future(doors: &ApiClient, join: &str) {
 /// responses.
 pub(crate) async fn record_scenario(at: impl Fn(&str) -> ApiClient) -> RecordedState {
     let (evening, claims, lobby) = (at("evening"), at("claims"), at("lobby"));
-    evening.schedule(40, 10).await;
+    schedule_far_future(&evening, "anyone").await;
     let (visitor, hold, booking) = (Visitor::new(), Uuid::new_v4(), Uuid::new_v4());
     visitor.join(&evening).await;
+    evening.open_now().await;
     visitor.enter(&evening).await;
     visitor.hold(&evening, hold, &["S7", "S8"]).await;
     let booked = visitor.book(&evening, booking, hold).await;
@@ -166,6 +207,8 @@ pub(crate) async fn record_scenario(at: impl Fn(&str) -> ApiClient) -> RecordedS
         format_3: None,
         format_4: None,
         halls: None,
+        venues: None,
+        commands: Vec::new(),
         ann: ann.ticket.to_string(),
         lobby: five.iter().map(|visitor| visitor.ticket.to_string()).collect(),
         waiting: vec![
@@ -260,15 +303,8 @@ async fn record_serve_fixtures(folder: &Path, binary: &str) {
         calls_older_release: true,
         ..ApiClient::new(vec![usher.url()], usher.url(), opening)
     };
-    let staff = Some(staff::record_scenario(&at(staff::OPENING_ID), || back_up(&["--to", &full])).await);
-    let format_3 = Some(format_3::record_scenario(&at(format_3::OPENING_ID)).await);
-    let format_4 = Some(format_4::record_scenario(&at(format_4::OPENING_ID)).await);
-    let halls = Some(hall_records::record_scenario(&at(hall_records::OPENING_ID), binary).await);
-    write_recorded(
-        folder,
-        "serve.json",
-        &RecordedState { staff, format_3, format_4, halls, ..record_scenario(at).await },
-    );
+    let recorded = RecordedState::record(at, binary, || back_up(&["--to", &full])).await;
+    write_recorded(folder, "serve.json", &recorded);
     usher.stop().await;
     let extract = folder.join(format_3::EXTRACT_FILE).display().to_string();
     let log = data.to_str().unwrap();
@@ -316,12 +352,7 @@ pub(crate) async fn check_released_data_directory(folder: &Path, data: &Path) {
     usher.ready().await;
     let recorded = read_recorded(folder, "serve.json");
     let at = |opening: &str| ApiClient::new(vec![usher.url()], usher.url(), opening);
-    assert_scenario_continues(&recorded, at, &shop).await;
-    recorded.assert_later_formats_valid(at).await;
-    till::assert_matches_log(&recorded, at, data.to_str().unwrap(), &settings).await;
-    if let Some(issued) = &recorded.staff {
-        issued.assert_still_valid(&at(staff::OPENING_ID), data.to_str().unwrap(), &settings).await;
-    }
+    recorded.assert_still_valid(at, &shop, data.to_str().unwrap(), &settings).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -371,11 +402,7 @@ async fn topics_and_databases_of_earlier_releases_open_intact_and_keep_working()
             calls_older_release: true,
             ..ApiClient::new(vec![roles[0].url()], roles[2].url(), opening)
         };
-        let staff = Some(staff::record_scenario(&at(staff::OPENING_ID), || ()).await);
-        let format_3 = Some(format_3::record_scenario(&at(format_3::OPENING_ID)).await);
-        let format_4 = Some(format_4::record_scenario(&at(format_4::OPENING_ID)).await);
-        let halls = Some(hall_records::record_scenario(&at(hall_records::OPENING_ID), &binary).await);
-        let recorded = RecordedState { staff, format_3, format_4, halls, ..record_scenario(at).await };
+        let recorded = RecordedState::record(at, &binary, || ()).await;
         for role in &mut roles {
             role.stop().await;
         }
@@ -393,11 +420,6 @@ async fn topics_and_databases_of_earlier_releases_open_intact_and_keep_working()
         // Wait for the Redis views to be rebuilt.
         at("evening").caught_up(recorded.answers[0].1["as_of"].as_str().unwrap()).await;
         at("claims").caught_up(recorded.answers[3].1["as_of"].as_str().unwrap()).await;
-        assert_scenario_continues(&recorded, at, &shop).await;
-        recorded.assert_later_formats_valid(at).await;
-        till::assert_matches_log(&recorded, at, "kafka", &deployment.environment).await;
-        if let Some(issued) = &recorded.staff {
-            issued.assert_still_valid(&at(staff::OPENING_ID), "kafka", &deployment.environment).await;
-        }
+        recorded.assert_still_valid(at, &shop, "kafka", &deployment.environment).await;
     }
 }

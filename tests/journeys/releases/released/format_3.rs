@@ -11,7 +11,7 @@ use usher_testing::{ApiClient, OPERATOR_KEY, Visitor, succeeds};
 use uuid::Uuid;
 
 use super::is_json_subset;
-use super::staff::{call_api, json_string, send_opening_command};
+use super::staff::{call_api, json_string, money_in_krw, send_opening_command};
 
 pub(super) const OPENING_ID: &str = "fares";
 /// The name of the file that `usher audit extract` writes for this opening.
@@ -28,10 +28,6 @@ pub(super) struct RecordedFormat3 {
     as_of: String,
     /// Recorded query responses, each with its path relative to the opening's URL.
     responses: Vec<(String, Value)>,
-}
-
-fn money_in_krw(amount: u32) -> Value {
-    json!({"amount": amount, "currency": "KRW"})
 }
 
 /// A plan and its details, in which S0 is a house seat.

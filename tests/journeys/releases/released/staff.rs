@@ -3,7 +3,7 @@
 
 use std::fs;
 
-use reqwest::Method;
+use reqwest::{Method, RequestBuilder};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use usher_testing::{ApiClient, OPERATOR_KEY, Visitor, halls, succeeds};
@@ -35,15 +35,26 @@ pub(super) struct RecordedStaff {
     responses: Vec<(String, Value)>,
 }
 
-/// Sends a `route` like `GET /v1/keys` to the instance that takes commands, and expects success.
-pub(super) async fn call_api(doors: &ApiClient, route: &str, key: &str, body: Option<Value>) -> Value {
+/// Builds a request for a `route` like `GET /v1/keys`, to the instance that takes commands.
+pub(super) fn api_request(
+    doors: &ApiClient,
+    route: &str,
+    key: &str,
+    idempotency_key: Uuid,
+    body: Option<&Value>,
+) -> RequestBuilder {
     let (method, path) = route.split_once(' ').unwrap();
     let request = doors.client.request(method.parse().unwrap(), format!("{}{path}", doors.commands[0]));
-    let mut request = request.bearer_auth(key).header("Idempotency-Key", Uuid::new_v4().to_string());
-    if let Some(body) = body {
-        request = request.json(&body);
+    let request = request.bearer_auth(key).header("Idempotency-Key", idempotency_key.to_string());
+    match body {
+        Some(body) => request.json(body),
+        None => request,
     }
-    let response = request.send().await.unwrap();
+}
+
+/// Sends an [`api_request`], and expects success.
+pub(super) async fn call_api(doors: &ApiClient, route: &str, key: &str, body: Option<Value>) -> Value {
+    let response = api_request(doors, route, key, Uuid::new_v4(), body.as_ref()).send().await.unwrap();
     assert!(response.status().is_success(), "{route}: {}", response.text().await.unwrap());
     response.json().await.unwrap()
 }
@@ -60,6 +71,10 @@ pub(super) async fn send_opening_command(
 
 pub(super) fn json_string(value: &Value) -> String {
     value.as_str().unwrap().to_owned()
+}
+
+pub(super) fn money_in_krw(amount: u32) -> Value {
+    json!({"amount": amount, "currency": "KRW"})
 }
 
 pub(super) fn hall(seats: usize) -> Value {
@@ -172,8 +187,6 @@ impl RecordedStaff {
         assert!(published["keys"].as_array().unwrap().contains(&self.pass_key), "{published}");
         let receipt = tempfile::NamedTempFile::new().unwrap();
         fs::write(&receipt, &self.receipt).unwrap();
-        for audit in [&["audit", "receipt", receipt.path().to_str().unwrap()][..], &["audit", "check"]] {
-            succeeds(&[audit, &["--log", log]].concat(), environment).await;
-        }
+        succeeds(&["audit", "receipt", receipt.path().to_str().unwrap(), "--log", log], environment).await;
     }
 }

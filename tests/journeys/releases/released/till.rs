@@ -3,7 +3,7 @@
 use serde_json::Value;
 use usher_testing::{ApiClient, OPERATOR_KEY, succeeds, until};
 
-use super::{RecordedState, format_3, format_4};
+use super::{RecordedState, format_3, format_4, venues};
 
 /// Asserts that the API's till of each recorded sale with prices equals the one that the audit reads from `log`.
 pub(super) async fn assert_matches_log(
@@ -15,6 +15,7 @@ pub(super) async fn assert_matches_log(
     let openings = [
         recorded.format_3.as_ref().map(|_| format_3::OPENING_ID),
         recorded.format_4.as_ref().map(|_| format_4::OPENING_ID),
+        recorded.venues.as_ref().map(|_| venues::OPENING_ID),
     ];
     for opening in openings.into_iter().flatten() {
         let file = tempfile::NamedTempFile::new().unwrap();
