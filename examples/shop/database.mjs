@@ -14,13 +14,17 @@ export class Database {
 
   /**
    * @param {string} file
-   * @param {string} schema
+   * @param {string[]} migrations SQL scripts, each of which runs once per database. Add new ones at the end.
    */
-  constructor(file, schema) {
+  constructor(file, migrations) {
     mkdirSync(dirname(file), { recursive: true });
     // SQLite uses the operating system's file locks, so a killed process leaves no stale lock behind.
     this.#sqlite = new Sqlite(file, { timeout: 10_000 });
-    this.#sqlite.exec(`PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON; ${schema}`);
+    this.#sqlite.exec("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON");
+
+    const [{ user_version: applied }] = this.all("PRAGMA user_version");
+    for (let index = applied; index < migrations.length; index++)
+      this.#sqlite.exec(`BEGIN; ${migrations[index]}; PRAGMA user_version = ${index + 1}; COMMIT`);
   }
 
   /**

@@ -2,14 +2,18 @@
 // Stores orders and refunds. An order's state is saved before the external call for that state is made, so the call
 // can be repeated after a crash. The states are:
 //
-//   open ─> reserving ─> charging ─> pending ─> paid ─> booked
-//     └─────(card)──────────┘           │         └───> unbooked (a refund is due)
-//                                       └─> ending ─> declined
+//   open ─> reserving ─> charging ─> paying ─> confirming ─> pending ─> paid ─> booked
+//     └─────(card)──────────┘          │           │            │         └───> unbooked (a refund is due)
+//                                      └─> closing ┴────────────┴─> ending ─> declined
+//
+// The buyer is on the provider's page during `paying`. From there on, what the provider reports decides: an order that
+// is `closing` still becomes `paid` if the money has been taken.
 
 import { randomUUID } from "node:crypto";
 import { Database } from "./database.mjs";
 
-/** @typedef {"open" | "reserving" | "charging" | "pending" | "paid" | "booked" | "unbooked" | "ending" | "declined"} State */
+/** @typedef {"open" | "reserving" | "charging" | "paying" | "confirming" | "closing" | "pending" | "paid" | "booked"
+ *   | "unbooked" | "ending" | "declined"} State */
 /**
  * @typedef {object} Order
  * @property {string} reference The order's id. It must be unguessable, because it is all one needs to pay the order
@@ -25,32 +29,55 @@ import { Database } from "./database.mjs";
  * @property {{payment: string, pay_by: string}} [slow] The payment id and deadline of a bank transfer.
  * @property {string[]} [passes] Hashes of the latest passes that usher accepted for this order.
  * @property {number} [bookedAtMs]
- * @property {string | null} charge The provider's id of the payment.
+ * @property {string} [returnUrl] Where the provider sends the buyer, whether or not they have paid.
+ * @property {string} [paymentUrl] The provider's page.
+ * @property {string} [session] The provider's id of that page, if it has one.
+ * @property {string} [paymentKey] The payment id that the buyer brought back from that page. It may be forged.
+ * @property {"cancelled" | "declined" | "failed"} [result] Why the shop has ended the payment.
+ * @property {string | null} charge The provider's id of the payment, as the provider has reported it.
  * @property {string | null} problem Why the last attempt to advance the order failed.
  */
 /**
- * A refund's state is `due` until the provider has paid it (`sent`) and the shop has reported that to usher (`marked`).
- * It is `manual` if staff marked it as paid before the shop could pay it.
- * @typedef {{refund: string, state: "due" | "sent" | "marked" | "manual", amount: number | null}} Refund
+ * @typedef {object} Refund
+ * @property {string} refund usher's id.
+ * @property {"due" | "sent" | "marked" | "manual" | "escalated"} state It is `sent` once the provider has accepted it,
+ *   and `marked` once it has succeeded and usher knows that. It is `manual` if staff marked it as paid first.
+ * @property {number | null} amount
+ * @property {number | null} checkAtMs When the shop's timer next looks at it.
+ * @property {number} [attempts] How often it was sent to the provider.
+ * @property {number} [refusals] How many of those attempts the provider refused.
+ * @property {number} [retryAtMs] The earliest time for the next attempt.
+ * @property {number} [markedAtMs]
+ * @property {string} [problem] Why its last step failed.
+ * @property {string} [reason] Why it was escalated.
  */
 
-const SCHEMA = `
-  CREATE TABLE IF NOT EXISTS orders (
-    reference TEXT PRIMARY KEY, opening TEXT NOT NULL, hold TEXT NOT NULL, payment TEXT NOT NULL,
-    booking TEXT NOT NULL UNIQUE, state TEXT NOT NULL, details TEXT NOT NULL, charge TEXT UNIQUE, problem TEXT,
-    UNIQUE (opening, hold, payment));
-  CREATE INDEX IF NOT EXISTS orders_by_state ON orders (state);
-  CREATE TABLE IF NOT EXISTS refunds (
-    refund TEXT PRIMARY KEY, reference TEXT NOT NULL REFERENCES orders, state TEXT NOT NULL, amount INTEGER);
-  CREATE INDEX IF NOT EXISTS refunds_by_order ON refunds (reference);
-  CREATE INDEX IF NOT EXISTS refunds_by_state ON refunds (state);`;
+const MIGRATIONS = [
+  `CREATE TABLE IF NOT EXISTS orders (
+     reference TEXT PRIMARY KEY, opening TEXT NOT NULL, hold TEXT NOT NULL, payment TEXT NOT NULL,
+     booking TEXT NOT NULL UNIQUE, state TEXT NOT NULL, details TEXT NOT NULL, charge TEXT UNIQUE, problem TEXT,
+     UNIQUE (opening, hold, payment));
+   CREATE INDEX IF NOT EXISTS orders_by_state ON orders (state);
+   CREATE TABLE IF NOT EXISTS refunds (
+     refund TEXT PRIMARY KEY, reference TEXT NOT NULL REFERENCES orders, state TEXT NOT NULL, amount INTEGER);
+   CREATE INDEX IF NOT EXISTS refunds_by_order ON refunds (reference);`,
+  `ALTER TABLE refunds ADD checkAtMs INTEGER DEFAULT 0;
+   ALTER TABLE refunds ADD details TEXT NOT NULL DEFAULT '{}';
+   CREATE INDEX refunds_by_time ON refunds (checkAtMs);`,
+];
+
+/** An order's other fields are stored as JSON in `details`. */
+const COLUMNS = new Set(["reference", "opening", "hold", "payment", "booking", "state", "charge", "problem"]);
+
+/** @param {any} row */
+const withDetails = ({ details, ...row }) => Object.assign(row, JSON.parse(details));
 
 export class Orders {
   #database;
 
   /** @param {string} file */
   constructor(file) {
-    this.#database = new Database(file, SCHEMA);
+    this.#database = new Database(file, MIGRATIONS);
   }
 
   /**
@@ -79,15 +106,16 @@ export class Orders {
   /**
    * Updates the order, unless its stored state has changed since it was read.
    * @param {Order} order
-   * @param {Pick<Order, "state"> & Partial<Pick<Order, "paid" | "card" | "slow" | "charge" | "passes" | "bookedAtMs">>} changes
+   * @param {Pick<Order, "state"> & Partial<Order>} changes
    */
   update(order, changes) {
-    const { state, charge, items, paid, card, slow, passes, bookedAtMs } = { ...order, ...changes };
+    const updated = { ...order, ...changes };
+    const details = Object.entries(updated).filter(([name]) => !COLUMNS.has(name));
     this.#database.run(
       "UPDATE orders SET state = ?, charge = ?, details = ? WHERE reference = ? AND state = ?",
-      state,
-      charge,
-      JSON.stringify({ items, paid, card, slow, passes, bookedAtMs }),
+      updated.state,
+      updated.charge,
+      JSON.stringify(Object.fromEntries(details)),
       order.reference,
       order.state,
     );
@@ -112,11 +140,6 @@ export class Orders {
     return this.#selectWhere("reference = ?", reference).at(0);
   }
 
-  /** @param {string} charge */
-  findByCharge(charge) {
-    return this.#selectWhere("charge = ?", charge).at(0);
-  }
-
   /**
    * @param {string} opening
    * @param {string} booking
@@ -131,13 +154,16 @@ export class Orders {
 
   /** Returns the orders that have a payment, booking or refund step for the shop to perform. */
   unfinished() {
-    return this.#selectWhere(`state IN ('reserving', 'charging', 'paid', 'ending')
-      OR reference IN (SELECT reference FROM refunds WHERE state IN ('due', 'sent'))`);
+    return this.#selectWhere(
+      `state IN ('reserving', 'charging', 'confirming', 'closing', 'paid', 'ending')
+       OR reference IN (SELECT reference FROM refunds WHERE checkAtMs <= ?)`,
+      Date.now(),
+    );
   }
 
-  /** Returns the orders that are waiting for the payment provider's result. */
+  /** Returns the orders that are waiting for the buyer or for the payment provider's result. */
   pending() {
-    return this.#selectWhere("state = 'pending'");
+    return this.#selectWhere("state IN ('paying', 'pending')");
   }
 
   /** @returns {string[]} the openings in which a refund can become due */
@@ -159,8 +185,15 @@ export class Orders {
   }
 
   /** @param {Refund} refund */
-  updateRefund({ refund, state, amount }) {
-    this.#database.run("UPDATE refunds SET state = ?, amount = ? WHERE refund = ?", state, amount, refund);
+  updateRefund({ refund, state, amount, checkAtMs, ...details }) {
+    this.#database.run(
+      "UPDATE refunds SET state = ?, amount = ?, checkAtMs = ?, details = ? WHERE refund = ?",
+      state,
+      amount,
+      checkAtMs,
+      JSON.stringify(details),
+      refund,
+    );
   }
 
   /**
@@ -168,19 +201,17 @@ export class Orders {
    * @returns {Refund[]}
    */
   refundsOf(order) {
-    return this.#database.all(
-      "SELECT refund, state, amount FROM refunds WHERE reference = ? ORDER BY rowid",
-      order.reference,
-    );
+    const sql = "SELECT refund, state, amount, checkAtMs, details FROM refunds WHERE reference = ? ORDER BY rowid";
+    return this.#database.all(sql, order.reference).map(withDetails);
   }
 
   /**
    * @param {string} condition
-   * @param {string[]} values
+   * @param {(string | number)[]} values
    * @returns {Order[]}
    */
   #selectWhere(condition, ...values) {
     const rows = this.#database.all(`SELECT * FROM orders WHERE ${condition} ORDER BY rowid`, ...values);
-    return rows.map(({ details, ...row }) => Object.assign(row, JSON.parse(details)));
+    return rows.map(withDetails);
   }
 }

@@ -65,9 +65,12 @@ export async function replyToReturn(order, openingUrl, usher) {
       return redirect(`${openingUrl}#payment=cancelled`);
     case "ending":
     case "declined":
-      return redirect(`${openingUrl}#payment=${order.slow ? "failed" : "declined"}`);
+      return redirect(`${openingUrl}#payment=${order.result ?? (order.slow ? "failed" : "declined")}`);
     case "reserving":
     case "charging":
+    case "paying":
+    case "confirming":
+    case "closing":
     case "pending":
       return messagePage("waiting", openingUrl);
     case "paid":

@@ -1,11 +1,19 @@
 // @ts-check
-// Processes payments: takes an order from the charge to the booking, and pays its refunds. Requests, callbacks,
+// Processes payments: takes an order from the charge to the booking, and starts its refunds. Requests, callbacks,
 // webhooks and timers all call `advance`. Any error leaves the order at its current step, to be retried.
 
 import { UsherError } from "usher-client/server";
+import { alertStaff } from "./alerts.mjs";
 import { totalOf } from "./prices.mjs";
+import { isRefusal } from "./provider.mjs";
+import { Refunds } from "./refunds.mjs";
 
 /** @typedef {import("./orders.mjs").Order} Order */
+/** The order's changes, or null if no step is due. @typedef {Promise<Pick<Order, "state"> & Partial<Order> | null>} Step */
+
+/** Staff get an alert when an order has failed for this long, and a reminder every hour. */
+const ALERT_AFTER_MS = 300_000;
+const REMINDER_MS = 3_600_000;
 
 /** A bank transfer's deadline is this much earlier than the hold's, to leave time to report a last-minute payment. */
 export const REPORTING_MARGIN_MS = 300_000;
@@ -13,10 +21,27 @@ export const REPORTING_MARGIN_MS = 300_000;
 /** The time by which the customer must transfer. @param {{pay_by: string}} slow */
 export const transferDeadlineMs = (slow) => Date.parse(slow.pay_by) - REPORTING_MARGIN_MS;
 
+/**
+ * Returns the hold of a payment that a pass has already started. Repeating the request changes nothing.
+ * @param {import("usher-client/server").Merchant} usher
+ * @param {Order} order
+ */
+export async function currentHold(usher, order) {
+  const { data, error, response } = await usher.api.PUT("/v1/openings/{opening}/holds/{hold}/payments/{payment}", {
+    params: { path: order },
+    body: {},
+  });
+  if (!data) throw new UsherError(response.status, error);
+  return data;
+}
+
 export class Settlement {
   #orders;
   #usher;
   #provider;
+  #refunds;
+  /** When staff get the next alert, for each failing order's reference. @type {Map<string, number>} */
+  #alertAtMsByOrder = new Map();
   /** The most recently queued `advance` call for each order reference. @type {Map<string, Promise<void>>} */
   #lastRunByOrder = new Map();
 
@@ -29,6 +54,7 @@ export class Settlement {
     this.#orders = orders;
     this.#usher = usher;
     this.#provider = provider;
+    this.#refunds = new Refunds(orders, usher, provider);
   }
 
   /**
@@ -78,20 +104,34 @@ export class Settlement {
   /** @param {string} reference */
   async #processOrder(reference) {
     const loadOrder = () => /** @type {Order} */ (this.#orders.get(reference));
+    let problem;
     try {
       for (let order = loadOrder(), changes; (changes = await this.#performNextStep(order)); order = loadOrder())
         this.#orders.update(order, changes);
-      for (const refund of this.#orders.refundsOf(loadOrder())) await this.#payRefund(loadOrder(), refund);
-      this.#orders.setProblem(reference, null);
+      problem = await this.#refunds.advance(loadOrder());
     } catch (error) {
-      if (this.#orders.setProblem(reference, String(error)))
-        console.error(`order ${reference} will be retried: ${error}`);
+      problem = String(error);
     }
+
+    if (this.#orders.setProblem(reference, problem ?? null) && problem)
+      console.error(`order ${reference} will be retried: ${problem}`);
+    if (problem) await this.#alertIfOverdue(loadOrder());
+    else this.#alertAtMsByOrder.delete(reference);
+  }
+
+  /** @param {Order} order An order whose last step has failed. */
+  async #alertIfOverdue(order) {
+    const alertAtMs = this.#alertAtMsByOrder.get(order.reference) ?? Date.now() + ALERT_AFTER_MS;
+    this.#alertAtMsByOrder.set(order.reference, alertAtMs);
+    if (Date.now() < alertAtMs) return;
+
+    await alertStaff(order, `The shop keeps retrying after this error: ${order.problem}`);
+    this.#alertAtMsByOrder.set(order.reference, Date.now() + REMINDER_MS);
   }
 
   /**
    * @param {Order} order
-   * @returns {Promise<Pick<Order, "state"> & Partial<Order> | null>} the order's changes, or null if no step is due
+   * @returns {Step}
    */
   async #performNextStep(order) {
     switch (order.state) {
@@ -99,17 +139,13 @@ export class Settlement {
         const slow = await this.#holdForTransfer(order);
         return { state: slow ? "charging" : "open", slow };
       }
-      case "charging": {
-        const total = totalOf(order.paid);
-        if (total.amount === 0) return { state: "paid" };
-        const expiresAt = order.slow && transferDeadlineMs(order.slow);
-        const charge = await this.#provider.charge(order.reference, { ...total, card: String(order.card), expiresAt });
-        return { state: "pending", charge };
-      }
-      case "pending": {
-        const status = await this.#provider.status(String(order.charge));
-        return status === "pending" ? null : { state: status === "succeeded" ? "paid" : "ending" };
-      }
+      case "charging":
+        return this.#startPayment(order);
+      case "paying":
+      case "confirming":
+      case "closing":
+      case "pending":
+        return this.#followPayment(order);
       case "paid":
         return (await this.#book(order)) ? { state: "booked", bookedAtMs: Date.now() } : { state: "unbooked" };
       case "ending":
@@ -118,6 +154,74 @@ export class Settlement {
         return { state: "declined" };
       default:
         return null;
+    }
+  }
+
+  /**
+   * @param {Order} order
+   * @returns {Step}
+   */
+  async #startPayment(order) {
+    const total = totalOf(order.paid);
+    if (total.amount === 0) return { state: "paid" };
+
+    try {
+      const expiresAt = order.slow && transferDeadlineMs(order.slow);
+      const started = await this.#provider.start(order, { ...total, expiresAt });
+      return { state: started.paymentKey ? "confirming" : "paying", ...started };
+    } catch (error) {
+      // Nobody can pay without the response, and the key might repeat the error. The buyer's next order has a new key.
+      console.error(`order ${order.reference} has failed: ${error}`);
+      return { state: "ending", result: "failed" };
+    }
+  }
+
+  /**
+   * Looks the payment up before acting on it, because an earlier call may have succeeded without a response.
+   * @param {Order} order
+   * @returns {Step}
+   */
+  async #followPayment(order) {
+    const payment = await this.#provider.status(order);
+    if (payment && (payment.reference !== order.reference || payment.amount !== totalOf(order.paid).amount)) {
+      if (order.paymentKey) return { state: "closing", paymentKey: undefined, result: "failed" };
+      throw new Error("the provider's payment has another order or amount");
+    }
+
+    if (payment?.status === "succeeded") return { state: "paid", charge: payment.charge };
+    if (payment?.status === "failed") return { state: "ending" };
+    if (payment?.status === "pending" && (order.state !== "pending" || order.charge !== payment.charge))
+      return { state: "pending", charge: payment.charge };
+
+    switch (order.state) {
+      case "paying":
+        // A provider does not report that the buyer has closed its page, and the page outlasts the hold.
+        return (await currentHold(this.#usher, order)).state === "live" ? null : { state: "closing" };
+      case "confirming":
+        return this.#confirm(order);
+      case "closing":
+        await this.#provider.expire(order);
+        return { state: "ending", result: order.result ?? "cancelled" };
+      default:
+        // A provider may never report that a transfer is overdue.
+        if (!order.slow || Date.now() < transferDeadlineMs(order.slow)) return null;
+        await this.#provider.expire(order);
+        return { state: "ending" };
+    }
+  }
+
+  /**
+   * @param {Order} order
+   * @returns {Step}
+   */
+  async #confirm(order) {
+    try {
+      await this.#provider.confirm(order, totalOf(order.paid).amount);
+      return { state: "pending" };
+    } catch (error) {
+      if (isRefusal(error)) return { state: "closing", result: "declined" };
+      // The money may still be taken, so retry until the provider reports a result. It expires unconfirmed payments.
+      throw error;
     }
   }
 
@@ -160,40 +264,5 @@ export class Settlement {
       // No other error justifies a refund: an earlier attempt may have booked the seats.
       throw error;
     }
-  }
-
-  /**
-   * Pays a refund through the provider and reports it to usher. No other code pays money back.
-   * @param {Order} order
-   * @param {import("./orders.mjs").Refund} refund
-   */
-  async #payRefund(order, { refund, state, amount }) {
-    if (state === "due") {
-      // The webhook may be days old, so check in usher's refund list whether staff have paid the refund since.
-      const listedRefund = await this.#fetchRefund(order, refund);
-      // usher's refund list includes the amount whenever the booking was created with the `paid` field.
-      if (!listedRefund.amount) throw new Error(`refund ${refund} has no amount`);
-      amount = listedRefund.amount.amount;
-      if (listedRefund.state === "due")
-        await this.#provider.refund(refund, String(order.charge), listedRefund.amount.amount);
-      // Save the state before calling usher, which may be down for longer than the provider keeps idempotency keys.
-      state = listedRefund.state === "due" ? "sent" : "manual";
-      this.#orders.updateRefund({ refund, state, amount });
-    }
-    if (state === "sent") {
-      await this.#usher.markRefundPaid({ opening: order.opening, refund });
-      this.#orders.updateRefund({ refund, state: "marked", amount });
-    }
-  }
-
-  /**
-   * @param {Order} order
-   * @param {string} refund
-   */
-  async #fetchRefund({ opening, charge }, refund) {
-    for await (const listedRefund of this.#usher.refunds(opening, { payment_reference: String(charge) })) {
-      if (listedRefund.refund === refund) return listedRefund;
-    }
-    throw new Error(`refund ${refund} is not listed yet`);
   }
 }

@@ -13,7 +13,7 @@ import { Orders } from "./orders.mjs";
 import { replyToReturn } from "./payment-return.mjs";
 import { DISCOUNTS, discountedAmounts, formatMoney, totalOf } from "./prices.mjs";
 import { CARDS, Provider } from "./provider.mjs";
-import { REPORTING_MARGIN_MS, Settlement, transferDeadlineMs } from "./settlement.mjs";
+import { REPORTING_MARGIN_MS, Settlement, currentHold, transferDeadlineMs } from "./settlement.mjs";
 import { Waitlist } from "./waitlist.mjs";
 
 /** @typedef {import("./http.mjs").Incoming} Incoming */
@@ -48,6 +48,9 @@ const OPENING_ID_PATTERN = /^[a-z0-9][a-z0-9-]{0,63}$/;
 const JWT_PATTERN = /^[\w-]+\.[\w-]+\.[\w-]+$/;
 const TICKET_ID_PATTERN = /^[0-9a-f]{64}$/;
 const EMAIL_PATTERN = /^[^\s@\p{C}]{1,64}@[^\s@\p{C}]{1,189}$/u;
+const PROVIDER_ID_PATTERN = /^[!-~]{1,255}$/;
+/** `hosted` leads to the provider's page. A test card stands for a card that the buyer has saved at the provider. */
+const PAYMENT_METHODS = ["hosted", "transfer", ...CARDS];
 const DISCOUNT_CODES = [...DISCOUNTS.keys()];
 
 const orders = new Orders(join(DATA_DIR, "orders.db"));
@@ -58,29 +61,20 @@ const usher = createMerchant({ baseUrl: USHER, key: MERCHANT_KEY, attempts: 1 })
 const settlement = new Settlement(orders, usher, provider);
 const verifyWebhook = createWebhookVerifier({ secret: WEBHOOK_SECRET });
 const paymentPage = readFileSync(new URL("shop.html", import.meta.url));
+const providerPage = readFileSync(new URL("provider.html", import.meta.url));
 const waitlistPage = readFileSync(new URL("waitlist.html", import.meta.url));
 
 /** The page on which the visitor queues and chooses seats. @param {string} opening */
 const returnUrl = (opening) => RETURN_URL.replaceAll("{opening}", opening);
+
+/** Where a buyer returns from the provider. Never give a provider the ticket's link. @param {string} reference */
+const orderUrl = (reference) => `${SHOP_URL ?? baseUrl}/return?order=${reference}`;
 
 /** @param {string} reference */
 function requireOrder(reference) {
   const order = orders.get(reference);
   if (!order) throw new HttpError(404, "There is no such order");
   return order;
-}
-
-/**
- * Returns the hold of a payment that a pass has already started. Repeating the request changes nothing.
- * @param {import("./orders.mjs").Order} order
- */
-async function currentHold(order) {
-  const { data, error, response } = await usher.api.PUT("/v1/openings/{opening}/holds/{hold}/payments/{payment}", {
-    params: { path: order },
-    body: {},
-  });
-  if (!data) throw new UsherError(response.status, error);
-  return data;
 }
 
 /**
@@ -109,7 +103,7 @@ async function checkout(request) {
   const earlier = orders.findByPayment(ids);
   const ownOrder = earlier?.passes?.includes(passHash) ? earlier : undefined;
   if (ownOrder && ownOrder.state !== "open") return quote(ownOrder, discount);
-  const hold = await (ownOrder ? currentHold(ownOrder) : usher.startPayment(ids, pass)).catch((error) => {
+  const hold = await (ownOrder ? currentHold(usher, ownOrder) : usher.startPayment(ids, pass)).catch((error) => {
     throw error instanceof UsherError && !error.isRetryable
       ? new HttpError(error.status, error.problem.title ?? "Refused")
       : error;
@@ -135,7 +129,7 @@ async function checkout(request) {
 async function pay(request) {
   const { reference, card, discount } = parseFields(request, {
     reference: UUID_PATTERN,
-    card: CARDS,
+    card: PAYMENT_METHODS,
     discount: DISCOUNT_CODES,
   });
   const order = requireOrder(reference);
@@ -147,6 +141,7 @@ async function pay(request) {
       state: slow ? "reserving" : "charging",
       card,
       slow,
+      returnUrl: orderUrl(reference),
       paid: discountedAmounts(order.items, discount),
     });
   }
@@ -154,19 +149,23 @@ async function pay(request) {
   const updated = requireOrder(reference);
   if (updated.state === "open") throw new HttpError(409, "These seats cannot be kept for a bank transfer");
   // Make the visitor retry, so that they do not leave the page before the bank transfer's details are available.
-  if (updated.slow && ["reserving", "charging"].includes(updated.state))
+  if (updated.slow && ["reserving", "charging", "confirming"].includes(updated.state))
     throw new HttpError(503, "Try again in a moment");
   return publicOrderView(updated);
 }
 
 /**
- * Returns the order fields that the visitor may see. `back` is the return address, which a provider with its own
- * payment page gets too. Never give a provider the ticket's link.
+ * Returns the order fields that the visitor may see.
  * @param {import("./orders.mjs").Order} order
  */
-function publicOrderView({ reference, state, slow }) {
-  const transferBy = slow && state === "pending" ? new Date(transferDeadlineMs(slow)) : null;
-  return { reference, state, back: `${SHOP_URL ?? baseUrl}/return?order=${reference}`, transfer_by: transferBy };
+function publicOrderView({ reference, state, slow, paymentUrl }) {
+  return {
+    reference,
+    state,
+    back: orderUrl(reference),
+    pay_at: state === "paying" ? paymentUrl : null,
+    transfer_by: slow && state === "pending" ? new Date(transferDeadlineMs(slow)) : null,
+  };
 }
 
 /**
@@ -175,17 +174,25 @@ function publicOrderView({ reference, state, slow }) {
  */
 async function handleReturn({ query }) {
   const order = requireOrder(query.get("order") ?? "");
+  const paymentKey = query.get("paymentKey") ?? "";
+  // A buyer who brings nothing to confirm has either paid already or given up.
+  if (order.state === "paying")
+    orders.update(
+      order,
+      PROVIDER_ID_PATTERN.test(paymentKey) ? { state: "confirming", paymentKey } : { state: "closing" },
+    );
+
   await Promise.race([settlement.advance(order), sleep(RETURN_WAIT_MS)]);
   return replyToReturn(requireOrder(order.reference), returnUrl(order.opening), usher);
 }
 
 /**
- * Handles the provider's callback, which contains only a charge id. The result is fetched from the provider, so a
- * forged or repeated callback has no effect.
+ * Handles the provider's callback about a payment or a refund. Only the order's id is read from it, and the rest is
+ * fetched from the provider, so a forged or repeated callback has no effect.
  * @param {Incoming} request
  */
 function handleProviderCallback(request) {
-  const order = orders.findByCharge(parseFields(request, { charge: /^[\w-]{1,255}$/ }).charge);
+  const order = orders.get(parseFields(request, { reference: PROVIDER_ID_PATTERN }).reference);
   if (order) void settlement.advance(order);
 }
 
@@ -243,10 +250,19 @@ const demoRoutes = {
   "GET /orders": () =>
     orders.all().map((order) => {
       const [total, refunds] = [totalOf(order.paid), orders.refundsOf(order)];
-      const refunded = refunds.reduce((sum, { amount }) => sum + (amount ?? 0), 0);
+      const refunded = refunds
+        .filter(({ state }) => state === "marked" || state === "manual")
+        .reduce((sum, { amount }) => sum + (amount ?? 0), 0);
       const state = refunded > 0 && refunded === total.amount ? "paid back" : order.state;
       return Object.assign(order, total, { state, seats: Object.keys(order.paid), refunded, refunds });
     }),
+  "GET /hosted": () => providerPage,
+  "POST /hosted": (/** @type {Incoming} */ request) => {
+    const { session, card } = parseFields(request, { session: PROVIDER_ID_PATTERN, card: [...CARDS, "cancel"] });
+    const next = provider.submitPage(session, card);
+    if (!next) throw new HttpError(404, "There is no such payment");
+    return { next };
+  },
   "POST /bank": (/** @type {Incoming} */ request) => {
     const { reference, transfer } = parseFields(request, { reference: UUID_PATTERN, transfer: ["arrives", "fails"] });
     const { charge } = requireOrder(reference);
@@ -284,4 +300,5 @@ console.log(`the shop is open at ${baseUrl}`);
 void runPeriodically(retryIntervalMs, () => settlement.retry());
 void runPeriodically(retryIntervalMs * 15, () => settlement.reconcile());
 void runPeriodically(3_600_000, async () => waitlist.deleteExpired());
+void runPeriodically(1_000, async () => provider.failRefunds());
 void runPeriodically(250, () => provider.sendCallbacks(`${baseUrl}/provider`));

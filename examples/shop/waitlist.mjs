@@ -19,7 +19,7 @@ export class Waitlist {
 
   /** @param {string} file */
   constructor(file) {
-    this.#database = new Database(file, SCHEMA);
+    this.#database = new Database(file, [SCHEMA]);
   }
 
   /**

@@ -183,10 +183,20 @@ class Customer {
   /** Submits the payment twice concurrently, like a double click, and returns the order's reference.
    * @param {string} [card]
    * @param {string} [existingReference] The order to pay. By default, a new order is created. */
-  async pay(card = ["good", "twice", "timeout"][this.random(3)], existingReference) {
+  async pay(card = ["good", "twice", "timeout", "refund-refused"][this.random(4)], existingReference) {
     const body = { reference: existingReference ?? (await this.checkout()), card, discount: this.discount };
     await Promise.all([callShop("/pay", body), callShop("/pay", body)]);
     return body.reference;
+  }
+
+  /** Pays on the provider's page, returns to the shop, and returns the order's reference. @param {string} card */
+  async payAtProvider(card) {
+    const reference = await this.checkout();
+    const { pay_at } = await callShop("/pay", { reference, card: "hosted", discount: this.discount });
+    const session = new URL(pay_at, relays.shop.base).searchParams.get("session");
+    const { search } = new URL((await callShop("/hosted", { session, card })).next);
+    await eventually(() => fetch(`${relays.shop.base}/return${search}`, { redirect: "manual" }));
+    return reference;
   }
 
   /** @param {string} reference
@@ -228,6 +238,11 @@ const SCENARIOS = {
     await callUsher("DELETE", `${await customer.buy()}/seats/A2`);
     await customer.cancelShowing();
     return [customer.total, 0];
+  },
+  async "cancels-at-the-provider-first"(customer) {
+    await customer.waitForOrderState(await customer.payAtProvider("cancel"), "declined");
+    await customer.waitForOrderState(await customer.payAtProvider("timeout"), "booked");
+    return [customer.total, customer.total];
   },
   async "is-declined-first"(customer) {
     await customer.waitForOrderState(await customer.pay("declined"), "declined");
@@ -346,7 +361,7 @@ function redeliverWebhook({ headers, body }) {
 let providerDatabase;
 /** Reads the charged and refunded totals from the payment provider's database, independently of the shop's records. */
 function providerTotals() {
-  providerDatabase ??= new Database(join(dataDir, "provider.db"), "");
+  providerDatabase ??= new Database(join(dataDir, "provider.db"), []);
   const [{ taken, refunded }] =
     providerDatabase.all(`SELECT (SELECT total(amount) FROM charges WHERE outcome = 'succeeded') AS taken,
     (SELECT total(amount) FROM refunds) AS refunded`);
@@ -424,7 +439,7 @@ test(`charges equal bookings plus refunds despite crashes and duplicate messages
         .toReversed()
         .map(redeliverWebhook),
     );
-    for (const { charge } of await ordersOf(opening)) await callShop("/provider", { charge });
+    for (const { reference } of await ordersOf(opening)) await callShop("/provider", { reference });
     await waitUntilSettled(opening, roundCharged, roundBooked);
 
     [charged, booked] = [charged + roundCharged, booked + roundBooked];
@@ -463,7 +478,7 @@ test("invalid requests, a free order and a manually paid refund cause no charge 
   ];
   for (const [path, body, status] of badRequests)
     assert.equal((await send("POST", relays.shop.base + path, body)).status, status, `${path} ${status}`);
-  await callShop("/provider", { charge: "ch_unknown" });
+  await callShop("/provider", { reference: "unknown" });
   await freeCustomer.waitForOrderState(await freeCustomer.pay("good", reference), "booked");
 
   relays.shop.target = null;
@@ -476,7 +491,7 @@ test("invalid requests, a free order and a manually paid refund cause no charge 
   await eventually(async () =>
     assert.deepEqual(
       (await ordersOf(opening)).flatMap((order) => order.refunds),
-      [{ refund, state: "manual", amount: manualRefundCustomer.total }],
+      [{ refund, state: "manual", amount: manualRefundCustomer.total, checkAtMs: null }],
     ),
   );
   assert.deepEqual(providerTotals(), initialTotals);

@@ -6,7 +6,7 @@ import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { Orders } from "../../../examples/shop/orders.mjs";
-import { Service, eventually, inSeconds, newCredentials, tempDir, twoHalls } from "../support/index.mjs";
+import { Service, eventually, inSeconds, newCredentials, pollOpening, tempDir, twoHalls } from "../support/index.mjs";
 import { Relay, startShop } from "./shop-fixtures.mjs";
 
 const service = await Service.start();
@@ -46,6 +46,62 @@ async function checkOut(endsInS = 86_400) {
   const pay = (/** @type {string} */ card) => post("/pay", { reference, card });
   return { request, reference, back, pay, readHold };
 }
+
+/** Sends an order to the provider's page, and returns a function that submits that page.
+ * @param {Awaited<ReturnType<typeof checkOut>>} checkout */
+async function openProviderPage({ pay }) {
+  const url = new URL((await pay("hosted")).pay_at, shop.base);
+  assert.match(await (await fetch(url)).text(), /Simulated payment provider/);
+  return async (/** @type {string} */ card) =>
+    (await post("/hosted", { session: url.searchParams.get("session"), card })).next;
+}
+
+/** @param {string} reference */
+const readOrder = async (reference) =>
+  (await (await fetch(`${shop.base}/orders`)).json()).find((/** @type {any} */ order) => order.reference === reference);
+
+test("a buyer pays on the provider's page, and the booking has the payment's id, not the page's", async () => {
+  const checkout = await checkOut();
+  const next = await (await openProviderPage(checkout))("good");
+  assert.equal((await readOrder(checkout.reference)).charge, null);
+
+  assert.match(String(await redirectOf(next)), /#ticket=eyJ/);
+  const { opening } = checkout.request;
+  const stored = await eventually(
+    async () => (await pollOpening(service, opening, "/bookings")).bookings[0].payment_reference,
+  );
+  assert.equal(stored, new URL(next).searchParams.get("paymentKey"));
+});
+
+test("a buyer who cancels on the provider's page gets the seats back at once, and cannot be charged later", async () => {
+  const checkout = await checkOut();
+  const submit = await openProviderPage(checkout);
+  const authorisedInOtherTab = await submit("good");
+
+  assert.match(String(await redirectOf(await submit("cancel"))), /#payment=cancelled$/);
+  assert.ok(!(await checkout.readHold()).paying, "the seats must be unlocked");
+  assert.match(String(await redirectOf(authorisedInOtherTab)), /#payment=cancelled$/);
+});
+
+test("a return with another order's payment key, or an unknown one, books nothing", async () => {
+  const paid = await checkOut();
+  await paid.pay("good");
+  for (const paymentKey of [(await readOrder(paid.reference)).charge, "ch_unknown"]) {
+    const unpaid = await checkOut();
+    await openProviderPage(unpaid);
+    assert.match(String(await redirectOf(`${unpaid.back}&paymentKey=${paymentKey}`)), /#payment=(failed|declined)$/);
+  }
+  assert.match(String(await redirectOf(paid.back)), /#ticket=eyJ/);
+});
+
+test("when the provider reports that a refund has failed, staff are alerted and the order is not paid back", async () => {
+  const { request, reference, pay } = await checkOut();
+  await pay("refund-fails");
+  await service.operate("DELETE", `${request.opening}/bookings/${(await readOrder(reference)).booking}`);
+
+  await shop.waitUntil("staff are alerted", () => /ALERT .* it has failed/.test(shop.stderr));
+  await eventually(async () => assert.equal((await readOrder(reference)).refunded, 0));
+});
 
 test("a bank transfer's deadline is before the one that usher granted", async () => {
   const { pay, readHold } = await checkOut(1_800);

@@ -196,6 +196,26 @@ test("after a declined card, the visitor keeps the hold and can pay with another
   await closeContexts(context);
 });
 
+test("a visitor cancels on the provider's page, abandons it, and then pays there", async () => {
+  const { opening, context, page } = await holdTwoSeats(PHONE);
+  await goToPaymentPage(page);
+  await page.click("[value=hosted]");
+  await page.waitForSelector("#test-cards");
+  await assertAccessible(page, "shop-provider");
+  await page.click("[value=cancel]");
+  await goToPaymentPage(page);
+  await page.click("[value=hosted]");
+  await page.waitForSelector("#test-cards");
+
+  await page.goto(`${service.base}/openings/${opening}`);
+  await page.click("#held a[id^=pay-]");
+  await page.click("#resume button");
+  await page.click("#test-cards [value=good]");
+  await waitForBooking(page);
+  await waitForOrder(opening, "booked");
+  await closeContexts(context);
+});
+
 test("a payment that completes after the hold's original deadline still books the seats", async () => {
   const { opening, context, page, endPlaceholderPayment } = await holdTwoSeats(DESKTOP, {
     hold_for_s: SAFE_DEADLINE_S,
@@ -205,6 +225,7 @@ test("a payment that completes after the hold's original deadline still books th
   const originalDeadline = await endPlaceholderPayment();
   // The card takes eight seconds, so a slow browser could return to a page that already shows the booking.
   const releaseBookings = delayBookings(opening);
+  await page.click("[value=hosted]");
   await page.click("[value=slow]");
   await page.locator("h1", { hasText: /Waiting for your payment|Your payment has arrived/ }).waitFor();
   await waitUntil("the original deadline has passed", () => Date.now() > originalDeadline);
