@@ -1974,14 +1974,16 @@ export interface components {
         };
         /** @description An amount as interpreted with one decimal separator. */
         AmountReading: {
-            decimal: components["schemas"]["DecimalMark"];
+            /**
+             * @description Decimal separator.
+             *
+             *     Known values: `comma`, `point`.
+             */
+            decimal: "comma" | "point" | (string & {});
             price: components["schemas"]["Price"];
         };
-        /**
-         * @description The unit of a price table's amounts.
-         * @enum {string}
-         */
-        AmountUnit: "major" | "minor" | "hundreds" | "thousands" | "ten-thousands";
+        /** @description The unit of a price table's amounts. */
+        AmountUnit: "major" | "minor" | "hundreds" | "thousands" | "ten-thousands" | (string & {});
         /** @description The public randomness beacon that the draw waits for. */
         BeaconDocument: {
             /**
@@ -2386,11 +2388,8 @@ export interface components {
             /** @description The showing that this door admits to. If omitted, any showing is accepted. */
             showing?: string | null;
         };
-        /**
-         * @description The file that contains the error.
-         * @enum {string}
-         */
-        CheckedFile: "plan" | "prices" | "schedule";
+        /** @description The file that contains the error. */
+        CheckedFile: "plan" | "prices" | "schedule" | (string & {});
         /** @description A booking's door code. */
         CodeAnswer: {
             /** @example 3.1042 */
@@ -2479,7 +2478,7 @@ export interface components {
         /** @description The calling API key. */
         ConsoleDocument: {
             /** @description The key's permissions. In an opening of which it covers only some venues, `manage` does not apply. */
-            may: components["schemas"]["Right"][];
+            may: ("see" | "guests" | "sell" | "check-in" | "manage" | "keys" | (string & {}))[];
             /**
              * @description Key name, as recorded in staff actions.
              * @example box-office
@@ -2492,7 +2491,12 @@ export interface components {
              *     ]
              */
             prefixes: string[];
-            role: components["schemas"]["Role"];
+            /**
+             * @description An API key's role.
+             *
+             *     Known values: `operator`, `merchant`, `box-office`, `door`, `reader`, `channel`.
+             */
+            role: "operator" | "merchant" | "box-office" | "door" | "reader" | "channel" | (string & {});
         };
         /** @description The order of the numbers in a date such as 03/04/2027. */
         DateOrder: "ymd" | "dmy" | "mdy" | (string & {});
@@ -2600,11 +2604,8 @@ export interface components {
             /** @example Lumen Gangnam */
             venue?: string | null;
         };
-        /**
-         * @description Decimal separator.
-         * @enum {string}
-         */
-        DecimalMark: "comma" | "point";
+        /** @description Decimal separator. */
+        DecimalMark: "comma" | "point" | (string & {});
         /** @description Expected and actual attendance. */
         DoorFigures: {
             /**
@@ -2781,7 +2782,7 @@ export interface components {
             late: string;
         };
         /**
-         * @description Seat counts by state, and revenue. Every seat is free, kept (reserved for the house), held, booked or
+         * @description Seat counts by state, and takings. Every seat is free, kept (reserved for the house), held, booked or
          *     blocked.
          */
         Figures: {
@@ -2823,11 +2824,6 @@ export interface components {
              */
             kept: number;
             /**
-             * @description The price of the `sold` seats, by currency. This is not the whole revenue, which is `takings.revenue`: it leaves
-             *     out box office sales, and includes amounts that were never collected.
-             */
-            revenue: components["schemas"]["Price"][];
-            /**
              * Format: int64
              * @description Number of seats booked by visitors and sales channels. Box office sales are in `house_booked`.
              * @example 234
@@ -2839,9 +2835,20 @@ export interface components {
         FileFault: {
             /** @description The sheets, columns or units to choose from. */
             candidates?: components["schemas"]["MappingCandidate"][];
-            cause: components["schemas"]["FileFaultCause"];
-            file: components["schemas"]["CheckedFile"];
-            kind: components["schemas"]["FileFaultKind"];
+            /** @description The cause of an error, for clients that write their own messages. */
+            cause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "invalid-text" | "unmarked-utf16" | "json-not-unicode" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "two-standard-prices" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "showings-too-large" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "unknown-showing" | "sold-showing" | (string & {});
+            /**
+             * @description The file that contains the error.
+             *
+             *     Known values: `plan`, `prices`, `schedule`.
+             */
+            file: "plan" | "prices" | "schedule" | (string & {});
+            /**
+             * @description The kind of error in a plan file or price table.
+             *
+             *     Known values: `plan`, `encoding`, `table`, `name`, `twice`, `amount`, `currency`, `ambiguous`, `column`, `unit`, `sheet`, `schedule`.
+             */
+            kind: "plan" | "encoding" | "table" | "name" | "twice" | "amount" | "currency" | "ambiguous" | "column" | "unit" | "sheet" | "schedule" | (string & {});
             /** @description Line number in the table, from 1. */
             line?: number | null;
             /** @description The error's location in the plan's JSON, such as `zones[0].rows[0]`. */
@@ -2852,16 +2859,10 @@ export interface components {
             /** @description The names and numbers that `problem` mentions, in order. */
             values?: string[];
         };
-        /**
-         * @description The cause of an error, for clients that write their own messages.
-         * @enum {string}
-         */
-        FileFaultCause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "tried-encodings" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "unknown-showing" | "sold-showing";
-        /**
-         * @description The kind of error in a plan file or price table.
-         * @enum {string}
-         */
-        FileFaultKind: "plan" | "encoding" | "table" | "name" | "twice" | "amount" | "currency" | "ambiguous" | "column" | "unit" | "sheet" | "schedule";
+        /** @description The cause of an error, for clients that write their own messages. */
+        FileFaultCause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "invalid-text" | "unmarked-utf16" | "json-not-unicode" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "two-standard-prices" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "showings-too-large" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "unknown-showing" | "sold-showing" | (string & {});
+        /** @description The kind of error in a plan file or price table. */
+        FileFaultKind: "plan" | "encoding" | "table" | "name" | "twice" | "amount" | "currency" | "ambiguous" | "column" | "unit" | "sheet" | "schedule" | (string & {});
         /** @description A film in all its formats, or an event whose showings are named after their halls. */
         Film: {
             /**
@@ -3246,7 +3247,6 @@ export interface components {
              * @example 40
              */
             next_in_s?: number | null;
-            quiet?: components["schemas"]["Quiet"] | null;
             /**
              * @description The state of a queue ticket.
              *
@@ -3584,16 +3584,26 @@ export interface components {
              *     venue, as in `national-@Jeju`. In those openings the key then reaches only that venue's showings, and cannot manage.
              */
             prefixes?: string[];
-            role: components["schemas"]["Role"];
+            /**
+             * @description An API key's role.
+             *
+             *     Known values: `operator`, `merchant`, `box-office`, `door`, `reader`, `channel`.
+             */
+            role: "operator" | "merchant" | "box-office" | "door" | "reader" | "channel" | (string & {});
         };
         /** @description An API key's metadata, without anything that could reveal the key. */
         KeyDocument: {
             made: components["schemas"]["KeyAct"] | null;
-            may: components["schemas"]["Right"][];
+            may: ("see" | "guests" | "sell" | "check-in" | "manage" | "keys" | (string & {}))[];
             name: string;
             /** @description Opening id prefixes that the key is restricted to, each optionally followed by `@` and a venue; empty if unrestricted. */
             prefixes: string[];
-            role: components["schemas"]["Role"];
+            /**
+             * @description An API key's role.
+             *
+             *     Known values: `operator`, `merchant`, `box-office`, `door`, `reader`, `channel`.
+             */
+            role: "operator" | "merchant" | "box-office" | "door" | "reader" | "channel" | (string & {});
             withdrawn: components["schemas"]["KeyAct"] | null;
         };
         /** @description The part of a line of the till that one staff key moved. */
@@ -3627,6 +3637,18 @@ export interface components {
             keys: components["schemas"]["KeyDocument"][];
             /** @description Only with `limit`: how many keys match. */
             total?: number | null;
+        };
+        /** @description How a table that is not Unicode was read. Show it to the user, because a wrong encoding garbles names. */
+        LegacyEncoding: {
+            /**
+             * @description The encoding's name in the WHATWG Encoding Standard.
+             * @example EUC-KR
+             */
+            encoding: string;
+            /** @description False if the request named the encoding. */
+            is_guessed: boolean;
+            /** @description Up to 12 of the table's cells that are not ASCII. */
+            names: string[];
         };
         /**
          * @description Selects the showings to list.
@@ -3869,7 +3891,8 @@ export interface components {
         };
         /** @description A possible sheet, column or unit. To choose it, repeat the request with `value` in `field`. */
         MappingCandidate: {
-            field: components["schemas"]["MappingField"];
+            /** @description A request field that selects a sheet, column or unit. */
+            field: "name_column" | "price_columns" | "type_column" | "default_type" | "band_columns" | "standard_band" | "ignore_columns" | "plan_marks" | "unit" | "prices_sheet" | "plan_sheet" | "plan_columns" | "schedule_sheet" | "schedule_columns" | "date_order" | "year" | "night_times" | "repeated_times" | "empty_cells" | "keep_showings" | "change_showings" | "remove_omitted" | "skip_notes" | "only_hall" | "only_date" | (string & {});
             /** @description A description of the candidate: the column's heading or first cell, or the unit's meaning. */
             label: string;
             /**
@@ -3878,11 +3901,8 @@ export interface components {
              */
             value: string;
         };
-        /**
-         * @description A request field that selects a sheet, column or unit.
-         * @enum {string}
-         */
-        MappingField: "name_column" | "price_columns" | "type_column" | "default_type" | "band_columns" | "standard_band" | "ignore_columns" | "plan_marks" | "unit" | "prices_sheet" | "plan_sheet" | "plan_columns" | "schedule_sheet" | "schedule_columns" | "date_order" | "year" | "night_times" | "repeated_times" | "empty_cells" | "sold_showings" | "keep_showings" | "change_showings" | "remove_omitted" | "skip_notes" | "only_hall" | "only_date";
+        /** @description A request field that selects a sheet, column or unit. */
+        MappingField: "name_column" | "price_columns" | "type_column" | "default_type" | "band_columns" | "standard_band" | "ignore_columns" | "plan_marks" | "unit" | "prices_sheet" | "plan_sheet" | "plan_columns" | "schedule_sheet" | "schedule_columns" | "date_order" | "year" | "night_times" | "repeated_times" | "empty_cells" | "keep_showings" | "change_showings" | "remove_omitted" | "skip_notes" | "only_hall" | "only_date" | (string & {});
         /** @description The member whose tickets to list. */
         MemberBody: {
             /**
@@ -4414,9 +4434,19 @@ export interface components {
              * @example EUR
              */
             currency?: string | null;
-            decimal?: components["schemas"]["DecimalMark"] | null;
+            /**
+             * @description Decimal separator.
+             *
+             *     Known values: `comma`, `point`.
+             */
+            decimal?: "comma" | "point" | (string & {}) | null;
             /** @description The name of the default ticket type. */
             default_type?: string | null;
+            /**
+             * @description Encoding of the tables that are not Unicode. By default it is guessed, which needs `time_zone` or `language`.
+             * @example cp949
+             */
+            encoding?: string | null;
             /** @description The name to give the hall, if the plan is a CSV or xlsx table. */
             hall_name?: string | null;
             /**
@@ -4424,6 +4454,12 @@ export interface components {
              *     `line:7` the note or row in line 7.
              */
             ignore_columns?: string[] | null;
+            /**
+             * @description The language of the user who uploads a table. It helps to guess the table's encoding if no time zone does.
+             *
+             *     Known values: `en`, `ko`.
+             */
+            language?: "en" | "ko" | (string & {}) | null;
             /**
              * @description Column with the categories or seats: its heading, or its number from 1. For a table without one, `none` prices
              *     all categories, and `only:NAME` one.
@@ -4448,9 +4484,16 @@ export interface components {
             prices_sheet?: string | null;
             /** @description The name of the band with the standard prices. */
             standard_band?: string | null;
+            /** @description The venue's IANA time zone, as a hint for guessing the encoding. */
+            time_zone?: string | null;
             /** @description Column that names the ticket type, in a table with a row for each category and type. */
             type_column?: string | null;
-            unit?: components["schemas"]["AmountUnit"] | null;
+            /**
+             * @description The unit of a price table's amounts.
+             *
+             *     Known values: `major`, `minor`, `hundreds`, `thousands`, `ten-thousands`.
+             */
+            unit?: "major" | "minor" | "hundreds" | "thousands" | "ten-thousands" | (string & {}) | null;
         };
         /** @description The parsed plan and prices, and any errors. */
         PlanCheckDocument: {
@@ -4471,8 +4514,10 @@ export interface components {
             ignored_lines: number[];
             /** @description The plan, ready to add to an opening. Null if it has errors. Excludes the price table if that has errors. */
             plan: Record<string, unknown> | null;
+            plan_encoding?: components["schemas"]["LegacyEncoding"] | null;
             /** @description The successfully parsed lines of the price table. */
             prices: components["schemas"]["PriceLine"][];
+            prices_encoding?: components["schemas"]["LegacyEncoding"] | null;
             /** @description Number of seats. */
             seats: number;
             /** @description Categories with seats that have no price. */
@@ -4786,7 +4831,6 @@ export interface components {
              * @example 40
              */
             next_in_s: number;
-            quiet?: components["schemas"]["Quiet"] | null;
             /**
              * @description The state of a queue ticket.
              *
@@ -5180,36 +5224,6 @@ export interface components {
              */
             ticket: string;
         };
-        /**
-         * @deprecated
-         * @description No longer sent: quiet intervals were removed in 0.4.0.
-         */
-        Quiet: {
-            /**
-             * Format: int32
-             * @description Number of present visitors ahead. Null in the lobby.
-             * @example 84200
-             */
-            ahead: number | null;
-            /**
-             * Format: int32
-             * @description Number of visitors in the lobby.
-             * @example 0
-             */
-            lobby: number;
-            /**
-             * Format: date-time
-             * @description When the opening's status last changed.
-             * @example 2026-03-01T11:00:02.118Z
-             */
-            news_at: string;
-            /**
-             * Format: int32
-             * @description The highest number admitted so far.
-             * @example 1250
-             */
-            serving_number: number;
-        };
         /** @description Admission limits. */
         Rate: {
             /**
@@ -5458,16 +5472,10 @@ export interface components {
                 [key: string]: string;
             } | null;
         };
-        /**
-         * @description A staff permission.
-         * @enum {string}
-         */
-        Right: "see" | "guests" | "sell" | "check-in" | "manage" | "keys";
-        /**
-         * @description An API key's role.
-         * @enum {string}
-         */
-        Role: "operator" | "merchant" | "box-office" | "door" | "reader" | "channel";
+        /** @description A staff permission. */
+        Right: "see" | "guests" | "sell" | "check-in" | "manage" | "keys" | (string & {});
+        /** @description An API key's role. */
+        Role: "operator" | "merchant" | "box-office" | "door" | "reader" | "channel" | (string & {});
         /** @description One round of the randomness beacon, as returned by drand's relays. */
         Round: {
             /**
@@ -5954,6 +5962,17 @@ export interface components {
          *     }
          */
         ScheduleCheckBody: {
+            /**
+             * @description Encoding of a schedule that is not Unicode. By default it is guessed, which needs a time zone or `language`.
+             * @example cp949
+             */
+            encoding?: string | null;
+            /**
+             * @description The language of the user who uploads a table. It helps to guess the table's encoding if no time zone does.
+             *
+             *     Known values: `en`, `ko`.
+             */
+            language?: "en" | "ko" | (string & {}) | null;
             options?: components["schemas"]["ScheduleOptions"];
             programme?: components["schemas"]["ScheduleProgramme"];
             /** @description The schedule (CSV or xlsx), base64-encoded. */
@@ -5976,6 +5995,7 @@ export interface components {
             removed: components["schemas"]["ScheduledShowing"][];
             /** @description The requests that import the file into a published opening. Empty if there are `faults`. */
             requests?: components["schemas"]["ScheduleRequest"][];
+            schedule_encoding?: components["schemas"]["LegacyEncoding"] | null;
             /** @description The file's showings. Incomplete if there are `faults`. */
             showings: components["schemas"]["ScheduleLine"][];
             /** @description The halls whose standard prices the price table changes. Empty unless they are `stated`. */
@@ -6749,10 +6769,7 @@ export interface components {
             ends_at?: string | null;
             /** @description The performance's id in your own system; null removes it. */
             external_id?: string | null;
-            /**
-             * @description True refuses the change if a seat is held or booked. Instances before 0.6.0 refuse this field: try again after
-             *     the upgrade, and never without it.
-             */
+            /** @description True refuses the change if a seat is held or booked. */
             only_if_unsold?: boolean;
             /**
              * @description The name of another of the opening's seating plans to switch to. If nothing is held and nothing was
@@ -7671,6 +7688,8 @@ export interface components {
             /** Format: double */
             requests_per_s: number;
         };
+        /** @description The language of the user who uploads a table. It helps to guess the table's encoding if no time zone does. */
+        UploadLanguage: "en" | "ko" | (string & {});
         /** @description A cinema or theatre. */
         VenueDocument: {
             /** @example Seoul */
@@ -8247,13 +8266,7 @@ export interface operations {
     };
     hear_together: {
         parameters: {
-            query?: {
-                /**
-                 * @deprecated
-                 * @description Deprecated and ignored since 0.4.0.
-                 */
-                quiet?: boolean;
-            };
+            query?: never;
             header?: never;
             path?: never;
             cookie?: never;
@@ -16052,13 +16065,7 @@ export interface operations {
     };
     presence: {
         parameters: {
-            query?: {
-                /**
-                 * @deprecated
-                 * @description Deprecated and ignored since 0.4.0.
-                 */
-                quiet?: boolean;
-            };
+            query?: never;
             header?: never;
             path: {
                 opening: string;
