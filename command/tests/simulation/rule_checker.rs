@@ -11,7 +11,7 @@ use usher_command::writer::PartitionState;
 use usher_events::event::Event;
 use usher_events::ids::Hash;
 use usher_log::record::{StoredRecord, chain};
-use usher_opening::schedule_id;
+use usher_opening::{Command, schedule_id};
 use usher_testing::rule;
 
 use crate::simulation::crowd::{self, opening};
@@ -112,6 +112,16 @@ fn check_hash_chain(valid: &[ValidRecord<'_>]) -> Result<(), String> {
 fn check_no_duplicate_effects(valid: &[ValidRecord<'_>]) -> Result<(), String> {
     let mut seen = HashSet::new();
     for record in valid {
+        // A visitor who declined can be admitted again, and may enter, decline or leave once in each turn.
+        if let Event::VisitorsAdmitted(event) = &*record.event {
+            for ticket in event.admitted.iter().map(|admitted| admitted.ticket) {
+                let decline = Command::Decline { ticket, go_away: false };
+                for command in [Command::Enter { ticket }, decline, Command::LeaveWindow { ticket }] {
+                    seen.remove(&command.own_id(&command.digest(&opening())).unwrap());
+                }
+            }
+        }
+
         let headers = &record.stored.record.headers;
         rule!(
             headers.actor.starts_with("timer:") || seen.insert(headers.command_id),

@@ -20,8 +20,8 @@ struct LogReplay<'a> {
     history_checker: HistoryChecker,
     /// The digest of each command accepted so far, by command id.
     accepted_digests: HashMap<CommandId, Hash>,
-    /// The command id of the previous record, if that is valid.
-    previous_id: Option<CommandId>,
+    /// The command id of the previous record, if that is a valid decline.
+    previous_decline: Option<CommandId>,
     taken_over_at: Timestamp,
     closed_at: Option<Timestamp>,
     empty_opening: Opening,
@@ -38,7 +38,7 @@ pub(super) fn check_replies(
         state: PartitionState::default(),
         history_checker: HistoryChecker::new(opening()),
         accepted_digests: HashMap::new(),
-        previous_id: None,
+        previous_decline: None,
         taken_over_at: Timestamp::default(),
         closed_at: None,
         empty_opening: Opening::default(),
@@ -115,7 +115,9 @@ impl LogReplay<'_> {
             self.check_reply(observed, event.is_some().then_some(id))
                 .map_err(|violation| format!("{name} {}: {violation}", observed.request.id))?;
         }
-        self.previous_id = event.is_some().then_some(id);
+        let is_by_timer = stored.record.headers.actor.starts_with("timer:");
+        self.previous_decline =
+            (matches!(event, Some(Event::VisitorsRequeued(_))) && !is_by_timer).then_some(id);
         Ok(())
     }
 
@@ -143,9 +145,12 @@ impl LogReplay<'_> {
     /// Checks that all due timers are decided before a command, and that a timer's event was due.
     fn check_timer_order(&self, event: &Event, stored: &StoredRecord) -> Result<(), String> {
         let actor = &stored.record.headers.actor;
-        if matches!(event, Event::RefusalsCounted(_)) {
+        // A decline's follow-up precedes the timers that the decline has made due.
+        let is_follow_up = matches!(event, Event::VisitorsWentAway(_)) && self.previous_decline.is_some();
+        if is_follow_up || matches!(event, Event::RefusalsCounted(_)) {
             return Ok(());
         }
+
         let due = self.opening().due(event.at());
         let noticed = matches!(event, Event::VisitorsWentAway(_) | Event::VisitorsReturned(_));
         if noticed || !actor.starts_with("timer:") {
@@ -154,7 +159,7 @@ impl LogReplay<'_> {
         }
         // The timers that close the lobby and draw need hashes, so `HistoryChecker` checks those instead.
         if let Some(DueTimer::Decide(command)) = due {
-            let due = self.opening().due_at(&command, event.at()).unwrap_or_default();
+            let due = self.opening().due_at(&command, event.at()).unwrap_or(event.at());
             let id = command.timer_id(&opening(), due);
             rule!(
                 stored.record.headers.command_id == id,
@@ -190,7 +195,7 @@ impl LogReplay<'_> {
         match &observed.reply {
             Reply::Done { created, resource, .. } => {
                 let is_logged =
-                    last == Some(*id) || observed.has_follow_up() && self.previous_id == Some(*id);
+                    last == Some(*id) || observed.has_follow_up() && self.previous_decline == Some(*id);
                 rule!(!created || is_logged, "the command was acknowledged, but is not in the log");
                 let now = self.opening().resource(command);
                 rule!(**resource == now, "the reply was {resource:?}, but replaying the log gives {now:?}");
