@@ -140,7 +140,7 @@ export class OnsaleView {
     this.#note,
   );
   #sky = element("div", { class: "screen sky" }, this.#poster);
-  area = element("section", { class: "room", "aria-labelledby": "title" }, this.#sky);
+  area = element("section", { class: "room" }, this.#sky);
 
   /** @param {HTMLElement} title */
   constructor(title) {
@@ -148,8 +148,10 @@ export class OnsaleView {
     this.#sky.append(title, this.#summary);
   }
 
-  /** Shows only a heading. @param {string} heading */
+  /** Shows only a heading. That is no landmark, because the list below may have the same name.
+   * @param {string} heading */
   renderHeading(heading) {
+    this.area.removeAttribute("aria-labelledby");
     setText(this.#title, heading);
     setText(this.#summary, null);
     this.#renderPoster(undefined);
@@ -159,6 +161,7 @@ export class OnsaleView {
    * @param {Context} context */
   render(list, language, { onsales: [lead, ...others], total }, context) {
     const { tag } = language;
+    this.area.setAttribute("aria-labelledby", "title");
     setText(this.#title, titleInLanguage(tag, lead.status));
     setText(this.#summary, summaryOf(language, lead, context));
     this.#renderPoster(lead.status.poster);
