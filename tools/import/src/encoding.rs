@@ -72,6 +72,11 @@ impl Decoding {
         Self { country: zones.into_iter().find_map(Country::of_zone).or(self.country), ..self }
     }
 
+    /// The encoding that the user has named, if any.
+    pub(crate) fn chosen(self) -> Option<&'static Encoding> {
+        self.encoding.map(|ChosenEncoding(encoding)| encoding)
+    }
+
     /// Returns the text, and its encoding unless that is Unicode.
     pub(crate) fn decode(self, bytes: &[u8]) -> Result<(String, Option<LegacyEncoding>), ImportError> {
         match text_file::decode(bytes) {

@@ -265,7 +265,7 @@ pub(super) fn read(bytes: &[u8], plan: &Plan, hints: &PriceHints, mapping: &Tabl
         hints,
         mapping,
         plan_currency: plan_currencies(plan).first().copied(),
-        backslash: Backslash::in_sheet(&sheet),
+        backslash: Backslash::in_sheet(&sheet, mapping.decoding),
     };
     let read = answers::read(reader, &sheet);
     ParsedPrices { encoding: sheet.encoding, ..read }

@@ -5,6 +5,7 @@ use encoding_rs::{EUC_KR, SHIFT_JIS};
 
 use super::amount::currency_codes;
 use crate::cause::Cause;
+use crate::encoding::Decoding;
 use crate::files::ImportError;
 use crate::sheet::{Sheet, is_hangul};
 
@@ -24,9 +25,12 @@ pub(super) enum Backslash {
 }
 
 impl Backslash {
-    pub(super) fn in_sheet(sheet: &Sheet) -> Self {
+    pub(super) fn in_sheet(sheet: &Sheet, decoding: Decoding) -> Self {
         let is_kana_or_kanji = |c| matches!(c, 'ぁ'..='ヿ' | '一'..='鿿' | 'ｦ'..='ﾟ');
-        match sheet.encoding.as_ref().map(|legacy| legacy.encoding) {
+        // A table that is all ASCII needs no decoding, but the user can still say which Windows saved it.
+        let chosen = || decoding.chosen().filter(|_| !sheet.contains(|c| !c.is_ascii()));
+
+        match sheet.encoding.as_ref().map(|legacy| legacy.encoding).or_else(chosen) {
             Some(encoding) if encoding == EUC_KR => Self::Won,
             Some(encoding) if encoding == SHIFT_JIS => Self::Yen,
             _ if sheet.contains(is_kana_or_kanji) && !sheet.contains(is_hangul) => Self::Unknown,

@@ -3,6 +3,7 @@
 use encoding_rs::{Encoding, UTF_8};
 
 use super::*;
+use crate::encoding::Decoding;
 
 /// Reads `table` for a hall with one category, which may have a price already.
 fn read_for(
@@ -40,6 +41,24 @@ fn ticket_types_keep_their_signs_and_hanja_in_every_encoding() {
             );
         }
     }
+}
+
+#[test]
+fn a_backslash_in_an_ascii_table_is_the_currency_of_the_named_encoding() {
+    let read = |encoding: &str| {
+        let decoding = Decoding::new(encoding.parse().ok(), None);
+        let mapping = TableMapping { decoding, ..TableMapping::default() };
+        let table = b"Category;Price\nPrime;\\1900";
+        summarize_import(ImportResult::read(
+            &plan_json(json!({})),
+            Some(table),
+            &PriceHints::default(),
+            &mapping,
+        ))
+    };
+
+    assert_eq!(read("cp932"), "Prime 1900 JPY");
+    assert_eq!(read("cp949"), "Prime 1900 KRW");
 }
 
 #[test]
