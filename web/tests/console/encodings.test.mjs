@@ -85,6 +85,7 @@ test("a schedule's preview names its encoding, and staff can undo a choice that 
 test("a plan is added to a published opening only once staff have confirmed its names", async () => {
   const opening = await publishInSeoul();
   const { context, page } = await openInSeoul({ screen: "rules", opening });
+  await page.click("details:has(#plan) > summary");
   await page.fill("#plan [name=plan]", "studio");
   await page.setInputFiles("[name=seating]", HALL);
   await page.press("#plan [name=plan]", "Enter");
