@@ -16,7 +16,7 @@ pub enum DrawKeyError {
     /// The key ring has no keys.
     #[error("no draw key is configured")]
     Empty,
-    /// A key is shorter than [`MIN_KEY_BYTES`].
+    /// A key is shorter than `MIN_KEY_BYTES`.
     #[error("draw key `{0}` is shorter than {MIN_KEY_BYTES} characters")]
     TooShort(String),
     /// Two keys have the same id.

@@ -1,4 +1,4 @@
-//! Every event type in the log, with its group, its versions and their [formats](crate::formats).
+//! Every event type in the log, with its group, its versions and their [formats].
 //!
 //! Every version ever written stays readable, and is upcast to the newest on read. Any change to an event,
 //! including an added field, needs a new version, so that an older binary stops instead of silently ignoring

@@ -337,7 +337,7 @@ pub trait BookingReader: Send + Sync + 'static {
         showings: &[ShowingId],
     ) -> Result<AsOf<Vec<BookedSeats>>, ViewError>;
 
-    /// Returns a seat's latest [`MAX_SEAT_HISTORY_ENTRIES`] state changes since its showing's seats were last
+    /// Returns a seat's latest `MAX_SEAT_HISTORY_ENTRIES` state changes since its showing's seats were last
     /// reset, oldest first.
     async fn seat_steps(
         &self,
@@ -355,7 +355,7 @@ pub trait BookingReader: Send + Sync + 'static {
         showing: &ShowingId,
     ) -> Result<AsOf<Option<PlanName>>, ViewError>;
 
-    /// Returns operators' actions on an opening, newest first, at most [`MAX_STAFF_ACTIONS`].
+    /// Returns operators' actions on an opening, newest first, at most `MAX_STAFF_ACTIONS`.
     async fn operated(
         &self,
         opening: &OpeningId,

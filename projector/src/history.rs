@@ -200,7 +200,7 @@ fn ledger_details_by_ticket(event: &Event) -> BTreeMap<Ticket, HistoryDetails> {
 /// Read access to visitors' histories and opening funnels.
 #[async_trait]
 pub trait HistoryReader: Send + Sync + 'static {
-    /// Returns a ticket's latest [`MAX_HISTORY_ENTRIES`] events, oldest first, including those that affected
+    /// Returns a ticket's latest `MAX_HISTORY_ENTRIES` events, oldest first, including those that affected
     /// all waiting visitors since it joined. Empty for an unknown ticket.
     async fn of(
         &self,

@@ -84,7 +84,7 @@ impl PassKeys {
         self.keys.published()
     }
 
-    /// Signs a pass for `visit`, valid for [`MAX_LIFETIME_S`] from `now` and never beyond the visit's end.
+    /// Signs a pass for `visit`, valid for `MAX_LIFETIME_S` from `now` and never beyond the visit's end.
     pub fn sign(&self, visit: Visit<'_>, now: Timestamp) -> Result<String, Problem> {
         let iat = unix_seconds(now);
         let claims = PassClaims {

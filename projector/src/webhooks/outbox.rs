@@ -38,7 +38,7 @@ pub struct DeliveryQueueStatus {
     pub waiting: u64,
     /// The next message to be sent.
     pub next: Option<Message>,
-    /// The first [`DeliveryQueueStatus::MAX_LISTED_DEAD_LETTERS`] dead letters, in order. They are only sent
+    /// The first `DeliveryQueueStatus::MAX_LISTED_DEAD_LETTERS` dead letters, in order. They are only sent
     /// again when an operator redrives them.
     pub dead: Vec<Message>,
     /// The total number of dead letters.

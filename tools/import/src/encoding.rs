@@ -1,5 +1,5 @@
 //! Decodes a CSV file. Excel saves plain CSV in the code page of Windows, and the file does not say which that is. A guess
-//! can garble names, so every result of a file that is not Unicode has a [`LegacyEncoding`] to show to the user.
+//! can garble names, so every result of a file that is not Unicode has a `LegacyEncoding` to show to the user.
 
 mod country;
 #[cfg(test)]

@@ -90,7 +90,7 @@ fn visitor_step() -> impl Strategy<Value = Step> {
             .prop_map(|(ticket, command)| send_command_step(Actor::Visitor(ticket), command(ticket)))
     };
     prop_oneof![
-        2 => visitor(|ticket| Command::join(ticket)),
+        2 => visitor(Command::join),
         4 => (any_ticket(), any::<u8>()).prop_map(|(ticket, pick)| send_command_step(Actor::Visitor(ticket), join_command(ticket, pick))),
         2 => visitor(|ticket| Command::JoinWaitlist { ticket }),
         10 => visitor(|ticket| Command::Enter { ticket }),
@@ -228,7 +228,7 @@ fn any_hostile_step() -> impl Strategy<Value = Step> {
 
 fn any_command() -> impl Strategy<Value = Command> {
     prop_oneof![
-        any_ticket().prop_map(|ticket| Command::join(ticket)),
+        any_ticket().prop_map(Command::join),
         any_ticket().prop_map(|ticket| Command::Enter { ticket }),
         any_ticket().prop_map(|ticket| Command::LeaveWindow { ticket }),
         any_hold_command(),

@@ -26,7 +26,7 @@ pub fn check_time_zone(zone: Option<&str>) -> Result<(), TemplateError> {
     zone.map_or(Ok(()), |name| named_zone(name).map(drop).ok_or(TemplateError::UnknownTimeZone))
 }
 
-/// Like [`Templates::new`], for input that has not been validated.
+/// Validates the input, and then builds its templates.
 pub fn checked_templates(
     programme: &Programme,
     language: TemplateLanguage,
