@@ -37,7 +37,10 @@ pub(crate) fn previous_binary() -> String {
 async fn upgrading_and_rolling_back_every_role_during_a_sale_loses_no_command() {
     let _permit = machine::exclusive_permit().await;
     let old = previous_binary();
-    let deployment = Deployment::with_empty_database().await;
+    // The instances download the snapshots, which must not be left where other tests would find them.
+    let data = tempfile::tempdir().unwrap();
+    let mut deployment = Deployment::with_empty_database().await;
+    deployment.configure(&[("USHER_DATA__DIR", data.path().display().to_string())]);
     let mut roles = RoleProcesses::start_binary(&old, &deployment, 2).await;
     let mut second_projector = Process::start_other(&old, &["projector"], &deployment.environment);
     second_projector.ready().await;
