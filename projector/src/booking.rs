@@ -98,7 +98,8 @@ pub struct HoldView {
     pub expires_at: Deadline,
     /// The booking created from the hold, if it was confirmed.
     pub booking: Option<BookingId>,
-    /// The plan that the held seats belonged to, if the showing's seats have been reset since.
+    /// The seating plan in which the seats were held. Set only if the showing has since moved to another hall or been
+    /// replaced.
     pub former_plan: Option<PlanName>,
     /// The held seats' ticket types, and any prices that differ from the plan's.
     pub fares: Fares,

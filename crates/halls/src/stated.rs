@@ -240,7 +240,8 @@ pub fn stated_halls_with_sales(
     halls
 }
 
-/// A hall's plans share their standard if they have the same prices. A concert layout with other prices has its own.
+/// Returns the standard prices of `hall`. Seating plans of one physical hall share a standard only if they have the
+/// same prices, so a concert layout with other prices has its own.
 fn standard_of<'a>(
     hall: &PlacedPlan<'a>,
     room: &[&PlacedPlan<'a>],
