@@ -6,6 +6,7 @@ mod bookings;
 mod callers;
 mod check_ins;
 mod door_codes;
+mod exchanges;
 pub mod forward;
 pub mod gate;
 mod heartbeats;
@@ -92,6 +93,8 @@ type SharedState = Arc<RouteState>;
 struct RouteState {
     command: CommandState,
     alternative_seat_finder: AlternativeSeatFinder,
+    /// The connections to other instances, or `None` if there are none.
+    forwarder: Option<Forwarder>,
     /// The relay that forwards heartbeats to other instances, or `None` if there are none.
     heartbeat_relay: Option<HeartbeatRelay>,
     /// Limits the log lines of failed commands that arrived in batches.
@@ -101,7 +104,7 @@ struct RouteState {
 impl RouteState {
     /// Whether requests may be forwarded to other instances.
     fn has_forwarding(&self) -> bool {
-        self.heartbeat_relay.is_some()
+        self.forwarder.is_some()
     }
 
     /// The address to which the commands of `opening` are forwarded; none if they are decided here.
@@ -192,7 +195,16 @@ impl CommandState {
         let Some(id) = id else { return Err(Problem::malformed("an `Idempotency-Key` is required")) };
 
         let step = Step::request(id, command.name(), !matches!(actor, Actor::Visitor(_)));
-        let request = Request { id, digest, actor, venues, stated, now: Timestamp::default(), command };
+        let request = Request {
+            id,
+            digest,
+            actor,
+            venues,
+            stated,
+            now: Timestamp::default(),
+            random: rand::random(),
+            command,
+        };
         let deciding = self.writers.decide(opening.clone(), request);
         Ok(async move {
             let reply = deciding.await;
@@ -229,6 +241,7 @@ fn routes() -> OpenApiRouter<SharedState> {
         .merge(holds::routes())
         .merge(payments::routes())
         .merge(bookings::routes())
+        .merge(exchanges::routes())
         .merge(door_codes::routes())
         .merge(check_ins::routes())
 }
@@ -247,6 +260,7 @@ pub fn router(state: CommandState, forwarder: Option<Forwarder>) -> (Router, Ope
     let shared = Arc::new(RouteState {
         command: state.clone(),
         alternative_seat_finder: AlternativeSeatFinder::new(),
+        forwarder: forwarder.clone(),
         heartbeat_relay: relay,
         batch_failure_throttle: FailureThrottle::default(),
     });
@@ -262,7 +276,7 @@ pub fn router(state: CommandState, forwarder: Option<Forwarder>) -> (Router, Ope
         Some(forwarder) => {
             let forwarding = Arc::new(ForwardingState::new(state, forwarder));
             let router = router.layer(from_fn_with_state(forwarding, forward::forward_to_owner));
-            router.merge(forward::routes().with_state(shared))
+            router.merge(forward::routes().merge(exchanges::internal_routes()).with_state(shared))
         }
         None => router,
     };

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::exchange::ExchangeLink;
 use crate::ids::{
     BookingId, CheckInId, ExtensionId, HoldId, PaymentId, PaymentReference, RefundId, SeatId, ShowingId,
     Ticket,
@@ -172,6 +173,9 @@ pub struct BookingConfirmed {
     /// The hold's fares, with the amounts that the shop or the box office reported.
     #[serde(default, skip_serializing_if = "Fares::is_empty")]
     pub fares: Fares,
+    /// The booking that this one replaces. Its credit and difference add up to this booking's payment.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub exchanged_from: Option<Box<ExchangeLink>>,
 }
 
 /// Staff collected the payment for a booking that its visitor had confirmed without paying.
@@ -217,6 +221,19 @@ pub struct BookingCancelled {
     /// If set, the cancelled seats are blocked with this reason instead of going on sale.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub blocked: Option<String>,
+    /// The booking that replaces this one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub exchanged_for: Option<Box<ExchangeLink>>,
+}
+
+impl BookingCancelled {
+    /// The refund that becomes due, unless nothing was paid or the payment is an exchange's credit.
+    pub fn refund(&self) -> Option<RefundId> {
+        let is_credited = self.exchanged_for.as_ref().is_some_and(|link| link.credit.is_some());
+        let seats_left = u32::try_from(self.remaining.len()).unwrap_or(u32::MAX);
+
+        (!self.unpaid && !is_credited).then_some(RefundId { booking: self.booking, seats_left })
+    }
 }
 
 /// A booking moved to other seats of the same showing. The seat count and prices are unchanged.
@@ -241,6 +258,9 @@ pub struct BookingMoved {
     /// If set, the vacated seats are blocked with this reason. Otherwise they become free.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub blocked: Option<String>,
+    /// If not empty, only these vacated seats are blocked, and the others become free.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub blocked_seats: Vec<SeatId>,
     /// The fares of the seats in `left` and `seats`. Each seat in `taken` inherits the fare of the seat at
     /// the same index in `left`.
     #[serde(default, skip_serializing_if = "Fares::is_empty")]
@@ -358,4 +378,7 @@ pub struct RefundPaid {
     pub ticket: Ticket,
     /// The merchant's reference for the refunded payment.
     pub payment_reference: PaymentReference,
+    /// Whether staff repaid an online payment in the shop's place. The money then left the venue's till.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub taken_over: bool,
 }

@@ -18,6 +18,7 @@ use serde::de::{self, MapAccess, Visitor, value::MapAccessDeserializer};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 pub use crate::booking::*;
+pub use crate::exchange::*;
 pub use crate::keys::*;
 pub use crate::opening::*;
 pub use crate::tenure_records::*;
@@ -251,14 +252,23 @@ events! {
             1 in format 1,
             2 in format 2 if |event| !event.payment_reference.fits_format_1(),
             3 in format 3 if |event| !event.fares.is_empty(),
+            4 in format 5 if |event| event.exchanged_from.is_some(),
         },
         BookingPaid { 1 in format 4 },
         BookingCancelled {
             1 in format 1,
             2 in format 2 if |event| !event.payment_reference.fits_format_1(),
             3 in format 3 if |event| !event.fares.is_empty() || event.unpaid || event.blocked.is_some(),
+            4 in format 5 if |event| event.exchanged_for.is_some(),
         },
-        BookingMoved { 1 in format 2, 2 in format 3 if |event| !event.fares.is_empty() },
+        BookingMoved {
+            1 in format 2,
+            2 in format 3 if |event| !event.fares.is_empty(),
+            3 in format 5 if |event| !event.blocked_seats.is_empty(),
+        },
+        BookingExchanged { 1 in format 5 },
+        ExchangeStarted { 1 in format 5 },
+        ExchangeUndone { 1 in format 5 },
         CheckedIn { 1 in format 2, 2 in format 3 if |event| !event.seats.is_empty() },
         CheckInUndone { 1 in format 3 },
         CodeReplaced { 1 in format 3 },
@@ -270,7 +280,7 @@ events! {
             },
             4 in format 3 if |event| event.seats.is_some() || !event.fares.is_empty(),
         },
-        RefundPaid { 1 in format 2 },
+        RefundPaid { 1 in format 2, 2 in format 5 if |event| event.taken_over },
     }
 
     /// Matches the writer's housekeeping events.

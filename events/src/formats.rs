@@ -11,7 +11,7 @@ use crate::policy::{Phase, Policy};
 
 /// The newest log format that this build reads; it also reads all earlier ones. Increment it when adding the
 /// first event or event version that the last release cannot read.
-pub const NEWEST: u32 = 4;
+pub const NEWEST: u32 = 5;
 
 /// The highest `max_tickets` that is supported by builds that read only formats up to 3. They would refuse the
 /// additional joins of a larger queue, and report them as violations in an audit.

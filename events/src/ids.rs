@@ -350,6 +350,11 @@ impl<'a> ActorHeader<'a> {
         let (name, reason) = named.split_once(' ').map_or((named, None), |(name, why)| (name, Some(why)));
         Self { kind, name, reason }
     }
+
+    /// The key's name, if the actor is staff.
+    pub fn staff_key(self) -> Option<&'a str> {
+        (self.kind == "operator").then_some(self.name)
+    }
 }
 
 impl Actor {

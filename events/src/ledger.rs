@@ -5,7 +5,12 @@
 //!
 //! An event's entries depend on that event alone, so a projection can resume anywhere without state of its own.
 
-use crate::event::{CheckInUndone, Event, RefundReason, ReleasedHold, TicketsRemoved, VisitsEnded};
+mod bookings;
+
+use crate::event::{
+    CheckInUndone, Event, ExchangeLink, ExchangeOrder, RefundReason, ReleasedHold, TicketsRemoved,
+    VisitsEnded,
+};
 use crate::ids::{
     ActorHeader, BookingId, CheckInId, HoldId, PaymentReference, RefundId, SeatId, ShowingId, Ticket,
 };
@@ -74,6 +79,10 @@ pub enum Cause<'a> {
     CheckInUndone(Scan<'a>),
     /// A booking has a new reference and door code.
     CodeReplaced,
+    /// An exchange across openings began. It ends with `Cancelled` or `ExchangeUndone`.
+    ExchangeStarted(&'a ExchangeOrder),
+    /// An exchange across openings ended without a new booking.
+    ExchangeUndone,
 }
 
 /// One change to seats of one showing, or to a payment for them.
@@ -105,6 +114,10 @@ pub struct Entry<'a> {
     pub payment: Option<&'a PaymentReference>,
     /// The refund that is due, or was paid.
     pub refund: Option<RefundId>,
+    /// Whether staff paid the refund of an online payment, in the shop's place.
+    pub is_taken_over: bool,
+    /// The other booking of an exchange: the old one if the cause is `Booked`, and otherwise the new one.
+    pub exchange: Option<&'a ExchangeLink>,
 }
 
 static EMPTY_FARES: Fares = Fares(std::collections::BTreeMap::new());
@@ -125,6 +138,8 @@ impl<'a> Entry<'a> {
             reference: None,
             payment: None,
             refund: None,
+            is_taken_over: false,
+            exchange: None,
         }
     }
 
@@ -169,7 +184,9 @@ impl<'a> Entry<'a> {
             | Cause::Refunded
             | Cause::CheckedIn(_)
             | Cause::CheckInUndone(_)
-            | Cause::CodeReplaced => return None,
+            | Cause::CodeReplaced
+            | Cause::ExchangeStarted(_)
+            | Cause::ExchangeUndone => return None,
         })
     }
 
@@ -323,45 +340,25 @@ pub(crate) fn for_each_entry<'a>(event: &'a Event, mut add: impl FnMut(Entry<'a>
                     .for_each(|hold| add(Entry::for_ended_hold(Cause::Released, visit.ticket, hold)));
             }
         }
-        Event::BookingConfirmed(event) => {
-            let booked = Entry::for_booking(Cause::Booked { late: event.late }, event.ticket, event.booking);
-            add(Entry {
-                hold: Some(event.hold),
-                reference: event.reference.as_deref(),
-                payment: Some(&event.payment_reference),
-                ..booked.with_seats(&event.showing, &event.seats).with_remaining(&event.seats, &event.fares)
-            });
-        }
+        Event::BookingConfirmed(event) => add(bookings::confirmed(event)),
         Event::BookingPaid(event) => add(Entry {
             payment: Some(&event.payment_reference),
             ..Entry::for_booking(Cause::Paid(&event.amount), event.ticket, event.booking)
                 .with_seats(&event.showing, &[])
         }),
-        Event::BookingCancelled(event) => {
-            let cancelled = Entry::for_booking(Cause::Cancelled, event.ticket, event.booking);
-            let seats_left = u32::try_from(event.remaining.len()).unwrap_or(u32::MAX);
-            add(Entry {
-                payment: Some(&event.payment_reference),
-                refund: (!event.unpaid).then_some(RefundId { booking: event.booking, seats_left }),
-                ..cancelled
-                    .with_seats(&event.showing, &event.freed)
-                    .with_remaining(&event.remaining, &event.fares)
-            });
-            if let Some(reason) = &event.blocked {
-                add(Entry::new(Cause::Blocked(reason)).with_seats(&event.showing, &event.freed));
-            }
-        }
-        Event::BookingMoved(event) => {
-            let from = Cause::MovedFrom { blocked: event.blocked.as_deref() };
-            for (cause, seats) in [(from, &event.left), (Cause::MovedTo, &event.taken)] {
-                let half =
-                    Entry::for_booking(cause, event.ticket, event.booking).with_seats(&event.showing, seats);
-                add(Entry {
-                    payment: Some(&event.payment_reference),
-                    ..half.with_remaining(&event.seats, &event.fares)
-                });
-            }
-        }
+        Event::BookingCancelled(event) => bookings::cancelled(event, &mut add),
+        Event::BookingMoved(event) => bookings::moved(event, &mut add),
+        Event::BookingExchanged(event) => bookings::exchanged(event, &mut add),
+        Event::ExchangeStarted(event) => add(Entry {
+            exchange: Some(&event.new),
+            ..Entry::for_booking(Cause::ExchangeStarted(&event.order), event.ticket, event.booking)
+                .with_seats(&event.showing, &[])
+        }),
+        Event::ExchangeUndone(event) => add(Entry {
+            exchange: Some(&event.new),
+            ..Entry::for_booking(Cause::ExchangeUndone, event.ticket, event.booking)
+                .with_seats(&event.showing, &[])
+        }),
         Event::RefundDue(event) => add(Entry {
             seats: event.seats.as_deref().unwrap_or_default(),
             fares: &event.fares,
@@ -373,6 +370,7 @@ pub(crate) fn for_each_entry<'a>(event: &'a Event, mut add: impl FnMut(Entry<'a>
         Event::RefundPaid(event) => add(Entry {
             payment: Some(&event.payment_reference),
             refund: Some(event.refund),
+            is_taken_over: event.taken_over,
             ..Entry::for_booking(Cause::Refunded, event.ticket, event.refund.booking)
         }),
         Event::CheckedIn(event) => {

@@ -15,6 +15,7 @@ mod about;
 mod booking;
 pub mod calendar;
 pub mod demand;
+mod exchange;
 pub mod film;
 mod keys;
 pub mod limits;

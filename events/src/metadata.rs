@@ -17,7 +17,8 @@ pub struct Metadata {
     /// showings spells it.
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "if_known")]
     pub venue: Option<String>,
-    /// How staff took a payment (`BookingConfirmed`, `BookingPaid`, `RefundDue`) or paid a refund (`RefundPaid`).
+    /// How staff took a payment (`BookingConfirmed`, `BookingPaid`, `RefundDue`), settled an exchange's difference
+    /// (`BookingExchanged`, `BookingConfirmed`) or paid a refund (`RefundPaid`).
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "if_known")]
     pub method: Option<PaymentMethod>,
 }
@@ -25,6 +26,7 @@ pub struct Metadata {
 /// How money changed hands at the venue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
 pub enum PaymentMethod {
     /// Notes and coins.
     Cash,

@@ -3,19 +3,15 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::ids::Hash;
-
 /// The reference alphabet, which avoids characters that look or sound alike (0/O, 1/I/L, 2/Z, 5/S, 8/B, U/V).
 /// Its size is prime, so the check letter detects any single wrong letter and any swap of two.
 const ALPHABET: &[u8; 23] = b"346789ACEFGHJKMNPQRTWXY";
 const RADIX: u64 = ALPHABET.len() as u64;
 /// The length of a reference without its check letter.
 const PAYLOAD_LETTER_COUNT: usize = 6;
-/// The number of distinct references per opening: 148,035,889.
-const REFERENCE_COUNT: u64 = RADIX.pow(PAYLOAD_LETTER_COUNT as u32);
 
-/// A booking's reference: six letters and a check letter, e.g. `K7M-4QXA`. It is unique in its opening and is
-/// not a secret.
+/// A booking's reference: six letters and a check letter, e.g. `K7M-4QXA`. It is unique in its opening. It
+/// admits a guest, so the writer chooses it at random.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct BookingReference([u8; PAYLOAD_LETTER_COUNT + 1]);
 
@@ -38,20 +34,9 @@ fn check_digit(digits: &[u64; PAYLOAD_LETTER_COUNT]) -> u64 {
 }
 
 impl BookingReference {
-    /// The reference of an opening's `n`th booking, counting from 0. `opening` is its seed commitment.
-    /// Consecutive references look unrelated, so they do not reveal the number of bookings.
-    pub fn nth(opening: &Hash, n: u64) -> Self {
-        let part = |from: usize| {
-            let bytes = opening.0[from..from + 8].iter();
-            bytes.fold(0_u64, |value, byte| value << 8 | u64::from(*byte)) % REFERENCE_COUNT
-        };
-        // The factor is coprime to the radix, so different values of `n` give different references.
-        let factor = if part(0) % RADIX == 0 { part(0) + 1 } else { part(0) };
-        let offset = part(8);
-        let value = (u128::from(n % REFERENCE_COUNT) * u128::from(factor) + u128::from(offset))
-            % u128::from(REFERENCE_COUNT);
-        // The value is below `REFERENCE_COUNT`, so it fits into a `u64`.
-        let mut rest = u64::try_from(value).unwrap_or_default();
+    /// The reference with this number, modulo the 148,035,889 distinct references.
+    pub fn from_number(number: u64) -> Self {
+        let mut rest = number;
         let mut digits = [0; PAYLOAD_LETTER_COUNT];
         for digit in digits.iter_mut().rev() {
             (*digit, rest) = (rest % RADIX, rest / RADIX);
@@ -100,39 +85,27 @@ mod tests {
 
     use super::*;
 
-    const SEED_COMMITMENT: Hash = Hash([7; 32]);
-
     #[test]
-    fn booking_references_are_unique_within_an_opening() {
-        let references: HashSet<_> =
-            (0..100_000).map(|n| BookingReference::nth(&SEED_COMMITMENT, n)).collect();
+    fn consecutive_numbers_have_different_references() {
+        let numbers = 148_000_000..148_100_000;
+        let references: HashSet<_> = numbers.map(BookingReference::from_number).collect();
         assert_eq!(references.len(), 100_000);
-        assert_eq!(
-            BookingReference::nth(&SEED_COMMITMENT, 0).to_string(),
-            "4K9-MQA4",
-            "booking references must not change between releases"
-        );
     }
 
     #[test]
     fn parsing_a_reference_ignores_case_hyphens_and_spaces() {
-        let reference = BookingReference::nth(&SEED_COMMITMENT, 0);
         for text in ["4K9-MQA4", "4k9mqa4", "4K9 MQA 4"] {
-            assert_eq!(text.parse(), Ok(reference), "{text}");
+            assert_eq!(text.parse::<BookingReference>().unwrap().to_string(), "4K9-MQA4", "{text}");
         }
         for text in ["", "4K9-MQA", "4K9-MQA4F", "4K9-MQA0", "4K9-MQAÄ", &"G".repeat(1000)] {
             assert_eq!(text.parse::<BookingReference>(), Err(InvalidReference::Letters), "{text}");
         }
     }
 
-    fn any_opening_and_index() -> impl Strategy<Value = (Hash, u64)> {
-        (any::<[u8; 32]>().prop_map(Hash), any::<u64>())
-    }
-
     proptest! {
         #[test]
-        fn check_letter_detects_one_wrong_letter((opening, n) in any_opening_and_index(), at in 0..7_usize, by in 1..23_usize) {
-            let mut letters = BookingReference::nth(&opening, n).0;
+        fn check_letter_detects_one_wrong_letter(number in any::<u64>(), at in 0..7_usize, by in 1..23_usize) {
+            let mut letters = BookingReference::from_number(number).0;
             let place = ALPHABET.iter().position(|known| *known == letters[at]).unwrap();
             letters[at] = ALPHABET[(place + by) % 23];
             let text = String::from_utf8(letters.to_vec()).unwrap();
@@ -140,8 +113,8 @@ mod tests {
         }
 
         #[test]
-        fn check_letter_detects_two_swapped_letters((opening, n) in any_opening_and_index(), at in 0..7_usize, with in 0..7_usize) {
-            let mut letters = BookingReference::nth(&opening, n).0;
+        fn check_letter_detects_two_swapped_letters(number in any::<u64>(), at in 0..7_usize, with in 0..7_usize) {
+            let mut letters = BookingReference::from_number(number).0;
             prop_assume!(letters[at] != letters[with]);
             letters.swap(at, with);
             let text = String::from_utf8(letters.to_vec()).unwrap();

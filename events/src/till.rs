@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 pub use self::by_method::{TillByMethod, TillPart};
 use crate::calendar::{BusinessDay, business_day_at};
+use crate::event::Difference;
 use crate::ids::{RefundId, SeatId, ShowingId};
 use crate::ledger::{Cause, Entry};
 use crate::metadata::PaymentMethod;
@@ -66,9 +67,10 @@ pub struct TillLine {
     pub venue: Option<String>,
     /// Where the payments were made.
     pub payment_place: PaymentPlace,
-    /// The payments of that day, including those that were refunded later or booked nothing.
+    /// The payments of that day, including those that were refunded later or booked nothing. Of an exchange, only the
+    /// difference counts.
     pub taken: Money,
-    /// The refunds that were marked as paid on that day.
+    /// The refunds that were marked as paid on that day, and the differences that exchanges gave back.
     pub paid_out: Money,
     /// `taken` and `paid_out` by the method that staff stated. Only for payments at the venue.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -88,14 +90,16 @@ impl TillLine {
         let payment = moved_payment(entry, by_visitor, facts)?;
         let money = payment.amount.filter(|money| money.amount > 0)?;
         let money_if = |applies| Money { amount: if applies { money.amount } else { 0 }, ..money.clone() };
+        let difference = entry.exchange.and_then(|exchange| exchange.difference.as_ref());
+        let is_paid_out = entry.cause == Cause::Refunded || difference.is_some_and(|it| it.amount < 0);
         let venue = facts.venue(&payment.showing)?;
 
         let line = Self {
             day: business_day_at(at, venue.time_zone.as_deref()),
             venue: venue.name,
             payment_place: payment.place,
-            taken: money_if(entry.cause != Cause::Refunded),
-            paid_out: money_if(entry.cause == Cause::Refunded),
+            taken: money_if(!is_paid_out),
+            paid_out: money_if(is_paid_out),
             by_method: None,
         };
         let amounts = [line.taken.amount, line.paid_out.amount];
@@ -121,8 +125,7 @@ impl TillLine {
 
     /// Attributes the money to the staff key that caused `entry`, if one did.
     pub fn by_key(&self, entry: &Entry<'_>) -> Option<KeyTillLine> {
-        let staff = entry.actor.filter(|actor| actor.kind == "operator")?;
-        Some(KeyTillLine { key: staff.name.to_owned(), line: self.clone() })
+        Some(KeyTillLine { key: entry.actor?.staff_key()?.to_owned(), line: self.clone() })
     }
 }
 
@@ -172,11 +175,18 @@ fn moved_payment(entry: &Entry<'_>, by_visitor: bool, facts: &impl SaleFacts) ->
     match entry.cause {
         // Visitors confirm without paying.
         Cause::Booked { .. } | Cause::Unbooked(_) if by_visitor => None,
+        // The credit was counted when the old booking was paid for.
+        Cause::Booked { .. } if entry.exchange.is_some() => {
+            payment(PaymentPlace::Venue, entry.exchange?.difference.as_ref().map(Difference::magnitude))
+        }
         Cause::Booked { .. } => payment(
             PaymentPlace::of(entry.is_house(), by_visitor),
             facts.total(entry.showing?, entry.seats, entry.fares),
         ),
         Cause::Paid(amount) => payment(PaymentPlace::Venue, Some(amount.clone())),
+        Cause::Refunded if entry.is_taken_over => {
+            Some(ShowingPayment { place: PaymentPlace::Venue, ..facts.refunded_payment(entry.refund?)? })
+        }
         // A payment that booked nothing is in the till until its refund is paid.
         Cause::Unbooked(_) | Cause::Refunded => facts.refunded_payment(entry.refund?),
         Cause::Blocked(_)
@@ -194,7 +204,9 @@ fn moved_payment(entry: &Entry<'_>, by_visitor: bool, facts: &impl SaleFacts) ->
         | Cause::Cancelled
         | Cause::CheckedIn(_)
         | Cause::CheckInUndone(_)
-        | Cause::CodeReplaced => None,
+        | Cause::CodeReplaced
+        | Cause::ExchangeStarted(_)
+        | Cause::ExchangeUndone => None,
     }
 }
 

@@ -3,6 +3,8 @@
 
 use std::collections::BTreeSet;
 
+use serde::{Deserialize, Serialize};
+
 use crate::event::{Event, HallChanged, HouseSeatsReleased, ShowingAdded, ShowingChanged};
 use crate::plan::{SeatKind, Showing};
 use crate::policy::Policy;
@@ -43,7 +45,7 @@ pub fn name_key(name: &str) -> String {
 }
 
 /// The venues of an opening at which a caller may act.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum VenueAccess {
     /// The whole opening.
     All,

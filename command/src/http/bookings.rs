@@ -5,12 +5,11 @@ use std::collections::BTreeMap;
 use axum::extract::State;
 use axum::response::Response;
 use serde::Deserialize;
-use tracing::warn;
 use usher_events::ids::{BookingId, HoldId, OpeningId, PaymentReference, RefundId, SeatId};
 use usher_events::plan::Money;
 use usher_http::body::{IdempotencyKey, Json, Path, Query};
 use usher_http::problem::Problem;
-use usher_opening::{Command, CommandResult};
+use usher_opening::Command;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -19,7 +18,6 @@ use super::openapi::{BookingResponse, RefundPaidResponse};
 use super::sender::Sender;
 use super::stated::{MethodParam, Stated};
 use super::{SharedState, response};
-use crate::writer::Reply;
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
@@ -45,7 +43,8 @@ struct BookingBody {
     #[schema(value_type = String, example = "payment-4711")]
     payment_reference: PaymentReference,
     /// The seats that were paid for, by `seat_guid`. If the hold's seats differ, a refund is due. If omitted, the
-    /// hold's current seats are booked. Required if the policy sets `booking_names_seats`.
+    /// hold's current seats are booked, unless a swap has raised their price since the shop last started a payment.
+    /// Required if the policy sets `booking_names_seats`.
     #[serde(default)]
     #[schema(value_type = Option<Vec<String>>, example = json!(["G7", "G8"]))]
     seats: Option<Vec<SeatId>>,
@@ -88,20 +87,8 @@ async fn confirm_booking(
 ) -> Result<Response, Problem> {
     let BookingBody { hold, payment_reference, seats, paid } = body;
     let paid = paid.unwrap_or_default();
-    let partition = state.writers.partition_of(&opening);
-    let seats_omitted = seats.is_none() && paid.is_empty() && sender.is_merchant();
     let command = Command::Confirm { booking, hold, payment_reference, seats, paid };
-    let reply = state.submit(&opening, None, sender.stating(stated), command)?.await;
-    if let Ok(Reply::Done { created: true, resource, .. }) = &reply
-        && let CommandResult::Booking { swapped: true, .. } = **resource
-        && seats_omitted
-    {
-        warn!(
-            %opening, %hold, %booking,
-            "booked without `seats` after a seat swap: the payment may be for other seats; send them with each booking"
-        );
-    }
-    response::respond(&opening, partition, reply)
+    state.decide(opening, None, sender.stating(stated), command).await
 }
 
 /// A payment that staff collected.
@@ -127,7 +114,7 @@ struct VenuePaymentBody {
         (status = 200, description = "Already recorded under this key"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
         (status = 409, description = "Problem `payment-due` with `due`, if the amount differs; `nothing-due`; \
-            `booking-cancelled`"),
+            `booking-cancelled`; `exchange-unfinished`"),
         (status = 422, description = "Problem `id-reused`")
     )
 )]
@@ -159,7 +146,7 @@ async fn record_payment(
         (status = 403, description = "Problem `merchant-cancels` with `until`: visitors cannot cancel, or the \
             deadline has passed"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
-        (status = 409, description = "Problem `already-in`: a visitor cannot cancel after check-in")
+        (status = 409, description = "Problem `already-in`: a visitor cannot cancel after check-in; `exchange-unfinished`")
     )
 )]
 async fn cancel_booking(
@@ -208,7 +195,7 @@ impl CancellationParams {
         (status = 403, description = "Problem `merchant-cancels` with `until`: visitors cannot cancel, or the \
             deadline has passed"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
-        (status = 409, description = "Problem `already-in`: a visitor cannot cancel after check-in"),
+        (status = 409, description = "Problem `already-in`: a visitor cannot cancel after check-in; `exchange-unfinished`"),
         (status = 422, description = "Problem `unknown-seats`: the seat was never part of this booking")
     )
 )]
@@ -247,7 +234,7 @@ struct VisitorCancellationBody {
         (status = 403, description = "Problem `merchant-cancels` with `until`: visitors cannot cancel, or the \
             deadline has passed"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
-        (status = 409, description = "Problem `already-in`: a seat to cancel is checked in"),
+        (status = 409, description = "Problem `already-in`: a seat to cancel is checked in; `exchange-unfinished`"),
         (status = 422, description = "Problem `unknown-seats`: the seat was never part of this booking")
     )
 )]
@@ -273,6 +260,10 @@ struct MoveBody {
     /// It is stored permanently in the log: omit personal data.
     #[schema(example = "the backrest is broken")]
     block: Option<String>,
+    /// The vacated seats to block, if not all of them.
+    #[serde(default)]
+    #[schema(value_type = Vec<String>, example = json!([]))]
+    block_seats: Vec<SeatId>,
 }
 
 /// Move a booking to other seats in the same showing.
@@ -286,7 +277,7 @@ struct MoveBody {
     responses(
         (status = 200, description = "The current booking", body = BookingResponse),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
-        (status = 409, description = "Problem `seats-taken` or `booking-cancelled`"),
+        (status = 409, description = "Problem `seats-taken`, `booking-cancelled` or `exchange-unfinished`"),
         (status = 422, description = "Problem `invalid`: the number of seats or their prices differ; \
             `unknown-seats`; `id-reused`")
     )
@@ -296,24 +287,37 @@ async fn move_booking(
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
     BoxOffice(sender): BoxOffice,
     IdempotencyKey(id): IdempotencyKey,
-    Json(MoveBody { seats, block }): Json<MoveBody>,
+    Json(MoveBody { seats, block, block_seats }): Json<MoveBody>,
 ) -> Result<Response, Problem> {
     response::created_as_ok(
-        state.decide(opening, Some(id), sender, Command::Move { booking, seats, block }).await,
+        state.decide(opening, Some(id), sender, Command::Move { booking, seats, block, block_seats }).await,
     )
+}
+
+#[derive(Deserialize)]
+struct RefundParams {
+    #[serde(default)]
+    take_over: bool,
 }
 
 /// Mark a refund as paid.
 ///
-/// usher does not transfer money. This only removes the refund from the list of refunds due.
+/// usher does not transfer money. This only removes the refund from the list of refunds due. Whoever took the money
+/// repays it: the shop an online payment, and staff a payment at the venue.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/refunds/{refund}/payment", operation_id = "pay_back", tag = "seats",
     security(("merchant" = []), ("operator" = []), ("channel" = [])),
-    params(("opening" = String, Path), ("refund" = String, Path, description = "Id from the list of refunds"), MethodParam),
+    params(
+        ("opening" = String, Path), ("refund" = String, Path, description = "Id from the list of refunds"), MethodParam,
+        ("take_over" = Option<bool>, Query, description = "Staff only: repay an online payment in the shop's place. The \
+            refund then counts in the venue's till.")
+    ),
     responses(
         (status = 201, description = "Marked", body = RefundPaidResponse),
-        (status = 200, description = "Already marked as paid"),
-        (status = 404, description = "Problem `unknown-opening` or `unknown-refund`")
+        (status = 200, description = "Already marked as paid by the same payer"),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-refund`"),
+        (status = 409, description = "Problem `repaid-elsewhere` with `payment_place`; `already-repaid` with `paid_at` and \
+            `by_staff`")
     )
 )]
 async fn mark_refund_paid(
@@ -321,6 +325,7 @@ async fn mark_refund_paid(
     Path((opening, refund)): Path<(OpeningId, RefundId)>,
     Seller(sender): Seller,
     stated: Stated,
+    Query(RefundParams { take_over }): Query<RefundParams>,
 ) -> Result<Response, Problem> {
-    state.decide(opening, None, sender.stating(stated), Command::PayBack { refund }).await
+    state.decide(opening, None, sender.stating(stated), Command::PayBack { refund, take_over }).await
 }

@@ -28,7 +28,8 @@ struct CheckInBody {
     code: Option<String>,
     /// Instead of a code: the booking reference as typed by a user, or the booking id if it has no reference.
     reference: Option<String>,
-    /// The showing that this door admits to. If omitted, any showing is accepted.
+    /// The showing that this door admits to. If omitted, a ticket admits from an hour before its showing starts
+    /// until `ends_at`, or else until an hour after the start.
     #[schema(value_type = Option<String>)]
     showing: Option<ShowingId>,
     /// Door name. Defaults to the API key's name. It is stored permanently in the log: omit personal data.
@@ -65,8 +66,8 @@ enum UnpaidGuests {
     security(("operator" = [])),
     params(
         ("opening" = String, Path), ("check_in" = uuid::Uuid, Path, description = "Client-generated id"),
-        ("unpaid" = Option<String>, Query, example = "refuse", description = "What to do while a payment is due: \
-            `admit` (the default) or `refuse`. A check-in with `at` is always recorded.")
+        ("unpaid" = Option<String>, Query, example = "admit", description = "What to do while a payment is due: \
+            `refuse` (the default) or `admit`. A check-in with `at` is always recorded.")
     ),
     request_body(content = CheckInBody, example = json!({"reference": "333-3333", "door": "North"})),
     responses(
@@ -75,7 +76,8 @@ enum UnpaidGuests {
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`; `not-found` for a code if \
             `receipt.keys` is not set"),
         (status = 409, description = "Problem `already-in` with `at` and `door`; `other-showing` with `showing`; \
-            `booking-cancelled`; `code-replaced`; `payment-due` with `booking`, `due` and `places`"),
+            `wrong-time` with `showing`, `starts_at`, `from` and `until`; `booking-cancelled`, with `exchanged_for` after an \
+            exchange; `exchange-unfinished`; `code-replaced`; `payment-due` with `booking`, `due` and `places`"),
         (status = 422, description = "Problem `invalid`: a mistyped reference, or a code that this usher did not \
             issue; `unknown-seats` if they are not in the booking; `id-reused`")
     )
@@ -108,7 +110,7 @@ async fn check_in(
 
     let door = body.door.unwrap_or_else(|| ActorHeader::parse(&sender.actor.header()).name.to_owned());
     let seats = body.seats.unwrap_or_default();
-    let refuses_unpaid = unpaid == Some(UnpaidGuests::Refuse);
+    let refuses_unpaid = unpaid != Some(UnpaidGuests::Admit);
     let arrival =
         Arrival { reference, showing: body.showing, door, seats, entered_at: body.at, refuses_unpaid };
     Ok(state.decide(opening, None, sender, Command::CheckIn { check_in, arrival }).await?)

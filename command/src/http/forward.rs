@@ -10,6 +10,7 @@ mod batcher;
 mod client;
 mod relay;
 mod signature;
+mod signed;
 mod unreachable;
 
 use std::sync::Arc;
@@ -35,6 +36,7 @@ pub(super) use batcher::MAX_BATCH_ITEMS;
 pub(super) use client::PostError;
 pub use client::{Forwarder, unreachable_for};
 pub(super) use relay::HeartbeatRelay;
+pub(super) use signed::{ask_owner, read_signed};
 
 use super::{CommandState, problems};
 use crate::writer::{Owner, Priority, Writers};
@@ -272,7 +274,7 @@ pub(super) async fn has_owner_left(
 }
 
 /// Reads the type of the problem in the owner's response, if there is one.
-fn problem_type(response: &Response<Bytes>) -> Option<ProblemType> {
+pub(super) fn problem_type(response: &Response<Bytes>) -> Option<ProblemType> {
     #[derive(Deserialize)]
     struct Document<'a> {
         r#type: &'a str,

@@ -25,6 +25,18 @@ pub(super) fn from_refusal(refusal: &Refusal) -> Problem {
         Refusal::PaymentDue { booking, due, places } => {
             problem.with("booking", booking).with("due", due).with("places", places)
         }
+        Refusal::BookingExchanged { new } => problem.with("exchanged_for", new),
+        Refusal::ExchangeUnfinished { new } => problem.with("unfinished_exchange", new),
+        Refusal::OtherDifference { difference } => problem.with("difference", difference),
+        Refusal::RepaidElsewhere { payment_place } => problem.with("payment_place", payment_place),
+        Refusal::AlreadyRepaid { paid_at, by_staff } => {
+            problem.with("paid_at", paid_at.to_rfc3339()).with("by_staff", by_staff)
+        }
+        Refusal::WrongTime { showing, starts_at, from, until } => problem
+            .with("showing", showing)
+            .with("starts_at", starts_at.to_rfc3339())
+            .with("from", from.to_rfc3339())
+            .with("until", until.to_rfc3339()),
         Refusal::HallInUse { showing, seat } => problem.with("showing", showing).with("seat", seat),
         Refusal::UnknownShowing { showing } | Refusal::OtherShowing { showing } => {
             problem.with("showing", showing)
@@ -132,7 +144,12 @@ fn problem_type(refusal: &Refusal) -> ProblemType {
         Refusal::UnknownCheckIn => ProblemType::UnknownCheckIn,
         Refusal::CodeReplaced => ProblemType::CodeReplaced,
         Refusal::VisitorReleases { .. } => ProblemType::VisitorReleases,
-        Refusal::BookingCancelled => ProblemType::BookingCancelled,
+        Refusal::BookingCancelled | Refusal::BookingExchanged { .. } => ProblemType::BookingCancelled,
+        Refusal::ExchangeUnfinished { .. } => ProblemType::ExchangeUnfinished,
+        Refusal::OtherDifference { .. } => ProblemType::OtherDifference,
+        Refusal::RepaidElsewhere { .. } => ProblemType::RepaidElsewhere,
+        Refusal::AlreadyRepaid { .. } => ProblemType::AlreadyRepaid,
+        Refusal::WrongTime { .. } => ProblemType::WrongTime,
         Refusal::PaymentDue { .. } => ProblemType::PaymentDue,
         Refusal::NothingDue => ProblemType::NothingDue,
         Refusal::AlreadyIn { .. } => ProblemType::AlreadyIn,

@@ -91,6 +91,11 @@ fn respond_with_optional_pass(
     }
 }
 
+/// Responds with the current state of a resource that the request did not create.
+pub(super) fn respond_with_resource(resource: &CommandResult, as_of: AsOf) -> Result<Response, Problem> {
+    json_response(StatusCode::OK, &CommandResponse { opening: None, resource, pass: None, as_of })
+}
+
 /// Builds a JSON response.
 pub(super) fn json_response(status: StatusCode, payload: &impl Serialize) -> Result<Response, Problem> {
     let mut body = Vec::with_capacity(256);

@@ -8,6 +8,7 @@ use super::stated::Stated;
 
 /// A caller who may act on showings, holds, bookings and refunds, though perhaps only at some venues. The writer
 /// compares the venues, so that no change of a showing can come between the comparison and the decision.
+#[derive(Clone)]
 pub(super) struct Sender {
     pub(super) actor: Actor,
     pub(super) venues: VenueAccess,
@@ -21,10 +22,6 @@ impl Sender {
 
     pub(super) fn is_visitor(&self) -> bool {
         matches!(self.actor, Actor::Visitor(_))
-    }
-
-    pub(super) fn is_merchant(&self) -> bool {
-        matches!(self.actor, Actor::Merchant(_))
     }
 
     pub(super) fn is_staff(&self) -> bool {

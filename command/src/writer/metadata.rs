@@ -18,7 +18,11 @@ pub(super) fn to_record(request: &Request, opening: &Opening, event: &Event) -> 
 
     let moves_money = matches!(
         event,
-        Event::BookingConfirmed(_) | Event::RefundDue(_) | Event::BookingPaid(_) | Event::RefundPaid(_)
+        Event::BookingConfirmed(_)
+            | Event::BookingExchanged(_)
+            | Event::RefundDue(_)
+            | Event::BookingPaid(_)
+            | Event::RefundPaid(_)
     );
     if moves_money && matches!(actor, Actor::Operator(_)) {
         recorded.method = stated.method;

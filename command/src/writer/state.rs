@@ -196,10 +196,10 @@ impl PartitionState {
             }
             (_, Some(key)) => {
                 let headers = record.headers;
-                let command_id = headers.command_id;
-                let digest = headers.digest;
-                let by_visitor = headers.actor.starts_with("visitor:");
-                let envelope = EventEnvelope { command_id, digest, event, by_visitor, numbering };
+                let envelope = EventEnvelope {
+                    numbering,
+                    ..EventEnvelope::new(headers.command_id, headers.digest, event, &headers.actor)
+                };
                 if skip && let Some(chained) = self.openings.get_mut(&key) {
                     chained.skip_event(&envelope, headers.seq, headers.chain);
                     return Ok(verdict);

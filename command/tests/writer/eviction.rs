@@ -63,7 +63,14 @@ fn replay_log(cluster: &TestCluster) -> (Opening, Timestamp) {
             last_at = last_at.max(event.at());
             let (command_id, digest) = (headers.command_id, headers.digest);
             opening
-                .fold(&EventEnvelope { command_id, digest, event, numbering: None, by_visitor: false })
+                .fold(&EventEnvelope {
+                    command_id,
+                    digest,
+                    event,
+                    numbering: None,
+                    by_visitor: false,
+                    staff_key: None,
+                })
                 .unwrap();
         }
     }

@@ -186,8 +186,9 @@ impl<R: FnMut(&[StoredRecord])> LogGenerator<R> {
                 payment_reference: PaymentReference::new(&format!("p-{visitor}")).unwrap(),
                 late: false,
                 visit_ended: true,
-                reference: Some(BookingReference::nth(&commitment(&SEED), visitor.into()).to_string()),
+                reference: Some(BookingReference::from_number(visitor.into()).to_string()),
                 fares: Default::default(),
+                exchanged_from: None,
             },
         );
     }

@@ -149,15 +149,17 @@ struct WriterInfo {
     is_legacy_release: bool,
     is_before_0_4: bool,
     is_before_0_5: bool,
+    is_before_0_10: bool,
 }
 
 impl WriterInfo {
     /// Returns whether the usher release that the writer claims to run can read and write the log format `format`.
     fn supports_format(self, format: u32) -> bool {
-        match (self.is_legacy_release, self.is_before_0_4) {
-            (true, _) => format <= 2,
-            (false, true) => format <= 3,
-            (false, false) => true,
+        match self {
+            Self { is_legacy_release: true, .. } => format <= 2,
+            Self { is_before_0_4: true, .. } => format <= 3,
+            Self { is_before_0_10: true, .. } => format <= 4,
+            _ => true,
         }
     }
 }
@@ -194,7 +196,7 @@ impl RuleChecker {
         let is_new_false_claim =
             !std::mem::replace(&mut tracked.is_claim_disproved, is_false_claim) && is_false_claim;
         let writer = if is_false_claim {
-            WriterInfo { is_legacy_release: false, is_before_0_4: false, is_before_0_5: false, ..writer }
+            WriterInfo { taken_over_at: writer.taken_over_at, ..WriterInfo::default() }
         } else {
             writer
         };
@@ -232,6 +234,7 @@ impl RuleChecker {
         writer.is_legacy_release = version == LEGACY_VERSION;
         writer.is_before_0_4 = is_before_minor(version, 4);
         writer.is_before_0_5 = is_before_minor(version, 5);
+        writer.is_before_0_10 = is_before_minor(version, 10);
     }
 
     /// Returns the number of events that were checked against the smaller rule set of releases 0.1.0 and 0.2.0.

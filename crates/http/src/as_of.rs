@@ -26,6 +26,14 @@ impl AsOf {
         Self(positions)
     }
 
+    /// The token that covers both `self` and `other`.
+    pub fn merged(&self, other: &Self) -> Self {
+        let mut positions = [&self.0[..], &other.0[..]].concat();
+        positions.sort_by_key(|&(partition, position)| (partition, std::cmp::Reverse(position)));
+        positions.dedup_by_key(|(partition, _)| *partition);
+        Self(positions)
+    }
+
     /// The token's `(partition, offset)` pairs.
     pub fn positions(&self) -> &[(Partition, Offset)] {
         &self.0

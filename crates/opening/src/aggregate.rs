@@ -50,14 +50,9 @@ impl Aggregate for Opening {
 
     async fn handle(&mut self, request: Request, (): &(), sink: &EventSink<Self>) -> Result<(), Refusal> {
         if let Decision::Accepted(event) = self.decide(&request)? {
-            let command_id = request.id;
-            let digest = request.digest;
-            let by_visitor = matches!(request.actor, usher_events::ids::Actor::Visitor(_));
-            sink.write(
-                EventEnvelope { command_id, digest, event: event.into(), by_visitor, numbering: None },
-                self,
-            )
-            .await;
+            let envelope =
+                EventEnvelope::new(request.id, request.digest, event.into(), &request.actor.header());
+            sink.write(envelope, self).await;
         }
         Ok(())
     }

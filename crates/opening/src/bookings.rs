@@ -3,6 +3,7 @@
 mod admission_tickets;
 mod cancelling;
 mod check_ins;
+mod exchanging;
 mod moving;
 mod paying;
 
@@ -10,17 +11,20 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use hashbrown::HashMap;
 use serde::{Deserialize, Serialize};
-use usher_events::event::{BookingConfirmed, CodeReplaced};
+use usher_events::event::{BookingConfirmed, CodeReplaced, ExchangeLink};
 use usher_events::ids::{BookingId, CheckInId, HoldId, PaymentReference, SeatId, Ticket};
+use usher_events::plan::Money;
 use usher_events::prices::Fares;
 use usher_events::reference::BookingReference;
 use usher_events::states::BookingState;
+use usher_events::takings::PaymentPlace;
 use usher_events::time::Timestamp;
 
 pub use self::admission_tickets::AdmissionTicket;
 pub(crate) use self::cancelling::Cancellation;
 pub use self::check_ins::{Arrival, CheckIn};
-use crate::draw::Draw;
+pub(crate) use self::exchanging::Exchangeable;
+pub use self::exchanging::UnfinishedExchange;
 use crate::holds::{Hold, Holds};
 use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::inventory::{Inventory, Reseating};
@@ -80,6 +84,17 @@ struct Booking {
     fares: Fares,
     /// Whether the booking is paid for. A booking that its visitor confirmed is unpaid until staff record the payment.
     is_paid: bool,
+    payment_place: PaymentPlace,
+    exchanged_from: Option<Box<ExchangeLink>>,
+    exchanged_for: Option<Box<ExchangeLink>>,
+    unfinished_exchange: Option<Box<UnfinishedExchange>>,
+}
+
+impl Booking {
+    /// The price of some of the booking's seats, if it is known.
+    fn price_of(&self, seats: &[SeatId], inventory: &Inventory, holds: &Holds) -> Option<Money> {
+        holds.get(self.hold)?.total_price(seats, &self.fares, inventory)
+    }
 }
 
 impl Bookings {
@@ -90,10 +105,23 @@ impl Bookings {
     /// Refuses a booking that is cancelled, or about to be cancelled with its showing.
     fn require_active(&self, id: BookingId) -> Result<&Booking, Refusal> {
         let booking = self.require(id)?;
+        if let Some(new) = &booking.exchanged_for {
+            return Err(Refusal::BookingExchanged { new: new.clone() });
+        }
         if booking.seats.is_empty() || self.to_cancel.contains(&id) {
             return Err(Refusal::BookingCancelled);
         }
         Ok(booking)
+    }
+
+    /// Like [`Self::require_active`], but also refuses a booking with an unfinished exchange.
+    fn require_changeable(&self, id: BookingId) -> Result<&Booking, Refusal> {
+        self.require(id)?.check_no_unfinished_exchange()?;
+        self.require_active(id)
+    }
+
+    pub(crate) fn payment_place(&self, id: BookingId) -> Option<PaymentPlace> {
+        self.by_id.get(&id).map(|booking| booking.payment_place)
     }
 
     pub(crate) fn owning_ticket(&self, id: BookingId) -> Result<Ticket, Refusal> {
@@ -125,8 +153,16 @@ impl Bookings {
         self.by_id.values().any(|booking| booking.showing == showing)
     }
 
-    pub(crate) fn next_reference(&self, draw: &Draw) -> String {
-        BookingReference::nth(draw.seed_commitment(), self.by_reference.len() as u64).to_string()
+    /// The reference with the number `random` or, if that has been issued, the next one that has not.
+    pub(crate) fn unused_reference(&self, random: u64) -> String {
+        let mut number = random;
+        loop {
+            let reference = BookingReference::from_number(number).to_string();
+            if !self.by_reference.contains_key(&reference) {
+                return reference;
+            }
+            number = number.wrapping_add(1);
+        }
     }
 
     /// Gives a booking a new reference. Door codes contain the reference, and doors also accept a typed
@@ -136,7 +172,7 @@ impl Bookings {
         now: Timestamp,
         booking: BookingId,
         inventory: &Inventory,
-        draw: &Draw,
+        random: u64,
     ) -> Result<Decision, Refusal> {
         let found = self.require_active(booking)?;
         let replaced = CodeReplaced {
@@ -145,7 +181,7 @@ impl Bookings {
             ticket: found.ticket,
             payment_reference: found.payment_reference.clone(),
             showing: inventory.showing_id(found.showing),
-            reference: self.next_reference(draw),
+            reference: self.unused_reference(random),
         };
         Ok(Decision::Accepted(replaced.into()))
     }
@@ -168,7 +204,9 @@ impl Bookings {
             reference: found.reference.clone(),
             late: found.late,
             due: found.amount_due(inventory, holds),
-            swapped: holds.get(found.hold).is_some_and(Hold::was_swapped),
+            exchanged_from: found.exchanged_from.clone(),
+            exchanged_for: found.exchanged_for.clone(),
+            unfinished_exchange: found.unfinished_exchange.clone(),
         })
     }
 
@@ -192,6 +230,10 @@ impl Bookings {
             check_ins: Vec::new(),
             fares: event.fares.clone(),
             is_paid: !by_visitor,
+            payment_place: PaymentPlace::of(event.ticket == Ticket::HOUSE, by_visitor),
+            exchanged_from: event.exchanged_from.clone(),
+            exchanged_for: None,
+            unfinished_exchange: None,
         };
         self.by_id.insert(event.booking, booking);
         self.by_ticket.entry(event.ticket).or_default().push(event.booking);

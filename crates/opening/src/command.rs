@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::Serialize;
-use usher_events::event::{Beacon, BeaconValue, SeatRefusals, SourceRule};
+use usher_events::event::{Beacon, BeaconValue, ExchangeLink, ExchangeOrder, SeatRefusals, SourceRule};
 use usher_events::ids::{
     Actor, AdmissionId, BookingId, CheckInId, CommandId, ExtensionId, Hash, HoldId, OpeningId, PaymentId,
     PaymentReference, PlanName, RefundId, SeatId, ShowingId, Source, Ticket,
@@ -26,6 +26,7 @@ use super::bookings::Arrival;
 use super::choosing::BestSeatsRequest;
 use super::joining::Joiner;
 use super::queue::Numbering;
+use super::sales::{ExchangeQuote, ExchangeRequest};
 use super::showings::ShowingPatch;
 
 /// A command with every input that its decision may depend on.
@@ -43,6 +44,8 @@ pub struct Request {
     pub stated: Metadata,
     /// The time of the decision.
     pub now: Timestamp,
+    /// The number from which a new booking reference is taken. A client must not be able to predict it.
+    pub random: u64,
     /// The command to decide.
     pub command: Command,
 }
@@ -82,9 +85,20 @@ pub struct Schedule {
 }
 
 impl Request {
-    /// Builds a request whose sender may act at any venue, and states nothing.
+    /// Builds a request whose sender may act at any venue, and states nothing. Its `random` follows from `id`, so it
+    /// suits timers and simulations, but not a client's command.
     pub fn new(id: CommandId, digest: Hash, actor: Actor, now: Timestamp, command: Command) -> Self {
-        Self { id, digest, actor, venues: VenueAccess::All, stated: Metadata::default(), now, command }
+        let (_, random) = id.0.as_u64_pair();
+        Self {
+            id,
+            digest,
+            actor,
+            venues: VenueAccess::All,
+            stated: Metadata::default(),
+            now,
+            random,
+            command,
+        }
     }
 
     /// Builds the request for a timer's command, with a deterministic id.
@@ -272,7 +286,29 @@ pub enum Command {
     /// Cancels a booking or one of its seats, and blocks the cancelled seats.
     CancelAndBlock { booking: BookingId, seat: Option<SeatId>, reason: String },
     /// Moves a booking to other seats. If `block` gives a reason, the vacated seats are blocked.
-    Move { booking: BookingId, seats: Vec<SeatId>, block: Option<String> },
+    Move {
+        booking: BookingId,
+        seats: Vec<SeatId>,
+        block: Option<String>,
+        /// The vacated seats to block. Empty means all.
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        block_seats: Vec<SeatId>,
+    },
+    /// Exchanges a booking for a new one in the same opening, whose id is `opening`.
+    Exchange { opening: OpeningId, booking: BookingId, exchange: Box<ExchangeRequest> },
+    /// Starts to exchange a booking for one in another opening.
+    StartExchange {
+        booking: BookingId,
+        new_opening: OpeningId,
+        exchange: Box<ExchangeRequest>,
+        /// What the other opening has quoted. The server supplies it, so the request digest excludes it.
+        #[serde(skip)]
+        quote: Box<ExchangeQuote>,
+    },
+    /// Makes the new booking of an exchange that started in another opening. Only the server sends it.
+    BookExchange { booking: BookingId, old: Box<ExchangeLink>, order: Box<ExchangeOrder> },
+    /// Finishes an exchange across openings if its new booking is made, and otherwise undoes it. Only the server sends it.
+    EndExchange { booking: BookingId, new_booking: BookingId, is_made: bool },
     /// Checks a booking's guests in.
     CheckIn { check_in: CheckInId, arrival: Arrival },
     /// Undoes a check-in.
@@ -280,7 +316,12 @@ pub enum Command {
     /// Gives a booking a new reference and door code.
     ReplaceCode { booking: BookingId },
     /// Records that a refund was paid.
-    PayBack { refund: RefundId },
+    PayBack {
+        refund: RefundId,
+        /// Whether staff may repay an online payment in the shop's place.
+        #[serde(skip)]
+        take_over: bool,
+    },
 
     /// Timer: closes the lobby at `opens_at`.
     CloseLobby { cohort_root: Hash, count: u32 },

@@ -37,12 +37,12 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use usher_events::event::{Event, OpeningOpened, OpeningResumed, RefusalsCounted};
-use usher_events::ids::{CommandId, Hash};
+use usher_events::ids::{ActorHeader, CommandId, Hash};
 use usher_events::policy::Policy;
 use usher_events::states::{HoldState, OpeningState};
 
 pub use apply_error::ApplyError;
-pub use bookings::{AdmissionTicket, Arrival, CheckIn};
+pub use bookings::{AdmissionTicket, Arrival, CheckIn, UnfinishedExchange};
 pub use choosing::{BestSeatsRequest, Relaxation, SeatRule};
 pub use command::{Command, DrawResult, Request, Schedule, schedule_id};
 pub use draw::{HashJob, PendingDraw, SeedInputs, quicknet};
@@ -51,6 +51,7 @@ pub use joining::{Joiner, Pseudonyms, SourceReport, presence};
 pub use queue::{Numbering, Queue, ReportedSource, SourceFigures};
 pub use refusal::{Refusal, RestrictedSeat, SeatConflict, SeatProblem};
 pub use resource::CommandResult;
+pub use sales::{ExchangeQuote, ExchangeRequest};
 pub use schedule::GateFlags;
 pub use showings::ShowingPatch;
 pub use timers::DueTimer;
@@ -68,7 +69,7 @@ use showings::ReturnedSeats;
 
 /// Snapshot version. Increment it when `fold` or the serialised layout changes. Snapshots of other versions are
 /// ignored.
-pub const VERSION: u32 = 9;
+pub const VERSION: u32 = 10;
 
 /// The maximum number of items, such as tickets or seats, that one event lists.
 pub const MAX_MEMBERS: usize = 4_096;
@@ -86,9 +87,28 @@ pub struct EventEnvelope {
     /// Whether a visitor sent the command. A booking that its visitor confirms was not paid for.
     #[serde(default)]
     pub by_visitor: bool,
+    /// The name of the staff key that sent the command, if one did.
+    #[serde(default)]
+    pub staff_key: Option<Box<str>>,
     /// For a draw event, the tickets' precomputed queue numbers. If absent, `fold` computes them.
     #[serde(skip)]
     pub numbering: Option<Arc<Numbering>>,
+}
+
+impl EventEnvelope {
+    /// Wraps `event`. `actor` is its record's actor header.
+    pub fn new(command_id: CommandId, digest: Hash, event: Arc<Event>, actor: &str) -> Self {
+        let actor = ActorHeader::parse(actor);
+        let by_visitor = actor.kind == "visitor";
+        Self {
+            command_id,
+            digest,
+            event,
+            by_visitor,
+            staff_key: actor.staff_key().map(Box::from),
+            numbering: None,
+        }
+    }
 }
 
 impl PartialEq for EventEnvelope {
@@ -162,6 +182,13 @@ impl Opening {
     }
 
     fn decide_or_deduplicate(&self, request: &Request) -> Result<Decision, Refusal> {
+        // Even an archived opening must say that it has made an exchange's booking, or the exchange would be undone.
+        if let Command::BookExchange { booking, old, .. } = &request.command
+            && self.bookings.replaces(*booking, old)
+        {
+            return Ok(Decision::Repeated);
+        }
+
         // Refusals are still counted once the opening is archived.
         let counts = matches!(request.command, Command::CountRefusals { .. });
         if self.is_archived(request.now) && !counts {
@@ -270,7 +297,7 @@ impl Opening {
             Command::Confirm { booking, hold, payment_reference, seats, paid } => {
                 let payment =
                     PaymentReport { reference: payment_reference, seats: seats.as_deref(), amounts: paid };
-                self.confirm(now, &request.actor, *booking, *hold, &payment)
+                self.confirm(request, *booking, *hold, &payment)
             }
             Command::RecordPayment { booking, amount } => {
                 self.bookings.record_payment(now, *booking, amount, &self.inventory, &self.holds)
@@ -289,17 +316,31 @@ impl Opening {
                 };
                 self.cancel(now, &request.actor, &cancellation)
             }
-            Command::Move { booking, seats, block } => {
-                self.bookings.move_to(now, *booking, seats, block.as_ref(), &self.inventory)
+            Command::Move { booking, seats, block, block_seats } => {
+                self.bookings.move_to(now, *booking, seats, block.as_ref(), block_seats, &self.inventory)
+            }
+            Command::Exchange { opening, booking, exchange } => {
+                self.exchange(request, opening, *booking, exchange)
+            }
+            Command::StartExchange { booking, new_opening, exchange, quote } => {
+                self.start_exchange(request, *booking, new_opening, exchange, quote)
+            }
+            Command::BookExchange { booking, old, order } => {
+                self.book_exchange(request, *booking, old, order)
+            }
+            &Command::EndExchange { booking, new_booking, is_made } => {
+                self.bookings.end_exchange(now, booking, new_booking, is_made, &self.inventory, &self.holds)
             }
             Command::CheckIn { check_in, arrival } => {
                 self.bookings.check_in(now, *check_in, arrival, &self.inventory, &self.holds)
             }
             Command::UndoCheckIn { check_in } => self.bookings.undo_check_in(now, *check_in, &self.inventory),
             Command::ReplaceCode { booking } => {
-                self.bookings.replace_code(now, *booking, &self.inventory, &self.draw)
+                self.bookings.replace_code(now, *booking, &self.inventory, request.random)
             }
-            Command::PayBack { refund } => self.settlements.record_refund_paid(now, &request.actor, *refund),
+            &Command::PayBack { refund, take_over } => {
+                self.settlements.record_refund_paid(now, &request.actor, refund, take_over)
+            }
 
             // Timers, which only the writer issues.
             Command::CloseLobby { cohort_root, count } => self.close_lobby(now, *cohort_root, *count),
@@ -352,6 +393,7 @@ impl Opening {
     }
 
     fn dispatch_event(&mut self, envelope: &EventEnvelope) -> Result<(), ApplyError> {
+        let staff_key = envelope.staff_key.as_deref();
         match &*envelope.event {
             Event::OpeningScheduled(event) => self.apply_scheduled(envelope.command_id, event)?,
             Event::OpeningRescheduled(event) => self.lifecycle.apply_rescheduled(event),
@@ -406,7 +448,7 @@ impl Opening {
             Event::SeatsHeld(event) => self.apply_seats_held(event)?,
             Event::HoldSwapped(event) => self.apply_hold_swapped(event)?,
             Event::HoldExtended(event) => self.apply_hold_extended(event)?,
-            Event::PaymentStarted(event) => self.apply_payment_started(event)?,
+            Event::PaymentStarted(event) => self.apply_payment_started(event, envelope.by_visitor)?,
             Event::PaymentEnded(event) => self.apply_payment_ended(event)?,
             Event::HoldReleased(event) => self.apply_hold_ended(&event.released, HoldState::Released)?,
             Event::HoldsExpired(event) => {
@@ -418,8 +460,13 @@ impl Opening {
             Event::BookingPaid(event) => self.bookings.apply_paid(event)?,
             Event::BookingCancelled(event) => self.apply_booking_cancelled(event)?,
             Event::RefundDue(event) => self.apply_refund_due(event),
-            Event::RefundPaid(event) => self.settlements.apply_refund_paid(event)?,
+            Event::RefundPaid(event) => self.settlements.apply_refund_paid(event, staff_key)?,
             Event::BookingMoved(event) => self.apply_booking_moved(event)?,
+            Event::BookingExchanged(event) => self.apply_booking_exchanged(event)?,
+            Event::ExchangeStarted(event) => {
+                self.bookings.apply_exchange_started(event, staff_key.unwrap_or_default())?
+            }
+            Event::ExchangeUndone(event) => self.bookings.apply_exchange_undone(event)?,
             Event::CheckedIn(event) => self.bookings.apply_checked_in(event)?,
             Event::CheckInUndone(event) => self.bookings.check_in_undone(event)?,
             Event::CodeReplaced(event) => self.bookings.code_replaced(event)?,

@@ -1,10 +1,11 @@
 //! The reasons for refusing a command, with machine-readable details.
 
 use serde::Serialize;
-use usher_events::event::TicketState;
+use usher_events::event::{Difference, ExchangeLink, TicketState};
 use usher_events::ids::{BookingId, HoldId, SeatId, ShowingId};
 use usher_events::plan::{Money, SeatLabel};
 use usher_events::states::OpeningState;
+use usher_events::takings::PaymentPlace;
 use usher_events::time::Timestamp;
 
 use super::choosing::{Relaxation, SeatRule};
@@ -75,6 +76,21 @@ pub enum Refusal {
     VisitorReleases { hold: HoldId },
     #[error("the booking was cancelled")]
     BookingCancelled,
+    #[error("the booking was exchanged for another")]
+    BookingExchanged { new: Box<ExchangeLink> },
+    #[error("the booking has an unfinished exchange; the box office must finish or undo it first")]
+    ExchangeUnfinished { new: Box<ExchangeLink> },
+    #[error("the difference is not the one that was stated, because the booking or the hold has changed")]
+    OtherDifference { difference: Option<Difference> },
+    #[error("{}", match .payment_place {
+        PaymentPlace::Online => "the payment was made online, so the shop repays it, unless staff send `take_over`",
+        PaymentPlace::Venue => "the payment was made at the venue, so staff repay it",
+    })]
+    RepaidElsewhere { payment_place: PaymentPlace },
+    #[error("somebody else has already paid this refund")]
+    AlreadyRepaid { paid_at: Timestamp, by_staff: bool },
+    #[error("the ticket's showing is not admitting guests now; to admit them anyway, name its `showing`")]
+    WrongTime { showing: ShowingId, starts_at: Timestamp, from: Timestamp, until: Timestamp },
     #[error("{due} is due for the booking")]
     PaymentDue { booking: BookingId, due: Money, places: Vec<SeatLabel> },
     #[error("nothing is due: the booking is already paid for, or free")]
@@ -198,7 +214,13 @@ impl Refusal {
             Self::UnknownCheckIn => "unknown-check-in",
             Self::CodeReplaced => "code-replaced",
             Self::VisitorReleases { .. } => "visitor-releases",
-            Self::BookingCancelled => "booking-cancelled",
+            // A door that does not know exchanges must still refuse the old ticket.
+            Self::BookingCancelled | Self::BookingExchanged { .. } => "booking-cancelled",
+            Self::ExchangeUnfinished { .. } => "exchange-unfinished",
+            Self::OtherDifference { .. } => "other-difference",
+            Self::RepaidElsewhere { .. } => "repaid-elsewhere",
+            Self::AlreadyRepaid { .. } => "already-repaid",
+            Self::WrongTime { .. } => "wrong-time",
             Self::PaymentDue { .. } => "payment-due",
             Self::NothingDue => "nothing-due",
             Self::AlreadyIn { .. } => "already-in",

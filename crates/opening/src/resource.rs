@@ -2,7 +2,7 @@
 //! under that name, with these comments and examples.
 
 use serde::Serialize;
-use usher_events::event::{RefundReason, TicketState};
+use usher_events::event::{ExchangeLink, RefundReason, TicketState};
 use usher_events::ids::{
     AdmissionId, BookingId, ExtensionId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId,
     ShowingId, Ticket,
@@ -12,11 +12,12 @@ use usher_events::policy::Policy;
 use usher_events::prices::Prices;
 use usher_events::states::{BookingState, HoldState, OpeningState};
 use usher_events::time::{Timestamp, rfc3339};
+use usher_events::venues::VenueAccess;
 
 use super::command::Resource;
 use super::inventory::NamedSeats;
 use super::queue::SourceFigures;
-use super::{CheckIn, Command, Opening};
+use super::{CheckIn, Command, Opening, Refusal, UnfinishedExchange};
 
 /// A showing's descriptive fields in a command's result.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -296,9 +297,14 @@ pub enum CommandResult {
         /// The amount to pay at the venue. Omitted if nothing is due.
         #[serde(skip_serializing_if = "Option::is_none")]
         due: Option<Money>,
-        /// Whether the hold's seats were swapped after its last payment attempt started, or with no attempt.
+        /// The booking that this one replaces, if an exchange made it.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        exchanged_from: Option<Box<ExchangeLink>>,
+        /// The booking that replaces this one, if it was exchanged.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        exchanged_for: Option<Box<ExchangeLink>>,
         #[serde(skip)]
-        swapped: bool,
+        unfinished_exchange: Option<Box<UnfinishedExchange>>,
     },
     /// A booking's check-in details.
     #[cfg_attr(feature = "schema", schema(title = "GuestsAnswer"))]
@@ -370,6 +376,12 @@ impl Opening {
         self.find_resource(command.resource()).unwrap_or(CommandResult::Nothing {})
     }
 
+    /// The current state of a booking, for staff at `venues`.
+    pub fn booking(&self, venues: &VenueAccess, booking: BookingId) -> Result<CommandResult, Refusal> {
+        let resource = Resource::Booking(booking);
+        self.within_venues(venues, resource, || self.find_resource(resource).ok_or(Refusal::UnknownBooking))
+    }
+
     fn find_resource(&self, resource: Resource<'_>) -> Option<CommandResult> {
         let booking_result = |id| self.bookings.command_result(id, &self.inventory, &self.holds);
         match resource {
@@ -393,7 +405,9 @@ impl Opening {
             Resource::Payment(hold, reference, _) => {
                 self.settlements.payment_result(hold, reference, booking_result)
             }
-            Resource::Booking(booking) => booking_result(booking),
+            Resource::Booking(booking) | Resource::Replacement { new: booking, .. } => {
+                booking_result(booking)
+            }
             Resource::NewCheckIn(check_in, _) | Resource::CheckIn(check_in) => {
                 self.bookings.check_in_result(check_in, &self.inventory, &self.holds)
             }

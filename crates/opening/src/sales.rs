@@ -2,22 +2,23 @@
 
 mod admission_tickets;
 mod changes;
+mod exchanges;
 mod settlements;
 
 use std::collections::BTreeMap;
 
 use usher_events::event::{BookingConfirmed, RefundDue, RefundReason, TicketState};
 use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, SeatId, Ticket};
-use usher_events::plan::Money;
+use usher_events::plan::{Money, SeatLabel};
 use usher_events::policy::Payment;
 use usher_events::prices::Fares;
 use usher_events::states::{HoldState, SeatState};
 use usher_events::time::Timestamp;
 
+pub use self::exchanges::{ExchangeQuote, ExchangeRequest};
 pub(crate) use self::settlements::Settlements;
 use crate::holds::{Hold, MAX_SEATS_PER_HOLD, check_seat_count, same_seats};
-use crate::inventory::Inventory;
-use crate::{ApplyError, Decision, Opening, Refusal};
+use crate::{ApplyError, Decision, Opening, Refusal, Request};
 
 /// A payment, as the shop reports it.
 pub(crate) struct PaymentReport<'a> {
@@ -42,35 +43,36 @@ impl PaymentReport<'_> {
         }
         Ok(Some(seats.to_vec()))
     }
+}
 
-    /// The hold's fares, overridden by the amounts that the report states.
-    fn fares(&self, hold: &Hold, inventory: &Inventory) -> Result<Fares, Refusal> {
-        let labels = hold.labels(inventory);
-        let listed =
-            labels.iter().find_map(|label| hold.fares().fare_for(label).price).map(|price| price.currency);
-        let listed = listed.as_deref().or(inventory.currency(hold.showing()));
-        let currency = listed.or(self.amounts.values().next().map(|price| price.currency.as_str()));
-        let mut fares = hold.fares().clone();
-        for (seat, amount) in self.amounts {
-            // Accept the currency of the stored prices, even if new input may no longer use it.
-            let is_as_listed = listed == Some(amount.currency.as_str());
-            if let Some(error) =
-                amount.validation_error(currency).filter(|error| !is_as_listed || error.path != "currency")
-            {
-                return Err(Refusal::invalid(format!("paid.{seat}.{}", error.path), error.problem));
-            }
-            fares.0.entry(seat.clone()).or_default().price = Some(amount.clone());
+/// Overrides the `fares` of the seats with `labels` by the `amounts` that were paid.
+fn with_amounts(
+    mut fares: Fares,
+    labels: &[SeatLabel],
+    showing_currency: Option<&str>,
+    amounts: &BTreeMap<SeatId, Money>,
+) -> Result<Fares, Refusal> {
+    let listed = labels.iter().find_map(|label| fares.fare_for(label).price).map(|price| price.currency);
+    let listed = listed.as_deref().or(showing_currency);
+    let currency = listed.or(amounts.values().next().map(|price| price.currency.as_str()));
+    for (seat, amount) in amounts {
+        // Accept the currency of the stored prices, even if new input may no longer use it.
+        let is_as_listed = listed == Some(amount.currency.as_str());
+        if let Some(error) =
+            amount.validation_error(currency).filter(|error| !is_as_listed || error.path != "currency")
+        {
+            return Err(Refusal::invalid(format!("paid.{seat}.{}", error.path), error.problem));
         }
-        Ok(fares)
+        fares.0.entry(seat.clone()).or_default().price = Some(amount.clone());
     }
+    Ok(fares)
 }
 
 impl Opening {
     /// Settles a payment for `hold`, exactly once. If the payment lists seats, they must match the hold's.
     pub(crate) fn confirm(
         &self,
-        now: Timestamp,
-        actor: &Actor,
+        &Request { now, ref actor, random, .. }: &Request,
         booking: BookingId,
         hold: HoldId,
         payment: &PaymentReport<'_>,
@@ -105,17 +107,31 @@ impl Opening {
             false if by_visitor => {
                 return Err(Refusal::invalid("paid", "only the shop or staff can state amounts"));
             }
-            false => payment.fares(found, &self.inventory)?,
+            false => {
+                let currency = self.inventory.currency(found.showing());
+                with_amounts(
+                    found.fares().clone(),
+                    &found.labels(&self.inventory),
+                    currency,
+                    payment.amounts,
+                )?
+            }
         };
 
-        let settled =
-            found.settle(now, seats, self.booked_seat_count(&found.ticket()), &self.inventory, &self.policy);
+        // The shop may have charged the price that it saw before a swap.
+        let may_be_underpaid = matches!(actor, Actor::Merchant(_))
+            && seats.is_none()
+            && found.has_risen_in_price(&self.inventory);
+        let settled = found
+            .settle(now, seats, self.booked_seat_count(&found.ticket()), &self.inventory, &self.policy)
+            .and_then(|late| if may_be_underpaid { Err(RefundReason::OtherSeats) } else { Ok(late) });
         if by_visitor {
             self.check_unpaid_confirmation(hold, found, settled)?;
         }
         let late = match settled {
             Ok(late) => late,
             Err(reason) => {
+                let fares = Some(fares).filter(|_| !may_be_underpaid);
                 let (seats, fares) =
                     found.refund_details(named, fares, !payment.amounts.is_empty(), &self.inventory);
                 let ticket = found.ticket();
@@ -145,8 +161,9 @@ impl Opening {
                 payment_reference: payment_reference.clone(),
                 late,
                 visit_ended: inside && !visit_continues,
-                reference: Some(self.bookings.next_reference(&self.draw)),
+                reference: Some(self.bookings.unused_reference(random)),
                 fares,
+                exchanged_from: None,
             }
             .into(),
         ))

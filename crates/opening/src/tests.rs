@@ -95,6 +95,7 @@ impl Scenario {
                     event: event.into(),
                     numbering: None,
                     by_visitor: false,
+                    staff_key: None,
                 }
             }
             None => EventEnvelope {
@@ -103,6 +104,7 @@ impl Scenario {
                 event: event.into(),
                 numbering: None,
                 by_visitor: false,
+                staff_key: None,
             },
         };
         self.opening.fold(&fact).unwrap();
@@ -151,7 +153,7 @@ impl Scenario {
             Command::Schedule(_) => schedule_id(&opening_id()),
             command => command.own_id(&digest).unwrap_or(CommandId(Uuid::from_u128(1))),
         };
-        Request::new(id, digest, actor, self.now, command)
+        Request { random: 0, ..Request::new(id, digest, actor, self.now, command) }
     }
 
     /// Decides `command`, which must be accepted, and applies its event.
@@ -172,6 +174,7 @@ impl Scenario {
                     event: event.clone().into(),
                     by_visitor,
                     numbering: None,
+                    staff_key: None,
                 };
                 self.opening.fold(&fact).unwrap();
                 event

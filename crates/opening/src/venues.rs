@@ -53,6 +53,10 @@ impl Opening {
             Resource::Hold(hold) | Resource::Extension(hold, _) => [of_hold(hold), None],
             Resource::Payment(hold, _, booking) => [of_hold(hold), bookings.showing_of(booking)],
             Resource::Booking(booking) => [bookings.showing_of(booking), None],
+            Resource::Replacement { old, hold, new } => [
+                old.and_then(|old| bookings.showing_of(old)),
+                hold.and_then(of_hold).or(bookings.showing_of(new)),
+            ],
             Resource::NewCheckIn(check_in, reference) => {
                 [bookings.showing_of_reference(reference), bookings.showing_of_check_in(check_in)]
             }

@@ -175,6 +175,7 @@ impl ScriptedSale {
                 event: Arc::clone(&event),
                 numbering: None,
                 by_visitor,
+                staff_key: None,
             })
             .unwrap();
         event

@@ -76,7 +76,9 @@ impl SeatEvent {
             | Cause::Refunded
             | Cause::CheckedIn(_)
             | Cause::CheckInUndone(_)
-            | Cause::CodeReplaced => return None,
+            | Cause::CodeReplaced
+            | Cause::ExchangeStarted(_)
+            | Cause::ExchangeUndone => return None,
         };
 
         let fares = entry.fares.restricted_to(entry.seats);

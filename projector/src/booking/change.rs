@@ -222,6 +222,7 @@ impl Change {
             }
             Cause::CheckedIn(scan) => vec![booking(BookingEdit::CheckIn(check_in(scan)))?],
             Cause::CheckInUndone(scan) => vec![booking(BookingEdit::UndoCheckIn(check_in(scan)))?],
+            Cause::ExchangeStarted(_) | Cause::ExchangeUndone => Vec::new(),
             Cause::CodeReplaced => {
                 vec![booking(BookingEdit::Reference(required(entry.reference, "reference")?.to_owned()))?]
             }

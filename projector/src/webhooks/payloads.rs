@@ -133,6 +133,8 @@ impl SaleChange<'_> {
             | Cause::SwappedOut
             | Cause::MovedFrom { .. }
             | Cause::CheckedIn(_)
+            | Cause::ExchangeStarted(_)
+            | Cause::ExchangeUndone
             | Cause::CheckInUndone(_) => return None,
         })
     }

@@ -91,6 +91,7 @@ pub(crate) fn booking_confirmed(ticket: Ticket, hold: HoldId, names: &[&str]) ->
         visit_ended: true,
         reference: Some(BOOKING_REFERENCE.to_owned()),
         fares: Default::default(),
+        exchanged_from: None,
     }
     .into()
 }

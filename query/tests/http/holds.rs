@@ -74,7 +74,7 @@ async fn booking_is_found_by_its_reference_in_any_spelling() {
     }
     world.send(&by_reference(BOOKING_REFERENCE)).await.expect_problem(404, "not-found");
     let (other, unknown_reference) =
-        (visitor_secret_and_ticket('b').0, BookingReference::nth(&Hash::default(), 3).to_string());
+        (visitor_secret_and_ticket('b').0, BookingReference::from_number(3).to_string());
     world.send(&by_reference(BOOKING_REFERENCE).bearer(&other)).await.expect_problem(404, "not-found");
     world.send(&by_reference(&unknown_reference).bearer(OPERATOR_KEY)).await.expect_problem(404, "not-found");
 }

@@ -77,6 +77,7 @@ fn cancellation(n: u128, ticket: Ticket, showing: &str, freed: &[Seat<'_>], rema
         fares: fares(&[freed, remaining].concat()),
         unpaid: false,
         blocked: None,
+        exchanged_for: None,
     }
     .into()
 }
@@ -315,6 +316,7 @@ async fn sold_tickets_keep_their_price_and_follow_their_showing_to_another_day()
         seats: seats(&["B2"]),
         blocked: None,
         fares: fares(&[("B2", "Adult", 14_000)]),
+        blocked_seats: Vec::new(),
     };
     let report = report_after(&app, [ShowingChanged { at: at(130), showing }.into(), moved.into()]).await;
     assert_eq!(report["films"][0]["film"], "Arrival");

@@ -101,10 +101,17 @@ async fn app_after_sale() -> TestApp {
             fares: Default::default(),
             unpaid: false,
             blocked: None,
+            exchanged_for: None,
         }
         .into(),
-        RefundPaid { at, refund: RefundId { booking, seats_left: 1 }, ticket, payment_reference: paid() }
-            .into(),
+        RefundPaid {
+            at,
+            refund: RefundId { booking, seats_left: 1 },
+            ticket,
+            payment_reference: paid(),
+            taken_over: false,
+        }
+        .into(),
         BookingMoved {
             at,
             booking,
@@ -116,6 +123,7 @@ async fn app_after_sale() -> TestApp {
             seats: seats(&["A3"]),
             blocked: Some("broken".into()),
             fares: Default::default(),
+            blocked_seats: Vec::new(),
         }
         .into(),
         came(1, "north"),

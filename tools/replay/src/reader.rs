@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use tracing::warn;
 use usher_backup::logs::{Location, LogStorage, RecordReader};
 use usher_config::Config;
-use usher_events::ids::{ActorHeader, Hash, OpeningId};
+use usher_events::ids::{Hash, OpeningId};
 use usher_events::metadata::Metadata;
 use usher_log::Partition;
 use usher_log::copy::CopyError;
@@ -147,13 +147,9 @@ impl EventReader {
             return Err(ReplayError::BrokenChain { partition, offset, opening: opening.clone() });
         }
 
-        let envelope = EventEnvelope {
-            command_id: headers.command_id,
-            digest: headers.digest,
-            event: record.event().map_err(|source| ReplayError::Undecodable { partition, offset, source })?,
-            by_visitor: ActorHeader::parse(&headers.actor).kind == "visitor",
-            numbering: None,
-        };
+        let event =
+            record.event().map_err(|source| ReplayError::Undecodable { partition, offset, source })?;
+        let envelope = EventEnvelope::new(headers.command_id, headers.digest, event, &headers.actor);
         let opening = opening.clone();
         let actor = headers.actor.clone();
         let sequence = usize::try_from(headers.seq).unwrap_or(usize::MAX);

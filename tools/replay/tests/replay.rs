@@ -206,8 +206,14 @@ fn every_event_fixture_round_trips_through_the_json_values_of_cqrs_es() {
             serde_json::from_slice(&std::fs::read(fixture.unwrap().path()).unwrap()).unwrap();
         kinds.insert(event.kind());
         let (command_id, digest) = (usher_events::ids::CommandId(uuid::Uuid::nil()), Default::default());
-        let envelope =
-            usher_opening::EventEnvelope { command_id, digest, event, by_visitor: false, numbering: None };
+        let envelope = usher_opening::EventEnvelope {
+            command_id,
+            digest,
+            event,
+            by_visitor: false,
+            numbering: None,
+            staff_key: None,
+        };
         assert_eq!(
             serde_json::from_value::<usher_opening::EventEnvelope>(json!(envelope)).unwrap(),
             envelope

@@ -1,4 +1,4 @@
-//! Authenticates a batch of commands between instances, with a key derived from the pass keys.
+//! Authenticates commands between instances, with a key derived from the pass keys.
 //!
 //! The header is `DIGEST.TAG`: the body's SHA-256, and an HMAC of that digest. The owner can therefore reject
 //! an unauthenticated request without reading its body.
@@ -33,7 +33,7 @@ pub(super) async fn verified_body(
     max_bytes: usize,
 ) -> Result<Bytes, Problem> {
     let refused =
-        || Problem::unauthorized("only instances that share this one's `pass.keys` can send batches");
+        || Problem::unauthorized("only instances that share this one's `pass.keys` can send this request");
     let digest = request
         .headers()
         .get(SIGNATURE_HEADER)

@@ -9,7 +9,7 @@ use std::sync::atomic::Ordering;
 
 use tracing::error;
 use usher_events::event::Event;
-use usher_events::ids::{Actor, OpeningId};
+use usher_events::ids::OpeningId;
 use usher_events::metadata::Metadata;
 use usher_events::time::Timestamp;
 use usher_log::record::described::described_value;
@@ -272,9 +272,10 @@ impl<T> Partition<T> {
             self.renewal.record_admission(admitted.enter_by);
         }
 
-        let by_visitor = matches!(request.actor, Actor::Visitor(_));
-        let envelope =
-            EventEnvelope { command_id: request.id, digest: request.digest, event, by_visitor, numbering };
+        let envelope = EventEnvelope {
+            numbering,
+            ..EventEnvelope::new(request.id, request.digest, event, &headers.actor)
+        };
         let seq = headers.seq;
         let chain = headers.chain;
         // Clone the id before applying the event: the clone's atomic reference count update would otherwise

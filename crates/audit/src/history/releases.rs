@@ -104,7 +104,9 @@ impl History {
             | Cause::Refunded
             | Cause::CheckedIn(_)
             | Cause::CheckInUndone(_)
-            | Cause::CodeReplaced => None,
+            | Cause::CodeReplaced
+            | Cause::ExchangeStarted(_)
+            | Cause::ExchangeUndone => None,
         }
     }
 }

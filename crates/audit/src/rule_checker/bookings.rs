@@ -123,12 +123,10 @@ impl SaleState {
     }
 
     fn check_next_reference(&mut self, check: &mut EventCheck<'_>, reference: Option<&String>) {
-        let expected =
-            BookingReference::nth(&self.lobby.seed_commitment, self.bookings.reference_count).to_string();
         self.bookings.reference_count += 1;
-        if reference.is_some() || !check.is_legacy_release {
-            check.expect_field("reference", &reference, &Some(&expected));
-        }
+        let is_well_formed =
+            reference.map_or(check.is_legacy_release, |it| it.parse::<BookingReference>().is_ok());
+        check.require(is_well_formed, "a well-formed reference");
     }
 
     /// Finds the booking that an event names, and checks that the event has the booking's owner, showing and

@@ -119,6 +119,9 @@ impl SaleState {
             Event::CheckedIn(event) => self.on_checked_in(check, event)?,
             Event::CheckInUndone(event) => self.on_check_in_undone(check, event)?,
             Event::CodeReplaced(event) => self.on_code_replaced(check, event)?,
+            Event::BookingExchanged(_) | Event::ExchangeStarted(_) | Event::ExchangeUndone(_) => {
+                check.require(false, "an audit that knows exchanges");
+            }
             // Refused requests leave no other trace, so their counts cannot be checked.
             Event::RefusalsCounted(_) => check.require_actor(&[ActorKind::Timer]),
             Event::WriterClaimed(_) | Event::WriterAlive(_) | Event::KeysChanged(_) => {

@@ -199,7 +199,15 @@ fn actions_on_a_booking_are_counted_and_only_a_check_in_before_its_payment_is_un
     let mut sale = ScriptedSale::open(json!({"payment": "none"}));
     let visitor = sale.arrive(1);
     let booking = sale.book_unpaid(visitor, "A1 A2");
-    sale.submit(staff(), Command::Move { booking, seats: seats("A3 A4"), block: Some("broken".to_owned()) });
+    sale.submit(
+        staff(),
+        Command::Move {
+            booking,
+            seats: seats("A3 A4"),
+            block: Some("broken".to_owned()),
+            block_seats: Vec::new(),
+        },
+    );
     let check_in = sale.check_in(booking, "");
     sale.submit(staff(), Command::UndoCheckIn { check_in });
     sale.pay_at_venue(booking, 22_000);

@@ -259,7 +259,10 @@ fn explanation_names_the_real_cause_of_a_refund() {
             let booking = s
                 .execute(staff(), Command::Remove { ticket: s.first_ticket, reason: "bot".to_owned() })
                 .pay();
-            s.execute(shop(), Command::PayBack { refund: RefundId { booking, seats_left: 0 } });
+            s.execute(
+                shop(),
+                Command::PayBack { refund: RefundId { booking, seats_left: 0 }, take_over: false },
+            );
         },
     );
 }
@@ -292,7 +295,12 @@ fn explanation_names_the_real_cause_of_a_bookings_end() {
             let booking = s.pay();
             s.execute(
                 staff(),
-                Command::Move { booking, seats: seats("A2"), block: Some("broken".to_owned()) },
+                Command::Move {
+                    booking,
+                    seats: seats("A2"),
+                    block: Some("broken".to_owned()),
+                    block_seats: Vec::new(),
+                },
             );
         },
     );
@@ -397,7 +405,10 @@ fn seat_explanation_names_who_benefited_from_a_staff_action() {
         &["Staff key `kim` moved the booking of number 1 to this seat"],
         |s| {
             let booking = s.swap_seats("A2").pay();
-            s.execute(staff(), Command::Move { booking, seats: seats("A1"), block: None });
+            s.execute(
+                staff(),
+                Command::Move { booking, seats: seats("A1"), block: None, block_seats: Vec::new() },
+            );
         },
     );
     assert_explained(

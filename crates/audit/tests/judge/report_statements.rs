@@ -88,7 +88,15 @@ fn sale_with_favouritism() -> ScriptedSale {
     let booking = sim.pay(hold, "p-1");
     sim.submit(kim(), Command::UnblockSeats { showing: evening_showing(), seats: seats("A5") });
     sim.advance_to(12);
-    sim.submit(kim(), Command::Move { booking, seats: seats("A5"), block: Some(STAFF_FREE_TEXT.to_owned()) });
+    sim.submit(
+        kim(),
+        Command::Move {
+            booking,
+            seats: seats("A5"),
+            block: Some(STAFF_FREE_TEXT.to_owned()),
+            block_seats: Vec::new(),
+        },
+    );
     let second = join_and_enter(&mut sim, 2);
     sim.submit(kim(), Command::ChangePolicy { patch: json!({"max_seats": 10}) });
     let hold = sim.hold(second, "A2 A3");
@@ -334,7 +342,10 @@ fn the_report_lists_indirect_staff_favours() {
     };
     check(&reinstate, "A1", "Reinstated the showing");
     let move_away = |sim: &mut ScriptedSale, booking| {
-        sim.submit(staff(), Command::Move { booking, seats: seats("A5"), block: None });
+        sim.submit(
+            staff(),
+            Command::Move { booking, seats: seats("A5"), block: None, block_seats: Vec::new() },
+        );
         let earlier = ShowingPatch { starts_at: Some(OPENS_AT.plus_s(3_600)), ..ShowingPatch::default() };
         showing(sim, earlier);
     };

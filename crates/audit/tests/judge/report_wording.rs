@@ -13,7 +13,15 @@ fn a_move_away_from_a_broken_seat_says_that_the_seat_was_blocked() {
     let mut sale = ScriptedSale::open(json!({}));
     let fan = sale.arrive(1);
     let booking = sale.buy(fan, "A1");
-    sale.submit(staff(), Command::Move { booking, seats: seats("A2"), block: Some("broken".to_owned()) });
+    sale.submit(
+        staff(),
+        Command::Move {
+            booking,
+            seats: seats("A2"),
+            block: Some("broken".to_owned()),
+            block_seats: Vec::new(),
+        },
+    );
 
     let [english, korean] = reports(&sale.log);
     assert_contains_all(&english, &["and blocked its former seats"]);

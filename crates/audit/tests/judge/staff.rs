@@ -28,7 +28,15 @@ fn log_with_hall_change() -> Vec<StoredRecord> {
     sim.submit(staff(), Command::AddPlan { name: "more".parse().unwrap(), plan });
     let patch = ShowingPatch { plan: "more".parse().ok(), ..ShowingPatch::default() };
     sim.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
-    sim.submit(staff(), Command::Move { booking, seats: seats("A0"), block: Some("broken".to_owned()) });
+    sim.submit(
+        staff(),
+        Command::Move {
+            booking,
+            seats: seats("A0"),
+            block: Some("broken".to_owned()),
+            block_seats: Vec::new(),
+        },
+    );
     sim.log
 }
 

@@ -95,7 +95,7 @@ fn a_seats_explanation_has_the_references_that_its_booking_had_meanwhile() {
     let booking = sale.buy(visitor, "A1");
     let replaced = sale.submit(staff(), Command::ReplaceCode { booking });
     let Event::CodeReplaced(replaced) = &*replaced else { panic!("{replaced:?}") };
-    sale.submit(staff(), Command::Move { booking, seats: seats("A2"), block: None });
+    sale.submit(staff(), Command::Move { booking, seats: seats("A2"), block: None, block_seats: Vec::new() });
     let history = valid_history(&sale.log);
     let clock = TimeFormatter::default();
     let references = [history.sales.bookings[0].reference.as_ref().unwrap(), &replaced.reference];

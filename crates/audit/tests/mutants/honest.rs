@@ -302,7 +302,7 @@ impl HistoryGenerator {
             4 => Command::CancelAndBlock { booking, seat, reason },
             5..12 => {
                 let block = self.rng.random_bool(0.2).then_some(reason);
-                Command::Move { booking, seats: self.random_seats(count), block }
+                Command::Move { booking, seats: self.random_seats(count), block, block_seats: Vec::new() }
             }
             12..15 => {
                 let entered_at = self.rng.random_bool(0.4).then_some(Timestamp(self.now.0 - 5_000));
@@ -320,7 +320,7 @@ impl HistoryGenerator {
             }
             15 => Command::UndoCheckIn { check_in: pick_recent(&mut self.rng, &self.check_ins)? },
             16 => Command::ReplaceCode { booking },
-            _ => Command::PayBack { refund: pick_recent(&mut self.rng, &self.refunds)? },
+            _ => Command::PayBack { refund: pick_recent(&mut self.rng, &self.refunds)?, take_over: false },
         };
         Some((ticket, command))
     }

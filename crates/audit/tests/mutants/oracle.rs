@@ -102,6 +102,7 @@ impl Oracle {
                 event: Arc::clone(event),
                 by_visitor,
                 numbering: None,
+                staff_key: None,
             })
             .unwrap();
         (self.event_count, self.last_event_at) = (self.event_count + 1, event.at());

@@ -240,8 +240,25 @@ problem_types! {
         cause: "The opening has no refund with this id.",
         remedy: "Take the id from the webhook or from `GET .../refunds`.";
     BookingCancelled = CONFLICT "booking-cancelled" "The booking was cancelled",
-        cause: "The booking has been cancelled.",
-        remedy: "Book new seats. At the door, refuse entry.";
+        cause: "The booking has been cancelled. If it was exchanged, `exchanged_for` names the new booking.",
+        remedy: "Book new seats. At the door, refuse entry, or ask for the new ticket.";
+    ExchangeUnfinished = CONFLICT "exchange-unfinished" "The booking has an unfinished exchange",
+        cause: "An exchange for a booking in another opening was interrupted. `unfinished_exchange` names that booking.",
+        remedy: "Have the box office finish or undo the exchange.",
+        fields: {"unfinished_exchange": {"opening": "gangnam-week-10", "booking": "528ca33d-6f0e-4c1b-9a57-0d1c2b3a4f5e",
+                                         "showing": "gangnam-1-1900"}};
+    OtherDifference = CONFLICT "other-difference" "The exchange has another difference",
+        cause: "The old booking or the hold has changed since you computed the difference. Nothing was exchanged.",
+        remedy: "Settle `difference` with the guest, and send it.",
+        fields: {"difference": {"amount": -3000, "currency": "KRW"}};
+    RepaidElsewhere = CONFLICT "repaid-elsewhere" "The refund is not yours to pay",
+        cause: "Whoever took the money repays it: the shop if `payment_place` is `online`, and otherwise staff.",
+        remedy: "Leave the refund to them. If the shop cannot pay it, staff can send `take_over=true`.",
+        fields: {"payment_place": "online"};
+    AlreadyRepaid = CONFLICT "already-repaid" "Somebody else has paid the refund",
+        cause: "The shop or another staff key has marked the refund as paid.",
+        remedy: "Do not pay it. If you already have, the guest has been paid twice: tell a manager.",
+        fields: {"paid_at": "2026-03-01T11:15:00Z", "by_staff": true};
     PaymentDue = CONFLICT "payment-due" "Payment due",
         cause: "The booking has not been paid for, or the amount that was sent is not what is due.",
         remedy: "Collect `due`, and record it with `PUT .../bookings/{booking}/payment`.",
@@ -256,6 +273,11 @@ problem_types! {
         cause: "The booking is for another showing than the door's.",
         remedy: "Send the guest to `showing`.",
         fields: {"showing": "gangnam-1-1900"};
+    WrongTime = CONFLICT "wrong-time" "The ticket is for another time",
+        cause: "The check-in names no showing, and the ticket admits only between `from` and `until`.",
+        remedy: "Refuse entry. To admit the guests anyway, repeat the request with `showing`.",
+        fields: {"showing": "gangnam-1-1900", "starts_at": "2026-03-02T10:00:00Z", "from": "2026-03-02T09:00:00Z",
+                 "until": "2026-03-02T12:00:00Z"};
     AlreadyIn = CONFLICT "already-in" "Already checked in",
         cause: "The seats have already been checked in.",
         remedy: "Refuse entry, or undo the first check-in if it was a mistake.",

@@ -5,7 +5,7 @@ use usher_events::ids::{BookingId, SeatId, Ticket};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
-use super::Bookings;
+use super::{Booking, Bookings};
 use crate::holds::Holds;
 use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::inventory::Inventory;
@@ -20,6 +20,34 @@ pub(crate) struct Cancellation<'a> {
     pub(crate) block_reason: Option<&'a String>,
     /// Whether a visitor's rules apply: the policy's deadline, and that nobody has checked in for the seats.
     pub(crate) as_visitor: bool,
+}
+
+impl Booking {
+    /// The event that cancels the seats `freed`.
+    pub(super) fn cancellation(
+        &self,
+        now: Timestamp,
+        booking: BookingId,
+        freed: Vec<SeatId>,
+        remaining: Vec<SeatId>,
+        inventory: &Inventory,
+        holds: &Holds,
+    ) -> BookingCancelled {
+        let is_free = self.price_of(&freed, inventory, holds).is_some_and(|price| price.amount == 0);
+        BookingCancelled {
+            at: now,
+            booking,
+            ticket: self.ticket,
+            payment_reference: self.payment_reference.clone(),
+            showing: inventory.showing_id(self.showing),
+            freed,
+            remaining,
+            fares: self.fares.clone(),
+            unpaid: !self.is_paid || is_free,
+            blocked: None,
+            exchanged_for: None,
+        }
+    }
 }
 
 impl Bookings {
@@ -43,6 +71,7 @@ impl Bookings {
         if booked.is_empty() {
             return Ok(Decision::Repeated);
         }
+        found.check_no_unfinished_exchange()?;
 
         let until = policy.cancel_until(inventory.showing(found.showing).starts_at);
         if as_visitor && until.is_none_or(|until| now >= until) {
@@ -55,25 +84,14 @@ impl Bookings {
             found.check_not_checked_in(booking, &freed)?;
         }
 
-        let total = holds.get(found.hold).and_then(|hold| hold.total_price(&freed, &found.fares, inventory));
-        let cancelled = BookingCancelled {
-            at: now,
-            booking,
-            ticket: found.ticket,
-            payment_reference: found.payment_reference.clone(),
-            showing,
-            freed,
-            remaining,
-            fares: found.fares.clone(),
-            unpaid: !found.is_paid || total.is_some_and(|total| total.amount == 0),
-            blocked: block.cloned(),
-        };
-        Ok(Decision::Accepted(cancelled.into()))
+        let cancelled = found.cancellation(now, booking, freed, remaining, inventory, holds);
+        Ok(Decision::Accepted(BookingCancelled { blocked: block.cloned(), ..cancelled }.into()))
     }
 
-    /// The next booking to cancel because its showing was cancelled.
+    /// The next booking to cancel because its showing was cancelled. One with an unfinished exchange has to wait for it.
     pub(crate) fn next_to_cancel(&self) -> Option<BookingId> {
-        self.to_cancel.first().copied()
+        let is_ready = |id: &BookingId| self.by_id.get(id).is_some_and(|it| it.unfinished_exchange.is_none());
+        self.to_cancel.iter().copied().find(is_ready)
     }
 
     // --- applying events ---
@@ -87,6 +105,8 @@ impl Bookings {
         booking.seats.retain(|seat| !freed.contains(seat));
         booking.fares = event.fares.restricted_to(&event.remaining);
         booking.cancelled_seats.extend_from_slice(&event.freed);
+        booking.exchanged_for.clone_from(&event.exchanged_for);
+        booking.unfinished_exchange = None;
         if booking.seats.is_empty() {
             self.to_cancel.remove(&event.booking);
         }

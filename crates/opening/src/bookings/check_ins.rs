@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use usher_events::event::{CheckInUndone, CheckedIn};
 use usher_events::ids::{BookingId, CheckInId, SeatId, ShowingId};
+use usher_events::plan::Showing;
 use usher_events::time::{Timestamp, rfc3339};
 
 use super::{Booking, Bookings};
@@ -15,13 +16,15 @@ use crate::{ApplyError, CommandResult, Decision, Refusal};
 /// duplicates would add no evidence of a copied admission ticket.
 const MAX_CHECK_INS: usize = 16;
 const MAX_DOOR_NAME_CHARS: usize = 60;
+/// How long before its start a showing's guests may enter, and for how long after it if its end is not known.
+const ENTRY_MARGIN_MS: i64 = 3_600_000;
 
 /// A request to check guests in at a door.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct Arrival {
     /// The booking's reference, or its id if it has none.
     pub reference: String,
-    /// The showing that the door is for, or `None` for any.
+    /// The showing that the door is for, or `None` for any whose guests may enter now.
     pub showing: Option<ShowingId>,
     /// The door's name.
     pub door: String,
@@ -88,6 +91,17 @@ impl Booking {
     }
 }
 
+/// Refuses a ticket for another day or hour, which a check-in would use up.
+fn check_entry_time(now: Timestamp, showing: &Showing) -> Result<(), Refusal> {
+    let starts_at = showing.starts_at;
+    let from = Timestamp(starts_at.0 - ENTRY_MARGIN_MS);
+    let until = showing.ends_at.unwrap_or(Timestamp(starts_at.0 + ENTRY_MARGIN_MS));
+    if (from..=until).contains(&now) {
+        return Ok(());
+    }
+    Err(Refusal::WrongTime { showing: showing.showing.clone(), starts_at, from, until })
+}
+
 impl Bookings {
     /// Checks guests in, unless they are already in. An offline check-in has already happened, so it is recorded
     /// even then, and even if the booking was cancelled or its code replaced meanwhile.
@@ -109,7 +123,7 @@ impl Bookings {
         let booking = *self.by_reference.get(reference).ok_or(Refusal::UnknownBooking)?;
         let found = match entered_at {
             Some(_) => self.require(booking)?,
-            None => self.require_active(self.find_by_reference(reference)?)?,
+            None => self.require_changeable(self.find_by_reference(reference)?)?,
         };
         let showing = inventory.showing_id(found.showing);
         if expected.as_ref().is_some_and(|expected| *expected != showing) {
@@ -141,6 +155,9 @@ impl Bookings {
                 );
             }
             found.check_not_checked_in(booking, if seats.is_empty() { &booked } else { &seats })?;
+            if expected.is_none() {
+                check_entry_time(now, inventory.showing(found.showing))?;
+            }
             if let Some(due) = found.amount_due(inventory, holds).filter(|_| *refuses_unpaid) {
                 return Err(found.payment_due_refusal(booking, due, inventory));
             }

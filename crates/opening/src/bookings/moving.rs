@@ -15,7 +15,7 @@ use crate::{ApplyError, Decision, Refusal};
 
 impl Bookings {
     /// Replaces a booking's seats with `seats`, which may include some of them. Works after the sale, too. With a
-    /// reason to `block` them, the vacated seats stay off sale.
+    /// reason to `block` them, the vacated seats stay off sale: all of them, or only `block_seats`.
     ///
     /// A move changes no payment. The new seats must currently cost the same as the old ones, and inherit their
     /// ticket types and what was paid for them.
@@ -25,9 +25,10 @@ impl Bookings {
         booking: BookingId,
         seats: &[SeatId],
         block: Option<&String>,
+        block_seats: &[SeatId],
         inventory: &Inventory,
     ) -> Result<Decision, Refusal> {
-        let found = self.require_active(booking)?;
+        let found = self.require_changeable(booking)?;
         block.map_or(Ok(()), |reason| check_text("block", reason))?;
         if seats.len() != found.seats.len() {
             let problem = format!("expected as many seats as are booked: {}", found.seats.len());
@@ -73,13 +74,15 @@ impl Bookings {
             fares.set(&new, found.fares.fare_for(old));
         }
 
+        let left = hall.seat_ids(&left);
         let moved = BookingMoved {
             at: now,
             booking,
             ticket: found.ticket,
             payment_reference: found.payment_reference.clone(),
             showing,
-            left: hall.seat_ids(&left),
+            blocked_seats: seats_to_block(&left, block_seats, block.is_some())?,
+            left,
             taken: hall.seat_ids(&taken),
             seats: seats.to_vec(),
             blocked: block.cloned(),
@@ -106,6 +109,19 @@ impl Bookings {
         }
         Ok(())
     }
+}
+
+/// The vacated seats that are `requested` to be blocked, or none if that is all of them.
+fn seats_to_block(left: &[SeatId], requested: &[SeatId], has_reason: bool) -> Result<Vec<SeatId>, Refusal> {
+    if !requested.is_empty() && !has_reason {
+        return Err(Refusal::invalid("block", "expected a reason for blocking `block_seats`"));
+    }
+    if let Some(seat) = requested.iter().find(|seat| !left.contains(seat)) {
+        return Err(Refusal::invalid("block_seats", format!("the move does not vacate `{seat}`")));
+    }
+
+    let blocked: Vec<SeatId> = left.iter().filter(|seat| requested.contains(seat)).cloned().collect();
+    Ok(if blocked.len() == left.len() { Vec::new() } else { blocked })
 }
 
 fn price_sort_key(label: SeatLabel) -> Option<(u64, String)> {

@@ -13,9 +13,11 @@ use crate::{ApplyError, Decision, Refusal};
 impl Booking {
     /// The price of the remaining seats, if it is above zero and has not been paid.
     pub(super) fn amount_due(&self, inventory: &Inventory, holds: &Holds) -> Option<Money> {
-        let hold = holds.get(self.hold).filter(|_| !self.is_paid)?;
+        if self.is_paid {
+            return None;
+        }
         let seats = inventory.seat_ids(self.showing, &self.seats);
-        hold.total_price(&seats, &self.fares, inventory).filter(|total| total.amount > 0)
+        self.price_of(&seats, inventory, holds).filter(|total| total.amount > 0)
     }
 
     pub(super) fn payment_due_refusal(
@@ -41,7 +43,7 @@ impl Bookings {
         inventory: &Inventory,
         holds: &Holds,
     ) -> Result<Decision, Refusal> {
-        let found = self.require_active(booking)?;
+        let found = self.require_changeable(booking)?;
         let due = found.amount_due(inventory, holds).ok_or(Refusal::NothingDue)?;
         if due != *amount {
             return Err(found.payment_due_refusal(booking, due, inventory));

@@ -46,6 +46,12 @@ pub(crate) enum Resource<'a> {
     /// A payment for a hold, and the booking that it is to become.
     Payment(HoldId, &'a PaymentReference, BookingId),
     Booking(BookingId),
+    /// The `new` booking of an exchange, with its hold and, if that is in the same opening, the `old` booking.
+    Replacement {
+        old: Option<BookingId>,
+        hold: Option<HoldId>,
+        new: BookingId,
+    },
     /// A check-in for the booking with this reference.
     NewCheckIn(CheckInId, &'a str),
     CheckIn(CheckInId),
@@ -109,12 +115,23 @@ impl Command {
             Self::Cancel { booking, .. } => ("cancel", Digest, Booking(*booking)),
             Self::CancelAndBlock { booking, .. } => ("cancel-and-block", Digest, Booking(*booking)),
             Self::Move { booking, .. } => ("move", Key, Booking(*booking)),
+            Self::Exchange { booking, exchange, .. } => {
+                let new = exchange.new_booking;
+                ("exchange", Chosen(new.0), Replacement { old: Some(*booking), hold: exchange.hold, new })
+            }
+            Self::StartExchange { booking, exchange, .. } => {
+                ("start-exchange", Chosen(exchange.new_booking.0), Booking(*booking))
+            }
+            Self::BookExchange { booking: new, order, .. } => {
+                ("book-exchange", Chosen(new.0), Replacement { old: None, hold: Some(order.hold), new: *new })
+            }
+            Self::EndExchange { booking, .. } => ("end-exchange", Digest, Booking(*booking)),
             Self::CheckIn { check_in, arrival } => {
                 ("check-in", Chosen(check_in.0), NewCheckIn(*check_in, &arrival.reference))
             }
             Self::UndoCheckIn { check_in } => ("undo-check-in", Digest, CheckIn(*check_in)),
             Self::ReplaceCode { booking } => ("replace-code", Key, Booking(*booking)),
-            Self::PayBack { refund } => ("pay-back", Digest, Refund(*refund)),
+            Self::PayBack { refund, .. } => ("pay-back", Digest, Refund(*refund)),
 
             Self::CloseLobby { .. } => ("close-lobby", Digest, Opening),
             Self::HoldDraw(_) => ("draw", Digest, Opening),

@@ -40,10 +40,6 @@ impl Draw {
         self.seed.is_some()
     }
 
-    pub(crate) fn seed_commitment(&self) -> &Hash {
-        &self.seed_commitment
-    }
-
     pub(super) fn to_pending_draw(&self, lifecycle: &Lifecycle) -> Option<PendingDraw> {
         let scheduled_by = lifecycle.scheduled_by()?;
         (!self.is_held() && !lifecycle.is_closed()).then(|| PendingDraw {

@@ -48,8 +48,12 @@ impl Opening {
         Ok(())
     }
 
-    pub(crate) fn apply_payment_started(&mut self, event: &PaymentStarted) -> Result<(), ApplyError> {
-        if let Some(owner) = self.holds.apply_payment_started(event)? {
+    pub(crate) fn apply_payment_started(
+        &mut self,
+        event: &PaymentStarted,
+        by_visitor: bool,
+    ) -> Result<(), ApplyError> {
+        if let Some(owner) = self.holds.apply_payment_started(event, by_visitor)? {
             self.customers.slow_payment_started(self.person_of(&owner), owner, event.hold);
         }
         self.visits.record_selection(&event.ticket);

@@ -29,9 +29,9 @@ pub(crate) struct Hold {
     max_seats: u32,
     /// The payments in progress.
     payments: Vec<PaymentId>,
-    /// Whether the seats were swapped since the latest payment began, or since the hold began if there was
-    /// none.
-    swapped: bool,
+    /// The total price when the shop last started a payment, or else when the hold began. `None` if there has been no
+    /// swap since.
+    price_before_swaps: Option<u64>,
     /// Whether a payment has ever begun.
     was_paying: bool,
     /// How seat swaps changed the total price since the first payment began or, without a payment, since the
@@ -84,8 +84,15 @@ impl Hold {
         self.extensions
     }
 
-    pub(crate) fn was_swapped(&self) -> bool {
-        self.swapped
+    /// Whether swaps have raised the total price since the shop last started a payment, or else since the hold began.
+    pub(crate) fn has_risen_in_price(&self, inventory: &Inventory) -> bool {
+        self.price_before_swaps.is_some_and(|before| self.price(inventory) > before)
+    }
+
+    /// The total price in minor units; 0 if the seats have none.
+    fn price(&self, inventory: &Inventory) -> u64 {
+        self.total_price(&self.payable_seats(inventory), &self.fares, inventory)
+            .map_or(0, |total| total.amount)
     }
 
     pub(super) fn is_paying(&self) -> bool {
@@ -214,11 +221,11 @@ impl Hold {
 
     /// The seats and fares to refund for a payment that did not become a booking. Uncertain amounts are left
     /// unknown, because a guess could exceed what was paid. The seats are `None` if they are the hold's own
-    /// and can no longer change.
+    /// and can no longer change. `fares` is `None` if the payment may be for an earlier price.
     pub(crate) fn refund_details(
         &self,
         named: Option<Vec<SeatId>>,
-        fares: Fares,
+        fares: Option<Fares>,
         has_amounts: bool,
         inventory: &Inventory,
     ) -> (Option<Vec<SeatId>>, Fares) {
@@ -228,7 +235,7 @@ impl Hold {
         let is_certain = has_amounts || are_held && self.repriced <= harmless;
         let seats = named.filter(|_| !are_held).unwrap_or(held);
         let unknown = || Fares(seats.iter().map(|seat| (seat.clone(), Fare::default())).collect());
-        let fares = if is_certain { fares.restricted_to(&seats) } else { unknown() };
+        let fares = fares.filter(|_| is_certain).map_or_else(unknown, |fares| fares.restricted_to(&seats));
         ((!are_held || self.state == HoldState::Live).then_some(seats), fares)
     }
 
@@ -271,7 +278,7 @@ impl Hold {
             extensions: 0,
             max_seats: policy.max_seats,
             payments: Vec::new(),
-            swapped: false,
+            price_before_swaps: None,
             was_paying: false,
             repriced: Repriced::No,
             fares: event.fares.clone(),
@@ -288,9 +295,9 @@ impl Hold {
         policy: &Policy,
     ) {
         self.repriced = self.repriced.max(self.repricing_by_swap(event, inventory));
+        self.price_before_swaps = self.price_before_swaps.or_else(|| Some(self.price(inventory)));
         self.seats = seats;
         self.max_seats = policy.max_seats;
-        self.swapped = true;
         self.fares = event.fares.restricted_to(&event.seats);
     }
 
@@ -310,12 +317,15 @@ impl Hold {
 
     /// Records a started payment. Call this before changing the hold's deadline, because a slow payment saves
     /// the previous deadline.
-    pub(super) fn payment_started(&mut self, event: &PaymentStarted) {
+    pub(super) fn payment_started(&mut self, event: &PaymentStarted, by_visitor: bool) {
         self.payments.push(event.payment);
         if !self.was_paying {
             self.repriced = Repriced::No;
         }
-        (self.swapped, self.was_paying) = (false, true);
+        self.was_paying = true;
+        if !by_visitor {
+            self.price_before_swaps = None;
+        }
         if event.pay_by.is_some() {
             let first = || Box::new(SlowPayments::new(event.at, self.expires_at));
             self.slow.get_or_insert_with(first).add(event.payment);

@@ -44,7 +44,7 @@ impl Holds {
         self.get(id).filter(|hold| hold.ticket() == ticket).ok_or(Refusal::UnknownHold)
     }
 
-    pub(super) fn live_and_owned_by(&self, ticket: Ticket, id: HoldId) -> Result<&Hold, Refusal> {
+    pub(crate) fn live_and_owned_by(&self, ticket: Ticket, id: HoldId) -> Result<&Hold, Refusal> {
         let hold = self.owned_by(ticket, id)?;
         match hold.state() {
             HoldState::Live => Ok(hold),
@@ -110,8 +110,9 @@ impl Holds {
     pub(super) fn apply_payment_started(
         &mut self,
         event: &PaymentStarted,
+        by_visitor: bool,
     ) -> Result<Option<Ticket>, ApplyError> {
-        self.require_mut(event.hold)?.payment_started(event);
+        self.require_mut(event.hold)?.payment_started(event, by_visitor);
         event.pay_by.map(|pay_by| self.move_deadline(event.hold, pay_by)).transpose()
     }
 

@@ -65,13 +65,16 @@ impl Opening {
         self.returns.record_cancelled_seats(showing, &freed);
         self.bookings.apply_cancelled(event, &freed)?;
         self.customers.seats_cancelled(self.person_of(&event.ticket), freed.len());
-        self.settlements.apply_booking_cancelled(event);
+        let place = self.bookings.payment_place(event.booking).ok_or(ApplyError::Booking(event.booking))?;
+        self.settlements.apply_booking_cancelled(event, place);
         Ok(())
     }
 
     pub(crate) fn apply_booking_moved(&mut self, event: &BookingMoved) -> Result<(), ApplyError> {
         let (showing, seats) = self.inventory.resolve_seats(&event.showing, &event.seats)?;
-        self.inventory.set_blocked(&event.showing, &event.left, event.blocked.is_some(), &self.policy)?;
+        let blocks_all = event.blocked.is_some() && event.blocked_seats.is_empty();
+        self.inventory.set_blocked(&event.showing, &event.left, blocks_all, &self.policy)?;
+        self.inventory.set_blocked(&event.showing, &event.blocked_seats, true, &self.policy)?;
         self.inventory.set_seat_states(showing, &seats, SeatState::Booked, &self.policy);
         self.bookings.apply_moved(event, seats)
     }

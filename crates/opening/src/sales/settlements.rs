@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 use hashbrown::HashMap;
 use serde::{Deserialize, Serialize};
 use usher_events::event::{BookingCancelled, BookingConfirmed, RefundDue, RefundPaid, RefundReason};
-use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, RefundId, Ticket};
+use usher_events::ids::{Actor, ActorHeader, BookingId, HoldId, PaymentReference, RefundId, Ticket};
 use usher_events::ledger::refund_cause;
 use usher_events::plan::Money;
+use usher_events::takings::PaymentPlace;
 use usher_events::time::Timestamp;
 
 use crate::{ApplyError, CommandResult, Decision, Refusal};
@@ -39,7 +40,11 @@ struct UnbookedPayment {
 struct Refund {
     ticket: Ticket,
     payment_reference: PaymentReference,
+    /// Where the payment was made, which says who repays it.
+    place: PaymentPlace,
     paid_at: Option<Timestamp>,
+    /// The name of the staff key that paid the refund. `None` if the shop or a channel did, or nobody yet.
+    paid_by: Option<Box<str>>,
 }
 
 impl Settlements {
@@ -58,23 +63,39 @@ impl Settlements {
             .map(|((hold, _), _)| *hold)
     }
 
-    /// Records that a refund was paid. Later reports change nothing, whoever sends them. A channel sees only its
-    /// own refunds.
+    /// Records that a refund was paid. Whoever took the money repays it, unless staff `take_over` from the shop. Only its
+    /// payer can repeat the report, so that a second payer learns of the first. A channel sees only its own refunds.
     pub(crate) fn record_refund_paid(
         &self,
         now: Timestamp,
         actor: &Actor,
         refund: RefundId,
+        take_over: bool,
     ) -> Result<Decision, Refusal> {
-        let Refund { ticket, payment_reference, paid_at } =
+        let Refund { ticket, payment_reference, place, paid_at, paid_by } =
             self.refunds.get(&refund).ok_or(Refusal::UnknownRefund)?.clone();
         if matches!(actor, Actor::Channel(own) if *own != ticket) {
             return Err(Refusal::UnknownRefund);
         }
-        Ok(match paid_at {
-            Some(_) => Decision::Repeated,
-            None => Decision::Accepted(RefundPaid { at: now, refund, ticket, payment_reference }.into()),
-        })
+
+        let header = actor.header();
+        let staff_key = ActorHeader::parse(&header).staff_key();
+        if let Some(paid_at) = paid_at {
+            let is_retry = paid_by.as_deref() == staff_key;
+            let by_staff = paid_by.is_some();
+            return if is_retry {
+                Ok(Decision::Repeated)
+            } else {
+                Err(Refusal::AlreadyRepaid { paid_at, by_staff })
+            };
+        }
+
+        let taken_over = match (place, staff_key) {
+            (PaymentPlace::Online, None) | (PaymentPlace::Venue, Some(_)) => false,
+            (PaymentPlace::Online, Some(_)) if take_over => true,
+            _ => return Err(Refusal::RepaidElsewhere { payment_place: place }),
+        };
+        Ok(Decision::Accepted(RefundPaid { at: now, refund, ticket, payment_reference, taken_over }.into()))
     }
 
     /// The booking or refund that a payment led to. It has the booking id of the payment's first report.
@@ -114,32 +135,37 @@ impl Settlements {
         let refund = Some(UnbookedPayment { reason: event.reason, amount, was_showing_cancelled });
         let settlement = Settlement { booking: event.booking, refund };
         self.payments.insert((event.hold, event.payment_reference.clone()), settlement);
-        self.add_refund(
-            RefundId { booking: event.booking, seats_left: 0 },
-            event.ticket,
-            &event.payment_reference,
-        );
+
+        let id = RefundId { booking: event.booking, seats_left: 0 };
+        let place = PaymentPlace::of(event.ticket == Ticket::HOUSE, false);
+        self.add_refund(id, event.ticket, &event.payment_reference, place);
     }
 
-    pub(super) fn apply_booking_cancelled(&mut self, event: &BookingCancelled) {
-        if !event.unpaid {
-            let seats_left = u32::try_from(event.remaining.len()).unwrap_or(u32::MAX);
-            self.add_refund(
-                RefundId { booking: event.booking, seats_left },
-                event.ticket,
-                &event.payment_reference,
-            );
+    pub(super) fn apply_booking_cancelled(&mut self, event: &BookingCancelled, place: PaymentPlace) {
+        if let Some(id) = event.refund() {
+            self.add_refund(id, event.ticket, &event.payment_reference, place);
         }
     }
 
-    fn add_refund(&mut self, id: RefundId, ticket: Ticket, payment_reference: &PaymentReference) {
-        let refund = Refund { ticket, payment_reference: payment_reference.clone(), paid_at: None };
-        self.refunds.insert(id, refund);
+    fn add_refund(
+        &mut self,
+        id: RefundId,
+        ticket: Ticket,
+        payment_reference: &PaymentReference,
+        place: PaymentPlace,
+    ) {
+        let payment_reference = payment_reference.clone();
+        self.refunds.insert(id, Refund { ticket, payment_reference, place, paid_at: None, paid_by: None });
     }
 
-    pub(crate) fn apply_refund_paid(&mut self, event: &RefundPaid) -> Result<(), ApplyError> {
+    pub(crate) fn apply_refund_paid(
+        &mut self,
+        event: &RefundPaid,
+        staff_key: Option<&str>,
+    ) -> Result<(), ApplyError> {
         let refund = self.refunds.get_mut(&event.refund).ok_or(ApplyError::Booking(event.refund.booking))?;
         refund.paid_at = Some(event.at);
+        refund.paid_by = staff_key.map(Box::from);
         Ok(())
     }
 }

@@ -123,7 +123,7 @@ fn a_channel_is_refused_another_channels_holds_bookings_and_refunds_as_unknown()
     let ticket = sale.opening.admission_ticket_for(&Actor::Channel(other), &VenueAccess::All, booking);
     assert_eq!(ticket, Err(Refusal::UnknownBooking));
     sale.execute_as(Actor::Channel(kiosk()), cancel(1));
-    let pay_back = Command::PayBack { refund: RefundId { booking, seats_left: 0 } };
+    let pay_back = Command::PayBack { refund: RefundId { booking, seats_left: 0 }, take_over: false };
     sale.when_by(Actor::Channel(other), pay_back.clone()).then_refused(Refusal::UnknownRefund);
     sale.when_by(Actor::Channel(kiosk()), pay_back).then_accepted();
 }

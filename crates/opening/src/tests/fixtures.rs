@@ -322,6 +322,7 @@ pub(super) fn cancelled_event(now: Timestamp, id: u8, ticket: Ticket, names: &[&
         fares: Default::default(),
         unpaid: false,
         blocked: None,
+        exchanged_for: None,
     }
 }
 
@@ -339,12 +340,13 @@ pub(super) fn booked_event(now: Timestamp, id: u8, ticket: Ticket, names: &[&str
         visit_ended: true,
         reference: Some(nth_reference(0)),
         fares: Default::default(),
+        exchanged_from: None,
     }
 }
 
 /// The reference of the opening's booking number `n`, from 0.
 pub(super) fn nth_reference(n: u64) -> String {
-    BookingReference::nth(&commitment(&DRAW_SEED), n).to_string()
+    BookingReference::from_number(n).to_string()
 }
 
 pub(super) fn refund_due_event(now: Timestamp, id: u8, ticket: Ticket, reason: RefundReason) -> RefundDue {

@@ -43,7 +43,12 @@ pub(super) fn with_booking_and_hold() -> Scenario {
 }
 
 pub(super) fn move_booking_command(names: &[&str], block: Option<&str>) -> Command {
-    Command::Move { booking: booking_id(1), seats: seats(names), block: block.map(str::to_owned) }
+    Command::Move {
+        booking: booking_id(1),
+        seats: seats(names),
+        block: block.map(str::to_owned),
+        block_seats: Vec::new(),
+    }
 }
 
 /// Inserts row Z before the others, which shifts every seat's index.
@@ -192,10 +197,10 @@ fn released_house_seats_stay_on_sale_after_a_hall_change() {
 fn each_refund_is_recorded_as_paid_only_once() {
     let mut sold = with_booking_and_hold();
     let unknown = RefundId { booking: booking_id(1), seats_left: 0 };
-    sold.when(Command::PayBack { refund: unknown }).then_refused(Refusal::UnknownRefund);
+    sold.when(Command::PayBack { refund: unknown, take_over: false }).then_refused(Refusal::UnknownRefund);
     for cause in [cancel_seat(1, "A1"), cancel(1), confirm(7, 1, "twice")] {
         let refund = sold.execute(cause).refund().unwrap();
-        sold.execute(Command::PayBack { refund });
-        sold.when(Command::PayBack { refund }).then_repeated();
+        sold.execute(Command::PayBack { refund, take_over: false });
+        sold.when(Command::PayBack { refund, take_over: false }).then_repeated();
     }
 }

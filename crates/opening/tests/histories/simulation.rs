@@ -206,7 +206,7 @@ impl Simulation {
                     let block = (pick > 200).then(|| "broken".to_owned());
                     return Some((
                         holding_actor(Ticket::HOUSE),
-                        Command::Move { booking: booking?, seats, block },
+                        Command::Move { booking: booking?, seats, block, block_seats: Vec::new() },
                     ));
                 }
                 if pick > 220 {
@@ -345,6 +345,7 @@ impl Simulation {
             event: event.into(),
             numbering,
             by_visitor: matches!(request.actor, usher_events::ids::Actor::Visitor(_)),
+            staff_key: None,
         };
         self.opening.fold(&fact).unwrap();
         self.history.push(HistoryEntry::Event(fact));

@@ -131,6 +131,7 @@ async fn holds_view_reports_each_holds_outcome_and_duration() {
         visit_ended: false,
         reference: None,
         fares: Default::default(),
+        exchanged_from: None,
     };
     let ended = EndedVisit { ticket: ANN, state: TicketState::Done, released: vec![release(5, &["B4"])] };
     let events = events_until_ann_holds().into_iter().chain([
@@ -192,6 +193,7 @@ async fn sell_through_reports_sales_and_sellable_seats_per_minute() {
         fares: Default::default(),
         unpaid: false,
         blocked: None,
+        exchanged_for: None,
     };
     let block = SeatsBlocked {
         at: at(176),

@@ -119,8 +119,11 @@ async fn a_seat_keeps_its_fare_and_check_in_through_a_move_and_a_cancelled_seat_
     let check_in = CheckInId(sale.id());
     sale.submit(staff(), Command::CheckIn { check_in, arrival });
     sale.submit(shop(), Command::Cancel { booking, seat: seats("A1").pop(), as_visitor: false });
-    sale.submit(shop(), Command::PayBack { refund: RefundId { booking, seats_left: 2 } });
-    sale.submit(staff(), Command::Move { booking, seats: seats("A5 A3"), block: None });
+    sale.submit(shop(), Command::PayBack { refund: RefundId { booking, seats_left: 2 }, take_over: false });
+    sale.submit(
+        staff(),
+        Command::Move { booking, seats: seats("A5 A3"), block: None, block_seats: Vec::new() },
+    );
     sale.submit(shop(), Command::Cancel { booking, seat: seats("A3").pop(), as_visitor: false });
 
     let database = database_with(&sale).await;

@@ -67,7 +67,10 @@ async fn documented_queries_report_drop_offs_no_shows_and_refunds_due() {
     house.pay(holds[1], "p-2");
     let twice = house.pay(holds[1], "p-3");
     house.advance_to(200);
-    house.submit(shop(), Command::PayBack { refund: RefundId { booking: twice, seats_left: 0 } });
+    house.submit(
+        shop(),
+        Command::PayBack { refund: RefundId { booking: twice, seats_left: 0 }, take_over: false },
+    );
     house.submit(shop(), Command::Cancel { booking, seat: seats("A3").pop(), as_visitor: false });
     house.advance_to(201);
     let patient = house.join(7);
@@ -84,7 +87,15 @@ async fn documented_queries_report_drop_offs_no_shows_and_refunds_due() {
     house.submit(staff(), Command::CheckIn { check_in: CheckInId(Uuid::max()), arrival });
     // A checked-in guest stays checked in after being moved to another seat.
     house.submit(staff(), Command::UnblockSeats { showing: evening_showing(), seats: seats("A6") });
-    house.submit(staff(), Command::Move { booking, seats: seats("A6 A2"), block: Some("broken".to_owned()) });
+    house.submit(
+        staff(),
+        Command::Move {
+            booking,
+            seats: seats("A6 A2"),
+            block: Some("broken".to_owned()),
+            block_seats: Vec::new(),
+        },
+    );
 
     let database = PostgresDatabase::new().await;
     project_analytics(&database, &house.log, 5).await;

@@ -172,6 +172,7 @@ pub(crate) fn every_event() -> (Vec<LogEntry>, Ticket) {
             fares: Default::default(),
             unpaid: false,
             blocked: None,
+            exchanged_for: None,
         }
         .into(),
         VisitsEnded {

@@ -152,6 +152,7 @@ async fn cancelled_seats_are_freed_and_a_booking_with_no_seats_left_is_cancelled
             fares: Default::default(),
             unpaid: false,
             blocked: None,
+            exchanged_for: None,
         }
         .into()
     };

@@ -101,6 +101,7 @@ pub(crate) fn staff_events() -> Vec<Event> {
             seats: seats(&["D1"]),
             blocked: Some("broken".into()),
             fares: Default::default(),
+            blocked_seats: Vec::new(),
         }
         .into(),
         came(1, "north"),
@@ -130,6 +131,7 @@ pub(crate) fn staff_events() -> Vec<Event> {
             refund: RefundId { booking, seats_left: 1 },
             ticket,
             payment_reference: parse_payment_reference("pay-1"),
+            taken_over: false,
         }
         .into(),
         SeatsHeld { showing: matinee_showing(), ..early }.into(),

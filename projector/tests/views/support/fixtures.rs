@@ -77,6 +77,7 @@ pub(crate) fn booking_confirmed(ticket: Ticket, hold: HoldId, names: &[&str], vi
         visit_ended,
         reference: None,
         fares: Default::default(),
+        exchanged_from: None,
     }
     .into()
 }

@@ -344,6 +344,7 @@ impl HistoryGenerator {
                 event: event.into(),
                 numbering: None,
                 by_visitor: false,
+                staff_key: None,
             })
             .unwrap();
     }

@@ -146,8 +146,9 @@ fn booked_event(script: &RequestFactory, visitor: u32) -> Event {
         payment_reference: PaymentReference::new("p").unwrap(),
         late: false,
         visit_ended: true,
-        reference: Some(BookingReference::nth(&commitment(&SEED), 0).to_string()),
+        reference: Some(BookingReference::from_number(0).to_string()),
         fares: Default::default(),
+        exchanged_from: None,
     }
     .into()
 }

@@ -158,6 +158,8 @@ impl Sales {
             | Cause::SwappedOut
             | Cause::MovedFrom { .. }
             | Cause::CheckedIn(_)
+            | Cause::ExchangeStarted(_)
+            | Cause::ExchangeUndone
             | Cause::CheckInUndone(_) => return Ok(None),
         }))
     }

@@ -115,6 +115,9 @@ impl History {
             | Event::CheckedIn(_)
             | Event::CheckInUndone(_)
             | Event::CodeReplaced(_)
+            | Event::BookingExchanged(_)
+            | Event::ExchangeStarted(_)
+            | Event::ExchangeUndone(_)
             | Event::RefundDue(_)
             | Event::RefundPaid(_) => entries.iter().flat_map(|entry| self.entry_effects(entry)).collect(),
             // In a valid log, only visitors, timers and the writer cause these.
@@ -226,6 +229,7 @@ impl History {
             Cause::MovedTo => vec![Kind::Move],
             Cause::Cancelled => vec![Kind::Cancellation],
             Cause::CheckedIn(_) if self.owes_money(entry) => vec![Kind::UnpaidEntry],
+            Cause::ExchangeStarted(_) | Cause::ExchangeUndone => Vec::new(),
             Cause::CheckInUndone(_) | Cause::CodeReplaced => vec![Kind::DoorCorrection],
             Cause::PaymentStarted | Cause::PaymentEnded | Cause::Refunded | Cause::CheckedIn(_) => {
                 vec![Kind::Other]

@@ -91,6 +91,7 @@ fn booked_by(ticket: Ticket, id: u128, names: &[&str]) -> BookingConfirmed {
         visit_ended: false,
         reference: None,
         fares: Default::default(),
+        exchanged_from: None,
     }
 }
 
@@ -110,6 +111,7 @@ fn cancelled_event(id: u128, names: &[&str]) -> Event {
         fares: Default::default(),
         unpaid: false,
         blocked: None,
+        exchanged_for: None,
     }
     .into()
 }

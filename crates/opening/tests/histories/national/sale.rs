@@ -137,6 +137,7 @@ impl Sale {
             event: event.clone().into(),
             by_visitor: matches!(request.actor, Actor::Visitor(_)),
             numbering: None,
+            staff_key: None,
         };
         self.opening.fold(&envelope).unwrap();
         event

@@ -249,7 +249,10 @@ impl Cinema {
     /// Who marks a refund as paid does not decide where it counts.
     fn pay_out(&mut self) {
         let Some((refund, won)) = self.owed.pop() else { return };
-        self.sale.submit(if self.rng.random() { staff() } else { shop() }, Command::PayBack { refund });
+        self.sale.submit(
+            if self.rng.random() { staff() } else { shop() },
+            Command::PayBack { refund, take_over: false },
+        );
         self.count(self.refund_places[&refund.to_string()], 0, won);
     }
 
@@ -262,7 +265,10 @@ impl Cinema {
         // A booking cannot return to a seat that was cancelled from it.
         if self
             .sale
-            .try_submit(staff(), Command::Move { booking: purchase.booking, seats, block: None })
+            .try_submit(
+                staff(),
+                Command::Move { booking: purchase.booking, seats, block: None, block_seats: Vec::new() },
+            )
             .is_ok()
         {
             std::mem::swap(&mut purchase.seats[0], free);

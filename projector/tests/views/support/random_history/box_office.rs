@@ -107,7 +107,12 @@ impl HistoryGenerator {
                 let other =
                     |nth: usize| self.pick_seats(variant.wrapping_add(nth as u8).wrapping_mul(5)).remove(0);
                 let seats = (0..seats.len()).map(other).collect();
-                Command::Move { booking, seats, block: (pick < 40).then_some(reason) }
+                Command::Move {
+                    booking,
+                    seats,
+                    block: (pick < 40).then_some(reason),
+                    block_seats: Vec::new(),
+                }
             }
             8 => {
                 let (booking, seats) = booked?;
@@ -118,7 +123,10 @@ impl HistoryGenerator {
                 }
             }
             9 if pick < 60 => Command::CancelAndBlock { booking: booked?.0, seat: None, reason },
-            9 => Command::PayBack { refund: self.pick_recent::<RefundId>(pick, |entry| entry.refund_due())? },
+            9 => Command::PayBack {
+                refund: self.pick_recent::<RefundId>(pick, |entry| entry.refund_due())?,
+                take_over: false,
+            },
             10 => Command::Confirm {
                 booking: BookingId(self.next_id()),
                 hold: self.pick_recent(pick, |entry| entry.hold)?,

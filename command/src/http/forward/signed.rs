@@ -1,0 +1,56 @@
+//! Signed requests with which one instance asks another opening's owner to take part in a staff command.
+
+use axum::extract::Request;
+use axum::http::{Response, StatusCode};
+use bytes::Bytes;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use usher_events::ids::OpeningId;
+use usher_http::body;
+use usher_http::problem::{Problem, ProblemType};
+use usher_opening::Refusal;
+
+use super::client::{self, ChannelKey, MAX_RESPONSE_BYTES};
+use super::{problem_type, signature};
+use crate::http::{RouteState, problems};
+use crate::writer::Priority;
+
+/// Posts `message` to `path` on the owner of `opening`. Returns `None` if no other instance owns it.
+pub(in crate::http) async fn ask_owner(
+    state: &RouteState,
+    opening: &OpeningId,
+    path: &'static str,
+    message: &impl Serialize,
+) -> Result<Option<Response<Bytes>>, Problem> {
+    let Some((forwarder, address)) = state.forwarder.as_ref().zip(state.remote_owner_address(opening)) else {
+        return Ok(None);
+    };
+
+    let body = serde_json::to_vec(message).map_err(Problem::internal)?;
+    let signature = signature::sign(state.passes.ring(), &body);
+    let mut request = client::post_json(path, body.into());
+    request.headers_mut().extend(signature.map(|value| (signature::SIGNATURE_HEADER, value)));
+
+    let channel = ChannelKey { partition: state.writers.partition_of(opening), priority: Priority::High };
+    let _permit = forwarder.reserve(channel)?;
+    let response = forwarder.send(channel, &address, request, MAX_RESPONSE_BYTES).await?;
+
+    if response.status() == StatusCode::UNAUTHORIZED {
+        return Err(Problem::internal(format!(
+            "the instance at {address} has other `pass.keys`; give all the same"
+        )));
+    }
+    match problem_type(&response) {
+        // An instance of the previous release does not have the route.
+        Some(ProblemType::NotFound) => Err(problems::from_refusal(&Refusal::OlderInstances)),
+        _ => Ok(Some(response)),
+    }
+}
+
+/// Reads the message of a request that [`ask_owner`] sent.
+pub(in crate::http) async fn read_signed<T: DeserializeOwned>(
+    state: &RouteState,
+    request: Request,
+) -> Result<T, Problem> {
+    body::parse(&signature::verified_body(state.passes.ring(), request, body::LARGE_LIMIT_BYTES).await?)
+}
