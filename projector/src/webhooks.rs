@@ -29,6 +29,7 @@ pub use message::{Message, MessageOrder};
 pub use outbox::{
     DeliveryFailure, DeliveryQueue, DeliveryQueueStatus, Outbox, OutboxError, with_outbox_timeout,
 };
+pub use payloads::vacated_seats;
 #[cfg(feature = "servers")]
 pub use postgres::PostgresOutbox;
 pub use receiver::{Receiver, ReceiverConfig, ReceiverConfigError, generate_secret};

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Deserializer, Serialize};
-use usher_events::event::RefundReason;
+use usher_events::event::{ExchangeLink, RefundReason};
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId, Ticket,
 };
@@ -174,6 +174,9 @@ pub struct BookingConfirmedData {
     /// `amount`, if it is above zero and is to be paid at the venue.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) due: Option<Money>,
+    /// The booking that this one replaces in an exchange. Of `collected`, only its `difference` changed hands.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) exchanged_from: Option<Box<ExchangeLink>>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -202,7 +205,7 @@ pub struct BookingCancelledData {
     pub(super) remaining: Vec<SeatId>,
     #[schema(value_type = String)]
     pub(super) payment_reference: PaymentReference,
-    /// The refund's id; null if nothing was paid.
+    /// The refund's id; null if nothing was paid, or if the payment is an exchange's `credit`.
     // Release 0.1.0 stored messages without it.
     #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, required = true)]
@@ -214,6 +217,9 @@ pub struct BookingCancelledData {
     #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<Money>)]
     pub(super) amount: Omissible<Money>,
+    /// The booking that replaces this one in an exchange.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) exchanged_for: Option<Box<ExchangeLink>>,
 }
 
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
@@ -294,6 +300,9 @@ pub struct RefundPaidData {
     /// The refund's id.
     #[schema(value_type = String)]
     pub(super) refund: RefundId,
+    /// Whether staff repaid an online payment in the shop's place. Omitted if false.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(super) taken_over: bool,
 }
 
 /// The showing after the change.

@@ -53,8 +53,13 @@ pub(super) fn webhook_payloads(located: &PositionedEvent) -> Vec<Payload> {
     }
 
     let entries = ledger::entries(event, None);
-    let vacated = entries.first().map_or(&[][..], |first| first.seats);
+    let vacated = vacated_seats(&entries);
     entries.iter().filter_map(|entry| SaleChange { located, entry, vacated }.payload()).collect()
+}
+
+/// Returns the seats that the swap or move among one event's `entries` gave up.
+pub fn vacated_seats<'a>(entries: &[Entry<'a>]) -> &'a [SeatId] {
+    entries.iter().find(|entry| entry.is_first_half()).map_or(&[], |entry| entry.seats)
 }
 
 fn showing_payload(opening: &OpeningId, showing: &Showing) -> Payload {
@@ -121,6 +126,7 @@ impl SaleChange<'_> {
                 booking: self.booking()?,
                 payment_reference: entry.payment?.clone(),
                 refund: entry.refund?,
+                taken_over: entry.is_taken_over,
             }),
             Cause::CodeReplaced => WebhookData::CodeReplaced(CodeReplacedData {
                 booking: self.booking()?,
@@ -128,13 +134,13 @@ impl SaleChange<'_> {
                 reference: entry.reference?.to_owned(),
                 payment_reference: entry.payment?.clone(),
             }),
+            // The old booking stays valid until an exchange across openings has finished.
+            Cause::ExchangeStarted(_) | Cause::ExchangeUndone => return None,
             Cause::Blocked(_)
             | Cause::Unblocked
             | Cause::SwappedOut
             | Cause::MovedFrom { .. }
             | Cause::CheckedIn(_)
-            | Cause::ExchangeStarted(_)
-            | Cause::ExchangeUndone
             | Cause::CheckInUndone(_) => return None,
         })
     }
@@ -167,6 +173,7 @@ impl SaleChange<'_> {
             paid_online: None,
             collected: None,
             due: None,
+            exchanged_from: self.entry.exchange.cloned().map(Box::new),
         })
     }
 
@@ -180,6 +187,7 @@ impl SaleChange<'_> {
             refund: Some(self.entry.refund),
             cause: None,
             amount: None,
+            exchanged_for: self.entry.exchange.cloned().map(Box::new),
         })
     }
 

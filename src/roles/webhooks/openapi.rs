@@ -46,7 +46,7 @@ fn summary_and_data(kind: WebhookKind, components: &mut Components) -> (&'static
             ("A booking was paid for at the venue", register::<BookingPaidData>(components))
         }
         WebhookKind::BookingCancelled => {
-            ("Booked seats were cancelled", register::<BookingCancelledData>(components))
+            ("Booked seats were cancelled or exchanged", register::<BookingCancelledData>(components))
         }
         WebhookKind::BookingMoved => ("A booking has other seats", register::<BookingMovedData>(components)),
         WebhookKind::CodeReplaced => {

@@ -170,7 +170,7 @@ payloads! {
     BookingConfirmed(Confirmation) = WebhookKind::BookingConfirmed.name(),
     /// Staff recorded a booking's payment at the venue.
     BookingPaid(VenuePayment) = WebhookKind::BookingPaid.name(),
-    /// Some or all seats of a booking were cancelled.
+    /// Some or all seats of a booking were cancelled, or the booking was exchanged.
     BookingCancelled(Cancellation) = WebhookKind::BookingCancelled.name(),
     /// A booking moved to other seats.
     BookingMoved(Move) = WebhookKind::BookingMoved.name(),
@@ -179,7 +179,7 @@ payloads! {
     /// A payment could not be booked and must be refunded.
     RefundDue(UnbookedPayment) = WebhookKind::RefundDue.name(),
     /// A refund was marked as paid.
-    RefundPaid(Refund) = WebhookKind::RefundPaid.name(),
+    RefundPaid(PaidRefund) = WebhookKind::RefundPaid.name(),
     /// A restore lost an event that had been published. Undo its effect.
     EventWithdrawn(Withdrawal) = "event.withdrawn",
 }

@@ -11,13 +11,14 @@ use usher_events::prices::Fares;
 use usher_events::time::Timestamp;
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
 use usher_projector::booking::{NamedHall, SeatDescription};
+use usher_projector::webhooks::vacated_seats;
 
 use super::UnknownReference;
 use super::payloads::Fact;
 use super::payments::VenuePayments;
 use crate::vocabulary::{
     BookedSeats, BookingContext, BookingDetails, Cancellation, Confirmation, HeldSeats, HoldDeadline, Move,
-    NewHold, Payload, Refund, SaleContext, Time, UnbookedPayment, VenuePayment,
+    NewHold, PaidRefund, Payload, Refund, SaleContext, Time, UnbookedPayment, VenuePayment,
 };
 
 /// One opening's halls, holds, payments and unpaid refunds.
@@ -72,7 +73,7 @@ impl Sales {
     pub(super) fn apply(&mut self, event: &Event, by_visitor: bool) -> Found<Vec<Fact>> {
         self.apply_setup(event);
         let entries = ledger::entries(event, None);
-        let vacated = entries.first().map_or(&[][..], |first| first.seats);
+        let vacated = vacated_seats(&entries);
         let mut facts = Vec::new();
         for entry in &entries {
             self.venue_payments.apply(entry, event.at(), by_visitor);
@@ -132,7 +133,8 @@ impl Sales {
             Cause::Booked { late } => {
                 let (booked, amount) = self.booked(entry, entry.seats, &[])?;
                 let hold = known(entry.hold, "hold")?;
-                Payload::BookingConfirmed(Confirmation { amount, booked, hold, late })
+                let exchanged_from = entry.exchange.cloned().map(Box::new);
+                Payload::BookingConfirmed(Confirmation { amount, booked, hold, late, exchanged_from })
             }
             Cause::Paid(amount) => Payload::BookingPaid(VenuePayment {
                 booking: self.booking_context(entry, known(entry.showing, "showing")?)?,
@@ -151,15 +153,16 @@ impl Sales {
             Cause::Unbooked(reason) => Payload::RefundDue(self.refuse_payment(entry, reason)?),
             Cause::Refunded => {
                 let due = known(entry.refund.and_then(|refund| self.due_refunds.remove(&refund)), "refund")?;
-                Payload::RefundPaid(self.refund(entry, due)?)
+                let refund = self.refund(entry, due)?;
+                Payload::RefundPaid(PaidRefund { refund, taken_over: entry.is_taken_over })
             }
+            // The old booking stays valid until an exchange across openings has finished.
+            Cause::ExchangeStarted(_) | Cause::ExchangeUndone => return Ok(None),
             Cause::Blocked(_)
             | Cause::Unblocked
             | Cause::SwappedOut
             | Cause::MovedFrom { .. }
             | Cause::CheckedIn(_)
-            | Cause::ExchangeStarted(_)
-            | Cause::ExchangeUndone
             | Cause::CheckInUndone(_) => return Ok(None),
         }))
     }
@@ -191,7 +194,8 @@ impl Sales {
         }
         let freed = entry.seats.to_vec();
         let remaining = entry.remaining.to_vec();
-        Ok(Cancellation { booked, freed, remaining, refund: entry.refund, cause, amount })
+        let exchanged_for = entry.exchange.cloned().map(Box::new);
+        Ok(Cancellation { booked, freed, remaining, refund: entry.refund, cause, amount, exchanged_for })
     }
 
     fn refuse_payment(&mut self, entry: &Entry<'_>, reason: RefundReason) -> Found<UnbookedPayment> {

@@ -1,7 +1,7 @@
 //! The fields of events about holds, bookings and refunds. An amount is null if no price is known.
 
 use serde::Serialize;
-use usher_events::event::RefundReason;
+use usher_events::event::{ExchangeLink, RefundReason};
 use usher_events::ids::{BookingId, HoldId, RefundId, SeatId, ShowingId, Ticket};
 use usher_events::plan::{Money, SeatLabel};
 use utoipa::ToSchema;
@@ -91,6 +91,9 @@ pub struct Confirmation {
     pub late: bool,
     /// The booking's price, whether it is paid or `due`.
     pub amount: Option<Money>,
+    /// The booking that this one replaces in an exchange. Of `collected`, only its `difference` changed hands.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub exchanged_from: Option<Box<ExchangeLink>>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -113,7 +116,7 @@ pub struct Cancellation {
     /// The seats that are still booked; the same as `seats`.
     #[schema(value_type = Vec<String>)]
     pub remaining: Vec<SeatId>,
-    /// The refund's id; null if nothing was paid.
+    /// The refund's id; null if nothing was paid, or if the payment is an exchange's `credit`.
     #[schema(value_type = Option<String>)]
     pub refund: Option<RefundId>,
     /// Why the refund is due: cancelled or showing-cancelled. Omitted without a refund.
@@ -121,6 +124,9 @@ pub struct Cancellation {
     pub cause: Option<String>,
     /// The amount to refund; null if `refund` is null or the seats' price is unknown.
     pub amount: Option<Money>,
+    /// The booking that replaces this one in an exchange.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub exchanged_for: Option<Box<ExchangeLink>>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -149,6 +155,15 @@ pub struct Refund {
     pub seats: Vec<SeatId>,
     /// The amount of the refund.
     pub amount: Option<Money>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+pub struct PaidRefund {
+    #[serde(flatten)]
+    pub refund: Refund,
+    /// Whether staff repaid an online payment in the shop's place. Omitted if false.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub taken_over: bool,
 }
 
 #[derive(Debug, Serialize, ToSchema)]

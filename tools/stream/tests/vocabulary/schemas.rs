@@ -111,8 +111,10 @@ fn no_event_has_a_private_field_or_a_reason_that_staff_typed() {
             .iter()
             .flat_map(|event| PRIVATE_FIELDS.into_iter().chain(typed_reason).map(move |field| (event, field)))
         {
+            // An exchange nests the old and the new booking.
+            let values = [&fixture, &fixture["old"], &fixture["new"]].map(|part| &part[field]);
             let has_value =
-                !fixture[field].is_null() && event.to_string().contains(&fixture[field].to_string());
+                values.iter().any(|value| !value.is_null() && event.to_string().contains(&value.to_string()));
             assert!(event["data"].get(field).is_none() && !has_value, "{field} of {fixture} is in {event}");
         }
     }

@@ -29,6 +29,10 @@ pub(crate) fn data_of<'a>(events: &'a [Value], kind: &str) -> Vec<&'a Value> {
     events.iter().filter(|event| event["type"] == kind).map(|event| &event["data"]).collect()
 }
 
+pub(crate) fn krw(amount: i64) -> Value {
+    json!({"amount": amount, "currency": "KRW"})
+}
+
 /// Renumbers the records of `log` into one tenure with consecutive offsets. Call it after adding or removing records.
 pub(crate) fn renumber(log: &mut [StoredRecord]) {
     let tenure = log[0].record.headers.tenure;

@@ -8,11 +8,7 @@ use usher_stream::translator::Selection;
 use usher_testing::simulated_sale::{ScriptedSale, evening_showing, shop, staff};
 use usher_testing::small_sale::{pay_at_venue_sale, small_sale};
 
-use crate::support::{data_of, renumber, translate, try_translate};
-
-fn krw(amount: u64) -> Value {
-    json!({"amount": amount, "currency": "KRW"})
-}
+use crate::support::{data_of, krw, renumber, translate, try_translate};
 
 fn first_index_of(log: &[StoredRecord], kind: &str) -> usize {
     log.iter().position(|stored| stored.record.event().unwrap().kind() == kind).unwrap()
