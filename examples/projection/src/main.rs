@@ -1,4 +1,4 @@
-//! Counts each showing's booked, cancelled and abandoned seats. `docs/audit/rust.md` explains it.
+//! Counts each showing's booked, cancelled, exchanged and abandoned seats. `docs/audit/rust.md` explains it.
 
 #![allow(clippy::print_stdout, clippy::print_stderr, reason = "a command-line example")]
 
@@ -18,6 +18,8 @@ struct SeatsByShowing(BTreeMap<String, SeatCounts>);
 struct SeatCounts {
     booked: usize,
     cancelled: usize,
+    /// Seats whose booking was exchanged. The new booking's seats count as booked.
+    exchanged: usize,
     /// Seats whose hold expired or was released.
     abandoned: usize,
 }
@@ -30,6 +32,7 @@ impl View<Opening> for SeatsByShowing {
             let counts = self.0.entry(showing.to_string()).or_default();
             match entry.cause {
                 Cause::Booked { .. } => counts.booked += entry.seats.len(),
+                Cause::Cancelled if entry.exchange.is_some() => counts.exchanged += entry.seats.len(),
                 Cause::Cancelled => counts.cancelled += entry.seats.len(),
                 Cause::Expired | Cause::Released => counts.abandoned += entry.seats.len(),
                 _ => {}

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use serde_json::json;
 use tempfile::TempDir;
 use usher_backup::logs::{LogStorage, RecordReader};
+use usher_events::ids::{BookingId, PaymentReference};
 use usher_events::metadata::Metadata;
 use usher_log::Log;
 use usher_log::copy::{Copier, Target};
@@ -13,8 +14,9 @@ use usher_log::embedded::{Appended, EmbeddedLog};
 use usher_log::kafka::{KafkaLog, ensure_topics};
 use usher_log::record::StoredRecord;
 use usher_log::record::described::described_value;
+use usher_opening::{Command, ExchangeRequest};
 use usher_replay::{Config, Opening};
-use usher_testing::simulated_sale::ScriptedSale;
+use usher_testing::simulated_sale::{ScriptedSale, opening, seats, staff};
 use usher_testing::{stack_env, until};
 
 pub(crate) const OPENING: &str = "lights";
@@ -30,6 +32,27 @@ pub(crate) struct Sale {
 
 impl Sale {
     pub(crate) fn new() -> Self {
+        Self::write(Self::script().0)
+    }
+
+    /// The same sale, after which staff exchange the booking for one that keeps only A1.
+    pub(crate) fn with_exchange() -> Self {
+        let (mut sale, booking) = Self::script();
+        let exchange = Box::new(ExchangeRequest {
+            new_booking: BookingId(sale.id()),
+            hold: None,
+            keep: seats("A1"),
+            ticket_types: Default::default(),
+            paid: Default::default(),
+            difference: None,
+            payment_reference: PaymentReference::new("exchange").unwrap(),
+        });
+
+        sale.submit(staff(), Command::Exchange { opening: opening(), booking, exchange });
+        Self::write(sale)
+    }
+
+    fn script() -> (ScriptedSale, BookingId) {
         let mut sale = ScriptedSale::new(json!({"payment": "none", "max_seats": 4}));
         let visitor = sale.join(1);
         sale.advance_to(10);
@@ -39,6 +62,10 @@ impl Sale {
         sale.pay_at_venue(booking, 22_000);
         add_metadata(&mut sale, ("method", "cash"));
 
+        (sale, booking)
+    }
+
+    fn write(sale: ScriptedSale) -> Self {
         let directory = tempfile::tempdir().unwrap();
         let file = EmbeddedLog::open(&directory.path().join(LOG_FILE), 1).unwrap();
         file.restore(&[Appended { partition: 0, records: sale.log.clone() }]).unwrap();

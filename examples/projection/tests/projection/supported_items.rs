@@ -82,7 +82,7 @@ async fn the_repository_works_with_the_replay_of_cqrs_es() {
 
 #[tokio::test]
 async fn applying_the_events_rebuilds_the_opening() {
-    let sale = Sale::new();
+    let sale = Sale::with_exchange();
     let mut opening = Opening::default();
 
     for envelope in envelopes(&sale).await {
