@@ -95,6 +95,7 @@ fn schedule_opening(
         beacon: None,
         plans: [(PlanName::new("hall").unwrap(), plan)].into(),
         showings: showings.collect(),
+        start_offsets_s: Default::default(),
         seed_commitment,
         draw_key_id,
     };

@@ -77,6 +77,7 @@ pub(crate) fn opening_with_seats(seats: usize) -> Opening {
             external_id: None,
             venue: None,
         }],
+        start_offsets_s: Default::default(),
         seed_commitment: Hash::default(),
         draw_key_id: "a".to_owned(),
         poster: None,

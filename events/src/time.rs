@@ -6,7 +6,9 @@ use std::fmt;
 use std::ops::{Add, Sub};
 use std::time::Duration;
 
-use serde::{Deserialize, Serialize};
+use jiff::fmt::temporal::Pieces;
+use jiff::tz::Offset;
+use serde::{Deserialize, Deserializer, Serialize, de};
 
 /// The local hour at which a business day starts. Cinemas count a show at 01:10 on Saturday towards Friday.
 pub const DAY_START_HOUR: i8 = 5;
@@ -77,11 +79,31 @@ impl Sub<Duration> for Timestamp {
     }
 }
 
+/// An RFC 3339 time, with the offset that it was written with.
+#[derive(Debug, Clone, Copy)]
+pub struct WrittenTime {
+    /// The moment.
+    pub at: Timestamp,
+    /// How far the writer's clock is ahead of UTC.
+    pub offset_s: i32,
+}
+
+impl<'de> Deserialize<'de> for WrittenTime {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let text = <std::borrow::Cow<'de, str>>::deserialize(deserializer)?;
+        let at = Timestamp::parse_rfc3339(&text)
+            .map_err(|_| de::Error::custom("expected an RFC 3339 time like 2026-03-01T11:00:00Z"))?;
+
+        let offset = Pieces::parse(text.as_bytes()).ok().and_then(|pieces| pieces.to_numeric_offset());
+        Ok(Self { at, offset_s: offset.map_or(0, Offset::seconds) })
+    }
+}
+
 /// Serialises a [`Timestamp`] as RFC 3339, for the HTTP API.
 pub mod rfc3339 {
-    use serde::{Deserialize, Deserializer, Serializer, de};
+    use serde::{Deserialize, Deserializer, Serializer};
 
-    use super::Timestamp;
+    use super::{Timestamp, WrittenTime};
 
     /// Serialises a timestamp as an RFC 3339 string.
     pub fn serialize<S: Serializer>(time: &Timestamp, serializer: S) -> Result<S::Ok, S::Error> {
@@ -90,9 +112,7 @@ pub mod rfc3339 {
 
     /// Parses a timestamp from an RFC 3339 string.
     pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Timestamp, D::Error> {
-        let text = <std::borrow::Cow<'de, str>>::deserialize(deserializer)?;
-        Timestamp::parse_rfc3339(&text)
-            .map_err(|_| de::Error::custom("expected an RFC 3339 time like 2026-03-01T11:00:00Z"))
+        WrittenTime::deserialize(deserializer).map(|written| written.at)
     }
 
     /// RFC 3339 serialisation for an optional timestamp.

@@ -1,10 +1,12 @@
 //! The request bodies that describe a new showing.
 
+use std::collections::BTreeMap;
+
 use serde::Deserialize;
 use usher_events::ids::{PlanName, ShowingId};
 use usher_events::plan::{Showing, Titles};
 use usher_events::prices::Prices;
-use usher_events::time::{Timestamp, rfc3339};
+use usher_events::time::{Timestamp, WrittenTime, rfc3339};
 
 /// Declares a struct with its own fields, followed by a showing's. `#[serde(flatten)]` would accept unknown fields, and
 /// lose the field's name in errors.
@@ -23,10 +25,10 @@ macro_rules! with_showing_fields {
             #[schema(value_type = Map<String, String>, required = false, example = json!({"ko": "노던 라이츠"}))]
             titles: Titles,
             /// When the showing starts.
-            #[serde(with = "rfc3339")]
             #[schema(value_type = String, format = DateTime, example = "2036-03-02T10:00:00Z")]
-            starts_at: Timestamp,
-            /// The venue's IANA time zone. All visitors see times in this zone.
+            starts_at: WrittenTime,
+            /// The venue's IANA time zone. All visitors see times in this zone. By default it is that of the venue's
+            /// other showings, or else the offset that `starts_at` is written with.
             #[serde(default)]
             #[schema(example = "Asia/Seoul")]
             time_zone: Option<String>,
@@ -46,17 +48,21 @@ macro_rules! with_showing_fields {
             /// The performance's id in your own system. The console and `usher audit check` report two showings with one id.
             #[schema(example = "0013-20260302-01-4")]
             external_id: Option<String>,
-            /// Prices that override the plan's.
+            /// Prices that override the plan's. If either has any, every seat on sale needs one.
             prices: Option<Prices>,
         }
 
         impl $name {
+            pub(super) fn start_offset_s(&self) -> i32 {
+                self.starts_at.offset_s
+            }
+
             pub(super) fn into_showing(self, showing: ShowingId) -> Showing {
                 Showing {
                     showing,
                     title: self.title,
                     titles: self.titles,
-                    starts_at: self.starts_at,
+                    starts_at: self.starts_at.at,
                     time_zone: self.time_zone,
                     plan: self.plan,
                     ends_at: self.ends_at,
@@ -84,6 +90,10 @@ with_showing_fields! {
         #[schema(value_type = String, example = "gangnam-1-1900")]
         showing: ShowingId,
     }
+}
+
+pub(super) fn start_offsets_s(showings: &[ShowingBody]) -> BTreeMap<ShowingId, i32> {
+    showings.iter().map(|body| (body.showing.clone(), body.start_offset_s())).collect()
 }
 
 impl From<ShowingBody> for Showing {

@@ -6,7 +6,7 @@ use serde::Deserialize;
 use usher_events::ids::{OpeningId, PlanName, SeatId, ShowingId};
 use usher_events::plan::Titles;
 use usher_events::prices::Prices;
-use usher_events::time::{Timestamp, rfc3339};
+use usher_events::time::{Timestamp, WrittenTime};
 use usher_http::body::{IdempotencyKey, Json, Path};
 use usher_http::problem::Problem;
 use usher_opening::{Command, ShowingPatch};
@@ -45,8 +45,9 @@ async fn add_showing(
     Operator(actor): Operator,
     Json(body): Json<ShowingFields>,
 ) -> Result<Response, Problem> {
+    let start_offset_s = body.start_offset_s();
     let showing = body.into_showing(showing);
-    state.decide(opening, None, actor, Command::AddShowing { showing }).await
+    state.decide(opening, None, actor, Command::AddShowing { showing, start_offset_s }).await
 }
 
 /// Changes to a showing. Omitted fields are unchanged.
@@ -61,10 +62,9 @@ struct ShowingChanges {
     #[schema(value_type = Option<BTreeMap<String, String>>)]
     titles: Option<Titles>,
     /// The showing's new start time.
-    #[serde(default, with = "rfc3339::option")]
     #[schema(value_type = String, format = DateTime, required = false, example = "2036-03-09T10:00:00Z")]
-    starts_at: Option<Timestamp>,
-    /// The venue's time zone; null if unknown.
+    starts_at: Option<WrittenTime>,
+    /// The venue's time zone; null derives it as for a new showing.
     #[serde(default, deserialize_with = "deserialize_present")]
     #[schema(value_type = Option<String>)]
     time_zone: Option<Option<String>>,
@@ -141,7 +141,8 @@ async fn change_showing(
     let patch = ShowingPatch {
         title,
         titles,
-        starts_at,
+        starts_at: starts_at.map(|start| start.at),
+        start_offset_s: starts_at.map_or(0, |start| start.offset_s),
         time_zone,
         cancelled,
         plan,

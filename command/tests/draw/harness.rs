@@ -233,6 +233,7 @@ impl TestWriter {
             beacon,
             plans: Default::default(),
             showings: Vec::new(),
+            start_offsets_s: Default::default(),
             seed_commitment,
             draw_key_id,
             poster: None,

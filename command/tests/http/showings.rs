@@ -134,3 +134,27 @@ async fn the_writer_lists_showings_on_sale_to_admitted_visitors_only() {
     }
     instance.send(&list(&waiting, None)).await.expect_status(403);
 }
+
+#[tokio::test]
+async fn a_showing_without_a_time_zone_takes_the_offset_that_its_start_is_written_with() {
+    let instance = Instance::new().await;
+    let mut body = opening(-1);
+    body["showings"][0]["starts_at"] = json!("2036-01-08T10:00:00+09:00");
+    instance.open_with(body).await;
+    let add = |starts_at: &str| {
+        let body = json!({"title": "Late", "starts_at": starts_at, "plan": "hall-1"});
+        put(format!("{CONCERT_PATH}/showings/late")).bearer(OPERATOR_KEY).json(&body)
+    };
+
+    let refused = instance.send_expecting_refusal(add("2036-01-09T10:00:00+05:30")).await;
+    assert_eq!(refused.expect_problem(422, "invalid")["field"], "time_zone");
+    assert_eq!(
+        instance.send(&add("2036-01-09T01:00:00Z")).await.expect_status(201)["time_zone"],
+        "Etc/GMT-9"
+    );
+    // The offset is not part of a request's digest, so this is a retry.
+    instance.send(&add("2036-01-09T10:00:00+09:00")).await.expect_status(200);
+
+    let postponed = change_showing(1, &json!({"starts_at": "2036-01-10T10:00:00-05:00"}));
+    assert_eq!(instance.send(&postponed).await.expect_status(200)["time_zone"], "Etc/GMT+5");
+}

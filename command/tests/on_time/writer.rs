@@ -98,6 +98,7 @@ impl TestWriter {
             beacon: None,
             plans: [(hall.clone(), Plan { seating, details: SeatDetails::default() })].into(),
             showings: vec![halls::showing(showing_id(), "Evening", at(90_000), hall)],
+            start_offsets_s: Default::default(),
             seed_commitment: commitment(&seed),
             draw_key_id: "a".to_owned(),
             poster: None,

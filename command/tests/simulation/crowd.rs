@@ -130,6 +130,7 @@ pub(crate) fn schedule(now: Timestamp, random: &mut StdRng) -> Request {
         beacon: None,
         plans: [(showing("evening").plan, plan)].into(),
         showings: vec![showing("evening"), showing("matinee")],
+        start_offsets_s: Default::default(),
         seed_commitment: commitment(&seed),
         draw_key_id: "a".to_owned(),
         poster: None,
@@ -374,7 +375,7 @@ fn operator_request(random: &mut StdRng) -> Request {
         }
         360..400 => {
             let name = ["evening", "matinee", "midnight", "morning"].choose(random).unwrap();
-            request(actor, None, Command::AddShowing { showing: showing(name) })
+            request(actor, None, Command::AddShowing { showing: showing(name), start_offset_s: 0 })
         }
         400 => request(actor, key, Command::Drain),
         401 => request(actor, key, Command::Close),

@@ -61,6 +61,7 @@ pub(crate) fn schedule_at(keys: &DrawKeys, opens_at: Timestamp) -> Command {
         beacon: None,
         plans: [(hall.clone(), plan)].into(),
         showings: vec![halls::showing(showing(), &title, at(86_400), hall)],
+        start_offsets_s: Default::default(),
         seed_commitment,
         draw_key_id,
         poster: None,

@@ -75,6 +75,9 @@ pub struct Schedule {
     pub plans: BTreeMap<PlanName, Plan>,
     /// The opening's showings.
     pub showings: Vec<Showing>,
+    /// The offset from UTC that each showing's start was written with. The request digest excludes it.
+    #[serde(skip)]
+    pub start_offsets_s: BTreeMap<ShowingId, i32>,
     /// SHA-256 of the draw's seed. The server supplies it, so the request digest excludes it.
     #[serde(skip)]
     pub seed_commitment: Hash,
@@ -147,7 +150,12 @@ pub enum Command {
     /// Adds a seating plan.
     AddPlan { name: PlanName, plan: Box<Plan> },
     /// Adds a showing.
-    AddShowing { showing: Showing },
+    AddShowing {
+        showing: Showing,
+        /// The offset from UTC that its start was written with. The request digest excludes it.
+        #[serde(skip)]
+        start_offset_s: i32,
+    },
     /// Corrects, postpones or cancels a showing.
     ChangeShowing {
         showing: ShowingId,

@@ -88,7 +88,9 @@ impl Opening {
         let ticket_types = seats.iter().cloned().zip(ticket_types.iter().cloned()).collect();
         let fares =
             self.inventory.fares(at, &indexes, &ticket_types, None).map_err(|refusal| match refusal {
-                Refusal::Invalid { problem, .. } => Refusal::invalid("best.ticket_types", problem),
+                Refusal::Invalid { field, problem } if field.starts_with("ticket_types") => {
+                    Refusal::invalid("best.ticket_types", problem)
+                }
                 other => other,
             })?;
         Ok(self.accept_hold(now, hold, ticket, showing, seats, fares))

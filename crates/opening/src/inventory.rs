@@ -118,6 +118,10 @@ impl Inventory {
         self.showing_seats(at).states.get(seat.position()) == Some(&SeatState::Free)
     }
 
+    fn is_blocked(&self, at: ShowingIndex, seat: SeatIndex) -> bool {
+        self.showing_seats(at).states.get(seat.position()) == Some(&SeatState::Blocked)
+    }
+
     pub(crate) fn has_held_seats(&self, at: ShowingIndex) -> bool {
         self.showing_seats(at).states.contains(&SeatState::Held)
     }

@@ -182,13 +182,6 @@ impl Opening {
     }
 
     fn decide_or_deduplicate(&self, request: &Request) -> Result<Decision, Refusal> {
-        // Even an archived opening must say that it has made an exchange's booking, or the exchange would be undone.
-        if let Command::BookExchange { booking, old, .. } = &request.command
-            && self.bookings.replaces(*booking, old)
-        {
-            return Ok(Decision::Repeated);
-        }
-
         // Refusals are still counted once the opening is archived.
         let counts = matches!(request.command, Command::CountRefusals { .. });
         if self.is_archived(request.now) && !counts {
@@ -237,7 +230,9 @@ impl Opening {
                 self.lifecycle.check_not_closed()?;
                 self.inventory.add_plan(now, name, plan)
             }
-            Command::AddShowing { showing } => self.add_showing(now, showing),
+            Command::AddShowing { showing, start_offset_s } => {
+                self.add_showing(now, showing, *start_offset_s)
+            }
             Command::ChangeShowing { showing, patch, only_if_unsold } => {
                 self.change_showing(now, showing, patch, *only_if_unsold)
             }

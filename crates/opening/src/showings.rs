@@ -3,8 +3,10 @@
 mod halls;
 mod listing;
 mod returns;
+mod time_zones;
 
 use serde::Serialize;
+use usher_events::calendar::is_fixed_offset;
 use usher_events::event::{HallChanged, SeatsBlocked, ShowingChanged};
 use usher_events::ids::{PlanName, ShowingId};
 use usher_events::plan::{Showing, Titles};
@@ -12,6 +14,8 @@ use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
 
 pub(crate) use self::returns::ReturnedSeats;
+use self::time_zones::VenueZones;
+pub(crate) use self::time_zones::with_time_zones;
 use crate::indexes::ShowingIndex;
 use crate::inventory::SaleStart;
 use crate::schedule::checks::check_showing;
@@ -26,7 +30,10 @@ pub struct ShowingPatch {
     pub titles: Option<Titles>,
     /// The new start time.
     pub starts_at: Option<Timestamp>,
-    /// The venue's time zone; `Some(None)` removes it.
+    /// The offset from UTC that `starts_at` was written with. The request digest excludes it.
+    #[serde(skip)]
+    pub start_offset_s: i32,
+    /// The venue's time zone; `Some(None)` derives it as for a new showing.
     pub time_zone: Option<Option<String>>,
     /// Whether the showing is cancelled.
     pub cancelled: Option<bool>,
@@ -79,7 +86,12 @@ impl Opening {
             && self.inventory.is_sold_out(now, &self.policy)
     }
 
-    pub(crate) fn add_showing(&self, now: Timestamp, showing: &Showing) -> Result<Decision, Refusal> {
+    pub(crate) fn add_showing(
+        &self,
+        now: Timestamp,
+        showing: &Showing,
+        start_offset_s: i32,
+    ) -> Result<Decision, Refusal> {
         self.lifecycle.check_not_closed()?;
         // The id of a showing that was cancelled while unsold may be reused.
         let known = self.inventory.find(&showing.showing);
@@ -87,9 +99,45 @@ impl Opening {
             return Err(Refusal::IdReused);
         }
         check_showing("", showing)?;
+
+        let mut showing = showing.clone();
+        if showing.time_zone.is_none() {
+            showing.time_zone = self.zones_of_others(&showing).zone_for("", &showing, start_offset_s)?;
+        }
         match known {
-            Some(at) => self.inventory.change_hall(now, at, showing.clone(), true),
-            None => self.inventory.add_showing(now, showing),
+            Some(at) => self.inventory.change_hall(now, at, showing, true),
+            None => self.inventory.add_showing(now, &showing),
+        }
+    }
+
+    fn zones_of_others(&self, showing: &Showing) -> VenueZones {
+        VenueZones::of(self.inventory.all_showings().filter(|other| other.showing != showing.showing))
+    }
+
+    /// The time zone of a changed showing. Only a change of its start, venue or zone may move it to another day.
+    fn zone_after(
+        &self,
+        before: &Showing,
+        after: &Showing,
+        patch: &ShowingPatch,
+    ) -> Result<Option<String>, Refusal> {
+        let is_stated = matches!(patch.time_zone, Some(Some(_)));
+        let has_other_venue = after.venue != before.venue;
+        let is_moved = has_other_venue || after.starts_at != before.starts_at;
+        if is_stated || (!is_moved && after.time_zone == before.time_zone) {
+            return Ok(after.time_zone.clone());
+        }
+
+        let zones = self.zones_of_others(after);
+        match &after.time_zone {
+            None => zones.zone_for("", after, patch.start_offset_s),
+            Some(zone) if is_fixed_offset(zone) && patch.start_offset_s != 0 => {
+                zones.zone_for("", after, patch.start_offset_s)
+            }
+            Some(zone) if has_other_venue || is_fixed_offset(zone) => {
+                Ok(zones.named_zone(after).or_else(|| Some(zone.clone())))
+            }
+            Some(zone) => Ok(Some(zone.clone())),
         }
     }
 
@@ -117,7 +165,9 @@ impl Opening {
         patch: &ShowingPatch,
     ) -> Result<Decision, Refusal> {
         let before = self.inventory.showing(at);
-        let after = patch.clone().apply(before.clone());
+        let mut after = patch.clone().apply(before.clone());
+        after.time_zone = self.zone_after(before, &after, patch)?;
+
         // Skip validation for a pure cancellation, so that data accepted by an earlier release cannot block
         // it.
         if after != (Showing { cancelled: after.cancelled, ..before.clone() }) {
@@ -130,7 +180,10 @@ impl Opening {
         if after == *before {
             return Ok(Decision::Already);
         }
-        self.inventory.hall_of(at).ok_or(Refusal::UnknownPlan)?.check_prices("prices", &after)?;
+        // An earlier release may have accepted incomplete prices, which must not block other changes.
+        if after.prices != before.prices {
+            self.inventory.check_new_prices(at, &after)?;
+        }
         Ok(Decision::Accepted(ShowingChanged { at: now, showing: after }.into()))
     }
 

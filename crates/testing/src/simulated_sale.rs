@@ -91,6 +91,7 @@ impl ScriptedSale {
             beacon: None,
             plans: [("hall-1".parse().unwrap(), plan)].into(),
             showings: vec![serde_json::from_value(showing).unwrap()],
+            start_offsets_s: Default::default(),
             seed_commitment: commitment(&SEED),
             draw_key_id: "a".to_owned(),
             poster: None,

@@ -155,6 +155,15 @@ impl Names {
         Self { rows, categories, numbers: numbers.1, seats, prices }
     }
 
+    /// The position and category of each seat that has no price in the plan.
+    pub fn unpriced(&self) -> impl Iterator<Item = (usize, &str)> {
+        self.seats.iter().enumerate().filter_map(|(nth, name)| {
+            let (category, price) = self.categories.get(name.category as usize)?;
+            (price.is_none() && !self.prices.contains_key(&index_to_u32(nth)))
+                .then_some((nth, category.as_str()))
+        })
+    }
+
     /// The label of the plan's `nth` seat, whose id is `seat`.
     pub fn label(&self, nth: usize, seat: SeatId) -> Option<SeatLabel> {
         let name = self.seats.get(nth)?;

@@ -241,6 +241,7 @@ async fn schedule_successor(site: &Site, room: &WaitingRoom) -> Result<(), Probl
         beacon: None,
         plans: Default::default(),
         showings: Vec::new(),
+        start_offsets_s: Default::default(),
         seed_commitment,
         draw_key_id,
     };

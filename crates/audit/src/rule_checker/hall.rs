@@ -74,6 +74,19 @@ impl Hall {
         self.label(self.find(seat)?)?.price
     }
 
+    /// The seats that have no price in the plan.
+    pub(super) fn seats_without_plan_price(&self) -> impl Iterator<Item = u32> {
+        self.seat_names.unpriced().map(|(seat, _)| saturating_u32(seat))
+    }
+
+    /// Whether `seat` has no price, although the plan or a showing's `prices` have some.
+    pub(super) fn is_unpriced(&self, seat: u32, prices: &Prices) -> bool {
+        self.prices.currency().or(prices.currency()).is_some()
+            && self
+                .label(seat)
+                .is_some_and(|label| prices.with_standard_price(&self.prices, label).price.is_none())
+    }
+
     pub(super) fn is_house_seat(&self, seat: u32) -> bool {
         matches!(self.restrictions.get(&seat), Some(SeatRestriction::House))
     }

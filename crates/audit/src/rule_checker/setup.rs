@@ -61,6 +61,7 @@ impl SaleState {
         for showing in &event.showings {
             self.add_showing(check, showing);
         }
+        self.require_venue_zones(check, &event.showings);
         Some(())
     }
 

@@ -1,10 +1,13 @@
 //! Checks the events that add or change plans and showings.
 
+use std::collections::HashSet;
+use std::slice;
 use std::sync::Arc;
 
 use usher_events::event::{HallChanged, HouseSeatsReleased, PlanAdded, ShowingAdded, ShowingChanged};
 use usher_events::ids::PlanName;
 use usher_events::plan::{Plan, Showing};
+use usher_events::venues::name_key;
 
 use super::ViolationKind;
 use super::check::{ActorKind, EventCheck, saturating_u32};
@@ -22,7 +25,48 @@ fn validate_changed_details(check: &mut EventCheck<'_>, before: &Showing, after:
     }
 }
 
+impl ShowingSeats {
+    /// Requires a price for each of `seats`, unless the showing has no prices at all.
+    pub(super) fn require_priced(&self, check: &mut EventCheck<'_>, seats: impl IntoIterator<Item = u32>) {
+        let is_priced = |seat| !self.hall.is_unpriced(seat, &self.showing.prices);
+        check.require(
+            check.is_before_0_10 || seats.into_iter().all(is_priced),
+            "a price for every seat on sale",
+        );
+    }
+
+    /// Requires a price for every seat, except those that the plan blocks for good and that are still blocked.
+    fn require_complete_prices(&self, check: &mut EventCheck<'_>) {
+        let hall = &self.hall;
+        let sold_later: HashSet<u32> = hall.release_times.iter().map(|(_, seat)| *seat).collect();
+        let blocked: HashSet<&u32> =
+            hall.initially_blocked.iter().filter(|it| !sold_later.contains(it)).collect();
+
+        let is_on_sale = |seat: &u32| !blocked.contains(seat) || !self.all_have_holder(&[*seat], BLOCKED);
+        self.require_priced(check, hall.seats_without_plan_price().filter(is_on_sale));
+    }
+}
+
+/// Whether a change gives a showing without a time zone its venue's.
+fn derives_time_zone(before: &Showing, after: &Showing) -> bool {
+    (before.starts_at, &before.venue, &before.time_zone) != (after.starts_at, &after.venue, &after.time_zone)
+}
+
 impl SaleState {
+    /// Requires a time zone of each of the stored `showings` if another showing at its venue has one.
+    pub(super) fn require_venue_zones(&self, check: &mut EventCheck<'_>, showings: &[Showing]) {
+        if check.is_before_0_10 || showings.iter().all(|showing| showing.time_zone.is_some()) {
+            return;
+        }
+
+        let venue = |showing: &Showing| showing.venue.as_deref().map(name_key);
+        let all = self.seats.showings.iter().map(|shown| &shown.showing);
+        let with_zone: HashSet<_> = all.filter(|showing| showing.time_zone.is_some()).map(venue).collect();
+        let lacks_zone =
+            |showing: &Showing| showing.time_zone.is_none() && with_zone.contains(&venue(showing));
+        check.require(!showings.iter().any(lacks_zone), "a time zone where the venue has one");
+    }
+
     pub(super) fn on_plan_added(&mut self, check: &mut EventCheck<'_>, event: &PlanAdded) {
         check.require_actor(&[ActorKind::Operator]);
         self.require_not_closed(check);
@@ -42,7 +86,9 @@ impl SaleState {
     ) -> Option<()> {
         check.require_actor(&[ActorKind::Operator]);
         self.require_not_closed(check);
-        self.add_showing(check, &event.showing)
+        self.add_showing(check, &event.showing)?;
+        self.require_venue_zones(check, slice::from_ref(&event.showing));
+        Some(())
     }
 
     pub(super) fn add_showing(&mut self, check: &mut EventCheck<'_>, showing: &Showing) -> Option<()> {
@@ -53,6 +99,7 @@ impl SaleState {
         let index = saturating_u32(self.seats.showings.len());
         self.seats.showing_indexes.insert(showing.showing.clone(), index);
         self.seats.showings.push(ShowingSeats::new(showing, &hall));
+        self.seats.showing(index).require_complete_prices(check);
         hall.release_times.iter().for_each(|(time, seat)| self.returns.unblock_at(*time, index, &[*seat]));
         Some(())
     }
@@ -77,7 +124,13 @@ impl SaleState {
         check.expect_field("showing.plan", &after.plan, &before.plan);
         check.expect_field("showing.released", &after.released, &before.released);
         validate_changed_details(check, &before, after);
-        check.validate_prices(after, &shown.hall);
+        if after.prices != before.prices {
+            check.validate_prices(after, &shown.hall);
+            shown.require_complete_prices(check);
+        }
+        if derives_time_zone(&before, after) {
+            self.require_venue_zones(check, slice::from_ref(after));
+        }
         if after.cancelled && !before.cancelled {
             self.cancel_showing(check, index);
         }
@@ -134,7 +187,12 @@ impl SaleState {
             }
         }
 
+        shown.require_complete_prices(check);
         let old = std::mem::replace(self.seats.showing_mut(index), shown);
+        if after.plan == old.showing.plan || derives_time_zone(&old.showing, after) {
+            self.require_venue_zones(check, slice::from_ref(after));
+        }
+
         self.renumber_seats(index, &old.hall, &moved, event.fresh);
         let is_new = |seat: u32| event.fresh || old.hall.find(new.seat_id(seat)).is_none();
         for (time, seat) in new.release_times.iter().filter(|(_, seat)| is_new(*seat)) {
@@ -188,6 +246,7 @@ impl SaleState {
     pub(super) fn unblock_manually(&mut self, check: &mut EventCheck<'_>, showing: u32, seats: &[u32]) {
         let shown = self.seats.showing(showing);
         check.require(shown.all_have_holder(seats, BLOCKED), "seats that are blocked");
+        shown.require_priced(check, seats.iter().copied());
         let is_house_only = |seat: &u32| {
             shown.hall.is_house_seat(*seat) && !shown.showing.released.contains(shown.hall.seat_id(*seat))
         };

@@ -13,6 +13,7 @@ use usher_events::time::Timestamp;
 use super::{AuditTotals, RecordedEvent, Rule, RuleChecker, Violation, ViolationKind};
 
 mod seats;
+mod showings;
 
 const NOW: Timestamp = Timestamp(1_800_000_000_000);
 const ANN: Ticket = Ticket([1; 32]);

@@ -138,7 +138,10 @@ fn within_one_opening_showings_overlap_but_half_hourly_slots_do_not() {
         for minutes in start_minutes {
             let slot = serde_json::json!({"showing": format!("tour-{minutes}"), "title": "Tour", "plan": "hall-1",
                                           "venue": "Lumen", "starts_at": OPENS_AT.plus_s(minutes * 60)});
-            sale.submit(staff(), Command::AddShowing { showing: serde_json::from_value(slot).unwrap() });
+            sale.submit(
+                staff(),
+                Command::AddShowing { showing: serde_json::from_value(slot).unwrap(), start_offset_s: 0 },
+            );
         }
         overlapping_showings(&check([("one", &sale)])).len()
     };

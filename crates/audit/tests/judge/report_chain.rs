@@ -16,7 +16,10 @@ use crate::validate_log;
 fn add_showing(sale: &mut ScriptedSale, id: &str, title: &str, venue: &str) -> ShowingId {
     let showing = json!({"showing": id, "title": title, "venue": venue, "plan": "hall-1",
                          "starts_at": OPENS_AT.plus_s(86_400).0});
-    sale.submit(staff(), Command::AddShowing { showing: serde_json::from_value(showing).unwrap() });
+    sale.submit(
+        staff(),
+        Command::AddShowing { showing: serde_json::from_value(showing).unwrap(), start_offset_s: 0 },
+    );
     ShowingId::new(id).unwrap()
 }
 

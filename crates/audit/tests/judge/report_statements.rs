@@ -376,7 +376,10 @@ fn only_halls_with_bookings_are_drawn_in_date_order_and_equal_titles_get_their_h
         sim.submit(staff(), Command::AddPlan { name: id.parse().unwrap(), plan });
         let showing =
             json!({"showing": id, "title": "Dune", "starts_at": OPENS_AT.plus_s(starts_in_s), "plan": id});
-        sim.submit(staff(), Command::AddShowing { showing: serde_json::from_value(showing).unwrap() });
+        sim.submit(
+            staff(),
+            Command::AddShowing { showing: serde_json::from_value(showing).unwrap(), start_offset_s: 0 },
+        );
         let hold = HoldId(sim.id());
         let command = Command::Hold {
             hold,

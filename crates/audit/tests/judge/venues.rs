@@ -57,7 +57,10 @@ impl ChainSale {
         let starts_at = OPENS_AT.0 + 172_800_000;
         let showing =
             json!({"showing": id, "title": "Dune", "venue": venue, "starts_at": starts_at, "plan": "hall-1"});
-        self.sale.submit(staff(), Command::AddShowing { showing: serde_json::from_value(showing).unwrap() });
+        self.sale.submit(
+            staff(),
+            Command::AddShowing { showing: serde_json::from_value(showing).unwrap(), start_offset_s: 0 },
+        );
     }
 
     /// Changes Gangnam's only showing.

@@ -145,6 +145,7 @@ pub(crate) fn random_schedule(rng: &mut StdRng) -> Schedule {
             .iter()
             .map(|id| random_showing(rng, id, "hall"))
             .collect(),
+        start_offsets_s: Default::default(),
         seed_commitment: commitment(&DRAW_SEED),
         draw_key_id: "a".to_owned(),
     };

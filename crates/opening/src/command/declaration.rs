@@ -76,7 +76,7 @@ impl Command {
             Self::Schedule(_) => ("schedule", OpeningId, Opening),
             Self::Reschedule { .. } => ("reschedule", Key, Opening),
             Self::AddPlan { name, .. } => ("add-plan", Digest, Plan(name)),
-            Self::AddShowing { showing } => ("add-showing", Digest, Showing(&showing.showing)),
+            Self::AddShowing { showing, .. } => ("add-showing", Digest, Showing(&showing.showing)),
             Self::ChangeShowing { showing, .. } => ("change-showing", Key, Showing(showing)),
             Self::BlockSeats { showing, .. } => ("block-seats", Key, Seats(showing)),
             Self::UnblockSeats { showing, .. } => ("unblock-seats", Key, Seats(showing)),

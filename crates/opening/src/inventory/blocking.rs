@@ -95,12 +95,14 @@ impl Inventory {
         let (at, indexes) = self.require_seats(showing, seats)?;
 
         let before = self.showing_seats(at);
+        let blocked = indexes.iter().copied().filter(|seat| self.is_blocked(at, *seat));
+        hall.check_priced("free", &before.showing.prices, blocked)?;
+
         let mut after = before.showing.clone();
         after
             .released
             .extend(filter_by_index(seats, &indexes, |seat| hall.floor.is_house_seat(seat.position())));
-        let seats =
-            filter_by_index(seats, &indexes, |seat| before.states[seat.position()] == SeatState::Blocked);
+        let seats = filter_by_index(seats, &indexes, |seat| self.is_blocked(at, seat));
 
         if after != before.showing {
             if after.released.len() + seats.len() > MAX_MEMBERS {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use usher_events::ids::SeatId;
-use usher_events::plan::Money;
+use usher_events::plan::{Money, Showing};
 use usher_events::prices::Fares;
 
 use super::Inventory;
@@ -22,6 +22,11 @@ impl Inventory {
     ) -> Result<Fares, Refusal> {
         let hall = self.hall_of(at).ok_or(Refusal::UnknownPlan)?;
         let prices = &self.showing(at).prices;
+
+        // Releases before 0.10.0 stored showings with only some seats priced.
+        let taken = seats.iter().filter(|seat| held.is_none_or(|(held, _)| !held.contains(seat)));
+        hall.check_priced("seats", prices, taken.copied())?;
+
         let mut fares = held.map(|(_, fares)| fares.clone()).unwrap_or_default();
         if prices.is_empty() && hall.prices.ticket_types.is_empty() && ticket_types.is_empty() {
             return Ok(fares);
@@ -62,6 +67,12 @@ impl Inventory {
             return Err(Refusal::invalid("seats", problem));
         }
         Ok(fares)
+    }
+
+    /// Refuses new prices for the showing at `at` if they are invalid or incomplete.
+    pub(crate) fn check_new_prices(&self, at: ShowingIndex, showing: &Showing) -> Result<(), Refusal> {
+        let hall = self.hall_of(at).ok_or(Refusal::UnknownPlan)?;
+        hall.check_prices_with_blocks("prices", showing, |seat| self.is_blocked(at, seat))
     }
 
     /// The currency of a showing's current prices.

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::sync::Arc;
 
-use hashbrown::HashMap;
+use hashbrown::{HashMap, HashSet};
 use serde::{Deserialize, Serialize, Serializer};
 use usher_events::ids::{Hash, SeatId};
 use usher_events::plan::{Names, OpensAt, Plan, SeatLabel, Showing};
@@ -99,8 +99,77 @@ impl Hall {
         self.labels(seats).into_iter().map(|label| prices.with_standard_price(&self.prices, label)).collect()
     }
 
-    /// Refuses a showing's price overrides if they are too many or invalid for this hall's plan.
+    /// Refuses the prices of a showing whose seats start as the plan says, if they are invalid or incomplete.
     pub(crate) fn check_prices(&self, field: &str, showing: &Showing) -> Result<(), Refusal> {
+        self.check_prices_with_blocks(field, showing, |_| true)
+    }
+
+    /// Refuses a showing's prices if they are invalid or incomplete. A seat needs no price only while the plan's block
+    /// keeps it off sale: staff sell house seats too, and any other block is expected to end.
+    pub(super) fn check_prices_with_blocks(
+        &self,
+        field: &str,
+        showing: &Showing,
+        is_still_blocked: impl Fn(SeatIndex) -> bool,
+    ) -> Result<(), Refusal> {
+        self.check_overrides(field, showing)?;
+        if !self.has_prices(&showing.prices) {
+            return Ok(());
+        }
+
+        let sold_later: HashSet<SeatIndex> = self.opens.iter().map(|(_, seat)| *seat).collect();
+        let is_off_sale = |seat: SeatIndex| {
+            self.blocked.binary_search(&seat.into()).is_ok()
+                && !sold_later.contains(&seat)
+                && is_still_blocked(seat)
+        };
+        let unpriced =
+            self.names.unpriced().filter(|(_, name)| !showing.prices.category_prices.contains_key(*name));
+        let on_sale = unpriced.map(|(nth, _)| SeatIndex::new(nth)).filter(|seat| !is_off_sale(*seat));
+        self.check_priced(field, &showing.prices, on_sale)
+    }
+
+    /// Refuses if one of `seats` has no price, although the plan or the showing's `prices` have some.
+    pub(super) fn check_priced(
+        &self,
+        field: &str,
+        prices: &Prices,
+        seats: impl IntoIterator<Item = SeatIndex>,
+    ) -> Result<(), Refusal> {
+        let Some(SeatLabel { seat, category, .. }) = self.first_unpriced(prices, seats) else {
+            return Ok(());
+        };
+        let problem = if category.is_empty() {
+            format!("the seat `{seat}` has no price: add one to `seat_prices`, or 0 if it is free")
+        } else {
+            format!(
+                "the category `{category}` has no price: add one to `category_prices`, or 0 if it is free"
+            )
+        };
+        Err(Refusal::invalid(field, problem))
+    }
+
+    /// The first of `seats` without a price. `None` if there are no prices at all, because a shop then sets them.
+    pub(super) fn first_unpriced(
+        &self,
+        prices: &Prices,
+        seats: impl IntoIterator<Item = SeatIndex>,
+    ) -> Option<SeatLabel> {
+        if !self.has_prices(prices) {
+            return None;
+        }
+        seats
+            .into_iter()
+            .flat_map(|seat| self.labels_with_prices([seat], prices))
+            .find(|it| it.price.is_none())
+    }
+
+    fn has_prices(&self, overrides: &Prices) -> bool {
+        self.prices.currency().or_else(|| overrides.currency()).is_some()
+    }
+
+    /// Refuses a showing's price overrides if they are too many or invalid for this hall's plan.
+    fn check_overrides(&self, field: &str, showing: &Showing) -> Result<(), Refusal> {
         if showing.prices.is_empty() {
             return Ok(());
         }

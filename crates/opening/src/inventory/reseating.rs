@@ -65,7 +65,6 @@ impl Inventory {
             self.showings.len(),
             self.seat_count() - old.seats.len() + new.seats.len(),
         )?;
-        new.check_prices("prices", &showing)?;
 
         let differs = |at, seat| old.labels([SeatIndex::new(at)]) != new.labels(new.find_seat(seat));
         if is_unsold {
@@ -73,6 +72,10 @@ impl Inventory {
         } else if let Some((_, seat)) = old.seats.iter().enumerate().find(|(at, seat)| differs(*at, seat)) {
             return Err(Refusal::HallInUse { showing: showing.showing, seat: seat.clone() });
         }
+
+        let carried_over = |seat| old.find_seat(&new.seat_id(seat)).filter(|_| !is_unsold);
+        let is_still_blocked = |seat| carried_over(seat).is_none_or(|seat| self.is_blocked(at, seat));
+        new.check_prices_with_blocks("prices", &showing, is_still_blocked)?;
 
         Ok(Decision::Accepted(HallChanged { at: now, showing, fresh: is_unsold }.into()))
     }

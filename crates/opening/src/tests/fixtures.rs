@@ -91,6 +91,7 @@ pub(super) fn schedule() -> Schedule {
         beacon: None,
         plans: [(plan_name("hall"), hall_plan())].into(),
         showings: vec![showing(EVENING_SHOWING), showing("matinee")],
+        start_offsets_s: Default::default(),
         seed_commitment: commitment(&DRAW_SEED),
         draw_key_id: "key-1".to_owned(),
         poster: None,

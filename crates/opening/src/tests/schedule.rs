@@ -198,9 +198,9 @@ fn plans_and_showings_are_added_while_open_and_their_seats_are_sold() {
     inside.execute(Command::AddPlan { name: name.clone(), plan: Box::new(plan) });
     let showing = Showing { plan: name, ..showing("midnight") };
     inside
-        .when(Command::AddShowing { showing: showing.clone() })
+        .when(Command::AddShowing { showing: showing.clone(), start_offset_s: 0 })
         .then(ShowingAdded { at: at(1), showing: showing.clone() });
-    inside.execute(Command::AddShowing { showing });
+    inside.execute(Command::AddShowing { showing, start_offset_s: 0 });
     let showing = showing_id("midnight");
     inside
         .when(Command::Hold {
@@ -225,7 +225,7 @@ fn reusing_a_plan_name_or_showing_id_for_other_content_is_refused() {
     plan.seating.name = "Another".to_owned();
     open.when(Command::AddPlan { name, plan }).then_refused(Refusal::IdReused);
     let other = Showing { title: "Another".to_owned(), ..showing(EVENING_SHOWING) };
-    open.when(Command::AddShowing { showing: other }).then_refused(Refusal::IdReused);
+    open.when(Command::AddShowing { showing: other, start_offset_s: 0 }).then_refused(Refusal::IdReused);
 }
 
 #[test]
@@ -236,14 +236,14 @@ fn an_invalid_plan_or_showing_is_refused() {
     open.when(Command::AddPlan { name: plan_name("roof"), plan: Box::new(plan) })
         .then_invalid("seating.zones");
     let nowhere = Showing { plan: plan_name("roof"), ..showing("midnight") };
-    open.when(Command::AddShowing { showing: nowhere }).then_refused(Refusal::UnknownPlan);
+    open.when(Command::AddShowing { showing: nowhere, start_offset_s: 0 }).then_refused(Refusal::UnknownPlan);
     for (named, is_known) in [("Asia/Seoul", true), ("Mars/Olympus", false), ("KST", false), ("", false)] {
         let there = Showing { time_zone: Some(named.to_owned()), ..showing("midnight") };
-        let outcome = open.when(Command::AddShowing { showing: there });
+        let outcome = open.when(Command::AddShowing { showing: there, start_offset_s: 0 });
         if is_known { drop(outcome.then_accepted()) } else { outcome.then_invalid("time_zone") }
     }
     let untitled = Showing { title: String::new(), ..showing("midnight") };
-    open.when(Command::AddShowing { showing: untitled }).then_invalid("title");
+    open.when(Command::AddShowing { showing: untitled, start_offset_s: 0 }).then_invalid("title");
 }
 
 /// A plan with `seats` seats in one row.
@@ -294,8 +294,10 @@ fn an_oversized_opening_is_refused_with_the_limit_and_a_remedy() {
 #[test]
 fn size_limits_include_existing_plans_and_showings() {
     let add_plan = |plan| Command::AddPlan { name: plan_name("roof"), plan: Box::new(plan) };
-    let midnight =
-        |plan| Command::AddShowing { showing: Showing { plan: plan_name(plan), ..showing("midnight") } };
+    let midnight = |plan| Command::AddShowing {
+        showing: Showing { plan: plan_name(plan), ..showing("midnight") },
+        start_offset_s: 0,
+    };
     let scheduled = |command| {
         let mut given = unscheduled_opening();
         given.execute(command);
@@ -324,8 +326,10 @@ fn an_existing_opening_over_the_size_limits_still_works() {
         );
     }
     open.when(Command::SetMessage { message: Some("Welcome".to_owned()) }).then_accepted();
-    let last =
-        Command::AddShowing { showing: Showing { plan: plan_name("hall-5099"), ..showing("night-5099") } };
+    let last = Command::AddShowing {
+        showing: Showing { plan: plan_name("hall-5099"), ..showing("night-5099") },
+        start_offset_s: 0,
+    };
     let CommandResult::Showing { seats, .. } = open.command_result(&last) else {
         panic!("expected `CommandResult::Showing`")
     };
@@ -419,6 +423,7 @@ fn a_closed_opening_refuses_setup_changes_except_for_its_message() {
     over.when(change_policy(serde_json::json!({"capacity": 9}))).then_refused(refusal());
     let plan = Box::new(hall_plan());
     over.when(Command::AddPlan { name: plan_name("roof"), plan }).then_refused(refusal());
-    over.when(Command::AddShowing { showing: showing("midnight") }).then_refused(refusal());
+    over.when(Command::AddShowing { showing: showing("midnight"), start_offset_s: 0 })
+        .then_refused(refusal());
     over.when(Command::SetMessage { message: Some("Thank you".to_owned()) }).then_accepted();
 }

@@ -73,7 +73,7 @@ fn a_retry_leaves_the_visitor_away_even_after_all_skips_have_ended() {
     sale.decline_and_go_away(ANN).unwrap();
     assert_eq!(sale.decline_and_go_away(ANN), Ok(TicketState::Away));
 
-    sale.execute(Command::AddShowing { showing: showing_at("late", "Jeju") });
+    sale.execute(Command::AddShowing { showing: showing_at("late", "Jeju"), start_offset_s: 0 });
     assert_eq!(sale.decline_and_go_away(ANN), Ok(TicketState::Away));
 }
 

@@ -149,6 +149,7 @@ pub(crate) fn random_schedule(sale: SaleKind, claims: bool, random: &mut StdRng)
         beacon: None,
         plans: [(hall.clone(), plan)].into(),
         showings: SHOWING_IDS.map(showing).into(),
+        start_offsets_s: Default::default(),
         seed_commitment: commitment(&DRAW_SEED),
         draw_key_id: "key-1".to_owned(),
         poster: None,

@@ -204,7 +204,7 @@ fn any_operator_command() -> impl Strategy<Value = Command> {
         2 => prop::option::of("[a-c]{0,2}").prop_map(|message| Command::SetMessage { message }),
         3 => any_reschedule_command(),
         4 => (any_plan_name(), any_plan()).prop_map(|(name, plan)| Command::AddPlan { name, plan: Box::new(plan) }),
-        4 => any_showing().prop_map(|showing| Command::AddShowing { showing }),
+        4 => any_showing().prop_map(|showing| Command::AddShowing { showing, start_offset_s: 0 }),
         1 => any_showing_change(),
         4 => (any_showing_id(), any_plan_name()).prop_map(|(showing, plan)| {
             Command::ChangeShowing { showing, patch: ShowingPatch { plan: Some(plan), ..ShowingPatch::default() }, only_if_unsold: false }
@@ -421,6 +421,7 @@ fn any_schedule() -> impl Strategy<Value = Schedule> {
                 beacon,
                 plans: [(name.clone(), plan), (PlanName::new("mirrored").unwrap(), mirrored)].into(),
                 showings: vec![showing("evening"), showing("matinee")],
+                start_offsets_s: Default::default(),
                 seed_commitment: commitment(&DRAW_SEED),
                 draw_key_id: "key-1".to_owned(),
                 poster: None,

@@ -46,7 +46,7 @@ fn sale_with_waiting_fans() -> Vec<StoredRecord> {
     let mut sale = ScriptedSale::new(json!({"capacity": 5, "only_while_seats_last": true}));
     let scheduled = sale.log[1].record.event().unwrap();
     let late = Showing { showing: "late".parse().unwrap(), ..showings_in(&scheduled)[0].clone() };
-    sale.submit(staff(), Command::AddShowing { showing: late });
+    sale.submit(staff(), Command::AddShowing { showing: late, start_offset_s: 0 });
 
     sale.advance_to(1);
     let [buyer, first, second, silent, quitter] = [1, 2, 3, 4, 5].map(|who| sale.join(who));
