@@ -222,7 +222,7 @@ fn describe_error(error: ImportError) -> String {
         // As a separate argument, a value that starts with a dash would be read as a flag.
         let joiner = if value.starts_with('-') { '=' } else { ' ' };
         let value = match field {
-            MappingField::RemoveOmitted => String::new(),
+            MappingField::RemoveOmitted | MappingField::ShopSetsPrices => String::new(),
             _ if is_plain => format!("{joiner}{value}"),
             _ => format!("{joiner}'{}'", value.replace('\'', r"'\''")),
         };

@@ -145,7 +145,7 @@ struct Hall {
     /// The plan's categories.
     #[serde(default)]
     categories: BTreeSet<String>,
-    /// The categories with seats that have no price in the plan.
+    /// The categories with seats that the plan neither prices nor blocks.
     #[serde(default)]
     unpriced: BTreeSet<String>,
     /// The plan's prices.

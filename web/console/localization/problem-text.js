@@ -22,6 +22,7 @@ const CAUSES = [
   [/^their prices differ/, () => messages.movePricesDiffer],
   [/was cancelled from this booking/, () => messages.moveToCancelledSeat],
   [/^the hall of a cancelled showing/, () => messages.cancelledShowingPlan],
+  [/^the (?:category|seat) `(.*)` has no price/, (name) => messages.priceMissing(name)],
   [/^longer than (\d+) characters/, (limit) => messages.textTooLong(limit)],
   [/^expected at most (\d+) seats/, (limit) => messages.tooManySeats(limit)],
 ];

@@ -3,7 +3,6 @@
 
 import { placeOf, showingLabel, showingZones } from "./draft-names.js";
 import { groupBy } from "../widgets/group-by.js";
-import { unpricedHalls } from "./hall-prices.js";
 import { isCutShort } from "../schedule/occupancy.js";
 import { doubtText } from "../schedule/schedule-warnings.js";
 import { shortList } from "../widgets/long-lists.js";
@@ -55,10 +54,7 @@ export function uncertainPricesText(halls) {
 /** Returns warnings about probable mistakes. They do not prevent publishing, but the draft is not labelled "Ready".
  * @param {Draft} draft A valid draft @param {boolean} [hasIssuer] */
 export function doubts(draft, hasIssuer) {
-  const unpriced = shortList(unpricedHalls(draft).unpriced.map(placeOf));
-  const unpricedText = draft.policy.payment === "merchant" ? messages.warnShopSetsPrices : messages.warnFreeSeats;
   return [
-    unpriced !== "" && unpricedText(unpriced),
     uncertainPricesText(draft.halls),
     overlapText(draft, isCutShort, messages.warnMayOverlap),
     hasIssuer === undefined && isForMembers(draft) && messages.warnIssuerUnknown,

@@ -4,6 +4,8 @@
 import { parsePrice } from "../prices/amounts.js";
 import { DRAFT_KEY_PREFIX, requestBody, draftId, seatsOf, warnings } from "./draft.js";
 import { doubts } from "./draft-checks.js";
+import { placeOf } from "./draft-names.js";
+import { shortList } from "../widgets/long-lists.js";
 import { findOriginChanges, originChangeElements } from "./origin-changes.js";
 import { darkHallRecords, draftSummary, scheduledShowings } from "./draft-schedule.js";
 import { checkOverlaps } from "../schedule/programme-checks.js";
@@ -11,7 +13,7 @@ import { acceptsWarnings, warningElements } from "../schedule/schedule-warnings.
 import { acceptsDuplicates, duplicateWarnings } from "../showings/external-ids.js";
 import { deleteStored } from "../shell/storage.js";
 import { groupBy } from "../widgets/group-by.js";
-import { bandsToRemember } from "./hall-prices.js";
+import { bandsToRemember, unpricedHalls } from "./hall-prices.js";
 import { findBand, sheetOf } from "../prices/price-sheets.js";
 import { rememberBands } from "../prices/remembered-bands.js";
 import { hasShop, showFansLink } from "../shell/links.js";
@@ -97,6 +99,19 @@ async function isUpToDate(context) {
   return false;
 }
 
+/** Halls without prices are published only if staff say that their shop sets them. @param {Draft} draft */
+async function acceptsShopPrices(draft) {
+  const halls = draft.isRoomOnly ? [] : unpricedHalls(draft);
+  if (halls.length === 0) return true;
+
+  return confirmDialog({
+    title: messages.shopPricesTitle,
+    lines: [messages.shopPricesText(shortList(halls.map(placeOf)))],
+    no: messages.cancel,
+    yes: messages.shopSetsPrices,
+  });
+}
+
 /** @param {StepContext} context */
 export function publishStep(context) {
   const { draft, shell, hasIssuer, overlaps, originChanges } = context;
@@ -146,6 +161,7 @@ export function publishStep(context) {
       }));
     if (
       isConfirmed &&
+      (await acceptsShopPrices(draft)) &&
       (await acceptsDuplicates(shell, draftId(draft), body.showings)) &&
       (await acceptsWarnings(await checkOverlaps(shell, draftId(draft), showings), showings, overlaps)) &&
       (await isUpToDate(context))

@@ -116,12 +116,11 @@ function priceError(hall, showings) {
   return ticketTypesError(sheet.types, sheet.currency) || (bandErrors.find(Boolean) ?? false);
 }
 
-/** The halls that have seats and showings, but no prices, and whether any other hall has prices. @param {Draft} draft */
+/** The halls that have seats and showings, but no prices. @param {Draft} draft */
 export function unpricedHalls({ halls, showings }) {
   const used = new Set(showings.map(({ hall }) => hall));
   const seated = halls.filter(({ id, plan, faults }) => used.has(id) && plan && faults.length === 0);
-  const unpriced = seated.filter((hall) => !seatsOf(hall).some(({ amount }) => amount));
-  return { unpriced, othersArePriced: unpriced.length < seated.length };
+  return seated.filter((hall) => !seatsOf(hall).some(({ amount }) => amount));
 }
 
 /** @param {Draft} draft */
@@ -129,8 +128,6 @@ export function priceErrors(draft) {
   const showingsByHall = groupBy(draft.showings, ({ hall }) => hall);
   const errors = draft.halls.map((hall) => priceError(hall, showingsByHall.get(hall.id) ?? []));
   if (errors.some(Boolean) || draft.policy.payment === "merchant") return errors;
-  // With no shop to set prices, an unpriced hall's seats are free of charge. If other halls have prices, that is
-  // probably a mistake, so report an error.
-  const { unpriced, othersArePriced } = unpricedHalls(draft);
-  return othersArePriced ? unpriced.map((hall) => messages.hallUnpriced(placeOf(hall))) : [];
+  // With no shop to set prices, an unpriced hall's seats would be free of charge.
+  return unpricedHalls(draft).map((hall) => messages.hallUnpriced(placeOf(hall)));
 }

@@ -101,8 +101,10 @@ async function checkSchedule(shell, target, { bytes, answers }) {
     const other = cause.startsWith("overlap-with") && programme.showings.find(({ title }) => title === values[0]);
     if (other) values[0] = localizedTitle(other);
   }
-  const zones = [...new Set(programme.showings.flatMap(({ time_zone: known }) => known ?? []))];
-  // If the opening has several time zones, the server cannot infer a new hall's zone, so offer the zones in use.
+  // The server infers no zone from several, or from a bare offset. Offer those in use, and for an offset this device's.
+  const inUse = programme.showings.flatMap(({ time_zone: known }) => known ?? []);
+  const hasOffset = inUse.some((known) => known.startsWith("Etc/GMT"));
+  const zones = [...new Set(hasOffset ? [new Intl.DateTimeFormat().resolvedOptions().timeZone, ...inUse] : inUse)];
   for (const fault of check.faults)
     if (fault.cause === "no-time-zone")
       fault.candidates = zones.map((value) => ({ field: "time_zone", value, label: value }));

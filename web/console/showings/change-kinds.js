@@ -139,16 +139,11 @@ function planReplacement(shell) {
       const plan = await files.read(old);
       const [before, after] = [await shell.hall(impact.showing.plan), hallOf(plan)];
       const [oldCount, newCount] = [before, after].map(({ seats }) => units.seats(seats.length));
-      const unpriced = after.seats.filter(({ price }) => !price).length;
       const { unmatched } = await blocksInNewPlan(shell, impact.showing, plan);
 
       const isConfirmed = await confirmDialog({
         title: messages.replacePlanTitle(newCount, oldCount),
-        lines: [
-          messages.newSeatsLegend,
-          unpriced > 0 && `${messages.unpriced} ${units.seats(unpriced)}`,
-          ...unmatched.map((block) => planMessages.unmatchedBlock(blockText(block))),
-        ],
+        lines: [messages.newSeatsLegend, ...unmatched.map((block) => planMessages.unmatchedBlock(blockText(block)))],
         fields: [drawOverview(after, ({ id }) => (before.byId.has(id) ? "booked" : "free")).svg],
         no: messages.goBack,
         yes: messages.replacePlan,

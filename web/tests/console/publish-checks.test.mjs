@@ -24,10 +24,10 @@ const { service, browser } = await startBrowserAndService({ USHER_CLAIMS__ISSUER
 const at = (/** @type {string} */ time) => `${NEXT_YEAR}-06-01T${time}`;
 
 /** Opens a draft with the halls East and West, each with a showing at 19:00 and without prices. */
-async function twoHallDraft() {
+async function twoHallDraft(opening = "checked") {
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { screen: "new-opening" });
-  await startDraft(page, "checked");
+  await startDraft(page, opening);
   await page.setInputFiles("[name=plan]", [hallFile("East.csv"), hallFile("West.csv")]);
   for (const hall of ["west", "east"]) await page.fill(`[data-hall=${hall}] [name=starts]`, at("19:00"));
   return { context, page };
@@ -53,10 +53,9 @@ async function publishHeading(page) {
   return (await page.textContent("[data-step=publish] h2")) ?? "";
 }
 
-test("a draft without prices is not labelled ready, and one with only some halls priced is blocked", async () => {
+test("a draft is blocked until each of its halls has prices", async () => {
   const { context, page } = await twoHallDraft();
-  assert.doesNotMatch(await publishHeading(page), /Ready/);
-  await waitForText(page, ".warnings", "No prices in East, West. Fans book these seats for free.");
+  await assertBlocked(page, "East has no prices");
   await priceEast(page);
   await assertBlocked(page, "West has no prices");
 
@@ -68,6 +67,20 @@ test("a draft without prices is not labelled ready, and one with only some halls
   await page.click("[name=shares-prices][value=west]");
   await page.fill("[data-hall=west] [aria-label=Prime]", "20000");
   assert.equal(await publishHeading(page), "Ready: 36 seats, ₩420,000 if all are sold");
+  await closeContexts(context);
+});
+
+test("a draft without prices is published only once staff say that their shop sets them", async () => {
+  const { context, page } = await twoHallDraft("by-shop");
+  await goToStep(page, "rules");
+  await page.check("[name=payment]");
+  await goToStep(page, "publish");
+
+  await page.click("[name=publish]");
+  await page.click("dialog [value=yes]");
+  await waitForText(page, "dialog", "No prices in East, West.");
+  await page.click("dialog [value=yes]:has-text('My shop sets all prices')");
+  await page.waitForSelector("dialog [name=link]");
   await closeContexts(context);
 });
 

@@ -12,6 +12,7 @@ mod table;
 use std::collections::{HashMap, HashSet};
 
 use jiff::civil::Date;
+use usher_events::calendar::is_fixed_offset;
 use usher_events::time::Timestamp;
 
 use super::halls::{BandNames, Halls, Location, Room};
@@ -106,9 +107,6 @@ impl<'a> Comparison<'a> {
             }
         }
 
-        let is_on_sale_with_prices = !self.programme.draft
-            && (self.programme.halls.iter().any(|hall| !hall.prices.is_empty())
-                || self.programme.showings.iter().any(|showing| !showing.prices.is_empty()));
         let mut lines = Vec::new();
         let mut size = ResultSize::default();
         for (row, found) in rows.iter().zip(matches) {
@@ -116,13 +114,8 @@ impl<'a> Comparison<'a> {
             if size.add(&line).is_err() {
                 return too_large();
             }
-            let is_repriced = line.change == Change::New || line.fields.contains(&"prices");
-            if let Some(hall) = self.halls.with_plan(&line.showing.plan)
-                && is_on_sale_with_prices
-                && is_repriced
-                && !hall.is_priced_with(&line.showing.prices)
-            {
-                self.report_once(hall.unpriced_seats_error(&line.showing.prices), row.entry);
+            if line.change == Change::New || line.fields.contains(&"prices") {
+                self.check_priced(&line.showing, row);
             }
             lines.push(line);
         }
@@ -208,7 +201,10 @@ impl<'a> Comparison<'a> {
             let of_showing = location.neighbour.and_then(|showing| showing.time_zone.as_ref());
             let of_hall = location.hall.and_then(Hall::time_zone);
             let chosen = of_hall.filter(|_| self.programme.draft).or(options.time_zone.as_ref());
-            let name = chosen.or(of_showing).or(of_hall).or(only_zone).map_or("", String::as_str);
+            // An offset that a showing was written with may not hold on the file's dates.
+            let known =
+                [of_showing, of_hall, only_zone].into_iter().flatten().find(|it| !is_fixed_offset(it));
+            let name = chosen.or(known).map_or("", String::as_str);
             let Some(zone) = named_zone(name) else {
                 self.report_once(ImportError::new(Cause::NoTimeZone, &[]), entry);
                 continue;

@@ -293,6 +293,9 @@ impl Hall {
     }
 
     fn unpriced_with(&self, overrides: &Prices) -> impl Iterator<Item = &str> {
-        self.unpriced.iter().map(String::as_str).filter(|name| !overrides.category_prices.contains_key(*name))
+        // In a hall without categories, the prices of single seats are a whole price list.
+        let is_priced_by_seat = !overrides.seat_prices.is_empty() && self.categories.iter().eq([""]);
+        let unpriced = self.unpriced.iter().map(String::as_str);
+        unpriced.filter(move |name| !is_priced_by_seat && !overrides.category_prices.contains_key(*name))
     }
 }

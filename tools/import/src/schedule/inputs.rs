@@ -155,7 +155,9 @@ impl Hall {
     pub(super) fn from_plan(name: &str, plan: &Plan) -> Self {
         let prices = plan.details.prices();
         let seats = || plan.seating.seats();
-        let unpriced = seats().filter(|seat| {
+        let is_off_sale =
+            |seat| plan.details.blocked.contains_key(seat) && !plan.details.opens_at.contains_key(seat);
+        let unpriced = seats().filter(|seat| !is_off_sale(&seat.seat_guid)).filter(|seat| {
             !prices.seat_prices.contains_key(&seat.seat_guid)
                 && !prices.category_prices.contains_key(&seat.category)
         });

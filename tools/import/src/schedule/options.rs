@@ -123,6 +123,10 @@ pub struct ScheduleOptions {
     #[arg(long)]
     #[serde(default, deserialize_with = "deserialize_switch")]
     bands_only: bool,
+    /// Accept halls that have no prices at all, because your shop states every amount.
+    #[arg(long)]
+    #[serde(default, deserialize_with = "deserialize_switch")]
+    pub(super) shop_sets_prices: bool,
     /// Whether seats that staff blocked in a single showing are also blocked in the new showings.
     #[arg(long)]
     pub(super) single_blocks: Option<BlockChoice>,

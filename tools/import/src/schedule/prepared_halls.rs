@@ -39,8 +39,6 @@ pub(super) struct PreparedHalls {
     updated_plans: BTreeSet<String>,
     /// The plans from files that replace the layout of an earlier opening's hall.
     new_layouts: BTreeSet<String>,
-    /// The plans from `--halls-from`, which come without their prices.
-    from_venues: BTreeSet<String>,
     /// The earlier opening's standard for each hall that the draft has already, by index.
     earlier_standards: Vec<(usize, Standard)>,
     /// The doubts about the standard prices of copied halls, by index.

@@ -198,12 +198,6 @@ pub(super) fn describe(check: &ScheduleCheck, programme: &Programme, notes: &[St
         text.extend(details.iter().map(|detail| format!("  {}\n", sanitize(detail))));
     }
 
-    let unpriced = check.showings.iter().filter_map(|line| {
-        preview.halls.get(&line.showing.plan).filter(|hall| !hall.is_priced_with(&line.showing.prices))
-    });
-    for name in BTreeSet::from_iter(unpriced.map(|hall| &hall.name)) {
-        let _ = writeln!(text, "hall `{}`: has seats without a price; add --prices", sanitize(name));
-    }
     text.extend(close_start_warnings(check));
     for band in unused_bands(check, &preview) {
         let band = sanitize(band);
@@ -251,7 +245,7 @@ fn remedy(error: &ImportError) -> Option<&'static str> {
         Cause::UnknownHall => Some("add a hall with --hall NAME=FILE, or VENUE/NAME=FILE"),
         Cause::UnpricedBand => Some("check its spelling, and give a price table that has it with --prices"),
         Cause::UnpricedHall => Some(
-            "give a table with standard prices for these categories: --prices, and --standard-band if needed",
+            "give their standard prices, or 0 for free seats, with --prices, and --standard-band if needed",
         ),
         Cause::NoTimeZone => Some("give it with --time-zone"),
         _ => None,

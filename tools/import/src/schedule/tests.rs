@@ -336,6 +336,44 @@ fn a_published_opening_refuses_overlaps_unknown_halls_and_missing_prices() {
 }
 
 #[test]
+fn a_hall_without_prices_is_imported_only_if_the_shop_sets_them_all() {
+    let file = rows("A,1,2027-03-02,20:00");
+    let hall = json!({"plan": "plan-1", "name": "1관", "categories": ["Prime", "Standard"], "unpriced": ["Prime", "Standard"]});
+    let mut opening = json!({"halls": [hall]});
+    let by_shop =
+        |opening: &Value| check_bytes(file.as_bytes(), &json!({"shop_sets_prices": "true"}), opening);
+
+    let refused = check(&file, &opening);
+    assert_eq!(outcome(&refused), ["2 UnpricedHall"]);
+    assert_eq!(offered(&refused), ["--shop-sets-prices true"]);
+    assert_eq!(changes(&by_shop(&opening)), ["New"]);
+
+    opening["halls"][0]["prices"] = won(14_000);
+    opening["halls"][0]["unpriced"] = json!(["Prime"]);
+    assert_eq!(outcome(&by_shop(&opening)), ["2 UnpricedHall"]);
+}
+
+#[test]
+fn the_offset_of_an_existing_showing_is_not_the_zone_of_a_files_times() {
+    let outcome_with = |zone: &str| {
+        let mut showing = by_hand();
+        showing["time_zone"] = json!(zone);
+        let programme = serde_json::from_value(published(json!([showing]))).unwrap();
+        let file = rows("A,1,2027-07-02,20:00");
+        outcome(&ScheduleCheck::new(
+            file.as_bytes(),
+            Decoding::default(),
+            &ScheduleOptions::default(),
+            &programme,
+            now(),
+        ))
+    };
+
+    assert_eq!(outcome_with("Europe/Berlin"), ["A plan-1 2027-07-02 18:00"]);
+    assert_eq!(outcome_with("Etc/GMT-1"), ["2 NoTimeZone"]);
+}
+
+#[test]
 fn halls_with_the_same_name_are_distinguished_by_their_venue() {
     let hall = |venue: &str| json!({"plan": venue.to_lowercase(), "name": "Hall 1", "venue": venue});
     let opening = json!({"halls": [hall("North"), hall("South")]});

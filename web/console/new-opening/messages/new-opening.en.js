@@ -105,9 +105,9 @@ export const en = {
     "Nobody could join as a member, because your administrator has not connected a member sign-in. Let anyone join, or ask them",
   warnIssuerUnknown: "The console could not check that a member sign-in is connected, which “members only” needs.",
   /** @param {string} halls */
-  warnShopSetsPrices: (halls) => `No prices in ${halls}. The shop must set them.`,
-  /** @param {string} halls */
-  warnFreeSeats: (halls) => `No prices in ${halls}. Fans book these seats for free.`,
+  shopPricesText: (halls) => `No prices in ${halls}. Enter them under Prices, unless your shop states every amount.`,
+  shopPricesTitle: "Publish without prices?",
+  shopSetsPrices: "My shop sets all prices",
   /** @param {string} first @param {string} second */
   warnMayOverlap: (first, second) =>
     `Two showings start less than an hour apart and may overlap: ${first} and ${second}. Enter an end time to be sure.`,
@@ -120,8 +120,6 @@ export const en = {
   warnNoPaymentPage:
     "Fans cannot pay: online payment is on, but your administrator has not set up a payment page. Publish only if your own site sells the seats.",
   warnPayAtVenue: "Fans book without paying online. Collect the money at the venue.",
-  warnAdmitsWhenSoldOut: "Visitors are admitted even when no seats are left.",
-  warnLateSales: "Showings stay on sale for more than an hour after they start.",
 
   /** @param {string} cause In English */
   invalidJson: (cause) => `This is not valid JSON: ${cause}`,

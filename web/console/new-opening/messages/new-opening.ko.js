@@ -88,8 +88,10 @@ export const ko = {
   hallUnpriced: (hall) => `${hall}: 가격이 없습니다. 무료라면 0을 입력하세요`,
   noIssuer: "회원 로그인이 연결되어 있지 않아 회원이 참여할 수 없습니다. 누구나 참여하게 하거나 관리자에게 문의하세요",
   warnIssuerUnknown: "회원 전용에 필요한 회원 로그인이 연결되어 있는지 확인하지 못했습니다.",
-  warnShopSetsPrices: (halls) => `가격이 없는 상영관: ${halls}. 예매 사이트가 가격을 정해야 합니다.`,
-  warnFreeSeats: (halls) => `가격이 없는 상영관: ${halls}. 관객이 무료로 예매하게 됩니다.`,
+  shopPricesText: (halls) =>
+    `가격이 없는 상영관: ${halls}. 예매 사이트가 모든 금액을 정하는 경우가 아니면 가격을 입력하세요.`,
+  shopPricesTitle: "가격 없이 공개할까요?",
+  shopSetsPrices: "가격은 모두 예매 사이트가 정함",
   warnMayOverlap: (first, second) =>
     `시작 간격이 한 시간보다 짧아 겹칠 수 있습니다: ${first} / ${second}. 종료 시각을 입력하면 확인할 수 있습니다.`,
   warnLimitSpansFilms: (seats, films) =>
@@ -100,8 +102,6 @@ export const ko = {
   warnNoPaymentPage:
     "관객이 결제할 수 없습니다. 온라인 결제를 켰지만 결제 페이지가 설정되어 있지 않습니다. 자체 사이트에서 좌석을 판매할 때만 공개하세요.",
   warnPayAtVenue: "관객은 온라인 결제 없이 예매합니다. 요금은 현장에서 받으세요.",
-  warnAdmitsWhenSoldOut: "좌석이 없어도 대기자를 입장시킵니다.",
-  warnLateSales: "시작하고 한 시간이 지난 회차도 판매합니다.",
 
   invalidJson: () => "올바른 JSON이 아닙니다. 괄호, 쉼표, 따옴표를 확인하세요.",
   jsonField: (path) => `(${path})`,

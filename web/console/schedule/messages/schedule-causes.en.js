@@ -40,7 +40,7 @@ export const en = {
     "ambiguous-hall":
       "several halls are called “{0}”. Name the venue in a Venue column, or write one of these instead: {1}",
     "unpriced-band": "a price for the band “{0}” is missing or unclear. Enter it below. Bands with prices: {1}",
-    "unpriced-hall": "“{0}” has seats without a price: {1}",
+    "unpriced-hall": "“{0}” has seats without a price: {1}. Give a price table below, with 0 for free seats.",
     "showing-twice": "line {0} has the same hall and start. Remove or correct one of them.",
     overlap: "this showing overlaps the one in line {0}, in the same hall.",
     "overlap-with-existing":
@@ -75,6 +75,7 @@ export const en = {
     skip_notes: "It changes nothing",
     only_date: "Yes, all on that day",
     keep_showings: "Skip this showing",
+    shop_sets_prices: "My shop sets all prices",
     remove_omitted: "Remove the unsold showings that the file omits",
   },
 };

@@ -46,7 +46,6 @@ export const en = {
   /** @param {string} newSeats @param {string} oldSeats */
   replacePlanTitle: (newSeats, oldSeats) => `${newSeats} instead of ${oldSeats}?`,
   newSeatsLegend: "Darker seats are new.",
-  unpriced: "Without a price:",
   replacePlan: "Replace plan",
   planKind: "Replace the seating plan",
   planKindHint: "after sales start, seats can only be added",

@@ -38,7 +38,6 @@ export const ko = {
   replacePlanKeeps: "파일에 없는 가격과 좌석 종류는 그대로 유지됩니다.",
   replacePlanTitle: (newSeats, oldSeats) => `${oldSeats}에서 ${newSeats}으로 바꿀까요?`,
   newSeatsLegend: "진한 좌석이 새 좌석입니다.",
-  unpriced: "가격 없음:",
   replacePlan: "배치도 교체",
   planKind: "좌석 배치도 교체",
   planKindHint: "판매 후에는 좌석 추가만 가능",

@@ -33,7 +33,7 @@ async fn a_national_onsale_gets_the_venues_halls_and_broken_seats_but_not_their_
 
     let without_prices = "publish --halls-from '*-w1' --blocked-seats keep";
     let error = chain.publish("national", &[evening(6)], without_prices).await.unwrap_err();
-    assert!(error.contains("takes no prices, so Jeju · Hall 1 would have none"), "{error}");
+    assert!(error.contains("`Hall 1` has seats without a price: Standard"), "{error}");
 
     chain.publish("national", &[evening(6)], &documented("National onsales", "--halls-from")).await.unwrap();
     let (_, concert) = chain.showing("national", evening(6)).await;

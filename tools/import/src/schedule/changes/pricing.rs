@@ -4,6 +4,7 @@ use usher_events::prices::Prices;
 use usher_halls::StandardSource;
 
 use super::{Comparison, Placed, is_same_film_in_any_format};
+use crate::files::{MappingCandidate, MappingField};
 use crate::schedule::ScheduledShowing;
 use crate::schedule::options::TablePurpose;
 use crate::schedule::warnings::Concern;
@@ -37,6 +38,28 @@ impl Comparison<'_> {
             (None, None) => self.apply_standard(showing),
         }
         false
+    }
+
+    /// Reports a showing that would have seats without a price. The console's draft gets its prices later.
+    pub(super) fn check_priced(&mut self, showing: &ScheduledShowing, row: &Placed<'_>) {
+        let Some(hall) = self.halls.with_plan(&showing.plan).filter(|_| !self.programme.draft) else {
+            return;
+        };
+        if hall.is_priced_with(&showing.prices) {
+            return;
+        }
+
+        let error = hall.unpriced_seats_error(&showing.prices);
+        if hall.prices.currency().or(showing.prices.currency()).is_some() {
+            self.report_once(error, row.entry);
+        } else if !self.options.shop_sets_prices {
+            let answer = MappingCandidate::new(
+                MappingField::ShopSetsPrices,
+                true,
+                "only if your shop sets all prices",
+            );
+            self.report_once(error.with_candidates(vec![answer]), row.entry);
+        }
     }
 
     /// Returns whether the table is only for its bands. A hall without prices takes the table's standard all the same.

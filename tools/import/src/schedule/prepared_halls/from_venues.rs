@@ -115,8 +115,5 @@ impl PreparedHalls {
         let added = self.add(&hall_slug(stated.venue.as_deref(), &stated.name), plan, stated.venue);
         added.region = stated.region;
         added.time_zone = stated.time_zone;
-
-        let plan = added.plan.clone();
-        self.from_venues.insert(plan);
     }
 }

@@ -28,7 +28,6 @@ impl PreparedHalls {
     ) {
         self.report_doubts(check, purpose);
         self.warn_of_outdated_prices(check);
-        self.warn_of_missing_prices(check);
         if purpose != Some(TablePurpose::BandsOnly) {
             self.note_inherited_amounts(check, now);
         }
@@ -71,22 +70,6 @@ impl PreparedHalls {
                 );
                 self.warnings.push(format!("{}\n  {PRICES_REMEDY}", sanitize(&cause)));
             }
-        }
-    }
-
-    /// Warns of the halls from `--halls-from` that got no prices, because it is easy to expect the venues' prices.
-    fn warn_of_missing_prices(&mut self, check: &ScheduleCheck) {
-        let taken = self.programme.halls.iter().filter(|hall| self.from_venues.contains(&hall.plan));
-        let lacks_prices = |hall: &&Hall| {
-            let mut showings = check.showings.iter().map(|line| &line.showing);
-            showings.any(|it| it.plan == hall.plan && !hall.is_priced_with(&it.prices))
-        };
-
-        let names = Vec::from_iter(taken.filter(lacks_prices).map(Hall::place_name));
-        if !names.is_empty() {
-            let cause =
-                format!("--halls-from takes no prices, so {} would have none", short_list(names.into_iter()));
-            self.warnings.push(format!("{}\n  add --prices and --new-standard", sanitize(&cause)));
         }
     }
 
