@@ -31,6 +31,7 @@ use std::process::ExitCode;
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
 use usher_audit::formatting::{Language, TimeFormatter};
+use usher_audit::history::History;
 use usher_backup::logs::Location;
 use usher_config::Config;
 use usher_events::ids::OpeningId;
@@ -92,16 +93,20 @@ pub struct OpeningOptions {
     /// Opening id.
     #[arg(long, value_name = "ID")]
     opening: OpeningId,
-    /// Time zone for displayed times, e.g. `Asia/Seoul`.
-    #[arg(long, value_name = "ZONE", default_value = "UTC", value_parser = TimeFormatter::new)]
-    pub time_zone: TimeFormatter,
+    /// Time zone for displayed times, e.g. `Asia/Seoul`. Defaults to that of the opening's showings.
+    #[arg(long, value_name = "ZONE", value_parser = TimeFormatter::new)]
+    time_zone: Option<TimeFormatter>,
 }
 
 impl OpeningOptions {
-    /// Creates options for reading an opening's records before the position `as_of`, with times in UTC.
+    /// Creates options for reading an opening's records before the position `as_of`.
     pub fn before(log: Location, as_of: AsOf, opening: OpeningId) -> Self {
         let source = LogOptions { log: Some(log), as_of: Some(as_of) };
-        Self { source, opening, time_zone: TimeFormatter::default() }
+        Self { source, opening, time_zone: None }
+    }
+
+    fn clock(&self, history: &History) -> TimeFormatter {
+        self.time_zone.clone().unwrap_or_else(|| history.clock())
     }
 }
 

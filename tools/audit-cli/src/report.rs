@@ -71,7 +71,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     let report = Report {
         history: &history,
         judge: &read.validator,
-        clock: &options.of.time_zone,
+        clock: &options.of.clock(&history),
         language: options.lang.into(),
         version: env!("CARGO_PKG_VERSION"),
     };

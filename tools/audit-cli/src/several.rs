@@ -24,9 +24,9 @@ pub struct MultiOpeningOptions {
     /// All openings in the log.
     #[arg(long, conflicts_with = "openings")]
     all: bool,
-    /// Time zone for displayed times, e.g. `Asia/Seoul`.
-    #[arg(long, value_name = "ZONE", default_value = "UTC", value_parser = TimeFormatter::new)]
-    pub time_zone: TimeFormatter,
+    /// Time zone for displayed times, e.g. `Asia/Seoul`. Defaults to that of the opening's showings.
+    #[arg(long, value_name = "ZONE", value_parser = TimeFormatter::new)]
+    pub time_zone: Option<TimeFormatter>,
 }
 
 impl From<OpeningOptions> for MultiOpeningOptions {

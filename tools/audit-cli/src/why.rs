@@ -43,7 +43,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     let Options { of, what, at, lang } = options;
     let language = lang.into();
     let (history, _) = reading::read_opening_history(config, &of).await?;
-    let clock = &of.time_zone;
+    let clock = &of.clock(&history);
     let at = at.map(|at| clock.parse(&at, history.began_at())).transpose().map_err(AuditError::Asked)?;
     let explainer = Explainer { history: &history, clock }.in_language(language);
     let explanation = match (&what.ticket, &what.seat, &what.booking) {

@@ -6,7 +6,7 @@ use std::fs::File;
 use std::io::BufWriter;
 use std::path::{Path, PathBuf};
 
-use usher_audit::formatting::format_count;
+use usher_audit::formatting::{TimeFormatter, format_count};
 use usher_audit::tables::{Row, Table, TableSource};
 use usher_audit_cli::AuditError;
 use usher_config::ExportFormat as Format;
@@ -18,6 +18,9 @@ pub(super) type WriteResult<T = ()> = Result<T, Box<dyn Error + Send + Sync>>;
 
 /// Writes one table in one format.
 pub(super) trait TableWriter: Send {
+    /// Sets the time zone of the following rows, in a format whose times have none.
+    fn set_clock(&mut self, _clock: &TimeFormatter) {}
+
     /// Adds the rows of one opening.
     fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> WriteResult;
 
@@ -63,11 +66,14 @@ impl<'a> ExportFiles<'a> {
         let history = opening.history();
         let position = self.positions.entry(history.partition).or_default();
         *position = (history.last.0.offset + 1).max(*position);
+
+        let clock = self.options.of.time_zone.clone().unwrap_or_else(|| history.clock());
         for (nth, table) in self.options.selection.tables(opening).enumerate() {
             if nth == self.partial_files.len() {
                 self.create_table_file(&table)?;
             }
             let PartialFile { temporary_path, row_count, .. } = &mut self.partial_files[nth];
+            self.writers[nth].set_clock(&clock);
             let appended = self.writers[nth].append(&mut table.rows.inspect(|_| *row_count += 1));
             appended.map_err(|error| file_error(temporary_path, error))?;
         }
@@ -97,9 +103,7 @@ impl<'a> ExportFiles<'a> {
             #[cfg(feature = "parquet-xlsx")]
             Format::Parquet => Box::new(super::parquet::ParquetWriter::new(table, out)?),
             #[cfg(feature = "parquet-xlsx")]
-            Format::Xlsx => {
-                Box::new(super::xlsx::XlsxWriter::new(table, self.options.of.time_zone.clone(), out)?)
-            }
+            Format::Xlsx => Box::new(super::xlsx::XlsxWriter::new(table, out)?),
             #[cfg(not(feature = "parquet-xlsx"))]
             Format::Parquet | Format::Xlsx => return Err(super::NO_PARQUET_XLSX.into()),
             Format::Csv => Box::new(csv::CsvWriter::new(table, out)?),

@@ -23,13 +23,13 @@ pub(super) struct XlsxWriter<W> {
 }
 
 impl<W> XlsxWriter<W> {
-    pub(super) fn new(table: &Table<'_>, time_formatter: TimeFormatter, out: W) -> WriteResult<Self> {
+    pub(super) fn new(table: &Table<'_>, out: W) -> WriteResult<Self> {
         let name = table.name;
         let columns = table.columns.clone();
         let mut writer = Self {
             table_name: name,
             columns,
-            time_formatter,
+            time_formatter: TimeFormatter::default(),
             workbook: Workbook::new(),
             sheet_count: 0,
             next_row: 0,
@@ -55,6 +55,10 @@ impl<W> XlsxWriter<W> {
 }
 
 impl<W: Write + Send> TableWriter for XlsxWriter<W> {
+    fn set_clock(&mut self, clock: &TimeFormatter) {
+        self.time_formatter = clock.clone();
+    }
+
     #[allow(clippy::cast_precision_loss, reason = "spreadsheets store numbers as f64")]
     fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> WriteResult {
         let time = Format::new().set_num_format("yyyy-mm-dd hh:mm:ss.000");
@@ -114,7 +118,7 @@ mod tests {
             columns: vec![("at", ColumnType::Time)],
             rows: Box::new(std::iter::empty()),
         };
-        let mut writer = XlsxWriter::new(&table, TimeFormatter::default(), Vec::<u8>::new()).unwrap();
+        let mut writer = XlsxWriter::new(&table, Vec::<u8>::new()).unwrap();
         writer.next_row = MAX_SHEET_ROWS - 1;
         writer.append(&mut rows).unwrap();
         let names: Vec<String> = writer.workbook.worksheets().iter().map(|sheet| sheet.name()).collect();

@@ -1,14 +1,49 @@
 //! How a showing changed over time.
 
+use std::collections::{BTreeMap, HashMap};
+
+use usher_events::calendar::{BusinessDay, business_day_at};
+use usher_events::ids::ShowingId;
 use usher_events::plan::Showing;
 use usher_events::prices::Prices;
+use usher_events::time::Timestamp;
 use usher_events::venues::showings_in;
 
 use super::{EventTime, History, Hold, OpeningEvent};
 use crate::deadlines::allows_slow_payment;
+use crate::formatting::TimeFormatter;
 use crate::settings::{Difference, Settings};
 
 impl History {
+    /// Returns a formatter for the time zone of most of the opening's showings, or for UTC if they have none.
+    pub fn clock(&self) -> TimeFormatter {
+        let mut counts = BTreeMap::<&str, usize>::new();
+        for zone in self.halls.showings.iter().filter_map(|shown| shown.showing.time_zone.as_deref()) {
+            *counts.entry(zone).or_default() += 1;
+        }
+
+        let most_common = counts.into_iter().max_by_key(|(_, count)| *count);
+        most_common.and_then(|(zone, _)| TimeFormatter::new(zone).ok()).unwrap_or_default()
+    }
+
+    /// Returns a function that gives a moment's business day as the till does: in the time zone that a showing had then.
+    pub(crate) fn business_days(&self) -> impl Fn(&ShowingId, Timestamp) -> BusinessDay {
+        let mut zones = HashMap::<_, Vec<_>>::new();
+        for change in &self.acts {
+            for showing in showings_in(&change.event) {
+                zones
+                    .entry(&showing.showing)
+                    .or_default()
+                    .push((change.when.at, showing.time_zone.as_deref()));
+            }
+        }
+
+        move |showing, at| {
+            let then = zones.get(showing).and_then(|zones| zones.iter().rfind(|(since, _)| *since <= at));
+            business_day_at(at, then.and_then(|(_, zone)| *zone))
+        }
+    }
+
     /// Returns each version of a showing, with the event that created it.
     pub(crate) fn showing_versions(&self, showing: u32) -> impl Iterator<Item = (&OpeningEvent, &Showing)> {
         let id = self.halls.showing_at(showing).map(|shown| &shown.showing.showing);

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use maud::{Markup, html};
 use serde::Serialize;
-use usher_events::calendar::{business_day_at, showing_end};
+use usher_events::calendar::showing_end;
 use usher_events::takings::TakingsPart;
 use usher_events::time::{Timestamp, rfc3339};
 
@@ -28,7 +28,7 @@ pub struct Takings {
     pub paid_online: PaymentTotals,
     /// Box office sales, and visitors' bookings whose payment staff recorded at the venue.
     pub collected: PaymentTotals,
-    /// `collected`, by the day of the payment in the report's time zone.
+    /// `collected`, by the till's business day of the payment.
     pub collected_by_day: BTreeMap<String, PaymentTotals>,
     /// Unpaid bookings for showings that have not ended.
     pub due: PaymentTotals,
@@ -45,6 +45,7 @@ impl Takings {
         let mut takings = Self { at: history.last.0.at, ..Self::default() };
         let now = now.map_or(takings.at, |now| now.max(takings.at));
         let policy = history.policies().last().map(|(_, policy)| policy.clone()).unwrap_or_default();
+        let business_day = history.business_days();
 
         for booking in &history.sales.bookings {
             let shown = history.halls.showing_at(history.sales.hold_by_index(booking.hold).showing);
@@ -56,7 +57,7 @@ impl Takings {
             let totals = match part {
                 TakingsPart::PaidOnline => &mut takings.paid_online,
                 TakingsPart::Collected => {
-                    let day = business_day_at(history.sales.paid_at(booking), Some(report.clock.zone_name()));
+                    let day = business_day(&shown.showing.showing, history.sales.paid_at(booking));
                     takings.collected_by_day.entry(day.to_string()).or_default().add_payment(&total);
                     &mut takings.collected
                 }

@@ -79,6 +79,28 @@ fn takings_count_every_booking_by_how_and_when_it_was_paid() {
 }
 
 #[test]
+fn money_is_collected_on_the_tills_day_whatever_the_zone_of_the_report() {
+    let mut sale = ScriptedSale::open(json!({}));
+    for (time_s, zone, seat) in [(60, "Pacific/Honolulu", "A1"), (6 * 3_600, "Pacific/Kiritimati", "A2")] {
+        sale.advance_to(time_s);
+        sale.patch_showing(ShowingPatch {
+            time_zone: Some(Some(zone.to_owned())),
+            ..ShowingPatch::default()
+        });
+        let hold = sale.hold(Ticket::HOUSE, seat);
+        sale.pay(hold, seat);
+    }
+
+    let (json, _) = report_at(&sale, 0);
+    assert_eq!(
+        json["takings"]["collected_by_day"],
+        json!({"2026-12-14": won(1, 11_000), "2026-12-16": won(1, 11_000)})
+    );
+    assert_eq!([&json["till"][0]["day"], &json["till"][1]["day"]], ["2026-12-14", "2026-12-16"]);
+    assert_eq!(valid_history(&sale.log).clock().day(OPENS_AT), "2026-12-16");
+}
+
+#[test]
 fn an_unpaid_booking_leaves_the_revenue_when_its_showing_ends() {
     let mut sale = sale_with_every_kind_of_payment();
     assert_eq!(report_at(&sale, DAY_S + 599).0["takings"]["due"], won(1, 11_000));
