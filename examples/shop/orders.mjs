@@ -41,7 +41,7 @@ import { Database } from "./database.mjs";
  * @typedef {object} Refund
  * @property {string} refund usher's id.
  * @property {"due" | "sent" | "marked" | "manual" | "escalated"} state It is `sent` once the provider has accepted it,
- *   and `marked` once it has succeeded and usher knows that. It is `manual` if staff marked it as paid first.
+ *   and `marked` once it has succeeded and usher knows that. It is `manual` if staff repay it instead.
  * @property {number | null} amount
  * @property {number | null} checkAtMs When the shop's timer next looks at it.
  * @property {number} [attempts] How often it was sent to the provider.

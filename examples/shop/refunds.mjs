@@ -1,8 +1,8 @@
 // @ts-check
 // Pays refunds through the provider and reports them to usher. No other code pays money back.
 //
-//   due ─> sent ─> marked     Each of these can become `escalated`: staff take over, and the shop never pays it.
-//    └───> manual
+//   due ─> sent ─> marked     Each of these can become `escalated`: staff get an alert, and the shop never sends it again.
+//    └───> manual             Staff have taken it over, or took the payment.
 //
 // An idempotency key alone cannot make a refund happen exactly once: it repeats an error, and it lapses. So each step
 // starts from the provider's list of the payment's refunds.
@@ -22,6 +22,10 @@ const MAX_ATTEMPTS = 100;
 /** A bank can return a refund up to 30 days after it has succeeded. The shop looks daily, in case no callback arrives. */
 const DAY_MS = 86_400_000;
 const WATCH_MS = 35 * DAY_MS;
+
+/** What an alert asks staff to do. */
+const REPAY = "Check the payment at the provider. Take the refund over in usher if it is due, and repay what is owed.";
+const RECLAIM = "Do not repay it again. Check the payment at the provider, and reclaim what was repaid twice.";
 
 export class Refunds {
   #orders;
@@ -81,10 +85,13 @@ export class Refunds {
     if (made) return this.#follow(order, refund, made);
     if (refund.state !== "due") throw new Error("the provider does not list it");
 
-    // The webhook may be days old, so check in usher's refund list whether staff have paid the refund since.
-    const { state, amount } = await this.#fetchFromUsher(order, refund.refund);
+    // Staff can take a refund over at any time, so check usher's refund list before every attempt.
+    const { state, amount, payment_place } = await this.#fetchFromUsher(order, refund.refund);
     this.#save(refund, { amount });
-    if (state !== "due") return { state: "manual" };
+    const mayTakeEffect = (refund.attempts ?? 0) > (refund.refusals ?? 0);
+    if (state !== "due" && mayTakeEffect)
+      return this.#escalate(order, refund, "staff have taken it over, but the provider may still pay it", RECLAIM);
+    if (state !== "due" || payment_place === "venue") return { state: "manual" };
     if (Date.now() < (refund.retryAtMs ?? 0)) return { checkAtMs: refund.retryAtMs };
 
     const ownIds = new Set(this.#orders.refundsOf(order).map((own) => own.refund));
@@ -137,7 +144,8 @@ export class Refunds {
       return { state: "marked", markedAtMs: Date.now() };
     } catch (error) {
       if (!(error instanceof UsherError) || error.status !== 409) throw error;
-      return this.#escalate(order, refund, `the provider has paid it, but usher refuses that (${error.message})`);
+      // `already-repaid` and `repaid-elsewhere` are final.
+      return this.#escalate(order, refund, `the provider has paid it, but usher answers ${error.kind}`, RECLAIM);
     }
   }
 
@@ -146,14 +154,12 @@ export class Refunds {
    * @param {Order} order
    * @param {Refund} refund
    * @param {string} reason
+   * @param {string} [remedy]
    * @returns {Changes}
    */
-  async #escalate(order, { refund, amount }, reason) {
+  async #escalate(order, { refund, amount }, reason, remedy = REPAY) {
     const sum = formatMoney({ ...totalOf(order.paid), amount: Number(amount) });
-    await alertStaff(
-      order,
-      `The shop has given up refund ${refund} of ${sum}: ${reason}. Check the payment at the provider, repay what is still owed, and mark the refund as paid.`,
-    );
+    await alertStaff(order, `The shop has given up refund ${refund} of ${sum}: ${reason}. ${remedy}`);
     return { state: "escalated", reason };
   }
 
@@ -162,11 +168,11 @@ export class Refunds {
    * @param {string} id
    */
   async #fetchFromUsher({ opening, charge }, id) {
-    for await (const { refund, state, amount } of this.#usher.refunds(opening, { payment_reference: String(charge) })) {
-      if (refund !== id) continue;
+    for await (const listed of this.#usher.refunds(opening, { payment_reference: String(charge) })) {
+      if (listed.refund !== id) continue;
       // usher's refund list includes the amount whenever the booking was created with the `paid` field.
-      if (!amount) throw new Error("usher lists no amount");
-      return { state, amount: amount.amount };
+      if (!listed.amount) throw new Error("usher lists no amount");
+      return { ...listed, amount: listed.amount.amount };
     }
     throw new Error("usher does not list it yet");
   }

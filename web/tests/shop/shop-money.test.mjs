@@ -449,7 +449,7 @@ test(`charges equal bookings plus refunds despite crashes and duplicate messages
   }
 });
 
-test("invalid requests, a free order and a manually paid refund cause no charge or refund", async () => {
+test("invalid requests, a free order and a refund that staff took over cause no charge or refund", async () => {
   const opening = "no-money";
   recordWebhooks(false);
   await scheduleOpening(opening, ["free", "manual"]);
@@ -485,7 +485,7 @@ test("invalid requests, a free order and a manually paid refund cause no charge 
   await runningProcesses.shop?.stop("SIGKILL");
   const { as_of: cancelledAsOf } = await callUsher("DELETE", booking);
   const [{ refund }] = (await callUsher("GET", `${opening}/refunds?after=${cancelledAsOf}`)).refunds;
-  const { as_of: markedAsOf } = await callUsher("PUT", `${opening}/refunds/${refund}/payment`);
+  const { as_of: markedAsOf } = await callUsher("PUT", `${opening}/refunds/${refund}/payment?take_over=true`);
   await callUsher("GET", `${opening}/refunds?after=${markedAsOf}`);
   await restart("shop");
   await eventually(async () =>

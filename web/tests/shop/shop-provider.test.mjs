@@ -24,6 +24,13 @@ const service = await Service.start();
 after(() => service.stop());
 const usher = createMerchant({ baseUrl: service.base, key: MERCHANT_KEY });
 
+/** @param {string} opening @param {string[]} seats @returns {Promise<string>} */
+const holdAsVisitor = async (opening, seats) => (await joinAndHold(service, opening, seats)).hold;
+
+/** @type {typeof holdAsVisitor} */
+const holdAsStaff = async (opening, seats) =>
+  (await service.operate("PUT", `${opening}/holds/${randomUUID()}`, { showing: "evening", seats })).hold;
+
 /** A shop with one order for G7 and G8. */
 class Shop {
   #directory = tempDir();
@@ -60,10 +67,10 @@ class Shop {
     return { charged, refunded };
   }
 
-  /** @param {string} card */
-  async pay(card) {
+  /** @param {string} card @param {typeof holdAsVisitor} [holdSeats] */
+  async pay(card, holdSeats = holdAsVisitor) {
     const opening = await service.schedule({ opensInS: 0, policy: { payment: "merchant" }, halls: twoHalls() });
-    const { hold } = await joinAndHold(service, opening, ["G7", "G8"]);
+    const hold = await holdSeats(opening, ["G7", "G8"]);
     const payment = randomUUID();
     await service.operate("PUT", `${opening}/holds/${hold}/payments/${payment}`, {}, MERCHANT_KEY);
 
@@ -77,8 +84,23 @@ class Shop {
   /** Cancels the booking or one seat, and records the refund without paying it. @param {string} [seat] */
   async cancel(seat) {
     const { as_of } = await (seat ? usher.cancelSeat({ ...this.order, seat }) : usher.cancelBooking(this.order));
-    for await (const due of usher.refunds(this.order.opening, { after: as_of }))
+    await this.recordRefunds(as_of);
+  }
+
+  /** @param {string} after */
+  async recordRefunds(after) {
+    for await (const due of usher.refunds(this.order.opening, { after }))
       this.settlement.recordRefund(this.order.opening, due);
+  }
+
+  /** Staff repay the whole booking in cash. */
+  async takeOver() {
+    const { opening, booking } = this.order;
+    const { as_of } = await service.operate(
+      "PUT",
+      `${opening}/refunds/${booking}.0/payment?take_over=true&method=cash`,
+    );
+    await usher.refunds(opening, { after: as_of }).next();
   }
 
   /** Lets time pass, and runs the shop's retry timer once. @param {number} ms */
@@ -229,7 +251,7 @@ test("one seat of a payment that can only be refunded whole goes to staff, and s
   await shop.cancel("G7");
   await shop.retryAfter(0);
   assert.deepEqual(shop.orders.unfinished(), []);
-  assert.match(shop.alerts.join(), /of ₩27,000: the provider can only refund the whole payment/);
+  assert.match(shop.alerts.join(), /of ₩27,000: the provider can only refund the whole payment.* Take the refund over/);
   assert.deepEqual(await shop.statesInUsher(), ["due"]);
   assert.equal(shop.money.refunded, 0);
 });
@@ -248,6 +270,78 @@ test("a seat that staff may have refunded in the provider's dashboard is not ref
   await shop.retryAfter(0);
   assert.equal(shop.money.refunded, PRICE.amount);
   assert.match(shop.alerts.join(), /a refund that the shop did not make/);
+});
+
+test("a refund that staff take over between two attempts is not sent again", async (t) => {
+  const shop = await new Shop(t).pay("refund-refused");
+  await shop.cancel();
+  await shop.retryAfter(0);
+
+  await shop.takeOver();
+  await shop.retryAfter(2_000);
+
+  assert.equal(shop.money.refunded, 0);
+  assert.deepEqual(shop.refundStates, ["manual"]);
+  assert.deepEqual(shop.alerts, []);
+});
+
+test("if staff take over a refund whose last attempt has an unknown result, they are alerted", async (t) => {
+  const shop = await new Shop(t).pay("good");
+  await shop.cancel();
+  const refund = t.mock.method(shop.provider, "refund", failWith(500));
+  await shop.retryAfter(0);
+
+  await shop.takeOver();
+  await shop.retryAfter(2_000);
+
+  assert.equal(refund.mock.callCount(), 1);
+  assert.match(shop.alerts.join(), /the provider may still pay it\. Do not repay it again/);
+  assert.deepEqual(shop.orders.unfinished(), []);
+});
+
+test("if staff take a refund over while the provider pays it, they get one alert and the shop stops", async (t) => {
+  const shop = await new Shop(t).pay("good");
+  await shop.cancel();
+  const refund = shop.provider.refund.bind(shop.provider);
+  t.mock.method(shop.provider, "refund", async (/** @type {Parameters<typeof refund>} */ ...request) => {
+    await shop.takeOver();
+    await refund(...request);
+  });
+
+  await shop.retryAfter(0);
+  await shop.settlement.advance(shop.order);
+
+  assert.equal(shop.alerts.length, 1);
+  assert.match(shop.alerts[0], /already-repaid\. Do not repay it again/);
+  assert.equal(shop.money.refunded, TOTAL);
+  assert.deepEqual(shop.orders.unfinished(), []);
+});
+
+test("the refund of a box office hold is left to staff, even if the shop confirmed it", async (t) => {
+  const shop = await new Shop(t).pay("good", holdAsStaff);
+  await shop.cancel();
+
+  await shop.retryAfter(0);
+
+  assert.equal(shop.money.refunded, 0);
+  assert.deepEqual(shop.refundStates, ["manual"]);
+  assert.deepEqual(await shop.statesInUsher(), ["due"]);
+});
+
+test("after an exchange, the shop refunds its own booking, and not the box office's new one", async (t) => {
+  const shop = await new Shop(t).pay("good");
+  const { opening, booking, charge } = shop.order;
+  const replacement = randomUUID();
+  const exchange = { keep: ["G7"], payment_reference: charge };
+  await service.operate("PUT", `${opening}/bookings/${booking}/exchanges/${replacement}`, exchange);
+  const { as_of } = await service.operate("DELETE", `${opening}/bookings/${replacement}`);
+
+  await shop.recordRefunds(as_of);
+  await shop.retryAfter(0);
+
+  assert.equal(shop.money.refunded, TOTAL);
+  assert.deepEqual((await shop.statesInUsher()).toSorted(), ["due", "paid"]);
+  assert.deepEqual(shop.alerts, []);
 });
 
 test("a charge whose response was lost is booked after its key has lapsed, without a second request", async (t) => {
