@@ -177,8 +177,13 @@ def changes(event: dict[str, Any]) -> Iterator[tuple[str, list[str], str]]:
         case "BookingCancelled":
             yield event["showing"], event["freed"], "not sold" if "blocked" in event else "free"
         case "BookingMoved":
-            yield event["showing"], event["left"], "not sold" if "blocked" in event else "free"
+            yield event["showing"], event["left"], "free"
+            if "blocked" in event:
+                yield event["showing"], event.get("blocked_seats", event["left"]), "not sold"
             yield event["showing"], event["taken"], f"booked by {event['ticket']}"
+        case "BookingExchanged":
+            yield from changes(event["old"] | {"type": "BookingCancelled"})
+            yield from changes(event["new"] | {"type": "BookingConfirmed"})
         case "HouseSeatsReleased":
             yield event["showing"]["showing"], event["unblocked"], "free"
         case "SeatsBlocked":
