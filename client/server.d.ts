@@ -43,7 +43,8 @@ export interface Merchant {
   extendHold(ids: Ids<"hold" | "extension">): Promise<Schemas["HoldAnswer"]>;
   /** Releases a hold that waits for a slow payment. */
   releaseHold(ids: Ids<"hold">): Promise<Schemas["HoldAnswer"]>;
-  /** Books a paid hold. Refund the payment only if this fails with the kind `refund-due`. */
+  /** Books a paid hold. State in `paid` what you charged for each seat: without it or `seats`, a hold whose price a swap
+   * has raised is not booked. Refund the payment only if this fails with the kind `refund-due`. */
   confirm(ids: Ids<"booking">, payment: Schemas["BookingBody"]): Promise<Schemas["BookingAnswer"]>;
   cancelBooking(ids: Ids<"booking">): Promise<Schemas["BookingAnswer"]>;
   cancelSeat(ids: Ids<"booking" | "seat">): Promise<Schemas["BookingAnswer"]>;
@@ -51,6 +52,8 @@ export interface Merchant {
   cancelForVisitor(ids: Ids<"booking"> & { seat?: string }): Promise<Schemas["BookingAnswer"]>;
   /** The booking's admission code, as text and as a QR code. */
   doorCode(ids: Ids<"booking">): Promise<Schemas["CodeAnswer"]>;
+  /** Reports a refund that you have paid. The kinds `already-repaid` and `repaid-elsewhere` are final: staff have
+   * repaid it or will, so alert them. */
   markRefundPaid(ids: Ids<"refund">): Promise<Schemas["PaidBackAnswer"]>;
   queueTicket(ids: Ids<"ticket">): Promise<Schemas["TicketDocument"]>;
   /** Iterates over all pages, requesting each when it is reached. `limit` is the size of a page. */

@@ -111,6 +111,63 @@ test("a payment for a released hold fails with `refund-due` and the refund's id"
   assert.ok(error.problem.refund.startsWith(booking));
 });
 
+test("a fan who swaps for dearer seats before checkout is booked at the amounts that the shop states", async () => {
+  const opening = await newOpening();
+  const { hold, pass } = await visitorWithHold(opening, ["G7"]);
+  await service.operate("PATCH", `${opening}/holds/${hold}`, { seats: ["G7", "G8"] }, pass);
+
+  const { places } = await merchant.startPayment({ opening, hold, payment: randomUUID() }, pass);
+  const paid = Object.fromEntries(places.map(({ seat, price }) => [seat, price ?? krw(0)]));
+  const booking = await merchant.confirm({ opening, booking: randomUUID() }, { hold, payment_reference: "pi_4", paid });
+
+  assert.deepEqual(booking.seats, ["G7", "G8"]);
+});
+
+test("webhooks link the bookings of an exchange, and make only an online payment due as a refund", async () => {
+  const [opening, other] = [await newOpening(), await newOpening()];
+  const [online, kept, moved] = [randomUUID(), randomUUID(), randomUUID()];
+  const { hold } = await visitorWithHold(opening, ["G7", "G8"]);
+  await merchant.confirm({ opening, booking: online }, { hold, payment_reference: "pi_5" });
+
+  await service.operate("PUT", `${opening}/bookings/${online}/exchanges/${kept}`, { keep: ["G7"] });
+  const elsewhere = await service.operate("PUT", `${other}/holds/${randomUUID()}`, {
+    showing: "evening",
+    seats: ["G9"],
+  });
+  await service.operate("PUT", `${opening}/bookings/${kept}/exchanges/${moved}`, {
+    opening: other,
+    hold: elsewhere.hold,
+  });
+  await service.operate("PUT", `${opening}/refunds/${online}.0/payment?take_over=true`);
+
+  const eventsOf = (/** @type {string} */ id) =>
+    deliveries.map(({ body }) => JSON.parse(body)).filter(({ data }) => data.opening === id);
+  await waitUntil("the webhooks arrive", () => eventsOf(opening).length >= 7 && eventsOf(other).length >= 2);
+  const events = [...eventsOf(opening).slice(2), eventsOf(other)[1]];
+  assert.equal(new Set(events.map(({ id }) => id)).size, events.length);
+  assert.deepEqual(
+    events.map(({ type, data }) => [type, (data.exchanged_for ?? data.exchanged_from)?.booking, data.amount]),
+    [
+      ["booking.cancelled", kept, krw(54_000)],
+      ["seats.held", undefined, undefined],
+      ["booking.confirmed", online, krw(27_000)],
+      ["booking.cancelled", moved, null],
+      ["refund.paid", undefined, undefined],
+      ["booking.confirmed", kept, krw(27_000)],
+    ],
+  );
+
+  const [refunded, , , credited, takenOver] = events.map(({ data }) => data);
+  assert.deepEqual([refunded.refund, credited.refund, takenOver.taken_over], [`${online}.0`, null, true]);
+  assert.deepEqual(credited.exchanged_for, {
+    opening: other,
+    booking: moved,
+    showing: "evening",
+    credit: krw(27_000),
+    difference: krw(0),
+  });
+});
+
 test("a server that is down, hangs or is not usher gives a typed error", async (t) => {
   const [hanging, proxy] = await Promise.all([
     listen(() => {}),
