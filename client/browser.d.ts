@@ -200,6 +200,8 @@ export interface Booking {
   /** The short booking reference that a guest can read out to staff, such as `K7M-4QXA`. */
   reference: string | null;
   state: "booked" | "cancelled";
+  /** The booking for which the box office exchanged this one, whose `state` is then `cancelled`. */
+  exchangedFor: Schemas["ExchangeLink"] | null;
   showing: string;
   /** The film, time and hall, also while offline. Null only if this device has never loaded them. */
   showingDetails: Showing | null;

@@ -56,6 +56,7 @@ export class Purchases {
       id: booking.booking,
       reference: booking.reference,
       state: booking.state,
+      exchangedFor: booking.exchanged_for ?? null,
       showing,
       showingDetails: this.#showingOf(showing, booking.booking),
       places,
@@ -82,6 +83,7 @@ export class Purchases {
     return {
       ...saved,
       showingDetails,
+      exchangedFor: saved.exchangedFor ?? null,
       usedSeats: saved.usedSeats ?? [],
       isFromOtherDevice: saved.isFromOtherDevice ?? false,
       isPast: saved.isPast || hasEnded(showingDetails ?? undefined, session.now(), visit.status?.rules),

@@ -3,6 +3,11 @@ import type { Booking, BookingChange, Place, Showing } from "usher-client/browse
 const formatSeats = (places: Place[]) => places.map(({ row, number }) => `Row ${row}, seat ${number}`).join("; ");
 const formatStart = ({ starts_at }: Pick<Showing, "starts_at">) => new Date(starts_at).toLocaleString();
 
+function formatState({ state, exchangedFor }: Booking) {
+  if (exchangedFor) return "Exchanged";
+  return state === "booked" ? "Booked" : "Cancelled";
+}
+
 function formatPrevious({ kind, previous }: BookingChange) {
   if (kind === "film") return previous.title;
   if (kind === "time") return formatStart(previous);
@@ -10,12 +15,13 @@ function formatPrevious({ kind, previous }: BookingChange) {
 }
 
 export function Tickets({ bookings }: { bookings: Booking[] }) {
-  const ticket = ({ id, reference, state, showingDetails: showing, places, usedSeats, changes, code }: Booking) => {
+  const ticket = (booking: Booking) => {
+    const { id, reference, showingDetails: showing, places, usedSeats, changes, code } = booking;
     const used = places.filter(({ seat }) => usedSeats.includes(seat));
     return (
       <section key={id}>
         {showing && <h2>{`${showing.title}, ${formatStart(showing)}`}</h2>}
-        <p>{`${state === "booked" ? "Booked" : "Cancelled"}: ${reference}`}</p>
+        <p>{`${formatState(booking)}: ${reference}`}</p>
         <p>{formatSeats(places)}</p>
         {used.length > 0 && <p>Used at the door: {formatSeats(used)}</p>}
         {changes.map((change) => (

@@ -2,6 +2,7 @@
 // Tests the SDK's seats store against a real usher.
 
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 import { createSeats } from "../../../client/browser.js";
 import { HoldSchedule } from "../../seats/hold-schedule.js";
@@ -167,6 +168,21 @@ test("a booking is shown from the device while usher is unreachable, and can be 
   await stateWhere(seats, (state) => !state.bookings[0].isSavedCopy);
   const { state, code } = await seats.cancel(booking.id);
   assert.deepEqual([state, code], ["cancelled", null]);
+});
+
+test("a booking that the box office has exchanged names the new one, and has no code", async (t) => {
+  const sale = await newSale();
+  const first = await enterSeatWindow(t, sale);
+  const { id, exchangedFor } = await first.seats.confirm((await first.seats.hold({ seats: ["G7"] })).id);
+  assert.equal(exchangedFor, null);
+  first.queue.close();
+
+  const replacement = randomUUID();
+  await service.operate("PUT", `${sale.opening}/bookings/${id}/exchanges/${replacement}`, { keep: ["G7"] });
+
+  const seats = createSeats(openQueue(t, sale));
+  const [booking] = (await stateWhere(seats, ({ bookings }) => bookings[0]?.state === "cancelled")).bookings;
+  assert.deepEqual([booking.exchangedFor?.booking, booking.code], [replacement, null]);
 });
 
 test("the first command after a reload waits until the showings have loaded", async (t) => {
