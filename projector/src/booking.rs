@@ -38,10 +38,12 @@ use crate::store::{AsOf, Checkpoint, Deadline, Takeover, ViewError};
 
 pub use change::{Change, HoldEdit};
 pub use description::SeatDescription;
-pub use filter::{BookingFilter, BookingOrder, CheckInFilter, CommonFilter, HoldFilter, RefundFilter};
+pub use filter::{
+    BookingFilter, BookingOrder, CheckInFilter, CommonFilter, HoldFilter, PaymentFilter, RefundFilter,
+};
 pub use names::{NamedHall, SeatNames};
-pub use record::{BookingEdit, BookingView, CheckIn};
-pub use refund::{Refund, RefundState, RefundView};
+pub use record::{BookingEdit, BookingView, CheckIn, UnfinishedExchange};
+pub use refund::{Refund, RefundState, RefundView, Repayment};
 pub(crate) use seat_history::MAX_SEAT_HISTORY_ENTRIES;
 pub use seat_history::SeatHistoryEntry;
 pub(crate) use staff_actions::MAX_STAFF_ACTIONS;
@@ -270,7 +272,7 @@ pub trait BookingReader: Send + Sync + 'static {
         Ok(found.map(|found| found.map(|(booking, _)| booking)))
     }
 
-    /// Returns a booking by its human-readable reference.
+    /// Returns the booking that has this human-readable reference, or had it before its ticket was reissued.
     async fn booking_called(
         &self,
         opening: &OpeningId,

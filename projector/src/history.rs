@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
-use usher_events::event::{Event, RefundReason, TicketState};
+use usher_events::event::{Event, ExchangeLink, RefundReason, TicketState};
 use usher_events::ids::{OpeningId, SeatId, ShowingId, Ticket};
 use usher_events::ledger::{self, Cause, Entry};
 use usher_events::time::Timestamp;
@@ -70,6 +70,9 @@ pub struct HistoryDetails {
     /// Why the payment must be refunded.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refund: Option<RefundReason>,
+    /// The booking that replaces the visitor's.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub exchanged_for: Option<Box<ExchangeLink>>,
     /// The door at which the guests were checked in.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub door: Option<String>,
@@ -97,6 +100,7 @@ impl HistoryDetails {
         self.reference = entry.reference.map(ToOwned::to_owned);
         match entry.cause {
             Cause::Unbooked(reason) => self.refund = Some(reason),
+            Cause::Cancelled => self.exchanged_for = entry.exchange.cloned().map(Box::new),
             Cause::CheckedIn(scan) | Cause::CheckInUndone(scan) => self.door = Some(scan.door.to_owned()),
             _ => {}
         }

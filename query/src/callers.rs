@@ -170,6 +170,10 @@ impl SaleReader {
         self.caller.authorize_opening_read(&self.opening)
     }
 
+    pub(crate) fn is_staff(&self) -> bool {
+        self.caller.staff().is_ok()
+    }
+
     /// The caller's own ticket, if the caller is a sales channel.
     pub(crate) fn channel_ticket(&self) -> Result<Option<Ticket>, Problem> {
         self.caller.channel_ticket(Scope::Read, &self.opening)

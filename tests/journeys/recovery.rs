@@ -41,7 +41,7 @@ const CACHE_TABLES: &str = "
     analytics.holds analytics.sales analytics.refusals analytics.conflicts analytics.seat_events
     analytics.plan_seats analytics.changes analytics.marks analytics.outcome_marks analytics.statuses
     analytics.refunds analytics.check_ins analytics.halls analytics.withheld analytics.unpaid_bookings
-    analytics.venue_payments analytics.till analytics.till_facts analytics.films analytics.key_till
+    analytics.venue_payments analytics.exchanges analytics.till analytics.till_facts analytics.films analytics.key_till
     analytics.demand_venues analytics.demand_fans analytics.demand_showings analytics.demand_plans
     analytics.demand_policies
     directory_openings directory_halls directory_showings directory_payments directory_facts

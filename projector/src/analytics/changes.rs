@@ -201,10 +201,12 @@ impl AnalyticsChanges {
             let showing = showing.clone();
             let booked = saturating_i32(booked);
             let cancelled = saturating_i32(cancelled);
-            // Merge into the previous row: a cancellation that also blocks its seats yields two entries, but
-            // the table has one row per event and showing.
+            // Merge into the previous row: an exchange, or a cancellation that also blocks its seats, yields several
+            // entries, but the table has one row per event and showing.
             match self.sales.last_mut() {
                 Some(sale) if (&sale.opening, sale.offset, &sale.showing) == (&opening, offset, &showing) => {
+                    sale.booked_seats += booked;
+                    sale.cancelled_seats += cancelled;
                     sale.blocked_seats += blocked;
                 }
                 _ => self.sales.push(SaleRow {

@@ -3,9 +3,11 @@
 use serde::Serialize;
 use usher_events::event::RefundReason;
 use usher_events::ids::{BookingId, CheckInId, HoldId, OpeningId, PlanName, SeatId, ShowingId};
+use usher_events::ledger::{Cause, Entry};
 use usher_events::prices::Fares;
 use usher_events::time::Timestamp;
 
+use crate::checkpoints::to_bigint;
 use crate::json_rows::TableRow;
 
 #[derive(Serialize)]
@@ -48,6 +50,52 @@ pub(super) struct PaidRefundRow<'a> {
 
 impl TableRow for PaidRefundRow<'_> {
     const TABLE: &'static str = "analytics.refunds";
+}
+
+#[derive(Serialize)]
+pub(super) struct ExchangeRow<'a> {
+    opening: &'a OpeningId,
+    booking: BookingId,
+    side: &'static str,
+    showing: &'a ShowingId,
+    at: Timestamp,
+    other_opening: &'a OpeningId,
+    other_booking: BookingId,
+    other_showing: &'a ShowingId,
+    credit: Option<i64>,
+    difference: Option<i64>,
+    currency: Option<&'a str>,
+}
+
+impl TableRow for ExchangeRow<'_> {
+    const TABLE: &'static str = "analytics.exchanges";
+}
+
+impl<'a> ExchangeRow<'a> {
+    /// Returns the row of the booking that `entry` ends or makes by an exchange, if it does.
+    pub(super) fn from_entry(opening: &'a OpeningId, at: Timestamp, entry: &Entry<'a>) -> Option<Self> {
+        let other = entry.exchange?;
+        let side = match entry.cause {
+            Cause::Cancelled => "old",
+            Cause::Booked { .. } => "new",
+            _ => return None,
+        };
+        let difference = other.difference.as_ref();
+
+        Some(Self {
+            opening,
+            booking: entry.booking?,
+            side,
+            showing: entry.showing?,
+            at,
+            other_opening: &other.opening,
+            other_booking: other.booking,
+            other_showing: &other.showing,
+            credit: difference.map(|_| other.credit.as_ref().map_or(0, |credit| to_bigint(credit.amount))),
+            difference: difference.map(|difference| difference.amount),
+            currency: difference.map(|difference| difference.currency.as_str()),
+        })
+    }
 }
 
 #[derive(Serialize)]

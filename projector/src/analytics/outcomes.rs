@@ -1,4 +1,4 @@
-//! Projects visitor statuses, refunds, check-ins and withheld seats for analysts.
+//! Projects visitor statuses, refunds, exchanges, check-ins and withheld seats for analysts.
 //! `migrations/0023_outcomes.sql` defines the SQL views and explains why this is a separate projection.
 
 use std::collections::HashMap;
@@ -15,8 +15,8 @@ use usher_events::{queue_events, sale_events, setup_events, writer_events};
 use usher_outbound::database::Database;
 
 use super::outcome_rows::{
-    CheckInRow, PaidRefundRow, PlanAssignmentRow, RefundRow, StatusRow, UndoneCheckInRow, UnpaidBookingRow,
-    VenuePaymentRow, WithheldSeatRow,
+    CheckInRow, ExchangeRow, PaidRefundRow, PlanAssignmentRow, RefundRow, StatusRow, UndoneCheckInRow,
+    UnpaidBookingRow, VenuePaymentRow, WithheldSeatRow,
 };
 use crate::checkpoints::{Checkpoints, to_bigint};
 use crate::json_rows::{execute_with_rows, insert_rows};
@@ -25,7 +25,7 @@ use crate::tables::{
     BUSY_REPORTING_BATCH_INTERVAL, REPORTING_BATCH_INTERVAL, TableWriteError, Tables, clear_before_replay,
 };
 
-const OUTCOME_TABLES: [&str; 7] = [
+const OUTCOME_TABLES: [&str; 8] = [
     "analytics.statuses",
     "analytics.refunds",
     "analytics.check_ins",
@@ -33,9 +33,11 @@ const OUTCOME_TABLES: [&str; 7] = [
     "analytics.withheld",
     "analytics.unpaid_bookings",
     "analytics.venue_payments",
+    "analytics.exchanges",
 ];
 
-/// The analytics tables of visitor statuses, refunds, check-ins, withheld seats and payments at the venue. Cheap to clone.
+/// The analytics tables of visitor statuses, refunds, exchanges, check-ins, withheld seats and payments at the venue.
+/// Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct PostgresOutcomes {
     checkpoints: Checkpoints,
@@ -110,6 +112,7 @@ struct BookingMove<'a> {
 struct OutcomeRows<'a> {
     status_changes: HashMap<(&'a OpeningId, Ticket), StatusRow<'a>>,
     refunds: Vec<RefundRow<'a>>,
+    exchanges: Vec<ExchangeRow<'a>>,
     check_ins: Vec<CheckInRow<'a>>,
     plan_assignments: Vec<PlanAssignmentRow<'a>>,
     withheld_seats: Vec<WithheldSeatRow<'a>>,
@@ -144,6 +147,7 @@ impl<'a> OutcomeRows<'a> {
         let mut vacated: &[SeatId] = &[];
         for entry in located.ledger() {
             self.add_entry(located, &entry, vacated);
+            self.exchanges.extend(ExchangeRow::from_entry(opening, at, &entry));
             vacated = entry.seats;
         }
     }
@@ -216,6 +220,7 @@ impl<'a> OutcomeRows<'a> {
         let statuses = Vec::from_iter(self.status_changes.into_values());
         insert_rows(connection, partition, &statuses, REPLACE_STATUS).await?;
         insert_rows(connection, partition, &self.refunds, "DO NOTHING").await?;
+        insert_rows(connection, partition, &self.exchanges, "DO NOTHING").await?;
         insert_rows(connection, partition, &self.check_ins, "DO NOTHING").await?;
         insert_rows(connection, partition, &self.plan_assignments, "DO NOTHING").await?;
         insert_rows(connection, partition, &self.withheld_seats, "DO NOTHING").await?;

@@ -1,17 +1,17 @@
 //! Translates events into changes of the booking view. Views copy what events state and infer nothing.
 
-use usher_events::event::{Event, HallChanged, RefundReason};
+use usher_events::event::{Event, ExchangeOrder, HallChanged, RefundReason};
 use usher_events::ids::{BookingId, HoldId, PaymentReference, PlanName, RefundId, SeatId, ShowingId};
 use usher_events::ledger::{Cause, Entry, Scan};
 use usher_events::plan::{Plan, Showing};
 use usher_events::prices::Fares;
 use usher_events::states::{BookingState, HoldState};
-use usher_events::time::Timestamp;
 use usher_events::{queue_events, sale_events, writer_events};
 use usher_log::record::Offset;
 
 use super::{
-    BookingEdit, BookingView, CheckIn, HoldView, Refund, SeatHistoryEntry, SettlementView, StaffAction,
+    BookingEdit, BookingView, CheckIn, HoldView, Refund, Repayment, SeatHistoryEntry, SettlementView,
+    StaffAction, UnfinishedExchange,
 };
 use crate::store::{Deadline, PositionedEvent, Takeover};
 
@@ -46,7 +46,7 @@ pub enum Change {
     /// Adds a refund that is due.
     Refund(Refund),
     /// Marks a refund as paid.
-    RefundPaid(RefundId, Timestamp),
+    RefundPaid(RefundId, Repayment),
     /// Records whether a payment resulted in a booking or a refund.
     Settlement(HoldId, PaymentReference, SettlementView),
     /// Records an operator's action.
@@ -124,9 +124,12 @@ impl Change {
             vacated = entry.seats;
         }
         for entry in entries {
-            changes.extend(Refund::from_entry(entry, located.event.at(), located.offset)?.map(Self::Refund));
+            changes.extend(Refund::from_entry(entry, located)?.map(Self::Refund));
         }
-        for entry in entries {
+
+        // The seats that an exchange keeps are held only within its event, so their history leaves that out.
+        let is_exchange = entries.iter().any(|entry| entry.exchange.is_some());
+        for entry in entries.iter().filter(|entry| !is_exchange || entry.booking.is_some()) {
             if let Some(step) = SeatHistoryEntry::from_entry(entry, &located.event) {
                 let showing = required(entry.showing, "showing")?.clone();
                 changes.push(Self::Seats { showing, seats: entry.seats.to_vec(), step });
@@ -214,19 +217,34 @@ impl Change {
                 settlement(entry, None)?,
             ],
             Cause::Unbooked(reason) => vec![settlement(entry, Some(reason))?],
-            Cause::Paid(_) => vec![booking(BookingEdit::Paid(located.event.at()))?],
-            Cause::Cancelled => vec![reseated()?],
+            Cause::Paid(_) => {
+                vec![booking(BookingEdit::Paid(located.event.at(), located.metadata().method))?]
+            }
+            Cause::Cancelled => match entry.exchange {
+                Some(new) => vec![reseated()?, booking(BookingEdit::ExchangedFor(Box::new(new.clone())))?],
+                None => vec![reseated()?],
+            },
             Cause::MovedTo => {
                 let pairs = vacated.iter().cloned().zip(entry.seats.iter().cloned());
                 vec![booking(BookingEdit::Moved(pairs.collect()))?, reseated()?]
             }
             Cause::CheckedIn(scan) => vec![booking(BookingEdit::CheckIn(check_in(scan)))?],
             Cause::CheckInUndone(scan) => vec![booking(BookingEdit::UndoCheckIn(check_in(scan)))?],
-            Cause::ExchangeStarted(_) | Cause::ExchangeUndone => Vec::new(),
+            Cause::ExchangeStarted(order) => {
+                vec![booking(BookingEdit::UnfinishedExchange(Some(Box::new(new_exchange(entry, order)?))))?]
+            }
+            Cause::ExchangeUndone => vec![booking(BookingEdit::UnfinishedExchange(None))?],
             Cause::CodeReplaced => {
                 vec![booking(BookingEdit::Reference(required(entry.reference, "reference")?.to_owned()))?]
             }
-            Cause::Refunded => vec![Self::RefundPaid(required(entry.refund, "refund")?, located.event.at())],
+            Cause::Refunded => {
+                let repayment = Repayment {
+                    at: located.event.at(),
+                    method: located.metadata().method,
+                    is_taken_over: entry.is_taken_over,
+                };
+                vec![Self::RefundPaid(required(entry.refund, "refund")?, repayment)]
+            }
             Cause::Blocked(_) | Cause::Unblocked | Cause::SwappedOut | Cause::MovedFrom { .. } => Vec::new(),
         })
     }
@@ -278,6 +296,10 @@ fn new_booking(
         booked_at: Some(located.event.at()),
         unpaid: located.by_visitor,
         paid_at: None,
+        method: located.metadata().method,
+        exchanged_from: entry.exchange.cloned().map(Box::new),
+        exchanged_for: None,
+        unfinished_exchange: None,
         check_ins: Vec::new(),
         fares: entry.fares.clone(),
         former_references: Vec::new(),
@@ -285,10 +307,21 @@ fn new_booking(
     })
 }
 
+fn new_exchange(entry: &Entry<'_>, order: &ExchangeOrder) -> Result<UnfinishedExchange, MissingField> {
+    Ok(UnfinishedExchange {
+        new: required(entry.exchange, "exchange")?.clone(),
+        hold: order.hold,
+        seats: order.seats.clone(),
+        method: order.method,
+        key: entry.actor.map(|actor| actor.name.to_owned()),
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use usher_events::event::CodeReplaced;
     use usher_events::ids::{OpeningId, Ticket};
+    use usher_events::time::Timestamp;
 
     use super::*;
     use crate::store::Checkpoint;

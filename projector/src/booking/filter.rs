@@ -46,6 +46,30 @@ pub enum BookingOrder {
     Newest,
 }
 
+/// Selects bookings or refunds by their payment reference.
+#[derive(Debug, Clone)]
+pub struct PaymentFilter {
+    pub(super) reference: PaymentReference,
+    pub(super) ignores_case: bool,
+}
+
+impl PaymentFilter {
+    /// Matches only `reference`. A payment provider's references may differ in nothing but case.
+    pub fn exact(reference: PaymentReference) -> Self {
+        Self { reference, ignores_case: false }
+    }
+
+    /// Matches `reference` whatever the case of its ASCII letters.
+    pub fn in_any_case(reference: PaymentReference) -> Self {
+        Self { reference, ignores_case: true }
+    }
+
+    fn matches(&self, actual: &PaymentReference) -> bool {
+        self.reference == *actual
+            || self.ignores_case && self.reference.as_str().eq_ignore_ascii_case(actual.as_str())
+    }
+}
+
 /// Criteria for listing bookings.
 #[derive(Debug, Clone, Default)]
 pub struct BookingFilter {
@@ -54,7 +78,7 @@ pub struct BookingFilter {
     /// Matches only bookings in this state.
     pub state: Option<BookingState>,
     /// Matches only bookings with this payment reference.
-    pub payment_reference: Option<PaymentReference>,
+    pub payment_reference: Option<PaymentFilter>,
     /// Matches only the booking with this human-readable reference.
     pub reference: Option<BookingReference>,
     /// Matches bookings by how often they were checked in.
@@ -84,7 +108,7 @@ pub struct RefundFilter {
     /// Matches only refunds in this state.
     pub state: Option<RefundState>,
     /// Matches only refunds with this payment reference.
-    pub payment_reference: Option<PaymentReference>,
+    pub payment_reference: Option<PaymentFilter>,
 }
 
 fn matches_if_set<T: PartialEq>(expected: &Option<T>, actual: &T) -> bool {
@@ -115,8 +139,8 @@ impl BookingFilter {
         self.about.matches(&booking.showing, &booking.ticket, &booking.seats)
             && (!self.only_unpaid || booking.unpaid)
             && matches_if_set(&self.state, &booking.state)
-            && matches_if_set(&self.payment_reference, &booking.payment_reference)
-            && self.reference.is_none_or(|reference| booking.reference == Some(reference.to_string()))
+            && self.payment_reference.as_ref().is_none_or(|filter| filter.matches(&booking.payment_reference))
+            && self.reference.is_none_or(|reference| booking.has_reference(&reference))
             && u32::try_from(booking.max_check_ins())
                 .is_ok_and(|times| self.check_in_range().contains(&times))
     }
@@ -133,6 +157,6 @@ impl RefundFilter {
     pub(super) fn matches(&self, refund: &RefundView) -> bool {
         self.about.matches(&refund.showing, &refund.ticket, &refund.seats)
             && matches_if_set(&self.state, &refund.state())
-            && matches_if_set(&self.payment_reference, &refund.payment_reference)
+            && self.payment_reference.as_ref().is_none_or(|filter| filter.matches(&refund.payment_reference))
     }
 }

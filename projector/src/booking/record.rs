@@ -1,9 +1,12 @@
 //! The booking view's record of a booking, and the edits that every store applies to it.
 
 use serde::{Deserialize, Serialize};
+use usher_events::event::ExchangeLink;
 use usher_events::ids::{BookingId, CheckInId, HoldId, PaymentReference, SeatId, ShowingId, Ticket};
+use usher_events::metadata::PaymentMethod;
 use usher_events::plan::{Money, SeatLabel};
 use usher_events::prices::Fares;
+use usher_events::reference::BookingReference;
 use usher_events::states::BookingState;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
@@ -36,6 +39,14 @@ pub struct BookingView {
     pub unpaid: bool,
     /// When staff recorded the payment at the venue.
     pub paid_at: Option<Timestamp>,
+    /// How staff took the payment, or settled the difference of the exchange that made the booking.
+    pub method: Option<PaymentMethod>,
+    /// The booking that this one replaces.
+    pub exchanged_from: Option<Box<ExchangeLink>>,
+    /// The booking that replaces this one.
+    pub exchanged_for: Option<Box<ExchangeLink>>,
+    /// The exchange that staff have started, and have neither finished nor undone.
+    pub unfinished_exchange: Option<Box<UnfinishedExchange>>,
     /// The booking's check-ins, in the order in which they were reported.
     pub check_ins: Vec<CheckIn>,
     /// The booked seats' ticket types, and any prices that differ from the plan's.
@@ -44,6 +55,21 @@ pub struct BookingView {
     pub former_references: Vec<String>,
     /// The log offset of the last change; 0 in rows written before this field existed.
     pub changed: Offset,
+}
+
+/// An exchange for a booking in another opening, which may not exist yet.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UnfinishedExchange {
+    /// The booking that is to be made.
+    pub new: ExchangeLink,
+    /// The box office's hold of the new seats.
+    pub hold: HoldId,
+    /// The new seats.
+    pub seats: Vec<SeatId>,
+    /// How the difference changed hands.
+    pub method: Option<PaymentMethod>,
+    /// The name of the staff key that started the exchange.
+    pub key: Option<String>,
 }
 
 /// A check-in of a booking's guests at a door.
@@ -75,7 +101,11 @@ pub enum BookingEdit {
     /// Replaces the booking's reference.
     Reference(String),
     /// Records the payment at the venue.
-    Paid(Timestamp),
+    Paid(Timestamp, Option<PaymentMethod>),
+    /// Starts an exchange, or undoes it.
+    UnfinishedExchange(Option<Box<UnfinishedExchange>>),
+    /// Names the booking that replaces this one.
+    ExchangedFor(Box<ExchangeLink>),
 }
 
 impl BookingView {
@@ -92,7 +122,16 @@ impl BookingView {
                     }
                 }
             }
-            BookingEdit::Paid(at) => (self.unpaid, self.paid_at) = (false, Some(at)),
+            BookingEdit::Paid(at, method) => {
+                self.unpaid = false;
+                self.paid_at = Some(at);
+                self.method = method;
+            }
+            BookingEdit::UnfinishedExchange(exchange) => self.unfinished_exchange = exchange,
+            BookingEdit::ExchangedFor(new) => {
+                self.unfinished_exchange = None;
+                self.exchanged_for = Some(new);
+            }
             BookingEdit::CheckIn(check_in) => self.check_ins.push(check_in),
             BookingEdit::UndoCheckIn(undone) => {
                 let is_undone = |existing: &CheckIn| match existing.check_in {
@@ -108,6 +147,11 @@ impl BookingView {
                 self.former_references.push(former.unwrap_or_else(|| self.booking.to_string()));
             }
         }
+    }
+
+    /// Whether `reference` is the booking's current one.
+    pub fn has_reference(&self, reference: &BookingReference) -> bool {
+        self.reference == Some(reference.to_string())
     }
 
     /// Returns the amount to pay at the venue, if any. `places` has the labels of the booking's seats.

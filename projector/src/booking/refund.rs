@@ -4,11 +4,13 @@ use serde::{Deserialize, Serialize};
 use usher_events::event::RefundReason;
 use usher_events::ids::{HoldId, PaymentReference, PlanName, RefundId, SeatId, ShowingId, Ticket};
 use usher_events::ledger::{Cause, Entry, refund_cause};
+use usher_events::metadata::PaymentMethod;
 use usher_events::prices::Fares;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 
 use super::change::{MissingField, required};
+use crate::store::PositionedEvent;
 
 /// A refund as recorded in the log. Its other details come from its hold or booking.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -21,18 +23,30 @@ pub struct Refund {
     pub(super) seats: Option<Vec<SeatId>>,
     pub(super) fares: Fares,
     pub(super) due_at: Timestamp,
-    pub(super) paid_at: Option<Timestamp>,
+    /// How staff took a payment that could not be booked.
+    pub(super) payment_method: Option<PaymentMethod>,
+    pub(super) repayment: Option<Repayment>,
     /// Whether the showing was cancelled when the refund became due. The event does not say, so the store sets it.
     pub(super) was_showing_cancelled: bool,
     pub(super) changed: Offset,
+}
+
+/// When and how a refund was paid.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Repayment {
+    /// When the refund was marked as paid.
+    pub at: Timestamp,
+    /// How staff paid it.
+    pub method: Option<PaymentMethod>,
+    /// Whether staff repaid an online payment in the shop's place.
+    pub is_taken_over: bool,
 }
 
 impl Refund {
     /// Returns the refund that `entry` makes due, if any.
     pub(super) fn from_entry(
         entry: &Entry<'_>,
-        due_at: Timestamp,
-        changed: Offset,
+        located: &PositionedEvent,
     ) -> Result<Option<Self>, MissingField> {
         let Some(refund) = entry.refund_due() else { return Ok(None) };
 
@@ -50,10 +64,11 @@ impl Refund {
             unbooked,
             seats,
             fares,
-            due_at,
-            paid_at: None,
+            due_at: located.event.at(),
+            payment_method: unbooked.and_then(|_| located.metadata().method),
+            repayment: None,
             was_showing_cancelled: false,
-            changed,
+            changed: located.offset,
         }))
     }
 }
@@ -91,8 +106,10 @@ pub struct RefundView {
     pub former_plan: Option<PlanName>,
     /// When the refund became due; `None` in rows written before this field existed.
     pub due_at: Option<Timestamp>,
-    /// When the refund was marked as paid.
-    pub paid_at: Option<Timestamp>,
+    /// How staff took the payment that is refunded; see [`BookingView::method`](super::BookingView::method).
+    pub payment_method: Option<PaymentMethod>,
+    /// `None` while the refund is due.
+    pub repayment: Option<Repayment>,
     /// Whether the showing was cancelled when the refund became due.
     pub was_showing_cancelled: bool,
     /// The log offset of the last change; 0 in rows written before this field existed.
@@ -107,6 +124,6 @@ impl RefundView {
 
     /// Returns whether the refund is due or paid.
     pub fn state(&self) -> RefundState {
-        if self.paid_at.is_some() { RefundState::Paid } else { RefundState::Due }
+        if self.repayment.is_some() { RefundState::Paid } else { RefundState::Due }
     }
 }

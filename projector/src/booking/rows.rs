@@ -8,13 +8,12 @@ use usher_events::ids::{
 };
 use usher_events::plan::{Plan, Showing};
 use usher_events::states::SeatState;
-use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 
 use super::change::MissingField;
 use super::{
-    BookingEdit, BookingView, Change, HoldEdit, HoldView, Refund, SeatHistoryEntry, SettlementView,
-    StaffAction,
+    BookingEdit, BookingView, Change, HoldEdit, HoldView, Refund, Repayment, SeatHistoryEntry,
+    SettlementView, StaffAction,
 };
 use crate::store::PositionedEvent;
 
@@ -53,7 +52,7 @@ pub(super) struct BookingRows {
     pub(super) staff_actions: Vec<(OpeningId, Offset, StaffAction)>,
     pub(super) seat_history: Vec<SeatHistoryRow>,
     pub(super) refunds: Vec<(OpeningId, Refund)>,
-    pub(super) refunds_paid: Vec<(OpeningId, RefundId, Timestamp, Offset)>,
+    pub(super) refunds_paid: Vec<(OpeningId, RefundId, Repayment, Offset)>,
     /// A hall change, which is applied after all other rows.
     pub(super) hall_change: Option<(OpeningId, HallChanged)>,
 }
@@ -123,7 +122,9 @@ impl BookingRows {
                 self.settlements.push((opening, hold, payment, settlement));
             }
             Change::Refund(refund) => self.refunds.push((opening, refund)),
-            Change::RefundPaid(refund, paid_at) => self.refunds_paid.push((opening, refund, paid_at, at.0)),
+            Change::RefundPaid(refund, repayment) => {
+                self.refunds_paid.push((opening, refund, repayment, at.0))
+            }
             Change::Operated(action) => self.staff_actions.push((opening, at.0, action)),
         }
     }

@@ -1,7 +1,7 @@
 //! A seat's history of state changes and who caused them.
 
 use serde::{Deserialize, Serialize};
-use usher_events::event::Event;
+use usher_events::event::{Event, ExchangeLink};
 use usher_events::ids::{BookingId, SeatId, ShowingId, Ticket};
 use usher_events::ledger::{Cause, Entry};
 use usher_events::states::SeatState;
@@ -35,6 +35,9 @@ pub struct SeatHistoryEntry {
     /// The reason for blocking the seats, or otherwise the reason that the operator gave.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
+    /// The other booking, if an exchange freed or booked the seats.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub exchange: Option<Box<ExchangeLink>>,
 }
 
 impl SeatHistoryEntry {
@@ -64,6 +67,7 @@ impl SeatHistoryEntry {
             booking: entry.booking,
             by: entry.actor.map(|actor| actor.name.to_owned()),
             reason: reason.map(ToOwned::to_owned),
+            exchange: entry.exchange.cloned().map(Box::new),
         })
     }
 }

@@ -99,7 +99,9 @@ fn describe_event(event: &Event) -> String {
             format!("{}: {}", event.showing.showing, format_seat_list(&seats))
         }
         sale_events!() => {
-            usher_events::ledger::entries(event, None).iter().map(describe_ledger_entry).collect()
+            let entries = usher_events::ledger::entries(event, None);
+            let exchange = entries.iter().find_map(describe_exchange);
+            exchange.unwrap_or_else(|| entries.iter().map(describe_ledger_entry).collect())
         }
         Event::OpeningScheduled(_)
         | Event::OpeningOpened(_)
@@ -110,6 +112,18 @@ fn describe_event(event: &Event) -> String {
         | queue_events!()
         | writer_events!() => String::new(),
     }
+}
+
+/// Names the old and the new booking, if `entry` is a step of an exchange.
+fn describe_exchange(entry: &Entry<'_>) -> Option<String> {
+    let booking = entry.booking?;
+    let other = entry.exchange.map(|link| format!("{}/{}", link.opening, link.booking))?;
+
+    Some(match entry.cause {
+        Cause::Booked { .. } => format!("{booking} exchanged from {other}"),
+        Cause::Cancelled => format!("{booking} exchanged for {other}"),
+        _ => format!("{booking} → {other}"),
+    })
 }
 
 fn describe_ledger_entry(entry: &Entry<'_>) -> String {

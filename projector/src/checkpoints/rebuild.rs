@@ -69,6 +69,7 @@ const TABLES_BY_OPENING: [(&str, &[&str]); 8] = [
             "analytics.withheld",
             "analytics.unpaid_bookings",
             "analytics.venue_payments",
+            "analytics.exchanges",
         ],
     ),
 ];

@@ -2,6 +2,7 @@
 
 pub(crate) mod directory;
 pub(crate) mod every_event;
+mod exchanges;
 pub(crate) mod hall_history;
 pub(crate) mod ignored;
 pub(crate) mod queue_events;

@@ -9,6 +9,7 @@ use usher_events::venues::VenueAccess;
 use usher_http::as_of::AsOf;
 use usher_http::body::Query;
 use usher_http::problem::Problem;
+use usher_projector::booking::PaymentFilter;
 use usher_projector::directory::BookingSearch;
 use usher_projector::page::Paging;
 use utoipa::{IntoParams, ToSchema};
@@ -36,7 +37,7 @@ pub(super) fn routes() -> OpenApiRouter<QueryState> {
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 struct SearchParams {
-    /// A booking's reference or id, a payment reference, or a queue ticket
+    /// A booking's id, its current or former reference, a payment reference in any case, or a queue ticket
     #[serde(default)]
     #[param(required = false)]
     q: String,
@@ -63,6 +64,10 @@ struct OpeningMatches {
     /// The booking with this reference or id.
     #[schema(required = true)]
     booking: Option<ListedBooking>,
+    /// The reference that was searched for, if `booking` had it before its ticket was reissued. It no longer admits.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "C4R-7TWE")]
+    former_reference: Option<String>,
     /// The first 20 bookings with this payment reference.
     paid_bookings: Vec<ListedBooking>,
     /// The first 20 refunds with this payment reference.
@@ -172,16 +177,23 @@ impl QueryState {
     ) -> Result<OpeningMatches, Problem> {
         let queue = self.queue_status(&opening, self.partition_of(&opening), Freshness::at_least(0)).await?;
         let status = queue.value.status.clone().unwrap_or_default();
-        let payment = search.payment.as_ref();
+        let payment = search.payment.clone().map(PaymentFilter::in_any_case);
 
         let showings = self.showings_at(&opening, venues, None).await.map_err(view_unavailable)?;
         let showings = showings.as_ref().map(|it| &it.value);
+        let booking =
+            ListedBooking::find(self, &opening, showings, search).await.map_err(view_unavailable)?;
 
         Ok(OpeningMatches {
             title: status.title.clone(),
             titles: status.titles.clone(),
-            booking: ListedBooking::find(self, &opening, showings, search).await.map_err(view_unavailable)?,
-            paid_bookings: self.first_rows(&opening, showings, payment.map(BookingList::for_payment)).await?,
+            former_reference: search
+                .reference
+                .and_then(|reference| booking.as_ref()?.former_reference(&reference)),
+            booking,
+            paid_bookings: self
+                .first_rows(&opening, showings, payment.clone().map(BookingList::for_payment))
+                .await?,
             refunds: self
                 .first_rows(&opening, showings, payment.filter(|_| with_refunds).map(RefundList::for_payment))
                 .await?,

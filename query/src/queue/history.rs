@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use axum::extract::State;
 use axum::response::Response;
 use serde::Serialize;
-use usher_events::event::{RefundReason, TicketState};
+use usher_events::event::{ExchangeLink, RefundReason, TicketState};
 use usher_events::ids::{OpeningId, SeatId, ShowingId, Ticket};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
@@ -81,6 +81,10 @@ struct HistoryEntryDocument {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, required = false)]
     refund: Option<RefundReason>,
+    /// The booking that the visitor's was exchanged for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    exchanged_for: Option<Box<ExchangeLink>>,
     /// The door at which the guests checked in.
     #[serde(skip_serializing_if = "Option::is_none")]
     door: Option<String>,
@@ -189,6 +193,7 @@ fn entry_document(entry: HistoryEntry, partition: Partition, drawn: Option<u32>)
         seats: details.seats.into_iter().map(ShowingSeats::from).collect(),
         reference: details.reference,
         refund: details.refund,
+        exchanged_for: details.exchanged_for,
         door: details.door,
         reason: details.reason,
     }

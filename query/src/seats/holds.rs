@@ -23,6 +23,7 @@ use utoipa_axum::routes;
 use crate::callers::SaleReader;
 use crate::response::private_json;
 use crate::staff::lists::bookings::CheckInDocument;
+use crate::staff::lists::settlement::BookingSettlement;
 use crate::state::{QueryState, view_unavailable};
 use crate::views::after::AfterParam;
 
@@ -139,6 +140,8 @@ struct BookingDocument {
     #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, format = DateTime, example = "2026-03-02T09:40:00Z")]
     paid_at: Option<Timestamp>,
+    #[serde(flatten)]
+    settlement: BookingSettlement,
     /// The sales channel that made the sale. Omitted for other sales.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "kiosk-1")]
@@ -214,6 +217,8 @@ async fn get_booking(
             BookingKey::Id(booking) => state.bookings.booking_with_plan(&opening, partition, *booking).await,
             BookingKey::Reference(reference) => {
                 let found = state.bookings.booking_called(&opening, partition, reference).await?;
+                // A reissued ticket's old reference must not pass for a valid one.
+                let found = found.map(|view| view.filter(|view| view.has_reference(reference)));
                 with_plan_of_booking(&*state.bookings, &opening, partition, found).await
             }
         }
@@ -226,10 +231,16 @@ async fn get_booking(
         _ => return Err(state.not_found_as_of("booking", partition, found.position)),
     };
 
+    let mut settlement = BookingSettlement::new(&view);
+    if !reader.is_staff() {
+        settlement.hide_staff_details();
+    }
+
     let places = view.fares.priced(seat_labels(&state, &opening, plan, &view.seats).await?);
     private_json(&BookingDocument {
         due: view.amount_due(&places),
         paid_at: view.paid_at,
+        settlement,
         booking: view.booking,
         state: view.state,
         hold: view.hold,

@@ -7,6 +7,7 @@ pub(crate) mod holds;
 pub(crate) mod refunds;
 mod routes;
 mod seat_details;
+pub(crate) mod settlement;
 mod visible;
 mod visitors;
 mod workbook;
@@ -80,6 +81,9 @@ pub(crate) trait StaffList: DeserializeOwned + Send + Sync + 'static {
     ) -> impl Future<Output = PageResult<Self::Row>> + Send;
 
     fn row_id(row: &Self::Row) -> Self::Id;
+
+    /// Removes from a row what the merchant and sales channels do not see.
+    fn hide_staff_details(_row: &mut Self::Row) {}
 
     /// Returns the filter by owning ticket, which limits the list to one sales channel's rows. `None` if the list
     /// cannot be filtered by channel.
@@ -169,7 +173,7 @@ impl<L: StaffList> ListRequest<L> {
         if let Some((own, filter)) = own.zip(list.owner_filter()) {
             reader.authorize_owner(filter.get_or_insert(own))?;
         }
-        Ok(Self(VisibleList { list, venues }, params))
+        Ok(Self(VisibleList { list, venues, is_for_staff: reader.is_staff() }, params))
     }
 
     async fn respond<Document: Serialize>(

@@ -3,6 +3,7 @@
 use axum::extract::State;
 use axum::response::Response;
 use serde::Serialize;
+use usher_events::event::ExchangeLink;
 use usher_events::ids::{BookingId, OpeningId, SeatId, ShowingId, Ticket};
 use usher_events::plan::{SeatKind, SeatLabel};
 use usher_events::states::SeatState;
@@ -55,10 +56,21 @@ struct SeatEventDocument {
     by: Option<String>,
     #[schema(required = true, example = "a camera")]
     reason: Option<String>,
+    /// The old booking, if an exchange booked the seat.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    exchanged_from: Option<Box<ExchangeLink>>,
+    /// The new booking, if an exchange freed the seat.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    exchanged_for: Option<Box<ExchangeLink>>,
 }
 
 impl From<SeatHistoryEntry> for SeatEventDocument {
-    fn from(SeatHistoryEntry { at, what, state, ticket, booking, by, reason }: SeatHistoryEntry) -> Self {
+    fn from(
+        SeatHistoryEntry { at, what, state, ticket, booking, by, reason, exchange }: SeatHistoryEntry,
+    ) -> Self {
+        let is_booked = state == SeatState::Booked;
         Self {
             at,
             event: what,
@@ -68,6 +80,8 @@ impl From<SeatHistoryEntry> for SeatEventDocument {
             booking,
             by,
             reason,
+            exchanged_from: exchange.clone().filter(|_| is_booked),
+            exchanged_for: exchange.filter(|_| !is_booked),
         }
     }
 }

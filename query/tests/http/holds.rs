@@ -1,7 +1,6 @@
 //! Holds and bookings, and who may read them.
 
 use serde_json::json;
-use usher_events::ids::Hash;
 use usher_events::reference::BookingReference;
 
 use crate::fixtures::*;

@@ -12,6 +12,7 @@ mod compact;
 mod console;
 mod counting;
 mod draw;
+mod exchanges;
 mod fixtures;
 mod histories;
 mod holds;

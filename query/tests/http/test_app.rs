@@ -13,6 +13,7 @@ use tokio_util::sync::CancellationToken;
 use tower::ServiceExt;
 use usher_events::event::Event;
 use usher_events::ids::{CommandId, Hash, OpeningId};
+use usher_events::metadata::{Metadata, PaymentMethod};
 use usher_events::time::Timestamp;
 use usher_http::as_of::AsOf;
 use usher_http::auth::{KeyConfig, KeyKind, Keys, Scope};
@@ -20,6 +21,7 @@ use usher_http::cors::Cors;
 use usher_http::openapi::check::{AnsweredRequest, ApiSpec};
 use usher_http::server::{ApiGate, with_middleware};
 use usher_log::partition::partition_of;
+use usher_log::record::described::described_value;
 use usher_log::record::{Headers, Record, Value};
 use usher_log::simulated::{SimulatedLog, SimulatedNode};
 use usher_log::{Log, Partition, ReportSink};
@@ -153,8 +155,16 @@ impl TestApp {
         opening: &str,
         events: &[Event],
     ) -> String {
-        self.apply_to_store(&self.bookings, 1, opening, events, Some(operator)).await;
-        self.apply_to_store(&self.queues, 0, opening, events, Some(operator)).await
+        self.apply_to_store(&self.bookings, 1, opening, events, Some((operator, Metadata::default()))).await;
+        self.apply_to_store(&self.queues, 0, opening, events, Some((operator, Metadata::default()))).await
+    }
+
+    /// Applies an event of the key `box-office` to both views of `premiere`, with the payment method that it stated.
+    pub(crate) async fn apply_with_method(&self, method: PaymentMethod, event: impl Into<Event>) {
+        let events = [event.into()];
+        let staff = Some(("box-office", Metadata { method: Some(method), ..Metadata::default() }));
+        self.apply_to_store(&self.bookings, 1, "premiere", &events, staff.clone()).await;
+        self.apply_to_store(&self.queues, 0, "premiere", &events, staff).await;
     }
 
     /// Applies events to the queue view only, so that the booking view lags.
@@ -186,9 +196,12 @@ impl TestApp {
         view: usize,
         opening: &str,
         events: &[Event],
-        operator: Option<&str>,
+        staff: Option<(&str, Metadata)>,
     ) -> String {
         let (partition, opening) = (partition(opening), OpeningId::new(opening).unwrap());
+        let (operator, stated) = staff.unzip();
+        let stated = stated.unwrap_or_default();
+
         for event in events {
             let before = self.checkpoints.lock().unwrap()[partition as usize][view];
             let follows = store.checkpoint(partition).await.unwrap();
@@ -196,7 +209,7 @@ impl TestApp {
                 offset: before.position,
                 opening: opening.clone(),
                 event: event.clone().into(),
-                value: Vec::new().into(),
+                value: described_value(event.clone().into(), &stated).unwrap(),
                 operator: operator.map(Box::from),
                 // When a visitor confirms a booking, the page sends a payment reference that starts with `none-`.
                 by_visitor: matches!(event, Event::BookingConfirmed(it) if it.payment_reference.as_str().starts_with("none-")),

@@ -73,9 +73,9 @@ async fn the_unpaid_list_neither_shows_nor_counts_free_bookings() {
 }
 
 #[tokio::test]
-async fn the_last_csv_columns_are_the_amount_due_the_time_of_payment_and_the_hall() {
+async fn the_csv_has_the_amount_due_the_time_of_payment_and_the_hall() {
     let lines = csv_lines(&app_with_unpaid_bookings().await, "bookings?unpaid=true&format=csv").await;
     assert_eq!(lines.len(), 3);
-    assert!(lines[0].ends_with("\tchannel\tdue\tpaid_at\thall"), "{lines:?}");
-    assert!(lines[1].ends_with("\t19000\t\tHall"), "{lines:?}");
+    assert!(lines[0].contains("\tchannel\tdue\tpaid_at\thall\t"), "{lines:?}");
+    assert!(lines[1].contains("\t19000\t\tHall\t"), "{lines:?}");
 }

@@ -84,7 +84,8 @@ pub struct Bookings {
     by_showing: OnceLock<ShowingIndex>,
     pub(super) references: CowMap<String, BookingId>,
     pub(super) settlements: CowMap<(HoldId, PaymentReference), SettlementView>,
-    pub(super) payment_references: CowMap<PaymentReference, ()>,
+    /// In lower case, for searches.
+    pub(super) payment_references: CowMap<String, ()>,
     pub(super) refunds: CowMap<RefundId, Refund>,
     /// The most recent operator actions, newest first.
     pub(super) operated: VecDeque<StaffAction>,
@@ -158,6 +159,9 @@ impl Bookings {
                 .iter()
                 .any(|change| matches!(change, Change::Plan(require_absent, _) if require_absent == name))
         };
+        let is_held = |hold: &HoldId| {
+            changes.iter().any(|change| matches!(change, Change::Hold(new) if new.hold == *hold))
+        };
 
         for change in changes {
             match change {
@@ -185,7 +189,7 @@ impl Bookings {
                 }
                 Change::Hold(hold) => require_absent(self.holds.contains_key(&hold.hold), &hold.hold)?,
                 Change::HoldEdit(hold, _) => {
-                    require_present(self.holds.contains_key(hold), hold)?;
+                    require_present(self.holds.contains_key(hold) || is_held(hold), hold)?;
                 }
                 Change::Booking(booking) => {
                     require_absent(self.bookings.contains_key(&booking.booking), &booking.booking)?;
@@ -271,13 +275,14 @@ impl Bookings {
                     self.refunds.insert(due.refund, Refund { was_showing_cancelled, ..due });
                 }
             }
-            Change::RefundPaid(refund, at) => {
+            Change::RefundPaid(refund, repayment) => {
                 if let Some(existing) = self.refunds.get_mut(&refund) {
-                    (existing.paid_at, existing.changed) = (Some(at), offset);
+                    existing.repayment = Some(repayment);
+                    existing.changed = offset;
                 }
             }
             Change::Settlement(hold, payment, settlement) => {
-                self.payment_references.insert(payment.clone(), ());
+                self.payment_references.insert(payment.as_str().to_ascii_lowercase(), ());
                 self.settlements.insert((hold, payment), settlement);
             }
             Change::Operated(action) => {
@@ -365,11 +370,9 @@ impl Bookings {
         self.by_showing.get_or_init(|| self.bookings.iter().map(|(_, booking)| booking).collect())
     }
 
-    /// The booking whose current reference is `reference`.
+    /// The booking whose current or former reference is `reference`.
     pub(super) fn booking_called(&self, reference: &BookingReference) -> Option<&BookingView> {
-        let reference = reference.to_string();
-        let booking = self.bookings.get(self.references.get(&reference)?)?;
-        (booking.reference == Some(reference)).then_some(booking)
+        self.bookings.get(self.references.get(&reference.to_string())?)
     }
 
     /// A showing's seats, and the hall that they are in.

@@ -86,7 +86,9 @@ impl Bookings {
     fn has_match(&self, BookingSearch { booking, reference, payment }: &BookingSearch) -> bool {
         booking.is_some_and(|booking| self.bookings.contains_key(&booking))
             || reference.is_some_and(|reference| self.booking_called(&reference).is_some())
-            || payment.as_ref().is_some_and(|payment| self.payment_references.contains_key(payment))
+            || payment.as_ref().is_some_and(|payment| {
+                self.payment_references.contains_key(&payment.as_str().to_ascii_lowercase())
+            })
     }
 }
 

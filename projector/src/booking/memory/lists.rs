@@ -40,7 +40,8 @@ impl Bookings {
             fares,
             former_plan: hold.former_plan.clone(),
             due_at: Some(due.due_at),
-            paid_at: due.paid_at,
+            payment_method: if reason.is_some() { due.payment_method } else { booking?.method },
+            repayment: due.repayment,
             was_showing_cancelled: due.was_showing_cancelled,
             changed: due.changed,
         })

@@ -12,8 +12,8 @@ use usher_log::record::Offset;
 
 use super::super::{BookingEdit, BookingView};
 use super::columns::Columns;
-use super::read::json_or_default;
-use super::write::{require_row_count, stored_fares};
+use super::read::{json_or_default, method_from_row};
+use super::write::{require_row_count, stored_fares, stored_method};
 use crate::checkpoints::{from_bigint, to_bigint};
 use crate::tables::TableWriteError;
 use crate::view_queries::{decode_id, decode_json, decode_ticket};
@@ -25,7 +25,8 @@ macro_rules! booking_columns {
     () => {
         "booking, ticket, hold, showing, seats::text AS seats, cancelled, payment_reference, reference, late, booked_at,
          check_ins::text AS check_ins, fares::text AS fares, former_references::text AS former_references, changed,
-         is_unpaid(bookings) AS unpaid, collected_at"
+         is_unpaid(bookings) AS unpaid, collected_at, method, exchanged_from::text AS exchanged_from,
+         exchanged_for::text AS exchanged_for, unfinished_exchange::text AS unfinished_exchange"
     };
 }
 pub(super) use booking_columns;
@@ -45,6 +46,10 @@ pub(super) fn booking_from_row(row: &PgRow) -> Result<BookingView, sqlx::Error> 
         booked_at: row.try_get::<Option<i64>, _>("booked_at")?.map(Timestamp),
         unpaid: row.try_get("unpaid")?,
         paid_at: row.try_get::<Option<i64>, _>("collected_at")?.map(Timestamp),
+        method: method_from_row(row, "method")?,
+        exchanged_from: json_or_default(row, "exchanged_from")?,
+        exchanged_for: json_or_default(row, "exchanged_for")?,
+        unfinished_exchange: json_or_default(row, "unfinished_exchange")?,
         check_ins: decode_json(row.try_get("check_ins")?)?,
         fares: json_or_default(row, "fares")?,
         former_references: json_or_default(row, "former_references")?,
@@ -61,6 +66,7 @@ fn common_columns(rows: &[BookingRow]) -> Columns<'_, BookingRow> {
         .with("cancelled", |(_, it)| it.state == BookingState::Cancelled)
         .with("reference", |(_, it)| it.reference.as_deref())
         .with("fares", |(_, it)| stored_fares(&it.fares))
+        .with("method", |(_, it)| stored_method(it.method))
         .with("changed", |(_, it)| to_bigint(it.changed))
 }
 
@@ -72,6 +78,7 @@ pub(super) async fn add(connection: &mut PgConnection, rows: &[BookingRow]) -> R
         .with("payment_reference", |(_, it)| it.payment_reference.as_str())
         .with("late", |(_, it)| it.late)
         .with("booked_at", |(_, it)| it.booked_at.map(|at| at.0))
+        .with("exchanged_from", |(_, it)| it.exchanged_from.as_ref().map(Json))
         .with("by_visitor", |(_, it)| it.unpaid);
     columns.insert(connection, "bookings").await
 }
@@ -110,6 +117,8 @@ pub(super) async fn edit(
         .with("former_references", |(_, it)| {
             (!it.former_references.is_empty()).then_some(Json(&it.former_references))
         })
+        .with("exchanged_for", |(_, it)| it.exchanged_for.as_ref().map(Json))
+        .with("unfinished_exchange", |(_, it)| it.unfinished_exchange.as_ref().map(Json))
         .with("collected_at", |(_, it)| it.paid_at.map(|at| at.0));
     Ok(columns.update(connection, "bookings", &["opening", "booking"]).await?)
 }

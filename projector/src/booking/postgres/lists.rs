@@ -13,11 +13,11 @@ use usher_log::record::Offset;
 use uuid::Uuid;
 
 use super::super::{
-    BookedSeats, BookingFilter, BookingOrder, CommonFilter, GuestCounts, HoldFilter, RefundFilter,
-    RefundState, RefundView,
+    BookedSeats, BookingFilter, BookingOrder, CommonFilter, GuestCounts, HoldFilter, PaymentFilter,
+    RefundFilter, RefundState, RefundView, Repayment,
 };
 use super::bookings::booking_columns;
-use super::read::{former_plan_from_row, json_or_default};
+use super::read::{former_plan_from_row, json_or_default, method_from_row};
 use super::write::hold_state_code;
 use crate::checkpoints::{from_bigint, to_bigint};
 use crate::page::Paging;
@@ -34,6 +34,21 @@ macro_rules! paged_by_id_or_change {
     };
 }
 
+/// The condition of a [`PaymentFilter`], whose reference is `$9`. It has the expression of the indexes by payment reference.
+macro_rules! payment_matches {
+    ($column:literal, $ignores_case:literal) => {
+        concat!(
+            "($9::text IS NULL OR lower(",
+            $column,
+            r#" COLLATE "C") = lower($9 COLLATE "C") AND ("#,
+            $ignores_case,
+            " OR ",
+            $column,
+            " = $9))"
+        )
+    };
+}
+
 /// The bookings that match a list's filters.
 macro_rules! matching_bookings {
     () => {
@@ -43,10 +58,11 @@ macro_rules! matching_bookings {
             " FROM bookings
              WHERE opening = $2 AND ($5 IS NULL OR showing = $5) AND ($6 IS NULL OR ticket = $6)
                    AND ($7 IS NULL OR seats ? $7) AND ($8 IS NULL OR cancelled = $8)
-                   AND ($9 IS NULL OR payment_reference = $9) AND ($10 IS NULL OR reference = $10)
+                   AND ($10 IS NULL OR reference = $10)
                    AND ($11 OR COALESCE(scans, jsonb_array_length(check_ins)) BETWEEN $12 AND $13)
                    AND ($14 IS NULL OR changed >= $14) AND (NOT $15 OR is_unpaid(bookings))
-                   AND ($16 IS NULL OR showing = ANY($16))"
+                   AND ($16 IS NULL OR showing = ANY($16)) AND ",
+            payment_matches!("payment_reference", "$17")
         )
     };
 }
@@ -68,6 +84,14 @@ pub(super) struct ListQueries<'a>(pub(super) &'a OpeningId, pub(super) Partition
 
 fn optional_text(value: &Option<impl ToString>) -> Option<String> {
     value.as_ref().map(ToString::to_string)
+}
+
+fn payment_text(filter: Option<&PaymentFilter>) -> Option<&str> {
+    filter.map(|filter| filter.reference.as_str())
+}
+
+fn ignores_case(filter: Option<&PaymentFilter>) -> bool {
+    filter.is_some_and(|filter| filter.ignores_case)
 }
 
 fn showing_texts(filter: &CommonFilter) -> Option<Vec<&str>> {
@@ -113,7 +137,7 @@ impl<'a> ListQueries<'a> {
 
         self.bind_common_params(query, paging.limit, paging.behind.map(|booking| booking.0), &filter.about)
             .bind(filter.state.map(|state| state == BookingState::Cancelled))
-            .bind(optional_text(&filter.payment_reference))
+            .bind(payment_text(filter.payment_reference.as_ref()))
             .bind(optional_text(&filter.reference))
             .bind(filter.checked_in.is_none())
             .bind(i64::from(*filter.check_in_range().start()))
@@ -121,6 +145,7 @@ impl<'a> ListQueries<'a> {
             .bind(paging.changed_from.map(to_bigint))
             .bind(filter.only_unpaid)
             .bind(showing_texts(&filter.about))
+            .bind(ignores_case(filter.payment_reference.as_ref()))
     }
 
     pub(super) fn holds(self, filter: &HoldFilter, paging: Paging<HoldId>) -> Query<'a> {
@@ -144,18 +169,20 @@ impl<'a> ListQueries<'a> {
     pub(super) fn refunds(self, filter: &RefundFilter, paging: Paging<RefundId>) -> Query<'a> {
         let query = paged_by_id_or_change!(
             paging, "booking, seats_left" > "$4, $10", "changed, booking, seats_left" > "$11, $4, $10",
-            "SELECT due.booking, seats_left, due.payment_reference, due_at, paid_at, reference, holds.ticket,
+            concat!("SELECT due.booking, seats_left, due.payment_reference, due_at, paid_at, reference, holds.ticket,
                     holds.showing, former_plan, due.cancelled::text AS listed, holds.seats::text AS held,
-                    due.fares::text AS fares, due.changed, showing_cancelled,
+                    due.fares::text AS fares, due.changed, showing_cancelled, due.method, taken_over,
+                    CASE WHEN due.hold IS NULL THEN bookings.method ELSE payment_method END AS payment_method,
                     (SELECT refund FROM settlements
                      WHERE opening = $2 AND hold = due.hold AND payment_reference = due.payment_reference) AS reason
              FROM refunds AS due LEFT JOIN bookings USING (opening, booking)
              JOIN holds ON holds.opening = $2 AND holds.hold = COALESCE(due.hold, bookings.hold)
              WHERE due.opening = $2 AND ($5 IS NULL OR holds.showing = $5) AND ($6 IS NULL OR holds.ticket = $6)
                    AND ($7 IS NULL OR COALESCE(due.cancelled, holds.seats) ? $7)
-                   AND ($8 IS NULL OR (paid_at IS NULL) = $8) AND ($9 IS NULL OR due.payment_reference = $9)
+                   AND ($8 IS NULL OR (paid_at IS NULL) = $8)
                    AND ($11 IS NULL OR due.changed >= $11) AND ($12 IS NULL OR (due.booking, seats_left) = ($12, $13))
-                   AND ($14 IS NULL OR holds.showing = ANY($14))"
+                   AND ($14 IS NULL OR holds.showing = ANY($14)) AND ",
+            payment_matches!("due.payment_reference", "$15"))
         );
 
         self.bind_common_params(
@@ -165,12 +192,13 @@ impl<'a> ListQueries<'a> {
             &filter.about,
         )
         .bind(filter.state.map(|state| state == RefundState::Due))
-        .bind(optional_text(&filter.payment_reference))
+        .bind(payment_text(filter.payment_reference.as_ref()))
         .bind(paging.behind.map(|refund| i64::from(refund.seats_left)))
         .bind(paging.changed_from.map(to_bigint))
         .bind(filter.refund.map(|refund| refund.booking.0))
         .bind(filter.refund.map(|refund| i64::from(refund.seats_left)))
         .bind(showing_texts(&filter.about))
+        .bind(ignores_case(filter.payment_reference.as_ref()))
     }
 
     pub(super) fn booked_seats(self, showings: &'a [ShowingId]) -> Query<'a> {
@@ -230,6 +258,9 @@ pub(super) fn refund_from_row(row: &PgRow) -> Result<RefundView, sqlx::Error> {
     let listed: Vec<SeatId> = json_or_default(row, "listed")?;
     let held: Vec<SeatId> = json_or_default(row, "held")?;
     let (seats, fares) = ledger::refunded(reason, &listed, &json_or_default(row, "fares")?, &held);
+
+    let method = method_from_row(row, "method")?;
+    let is_taken_over = row.try_get("taken_over")?;
     Ok(RefundView {
         refund: RefundId { booking: BookingId(row.try_get("booking")?), seats_left },
         reason,
@@ -241,7 +272,8 @@ pub(super) fn refund_from_row(row: &PgRow) -> Result<RefundView, sqlx::Error> {
         fares,
         former_plan: former_plan_from_row(row)?,
         due_at: time("due_at")?,
-        paid_at: time("paid_at")?,
+        payment_method: method_from_row(row, "payment_method")?,
+        repayment: time("paid_at")?.map(|at| Repayment { at, method, is_taken_over }),
         was_showing_cancelled: row.try_get("showing_cancelled")?,
         changed: from_bigint(row.try_get("changed")?),
     })

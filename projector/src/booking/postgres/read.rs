@@ -10,6 +10,7 @@ use sqlx::postgres::PgRow;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId,
 };
+use usher_events::metadata::PaymentMethod;
 use usher_events::plan::{Plan, Showing};
 use usher_events::reference::BookingReference;
 use usher_events::states::{HoldState, SeatState};
@@ -56,6 +57,11 @@ pub(super) fn json_or_default<T: DeserializeOwned + Default>(
     column: &str,
 ) -> Result<T, sqlx::Error> {
     row.try_get::<Option<&str>, _>(column)?.map_or_else(|| Ok(T::default()), decode_json)
+}
+
+pub(super) fn method_from_row(row: &PgRow, column: &str) -> Result<Option<PaymentMethod>, sqlx::Error> {
+    let name = row.try_get::<Option<&str>, _>(column)?;
+    serde_json::from_value(name.into()).map_err(|error| sqlx::Error::Decode(error.into()))
 }
 
 pub(super) fn hold_from_row(row: &PgRow) -> Result<HoldView, sqlx::Error> {
@@ -272,7 +278,7 @@ impl BookingReader for PostgresBookings {
             concat!(
                 "SELECT true AS found, ",
                 booking_columns!(),
-                " FROM bookings WHERE opening = $2 AND reference = $3"
+                " FROM bookings WHERE opening = $2 AND (reference = $3 OR former_references ? $3)"
             )
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(reference.to_string());

@@ -5,6 +5,7 @@ use sqlx::PgConnection;
 use sqlx::types::Json;
 use usher_events::event::TAKEOVER_GRACE_S;
 use usher_events::ids::{HoldId, OpeningId, PaymentReference};
+use usher_events::metadata::PaymentMethod;
 use usher_events::prices::Fares;
 use usher_events::states::HoldState;
 use usher_log::record::Offset;
@@ -71,13 +72,16 @@ pub(super) async fn write_rows(
         add_refunds(connection, &rows.refunds).await?;
     }
     // A refund that predates the `refunds` table may have no row, which must not halt the view.
-    for (opening, refund, at, offset) in &rows.refunds_paid {
-        let update = "UPDATE refunds SET paid_at = $4, changed = $5 WHERE opening = $1 AND booking = $2 AND seats_left = $3";
+    for (opening, refund, repayment, offset) in &rows.refunds_paid {
+        let update = "UPDATE refunds SET paid_at = $4, changed = $5, method = $6, taken_over = $7
+                      WHERE opening = $1 AND booking = $2 AND seats_left = $3";
         let update = sqlx::query(update).bind(opening.as_str()).bind(refund.booking.0);
         update
             .bind(i64::from(refund.seats_left))
-            .bind(at.0)
+            .bind(repayment.at.0)
             .bind(to_bigint(*offset))
+            .bind(stored_method(repayment.method))
+            .bind(repayment.is_taken_over)
             .execute(&mut *connection)
             .await?;
     }
@@ -124,6 +128,11 @@ pub(super) fn json_column<R, T: Serialize + ?Sized>(
 /// Encodes fares for storage: null when the plan's prices apply, which is the usual case.
 pub(super) fn stored_fares(fares: &Fares) -> Option<Json<&Fares>> {
     (!fares.is_empty()).then_some(Json(fares))
+}
+
+/// Encodes a method for storage, by its name in JSON.
+pub(super) fn stored_method(method: Option<PaymentMethod>) -> Option<String> {
+    serde_json::json!(method).as_str().map(ToOwned::to_owned)
 }
 
 async fn add_holds(
@@ -230,15 +239,15 @@ async fn add_refunds(
 ) -> Result<(), TableWriteError> {
     let insert = sqlx::query(
         "INSERT INTO refunds (opening, booking, seats_left, payment_reference, hold, cancelled, due_at, fares, changed,
-                              showing_cancelled)
+                              payment_method, showing_cancelled)
          SELECT opening, booking, seats_left, payment_reference, hold, nullif(cancelled, 'null')::jsonb, due_at,
-                fares, changed,
+                fares, changed, payment_method,
                 EXISTS (SELECT FROM showings WHERE opening = new.opening AND showings.cancelled AND showing = COALESCE(
                     (SELECT showing FROM holds WHERE opening = new.opening AND hold = new.hold),
                     (SELECT showing FROM bookings WHERE opening = new.opening AND booking = new.booking)))
          FROM UNNEST($1::text[], $2::uuid[], $3::bigint[], $4::text[], $5::uuid[], $6::text[], $7::bigint[], $8::jsonb[],
-                     $9::bigint[])
-              AS new (opening, booking, seats_left, payment_reference, hold, cancelled, due_at, fares, changed)
+                     $9::bigint[], $10::text[])
+              AS new (opening, booking, seats_left, payment_reference, hold, cancelled, due_at, fares, changed, payment_method)
          ON CONFLICT DO NOTHING",
     );
 
@@ -251,7 +260,8 @@ async fn add_refunds(
         .bind(json_column(rows, |(_, due)| &due.seats)?)
         .bind(column_values(rows, |(_, due)| due.due_at.0))
         .bind(Vec::from_iter(rows.iter().map(|(_, due)| stored_fares(&due.fares))))
-        .bind(column_values(rows, |(_, due)| to_bigint(due.changed)));
+        .bind(column_values(rows, |(_, due)| to_bigint(due.changed)))
+        .bind(column_values(rows, |(_, due)| stored_method(due.payment_method)));
     insert.execute(connection).await?;
     Ok(())
 }

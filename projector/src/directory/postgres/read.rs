@@ -41,13 +41,14 @@ const SLOTS_SQL: &str = "
     ) slot";
 
 /// Reads the booking view, whose indexes find a value without a lookup in each opening.
-const SEARCH_SQL: &str = "
+const SEARCH_SQL: &str = r#"
     SELECT to_json(opening)::text FROM (
         SELECT opening FROM bookings WHERE opening = ANY($1) AND booking = $2
         UNION SELECT opening FROM bookings WHERE opening = ANY($1) AND reference = $3
-        UNION SELECT opening FROM bookings WHERE opening = ANY($1) AND payment_reference = $4
-        UNION SELECT opening FROM refunds WHERE opening = ANY($1) AND payment_reference = $4
-    ) found";
+        UNION SELECT opening FROM bookings WHERE opening = ANY($1) AND former_references ? $3
+        UNION SELECT opening FROM bookings WHERE opening = ANY($1) AND lower(payment_reference COLLATE "C") = $4
+        UNION SELECT opening FROM refunds WHERE opening = ANY($1) AND lower(payment_reference COLLATE "C") = $4
+    ) found"#;
 
 /// The days are compared as text, because Postgres cannot parse the earliest `BusinessDay`.
 const KEY_TILL_SQL: &str = r#"
@@ -110,7 +111,7 @@ impl DirectoryReader for PostgresDirectory {
             .bind(id_texts(openings))
             .bind(search.booking.map(|booking| booking.0))
             .bind(search.reference.map(|reference| reference.to_string()))
-            .bind(search.payment.as_ref().map(ToString::to_string));
+            .bind(search.payment.as_ref().map(|payment| payment.as_str().to_ascii_lowercase()));
         self.fetch::<OpeningId>(query).await.map(BTreeSet::from_iter)
     }
 

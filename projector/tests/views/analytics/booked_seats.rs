@@ -110,7 +110,7 @@ async fn a_seat_keeps_its_fare_and_check_in_through_a_move_and_a_cancelled_seat_
     let (reference, door) = (booked.reference.clone().unwrap(), "East".to_owned());
     let arrival = Arrival {
         reference,
-        showing: None,
+        showing: Some(evening_showing()),
         door,
         seats: seats("A2 A3"),
         entered_at: None,

@@ -26,7 +26,7 @@ use crate::analytics::numbers::{
 use crate::contents::every_event::every_event;
 use crate::support::history::{LogEntry, records, split_into_batches};
 use crate::support::random_history::Choice;
-use crate::support::random_history::box_office::generate_box_office_history;
+use crate::support::random_history::box_office::{Exchanges, generate_box_office_history};
 use crate::support::servers::PostgresDatabase;
 
 const OUTCOME_TABLES: [&str; 5] = ["visitors_v1", "bookings_v1", "refunds_v1", "check_ins_v1", "showings_v2"];
@@ -78,7 +78,7 @@ async fn documented_queries_report_drop_offs_no_shows_and_refunds_due() {
     let (reference, door) = (booked.reference.clone().unwrap(), "Kim's phone".to_owned());
     let arrival = Arrival {
         reference,
-        showing: None,
+        showing: Some(evening_showing()),
         door,
         seats: seats("A1"),
         entered_at: None,
@@ -133,14 +133,18 @@ async fn documented_queries_report_drop_offs_no_shows_and_refunds_due() {
     database.remove().await;
 }
 
-/// Returns the log of a random sale, which is longer for a higher seed.
 pub(crate) fn random_log(seed: u64) -> Vec<StoredRecord> {
+    records(&random_sale(seed, Exchanges::Some))
+}
+
+/// Returns the history of a random sale, which is longer for a higher seed.
+pub(crate) fn random_sale(seed: u64, exchanges: Exchanges) -> Vec<LogEntry> {
     let mut random = StdRng::seed_from_u64(seed);
     let choices: Vec<Choice> = (0..100 + seed * 30).map(|_| random.random()).collect();
-    let mut facts = generate_box_office_history(&choices);
+    let mut facts = generate_box_office_history(&choices, exchanges);
     // An export's `as_of` is that of the opening's last event.
     facts.truncate(facts.iter().rposition(|fact| matches!(fact, LogEntry::Event(..))).unwrap() + 1);
-    records(&facts)
+    facts
 }
 
 /// Replaces the contents of the views with those of `log`.
@@ -181,7 +185,10 @@ async fn exports_match_views_and_contain_no_personal_data_for_random_histories()
         for row in assert_export_matches_views(&database, tables, &format!("seed {seed}")).await {
             assert!(!["Kim", "pay-", "script"].iter().any(|text| row.to_string().contains(text)), "{row}");
             seen.extend(
-                ["stage", "status", "reason"].iter().filter_map(|name| row[name].as_str()).map(String::from),
+                ["stage", "status", "reason", "side"]
+                    .iter()
+                    .filter_map(|name| row[name].as_str())
+                    .map(String::from),
             );
             let is_set = |name: &&str| !row[name].is_null() && row[name] != 0;
             seen.extend(REQUIRED_COLUMNS.into_iter().filter(is_set).map(String::from));
@@ -195,7 +202,9 @@ async fn exports_match_views_and_contain_no_personal_data_for_random_histories()
 
 /// Columns that must be non-zero in at least one random history, so that the comparison of exports with views
 /// covers them.
-const REQUIRED_COLUMNS: [&str; 13] = [
+const REQUIRED_COLUMNS: [&str; 15] = [
+    "credit",
+    "difference",
     "paid_online",
     "collected_day",
     "capacity",
@@ -210,7 +219,9 @@ const REQUIRED_COLUMNS: [&str; 13] = [
     "held",
     "house_booked",
 ];
-const REQUIRED_VALUES: [&str; 14] = [
+const REQUIRED_VALUES: [&str; 16] = [
+    "old",
+    "new",
     "paying",
     "waiting",
     "away",

@@ -16,8 +16,8 @@ use usher_opening::{Command, ShowingPatch};
 use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::booking::payments::refund_payment_place;
 use usher_projector::booking::postgres::PostgresBookings;
-use usher_projector::booking::{BookingReader, RefundFilter};
-use usher_projector::checkpoints::{MIGRATIONS, migrate};
+use usher_projector::booking::{BookingFilter, BookingReader, RefundFilter, RefundView};
+use usher_projector::checkpoints::migrate;
 use usher_projector::page::Paging;
 use usher_projector::store::Store;
 use usher_projector::till::{PostgresTill, TillReader};
@@ -31,6 +31,7 @@ use crate::analytics::numbers::{
     assert_export_matches_views, export_source, project_analytics, query_json_rows,
 };
 use crate::analytics::outcomes::{random_log, replace_analytics};
+use crate::analytics::upgrades::database_migrated_to;
 use crate::support::servers::PostgresDatabase;
 
 const LAST_MIGRATION_OF_0_5_0: i64 = 36;
@@ -107,6 +108,25 @@ async fn refund_places(view: &dyn BookingReader) -> Value {
     json!(places.collect::<BTreeMap<_, _>>())
 }
 
+/// Returns the method of each booking and of each paid refund that has one.
+async fn methods(view: &dyn BookingReader) -> Value {
+    let bookings = view.bookings(&opening(), 0, &BookingFilter::default(), Paging::first(STEPS)).await;
+    let refunds = view.refunds(&opening(), 0, &RefundFilter::default(), Paging::first(STEPS)).await;
+
+    let mut methods = BTreeMap::new();
+    for booking in bookings.unwrap().value.rows {
+        methods.extend(booking.method.map(|method| (booking.booking.to_string(), method)));
+    }
+    for RefundView { refund, payment_method, repayment, .. } in refunds.unwrap().value.rows {
+        methods.extend(repayment.and_then(|it| it.method).map(|method| (refund.to_string(), method)));
+        // The booking of a cancellation has given its method already, and a payment that booked nothing has none.
+        let payment = refund.booking.to_string();
+        assert!(methods.get(&payment).is_none_or(|method| payment_method == Some(*method)), "{refund}");
+        methods.extend(payment_method.map(|method| (payment, method)));
+    }
+    json!(methods)
+}
+
 #[tokio::test]
 async fn on_random_histories_every_output_equals_the_drawer_and_a_day_that_is_over_never_changes() {
     for seed in 0..seed_count(3, 40) {
@@ -146,8 +166,9 @@ async fn on_random_histories_every_output_equals_the_drawer_and_a_day_that_is_ov
         replace_analytics(&database, log, 25).await;
         assert_eq!(till_in_sql(&database).await, drawer, "SQL after a replay, seed {seed}");
         let source = export_source(log);
-        let tables =
-            source.tables().filter(|table| table.name.starts_with("till_") || table.name == "refunds_v2");
+        let tables = source.tables().filter(|table| {
+            table.name.starts_with("till_") || ["refunds_v2", "exchanges_v1"].contains(&table.name)
+        });
         assert_export_matches_views(&database, tables, &format!("seed {seed}")).await;
 
         catch_up(&postgres, log).await;
@@ -155,6 +176,9 @@ async fn on_random_histories_every_output_equals_the_drawer_and_a_day_that_is_ov
         let in_sql = query_json_rows(&database, in_sql).await[0]["places"].take();
         for places in [in_sql, refund_places(&memory).await, refund_places(&postgres).await] {
             assert_eq!(places, json!(cinema.refund_places), "seed {seed}");
+        }
+        for methods in [methods(&memory).await, methods(&postgres).await] {
+            assert_eq!(methods, json!(cinema.methods), "seed {seed}");
         }
         database.remove().await;
     }
@@ -176,8 +200,7 @@ async fn the_till_in_memory_equals_the_audit_reports_despite_late_payments_and_c
 async fn after_an_upgrade_the_till_has_the_days_before_it() {
     let mut cinema = Cinema::new(0);
     (0..STEPS).for_each(|_| cinema.take_random_step());
-    let database = PostgresDatabase::empty().await;
-    MIGRATIONS.run_to(LAST_MIGRATION_OF_0_5_0, &*database.pool).await.unwrap();
+    let database = database_migrated_to(LAST_MIGRATION_OF_0_5_0).await;
     project_analytics(&database, &cinema.sale.log, 1_000).await;
 
     migrate(&database.pool).await.unwrap();
@@ -212,7 +235,10 @@ async fn titles_that_differ_in_case_and_spacing_are_one_film_in_sql_and_the_expo
     cinema.sell(Seller::Staff, 1);
     let late =
         json!({"showing": "a-late-one", "title": "ÉTÉ4", "starts_at": cinema.sale.now, "plan": "hall-1"});
-    cinema.sale.submit(staff(), Command::AddShowing { showing: serde_json::from_value(late).unwrap() });
+    cinema.sale.submit(
+        staff(),
+        Command::AddShowing { showing: serde_json::from_value(late).unwrap(), start_offset_s: 0 },
+    );
     cinema.showing = "a-late-one".parse().unwrap();
     cinema.sell(Seller::Staff, 1);
     cinema.change_showing(ShowingPatch { title: Some("Été  4".into()), ..ShowingPatch::default() });

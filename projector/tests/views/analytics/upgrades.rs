@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 use sqlx::AssertSqlSafe;
 use usher_events::ids::Ticket;
+use usher_log::record::StoredRecord;
 use usher_opening::{Command, ShowingPatch};
 use usher_projector::analytics::grant_analyst_access;
 use usher_projector::booking::postgres::PostgresBookings;
@@ -16,8 +17,9 @@ use usher_testing::until;
 
 use crate::analytics::analysts::{drop_role, execute_all, unique_role_name, view_rows};
 use crate::analytics::numbers::{project_analytics, query_json_rows, view_names};
-use crate::analytics::outcomes::{random_log, replace_analytics};
-use crate::support::history::split_into_batches;
+use crate::analytics::outcomes::{random_sale, replace_analytics};
+use crate::support::history::{records, split_into_batches};
+use crate::support::random_history::box_office::Exchanges;
 use crate::support::servers::PostgresDatabase;
 
 const LAST_MIGRATION_BEFORE_REFUND_CAUSES: i64 = 26;
@@ -25,6 +27,7 @@ const LAST_MIGRATION_BEFORE_BOOKED_SEATS: i64 = 27;
 const VENUE_PAYMENTS_MIGRATION: i64 = 30;
 const PAYMENT_TIMES_MIGRATION: i64 = 34;
 const PAYMENT_METHODS_MIGRATION: i64 = 48;
+const EXCHANGES_MIGRATION: i64 = 51;
 pub(crate) const LAST_MIGRATION_BEFORE_INDEXES: i64 = 42;
 
 /// Applies only the migrations that add the tables of venue payments, so that the current projections can write to a database with an older
@@ -41,10 +44,16 @@ async fn apply_early(database: &PostgresDatabase, version: i64) {
     sqlx::raw_sql(AssertSqlSafe(migration.sql.as_str().to_owned())).execute(&database.pool).await.unwrap();
 }
 
+/// Returns an older schema, with the table and columns of exchanges that the current projections write.
 pub(crate) async fn database_migrated_to(version: i64) -> PostgresDatabase {
     let database = PostgresDatabase::empty().await;
     MIGRATIONS.run_to(version, &*database.pool).await.unwrap();
+    apply_early(&database, EXCHANGES_MIGRATION).await;
     database
+}
+
+fn older_log(seed: u64) -> Vec<StoredRecord> {
+    records(&random_sale(seed, Exchanges::None))
 }
 
 #[tokio::test]
@@ -56,7 +65,7 @@ async fn rewritten_views_return_the_same_rows_as_before() {
     let views = Vec::from_iter(view_names(&before).await.into_iter().filter(|view| current.contains(view)));
 
     let mut filled = BTreeSet::new();
-    for log in [random_log(5), random_log(11), small_sale().log] {
+    for log in [older_log(5), older_log(11), small_sale().log] {
         replace_analytics(&before, &log, 1_000).await;
         replace_analytics(&after, &log, 1_000).await;
         for view in &views {
@@ -79,7 +88,7 @@ async fn views_that_start_from_the_showings_return_the_same_rows_as_before() {
     // The till's projection supplies the films, and writes the columns of this migration.
     apply_early(&before, PAYMENT_METHODS_MIGRATION).await;
 
-    let logs = [random_log(5), random_log(11), random_log(23), pay_at_venue_sale().0.log];
+    let logs = [older_log(5), older_log(11), older_log(23), pay_at_venue_sale().0.log];
     for log in logs.into_iter().chain([sale_with_a_reinstated_showing().log]) {
         replace_analytics(&before, &log, 1_000).await;
         replace_analytics(&after, &log, 1_000).await;
@@ -114,7 +123,7 @@ async fn migrations_of_views_do_not_wait_for_writers_and_update_existing_analyst
 
     for migration in MIGRATIONS.iter().filter(|it| it.version > LAST_MIGRATION_BEFORE_BOOKED_SEATS) {
         // New columns and index builds wait for open transactions. `storage/indexes.rs` tests that a build blocks none.
-        let waits_for_writers = migration.version == VENUE_PAYMENTS_MIGRATION
+        let waits_for_writers = [VENUE_PAYMENTS_MIGRATION, EXCHANGES_MIGRATION].contains(&migration.version)
             || migration.sql.as_str().starts_with("-- Concurrent indexes");
         let writer = if waits_for_writers { None } else { Some(start_writing().await) };
 
@@ -126,7 +135,9 @@ async fn migrations_of_views_do_not_wait_for_writers_and_update_existing_analyst
     migrate(&database.pool).await.unwrap();
 
     let analyst = database.connect_as_role(&role).await;
-    for (view, rows) in [("booked_seats_v2", 5), ("booked_seats_v3", 5), ("showings_v2", 1)] {
+    for (view, rows) in
+        [("booked_seats_v2", 5), ("booked_seats_v3", 5), ("showings_v2", 1), ("exchanges_v1", 0)]
+    {
         assert_eq!(view_rows(&analyst, view).await.len(), rows, "{view}");
     }
     let settings = "SELECT current_setting('temp_file_limit'), current_setting('enable_seqscan')";

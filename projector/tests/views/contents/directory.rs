@@ -26,7 +26,7 @@ fn search_texts(log: &[StoredRecord]) -> BTreeSet<String> {
         for entry in ledger::entries(&stored.record.event().unwrap(), None) {
             texts.extend(entry.booking.map(|it| it.to_string()));
             texts.extend(entry.reference.map(str::to_lowercase));
-            texts.extend(entry.payment.map(ToString::to_string));
+            texts.extend(entry.payment.map(|payment| payment.as_str().to_uppercase()));
         }
     }
     texts

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use usher_events::event::*;
-use usher_events::ids::{ExtensionId, Hash, PaymentId, PlanName, Source, Ticket};
+use usher_events::ids::{ExtensionId, Hash, HoldId, PaymentId, PlanName, Source, Ticket};
+use usher_events::metadata::PaymentMethod;
 use usher_events::plan::{OpensAt, Showing};
 use usher_events::policy::Policy;
 use usher_projector::booking::postgres::PostgresBookings;
@@ -187,8 +188,62 @@ pub(crate) fn every_event() -> (Vec<LogEntry>, Ticket) {
         OpeningClosed { at: at(117) }.into(),
     ];
     let before_the_end = events.len() - 2;
-    events.splice(before_the_end..before_the_end, staff::staff_events());
+    events.splice(before_the_end..before_the_end, [staff::staff_events(), exchanges()].concat());
     (to_history(events), ANN)
+}
+
+/// Staff undo an exchange of the house's booking of C1 for one in another opening, and then exchange it for the same seat.
+fn exchanges() -> Vec<Event> {
+    let at = at(115);
+    let ticket = Ticket::HOUSE;
+    let booking = booking_id(9);
+    let link = |opening: &str, booking| {
+        let opening = opening.parse().unwrap();
+        Box::new(ExchangeLink { opening, booking, showing: evening(), credit: None, difference: None })
+    };
+
+    let elsewhere = link("encore", booking_id(10));
+    let order = Box::new(ExchangeOrder {
+        hold: hold_id(10),
+        seats: seats(&["A1"]),
+        fares: Default::default(),
+        payment_reference: parse_payment_reference("none"),
+        method: Some(PaymentMethod::Cash),
+    });
+
+    let old = Box::new(BookingCancelled {
+        at,
+        booking,
+        ticket,
+        payment_reference: parse_payment_reference("none"),
+        showing: evening(),
+        freed: seats(&["C1"]),
+        remaining: Vec::new(),
+        fares: Default::default(),
+        unpaid: true,
+        blocked: None,
+        exchanged_for: Some(link("premiere", booking_id(11))),
+    });
+    let new = Box::new(BookingConfirmed {
+        at,
+        booking: booking_id(11),
+        hold: HoldId(booking_id(11).0),
+        ticket,
+        showing: evening(),
+        seats: seats(&["C1"]),
+        payment_reference: parse_payment_reference("none"),
+        late: false,
+        visit_ended: false,
+        reference: None,
+        fares: Default::default(),
+        exchanged_from: Some(link("premiere", booking)),
+    });
+
+    vec![
+        ExchangeStarted { at, booking, ticket, showing: evening(), new: elsewhere.clone(), order }.into(),
+        ExchangeUndone { at, booking, ticket, showing: evening(), new: elsewhere }.into(),
+        BookingExchanged { at, old, kept: seats(&["C1"]), new }.into(),
+    ]
 }
 
 #[test]

@@ -7,8 +7,8 @@ use usher_events::plan::{Money, Showing};
 use usher_events::states::{HoldState, SeatState};
 use usher_projector::analytics::{PostgresAnalytics, PostgresSeatEvents};
 use usher_projector::booking::{
-    BookingFilter, BookingReader, CheckInFilter, CommonFilter, HallHistoryReader, HoldFilter, RefundFilter,
-    RefundState, RefundView,
+    BookingFilter, BookingReader, CheckInFilter, CommonFilter, HallHistoryReader, HoldFilter, PaymentFilter,
+    RefundFilter, RefundState, RefundView,
 };
 use usher_projector::history::memory::LogBackedHistory;
 use usher_projector::history::postgres::PostgresHistory;
@@ -153,6 +153,12 @@ pub(crate) async fn all_refunds(view: &dyn BookingReader, filter: &RefundFilter)
     all
 }
 
+fn payment_filters(payment: &str) -> [Option<PaymentFilter>; 3] {
+    let in_capitals = || parse_payment_reference(&payment.to_uppercase());
+    let exact = PaymentFilter::exact(parse_payment_reference(payment));
+    [exact, PaymentFilter::exact(in_capitals()), PaymentFilter::in_any_case(in_capitals())].map(Some)
+}
+
 /// Runs every operator query with every filter, and returns each result as a line of text.
 pub(crate) async fn query_results(view: &(impl BookingReader + HallHistoryReader)) -> Vec<String> {
     let (opening_id, seat) =
@@ -174,10 +180,10 @@ pub(crate) async fn query_results(view: &(impl BookingReader + HallHistoryReader
         common_filters.clone().map(|about| BookingFilter { about, ..Default::default() }).to_vec();
     let check_in = [CheckInFilter::No, CheckInFilter::Yes, CheckInFilter::Twice].map(Some);
     bookings.extend(check_in.map(|checked_in| BookingFilter { checked_in, ..Default::default() }));
-    bookings.push(BookingFilter {
-        payment_reference: Some(parse_payment_reference("none")),
-        ..Default::default()
-    });
+    bookings.extend(
+        payment_filters("none")
+            .map(|payment_reference| BookingFilter { payment_reference, ..Default::default() }),
+    );
     bookings.push(BookingFilter { reference: "4K9-MQA4".parse().ok(), ..Default::default() });
     for filter in bookings {
         lines.push(format!(
@@ -197,17 +203,17 @@ pub(crate) async fn query_results(view: &(impl BookingReader + HallHistoryReader
     }
     let mut due = common_filters.map(|about| RefundFilter { about, ..Default::default() }).to_vec();
     due.push(RefundFilter { state: Some(RefundState::Paid), ..Default::default() });
-    due.push(RefundFilter {
-        payment_reference: Some(parse_payment_reference("pay-2")),
-        ..Default::default()
-    });
+    due.extend(
+        payment_filters("pay-2")
+            .map(|payment_reference| RefundFilter { payment_reference, ..Default::default() }),
+    );
     for filter in due {
         lines.push(format!("{:?}", all_refunds(view, &filter).await));
     }
     lines.push(format!("{:?}", view.hall_history(opening_id, PARTITION).await.unwrap()));
     for showing in [evening(), matinee_showing()] {
         lines.push(format!("{:?}", view.plan_of(opening_id, PARTITION, &showing).await.unwrap()));
-        for seat in seats(&["A2", "A3", "B2"]) {
+        for seat in seats(&["A2", "A3", "B2", "C1"]) {
             lines.push(format!(
                 "{:?}",
                 view.seat_steps(opening_id, PARTITION, &showing, &seat).await.unwrap()

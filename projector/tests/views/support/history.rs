@@ -136,6 +136,8 @@ fn is_operator_event(event: &Event) -> bool {
             | Event::OpeningPaused(_)
             | Event::OpeningResumed(_)
             | Event::BookingCancelled(_)
+            | Event::BookingExchanged(_)
+            | Event::ExchangeStarted(_)
     )
 }
 

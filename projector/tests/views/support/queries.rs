@@ -219,15 +219,13 @@ impl OpeningIds {
             Event::ShowingAdded(event) => drop(self.showings.insert(event.showing.showing.clone())),
             Event::VisitorJoined(event) => drop(self.tickets.insert(event.ticket)),
             Event::TicketMoved(event) => self.tickets.extend([event.from, event.to]),
-            Event::SeatsHeld(event) => drop(self.holds.insert(event.hold)),
-            Event::BookingConfirmed(event) => {
-                self.bookings.insert(event.booking);
-                self.settlements.insert((event.hold, event.payment_reference.clone()));
-            }
-            Event::RefundDue(event) => {
-                self.settlements.insert((event.hold, event.payment_reference.clone()));
-            }
             _ => {}
+        }
+
+        for entry in usher_events::ledger::entries(event, None) {
+            self.holds.extend(entry.hold);
+            self.bookings.extend(entry.booking);
+            self.settlements.extend(entry.hold.zip(entry.payment.cloned()));
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Generates valid histories by running random commands through the real `Opening` aggregate.
 
 pub(crate) mod box_office;
+mod exchanges;
 
 use std::collections::BTreeMap;
 
@@ -90,6 +91,7 @@ pub(crate) fn schedule() -> Schedule {
         beacon: None,
         plans: BTreeMap::from([(PlanName::new("hall").unwrap(), hall())]),
         showings: vec![showing("evening", "hall"), showing("matinee", "hall")],
+        start_offsets_s: Default::default(),
         seed_commitment: commitment(&DRAW_SEED),
         draw_key_id: "key-1".to_owned(),
         poster: None,
@@ -271,7 +273,7 @@ impl HistoryGenerator {
                 name: PlanName::new(&name).unwrap(),
                 plan: Box::new(hall_with_later_release()),
             },
-            3 => Command::AddShowing { showing: showing(&name, &name) },
+            3 => Command::AddShowing { showing: showing(&name, &name), start_offset_s: 0 },
             4 => Command::ChangePolicy { patch: serde_json::json!({"capacity": variant % 6 + 1}) },
             5 => Command::SetMessage { message: Some(format!("Message {variant}")) },
             6 => Command::SetMessage { message: None },
@@ -320,16 +322,16 @@ impl HistoryGenerator {
         let id = own.unwrap_or_else(|| CommandId(self.next_id()));
         let request = Request::new(id, digest, actor, self.now, command);
         if let Ok(Decision::Accepted(event)) = self.openings[at].1.decide(&request) {
-            self.apply_event(at, id, digest, event);
+            self.apply_event(at, id, digest, &request.actor, event);
         }
     }
 
     fn record_event(&mut self, at: usize, event: Event) {
         let id = CommandId(self.next_id());
-        self.apply_event(at, id, Hash::default(), event);
+        self.apply_event(at, id, Hash::default(), &Actor::Timer("test"), event);
     }
 
-    fn apply_event(&mut self, at: usize, command_id: CommandId, digest: Hash, event: Event) {
+    fn apply_event(&mut self, at: usize, command_id: CommandId, digest: Hash, actor: &Actor, event: Event) {
         match &event {
             Event::SeatsHeld(held) => self.holds.push((at, held.hold, held.ticket)),
             Event::BookingConfirmed(booked) => self.bookings.push((at, booked.booking)),
@@ -337,16 +339,7 @@ impl HistoryGenerator {
         }
         let (name, opening) = &mut self.openings[at];
         self.history.push(LogEntry::Event(name.clone(), event.clone()));
-        opening
-            .fold(&EventEnvelope {
-                command_id,
-                digest,
-                event: event.into(),
-                numbering: None,
-                by_visitor: false,
-                staff_key: None,
-            })
-            .unwrap();
+        opening.fold(&EventEnvelope::new(command_id, digest, event.into(), &actor.header())).unwrap();
     }
 
     fn run_due_timers(&mut self) {

@@ -1,6 +1,9 @@
 //! The staff list of bookings and their check-ins.
 
+use std::cmp::Ordering;
+
 use serde::{Deserialize, Serialize};
+use usher_events::event::ExchangeLink;
 use usher_events::ids::{BookingId, CheckInId, OpeningId, PaymentReference, SeatId, ShowingId, Ticket};
 use usher_events::plan::Money;
 use usher_events::reference::{BookingReference, InvalidReference};
@@ -9,7 +12,7 @@ use usher_events::time::{Timestamp, rfc3339};
 use usher_http::auth::Right;
 use usher_log::record::Offset;
 use usher_projector::booking::{
-    BookingFilter, BookingOrder, BookingView, CheckIn, CheckInFilter, CommonFilter,
+    BookingFilter, BookingOrder, BookingView, CheckIn, CheckInFilter, CommonFilter, PaymentFilter,
 };
 use usher_projector::directory::BookingSearch;
 use usher_projector::page::{Page, Paging};
@@ -17,8 +20,9 @@ use usher_projector::store::{AsOf, ViewError};
 use utoipa::{IntoParams, ToSchema};
 
 use super::seat_details::PricedSeats;
+use super::settlement::BookingSettlement;
 use super::{Column, EXPORT_PAGE_SIZE, LastChange, ListedShowings, PageResult, StaffList, cursor};
-use crate::staff::spreadsheet::{format_amount, format_cell, format_time_cell};
+use crate::staff::spreadsheet::{DecimalSeparator, format_amount, format_cell, format_time_cell};
 use crate::state::QueryState;
 
 /// Booking filters.
@@ -52,6 +56,10 @@ pub(crate) struct BookingList {
     #[serde(default)]
     #[param(value_type = Option<String>)]
     order: BookingOrder,
+    /// Replaces `payment_reference` in a search.
+    #[serde(skip)]
+    #[param(ignore)]
+    searched_payment: Option<PaymentFilter>,
 }
 
 /// A booking in a list.
@@ -90,6 +98,8 @@ pub(crate) struct ListedBooking {
     #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, format = DateTime, example = "2026-03-02T09:40:00Z")]
     paid_at: Option<Timestamp>,
+    #[serde(flatten)]
+    settlement: BookingSettlement,
     /// The booking's check-ins. A seat that appears in more than one was checked in twice.
     check_ins: Vec<CheckInDocument>,
     /// The booking's earlier references, if its door code was replaced. Doors must refuse them.
@@ -99,7 +109,7 @@ pub(crate) struct ListedBooking {
 }
 
 impl ListedBooking {
-    /// Returns the booking with the id or reference of `search`, if it belongs to one of `showings`.
+    /// Returns the booking with the id of `search`, or its current or former reference, if it belongs to one of `showings`.
     pub(crate) async fn find(
         state: &QueryState,
         opening: &OpeningId,
@@ -141,6 +151,7 @@ impl ListedBooking {
 
     fn new(view: BookingView, seated: PricedSeats) -> Self {
         let due = view.amount_due(&seated.places);
+        let settlement = BookingSettlement::new(&view);
         let BookingView { booking, reference, state, payment_reference, ticket, late, booked_at, .. } = view;
         let former_references = view.former_references;
         let check_ins = view.check_ins.into_iter().map(Into::into).collect();
@@ -157,9 +168,23 @@ impl ListedBooking {
             booked_at,
             due,
             paid_at: view.paid_at,
+            settlement,
             check_ins,
             former_references,
         }
+    }
+
+    /// Returns `reference` as tickets print it, if the booking had it before its ticket was reissued.
+    pub(crate) fn former_reference(&self, reference: &BookingReference) -> Option<String> {
+        Some(reference.to_string()).filter(|reference| self.former_references.contains(reference))
+    }
+
+    /// Formats the difference of the exchange that made the booking, if it has this `sign`. Each sign has its own column,
+    /// because a cell that starts with a minus is escaped as a formula.
+    fn difference_cell(&self, sign: Ordering, decimal: DecimalSeparator) -> String {
+        let difference = self.settlement.exchanged_from.as_ref().and_then(|old| old.difference.as_ref());
+        let difference = difference.filter(|difference| difference.amount.cmp(&0) == sign);
+        difference.map(|difference| format_amount(&difference.magnitude(), decimal)).unwrap_or_default()
     }
 
     /// Returns the earliest check-in by time, since an offline door may report its check-ins late.
@@ -206,8 +231,8 @@ impl TryFrom<String> for ReferenceParam {
 }
 
 impl BookingList {
-    pub(crate) fn for_payment(payment: &PaymentReference) -> Self {
-        Self { payment_reference: Some(payment.clone()), ..Self::default() }
+    pub(crate) fn for_payment(payment: PaymentFilter) -> Self {
+        Self { searched_payment: Some(payment), ..Self::default() }
     }
 
     /// Returns a filter for the booking that has this seat.
@@ -231,7 +256,11 @@ impl BookingList {
         let filter = BookingFilter {
             about,
             state: self.state,
-            payment_reference: self.payment_reference.clone(),
+            payment_reference: self
+                .payment_reference
+                .clone()
+                .map(PaymentFilter::exact)
+                .or(self.searched_payment.clone()),
             reference: self.reference.map(|typed| typed.0),
             checked_in: self.checked_in,
             only_unpaid: self.unpaid == Some(true),
@@ -272,6 +301,10 @@ impl BookingList {
     }
 }
 
+fn link_cell(link: Option<&ExchangeLink>) -> String {
+    link.map(|link| format!("{}/{}", link.opening, link.booking)).unwrap_or_default()
+}
+
 impl StaffList for BookingList {
     type Id = BookingId;
     type Row = ListedBooking;
@@ -295,6 +328,15 @@ impl StaffList for BookingList {
         ("due", |row, decimal| row.due.as_ref().map(|due| format_amount(due, decimal)).unwrap_or_default()),
         ("paid_at", |row, _| format_time_cell(row.paid_at)),
         ("hall", |row, _| row.seated.hall.clone()),
+        ("method", |row, _| format_cell(&row.settlement.method)),
+        ("exchanged_for", |row, _| link_cell(row.settlement.exchanged_for.as_deref())),
+        ("credit", |row, decimal| {
+            let credit = row.settlement.exchanged_for.as_ref().and_then(|new| new.credit.as_ref());
+            credit.map(|credit| format_amount(credit, decimal)).unwrap_or_default()
+        }),
+        ("exchanged_from", |row, _| link_cell(row.settlement.exchanged_from.as_deref())),
+        ("difference_taken", |row, decimal| row.difference_cell(Ordering::Greater, decimal)),
+        ("difference_paid_out", |row, decimal| row.difference_cell(Ordering::Less, decimal)),
     ];
     const LAST_CHANGE: Option<LastChange<ListedBooking>> = Some(|row| row.changed);
     const RIGHT_BY_VENUE: Option<Right> = Some(Right::Guests);
@@ -310,6 +352,10 @@ impl StaffList for BookingList {
             Some(true) => self.read_page_with_amounts_due(state, opening, showings, paging).await,
             Some(false) | None => self.read_view_page(state, opening, showings, paging).await,
         }
+    }
+
+    fn hide_staff_details(row: &mut ListedBooking) {
+        row.settlement.hide_staff_details();
     }
 
     fn owner_filter(&mut self) -> Option<&mut Option<Ticket>> {

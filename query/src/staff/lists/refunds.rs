@@ -4,6 +4,7 @@ use axum::extract::State;
 use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{BookingId, OpeningId, PaymentReference, RefundId, SeatId, ShowingId, Ticket};
+use usher_events::metadata::PaymentMethod;
 use usher_events::takings::PaymentPlace;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
@@ -12,7 +13,7 @@ use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
 use usher_log::record::Offset;
 use usher_projector::booking::payments::refund_payment_place;
-use usher_projector::booking::{CommonFilter, RefundFilter, RefundState, RefundView};
+use usher_projector::booking::{CommonFilter, PaymentFilter, RefundFilter, RefundState, RefundView};
 use usher_projector::page::{Page, Paging};
 use utoipa::{IntoParams, ToSchema};
 use utoipa_axum::router::OpenApiRouter;
@@ -52,6 +53,10 @@ pub(crate) struct RefundList {
     #[serde(skip)]
     #[param(ignore)]
     refund: Option<RefundId>,
+    /// Replaces `payment_reference` in a search.
+    #[serde(skip)]
+    #[param(ignore)]
+    searched_payment: Option<PaymentFilter>,
 }
 
 /// A refund in a list.
@@ -86,8 +91,12 @@ pub(crate) struct ListedRefund {
     changed: Offset,
     #[schema(value_type = String, example = "payment-4711")]
     payment_reference: PaymentReference,
-    /// Where the payment was made. The refund counts as repaid in the same place.
+    /// Where the payment was made. The refund is repaid in the same place, unless it is `taken_over`.
     payment_place: PaymentPlace,
+    /// How staff took the payment: the booking's `method`. Only for staff, and omitted if they stated none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    payment_method: Option<PaymentMethod>,
     #[serde(flatten)]
     seated: PricedSeats,
     /// When the refund became due. Null if an older release stored it without the time.
@@ -98,6 +107,12 @@ pub(crate) struct ListedRefund {
     #[serde(with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime, required = true, example = "2026-03-01T11:15:00Z")]
     paid_at: Option<Timestamp>,
+    /// How staff paid the refund. Only for staff, and omitted if they stated none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    method: Option<PaymentMethod>,
+    /// Whether staff repaid an online payment at the venue, in the shop's place.
+    taken_over: bool,
 }
 
 impl ListedRefund {
@@ -106,7 +121,8 @@ impl ListedRefund {
         let booking = view.refund.booking;
         let cause = view.cause();
         let reason = view.reason.as_ref().map_or_else(|| "cancelled".to_owned(), format_cell);
-        let RefundView { refund, reference, ticket, payment_reference, due_at, paid_at, changed, .. } = view;
+        let RefundView { refund, reference, ticket, payment_reference, due_at, repayment, changed, .. } =
+            view;
         let channel = ticket.channel();
         Self {
             refund,
@@ -120,16 +136,19 @@ impl ListedRefund {
             changed,
             payment_reference,
             payment_place,
+            payment_method: view.payment_method,
             seated,
             due_at,
-            paid_at,
+            paid_at: repayment.map(|repayment| repayment.at),
+            method: repayment.and_then(|repayment| repayment.method),
+            taken_over: repayment.is_some_and(|repayment| repayment.is_taken_over),
         }
     }
 }
 
 impl RefundList {
-    pub(crate) fn for_payment(payment: &PaymentReference) -> Self {
-        Self { payment_reference: Some(payment.clone()), ..Self::default() }
+    pub(crate) fn for_payment(payment: PaymentFilter) -> Self {
+        Self { searched_payment: Some(payment), ..Self::default() }
     }
 }
 
@@ -153,6 +172,9 @@ impl StaffList for RefundList {
         ("channel", |row, _| format_cell(&row.channel)),
         ("cause", |row, _| row.cause.to_owned()),
         ("payment_place", |row, _| format_cell(&row.payment_place)),
+        ("payment_method", |row, _| format_cell(&row.payment_method)),
+        ("method", |row, _| format_cell(&row.method)),
+        ("taken_over", |row, _| format_cell(&row.taken_over)),
     ];
     const LAST_CHANGE: Option<LastChange<ListedRefund>> = Some(|row| row.changed);
     const RIGHT_BY_VENUE: Option<Right> = Some(Right::See);
@@ -174,7 +196,11 @@ impl StaffList for RefundList {
             about,
             refund: self.refund,
             state: self.state,
-            payment_reference: self.payment_reference.clone(),
+            payment_reference: self
+                .payment_reference
+                .clone()
+                .map(PaymentFilter::exact)
+                .or(self.searched_payment.clone()),
         };
 
         let partition = state.partition_of(opening);
@@ -196,6 +222,11 @@ impl StaffList for RefundList {
             ListedRefund::new(view, seated, place)
         };
         Ok(found.map(|page| Page { rows: page.rows.into_iter().map(row).collect(), total: page.total }))
+    }
+
+    fn hide_staff_details(row: &mut ListedRefund) {
+        row.payment_method = None;
+        row.method = None;
     }
 
     fn owner_filter(&mut self) -> Option<&mut Option<Ticket>> {
@@ -245,9 +276,13 @@ async fn get_refund(
     let list = RefundList { refund: Some(refund), ..RefundList::default() };
     let mut found =
         list.read_page(&state, &opening, None, Paging::first(1)).await.map_err(view_unavailable)?;
-    let refund = match found.value.rows.pop() {
+    let mut refund = match found.value.rows.pop() {
         Some(row) if reader.may_read(&state, Right::See, &row.ticket, &row.seated.showing).await? => row,
         _ => return Err(state.not_found_as_of("refund", partition, found.position)),
     };
+
+    if !reader.is_staff() {
+        RefundList::hide_staff_details(&mut refund);
+    }
     private_json(&RefundDocument { refund, as_of: AsOf::one(partition, found.position) })
 }

@@ -1,4 +1,4 @@
-//! Keeps a list to the venues that its caller may read.
+//! Keeps a list to the venues and the fields that its caller may read.
 
 use std::collections::BTreeSet;
 
@@ -14,6 +14,7 @@ use crate::state::QueryState;
 pub(super) struct VisibleList<L> {
     pub(super) list: L,
     pub(super) venues: VenueAccess,
+    pub(super) is_for_staff: bool,
 }
 
 impl<L: StaffList> VisibleList<L> {
@@ -24,7 +25,11 @@ impl<L: StaffList> VisibleList<L> {
         paging: Paging<L::Id>,
     ) -> PageResult<L::Row> {
         let showings = state.showings_at(opening, &self.venues, self.list.showing_filter()).await?;
-        let page = self.list.read_page(state, opening, showings.as_ref().map(|it| &it.value), paging).await?;
+        let mut page =
+            self.list.read_page(state, opening, showings.as_ref().map(|it| &it.value), paging).await?;
+        if !self.is_for_staff {
+            page.value.rows.iter_mut().for_each(L::hide_staff_details);
+        }
 
         // The page lacks the rows of a showing that was added between the two reads, so it is complete only up to the first.
         let position = showings.map_or(page.position, |showings| showings.position.min(page.position));

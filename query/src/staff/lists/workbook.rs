@@ -10,7 +10,8 @@ use crate::staff::spreadsheet::{DecimalSeparator, Table, check_xlsx_size};
 use crate::state::{QueryState, view_unavailable};
 
 /// The columns that are written as numbers rather than text.
-const NUMERIC_COLUMNS: [&str; 3] = ["amount", "check_ins", "due"];
+const NUMERIC_COLUMNS: [&str; 6] =
+    ["amount", "check_ins", "due", "credit", "difference_taken", "difference_paid_out"];
 
 pub(super) async fn xlsx_response<L: StaffList>(
     list: VisibleList<L>,

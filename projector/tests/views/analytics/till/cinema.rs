@@ -9,10 +9,11 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, RefundId, SeatId, ShowingId, Ticket};
 use usher_events::metadata::Metadata;
+use usher_events::plan::Money;
 use usher_events::time::Timestamp;
 use usher_log::record::described::described_value;
-use usher_opening::{Command, ShowingPatch};
-use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, seats, shop, staff};
+use usher_opening::{Command, ExchangeRequest, ShowingPatch};
+use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, opening, seats, shop, staff};
 
 /// Venues whose zones have no daylight saving, with their hours ahead of UTC.
 const VENUES: [(Option<&str>, Option<&str>, i64); 3] = [
@@ -49,6 +50,8 @@ pub(crate) struct Cinema {
     pub(super) showing: ShowingId,
     /// Where each refund's payment was made.
     pub(super) refund_places: BTreeMap<String, &'static str>,
+    /// The methods that staff stated, by the id of the booking that was asked for, or of the refund.
+    pub(super) methods: BTreeMap<String, &'static str>,
     rng: StdRng,
     /// The money by day, venue and place.
     drawer: BTreeMap<(String, Option<&'static str>, &'static str), Counted>,
@@ -81,6 +84,7 @@ impl Cinema {
             sale,
             showing: evening_showing(),
             refund_places: BTreeMap::new(),
+            methods: BTreeMap::new(),
             rng: StdRng::seed_from_u64(seed),
             drawer: BTreeMap::new(),
             payments: 0,
@@ -122,7 +126,7 @@ impl Cinema {
             [Seller::Shop, Seller::Kiosk, Seller::Staff, Seller::Visitor][self.rng.random_range(0..4)];
         let count = self.rng.random_range(1..=2);
         let seconds = self.rng.random_range(1..80_000);
-        match self.rng.random_range(0..16) {
+        match self.rng.random_range(0..18) {
             0..3 => self.sell(seller, count),
             3..5 => self.collect(),
             5..8 => self.cancel(count),
@@ -130,6 +134,7 @@ impl Cinema {
             10 => self.move_booking(),
             11 => self.change_price(),
             12 => self.change_venue(),
+            13 | 14 => self.exchange(count),
             _ => self.wait(seconds),
         }
     }
@@ -139,16 +144,22 @@ impl Cinema {
     }
 
     /// Counts the money of the last record. Staff state each of the methods in turn, and nobody else states any.
-    fn count(&mut self, place: &'static str, taken: u64, paid_out: u64) {
+    fn count(&mut self, id: impl ToString, place: &'static str, taken: u64, paid_out: u64) {
         let record = &mut self.sale.log.last_mut().unwrap().record;
         let is_by_staff = record.headers.actor.starts_with("operator:");
         let method = if is_by_staff { self.payments % METHODS.len() } else { METHODS.len() - 1 };
         self.payments += usize::from(is_by_staff);
+        if method < METHODS.len() - 1 {
+            self.methods.insert(id.to_string(), METHODS[method]);
+        }
 
         let stated = Metadata::from_members([("method", METHODS[method])]);
         record.value = described_value(record.event().unwrap(), &stated).unwrap();
         self.sale.rechain();
 
+        if taken + paid_out == 0 {
+            return;
+        }
         let (venue, _, hours) = VENUES[self.venue];
         let sums = &mut self.drawer.entry((day_at(self.sale.now, hours), venue, place)).or_default()[method];
         sums[0] += taken;
@@ -166,6 +177,24 @@ impl Cinema {
         self.wait(5);
         self.sale.enter(ticket);
         ticket
+    }
+
+    fn hold(&mut self, holder: Actor, seats: Vec<SeatId>) -> HoldId {
+        let ticket =
+            if let Actor::Channel(ticket) | Actor::Visitor(ticket) = holder { ticket } else { Ticket::HOUSE };
+        let hold = HoldId(self.sale.id());
+        self.sale.submit(
+            holder,
+            Command::Hold {
+                hold,
+                ticket,
+                showing: self.showing.clone(),
+                seats,
+                wheelchair: false,
+                ticket_types: Default::default(),
+            },
+        );
+        hold
     }
 
     /// Every seller sends an order number, so that the payment reference says nothing about the place.
@@ -188,20 +217,7 @@ impl Cinema {
             Seller::Kiosk => Actor::Channel(Ticket::for_channel("kiosk").unwrap()),
             Seller::Shop | Seller::Visitor => Actor::Visitor(self.admit_visitor()),
         };
-        let ticket =
-            if let Actor::Channel(ticket) | Actor::Visitor(ticket) = holder { ticket } else { Ticket::HOUSE };
-        let hold = HoldId(self.sale.id());
-        self.sale.submit(
-            holder.clone(),
-            Command::Hold {
-                hold,
-                ticket,
-                showing: self.showing.clone(),
-                seats: seats.clone(),
-                wheelchair: false,
-                ticket_types: Default::default(),
-            },
-        );
+        let hold = self.hold(holder.clone(), seats.clone());
         let confirmer = if seller == Seller::Shop { shop() } else { holder };
         let booking = self.confirm(confirmer.clone(), hold);
         let place = if matches!(seller, Seller::Shop | Seller::Kiosk) { "online" } else { "venue" };
@@ -209,11 +225,11 @@ impl Cinema {
         self.purchases.push(Purchase { booking, seats, seat_price: self.seat_price, place, is_paid });
         let total = self.seat_price * count as u64;
         if is_paid {
-            self.count(place, total, 0);
+            self.count(booking, place, total, 0);
         }
         if is_paid && self.rng.random_bool(0.2) {
             let booking = self.confirm(confirmer, hold);
-            self.count(place, total, 0);
+            self.count(booking, place, total, 0);
             self.owe(RefundId { booking, seats_left: 0 }, place, total);
         }
     }
@@ -222,8 +238,9 @@ impl Cinema {
         let Some(purchase) = self.purchases.iter_mut().find(|purchase| !purchase.is_paid) else { return };
         let total = purchase.seat_price * purchase.seats.len() as u64;
         purchase.is_paid = true;
-        self.sale.pay_at_venue(purchase.booking, total);
-        self.count("venue", total, 0);
+        let booking = purchase.booking;
+        self.sale.pay_at_venue(booking, total);
+        self.count(booking, "venue", total, 0);
     }
 
     fn cancel(&mut self, count: usize) {
@@ -246,14 +263,56 @@ impl Cinema {
         self.purchases.extend((seats_left > 0).then_some(purchase));
     }
 
-    /// Who marks a refund as paid does not decide where it counts.
+    /// Exchanges a booking for `count` seats, of which some may be its own. They all get today's price.
+    fn exchange(&mut self, count: usize) {
+        if self.purchases.is_empty() || self.free_seats.len() < count {
+            return;
+        }
+        let mut old = self.purchases.remove(self.rng.random_range(0..self.purchases.len()));
+        let old_price = old.seat_price * old.seats.len() as u64;
+        let keep = old.seats.split_off(old.seats.len() - self.rng.random_range(0..=1));
+        let taken = self.free_seats.split_off(self.free_seats.len() + keep.len() - count);
+        let seats = [&keep[..], &taken].concat();
+
+        let booking = BookingId(self.sale.id());
+        let seat_price = Money { amount: self.seat_price, currency: "KRW".to_owned() };
+        let exchange = Box::new(ExchangeRequest {
+            new_booking: booking,
+            hold: (!taken.is_empty()).then(|| self.hold(staff(), taken)),
+            keep,
+            ticket_types: BTreeMap::new(),
+            paid: seats.iter().map(|seat| (seat.clone(), seat_price.clone())).collect(),
+            difference: None,
+            payment_reference: PaymentReference::new(&format!("order-{booking}")).unwrap(),
+        });
+        self.sale.submit(staff(), Command::Exchange { opening: opening(), booking: old.booking, exchange });
+
+        let price = self.seat_price * count as u64;
+        let credit = if old.is_paid && old.place == "venue" { old_price } else { 0 };
+        self.count(booking, "venue", price.saturating_sub(credit), credit.saturating_sub(price));
+        if old.place == "online" {
+            self.owe(RefundId { booking: old.booking, seats_left: 0 }, old.place, old_price);
+        }
+
+        self.free_seats.extend(old.seats);
+        self.purchases.push(Purchase {
+            booking,
+            seats,
+            seat_price: self.seat_price,
+            place: "venue",
+            is_paid: true,
+        });
+    }
+
+    /// Staff repay the payments at the venue, and take over half of the others.
     fn pay_out(&mut self) {
         let Some((refund, won)) = self.owed.pop() else { return };
-        self.sale.submit(
-            if self.rng.random() { staff() } else { shop() },
-            Command::PayBack { refund, take_over: false },
-        );
-        self.count(self.refund_places[&refund.to_string()], 0, won);
+        let is_online = self.refund_places[&refund.to_string()] == "online";
+        let take_over = is_online && self.rng.random();
+        let (payer, place) = if is_online && !take_over { (shop(), "online") } else { (staff(), "venue") };
+
+        self.sale.submit(payer, Command::PayBack { refund, take_over });
+        self.count(refund, place, 0, won);
     }
 
     fn move_booking(&mut self) {

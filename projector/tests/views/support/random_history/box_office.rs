@@ -9,13 +9,20 @@ use usher_opening::{Arrival, ShowingPatch};
 
 use super::*;
 
+/// Whether a history has exchanges, which the SQL views of releases before 0.10.0 never met.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Exchanges {
+    Some,
+    None,
+}
+
 /// Returns the events that one opening produces for `choices`. Most choices create or change bookings.
-pub(crate) fn generate_box_office_history(choices: &[Choice]) -> Vec<LogEntry> {
+pub(crate) fn generate_box_office_history(choices: &[Choice], exchanges: Exchanges) -> Vec<LogEntry> {
     let mut generator = HistoryGenerator::new(["premiere", "encore"]);
     for (name, amount) in [("cheap", 100), ("dear", 250)] {
         let mut plan = hall();
         plan.details.seat_prices =
-            plan.seating.seats().skip(1).map(|seat| (seat.seat_guid.clone(), money_in_krw(amount))).collect();
+            plan.seating.seats().map(|seat| (seat.seat_guid.clone(), money_in_krw(amount))).collect();
         generator
             .staff_command(Command::AddPlan { name: PlanName::new(name).unwrap(), plan: Box::new(plan) });
     }
@@ -31,6 +38,9 @@ pub(crate) fn generate_box_office_history(choices: &[Choice]) -> Vec<LogEntry> {
             1 => generator.simulate_purchase(action / 4, pick, variant % 200),
             _ => drop(generator.box_office_command(action / 4, pick, variant)),
         }
+        if exchanges == Exchanges::Some && seconds < 40 {
+            generator.exchange_step(seconds, pick, variant);
+        }
         generator.run_due_timers();
     }
     generator.history
@@ -41,7 +51,7 @@ fn money_in_krw(amount: u64) -> Money {
 }
 
 impl HistoryGenerator {
-    fn staff_command(&mut self, command: Command) {
+    pub(super) fn staff_command(&mut self, command: Command) {
         self.submit_command(0, Actor::Operator("op".into()), command);
     }
 
@@ -64,7 +74,11 @@ impl HistoryGenerator {
     }
 
     /// Picks one of the three latest values that `find` extracts from ledger entries.
-    fn pick_recent<T>(&self, pick: u8, find: impl Fn(&ledger::Entry<'_>) -> Option<T>) -> Option<T> {
+    pub(super) fn pick_recent<T>(
+        &self,
+        pick: u8,
+        find: impl Fn(&ledger::Entry<'_>) -> Option<T>,
+    ) -> Option<T> {
         let events = self.history.iter().rev().filter_map(|fact| match fact {
             LogEntry::Event(_, event) => Some(event),
             _ => None,
@@ -88,7 +102,9 @@ impl HistoryGenerator {
                 };
                 let arrival = Arrival {
                     reference: self.pick_recent(0, reference)?,
-                    showing: None,
+                    showing: self.pick_recent(0, |entry| {
+                        entry.showing.filter(|_| entry.booking == Some(booking)).cloned()
+                    }),
                     door: format!("Kim's phone {}", variant % 3),
                     seats: seats.into_iter().take(usize::from(variant % 4).min(1)).collect(),
                     entered_at: variant.is_multiple_of(5).then_some(Timestamp(self.now.0 - 500)),
@@ -106,13 +122,9 @@ impl HistoryGenerator {
                 let (booking, seats) = booked?;
                 let other =
                     |nth: usize| self.pick_seats(variant.wrapping_add(nth as u8).wrapping_mul(5)).remove(0);
+                let block_seats = seats.iter().take(usize::from(pick < 20)).cloned().collect();
                 let seats = (0..seats.len()).map(other).collect();
-                Command::Move {
-                    booking,
-                    seats,
-                    block: (pick < 40).then_some(reason),
-                    block_seats: Vec::new(),
-                }
+                Command::Move { booking, seats, block: (pick < 40).then_some(reason), block_seats }
             }
             8 => {
                 let (booking, seats) = booked?;
@@ -125,7 +137,7 @@ impl HistoryGenerator {
             9 if pick < 60 => Command::CancelAndBlock { booking: booked?.0, seat: None, reason },
             9 => Command::PayBack {
                 refund: self.pick_recent::<RefundId>(pick, |entry| entry.refund_due())?,
-                take_over: false,
+                take_over: true,
             },
             10 => Command::Confirm {
                 booking: BookingId(self.next_id()),
