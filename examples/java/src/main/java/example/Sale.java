@@ -51,6 +51,7 @@ public final class Sale {
       var refund = sale.payTwice(booking);
       sale.holdForTheHouse();
       sale.changeBooking(booking);
+      sale.exchange();
       sale.abandonBankTransfer(sale.enter());
       sale.payAtTheVenue(sale.enter());
       sale.postpone();
@@ -141,7 +142,7 @@ public final class Sale {
     expect("order-2", problem.getPaymentReference());
     expect(won(25_000), problem.getAmount());
 
-    var asOf = shop.payBack(opening, problem.getRefund(), null, null).getAsOf();
+    var asOf = shop.payBack(opening, problem.getRefund(), null, null, null).getAsOf();
     var listed = shop.refunds(opening, null, null, null, "paid", "order-2", null, null, null, null, null, null, asOf);
     expect(List.of(problem.getRefund()), listed.getRefunds().stream().map(ListedRefund::getRefund).toList());
     return problem.getRefund();
@@ -155,6 +156,17 @@ public final class Sale {
     var hold = staff.hold(opening, randomUUID(), new HoldBody().showing(SHOWING).best(new BestBody().count(2)), null);
     staff.swap(opening, hold.getHold(), randomUUID(), new SwapBody().addSeatsItem("A6"), null);
     expect("released", staff.release(opening, hold.getHold(), null).getState());
+  }
+
+  /** The box office sells an adult's ticket, and exchanges it for a youth's on the same seat. */
+  private void exchange() throws Exception {
+    var hold = staff.hold(opening, randomUUID(), new HoldBody().showing(SHOWING).addSeatsItem("A5"), null).getHold();
+    var sold = staff.confirm(opening, randomUUID(), new BookingBody().hold(hold).paymentReference("till-1"), null, null);
+
+    var youth = new ExchangeBody().addKeepItem("A5").putTicketTypesItem("A5", "Youth");
+    var link = staff.exchangeBooking(opening, sold.getBooking(), randomUUID(), youth, null, null).getExchangedFrom();
+    expect(won(15_000), link.getCredit());
+    expect(-5_000L, link.getDifference().getAmount());
   }
 
   private void changeBooking(BookingAnswer booking) throws Exception {
