@@ -8,6 +8,8 @@ import {
   NEXT_YEAR,
   assertAccessibleFullPage,
   closeContexts,
+  csvFile,
+  goToScreen,
   goToStep,
   hallFile,
   newContext,
@@ -70,20 +72,6 @@ test("a draft is blocked until each of its halls has prices", async () => {
   await closeContexts(context);
 });
 
-test("a draft without prices is published only once staff say that their shop sets them", async () => {
-  const { context, page } = await twoHallDraft("by-shop");
-  await goToStep(page, "rules");
-  await page.check("[name=payment]");
-  await goToStep(page, "publish");
-
-  await page.click("[name=publish]");
-  await page.click("dialog [value=yes]");
-  await waitForText(page, "dialog", "No prices in East, West.");
-  await page.click("dialog [value=yes]:has-text('My shop sets all prices')");
-  await page.waitForSelector("dialog [name=link]");
-  await closeContexts(context);
-});
-
 test("overlapping showings in a hall block publishing, and two films trigger a seat limit warning", async () => {
   const { context, page } = await twoHallDraft();
   await priceEast(page);
@@ -124,5 +112,30 @@ test("a members-only rule, initial or in a later phase, blocks publishing withou
   await page.fill("[name=phase-starts]", at("10:00"));
   await page.selectOption(".phases select", "claim");
   await assertBlocked(page, "has not connected a member sign-in");
+  await closeContexts(context);
+});
+
+// This test comes last, because its opening overlaps the other tests' drafts.
+test("a draft without prices is published, and later imported into, only if staff say that their shop sets them", async () => {
+  const { context, page } = await twoHallDraft("by-shop");
+  await goToStep(page, "rules");
+  await page.check("[name=payment]");
+  await goToStep(page, "publish");
+
+  await page.click("[name=publish]");
+  await page.click("dialog [value=yes]");
+  await waitForText(page, "dialog", "No prices in East, West.");
+  await page.click("dialog [value=yes]:has-text('My shop sets all prices')");
+  await page.click("dialog:has([name=link]) [value=no]");
+
+  await goToScreen(page, "programme");
+  const rows = [
+    ["Film", "Hall", "Date", "Start"],
+    ["Winter Train", "East", `${NEXT_YEAR}-06-02`, "19:00"],
+  ];
+  await page.setInputFiles("[name=schedule]", csvFile("week.csv", rows));
+  await waitForText(page, "ul.fault", "“East” has seats without a price");
+  await page.click("[name=shop_sets_prices]");
+  await waitForText(page, ".schedule-preview", "New: 1");
   await closeContexts(context);
 });
