@@ -53,7 +53,7 @@ pub(super) struct HoldBody {
     seats: Option<Vec<SeatId>>,
     /// Selects the best free seats, as an alternative to `seats`: near the middle and two thirds back. With
     /// `wheelchair`, the selection is one wheelchair space and seats with it. Otherwise wheelchair spaces are
-    /// chosen last, and only while the policy does not reserve them.
+    /// chosen only if the party fits nowhere else, whatever `relax` is, and the policy does not reserve them.
     #[serde(default)]
     best: Option<BestSeatsBody>,
     /// Whether a guest uses a wheelchair. Required to hold wheelchair spaces while the policy reserves them.

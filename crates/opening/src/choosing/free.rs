@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::request::SeatRequest;
+use super::request::{SeatPool, SeatRequest};
 use super::search::{SeatChoice, SeatSearch};
 use super::vacancy::{Distances, Vacancy};
 use super::{MAX_BEST_SEATS, Relaxation, Seat, SeatGeometry, SeatRules};
@@ -23,9 +23,8 @@ pub(crate) struct FreeSeats<'a> {
 }
 
 impl FreeSeats<'_> {
-    /// Finds the `count` seats closest to the ideal spot: central and two thirds of the way back. Wheelchair spaces on
-    /// general sale are chosen last. Only seats in the price categories `categories` are chosen; an empty list allows
-    /// all.
+    /// Finds the `count` seats closest to the ideal spot: central and two thirds of the way back. Only seats in the
+    /// price categories `categories` are chosen; an empty list allows all.
     pub(crate) fn best_choice(
         &self,
         count: usize,
@@ -56,20 +55,28 @@ impl FreeSeats<'_> {
         self.search_passes(count, categories).find_map(|ask| ask.best_choice(relax, far))
     }
 
-    /// The searches to try in order: ordinary seats only, then also special seats on general sale.
+    /// The searches to try in order. Wheelchair spaces are searched only if the party fits nowhere else, even with
+    /// compromises that it has not accepted yet: the party has another choice, and a wheelchair user has none.
     fn search_passes<'a>(
         &'a self,
         count: usize,
         categories: &'a [u16],
     ) -> impl Iterator<Item = SeatRequest<'a>> {
-        let is_opened = || self.geometry.reserved().iter().any(|seat| self.is_unrestricted_special(*seat));
-        let ask = move |reserved| SeatRequest {
-            free_seats: self,
-            seat_count: count,
-            categories,
-            allow_special: reserved,
+        let request = move |pool| SeatRequest { free_seats: self, seat_count: count, categories, pool };
+        let has_special =
+            move |pool| self.geometry.reserved().iter().any(|seat| self.is_in_pool(pool, *seat));
+        let is_needed = move |pool: &SeatPool| match pool {
+            SeatPool::Ordinary => true,
+            SeatPool::AllButWheelchairSpaces => has_special(*pool),
+            SeatPool::All => {
+                has_special(*pool) && request(SeatPool::AllButWheelchairSpaces).min_relaxation().is_none()
+            }
         };
-        [false, true].into_iter().filter(move |reserved| !reserved || is_opened()).map(ask)
+
+        [SeatPool::Ordinary, SeatPool::AllButWheelchairSpaces, SeatPool::All]
+            .into_iter()
+            .filter(is_needed)
+            .map(request)
     }
 
     /// The best selection of one wheelchair space plus its companion seats or ordinary seats.
@@ -111,7 +118,8 @@ impl FreeSeats<'_> {
                 && (row.saturating_sub(1)..=row).any(|row| may(row, Relaxation::Split))
     }
 
-    /// Finds the same number of free seats as close as possible to `seats`, preferring the same category.
+    /// Finds the same number of free seats as close as possible to `seats`. It prefers the same category, unless that
+    /// would take a wheelchair space that was not asked for.
     pub(crate) fn nearest_alternative(&self, seats: &[SeatIndex]) -> Option<Vec<SeatIndex>> {
         if seats.len() > MAX_BEST_SEATS {
             return None;
@@ -119,9 +127,15 @@ impl FreeSeats<'_> {
         let far = self.geometry.distances_from_seats(seats, |seat| self.is_free(seat));
         let rows = self.vacancy.min_distance_per_row(self.geometry, &far);
         let far = Distances { seats: &far, rows: &rows };
-        let best = |categories: &[u16]| self.closest_choice(seats.len(), categories, Relaxation::Split, far);
-        let category = self.geometry.common_category(seats);
-        let found = category.and_then(|category| best(&[category])).or_else(|| best(&[]))?.into_seats();
+        let best = |categories: &[u16]| {
+            self.closest_choice(seats.len(), categories, Relaxation::Split, far).map(SeatChoice::into_seats)
+        };
+        let is_suitable =
+            |found: &Vec<SeatIndex>| self.needs_wheelchair_space || self.count_wheelchair_spaces(found) == 0;
+
+        let in_category = self.geometry.common_category(seats).and_then(|category| best(&[category]));
+        let found = in_category.filter(is_suitable).or_else(|| best(&[]))?;
+
         // An alternative needs at least as many wheelchair spaces as were requested.
         let enough = !self.needs_wheelchair_space
             || self.count_wheelchair_spaces(&found) >= self.count_wheelchair_spaces(seats);
@@ -157,7 +171,7 @@ impl FreeSeats<'_> {
                 free_seats: self,
                 seat_count: count,
                 categories: category.as_slice(),
-                allow_special: false,
+                pool: SeatPool::Ordinary,
             }
             .is_satisfiable_at(Relaxation::Nothing),
         };
@@ -183,12 +197,23 @@ impl FreeSeats<'_> {
         self.vacancy.is_free(seat)
     }
 
-    pub(super) fn is_free_ordinary(&self, seat: usize) -> bool {
+    pub(super) fn is_in_pool(&self, pool: SeatPool, seat: usize) -> bool {
+        self.is_free_ordinary(seat)
+            || match pool {
+                SeatPool::Ordinary => false,
+                SeatPool::AllButWheelchairSpaces => {
+                    self.is_unrestricted_special(seat) && !self.geometry.is_wheelchair_place(seat)
+                }
+                SeatPool::All => self.is_unrestricted_special(seat),
+            }
+    }
+
+    fn is_free_ordinary(&self, seat: usize) -> bool {
         self.vacancy.is_free_ordinary(self.geometry, seat)
     }
 
     /// Whether `seat` is a free wheelchair, companion or house seat that anyone may currently hold.
-    pub(super) fn is_unrestricted_special(&self, seat: usize) -> bool {
+    fn is_unrestricted_special(&self, seat: usize) -> bool {
         !self.geometry.is_ordinary(seat)
             && self.is_free(seat)
             && self.rules.is_open_to_anyone(self.geometry, self.vacancy, seat)

@@ -8,14 +8,22 @@ use super::{FreeSeats, Relaxation};
 /// The levels of compromise in seat selection, in the order that the search tries them.
 const RELAXATION_LEVELS: [Relaxation; 3] = [Relaxation::Nothing, Relaxation::Single, Relaxation::Split];
 
+/// Which of the free seats on general sale a search may choose. Each pool includes the earlier ones.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum SeatPool {
+    Ordinary,
+    /// Also companion seats and house seats.
+    AllButWheelchairSpaces,
+    All,
+}
+
 /// A search for `count` seats among the free ones.
 pub(super) struct SeatRequest<'a> {
     pub(super) free_seats: &'a FreeSeats<'a>,
     pub(super) seat_count: usize,
     /// The price categories that the seats may be in. Empty means any.
     pub(super) categories: &'a [u16],
-    /// Whether wheelchair, companion and house seats on general sale may be chosen as a last resort.
-    pub(super) allow_special: bool,
+    pub(super) pool: SeatPool,
 }
 
 impl SeatRequest<'_> {
@@ -52,20 +60,19 @@ impl SeatRequest<'_> {
     fn candidate_rows(&self, level: Relaxation) -> impl Iterator<Item = usize> {
         let FreeSeats { geometry, vacancy, .. } = *self.free_seats;
         let rows = if level == Relaxation::Split && self.seat_count < 2 { 0 } else { geometry.rows() };
+        let has_special = self.pool != SeatPool::Ordinary;
         // The row's summary counts special seats that may be unavailable, so the real runs of free seats may
         // be shorter.
-        let level = if self.allow_special { level.max(Relaxation::Single) } else { level };
+        let level = if has_special { level.max(Relaxation::Single) } else { level };
         (0..rows)
-            .filter(move |row| vacancy.row_capacity(*row, self.allow_special).may_fit(self.seat_count, level))
+            .filter(move |row| vacancy.row_capacity(*row, has_special).may_fit(self.seat_count, level))
             .filter(move |row| geometry.row_may_have_any(*row, self.categories))
     }
 
     /// The best seats in `row` or, for a party split across two rows, in `row` and the next.
     fn best_in_row(&self, row: usize, level: Relaxation, far: Distances<'_>) -> Option<SeatChoice> {
         let floor = self.free_seats.geometry;
-        let free = self.free_seats;
-        let is_free =
-            |seat| free.is_free_ordinary(seat) || self.allow_special && free.is_unrestricted_special(seat);
+        let is_free = |seat| self.free_seats.is_in_pool(self.pool, seat);
         let distance = |seat| if floor.is_ordinary(seat) { far.seats[seat] } else { MAX_DISTANCE };
         let survey = |seats| SeatSearch::over_range(floor, seats, self.categories, distance, is_free);
         let choice = match level {

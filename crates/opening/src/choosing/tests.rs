@@ -9,6 +9,7 @@ use usher_events::plan::{Plan, SeatKind};
 use usher_testing::seed_count;
 
 use super::geometry::MAX_DISTANCE;
+use super::request::SeatPool;
 use super::search::{Score, SeatSearch};
 use super::{FreeSeats, Relaxation, SeatGeometry, SeatRule, SeatRules, Vacancy};
 
@@ -146,6 +147,18 @@ impl BruteForce {
         Self { seats, selectable: open, median_gap: usual_gap, focal_distances: far }
     }
 
+    /// Makes the free special seats of some kinds selectable, if `rules` let anybody hold them.
+    fn open_special_seats(&mut self, rules: SeatRules, is_opened: impl Fn(SeatKind) -> bool) {
+        for seat in 0..self.seats.len() {
+            let SeatSpec { is_taken, kind, .. } = self.seats[seat].seat_spec;
+            let is_allowed = expected_violations(self, rules, &[seat], false).is_empty();
+            if !is_taken && !self.selectable[seat] && is_allowed && kind.is_some_and(&is_opened) {
+                self.selectable[seat] = true;
+                self.focal_distances[seat] = 10_000;
+            }
+        }
+    }
+
     fn are_neighbours(&self, a: usize, b: usize) -> bool {
         let (a, b) = (a.min(b), a.max(b));
         let (left, right) = (&self.seats[a], &self.seats[b]);
@@ -280,13 +293,11 @@ proptest! {
         let found = seats.best_choice(count, category.as_slice(), relax);
         let mut best = exhaustive.best_score(count, prime, relax);
         if best.is_none() {
-            for seat in 0..exhaustive.seats.len() {
-                let SeatSpec { is_taken, .. } = exhaustive.seats[seat].seat_spec;
-                if !is_taken && !exhaustive.selectable[seat] && expected_violations(&exhaustive, rules, &[seat], false).is_empty() {
-                    exhaustive.selectable[seat] = true;
-                    exhaustive.focal_distances[seat] = 10_000;
-                }
-            }
+            exhaustive.open_special_seats(rules, |kind| kind != SeatKind::Wheelchair);
+            best = exhaustive.best_score(count, prime, relax);
+        }
+        if exhaustive.best_score(count, prime, Relaxation::Split).is_none() {
+            exhaustive.open_special_seats(rules, |_| true);
             best = exhaustive.best_score(count, prime, relax);
         }
         prop_assert_eq!(found.as_ref().map(|choice| choice.score), best);
@@ -453,11 +464,13 @@ proptest! {
         let category = prime.then(|| floor.category_index("Prime").unwrap());
         let free = FreeSeats { geometry: &floor, rules, vacancy: &vacancy, needs_wheelchair_space: false };
         let far = |seat| if floor.is_ordinary(seat) { floor.far()[seat] } else { MAX_DISTANCE };
-        let whole = |opened: bool, relax| {
-            let is_free = |seat| free.is_free_ordinary(seat) || opened && free.is_unrestricted_special(seat);
+        let whole = |pool, relax| {
+            let is_free = |seat| free.is_in_pool(pool, seat);
             SeatSearch::over_range(&floor, 0..floor.len(), category.as_slice(), far, is_free).best_choice(count, relax)
         };
-        let expected = |relax| whole(false, relax).or_else(|| whole(true, relax));
+        let fits_elsewhere = whole(SeatPool::AllButWheelchairSpaces, Relaxation::Split).is_some();
+        let widest = if fits_elsewhere { SeatPool::AllButWheelchairSpaces } else { SeatPool::All };
+        let expected = |relax| whole(SeatPool::Ordinary, relax).or_else(|| whole(widest, relax));
         prop_assert_eq!(free.best_choice(count, category.as_slice(), relax), expected(relax));
         prop_assert_eq!(free.required_relaxation(count, category.as_slice()), expected(Relaxation::Split).map(|choice| choice.relaxation()));
     }

@@ -182,7 +182,35 @@ fn unreserved_wheelchair_and_companion_seats_are_chosen_last() {
     cinema_with_free_seats(&["E9", "E10", "A1", "B1"])
         .when(hold_best_with(2, None, Relaxation::Split))
         .then(held_by_ann(&["A1", "B1"]));
-    cinema_with_free_seats(&["E9", "E10", "A1", "B1"]).when(hold_best(2)).then(held_by_ann(&["E9", "E10"]));
+    cinema_with_free_seats(&["E9", "E10", "A1"]).when(hold_best(2)).then(held_by_ann(&["E9", "E10"]));
+}
+
+#[test]
+fn a_party_that_fits_elsewhere_with_a_compromise_gets_no_wheelchair_space() {
+    cinema_with_free_seats(&["E10", "A1", "A2"]).when(hold_best(1)).then_refused(no_such_choice_refusal(
+        1,
+        3,
+        Some(Relaxation::Single),
+    ));
+    cinema_with_free_seats(&["E9", "E10", "A1", "B1"])
+        .when(hold_best(2))
+        .then_refused(no_such_choice_refusal(2, 4, Some(Relaxation::Split)));
+}
+
+#[test]
+fn an_alternative_is_in_another_category_before_it_is_a_wheelchair_space() {
+    let alternative_to_d5 = |free: &[&str]| {
+        let cinema = cinema_with_free_seats(free);
+        let (at, taken) =
+            cinema.opening.inventory.require_seats(&showing_id(EVENING_SHOWING), &seats(&["D5"])).unwrap();
+        match cinema.opening.inventory.check_seats(at, Default::default(), &[], &taken, false) {
+            Err(Refusal::SeatsTaken { alternative, .. }) => alternative.seek(),
+            other => panic!("D5 must be taken: {other:?}"),
+        }
+    };
+
+    assert_eq!(alternative_to_d5(&["E10", "A1"]), Some(seats(&["A1"])));
+    assert_eq!(alternative_to_d5(&["E10"]), Some(seats(&["E10"])));
 }
 
 #[test]
