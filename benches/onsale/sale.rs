@@ -64,6 +64,8 @@ impl Sale {
         let closes_at = (opens_at + DISTANT_OPENING_DELAY).to_string();
         let showing = |id| json!({"showing": id, "title": id, "starts_at": closes_at, "plan": "hall"});
         policy["payment"] = "none".into();
+        // The scenarios admit more visitors than there are seats.
+        policy["only_while_seats_last"] = false.into();
         let body = json!({
             "title": "The premiere", "opens_at": opens_at.to_string(), "closes_at": closes_at, "policy": policy,
             "plans": {"hall": seating_plan(SEATS_PER_SHOWING)}, "showings": showing_ids().map(showing).collect::<Vec<_>>(),

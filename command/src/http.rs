@@ -39,7 +39,7 @@ use std::sync::Arc;
 use axum::Router;
 use axum::middleware::from_fn_with_state;
 use axum::response::{ErrorResponse, Response};
-use usher_events::ids::{Actor, CommandId, OpeningId, Ticket};
+use usher_events::ids::{Actor, CommandId, Hash, OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_http::as_of::AsOf;
 use usher_http::auth::Keys;
@@ -180,6 +180,18 @@ impl CommandState {
         sender: S,
         command: Command,
     ) -> Result<impl Future<Output = Result<Reply, Overloaded>> + Send + use<S>, Problem> {
+        self.submit_with_digest(opening, id, command.digest(opening), sender, command)
+    }
+
+    /// Submits a command whose retries are recognised by `digest`.
+    fn submit_with_digest<S: Into<Sender>>(
+        &self,
+        opening: &OpeningId,
+        id: Option<CommandId>,
+        digest: Hash,
+        sender: S,
+        command: Command,
+    ) -> Result<impl Future<Output = Result<Reply, Overloaded>> + Send + use<S>, Problem> {
         let Sender { actor, venues, stated } = sender.into();
 
         // Anyone may join with any ticket, and a visitor who asks to go away must stay away. Every other visitor
@@ -190,7 +202,6 @@ impl CommandState {
             self.writers.record_activity(opening, ticket);
         }
 
-        let digest = command.digest(opening);
         let id = id.or_else(|| command.own_id(&digest));
         let Some(id) = id else { return Err(Problem::malformed("an `Idempotency-Key` is required")) };
 

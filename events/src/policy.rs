@@ -3,6 +3,7 @@
 use garde::Validate;
 use serde::{Deserialize, Deserializer, Serialize};
 
+use crate::plan::Showing;
 use crate::time::{Timestamp, rfc3339};
 
 /// How a hold becomes a booking.
@@ -130,6 +131,7 @@ pub struct Policy {
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub booking_names_seats: bool,
     /// Seconds after a showing starts at which sales stop. 0 stops them at the start, -1800 half an hour earlier.
+    /// They stop at the showing's `ends_at` at the latest. Staff can still sell.
     #[serde(skip_serializing_if = "is_default_sold_until")]
     #[garde(range(min = -2_592_000, max = 31_536_000))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 0, minimum = -2_592_000, maximum = 31_536_000))]
@@ -242,9 +244,32 @@ impl Policy {
         self.join == Join::Claim || self.phases.iter().any(|phase| phase.join == Join::Claim)
     }
 
-    /// When sales stop for a showing that starts at `starts_at`.
-    pub fn sold_until(&self, starts_at: Timestamp) -> Timestamp {
-        Timestamp(starts_at.0.saturating_add(i64::from(self.sold_until_s) * 1_000))
+    /// Gives the rules that a request left out the API's defaults, where those differ from [`Policy::default`]. That one
+    /// cannot change, because it says what a stored policy means by omitting a rule.
+    pub fn with_api_defaults(mut self, has_seats: bool, is_left_out: impl Fn(&str) -> bool) -> Self {
+        if is_left_out("sold_until_s") {
+            self.sold_until_s = 0;
+        }
+        if is_left_out("only_while_seats_last") {
+            self.only_while_seats_last = has_seats;
+        }
+        self
+    }
+
+    /// The policy of a new opening with seats whose request states no rule.
+    pub fn api_default() -> Self {
+        Self::default().with_api_defaults(true, |_| true)
+    }
+
+    /// When a showing's sale stops for everybody but staff. No policy sells a showing that has ended.
+    pub fn sold_until(&self, starts_at: Timestamp, ends_at: Option<Timestamp>) -> Timestamp {
+        let cutoff = Timestamp(starts_at.0.saturating_add(i64::from(self.sold_until_s) * 1_000));
+        ends_at.map_or(cutoff, |ends_at| cutoff.min(ends_at))
+    }
+
+    /// Whether anybody but staff may take seats of `showing` at `at`.
+    pub fn is_on_sale(&self, showing: &Showing, at: Timestamp) -> bool {
+        !showing.cancelled && at < self.sold_until(showing.starts_at, showing.ends_at)
     }
 
     /// When wheelchair spaces stop being reserved for wheelchair users. `None` if they are never reserved.
@@ -262,11 +287,11 @@ fn seconds_before(at: Timestamp, seconds: u32) -> Timestamp {
     Timestamp(at.0 - i64::from(seconds) * 1_000)
 }
 
-/// By default, sales stop one day after a showing starts, as in releases without `sold_until_s`.
-const DEFAULT_SOLD_UNTIL_S: i32 = 86_400;
+/// A stored policy without `sold_until_s` sells for a day after the start, as the releases without that rule did.
+const OMITTED_SOLD_UNTIL_S: i32 = 86_400;
 
 fn is_default_sold_until(seconds: &i32) -> bool {
-    *seconds == DEFAULT_SOLD_UNTIL_S
+    *seconds == OMITTED_SOLD_UNTIL_S
 }
 
 /// Deserializes null as the default value.
@@ -300,7 +325,7 @@ impl Default for Policy {
             companion_with_wheelchair: false,
             join: Join::Anyone,
             booking_names_seats: false,
-            sold_until_s: DEFAULT_SOLD_UNTIL_S,
+            sold_until_s: OMITTED_SOLD_UNTIL_S,
             only_while_seats_last: false,
             books_again: false,
             cancel_until_s: None,

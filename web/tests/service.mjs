@@ -138,7 +138,7 @@ export class Service {
 
   /** The roles over the servers of `compose/stack run`, behind a proxy that
    * tells commands from queries as the one in docs/operate/proxy.md does. */
-  static async startRoles(more = {}, { hasTwoCommands = false, binary = BINARY, querySettings = {} } = {}) {
+  static async startRoles(more = {}, { hasTwoCommands = false, binary = BINARY, querySettings = {}, commandSettings = (_at) => ({}) } = {}) {
     const service = new Service();
     const servers = ["USHER_KAFKA__BROKERS", "USHER_REDIS__URL", "USHER_POSTGRES__URL"].map((name) => [name, process.env[name]]);
     const ring = (secret) => `[{id = "a", secret = "${secret.repeat(42)}A"}]`;
@@ -153,7 +153,7 @@ export class Service {
     await run(binary, "migrate", settings);
     const roles = ["query", "projector", "command", ...hasTwoCommands ? ["command"] : []];
     service.dir = mkdtempSync(join(tmpdir(), "usher-pages-"));
-    service.#parts = await Promise.all(roles.map((role, at) => run(binary, role, { ...settings, ...(role === "query" && querySettings), USHER_DATA__DIR: join(service.dir, `${at}`) })));
+    service.#parts = await Promise.all(roles.map((role, at) => run(binary, role, { ...settings, ...(role === "query" && querySettings), ...(role === "command" && commandSettings(at - 2)), USHER_DATA__DIR: join(service.dir, `${at}`) })));
     service.commands = service.#parts.slice(2).map(({ base }) => base);
     if (hasTwoCommands) await shared(service.#parts.slice(2));
     return service;
@@ -210,7 +210,8 @@ export class Service {
       title: "Northern Lights: the concert film",
       opens_at: at(opensInS),
       closes_at: at(3_600),
-      policy: { payment: "none", ...policy },
+      // Tests admit more visitors than this hall has seats, and move its showing into the past.
+      policy: { payment: "none", only_while_seats_last: false, sold_until_s: 86_400, ...policy },
       plans: { hall: { name: "Hall", categories: [{ name: "All" }], zones: [{ rows: [{ row_number: "G", seats }] }] } },
       showings: [{ showing: "evening", title: "Evening", starts_at: at(86_400), plan: "hall" }],
       ...halls,

@@ -7,6 +7,7 @@ use axum::http::StatusCode;
 use axum::response::Response;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer};
+use serde_json::value::RawValue;
 use serde_json::{Map, Value};
 use usher_events::event::Beacon;
 use usher_events::ids::{Actor, OpeningId, PlanName};
@@ -24,7 +25,7 @@ use super::callers::Operator;
 use super::openapi::{OpeningResponse, PlanResponse};
 use super::policy_schema::PolicySettings;
 use super::seating::SeatingBody;
-use super::showing_fields::ShowingBody;
+use super::showing_fields::{ShowingBody, start_offsets_s};
 use super::{CommandState, SharedState, problems, response};
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
@@ -100,6 +101,13 @@ struct ScheduleBody {
     showings: Vec<ShowingBody>,
 }
 
+/// The rules that a [`ScheduleBody`] states. Its parsed policy cannot tell them from omitted ones.
+#[derive(Deserialize)]
+struct StatedRules {
+    #[serde(default)]
+    policy: Map<String, Value>,
+}
+
 /// Extracts a JSON body that contains seating plans. If it is too large, the error states the limit and how
 /// to stay within it.
 struct JsonWithPlans<T>(T);
@@ -126,9 +134,8 @@ pub async fn schedule_as(
     opening: &OpeningId,
     body: &Value,
 ) -> Result<bool, Problem> {
-    let body: ScheduleBody = usher_http::body::parse(body.to_string().as_bytes())?;
     let actor = Actor::Operator(name.into());
-    match schedule_from_body(state, opening.clone(), actor, body).await {
+    match schedule_from_body(state, opening.clone(), actor, &body.to_string()).await {
         Ok(response) if response.status().is_success() => Ok(response.status() == StatusCode::CREATED),
         Ok(_) => Err(problems::owner_changed()),
         Err(problem) if problem.kind() == "id-reused" => Ok(false),
@@ -152,17 +159,20 @@ async fn schedule_opening(
     State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
     Operator(actor): Operator,
-    JsonWithPlans(body): JsonWithPlans<ScheduleBody>,
+    JsonWithPlans(body): JsonWithPlans<Box<RawValue>>,
 ) -> Result<Response, Problem> {
-    schedule_from_body(&state, opening, actor, body).await
+    schedule_from_body(&state, opening, actor, body.get()).await
 }
 
 async fn schedule_from_body(
     state: &CommandState,
     opening: OpeningId,
     actor: Actor,
-    body: ScheduleBody,
+    json: &str,
 ) -> Result<Response, Problem> {
+    let body: ScheduleBody = usher_http::body::parse(json.as_bytes())?;
+    let stated: StatedRules = usher_http::body::parse(json.as_bytes())?;
+
     let mut details = body.details;
     let with_details = |(name, seating): (PlanName, SeatingBody)| {
         let details = details.remove(&name).unwrap_or_default();
@@ -186,12 +196,22 @@ async fn schedule_from_body(
         policy: body.policy,
         beacon: body.beacon.map(Beacon::from),
         plans,
+        start_offsets_s: start_offsets_s(&body.showings),
         showings: body.showings.into_iter().map(Showing::from).collect(),
         seed_commitment,
         draw_key_id,
     };
 
-    state.decide(opening, Some(id), actor, Command::Schedule(Box::new(schedule))).await
+    // The digest is taken before the API's defaults apply, so that a release with other defaults recognises a retry.
+    let mut command = Command::Schedule(Box::new(schedule));
+    let digest = command.digest(&opening);
+    if let Command::Schedule(schedule) = &mut command {
+        let is_left_out = |rule: &str| stated.policy.get(rule).is_none_or(Value::is_null);
+        schedule.policy = schedule.policy.clone().with_api_defaults(!schedule.plans.is_empty(), is_left_out);
+    }
+
+    let reply = state.submit_with_digest(&opening, Some(id), digest, actor, command)?.await;
+    response::respond(&opening, state.writers.partition_of(&opening), reply)
 }
 
 /// Changes to an opening. Omitted fields are unchanged.
@@ -313,7 +333,7 @@ fn check_policy_patch(state: &CommandState, patch: &Value) -> Result<(), Problem
     };
     // Null resets a rule to its default, so check it with a sample valid value instead. The sample policy
     // sets the rules whose defaults are not serialised.
-    let any = Policy { join: Join::Claim, sold_until_s: 0, ..Policy::default() };
+    let any = Policy { join: Join::Claim, ..Policy::api_default() };
     let defaults = serde_json::to_value(any).map_err(Problem::internal)?;
     for (field, requested) in changes {
         let value = if requested.is_null() { defaults.get(field).unwrap_or(requested) } else { requested };

@@ -14,8 +14,12 @@ impl PartialSchema for PolicySettings {
             unreachable!("a struct's schema is an object");
         };
         policy.required.clear();
-        policy.description = Some("An opening's policy. Omitted rules use their defaults.".to_owned());
-        let defaults = serde_json::json!(Policy::default());
+        policy.description = Some(
+            "An opening's policy. Omitted rules use their defaults. Without `plans`, the default of \
+             `only_while_seats_last` is false."
+                .to_owned(),
+        );
+        let defaults = serde_json::json!(Policy::api_default());
         for (name, rule) in &mut policy.properties {
             let (default, description) = match rule {
                 RefOr::T(Schema::Object(rule)) => (&mut rule.default, rule.description.as_mut()),
@@ -24,8 +28,9 @@ impl PartialSchema for PolicySettings {
                 RefOr::Ref(rule) => (&mut rule.default, Some(&mut rule.description)),
                 RefOr::T(_) => continue,
             };
-            // A reference to an enum has no default of its own.
-            let default = default.take().unwrap_or_else(|| defaults[name].clone());
+            // The derived schema has the defaults of stored policies. They fill in the rules that are not serialised.
+            let stored = default.take().unwrap_or_default();
+            let default = defaults.get(name).unwrap_or(&stored);
             if let Some(description) = description {
                 *description = format!("{description} Default: `{default}`.");
             }

@@ -17,6 +17,21 @@ pub(crate) fn allows_sale(policy: &Policy, starts_at: Timestamp, at: Timestamp) 
     is_before_deadline(at, starts_at, policy.sold_until_s.into())
 }
 
+/// Whether a writer sells a showing after its `ends_at`, as long as the policy allows that.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum EndedShowings {
+    /// As releases before 0.10.0 did.
+    Sold,
+    #[default]
+    NotSold,
+}
+
+/// Whether anybody but staff may take seats of `showing` at `at`.
+pub(crate) fn is_on_sale(policy: &Policy, showing: &Showing, at: Timestamp, ended: EndedShowings) -> bool {
+    let is_over = ended == EndedShowings::NotSold && showing.ends_at.is_some_and(|ends_at| ends_at <= at);
+    !showing.cancelled && !is_over && allows_sale(policy, showing.starts_at, at)
+}
+
 /// Whether a visitor may cancel at `at`: until `cancel_until_s` before the showing starts, and never without
 /// that setting.
 pub(crate) fn allows_cancellation(policy: &Policy, starts_at: Timestamp, at: Timestamp) -> bool {

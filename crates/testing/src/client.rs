@@ -219,7 +219,11 @@ impl ApiClient {
             "title": "A journey",
             "opens_at": (now + jiff::SignedDuration::from_secs(seconds)).to_string(),
             "closes_at": (now + jiff::SignedDuration::from_secs(3600)).to_string(),
-            "policy": {"capacity": capacity, "payment": "none", "max_seats": 4, "stay_for_s": 600, "enter_within_s": 60},
+            // Journeys fill the seat window, however few seats the hall has.
+            "policy": {
+                "capacity": capacity, "payment": "none", "max_seats": 4, "stay_for_s": 600, "enter_within_s": 60,
+                "only_while_seats_last": false,
+            },
             "plans": {"hall": hall},
             "showings": [{"showing": "evening", "title": "Evening", "starts_at": "2030-01-01T20:00:00Z", "plan": "hall"}],
         });

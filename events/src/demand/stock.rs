@@ -50,6 +50,7 @@ pub struct ShowingStock {
     /// The showing's plan.
     pub plan: PlanName,
     starts_at: Timestamp,
+    ends_at: Option<Timestamp>,
     is_cancelled: bool,
     booked: i64,
     /// How many seats are free or held.
@@ -63,6 +64,7 @@ impl ShowingStock {
             venue: None,
             plan: showing.plan.clone(),
             starts_at: showing.starts_at,
+            ends_at: showing.ends_at,
             is_cancelled: false,
             booked: 0,
             unsold: 0,
@@ -89,6 +91,7 @@ impl ShowingStock {
         self.venue = showing.venue.as_deref().map(name_key);
         self.plan.clone_from(&showing.plan);
         self.starts_at = showing.starts_at;
+        self.ends_at = showing.ends_at;
         self.is_cancelled = showing.cancelled;
         self.special.retain(|seat, it| it.kind != SeatKind::House || !showing.released.contains(seat));
     }
@@ -106,7 +109,7 @@ impl ShowingStock {
     }
 
     fn is_on_sale(&self, policy: &Policy, at: Timestamp) -> bool {
-        !self.is_cancelled && at < policy.sold_until(self.starts_at)
+        !self.is_cancelled && at < policy.sold_until(self.starts_at, self.ends_at)
     }
 
     /// Whether a seat is left that anybody may book, once any hold on it has ended.

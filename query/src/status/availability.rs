@@ -24,7 +24,7 @@ use crate::openings::{SeatsByShowing, ShowingsDocument};
 use crate::response::{PreparedResponse, get_or_try_init};
 use crate::seats::only::ShowingFilter;
 use crate::state::QueryState;
-use crate::status::showings::{ShowingList, is_on_sale};
+use crate::status::showings::ShowingList;
 use crate::views::cache::{CACHE_TTL, Cached, Freshness};
 
 /// Limits the memory for cached responses, because callers choose the filters. Further ones are built per request.
@@ -115,7 +115,7 @@ impl QueryState {
         let now = Timestamp::now();
 
         let mut counts = vec![None; showings.showings.len()];
-        let on_sale = || showings.showings.iter().enumerate().filter(|(_, it)| is_on_sale(it, policy, now));
+        let on_sale = || showings.showings.iter().enumerate().filter(|(_, it)| policy.is_on_sale(it, now));
         for (index, showing) in on_sale() {
             counts[index] = Some(counter.count(showing, position).await?.0);
         }

@@ -20,7 +20,7 @@ use usher_projector::store::AsOf;
 
 use crate::state::{QueryState, view_unavailable};
 use crate::status::counts::OpeningSeatCounts;
-use crate::status::showings::{ShowingList, is_on_sale};
+use crate::status::showings::ShowingList;
 use crate::views::cache::{Cached, Freshness};
 
 /// The booking view is checked at least this often, because recorded changes may be missing while the queue
@@ -93,7 +93,7 @@ impl HallSummary {
     /// Returns the number of free seats in the showings that are on sale.
     pub(crate) fn free_seat_count(&self, policy: &Policy, now: Timestamp) -> u64 {
         let showings = self.showings.value.showings.iter();
-        let off_sale = showings.filter(|showing| !is_on_sale(showing, policy, now));
+        let off_sale = showings.filter(|showing| !policy.is_on_sale(showing, now));
         self.seats_in_state(SeatState::Free)
             - off_sale.map(|showing| self.free_seats_in_showing(&showing.showing)).sum::<u64>()
     }

@@ -8,7 +8,6 @@ use serde_json::value::RawValue;
 use sha2::{Digest, Sha256};
 use usher_events::ids::{Hash, OpeningId, PlanName, SeatId, ShowingId};
 use usher_events::plan::{Showing, Titles};
-use usher_events::policy::Policy;
 use usher_events::prices::Prices;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::problem::Problem;
@@ -20,13 +19,6 @@ use crate::state::QueryState;
 
 /// Maximum number of plans that are read concurrently for their halls' names.
 const MAX_CONCURRENT_READS: usize = 4;
-
-/// Whether a showing is on sale to visitors. A showing that has ended is not, even if the policy would still sell it.
-pub(crate) fn is_on_sale(showing: &Showing, policy: &Policy, now: Timestamp) -> bool {
-    !showing.cancelled
-        && now < policy.sold_until(showing.starts_at)
-        && showing.ends_at.is_none_or(|ends_at| now < ends_at)
-}
 
 /// A showing.
 #[derive(Serialize, ToSchema)]

@@ -17,7 +17,6 @@ use usher_log::record::Offset;
 
 use crate::state::QueryState;
 use crate::status::halls::HallSummary;
-use crate::status::showings::is_on_sale;
 use crate::views::cache::Freshness;
 
 /// Whether a seat of this kind is currently unavailable to ordinary visitors.
@@ -75,7 +74,7 @@ impl QueryState {
         let change_log = self.hall_change_log(opening, partition, Freshness::at_least(0)).await?;
 
         let mut best = if showings.is_empty() { SeatsLeft::ForAnybody } else { SeatsLeft::NoShowings };
-        for showing in showings.iter().filter(|showing| is_on_sale(showing, policy, now)) {
+        for showing in showings.iter().filter(|showing| policy.is_on_sale(showing, now)) {
             best = best.max(SeatsLeft::None);
             let free = halls.free_seats_in_showing(&showing.showing);
             if free == 0 {

@@ -29,7 +29,7 @@ pub(super) struct Screening {
     pub(super) showing: ShowingId,
     pub(super) day: BusinessDay,
     pub(super) starts_at: Timestamp,
-    ends_at: Timestamp,
+    pub(super) ends_at: Timestamp,
 }
 
 impl From<&TimetableSlot> for Screening {

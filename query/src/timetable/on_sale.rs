@@ -33,7 +33,9 @@ impl<'a> RunOnSale<'a> {
 
     /// The showings that are on sale, by start.
     pub(super) fn screenings(&self) -> impl Iterator<Item = &'a Screening> + Clone {
-        self.run.upcoming(self.now).filter(|it| self.now < self.status.policy.sold_until(it.starts_at))
+        self.run
+            .upcoming(self.now)
+            .filter(|it| self.now < self.status.policy.sold_until(it.starts_at, Some(it.ends_at)))
     }
 }
 

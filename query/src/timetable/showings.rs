@@ -28,7 +28,6 @@ use crate::response::PreparedResponse;
 use crate::state::QueryState;
 use crate::status::availability::free_seats::{SeatCount, SeatCounter};
 use crate::status::is_presale;
-use crate::status::showings::is_on_sale;
 use crate::views::after::AfterParam;
 use crate::views::cache::{CACHE_TTL, Freshness};
 
@@ -215,7 +214,7 @@ impl<'a> OpeningReader<'a> {
         let showing = counter.halls.showings.value.get(&candidate.screening.showing)?;
 
         let is_open = counter.status.state != OpeningState::Closed;
-        (is_open && is_on_sale(showing, &counter.status.policy, self.now)).then_some((counter, showing))
+        (is_open && counter.status.policy.is_on_sale(showing, self.now)).then_some((counter, showing))
     }
 }
 

@@ -109,7 +109,7 @@ impl Sale {
     fn on_sale(&self) -> impl Iterator<Item = &Showing> {
         let now = Timestamp::now();
         let is_sold =
-            move |it: &&Showing| now < self.policy.sold_until(it.starts_at) && Some(now) < it.ends_at;
+            move |it: &&Showing| now < self.policy.sold_until(it.starts_at, None) && Some(now) < it.ends_at;
 
         self.showings.iter().filter(|it| !self.is_closed && !it.cancelled).filter(is_sold)
     }

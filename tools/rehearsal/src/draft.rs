@@ -57,6 +57,9 @@ impl DraftOpening {
             return Err("there is no showing with seats".to_owned());
         }
 
+        let is_left_out = |rule: &str| body.get("policy").is_none_or(|stated| stated[rule].is_null());
+        let policy = policy.with_api_defaults(true, is_left_out);
+
         let venues =
             showings.iter().filter_map(|one| Some((one.showing.clone(), one.venue.clone()?))).collect();
         let showings = showings.into_iter().map(|one| one.showing).collect();

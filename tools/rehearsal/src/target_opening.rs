@@ -43,8 +43,11 @@ pub(super) fn showing_ids(options: &Options) -> Vec<String> {
 /// expire during the run.
 pub(super) fn policy(options: &Options, merchant: bool) -> Value {
     let payment = if merchant { "merchant" } else { "none" };
+    // Without a draft, every visitor gets a turn even after the last seat is sold, because the whole queue is the load.
+    let only_while_seats_last =
+        options.draft.as_ref().is_some_and(|draft| draft.policy.only_while_seats_last);
     if options.benchmark.is_some() {
-        return json!({"payment": payment});
+        return json!({"payment": payment, "only_while_seats_last": only_while_seats_last});
     }
 
     let mut policy = json!({
@@ -56,6 +59,7 @@ pub(super) fn policy(options: &Options, merchant: bool) -> Value {
         "away_after_s": (options.expected_duration_s() / 2).clamp(10, 120),
         "max_seats": options.max_seats(),
         "payment": payment,
+        "only_while_seats_last": only_while_seats_last,
     });
     // Omit these policy fields unless they are set, so that a draft keeps its own values.
     for (rule, value) in

@@ -21,7 +21,11 @@ impl SaleState {
         };
         check.require(!is_anyone_waiting, "that no visitor is waiting");
         let choosing = self.tickets.window_places.len().saturating_sub(self.holds.visitors_with_holds);
-        let available = self.seats.showings.iter().map(|shown| shown.available_count(&self.policy, check.at));
+        let available = self
+            .seats
+            .showings
+            .iter()
+            .map(|shown| shown.available_count(&self.policy, check.at, self.seats.ended));
         check.require(
             choosing == 0 || available.sum::<usize>() >= choosing + count,
             "a seat left for each admitted visitor",

@@ -62,7 +62,8 @@ impl SaleState {
         }
         let showings = &self.seats.showings;
         let mut candidates = std::iter::once(self.offers.showing_with_seats).chain(0..showings.len());
-        let found = candidates.find(|index| showings[*index].available_count(&self.policy, at) > 0);
+        let found =
+            candidates.find(|index| showings[*index].available_count(&self.policy, at, self.seats.ended) > 0);
         self.offers.showing_with_seats = found.unwrap_or(0);
         found.is_none()
     }
@@ -71,10 +72,11 @@ impl SaleState {
     /// wheelchair spaces count as on sale.
     pub(super) fn newest_offer(&self, at: Timestamp) -> u32 {
         let showings = self.seats.showings.iter().take_while(|_| !self.offers.skipped_in_round.is_empty());
-        let rounds = showings.filter(|shown| shown.is_on_sale(&self.policy, at)).flat_map(|shown| {
-            let freed = shown.freed_in_round.iter();
-            freed.filter(move |(seat, _)| shown.allows_seat(&self.policy, at, **seat, &[], true))
-        });
+        let rounds =
+            showings.filter(|shown| shown.is_on_sale(&self.policy, at, self.seats.ended)).flat_map(|shown| {
+                let freed = shown.freed_in_round.iter();
+                freed.filter(move |(seat, _)| shown.allows_seat(&self.policy, at, **seat, &[], true))
+            });
         rounds.map(|(_, round)| *round).max().unwrap_or(0)
     }
 

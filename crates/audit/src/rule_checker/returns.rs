@@ -206,7 +206,8 @@ impl SaleState {
         let applies = self.policy.return_within_s.is_some() && !self.is_closed();
         let SeatReturns { freed_by_showing, seats_to_withhold, .. } = &mut self.returns;
         while let Some((showing, (seats, count))) = freed_by_showing.pop_first() {
-            let was_sold_out = self.seats.showing(showing).available_count(&self.policy, at) <= count;
+            let was_sold_out =
+                self.seats.showing(showing).available_count(&self.policy, at, self.seats.ended) <= count;
             if was_sold_out {
                 seats_to_withhold.entry(showing).or_default().extend(seats);
             }
@@ -214,7 +215,7 @@ impl SaleState {
         seats_to_withhold.retain(|showing, seats| {
             let shown = self.seats.showing(*showing);
             seats.retain(|seat| shown.holders.get(*seat as usize) == Some(&FREE));
-            applies && shown.is_on_sale(&self.policy, at) && !seats.is_empty()
+            applies && shown.is_on_sale(&self.policy, at, self.seats.ended) && !seats.is_empty()
         });
     }
 

@@ -13,7 +13,7 @@ use super::ViolationKind;
 use super::check::EventCheck;
 use super::hall::{Hall, SeatRestriction};
 use super::sale::SaleState;
-use crate::deadlines;
+use crate::deadlines::{self, EndedShowings};
 
 /// The holder value of a free seat. Other seats have `BLOCKED` or the index of their hold, which they keep
 /// once booked.
@@ -89,8 +89,8 @@ impl ShowingSeats {
         found
     }
 
-    pub(super) fn is_on_sale(&self, policy: &Policy, at: Timestamp) -> bool {
-        !self.showing.cancelled && deadlines::allows_sale(policy, self.showing.starts_at, at)
+    pub(super) fn is_on_sale(&self, policy: &Policy, at: Timestamp, ended: EndedShowings) -> bool {
+        deadlines::is_on_sale(policy, &self.showing, at, ended)
     }
 
     /// Returns whether a visitor may hold `seat` as part of the selection `chosen`.
@@ -115,8 +115,8 @@ impl ShowingSeats {
     }
 
     /// Returns the number of free seats that any visitor could hold.
-    pub(super) fn available_count(&self, policy: &Policy, at: Timestamp) -> usize {
-        self.allowed_count(policy, at, false)
+    pub(super) fn available_count(&self, policy: &Policy, at: Timestamp, ended: EndedShowings) -> usize {
+        self.allowed_count(policy, at, ended, false)
     }
 
     /// Returns whether any free seat is or will be on general sale.
@@ -127,8 +127,14 @@ impl ShowingSeats {
         !self.showing.cancelled && self.free_count > free.filter(is_kept).count()
     }
 
-    fn allowed_count(&self, policy: &Policy, at: Timestamp, has_wheelchair: bool) -> usize {
-        if self.free_count == 0 || !self.is_on_sale(policy, at) {
+    fn allowed_count(
+        &self,
+        policy: &Policy,
+        at: Timestamp,
+        ended: EndedShowings,
+        has_wheelchair: bool,
+    ) -> usize {
+        if self.free_count == 0 || !self.is_on_sale(policy, at, ended) {
             return 0;
         }
         let free = self.hall.restrictions.keys().filter(|seat| self.holders[**seat as usize] == FREE);
@@ -143,6 +149,8 @@ pub(super) struct SeatInventory {
     pub(super) halls: HashMap<PlanName, Arc<Hall>>,
     pub(super) showings: Vec<ShowingSeats>,
     pub(super) showing_indexes: HashMap<ShowingId, u32>,
+    /// How the writer of the current event treats showings that have ended.
+    pub(super) ended: EndedShowings,
 }
 
 impl SeatInventory {
@@ -174,7 +182,7 @@ impl SaleState {
         let choosing = self.tickets.window_places.len().saturating_sub(self.holds.visitors_with_holds);
         let mut left = 0;
         for shown in &self.seats.showings {
-            left += shown.allowed_count(&self.policy, at, with_wheelchair_spaces);
+            left += shown.allowed_count(&self.policy, at, self.seats.ended, with_wheelchair_spaces);
             if left >= choosing + max_count {
                 return max_count;
             }

@@ -6,9 +6,11 @@ use usher_audit::rule_checker::Rule;
 use usher_audit::validation::{LogValidationError, LogValidator};
 use usher_log::record::StoredRecord;
 use usher_log::tenure::tenure_id;
-use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, rechain};
+use usher_opening::{Command, ShowingPatch};
+use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, rechain, staff};
 use usher_testing::small_sale::small_sale;
 
+use crate::report_statements::join_and_enter;
 use crate::{validate_log, violated_rules};
 
 /// Edits the `nth` event (from 0) of type `kind`, without updating the hash chain.
@@ -221,4 +223,29 @@ fn a_missing_log_start_or_a_newer_event_version_is_an_error() {
     tamper_event(&mut newer, "OpeningOpened", 0, |event| event["v"] = json!(9));
     let error = validate_log(&newer).err().unwrap().to_string();
     assert!(error.contains("a newer usher wrote this record, OpeningOpened of version 9"), "{error}");
+}
+
+#[test]
+fn a_hold_after_the_showings_end_is_a_violation_from_release_0_10_0_on() {
+    let audit = |version| {
+        let mut sale = ScriptedSale::new(json!({}));
+        sale.take_over_as(version);
+        let (starts_at, ends_at) = (Some(OPENS_AT), Some(Some(OPENS_AT.plus_s(600))));
+        let patch = ShowingPatch { starts_at, ends_at, ..ShowingPatch::default() };
+        sale.submit(
+            staff(),
+            Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false },
+        );
+        let ticket = join_and_enter(&mut sale, 1);
+        sale.hold(ticket, "A1");
+
+        tamper_event(&mut sale.log, "ShowingChanged", 0, |event| {
+            event["showing"]["ends_at"] = json!(OPENS_AT.plus_s(10))
+        });
+        sale.rechain();
+        violated_rules(&sale.log).1
+    };
+
+    assert_eq!(audit("0.9.0"), "");
+    assert!(audit("0.10.0").contains("a showing that is on sale"));
 }

@@ -26,6 +26,11 @@ type ShowingsByStart = BTreeSet<(Timestamp, ShowingIndex)>;
 const TIMES_AROUND_WHEELCHAIR_RELEASE: [Timestamp; 2] = [Timestamp(i64::MIN), Timestamp::MAX];
 
 impl Inventory {
+    /// Whether the opening has a seating plan, unlike a waiting room for another site.
+    pub(crate) fn has_plans(&self) -> bool {
+        !self.halls.is_empty()
+    }
+
     /// The number of available seats in all showings. Stops counting at `limit`.
     pub(crate) fn count_available_up_to(&self, limit: usize, now: Timestamp, policy: &Policy) -> usize {
         let [early, late] = self.available_showings(policy);
@@ -46,6 +51,9 @@ impl Inventory {
         let [_, late] = self.available_showings(policy);
         let mut offered = 0;
         for (_, at) in late.range(first_on_sale(now, policy)..) {
+            if !self.is_on_sale(*at, now, policy) {
+                continue;
+            }
             let rules = SeatRules::from_policy_at(policy, self.showing(*at), now).for_wheelchair_user();
             offered += self.count_allowed_in(*at, rules);
             if offered >= limit {
@@ -75,8 +83,7 @@ impl Inventory {
     }
 
     pub(crate) fn is_on_sale(&self, at: ShowingIndex, now: Timestamp, policy: &Policy) -> bool {
-        let showing = self.showing(at);
-        !showing.cancelled && now < policy.sold_until(showing.starts_at)
+        policy.is_on_sale(self.showing(at), now)
     }
 
     pub(crate) fn showings_on_sale(&self, now: Timestamp, policy: &Policy) -> impl Iterator<Item = &Showing> {
@@ -153,8 +160,8 @@ impl Inventory {
     }
 }
 
-/// Returns a sort key that separates the showings whose sale has ended at `now` from the later ones, which are still on
-/// sale. Showings are sorted by start time.
+/// Returns a sort key that separates the showings whose sale `sold_until_s` has stopped at `now` from the later ones,
+/// which are on sale unless they have ended. Showings are sorted by start time.
 fn first_on_sale(now: Timestamp, policy: &Policy) -> (Timestamp, ShowingIndex) {
     sort_key_after(Timestamp(now.0.saturating_sub(i64::from(policy.sold_until_s) * 1_000)))
 }

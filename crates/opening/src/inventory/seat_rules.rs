@@ -38,10 +38,11 @@ impl Inventory {
         policy: &Policy,
     ) -> Result<(), Refusal> {
         let showing = self.showing(at);
-        let until = policy.sold_until(showing.starts_at);
-        if !showing.cancelled && (now < until || ticket == Ticket::HOUSE) {
+        if policy.is_on_sale(showing, now) || ticket == Ticket::HOUSE && !showing.cancelled {
             return Ok(());
         }
+
+        let until = policy.sold_until(showing.starts_at, showing.ends_at);
         Err(Refusal::SaleOver { showing: showing.showing.clone(), until: until.min(now) })
     }
 
@@ -129,7 +130,7 @@ impl Inventory {
         let sells_all = |name: &str| ticket_types.iter().all(|kind| prices.sells(&hall.prices, name, kind));
         // If no category sells all the ticket types, the empty list allows any seat. Pricing the chosen seats then
         // fails with an error that names the ticket type.
-        let categories = match category.transpose()? {
+        let mut categories = match category.transpose()? {
             Some(category) => vec![category],
             None if ticket_types.is_empty() => Vec::new(),
             None => hall.floor.categories_where(sells_all),
@@ -142,8 +143,18 @@ impl Inventory {
         let free =
             FreeSeats { geometry: &hall.floor, rules, vacancy, needs_wheelchair_space: best.wheelchair };
 
-        match free.best_choice(count, &categories, best.relax) {
-            Some(choice) => Ok((at, choice.into_seats())),
+        let choose = |categories: &[u16]| Some(free.best_choice(count, categories, best.relax)?.into_seats());
+        let mut choice = choose(&categories);
+        // Releases before 0.10.0 stored showings with only some categories priced.
+        if best.category.is_none() && hall.first_unpriced(prices, choice.iter().flatten().copied()).is_some()
+        {
+            let priced = prices.merged_over(&hall.prices).category_prices;
+            categories = hall.floor.categories_where(|name| sells_all(name) && priced.contains_key(name));
+            choice = choose(&categories);
+        }
+
+        match choice {
+            Some(seats) => Ok((at, seats)),
             None => Err(Refusal::NoSuchChoice {
                 showing: showing.clone(),
                 count: best.count,

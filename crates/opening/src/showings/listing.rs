@@ -2,7 +2,6 @@
 
 use usher_events::event::TicketState;
 use usher_events::ids::{ShowingId, Ticket};
-use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 
 use crate::{CommandResult, Opening, Refusal};
@@ -24,9 +23,7 @@ impl Opening {
             return Err(Refusal::NotInside { state });
         }
 
-        let is_on_sale =
-            |showing: &&Showing| !showing.cancelled && at < self.policy.sold_until(showing.starts_at);
-        let on_sale = self.inventory.all_showings().filter(is_on_sale).map(|showing| &showing.showing);
+        let on_sale = self.inventory.showings_on_sale(at, &self.policy).map(|showing| &showing.showing);
         let ids = preferred.into_iter().chain(on_sale.filter(|id| Some(*id) != preferred));
         let showings = ids.filter_map(|id| self.inventory.showing_result(id)).take(MAX_LISTED_SHOWINGS);
         Ok(showings.collect())
