@@ -11,6 +11,7 @@
 
 mod beacons;
 mod cli;
+mod default_policy;
 mod demo;
 mod logging;
 mod pages;

@@ -6,7 +6,10 @@ use serde_json::{Value, json};
 use tracing::info;
 use usher_command::http::CommandState;
 use usher_events::ids::OpeningId;
+use usher_events::policy::{Payment, Policy};
 use usher_events::time::Timestamp;
+
+use crate::default_policy::default_policy;
 
 /// Seconds from creating the sample opening until it opens.
 const OPENS_IN_S: u32 = 30;
@@ -133,12 +136,7 @@ pub(crate) fn opening(now: Timestamp, open_for_s: u32, showings: fn(Timestamp) -
     json!({
         "opens_at": opens_at.to_rfc3339(),
         "closes_at": closes_at.to_rfc3339(),
-        "policy": {
-            "capacity": 200, "max_seats": 4, "payment": "none", "booking_names_seats": true, "sold_until_s": 0,
-            "only_while_seats_last": true, "cancel_until_s": 3_600,
-            "max_per_source": 10, "max_per_source_after_draw": 100, "return_within_s": 600,
-            "waitlist_enter_within_s": 1_800, "rejoin": true,
-        },
+        "policy": Policy { booking_names_seats: true, cancel_until_s: Some(3_600), ..default_policy(Payment::None) },
         "plans": plans,
         "details": details,
         "showings": showings(closes_at),

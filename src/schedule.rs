@@ -60,7 +60,8 @@ struct OpeningArgs {
     /// A published opening.
     #[arg(long, value_name = "ID", requires = "url")]
     opening: Option<OpeningId>,
-    /// URL of the usher server that hosts the opening. An import into a draft uses it to check the other openings.
+    /// URL of the usher server that hosts the opening. An import into a draft uses it to check the other openings,
+    /// and gives a draft without a `policy` the server's default rules.
     #[arg(long)]
     url: Option<String>,
 }
@@ -258,6 +259,9 @@ async fn import_into_draft(
         context.earlier = Some(EarlierOpening { id, content, stated, blocked_seats: args.blocked_seats });
         context.region.clone_from(&args.region);
         draft["policy"] = inherited_policy(api, earlier, &draft["policy"]).await?;
+    }
+    if let Some(api) = api.as_ref().filter(|_| draft["policy"].is_null()) {
+        draft["policy"] = api.default_policy().await?;
     }
 
     let mut prepared = context.prepare(content, ImportTarget::Draft, &args.files, Timestamp::now())?;

@@ -60,7 +60,7 @@ def policy(api: Any) -> str:
     introduction = (
         "These are the rules of an opening. Set them in the console, in `policy` when you\n"
         "[schedule an opening](../integrate/openings.md), or with `PATCH .../policy`. Changes never move existing\n"
-        "deadlines. [Choosing the rules](../run/rules.md) explains what each prevents, and the console's defaults."
+        "deadlines. [Choosing the rules](../run/rules.md) explains what each prevents, and what the console adds."
     )
     rules = (row(*rule) for rule in schemas["PolicySettings"]["properties"].items())
     parts = [

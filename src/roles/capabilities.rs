@@ -76,7 +76,7 @@ pub(crate) fn log_disabled(service: Service, config: &Config) {
     );
     report(
         &[Serve, Query],
-        config.pages.payment_url.is_empty() && config.pages.continue_url.is_empty(),
+        !config.pages.has_shop(),
         "pages.payment_url",
         "the seat page cannot send visitors to a shop to pay",
     );

@@ -2,6 +2,7 @@
 //! of them, so that a load balancer can route them by method.
 
 mod check_queue;
+mod default_policy;
 mod extracts;
 mod keys;
 mod plan_checks;
@@ -108,6 +109,7 @@ impl StaffRoutes {
         let routes = vitals::routes(&self, config, layers, stop)
             .merge(keys::routes(self.registrar))
             .merge(extracts::routes(keys.clone(), self.extract_log, config, stop.clone()))
+            .merge(default_policy::routes(keys.clone(), &config.pages))
             .merge(plan_checks::routes(keys.clone()))
             .merge(schedule_checks::routes(keys.clone()))
             .merge(rehearsals::routes(keys.clone(), config.data.dir.clone(), stop.clone()))

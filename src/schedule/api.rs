@@ -124,6 +124,11 @@ impl Api {
         self.send(Method::GET, &format!("/openings/{opening}{path}"), None).await
     }
 
+    /// Returns the rules with which the console starts an opening.
+    pub(super) async fn default_policy(&self) -> Result<Value, CommandError> {
+        Ok(self.send(Method::GET, "/default-policy", None).await?["policy"].take())
+    }
+
     /// Returns the ids of all openings but rehearsals and those that have been over for a week.
     pub(super) async fn current_openings(&self) -> Result<Vec<OpeningId>, CommandError> {
         // The public list of openings is cached, and would miss one that the same script has just published. Staff get

@@ -11,8 +11,11 @@ export function businessDay(local) {
   return Number.isNaN(ms) ? "" : new Date(ms).toISOString().slice(0, 10);
 }
 
+/** What a stored policy means by omitting `sold_until_s`. */
+export const OMITTED_SOLD_UNTIL_S = 86_400;
+
 /** When a showing ends, in milliseconds. Without an end time, it ends when its sale does, but not before it starts.
  * @param {{starts_at: string, ends_at?: string | null}} showing
  * @param {{sold_until_s?: number}} [rules] */
-export const showingEnd = (showing, { sold_until_s: soldUntilS = 86_400 } = {}) =>
+export const showingEnd = (showing, { sold_until_s: soldUntilS = OMITTED_SOLD_UNTIL_S } = {}) =>
   showing.ends_at ? Date.parse(showing.ends_at) : Date.parse(showing.starts_at) + Math.max(soldUntilS, 0) * 1_000;

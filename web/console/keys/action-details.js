@@ -3,8 +3,9 @@
 // the reason that staff typed (see projector/src/booking/staff_actions.rs).
 
 import { formatDateTime, showingName } from "../localization/localization.js";
-import { allRules } from "../rules/rule-meanings.js";
+import { allRules, offValue } from "../rules/rule-meanings.js";
 import { ruleName, ruleValue } from "../rules/rule-text.js";
+import { OMITTED_SOLD_UNTIL_S } from "../../shared/venue-calendar.js";
 import { messages } from "./messages/action-log.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
@@ -18,8 +19,8 @@ const CHANGED_SHOWING = new RegExp(`^([a-z0-9-]+): (.*?), (${TIME})(, called off
 
 /** @param {string} name @param {string} text The value as the API wrote it @param {Context} context */
 function changedValue(name, text, { zone }) {
-  const rule = allRules().find((candidate) => candidate.name === name) ?? { name, usual: null, says: "", means: "" };
-  if (text === "by default") return ruleValue(rule, rule.usual);
+  const rule = allRules().find((candidate) => candidate.name === name) ?? { name, range: [], says: "", means: "" };
+  if (text === "by default") return ruleValue(rule, name === "sold_until_s" ? OMITTED_SOLD_UNTIL_S : offValue(rule));
   const value = /^(\[|-?\d+$|true$|false$)/.test(text) ? JSON.parse(text) : text;
   if (name !== "phases" || value.length === 0) return ruleValue(rule, value);
   return value.map((/** @type {{starts_at: string}} */ phase) => formatDateTime(phase.starts_at, zone)).join("; ");

@@ -13,7 +13,10 @@ import { messages } from "./messages/new-opening.messages.js";
 /** @typedef {import("../rules/rule-meanings.js").Rule} Rule */
 
 /** @param {StepContext} context @param {Rule} rule */
-function ruleItem({ draft, changed }, { name, says: label, means: explanation, range, unit = 1, values, isList }) {
+function ruleItem(
+  { draft, defaults, changed },
+  { name, says: label, means: explanation, range, unit = 1, values, isList },
+) {
   const { policy } = draft;
   const control = html(
     "input",
@@ -25,7 +28,7 @@ function ruleItem({ draft, changed }, { name, says: label, means: explanation, r
   );
   control.addEventListener("input", () => {
     if (name === "payment") {
-      setPayment(draft, readInput(control));
+      setPayment(draft, readInput(control), defaults);
       const cutoff = control.closest(".step")?.querySelector("[name=cancel_until_s]");
       if (cutoff instanceof HTMLInputElement && !policy.cancel_until_s)
         cutoff.value = String(policy.cancel_until_s ?? "");

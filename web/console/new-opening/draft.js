@@ -12,7 +12,7 @@ import { bandPrices, detailsOf, priceErrors, seatsOf } from "./hall-prices.js";
 import { phaseErrors, phasesOf } from "../rules/phases.js";
 import { withoutInactiveRules, policyErrors } from "../rules/policy.js";
 import { findBand, sheetOf } from "../prices/price-sheets.js";
-import { allRules } from "../rules/rule-meanings.js";
+import { allRules, offValue } from "../rules/rule-meanings.js";
 import { number } from "../localization/localization.js";
 import { editableTypes } from "../prices/ticket-types.js";
 import { toTimestamp } from "../localization/venue-time.js";
@@ -79,8 +79,11 @@ export { detailsOf, displayTitle, hallName, seatsOf };
  * @property {import("../rules/phases.js").EditablePhase[]} phases
  * @property {any} [rehearsal] The last rehearsal's report; cleared when the halls, prices or rules change
  *
+ * @typedef {{policy: Record<string, any>, venue_cancel_until_s: number}} DefaultPolicy From `GET /v1/default-policy`
+ *
  * @typedef {object} StepContext What the wizard passes to each step
  * @property {Draft} draft
+ * @property {DefaultPolicy} defaults
  * @property {import("../shell/shell.js").Shell} shell
  * @property {() => void} changed Saves the draft and updates the `live` elements
  * @property {() => void} again Saves the draft and renders the whole step again
@@ -93,14 +96,9 @@ export { detailsOf, displayTitle, hallName, seatsOf };
  */
 
 export const DRAFT_KEY_PREFIX = "draft/";
-const LATE_SALES_WARNING_S = 3_600;
-/** A fan who has paid nothing can cancel until the showing starts, so that the seat is sold again. */
-const VENUE_CANCEL_UNTIL_S = 0;
 
-/** A new draft. Unlike the API's defaults, its policy works without a shop, admits nobody once seats are sold out,
- * stops selling a showing when it starts, and limits bots and resellers.
- * @param {string} key @param {string} zone @param {boolean} hasShop @returns {Draft} */
-export const blankDraft = (key, zone, hasShop) => ({
+/** @param {string} key @param {string} zone @param {Record<string, any>} policy @returns {Draft} */
+export const blankDraft = (key, zone, policy) => ({
   key,
   zone,
   id: "",
@@ -114,24 +112,13 @@ export const blankDraft = (key, zone, hasShop) => ({
   hasBeacon: false,
   isRoomOnly: false,
   phases: [],
-  policy: {
-    ...Object.fromEntries(allRules().map(({ name, usual: defaultValue }) => [name, defaultValue])),
-    payment: hasShop ? "merchant" : "none",
-    cancel_until_s: hasShop ? null : VENUE_CANCEL_UNTIL_S,
-    only_while_seats_last: true,
-    sold_until_s: 0,
-    max_per_source: 10,
-    max_per_source_after_draw: 100,
-    return_within_s: 600,
-    waitlist_enter_within_s: 1_800,
-    rejoin: true,
-  },
+  policy: Object.fromEntries(allRules().map((rule) => [rule.name, policy[rule.name] ?? offValue(rule)])),
 });
 
 /** Sets who takes the payment. Self-service cancellation follows it, unless staff have set that rule themselves.
- * @param {Draft} draft @param {string} payment */
-export function setPayment(draft, payment) {
-  const usual = (/** @type {string} */ value) => (value === "merchant" ? null : VENUE_CANCEL_UNTIL_S);
+ * @param {Draft} draft @param {string} payment @param {DefaultPolicy} defaults */
+export function setPayment(draft, payment, defaults) {
+  const usual = (/** @type {string} */ value) => (value === "merchant" ? null : defaults.venue_cancel_until_s);
   const { policy } = draft;
   if (policy.cancel_until_s === usual(policy.payment)) policy.cancel_until_s = usual(payment);
   policy.payment = payment;
@@ -215,8 +202,8 @@ function hallError(hall) {
 }
 
 /** @param {import("../rules/rule-meanings.js").Rule} rule @param {any} value */
-function ruleError({ range, unit = 1, usual: defaultValue, says: label }, value) {
-  if (!range || (value === null && defaultValue === null)) return false;
+function ruleError({ range, unit = 1, isOptional, says: label }, value) {
+  if (!range || (value === null && isOptional)) return false;
   const [min, max] = range;
   const isValid = Number.isInteger(value) && value >= min * unit && value <= max * unit;
   return !isValid && messages.outOfRange(min, max, label);
@@ -311,8 +298,6 @@ export function warnings({ halls, showings, policy, phases, isRoomOnly }, hasSho
     !isPaid && halls.some(costsMoney) && messages.warnPayAtVenue,
     filmCount > 1 && messages.warnLimitSpansFilms(units.seats(policy.max_seats), number(filmCount)),
     unlimited,
-    !policy.only_while_seats_last && messages.warnAdmitsWhenSoldOut,
-    policy.sold_until_s > LATE_SALES_WARNING_S && messages.warnLateSales,
   ].filter((text) => text !== false);
 }
 

@@ -208,7 +208,8 @@ export async function mount(section, shell) {
   // Put the draft's key in the URL, so that a reload reopens the same draft.
   history.replaceState(history.state, "", shell.link("new-opening", { draft: key, step: shell.asked.get("step") }));
   const drafts = /** @type {Draft[]} */ (await listStored(DRAFT_KEY_PREFIX));
-  const empty = blankDraft(key, shell.zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone, hasShop());
+  const defaults = await shell.desk.read("/v1/default-policy");
+  const empty = blankDraft(key, shell.zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone, defaults.policy);
   const record = new SharedRecord(DRAFT_KEY_PREFIX + key);
   const draft = withDefaults((await record.read()) ?? empty, empty);
   const steps = wizardSteps(draft);
@@ -274,6 +275,7 @@ export async function mount(section, shell) {
   /** @type {StepContext} */
   const context = {
     draft,
+    defaults,
     shell,
     hasIssuer,
     overlaps,

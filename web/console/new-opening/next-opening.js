@@ -4,7 +4,6 @@
 import { DRAFT_KEY_PREFIX, blankDraft, editablePrices, editableTitles, slug, uniqueId } from "./draft.js";
 import { earlierHalls } from "./earlier-halls.js";
 import { setBand, sharePrices } from "../prices/price-sheets.js";
-import { hasShop } from "../shell/links.js";
 import { putStored } from "../shell/storage.js";
 import { confirmDialog } from "../widgets/dialogs.js";
 import { button, html } from "../widgets/markup.js";
@@ -93,14 +92,13 @@ async function startNextOpening(shell) {
   const zone = last.zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone;
   // The sale's times and later phases stay empty, because they have dates.
   const draft = {
-    ...blankDraft(uuid(), zone, hasShop()),
+    ...blankDraft(uuid(), zone, policy),
     id: nextId(last.opening),
     titles: editableTitles(last.status),
     poster: last.status.poster ?? "",
     hasBeacon: Boolean(beacon),
     isRoomOnly: halls.length === 0,
     halls: draftHalls(last.opening, halls, zone),
-    policy,
   };
   await putStored(DRAFT_KEY_PREFIX + draft.key, draft).then(
     () => shell.go("new-opening", { draft: draft.key }),

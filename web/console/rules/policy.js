@@ -1,7 +1,7 @@
 // @ts-check
 // Handles dependencies between policy rules, so that the console sends only policies that the API accepts.
 
-import { allRules } from "./rule-meanings.js";
+import { allRules, offValue } from "./rule-meanings.js";
 import { messages } from "./messages/rules.messages.js";
 
 /** @typedef {Record<string, any>} Policy */
@@ -11,10 +11,10 @@ const [MAX_GROUPS, MAX_GROUP_LENGTH] = [32, 64];
 /** The rules that have no effect because a rule that they depend on is off. @param {Policy} policy */
 const inactiveRules = (policy) => allRules().filter(({ needs }) => needs && !needs(policy));
 
-/** A copy of the policy with its inactive rules reset to their defaults. @param {Policy} policy @returns {Policy} */
+/** A copy of the policy with its inactive rules turned off. @param {Policy} policy @returns {Policy} */
 export const withoutInactiveRules = (policy) => ({
   ...policy,
-  ...Object.fromEntries(inactiveRules(policy).map(({ name, usual: defaultValue }) => [name, defaultValue])),
+  ...Object.fromEntries(inactiveRules(policy).map((rule) => [rule.name, offValue(rule)])),
 });
 
 /** The PATCH body for the edited rules. It also resets dependent rules that the edits make inactive.

@@ -1,13 +1,12 @@
 // @ts-check
-// Describes each policy rule for the console's forms: its label, explanation, default and valid range.
+// Describes each policy rule for the console's forms: its label, explanation and valid range.
 
 import { messages } from "./messages/rule-meanings.messages.js";
 
 /**
  * @typedef {object} Rule
  * @property {string} name The field's name in the policy
- * @property {number | string | boolean | string[] | null} usual
- *   The default. If it is null, a number input may be left empty.
+ * @property {boolean} [isOptional] Whether a number may be left empty, which turns the rule off
  * @property {string} says The label, which continues the sentence that the input starts
  * @property {string} means The explanation below the input
  * @property {number[]} [range] For a number: the minimum and maximum, in the input's unit
@@ -23,42 +22,20 @@ const admitsOnlyWhileSeatsLast = (/** @type {Record<string, any>} */ policy) => 
 
 /** The basic rules, which every venue needs to consider. @returns {Rule[]} */
 export const mainRules = () => [
-  {
-    name: "capacity",
-    usual: 200,
-    range: [1, 1_000_000],
-    ofQueue: true,
-    says: messages.capacity,
-    means: messages.capacityHelp,
-  },
-  { name: "max_seats", usual: 4, range: [1, 100], says: messages.maxSeats, means: messages.maxSeatsHelp },
-  {
-    name: "hold_for_s",
-    usual: 300,
-    range: [1, 1_440],
-    unit: MINUTE_S,
-    says: messages.holdTime,
-    means: messages.holdTimeHelp,
-  },
+  { name: "capacity", range: [1, 1_000_000], ofQueue: true, says: messages.capacity, means: messages.capacityHelp },
+  { name: "max_seats", range: [1, 100], says: messages.maxSeats, means: messages.maxSeatsHelp },
+  { name: "hold_for_s", range: [1, 1_440], unit: MINUTE_S, says: messages.holdTime, means: messages.holdTimeHelp },
   {
     name: "enter_within_s",
-    usual: 120,
     range: [1, 60],
     unit: MINUTE_S,
     ofQueue: true,
     says: messages.entryTime,
     means: messages.entryTimeHelp,
   },
-  {
-    name: "payment",
-    usual: "merchant",
-    values: ["none", "merchant"],
-    says: messages.payment,
-    means: messages.paymentHelp,
-  },
+  { name: "payment", values: ["none", "merchant"], says: messages.payment, means: messages.paymentHelp },
   {
     name: "join",
-    usual: "anyone",
     values: ["anyone", "claim"],
     ofQueue: true,
     says: messages.membersOnly,
@@ -66,17 +43,16 @@ export const mainRules = () => [
   },
   {
     name: "groups",
-    usual: [],
     isList: true,
     needs: ({ join }) => join === "claim",
     ofQueue: true,
     says: messages.groups,
     means: messages.groupsHelp,
   },
-  { name: "no_single_seat", usual: false, says: messages.noSingleSeat, means: messages.noSingleSeatHelp },
+  { name: "no_single_seat", says: messages.noSingleSeat, means: messages.noSingleSeatHelp },
   {
     name: "wheelchair_until_s",
-    usual: null,
+    isOptional: true,
     range: [0, 8_760],
     unit: HOUR_S,
     says: messages.wheelchairRelease,
@@ -88,7 +64,7 @@ export const mainRules = () => [
 export const protectiveRules = () => [
   {
     name: "max_per_source",
-    usual: null,
+    isOptional: true,
     range: [1, 2_000_000],
     ofQueue: true,
     says: messages.addressLimit,
@@ -96,17 +72,17 @@ export const protectiveRules = () => [
   },
   {
     name: "max_per_source_after_draw",
-    usual: null,
+    isOptional: true,
     range: [1, 2_000_000],
     needs: ({ max_per_source: limit }) => limit !== null,
     ofQueue: true,
     says: messages.addressLimitAfterDraw,
     means: messages.addressLimitAfterDrawHelp,
   },
-  { name: "only_while_seats_last", usual: false, says: messages.whileSeatsLast, means: messages.whileSeatsLastHelp },
+  { name: "only_while_seats_last", says: messages.whileSeatsLast, means: messages.whileSeatsLastHelp },
   {
     name: "return_within_s",
-    usual: null,
+    isOptional: true,
     range: [1, 1_440],
     unit: MINUTE_S,
     needs: admitsOnlyWhileSeatsLast,
@@ -115,21 +91,21 @@ export const protectiveRules = () => [
   },
   {
     name: "waitlist_enter_within_s",
-    usual: null,
+    isOptional: true,
     range: [1, 1_440],
     unit: MINUTE_S,
     needs: admitsOnlyWhileSeatsLast,
     says: messages.waitlistEntryTime,
     means: messages.waitlistEntryTimeHelp,
   },
-  { name: "rejoin", usual: false, ofQueue: true, says: messages.rejoin, means: messages.rejoinHelp },
+  { name: "rejoin", ofQueue: true, says: messages.rejoin, means: messages.rejoinHelp },
 ];
 
 /** @returns {Rule[]} */
 export const furtherRules = () => [
   {
     name: "admissions_per_minute",
-    usual: null,
+    isOptional: true,
     range: [1, 1_000_000],
     ofQueue: true,
     says: messages.admissionRate,
@@ -137,17 +113,15 @@ export const furtherRules = () => [
   },
   {
     name: "stay_for_s",
-    usual: 600,
     range: [1, 1_440],
     unit: MINUTE_S,
     ofQueue: true,
     says: messages.visitTime,
     means: messages.visitTimeHelp,
   },
-  { name: "max_extensions", usual: 1, range: [0, 10], says: messages.extensions, means: messages.extensionsHelp },
+  { name: "max_extensions", range: [0, 10], says: messages.extensions, means: messages.extensionsHelp },
   {
     name: "late_payment_grace_s",
-    usual: 600,
     range: [0, 10_080],
     unit: MINUTE_S,
     says: messages.latePayment,
@@ -155,7 +129,7 @@ export const furtherRules = () => [
   },
   {
     name: "max_payment_s",
-    usual: null,
+    isOptional: true,
     range: [1, 336],
     unit: HOUR_S,
     says: messages.slowPayment,
@@ -163,24 +137,15 @@ export const furtherRules = () => [
   },
   {
     name: "away_after_s",
-    usual: 600,
     range: [1, 1_440],
     unit: MINUTE_S,
     ofQueue: true,
     says: messages.awayTime,
     means: messages.awayTimeHelp,
   },
-  {
-    name: "misses",
-    usual: 1,
-    range: [0, 100],
-    ofQueue: true,
-    says: messages.missedTurns,
-    means: messages.missedTurnsHelp,
-  },
+  { name: "misses", range: [0, 100], ofQueue: true, says: messages.missedTurns, means: messages.missedTurnsHelp },
   {
     name: "max_tickets",
-    usual: 2_000_000,
     range: [1, 15_000_000],
     ofQueue: true,
     says: messages.queueLimit,
@@ -188,7 +153,6 @@ export const furtherRules = () => [
   },
   {
     name: "sold_until_s",
-    usual: 86_400,
     range: [-43_200, 525_600],
     unit: MINUTE_S,
     says: messages.salesCutoff,
@@ -196,25 +160,21 @@ export const furtherRules = () => [
   },
   {
     name: "cancel_until_s",
-    usual: null,
+    isOptional: true,
     range: [0, 8_760],
     unit: HOUR_S,
     says: messages.cancellationCutoff,
     means: messages.cancellationCutoffHelp,
   },
-  {
-    name: "companion_with_wheelchair",
-    usual: false,
-    says: messages.companionSeats,
-    means: messages.companionSeatsHelp,
-  },
-  { name: "books_again", usual: false, says: messages.repeatBookings, means: messages.repeatBookingsHelp },
-  {
-    name: "booking_names_seats",
-    usual: false,
-    says: messages.paymentNamesSeats,
-    means: messages.paymentNamesSeatsHelp,
-  },
+  { name: "companion_with_wheelchair", says: messages.companionSeats, means: messages.companionSeatsHelp },
+  { name: "books_again", says: messages.repeatBookings, means: messages.repeatBookingsHelp },
+  { name: "booking_names_seats", says: messages.paymentNamesSeats, means: messages.paymentNamesSeatsHelp },
 ];
 
 export const allRules = () => [...mainRules(), ...protectiveRules(), ...furtherRules()];
+
+/** The value with which a rule is off. The server may omit such a rule from a policy. @param {Rule} rule */
+export function offValue({ range, values, isList }) {
+  if (isList) return [];
+  return range ? null : (values?.[0] ?? false);
+}

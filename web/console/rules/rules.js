@@ -40,9 +40,9 @@ function sendPatch(shell, path, patch) {
  * a duration stored in seconds may not be a whole number of minutes.
  * @param {import("./rule-meanings.js").Rule} rule
  */
-function ruleField({ name, usual: defaultValue, says: label, means: explanation, range, unit, values, isList }) {
+function ruleField({ name, isOptional, says: label, means: explanation, range, unit, values, isList }) {
   const kind = range
-    ? { type: "number", step: unit ? "any" : 1, required: defaultValue !== null }
+    ? { type: "number", step: unit ? "any" : 1, required: !isOptional }
     : isList
       ? { "data-list": true, autocapitalize: "none" }
       : { type: "checkbox" };

@@ -98,24 +98,16 @@ test("the report groups showings by region and venue, then by time", () => {
   assert.deepEqual(groups, ["Busan · Haeundae: beach", "Seoul · Gangnam: early,late", ": tent"]);
 });
 
-test("a new draft requires payment only if a shop is configured, and an old draft gets warnings", () => {
-  for (const hasShop of [true, false]) assert.deepEqual(warnings(blankDraft("key", "UTC", hasShop), hasShop), []);
-  assert.deepEqual(
-    [true, false].map((hasShop) => blankDraft("key", "UTC", hasShop).policy.payment),
-    ["merchant", "none"],
-  );
+test("a draft from an earlier release keeps its rules, and gets the fields that it lacks", () => {
   const stored = {
     halls: [],
     showings: [{ hall: "hall", titles: { en: "", ko: "" } }],
     policy: { payment: "merchant", only_while_seats_last: false, sold_until_s: 86_400 },
   };
-  const migrated = withDefaults(stored, blankDraft("key", "UTC", false));
+  const migrated = withDefaults(stored, blankDraft("key", "UTC", { max_per_source: 10, sold_until_s: 0 }));
   assert.deepEqual(
-    [migrated.poster, migrated.policy.max_payment_s, migrated.showings[0].ends],
-    ["", null, { local: "" }],
+    [migrated.poster, migrated.policy.max_payment_s, migrated.policy.sold_until_s, migrated.showings[0].ends],
+    ["", null, 86_400, { local: "" }],
   );
-  assert.match(
-    warnings(migrated, false).join("\n"),
-    /^Fans cannot pay.*\nVisitors are admitted.*\nShowings stay on sale.*$/,
-  );
+  assert.match(warnings(migrated, false).join("\n"), /^Fans cannot pay.*$/);
 });

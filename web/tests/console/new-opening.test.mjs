@@ -6,6 +6,7 @@ import {
   DESKTOP,
   OPERATOR_KEY,
   PHONE,
+  Service,
   assertAccessible,
   closeContexts,
   confirmDialog,
@@ -40,6 +41,15 @@ test("a local time maps to one instant, to none in a DST gap, and to two in a DS
   assert.deepEqual(toUtc("2026-03-08T03:00", "America/New_York"), ["03-08T07:00"]);
   assert.deepEqual(toUtc("2026-04-05T01:45", "Australia/Lord_Howe"), ["04-04T14:45", "04-04T15:15"]);
   assert.deepEqual(toUtc("", "UTC"), []);
+});
+
+test("with a payment page, a new opening's fans pay online and cannot cancel by default", async (t) => {
+  const withShop = await Service.start({ USHER_PAGES__PAYMENT_URL: "https://shop.example/pay?hold={hold}" });
+  t.after(() => withShop.stop());
+
+  const headers = { authorization: `Bearer ${OPERATOR_KEY}` };
+  const { policy } = await (await fetch(`${withShop.base}/v1/default-policy`, { headers })).json();
+  assert.deepEqual([policy.payment, policy.cancel_until_s], ["merchant", undefined]);
 });
 
 test("a draft lists its validation errors, survives a reload, and is published as entered", async () => {

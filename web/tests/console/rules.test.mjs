@@ -10,13 +10,20 @@ import { paceOf } from "../../console/monitoring/pace.js";
 import { phaseErrors, phasesOf, editablePhases } from "../../console/rules/phases.js";
 import { policyErrors, policyPatch } from "../../console/rules/policy.js";
 
+const POLICY = {
+  only_while_seats_last: true,
+  max_per_source: 10,
+  max_per_source_after_draw: 100,
+  return_within_s: 600,
+  waitlist_enter_within_s: 1_800,
+};
 const MINUTE_MS = 60_000;
 const OPENS_AT_MS = Date.parse("2026-03-01T11:00:00Z");
 const minutesAfterOpening = (/** @type {number} */ minutes) =>
   new Date(OPENS_AT_MS + minutes * MINUTE_MS).toISOString();
 
 test("disabling a policy rule also disables the rules that depend on it, and no others", () => {
-  const current = { ...blankDraft("key", "UTC", false).policy, join: "claim", groups: ["fans"] };
+  const current = { ...blankDraft("key", "UTC", POLICY).policy, join: "claim", groups: ["fans"] };
   assert.deepEqual(policyPatch(current, { capacity: 7, groups: ["fans"] }), { capacity: 7 });
   assert.deepEqual(policyPatch(current, { join: "anyone" }), { join: "anyone", groups: [] });
   assert.deepEqual(policyPatch(current, { max_per_source: null }), {
@@ -35,7 +42,7 @@ test("disabling a policy rule also disables the rules that depend on it, and no 
 
   const time = { local: "2026-03-01T20:00" };
   const draft = {
-    ...blankDraft("key", "UTC", false),
+    ...blankDraft("key", "UTC", POLICY),
     opens: time,
     closes: time,
     policy: { ...current, join: "anyone" },

@@ -65,6 +65,11 @@ fn read_qr_scripts(folder: &str) -> Result<Vec<(&'static str, String)>, QrScript
 }
 
 impl Pages {
+    /// Whether the pages can send a visitor to a shop to pay.
+    pub fn has_shop(&self) -> bool {
+        !self.payment_url.is_empty() || !self.continue_url.is_empty()
+    }
+
     /// Returns the scripts with which the door page reads QR codes. Validation has already checked that they
     /// are readable.
     pub fn qr_scripts(&self) -> Vec<(&'static str, String)> {

@@ -149,8 +149,10 @@ async fn a_published_week_stops_selling_a_showing_at_its_start_and_keeps_turns_w
 
     let policy = chain.api("jeju-w1").query("/policy", OPERATOR_KEY).await.body["policy"].take();
     assert_eq!(
-        json!([policy["sold_until_s"], policy["only_while_seats_last"]]),
-        json!([0, true]),
+        json!(
+            ["sold_until_s", "only_while_seats_last", "payment", "max_per_source"].map(|rule| &policy[rule])
+        ),
+        json!([0, true, "none", 10]),
         "{policy}"
     );
 }
