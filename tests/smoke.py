@@ -237,7 +237,8 @@ def require_listed(usher: Deployment, sale: Sale) -> None:
 
 
 def check_in(usher: Deployment, sale: Sale) -> None:
-    usher.call(f"PUT /v1/openings/{sale.opening}/check-ins/{sale.check_in}", usher.operator, {"code": sale.code})
+    arrival = {"code": sale.code, "showing": SHOWING}
+    usher.call(f"PUT /v1/openings/{sale.opening}/check-ins/{sale.check_in}?unpaid=admit", usher.operator, arrival)
     passed("check-in")
 
 

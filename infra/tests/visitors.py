@@ -78,7 +78,7 @@ class Openings:
             "title": "A concert",
             "opens_at": in_seconds(opens_in_s),
             "closes_at": in_seconds(2 * DAY_S),
-            "policy": {"capacity": 200, "payment": "none"} | policy,
+            "policy": {"capacity": 200, "payment": "none", "only_while_seats_last": False} | policy,
             "plans": {"hall": {"name": "Hall", "categories": [{"name": "All"}], "zones": [{"rows": rows}]}},
             "showings": [
                 {"showing": "evening", "title": "Evening", "starts_at": in_seconds(3 * DAY_S), "plan": "hall"}
@@ -159,4 +159,5 @@ class Visitor:
 
 
 def scan(opening: str, code: str) -> Response:
-    return request("PUT", f"{opening}/check-ins/{uuid.uuid4()}", {"code": code}, OPERATOR)
+    arrival = {"code": code, "showing": "evening"}
+    return request("PUT", f"{opening}/check-ins/{uuid.uuid4()}?unpaid=admit", arrival, OPERATOR)

@@ -150,7 +150,8 @@ def sell_premiere():
         sale.call("PUT", f"/refunds/{booking['booking']}.1/payment")
     sale.refused("refund-due", lambda: sale.pay(pairs[-1]))
     for booking in pairs[:10]:
-        sale.call("PUT", f"/check-ins/{uuid.uuid4()}", {"reference": booking["reference"]})
+        arrival = {"reference": booking["reference"], "showing": booking["showing"]}
+        sale.call("PUT", f"/check-ins/{uuid.uuid4()}", arrival)
 
     sale.call("PATCH", "/showings/sat-gangnam", {"cancelled": True})
     for booking in doomed:

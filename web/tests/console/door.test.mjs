@@ -10,6 +10,7 @@ import { fileURLToPath } from "node:url";
 import {
   DESKTOP,
   PHONE,
+  admitGuests,
   assertAccessible,
   closeContexts,
   confirmDialog,
@@ -178,10 +179,7 @@ test("an offline door keeps checking in across a reload, and reports duplicates 
   );
   assert.equal(await scanAtDoor(page, responseLost.reference), "admitted");
   proxy.isOffline = true;
-  await service.operate("PUT", `${opening}/check-ins/${randomUUID()}`, {
-    reference: checkedInTwice.reference,
-    door: "south",
-  });
+  await admitGuests(service, opening, { reference: checkedInTwice.reference, door: "south" });
   await service.operate("DELETE", `${opening}/bookings/${cancelledLater.booking}`);
   const unlistedBooking = await bookWithCode(opening, ["C5"]);
 

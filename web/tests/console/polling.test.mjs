@@ -7,6 +7,7 @@ import { Activity, Poll } from "../../console/shell/polling.js";
 import {
   DESKTOP,
   OPERATOR_KEY,
+  admitGuests,
   closeContexts,
   createApiKey,
   hallsWithTicketTypes,
@@ -173,8 +174,7 @@ test("a door reads only changes, learns of cancellations and undone scans, and s
 
   const requests = watchRequests(page);
   const wholeLists = () => requests.urls.filter((url) => url.includes("changed_after=start")).length;
-  const checkIn = `${opening}/check-ins/${randomUUID()}`;
-  await service.operate("PUT", checkIn, { reference: kept.reference, door: "south" });
+  const checkIn = await admitGuests(service, opening, { reference: kept.reference, door: "south" });
   await waitForText(page, ".in", "1 of 2");
   await service.operate("DELETE", checkIn);
   await service.operate("DELETE", `${opening}/bookings/${cancelled.booking}`);

@@ -7,6 +7,7 @@ import {
   DESKTOP,
   MERCHANT_KEY,
   PHONE,
+  admitGuests,
   assertAccessibleFullPage,
   closeContexts,
   confirmDialog,
@@ -156,10 +157,7 @@ test("the box office can release a hold, sell at custom prices, cancel a seat an
   await page.emulateMedia({ media: "screen" });
   await page.keyboard.press("Escape");
 
-  await service.operate("PUT", `${opening}/check-ins/${randomUUID()}`, {
-    code: link.split("#ticket=")[1],
-    seats: ["G2"],
-  });
+  await admitGuests(service, opening, { code: link.split("#ticket=")[1], seats: ["G2"] });
   await goToScreen(page, "find");
   await submitField(page, "#wanted", link);
   await waitForText(page, ".say .facts", "1 of 3");
@@ -339,7 +337,7 @@ test("staff can edit a showing, add seats, postpone it in venue time, cancel it 
   await waitForShowing(({ starts_at: startsAt }) => Date.parse(startsAt) === Date.parse("2031-01-08T18:00Z"));
   await waitForText(page, "#changed h2", "8 Jan 2031");
 
-  await service.operate("PUT", `${opening}/check-ins/${randomUUID()}`, { reference: bookings[0].reference });
+  await admitGuests(service, opening, { reference: bookings[0].reference, showing: bookings[0].showing });
   await pollOpening(service, opening, "/sales", ({ total }) => total.guests_in === 1);
   await page.check("[value=cancel]");
   await page.click("[name=change]");

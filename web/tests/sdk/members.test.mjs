@@ -6,7 +6,7 @@ import { randomUUID } from "node:crypto";
 import { beforeEach, test } from "node:test";
 import { createSeats } from "../../../client/browser.js";
 import { Session, personOf, store } from "../../shared/session.js";
-import { enterAndHold, joinQueue } from "../support/index.mjs";
+import { admitGuests, enterAndHold, joinQueue } from "../support/index.mjs";
 import { interceptFetch, openQueue, phaseIs, startService, stateWhere } from "./sdk-fixtures.mjs";
 
 /** @import { TestContext } from "node:test" */
@@ -209,7 +209,7 @@ test("a new device gets a member's ticket without a visit, counts its seats, and
   const { bookings, seatsAllowed } = await stateWhere(seats, ({ showing }) => showing);
   assert.deepEqual([bookings[0].isFromOtherDevice, seatsAllowed, queue.getSnapshot().phase], [true, 2, "outside"]);
   await assert.rejects(seats.cancel(bookingId), { kind: "unknown-booking" });
-  await service.operate("PUT", `${opening}/check-ins/${randomUUID()}`, { code: bookings[0].code?.text });
+  await admitGuests(service, opening, { code: bookings[0].code?.text });
   await queue.signIn(as("ann"));
   queue.close();
 

@@ -48,6 +48,15 @@ export async function createApiKey(service, name, role, prefixes) {
   return (await (await fetch(`${service.base}/v1/keys`, { method: "POST", headers, body })).json()).key;
 }
 
+/** Checks guests in at a showing's door, whatever the time and even if they have not paid. Returns the check-in's path.
+ * @param {Service} service @param {string} opening @param {object} arrival `showing` defaults to "evening"
+ * @param {string} [key] */
+export async function admitGuests(service, opening, arrival, key) {
+  const path = `${opening}/check-ins/${randomUUID()}`;
+  await service.operate("PUT", `${path}?unpaid=admit`, { showing: "evening", ...arrival }, key);
+  return path;
+}
+
 /** A new visitor's secret, and the queue ticket that is derived from it. */
 export function newCredentials() {
   const bytes = randomBytes(32);

@@ -10,6 +10,7 @@ import {
   MERCHANT_KEY,
   PHONE,
   POSTER_URL,
+  admitGuests,
   assertAccessible,
   closeContexts,
   findShowing,
@@ -115,7 +116,7 @@ test("per-seat ticket types keep their held price, and a fan can rejoin after a 
   );
   const booking = `${opening}/bookings/${storedHold.bookingId}`;
   await page.click("#bookings [name^=cancel]");
-  await service.operate("PUT", `${opening}/check-ins/${randomUUID()}`, { code: storedHold.code.code, seats: ["G7"] });
+  await admitGuests(service, opening, { code: storedHold.code.code, seats: ["G7"] });
   await page.click("#confirm-go");
   await waitForVisibleText(page, "#seat-notice", "이미 입장한 티켓");
 

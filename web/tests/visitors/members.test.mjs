@@ -2,10 +2,10 @@
 // Browser tests of members who share a browser, and who change devices.
 
 import assert from "node:assert/strict";
-import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 import {
   HOUR_S,
+  admitGuests,
   assertAccessible,
   closeContexts,
   createApiKey,
@@ -96,7 +96,7 @@ test("two members share a browser from the lobby to a booking, and each is check
   await closeContexts(shared);
 
   const doorKey = await createApiKey(service, "entrance", "door");
-  for (const { name, film, seat } of MEMBERS) {
+  for (const { name, showing, film, seat } of MEMBERS) {
     if (name === "ben") await service.operate("POST", `${opening}/close`);
     const device = await newContext(browser, SMALL_PHONE);
     const phone = await openPage(device, url + claimOf(name));
@@ -104,7 +104,7 @@ test("two members share a browser from the lobby to a booking, and each is check
     assert.deepEqual(await seatsIn(phone), [seat]);
     assert.equal(await phone.locator("[name^=cancel], [data-does=again]:visible").count(), 0);
     const [, code] = (await phone.inputValue("#bookings [name^=link]")).split("#ticket=");
-    await service.operate("PUT", `${opening}/check-ins/${randomUUID()}`, { code }, doorKey);
+    await admitGuests(service, opening, { code, showing }, doorKey);
     await phone.reload();
     await waitForText(phone, "#bookings", `Used at the door: ${seat}`);
     await assertAccessible(phone, `member-${name}-used-phone`);
