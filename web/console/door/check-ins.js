@@ -24,14 +24,16 @@ import { isOtherVenue, problemKind } from "../localization/problems.js";
  *
  * @typedef {"admitted" | "already" | "elsewhere" | "cancelled" | "replaced" | "unknown" | "unlisted" | "invalid" | "undone"
  *   | "unpaid" | "paid" | "already-paid" | "early" | "late" | "other-venue" | "other-event" | "ambiguous"
- *   | "unnamed-venue"} Outcome
+ *   | "unnamed-venue" | "exchanged" | "being-exchanged" | "failed"} Outcome
  *
  * @typedef {object} Verdict
  * @property {Outcome} outcome
  * @property {CheckInRegister} [register] The register that decided, which also takes payments and corrections
  * @property {DoorBooking} [guest]
  * @property {CheckIn} [entry]
- * @property {Showing} [booked] The ticket's showing, if this door does not admit it
+ * @property {Showing} [booked] The ticket's showing, if this door does not admit it; after an exchange, the new one
+ * @property {DoorBooking["exchangedFor"]} [exchangedFor]
+ * @property {unknown} [error] Why the door could not act
  * @property {{booked: Showing, register: CheckInRegister, admit: () => Promise<Verdict>}[]} [choices]
  *   The showings to which staff may decide to admit the guest
  * @property {Price} [paid] The amount of a payment that was just taken
@@ -44,6 +46,7 @@ const OUTCOME_BY_PROBLEM_KIND = {
   "already-in": "already",
   "other-showing": "elsewhere",
   "booking-cancelled": "cancelled",
+  "exchange-unfinished": "being-exchanged",
   "code-replaced": "replaced",
   "unknown-booking": "unknown",
   "payment-due": "unpaid",
@@ -54,8 +57,21 @@ const OUTCOME_BY_PROBLEM_KIND = {
  * @param {unknown} error */
 const isUpgrading = (error) => error instanceof ApiError && problemKind(error.document) === "older-instances";
 /** @param {ApiError} error @returns {Outcome} */
-const checkInOutcome = ({ document }) =>
-  isOtherVenue(document) ? "unnamed-venue" : (OUTCOME_BY_PROBLEM_KIND[problemKind(document)] ?? "invalid");
+function checkInOutcome({ document }) {
+  if (isOtherVenue(document)) return "unnamed-venue";
+  if (document.exchanged_for) return "exchanged";
+  return OUTCOME_BY_PROBLEM_KIND[problemKind(document)] ?? "invalid";
+}
+
+/** The result for a stored booking that admits nobody, or null. @param {DoorBooking} guest @returns {Verdict | null} */
+function storedRefusal(guest) {
+  if (guest.exchangedFor) return { outcome: "exchanged", guest, exchangedFor: guest.exchangedFor };
+  if (guest.cancelled) return { outcome: "cancelled", guest };
+  return guest.isBeingExchanged ? { outcome: "being-exchanged", guest } : null;
+}
+
+/** @param {Credential} credential @param {CodeClaims | null} [claims] */
+const referenceOf = (credential, claims) => ("code" in credential ? (claims?.reference ?? "") : credential.reference);
 
 /** @param {DoorBooking} guest */
 export const seatsOf = ({ places }) => places.map(({ seat }) => seat);
@@ -139,15 +155,19 @@ export class CheckInRegister {
 
   /** @param {any} booking A row of the bookings list, or the response to a check-in
    * @param {number} [seenAt] @returns {DoorBooking} */
-  #storeBooking(
-    { booking, reference, former_references: formerReferences, state, places, check_ins: entries, due },
-    seenAt,
-  ) {
-    const name = reference ?? booking;
+  #storeBooking(booking, seenAt) {
+    const { booking: id, state, places, check_ins: entries, due, exchanged_for: link } = booking;
+    const reference = booking.reference ?? id;
+    const known = this.list.find(reference);
     /** @type {string[]} */
-    const former = formerReferences ?? this.list.find(name)?.former ?? [];
+    const former = booking.former_references ?? known?.former ?? [];
     const cancelled = state === "cancelled" || places.length === 0;
-    const guest = { id: booking, reference: name, former, cancelled, places, entries, due };
+
+    // The response to a check-in has no `state`, and says nothing of exchanges.
+    const exchangedFor = state ? link && { opening: link.opening, showing: link.showing } : known?.exchangedFor;
+    const isBeingExchanged = state ? Boolean(booking.unfinished_exchange) : known?.isBeingExchanged;
+
+    const guest = { id, reference, former, cancelled, exchangedFor, isBeingExchanged, places, entries, due };
     this.list.set(guest, seenAt);
     return guest;
   }
@@ -162,9 +182,10 @@ export class CheckInRegister {
     return this.#withPendingChanges(amended);
   }
 
-  /** Sends a check-in to the server, or undoes it if `body` is omitted. @param {string} id @param {object} [body] */
-  async #sendCheckIn(id, body, refusesUnpaid = false) {
-    const url = `/v1/openings/${this.client.opening}/check-ins/${id}${refusesUnpaid ? "?unpaid=refuse" : ""}`;
+  /** Sends a check-in to the server, or undoes it if `body` is omitted.
+   * @param {string} id @param {object} [body] @param {"admit" | "refuse"} [unpaid] */
+  async #sendCheckIn(id, body, unpaid) {
+    const url = `/v1/openings/${this.client.opening}/check-ins/${id}${queryString({ unpaid })}`;
     const response = await this.#connection.send(body ? "PUT" : "DELETE", url, body);
     this.#lastCommandPosition = response.as_of;
     this.#idsUpdatedDuringDownload.add(response.booking);
@@ -190,17 +211,42 @@ export class CheckInRegister {
   }
 
   /** Checks a ticket that a guest presents. An unpaid one is not admitted yet.
-   * @param {Credential} credential @param {CodeClaims | null} claims @param {string} door @returns {Promise<Verdict>} */
-  async scan(credential, claims, door) {
-    return { ...(await this.check(credential, door, { claims, refusesUnpaid: true })), register: this };
+   * @param {Credential} credential @param {CodeClaims | null} claims @param {string} door
+   * @param {{checksTime?: boolean}} [options] @returns {Promise<Verdict>} */
+  async scan(credential, claims, door, { checksTime } = {}) {
+    return { ...(await this.check(credential, door, { claims, checksTime, refusesUnpaid: true })), register: this };
+  }
+
+  /** Why a ticket would not admit at its own door either, or null if no reason is known. Checks nobody in.
+   * @param {Credential} credential @param {CodeClaims | null} claims @returns {Promise<Verdict | null>} */
+  async inquire(credential, claims) {
+    const reference = referenceOf(credential, claims);
+
+    if (!this.#connection.offlineSince) {
+      try {
+        // No showing has this id, and the server says "other-showing" only of a valid ticket. Unlike a read, this
+        // works while the views are behind or down.
+        await this.#sendCheckIn(uuid(), { ...credential, showing: uuid() });
+      } catch (error) {
+        if (isRejection(error))
+          return checkInOutcome(error) === "elsewhere" ? null : this.#refusedCheckIn(error, reference);
+        this.#connection.goOffline(error);
+      }
+    }
+
+    await this.list.followOtherTabs();
+    if (this.list.isReplaced(reference)) return { outcome: "replaced" };
+    const guest = this.list.find(reference);
+    return guest ? storedRefusal(guest) : null;
   }
 
   /** Checks a ticket, and records the check-in if it is valid.
    * @param {Credential} credential @param {string} door
-   * @param {{claims?: CodeClaims | null, seats?: string[], refusesUnpaid?: boolean}} [options]
-   *   `claims` is the decoded code. `seats` defaults to all seats that are not checked in yet.
+   * @param {{claims?: CodeClaims | null, seats?: string[], refusesUnpaid?: boolean, checksTime?: boolean}} [options]
+   *   `claims` is the decoded code. `seats` defaults to all seats that are not checked in yet. With `checksTime`,
+   *   the request names no showing, so the server admits only around the showing's time.
    * @returns {Promise<Verdict>} */
-  async check(credential, door, { claims, seats, refusesUnpaid = false } = {}) {
+  async check(credential, door, { claims, seats, refusesUnpaid = false, checksTime = false } = {}) {
     // The server would refuse a venue's key too, but without naming the ticket's venue.
     const booked = claims ? this.#showingById(claims.showing) : undefined;
     if (booked && !this.client.showings.includes(booked)) return { outcome: "elsewhere", booked };
@@ -208,13 +254,13 @@ export class CheckInRegister {
     const id = uuid();
     const { showing } = this;
     await this.list.followOtherTabs();
-    const reference = "code" in credential ? (claims?.reference ?? "") : credential.reference;
+    const reference = referenceOf(credential, claims);
     const key = normalizeReference(reference);
 
     if (!this.#mustDecideOffline(key)) {
       try {
-        const response = await this.#sendCheckIn(id, { ...credential, showing, door, seats }, refusesUnpaid);
-        const guest = this.#storeBooking(response);
+        const body = { ...credential, showing: checksTime ? undefined : showing, door, seats };
+        const guest = this.#storeBooking(await this.#sendCheckIn(id, body, refusesUnpaid ? "refuse" : "admit"));
         await this.list.save();
         return { outcome: "admitted", guest, entry: guest.entries.find((entry) => entry.check_in === id) };
       } catch (error) {
@@ -230,7 +276,8 @@ export class CheckInRegister {
     // A restore from backup can lose a booking and give its reference to a new one, which the old code must not admit.
     if (claims?.booking && storedBooking.id && claims.booking !== storedBooking.id) return { outcome: "unknown" };
     const guest = this.#withPendingChanges(storedBooking);
-    if (guest.cancelled) return { outcome: "cancelled", guest };
+    const refusal = storedRefusal(guest);
+    if (refusal) return refusal;
     const [requestedSeats, checkedIn] = [seats ?? seatsOf(guest), checkedInSeats(guest.entries, seatsOf(guest))];
     const arriving = requestedSeats.filter((seat) => !checkedIn.includes(seat));
     if (arriving.length === 0)
@@ -252,10 +299,19 @@ export class CheckInRegister {
 
   /** @param {ApiError} error @param {string} reference @returns {Promise<Verdict>} */
   async #refusedCheckIn(error, reference) {
-    const [outcome, { at, door, showing, booking: id, places, due }] = [checkInOutcome(error), error.document];
+    const { at, door, showing, starts_at: start, booking: id, places, due } = error.document;
+    const booked = this.#showingById(showing);
+    if (problemKind(error.document) === "wrong-time") {
+      // The showing may have been rescheduled since this door read the programme.
+      const outcome = this.client.now() < Date.parse(start) ? "early" : "late";
+      return { outcome, booked: booked && { ...booked, starts_at: start } };
+    }
+
+    const outcome = checkInOutcome(error);
     const guest = this.list.find(reference);
-    if (outcome !== "unpaid")
-      return { outcome, guest, entry: { at, door, seats: [] }, booked: this.#showingById(showing) };
+    if (outcome === "exchanged") return { outcome, guest, exchangedFor: error.document.exchanged_for };
+    if (outcome !== "unpaid") return { outcome, guest, entry: { at, door, seats: [] }, booked };
+
     // Store the booking even if the downloaded list lacks it, so that the guest can still pay if the network fails now.
     const unlisted = { reference: reference.toUpperCase(), former: [], cancelled: false, places, entries: [] };
     return { outcome, guest: await this.#amendBooking(unlisted, { id, places, due, count: undefined }) };
@@ -271,8 +327,9 @@ export class CheckInRegister {
     await this.list.followOtherTabs();
     const listed = this.list.find(reference);
     const current = this.#withPendingChanges(listed?.id === booking ? listed : guest);
-    if (current.cancelled)
-      return { outcome: "cancelled", guest: current, unrecorded: amount, refusal: "booking-cancelled" };
+    const ended = storedRefusal(current);
+    if (ended)
+      return { ...ended, unrecorded: amount, refusal: current.cancelled ? "booking-cancelled" : "exchange-unfinished" };
     if (!current.due) return { outcome: "already-paid", guest: current, unrecorded: amount };
     // While the door is online, the server checks the amount, because the list may be older than the scan's result.
     if (this.#connection.offlineSince && current.due.amount !== amount.amount)
@@ -301,6 +358,7 @@ export class CheckInRegister {
   /** @param {ApiError} error @param {DoorBooking} guest @returns {Promise<Verdict>} */
   async #refusedPayment(error, guest) {
     const outcome = checkInOutcome(error);
+    if (["exchanged", "being-exchanged"].includes(outcome)) return this.#refusedCheckIn(error, guest.reference);
     // Only these three outcomes report the booking's payment status. After any other, the amount stays due.
     if (!["unpaid", "already-paid", "cancelled"].includes(outcome)) return { outcome: "unpaid", guest };
     const { due, places = guest.places } = error.document;
@@ -360,7 +418,7 @@ export class CheckInRegister {
       await this.list.save();
     } catch (error) {
       if (!isRejection(error)) throw error;
-      // `id-reused` means that the online attempt, which listed no seats, was recorded and only its response was lost.
+      // `id-reused` means that the online attempt, which named no seats or no showing, was recorded and only its response was lost.
       if (problemKind(error.document) !== "id-reused") refused = checkInOutcome(error);
     }
     if (refused && !undo) this.checkIns.save({ ...record, refused });

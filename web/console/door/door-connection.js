@@ -35,6 +35,8 @@ export class DoorConnection {
   /** Switches to offline mode if the `error` of a command shows that the server is unavailable, and otherwise rethrows it.
    * @param {unknown} error */
   goOffline(error) {
+    // A door whose key was revoked during an outage must not go on admitting from its list.
+    if (error instanceof ApiError && error.status === 401) this.offlineSince = 0;
     if (!isUnavailable(error)) throw error;
     this.offlineSince ||= this.#shell.now();
   }

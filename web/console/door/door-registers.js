@@ -1,11 +1,16 @@
 // @ts-check
 // A door's check-in registers, one per showing, and their synchronisation with the server.
 
+import { ignoreApiError } from "../shell/api-client.js";
+import { queryString } from "../shell/opening-client.js";
 import { Poll } from "../shell/polling.js";
 import { CheckInRegister } from "./check-ins.js";
 import { readCode } from "./door-code.js";
 import { DoorConnection, isRejection, isUnavailable } from "./door-connection.js";
 import { offlineCheckIns, offlinePayments, openingsWithRecords } from "./offline-records.js";
+import { StoredProgramme } from "./stored-programme.js";
+
+/** @typedef {{opening: string, showing: string}} ShowingKey */
 
 const KEYS_INTERVAL_MS = 10_000;
 
@@ -26,6 +31,7 @@ export class DoorRegisters {
     this.#shell = shell;
     this.#keysPoll = new Poll(shell.activity, { idleMs: KEYS_INTERVAL_MS });
     this.connection = new DoorConnection(shell);
+    this.programme = new StoredProgramme(shell);
   }
 
   get all() {
@@ -61,8 +67,7 @@ export class DoorRegisters {
     return readCode(code, newest?.verificationKeys ?? []);
   }
 
-  /** The showing that a code is for, from the public programme. Undefined if it is unknown.
-   * @param {{opening: string, showing: string}} claims */
+  /** A showing, from the public programme. Undefined if it is unknown. @param {ShowingKey} key */
   async showingOf({ opening, showing }) {
     const client = this.#shell.list.client(opening);
     const find = () => client.allShowings.find((candidate) => candidate.showing === showing);
@@ -72,6 +77,17 @@ export class DoorRegisters {
       if (!isRejection(error)) throw error;
     }
     return find();
+  }
+
+  /** The showings with this reference in all current openings that the key covers. Null if they cannot be searched.
+   * @param {string} reference @returns {Promise<ShowingKey[] | null>} */
+  async search(reference) {
+    const read = () => this.#shell.desk.read(`/v1/search${queryString({ q: reference })}`).catch(ignoreApiError);
+    /** @type {import("../shell/shell.js").Schemas["SearchDocument"] | null} */
+    const found = await this.connection.tryRead(read);
+    if (!found) return null;
+
+    return found.openings.flatMap(({ opening, booking }) => (booking ? [{ opening, showing: booking.showing }] : []));
   }
 
   /** Uploads the offline records, and downloads the guest lists of `due`. @param {CheckInRegister[]} due */

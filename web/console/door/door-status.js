@@ -89,9 +89,13 @@ export function offlineConflicts(shell, { all, records }, onChange) {
         onChange();
       }),
     );
+  /** The response to an upload does not tell an exchange from a cancellation.
+   * @param {import("./offline-records.js").OfflineCheckIn} record */
+  const outcomeOf = ({ reference, refused = "invalid" }) =>
+    all.some(({ list }) => list.find(reference)?.exchangedFor) ? "exchanged" : refused;
   const refused = records.flatMap(({ checkIns }) =>
     checkIns.refused.map((record) =>
-      resolvable(record, `: ${verdictTexts(shell, { outcome: record.refused ?? "invalid" })[0]}`, checkIns),
+      resolvable(record, `: ${verdictTexts(shell, { outcome: outcomeOf(record) })[0]}`, checkIns),
     ),
   );
   const unrecorded = records.flatMap(({ payments }) =>

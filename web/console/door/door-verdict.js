@@ -5,7 +5,8 @@ import { checkedInSeats } from "./arrivals.js";
 import { seatsOf } from "./check-ins.js";
 import { expectedPlaces, paymentStaysNote } from "./door-payment.js";
 import { typeCounts } from "../prices/fares.js";
-import { isSameVenue } from "../hall/same-hall.js";
+import { isAtOtherVenue } from "./entrance-window.js";
+import { ApiError, errorMessage } from "../shell/api-client.js";
 import { button, html } from "../widgets/markup.js";
 import { confirmDialog } from "../widgets/dialogs.js";
 import {
@@ -52,15 +53,20 @@ function partyArrivalText(guest) {
   return arrived < total || guest.entries.length > 1 ? messages.partlyCheckedIn(arrived, total) : "";
 }
 
-/** Where and when a guest with a ticket for another showing should go. Venues reuse hall names and start times, so
- * another venue is named first.
+/** Venues reuse hall names and start times, so another venue is named first.
+ * @param {Showing} booked @param {string} venue The door's venue */
+function placeAndTime(booked, venue) {
+  const place = isAtOtherVenue(booked, venue) ? showingPlace(booked) : booked.hall;
+  return [place, formatShortTime(booked.starts_at, booked.time_zone)].filter(Boolean).join(", ");
+}
+
+/** Where and when a guest with a ticket for another showing should go.
  * @param {Showing} booked @param {string} venue The door's venue @param {string} headline */
 function directions(booked, venue, headline) {
-  const isOtherVenue = Boolean(booked.venue) && !isSameVenue(booked.venue, venue);
-  const place = isOtherVenue ? showingPlace(booked) : booked.hall;
+  const isOtherVenue = isAtOtherVenue(booked, venue);
   return [
     isOtherVenue ? messages.wrongVenue : headline,
-    [place, formatShortTime(booked.starts_at, booked.time_zone)].filter(Boolean).join(", "),
+    placeAndTime(booked, venue),
     isOtherVenue
       ? messages.ticketIsForVenue(booked.venue ?? "", showingLabel({ ...booked, venue: null }))
       : messages.ticketIsFor(showingLabel(booked)),
@@ -70,7 +76,7 @@ function directions(booked, venue, headline) {
 /** The texts for a check-in result: `[headline, large text, explanation]`.
  * @param {Shell} shell @param {Verdict} verdict @param {string} [venue] The door's venue */
 export function verdictTexts(shell, verdict, venue = "") {
-  const { outcome, guest, entry, booked, register } = verdict;
+  const { outcome, guest, entry, booked, register, error } = verdict;
   const places = checkInPlaces(verdict);
   const redirect = (/** @type {string} */ headline) => (booked ? directions(booked, venue, headline) : [headline]);
   const [count, names] = [guest?.count ?? places.length, shortPlaceNames(places)];
@@ -111,6 +117,18 @@ export function verdictTexts(shell, verdict, venue = "") {
       return [messages.otherEvent, "", `${messages.otherEventAdvice} ${toBoxOffice}`];
     case "cancelled":
       return [messages.bookingCancelled, "", toBoxOffice];
+    case "exchanged":
+      return booked
+        ? [
+            messages.exchanged,
+            placeAndTime(booked, venue),
+            `${messages.exchangedFor(showingLabel(booked))} ${messages.askForNewTicket}`,
+          ]
+        : [messages.exchanged, "", messages.askForNewTicket];
+    case "being-exchanged":
+      return [messages.exchangeUnfinished, "", toBoxOffice];
+    case "failed":
+      return [messages.notRecorded, "", error instanceof ApiError ? errorMessage(error) : messages.deviceFailed];
     case "replaced":
       return [messages.codeReplaced, "", `${messages.askForNewTicket} ${toBoxOffice}`];
     case "unknown":
@@ -123,9 +141,9 @@ export function verdictTexts(shell, verdict, venue = "") {
 }
 
 /** Names the hall to which a shared entrance sends the guest. @param {Verdict} verdict */
-export function destination({ register }) {
+export function destination({ outcome, register }) {
   const showing = register?.details;
-  if (!showing) return null;
+  if (!showing || ["exchanged", "being-exchanged"].includes(outcome)) return null;
   const film = `${formatShortTime(showing.starts_at, showing.time_zone)}, ${localizedTitle(showing)}`;
   return html("p", { class: "destination" }, html("strong", {}, showing.hall ?? showing.plan), " ", film);
 }

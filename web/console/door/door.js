@@ -27,7 +27,7 @@ import { selectedShowing, showingChooser } from "./showing-chooser.js";
 import { typeCounts } from "../prices/fares.js";
 import { drawOverview } from "../hall/hall-drawing.js";
 import { isSameVenue } from "../hall/same-hall.js";
-import { ignoreApiError } from "../shell/api-client.js";
+import { ApiError, ignoreApiError } from "../shell/api-client.js";
 import { currentVenue, showingsAcrossOpenings } from "../shell/venue-showings.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { button, form, html, redraw } from "../widgets/markup.js";
@@ -112,7 +112,7 @@ export async function mount(section, shell) {
   if (shell.asked.has("by")) return mountPrintView(section, shell, showing);
   // Put the showing in the URL, so that a later reload stays on the showing whose list is stored on this device.
   history.replaceState(history.state, "", shell.link("door", { showing: showing.showing }));
-  const door = await showingDoor(shell, registers, showing);
+  const door = await showingDoor(shell, registers, venueShowings, showing);
   return mountScanner(section, shell, registers, door, showingPanels(shell, venueShowings, showing));
 }
 
@@ -239,8 +239,20 @@ function mountScanner(section, shell, registers, mode, panels) {
       "p",
       { class: "acts" },
       places.length > 1 && !guest.count && button(messages.partialCheckIn, admitPartOfParty, { name: "some" }),
-      button(messages.undo, undo, { name: "undo" }),
+      button(messages.undo, undo, { name: "undo", class: "corner" }),
     );
+  }
+
+  /** Runs a check, and completes its result. A failure is a result too, because staff are waiting for one.
+   * @param {() => Promise<Verdict>} decide @returns {Promise<Verdict>} */
+  async function verdictOf(decide) {
+    try {
+      const verdict = await decide();
+      return verdict.exchangedFor ? { ...verdict, booked: await registers.showingOf(verdict.exchangedFor) } : verdict;
+    } catch (error) {
+      if (!(error instanceof ApiError)) reportError(error);
+      return { outcome: "failed", error };
+    }
   }
 
   /** @param {() => Promise<Verdict>} decide */
@@ -249,7 +261,7 @@ function mountScanner(section, shell, registers, mode, panels) {
     result.classList.remove("faded");
     result.dataset.result = "checking";
     redraw(result, html("b", {}, "…"));
-    const verdict = await decide();
+    const verdict = await verdictOf(decide);
     const [headline, largeText, explanation] = verdictTexts(shell, verdict, mode.venue);
     const isAdmitted = verdict.outcome === "admitted";
     const run = (/** @type {() => Promise<Verdict>} */ action) => enqueueFollowUp(verdict, action);
@@ -322,8 +334,7 @@ function mountScanner(section, shell, registers, mode, panels) {
     void (workerRegistration ??= registerWorker()).then((isRegistered) => isRegistered && reloadWarning.remove());
 
   async function refresh() {
-    await mode.catchUp();
-    show();
+    await mode.catchUp().finally(show);
     if (!panels.load || isOffline()) return;
     await panels.load();
     show();
@@ -331,7 +342,7 @@ function mountScanner(section, shell, registers, mode, panels) {
 
   // A refresh waits for reads, so hanging views would keep the door offline long after `command` is back.
   const reconnectTimer = setInterval(() => {
-    if (isOffline()) void registers.reconnect().then(show, ignoreApiError);
+    if (isOffline()) void registers.reconnect().catch(ignoreApiError).then(show);
   }, RECONNECT_EVERY_MS);
 
   function leave() {

@@ -1,7 +1,7 @@
 // @ts-check
 // The parts of the door screen that only a shared entrance has: its venue, its time window and its showings.
 
-import { admissionWindow } from "./entrance-window.js";
+import { latestAdmittedStart } from "./entrance-window.js";
 import { arrivalCounts } from "./door-status.js";
 import { shortShowingLabel } from "./showing-chooser.js";
 import { isSameVenue, venueKey } from "../hall/same-hall.js";
@@ -33,8 +33,7 @@ export function entrancePanels(shell, entrance) {
         .map((venue) => html("option", { value: venue }, [messages.allHalls, venue].filter(Boolean).join(" · "))),
     );
     const zone = showings.find(({ venue }) => isSameVenue(venue, entrance.venue))?.time_zone;
-    const { from, until } = admissionWindow(shell.now());
-    redraw(timeWindow, messages.admissionWindow(formatTime(from, zone), formatTime(until, zone)));
+    redraw(timeWindow, messages.admissionWindow(formatTime(latestAdmittedStart(shell.now()), zone)));
     const rows = entrance.admitting
       .flatMap(({ details, guests }) => (details ? [{ details, ...arrivalCounts(guests) }] : []))
       .sort((a, b) => Date.parse(a.details.starts_at) - Date.parse(b.details.starts_at))

@@ -9,6 +9,8 @@ import { SharedRecord, deleteStored, listStored } from "../shell/storage.js";
  * @property {string} reference
  * @property {string[]} former The references of its replaced codes
  * @property {boolean} cancelled
+ * @property {import("./door-registers.js").ShowingKey} [exchangedFor] The showing of the booking that replaces it
+ * @property {boolean} [isBeingExchanged] Whether it has an unfinished exchange
  * @property {import("../localization/localization.js").Place[]} places
  * @property {import("./arrivals.js").CheckIn[]} entries
  * @property {import("../localization/localization.js").Price} [due] What is left to pay at the venue

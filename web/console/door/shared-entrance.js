@@ -1,21 +1,18 @@
 // @ts-check
-// An entrance to all halls of a venue. It finds each ticket's showing in the current openings, admits it if it starts
-// around now, and otherwise leaves the decision to staff.
+// An entrance to all halls of a venue. It finds each ticket's showing in the current openings, admits it if its
+// guests may enter now, and otherwise leaves the decision to staff.
 
-import { isSameVenue } from "../hall/same-hall.js";
 import { ignoreApiError } from "../shell/api-client.js";
-import { queryString } from "../shell/opening-client.js";
-import { SharedRecord } from "../shell/storage.js";
 import { isRejection } from "./door-connection.js";
-import { isListOutdated, objectionTo, showingsToStore } from "./entrance-window.js";
+import { isAtOtherVenue, isListOutdated, objectionTo, showingsToStore } from "./entrance-window.js";
 
 /**
  * @import { CheckInRegister, Verdict } from "./check-ins.js"
  * @import { CodeClaims } from "./door-code.js"
+ * @import { ShowingKey } from "./door-registers.js"
  * @import { Credential } from "./offline-records.js"
- * @import { Shell, Showing, Status } from "../shell/shell.js"
+ * @import { Shell, Showing } from "../shell/shell.js"
  */
-/** @typedef {{opening: string, showing: string}} ShowingKey */
 
 const ADMITTING_LIST_INTERVAL_MS = 10_000;
 const OTHER_LIST_INTERVAL_MS = 300_000;
@@ -29,8 +26,6 @@ export class SharedEntrance {
   openings = [];
   /** The registers whose guest lists are kept for offline use. @type {CheckInRegister[]} */
   stored = [];
-  #programme;
-  #storedVersions = "";
   #shell;
   #registers;
 
@@ -38,7 +33,6 @@ export class SharedEntrance {
   constructor(shell, registers, venue) {
     this.#shell = shell;
     this.#registers = registers;
-    this.#programme = new SharedRecord(`door-openings/${shell.me.prefixes}`);
     this.venue = venue;
   }
 
@@ -49,22 +43,14 @@ export class SharedEntrance {
 
   /** Starts from what this device has stored, without the network. */
   async restore() {
-    const { list, selected } = this.#shell;
-    /** @type {{status: Status, showings: Showing[]}[]} */
-    const stored = (await this.#programme.read()) ?? [];
-    for (const copy of stored) list.client(copy.status.opening).restore(copy);
-    const known = new Set([selected, ...stored.map(({ status }) => list.client(status.opening))]);
+    const known = new Set([this.#shell.selected, ...(await this.#registers.programme.restore())]);
     this.openings = [...known].filter(({ status }) => !status.rehearsal);
     await this.#openRegisters();
   }
 
   async #loadOpenings() {
     this.openings = (await this.#shell.list.current(this.venue)).filter(({ showings }) => showings.length > 0);
-    const versions = JSON.stringify(this.openings.map(({ status: it }) => [it.opening, it.showings_version, it.rules]));
-    if (versions === this.#storedVersions) return;
-    this.#storedVersions = versions;
-    const copies = this.openings.map(({ status, allShowings }) => ({ status, showings: allShowings }));
-    await this.#programme.write(copies).catch((error) => reportError(error));
+    await this.#registers.programme.save(this.openings);
   }
 
   async #openRegisters() {
@@ -106,17 +92,24 @@ export class SharedEntrance {
       choices.push({ booked, register, admit: () => register.scan(credential, claims, door) });
     }
     if (choices.length > 1) return { outcome: "ambiguous", choices };
-    const [{ booked, admit }] = choices;
+
+    const [{ booked, register }] = choices;
+    // The server does not check the venue, and 0.9.0 not the time either, so it must not admit what the door objects to.
     const objection = objectionTo(booked, this.venue, this.#shell.now());
-    if (objection === "cancelled") return { outcome: "cancelled" };
-    return objection ? { outcome: objection, booked, choices } : admit();
+    if (objection) {
+      const refusal = await register.inquire(credential, claims);
+      return refusal ?? (objection === "cancelled" ? { outcome: objection } : { outcome: objection, booked, choices });
+    }
+
+    const verdict = await register.scan(credential, claims, door, { checksTime: true });
+    const { outcome } = verdict;
+    return ["early", "late"].includes(outcome) ? { outcome, booked: verdict.booked, choices } : verdict;
   }
 
   /** Staff cannot admit a ticket that their key does not reach, but they can say where it belongs.
    * @param {Showing} booked @returns {Verdict} */
   #unreached(booked) {
-    const isElsewhere = Boolean(booked.venue) && !isSameVenue(booked.venue, this.venue);
-    return isElsewhere ? { outcome: "elsewhere", booked } : { outcome: "other-event" };
+    return isAtOtherVenue(booked, this.venue) ? { outcome: "elsewhere", booked } : { outcome: "other-event" };
   }
 
   /** The showings that have a booking with this reference, which is unique only within an opening. Null if it was not
@@ -130,8 +123,8 @@ export class SharedEntrance {
     const onServer = await this.#registers.connection.tryRead(() => this.#lookUpOnServer(reference));
     const here = [...new Map([...onDevice, ...(onServer ?? [])].map((key) => [key.opening, key])).values()];
     if (here.length > 0) return here;
-    if (!onServer) return null;
-    return this.#registers.connection.tryRead(() => this.#lookUpElsewhere(reference));
+    // The search lets staff tell a guest which venue their ticket is for. Without it, no ticket is known to be invalid.
+    return onServer && this.#registers.search(reference);
   }
 
   /** @param {string} reference @returns {Promise<ShowingKey[]>} */
@@ -144,15 +137,6 @@ export class SharedEntrance {
       if (list.find(reference) || list.isReplaced(reference)) found.set(opening, { opening, showing });
     }
     return [...found.values()];
-  }
-
-  /** Lets staff tell a guest which venue their ticket is for. Without this search, no ticket is known to be invalid.
-   * @param {string} reference @returns {Promise<ShowingKey[] | null>} */
-  async #lookUpElsewhere(reference) {
-    /** @type {import("../shell/shell.js").Schemas["SearchDocument"] | null} */
-    const found = await this.#shell.desk.read(`/v1/search${queryString({ q: reference })}`).catch(ignoreApiError);
-    if (!found) return null;
-    return found.openings.flatMap(({ opening, booking }) => (booking ? [{ opening, showing: booking.showing }] : []));
   }
 
   /** The venue's openings or, if the directory cannot say which they are, all that may be. */

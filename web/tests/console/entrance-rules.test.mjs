@@ -28,6 +28,13 @@ test("an entrance admits its venue's showings from an hour before their start un
   assert.equal(objectionTo(inMinutes(0, { cancelled: true }), "Gangnam", NOW), "cancelled");
 });
 
+test("an entrance admits a showing with a known end until then, and keeps its guest list as long", () => {
+  const endingIn = (/** @type {number} */ minutes) => inMinutes(-300, { ends_at: inMinutes(minutes).starts_at });
+  assert.equal(objectionTo(endingIn(0), "Gangnam", NOW), null);
+  assert.equal(objectionTo(endingIn(-1), "Gangnam", NOW), "late");
+  assert.equal(showingsToStore([{ opening: "festival", showings: [endingIn(0)] }], "Gangnam", NOW).length, 1);
+});
+
 test("an entrance stores a day of its venue's guest lists, nearest first and at most 200", () => {
   const stored = (/** @type {ReturnType<typeof inMinutes>[]} */ showings) =>
     showingsToStore([{ opening: "week", showings }], "Gangnam", NOW).map(({ showing }) => Number(showing.showing));

@@ -135,7 +135,7 @@ test("a shared entrance admits its venue's showings of all openings, also offlin
 
   await door.click("[href*=entrance]");
   await waitForText(door, ".net", "4 of 4");
-  await waitForText(door, ".window", /from \d\d:\d\d to \d\d:\d\d/);
+  await waitForText(door, ".window", /start by \d\d:\d\d/);
   assert.equal(await scanAtDoor(door, inHall1.code), "admitted");
   assert.equal(await scanAtDoor(door, inHall2.reference), "admitted");
   await waitForText(door, ".result", /^Admit 1Hall 2 .*Winter Train.*A1/);

@@ -39,6 +39,12 @@ export const en = {
   ticketIsForVenue: (venue, showing) => `This ticket is for ${venue}: ${showing}.`,
   unnamedVenueAdvice: "This ticket is for another venue. Scan its QR code to see which.",
   bookingCancelled: "Cancelled",
+  exchanged: "Exchanged",
+  /** @param {string} showing */
+  exchangedFor: (showing) => `The new ticket is for ${showing}.`,
+  exchangeUnfinished: "Exchange not finished",
+  notRecorded: "Not recorded",
+  deviceFailed: "Something went wrong on this device. Try again, or use another one.",
   codeReplaced: "Ticket reissued",
   askForNewTicket: "Ask for the new ticket.",
   unknownBooking: "Booking not found",
@@ -83,7 +89,8 @@ export const en = {
   paymentsNotRecorded: "Collected offline, but not recorded",
   paymentRefusals: /** @type {Record<string, string>} */ ({
     "nothing-due": "It was also paid elsewhere. Give the money back.",
-    "booking-cancelled": "The booking was cancelled. Give the money back.",
+    "booking-cancelled": "The booking was cancelled or exchanged. Give the money back.",
+    "exchange-unfinished": "The booking is being exchanged. Give the money back.",
     "payment-due": "The amount due had changed. Settle it at the box office.",
   }),
   settleAtBoxOffice: "Settle it at the box office.",
@@ -94,8 +101,8 @@ export const en = {
   oneShowing: "Check in one showing only",
   allHalls: "All halls",
   venue: "Venue",
-  /** @param {string} from @param {string} until */
-  admissionWindow: (from, until) => `Admits showings that start from ${from} to ${until}.`,
+  /** @param {string} until */
+  admissionWindow: (until) => `Admits running showings, and those that start by ${until}.`,
   tooEarly: "Too early",
   tooLate: "Too late",
   checkVenue: "Check the venue",
