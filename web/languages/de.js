@@ -77,6 +77,7 @@ const waitingRoomMessages = {
   doneText: "Ihre Buchung ist abgeschlossen.",
   cancelledTitle: "Ihre Buchung ist storniert",
   cancelledText: "Ihre Plätze sind wieder frei für andere.",
+  exchangedTitle: "Ihre Buchung ist umgetauscht",
   leaveWindowSure: "Die Platzwahl verlassen?",
   leaveWindowText: "Dann ist Ihre Reihe vorbei.",
   risen: "Jemand vor Ihnen ist zurück: Der Platz war aufgehoben.",
@@ -388,6 +389,12 @@ const seatWindowMessages = {
   cancelGo: "Stornieren",
   cancelled: "Diese Buchung ist storniert.",
   bookingCancelled: (showings) => `Ihre Buchung für ${showings} wurde storniert.`,
+  exchanged: "Diese Buchung ist umgetauscht.",
+  bookingExchanged: (showings) => `Ihre Buchung für ${showings} wurde umgetauscht.`,
+  exchangedFor: (showing) => `Ihr neues Ticket gilt für ${showing}.`,
+  useNewTicket: "Bitte nutzen Sie das neue Ticket von der Kasse.",
+  exchangeUnfinished:
+    "Diese Buchung lässt sich hier nicht stornieren, weil die Kasse sie gerade umtauscht. Bitte wenden Sie sich an die Kasse.",
   dismiss: "OK",
   alreadyIn:
     "Diese Buchung lässt sich hier nicht stornieren, weil das Ticket schon am Einlass benutzt wurde. Bitte wenden Sie sich an die Kasse.",

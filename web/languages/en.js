@@ -77,6 +77,7 @@ const waitingRoomMessages = {
   doneText: "Your booking is complete.",
   cancelledTitle: "Your booking was cancelled",
   cancelledText: "Your seats are free for others.",
+  exchangedTitle: "Your booking was exchanged",
   leaveWindowSure: "Leave the seats?",
   leaveWindowText: "Your turn is over then.",
   risen: "Someone ahead of you came back: their place was kept.",
@@ -385,6 +386,12 @@ const seatWindowMessages = {
   cancelGo: "Cancel it",
   cancelled: "This booking was cancelled.",
   bookingCancelled: (showings) => `Your booking for ${showings} was cancelled.`,
+  exchanged: "This booking was exchanged.",
+  bookingExchanged: (showings) => `Your booking for ${showings} was exchanged.`,
+  exchangedFor: (showing) => `Your new ticket is for ${showing}.`,
+  useNewTicket: "Use the new ticket from the box office.",
+  exchangeUnfinished:
+    "This booking cannot be cancelled here, because the box office is exchanging it. Please ask the box office.",
   dismiss: "OK",
   alreadyIn:
     "This booking cannot be cancelled here, because its ticket was already used at the door. Please ask the box office.",

@@ -2,7 +2,20 @@
 // Copies a member's tickets from other devices to this one. Only a visit with a claim loads this script.
 
 import { seatList, seatOfPlace } from "../seats/seat-names.js";
+import { Problem } from "../shared/session.js";
 import { fetchMemberCodes, listOf } from "../shared/sign-in.js";
+
+/** The member's list only leaves out a ticket that has ended. Its code tells why.
+ * @param {import("../shared/session.js").Session} session @param {string} code */
+async function isExchanged(session, code) {
+  try {
+    await session.send("POST", `${session.base}/codes`, { mine: false, body: { code }, isRead: true });
+    return false;
+  } catch (problem) {
+    if (!(problem instanceof Problem)) throw problem;
+    return Boolean(problem.document.exchanged_for);
+  }
+}
 
 /** Saves enough of each ticket to list it and to open the door. The opening's page adds the rest.
  * @param {import("../shared/session.js").Session} session @param {import("../shared/listing.js").Listed} listed
@@ -12,10 +25,10 @@ export async function saveTickets(session, { opening, title, titles }, claim, { 
   if (!tickets) return;
 
   const copies = listOf(session, "tickets");
-  for (const { id, isLink } of listOf(session, "codes").items) {
+  for (const { id, code, isLink } of listOf(session, "codes").items) {
     const copy = copies.get(id);
-    if (copy && !isLink && !tickets.some(({ booking }) => booking === id))
-      copies.put({ ...copy, isCancelled: true, code: null });
+    if (copy && !copy.isCancelled && !isLink && !tickets.some(({ booking }) => booking === id))
+      copies.put({ ...copy, isCancelled: true, isExchanged: await isExchanged(session, code), code: null });
   }
 
   const changed = tickets.filter(({ booking, code }) => copies.get(booking)?.code?.code !== code);

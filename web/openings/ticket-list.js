@@ -39,7 +39,12 @@ export function ticketRow({ tag, messages }, ticket) {
         "span",
         { class: "lines" },
         element("b", { textContent: film }),
-        isCancelled ? element("span", { class: "state", textContent: messages.seats.cancelled }) : null,
+        isCancelled
+          ? element("span", {
+              class: "state",
+              textContent: ticket.isExchanged ? messages.seats.exchanged : messages.seats.cancelled,
+            })
+          : null,
         ...details.filter(Boolean).map((text) => element("span", { textContent: text })),
       ),
     ),

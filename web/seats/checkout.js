@@ -68,6 +68,7 @@ export class Checkout {
       "no-more-extensions": () => words.noMoreTime,
       "hold-over": () => words.over,
       "already-in": () => words.alreadyIn,
+      "exchange-unfinished": () => words.exchangeUnfinished,
       "payment-under-way": () => words.paymentUnderWay,
     };
     const text = problem.document.field?.startsWith("ticket_types") ? words.typeGone : texts[problem.kind]?.();

@@ -2,6 +2,7 @@
 // kept on this device before they are sent, so that an answer that was lost,
 // or a reload, loses nothing: the same request again has no second effect.
 
+import { withNewShowing } from "./exchange.js";
 import { MemberTickets } from "./member-tickets.js";
 import { isOlder, newest } from "../shared/as-of.js";
 import { uuid } from "../shared/digest.js";
@@ -246,7 +247,8 @@ export class Holds {
     } catch (problem) {
       if (problem.kind !== "booking-cancelled") throw problem;
       const { showing, reference } = payloadOf(code);
-      return { booking: { booking: reference, reference, state: "cancelled" }, showing, seats: [], places: [], isFound: true };
+      const booking = await withNewShowing(this.session, { booking: reference, reference, state: "cancelled", exchanged_for: problem.document.exchanged_for });
+      return { booking, showing, seats: [], places: [], isFound: true };
     }
   }
 
@@ -263,8 +265,9 @@ export class Holds {
 
   async cancel(kept) {
     // Other tabs must find the mark, or they would report a cancellation by staff.
-    const mark = () => this.#keep(kept, { isOwnCancellation: true });
-    this.#toldBooking(kept, await this.#change(kept, "DELETE", `/bookings/${kept.bookingId}`, undefined, mark));
+    const mark = (answer) => this.#keep(kept, { isOwnCancellation: !answer.exchanged_for });
+    const booking = await this.#change(kept, "DELETE", `/bookings/${kept.bookingId}`, undefined, mark);
+    this.#toldBooking(kept, await withNewShowing(this.session, booking));
   }
 
   /** Finds out what has become of a hold, and of its booking: from the view, and as far as
@@ -334,7 +337,7 @@ export class Holds {
       if (told.state !== "booked") return void this.#told(kept, told);
       Object.assign(kept, { bookingId: told.booking, asOf: told.as_of });
     }
-    const booking = await this.#read(kept, `/bookings/${kept.bookingId}`);
+    const booking = await withNewShowing(this.session, await this.#read(kept, `/bookings/${kept.bookingId}`));
     if (isCurrent() && !(kept.booking && isOlder(booking.as_of, kept.asOf))) this.#toldBooking(kept, booking);
   }
 

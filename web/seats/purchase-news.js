@@ -74,10 +74,17 @@ export class PurchaseNews {
     const isInHeadline = scene === "done" && allCancelled;
     /** @type {HoldRecord[]} */
     const records = isInHeadline ? [] : wallet.cancelledByOthers;
-    const names = records.map(({ showing: id, booking }) => {
-      const showing = auditorium.showingOf(id);
-      return showing ? filmAndTime(tag, showing) : booking.reference;
-    });
+    /** @param {(showings: string) => string} message @param {boolean} isExchanged */
+    const sentence = (message, isExchanged) => {
+      const names = records
+        .filter(({ booking }) => Boolean(booking.exchanged_for) === isExchanged)
+        .map(({ showing: id, booking }) => {
+          const showing = auditorium.showingOf(id);
+          return showing ? filmAndTime(tag, showing) : booking.reference;
+        });
+      return names.length > 0 ? [message([...new Set(names)].join("; "))] : [];
+    };
+    const text = [...sentence(words.bookingCancelled, false), ...sentence(words.bookingExchanged, true)].join(" ");
     const dismiss = () => {
       for (const record of wallet.cancelledByOthers) wallet.dismiss(record);
       this.#page.update();
@@ -85,13 +92,10 @@ export class PurchaseNews {
     };
     const area = $("cancellations");
     area.hidden = records.length === 0;
-    const isNew = renderIfChanged(area, [tag, names], () =>
+    const isNew = renderIfChanged(area, [tag, text], () =>
       area.hidden
         ? []
-        : [
-            element("p", { textContent: words.bookingCancelled([...new Set(names)].join("; ")) }),
-            button("dismiss", words.dismiss, dismiss, { class: "link" }),
-          ],
+        : [element("p", { textContent: text }), button("dismiss", words.dismiss, dismiss, { class: "link" })],
     );
     if (isNew && !area.hidden) area.scrollIntoView({ block: "nearest" });
   }
@@ -101,7 +105,9 @@ export class PurchaseNews {
     const { words, wallet } = this.#page;
     const sentences = purchases.flatMap((record) => [
       ...this.changesOf(record),
-      ...(record.booking && wallet.isCancelled(record) ? [words.cancelled] : []),
+      ...(record.booking && wallet.isCancelled(record)
+        ? [record.booking.exchanged_for ? words.exchanged : words.cancelled]
+        : []),
     ]);
     const news = [...new Set(sentences)].join(" ");
     if (news && news !== this.announced) this.#page.say(news);

@@ -108,6 +108,7 @@ export class SeatWindow {
   get isEmpty() { return this.wallet.current.length === 0 && !this.isAsking && !this.hadSlowPayment && !this.#holds.all.some(({ wasPaying, booking }) => wasPaying && !booking); }
   /** Whether nothing is left of what was booked. */
   get allCancelled() { return this.wallet.current.length > 0 && this.booked.length === 0; }
+  get isAllExchanged() { return this.wallet.isAllExchanged; }
   /** Whose seats the hall shows alone: the current hold, or the next ticket. */
   get own() { return this.#currentHold ?? this.booked[0] ?? null; }
   get #activeHolds() { return this.scene === "inside" ? this.#holds.live : this.#holds.slow; }

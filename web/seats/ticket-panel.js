@@ -7,7 +7,7 @@ import { seatList } from "./seat-names.js";
 import { beginning as formatStart } from "./showings.js";
 import { inTicketOrder, usedSeats } from "./ticket-order.js";
 import { money } from "../shared/money.js";
-import { filmTitle } from "../shared/showing-name.js";
+import { filmTitle, showingName } from "../shared/showing-name.js";
 import { called as titleInLanguage, number } from "../shared/words.js";
 
 /**
@@ -22,6 +22,8 @@ import { called as titleInLanguage, number } from "../shared/words.js";
  * @property {import("./showings.js").Showing} [showing]
  * @property {string} seats
  * @property {boolean} isCancelled
+ * @property {boolean} [isExchanged] Whether it ended by an exchange. `isCancelled` is then set too.
+ * @property {string} [newTicket] Says which showing it was exchanged for.
  * @property {boolean} [isPast]
  * @property {string[]} changes
  * @property {[string, string][]} facts
@@ -76,6 +78,8 @@ export function showTickets(context, bookings, { isCancelled, isChosen }) {
     holdRecord.booking.booking,
     holdRecord.booking.reference,
     holdRecord.booking.due,
+    holdRecord.booking.exchanged_for,
+    holdRecord.booking.newShowing,
     holdRecord.paidAt,
     holdRecord.link,
     usedSeats(holdRecord),
@@ -131,7 +135,7 @@ export function ticketList({ words, tag }, area, tickets, cardOf) {
  */
 function renderTicket(context, holdRecord, isCancelled) {
   const { words, tag, status, auditorium, changesOf } = context;
-  const { booking: id, reference } = holdRecord.booking;
+  const { booking: id, reference, exchanged_for: exchange, newShowing } = holdRecord.booking;
   const { showing, seats, names, kinds, whereAndWhen, prices, sum } = new Purchase(context, holdRecord, auditorium);
   const ticket = {
     id,
@@ -144,6 +148,19 @@ function renderTicket(context, holdRecord, isCancelled) {
     isPast: context.isPast(holdRecord),
     changes: changesOf(holdRecord),
   };
+  if (exchange) {
+    const named = newShowing && words.exchangedFor(`${showingName(tag, newShowing)} · ${formatStart(tag, newShowing)}`);
+    const newTicket = [named, words.useNewTicket].filter(Boolean).join(" ");
+    // What was paid at the venue went towards the new ticket, so only a shop has anything to pay back.
+    const isRefunded = status.rules.payment === "merchant" && !exchange.credit;
+    return {
+      ...ticket,
+      facts: whereAndWhen,
+      isExchanged: true,
+      newTicket,
+      refund: isRefunded ? words.cancelMoney : undefined,
+    };
+  }
   if (isCancelled) {
     const refund = showing?.cancelled ? words.refundDue : words.cancelMoney;
     const isPaid = status.rules.payment === "merchant" || holdRecord.paidAt;
@@ -185,7 +202,7 @@ export function ticketCard({ words, tag, keepingControls }, ticket, footer = nul
       id: `booking-${id}`,
       class: isCancelled ? "" : "unseen",
       tabIndex: -1,
-      textContent: isCancelled ? words.cancelled : words.bookedTitle,
+      textContent: isCancelled ? (ticket.isExchanged ? words.exchanged : words.cancelled) : words.bookedTitle,
     }),
     element(
       "h3",
@@ -201,6 +218,7 @@ export function ticketCard({ words, tag, keepingControls }, ticket, footer = nul
     picture(),
     // Warnings go below the QR code, so that they cannot push it off a phone's screen.
     ...warnings(changes),
+    ticket.newTicket ? element("p", { class: "warning", textContent: ticket.newTicket }) : null,
     refund ? element("p", { textContent: refund }) : null,
     element(
       "p",

@@ -61,6 +61,11 @@ export class Wallet {
     return this.current.filter((record) => this.isCancelled(record) && !record.isOwnCancellation);
   }
 
+  /** Whether the box office has exchanged every current booking. */
+  get isAllExchanged() {
+    return this.current.length > 0 && this.current.every(({ booking }) => booking.exchanged_for);
+  }
+
   /** Whether the last visit has booked, and every booking is past by now. */
   get isAllPast() {
     return this.current.length === 0 && this.#holds.booked.some(({ secret }) => secret === this.session.secret);

@@ -145,6 +145,7 @@ function ending(name, model, words, language) {
   const reason = removedFor && words.removedReason(removedFor);
   if (name === "removed") return { headline: words.removedTitle, text: reason, action: again };
   const removal = removedFor ? { text: words.removedBooked(removedFor), news: reason } : {};
+  if (name === "done" && model.exchanged) return { light: "still", headline: words.exchangedTitle, access, action: again, ...removal };
   if (name === "done" && cancelled) {
     return { light: "still", headline: words.cancelledTitle, text: model.hasCancelledShowing ? null : words.cancelledText, access, action: again, ...removal };
   }

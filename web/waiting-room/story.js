@@ -34,6 +34,7 @@ import { number } from "../shared/words.js";
  * @property {{showing: string, seats: string[]}[]} [seats]
  * @property {string} [reference]
  * @property {string} [reason]
+ * @property {object} [exchanged_for]
  */
 
 /**
@@ -72,7 +73,8 @@ export function describeHistory(history, language, words, timeZone, seatNames = 
     if (entry.event === "VisitorsWentAway" && previous?.event === "VisitorsRequeued" && previous.at === entry.at)
       return [];
 
-    const text = words.events[entry.event]?.({
+    // An exchange across openings ends the old booking with `BookingCancelled`.
+    const text = words.events[entry.exchanged_for ? "BookingExchanged" : entry.event]?.({
       number: entry.number === undefined ? null : formatNumber(entry.number),
       of: formatNumber(history.drawn ?? 0),
       state: entry.state ?? "",

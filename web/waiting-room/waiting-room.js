@@ -379,7 +379,7 @@ function render() {
   const isFinding = membership.isLoading || (seatWindow.checkout.isFinding && !model.onward && !status?.seats_unknown && !hasNoShowings);
   const found = { isFinding, hasFound: seatWindow.hasFound, film: seatWindow.filmIn(tag) };
   const isLoading = seatWindow.isLoading || removal.isLoading;
-  const kept = { cancelled, awaitsPayment, hadSlowPayment, isLoading, hasHolds, hasHeldSeats, hasOnlyPastTickets, isAsking, savedTicket, booked: seatWindow.booked.length > 0, wish: currentWish(), isSaved: session.isSaved };
+  const kept = { cancelled, exchanged: seatWindow.isAllExchanged, awaitsPayment, hadSlowPayment, isLoading, hasHolds, hasHeldSeats, hasOnlyPastTickets, isAsking, savedTicket, booked: seatWindow.booked.length > 0, wish: currentWish(), isSaved: session.isSaved };
   const showings = {
     isCalledOff: auditorium.isAllCancelled,
     hasCancelledShowing: auditorium.showings.some((showing) => showing.cancelled),

@@ -60,6 +60,7 @@ export const historyMessages = {
     BookingPaid: () => "Die Zahlung vor Ort wurde erfasst.",
     RefundPaid: () => "Das Geld wurde zurückgezahlt.",
     BookingCancelled: ({ seats }) => `Die Plätze ${seats} wurden storniert.`,
+    BookingExchanged: () => "Die Kasse hat die Buchung umgetauscht.",
     RefundDue: () => "Aus einer Zahlung konnte keine Buchung werden: Das Geld geht an Sie zurück.",
   },
 };

@@ -58,6 +58,7 @@ export const historyMessages = {
     BookingPaid: () => "Staff recorded the payment at the venue.",
     RefundPaid: () => "The money was paid back.",
     BookingCancelled: ({ seats }) => `Seats ${seats} were cancelled.`,
+    BookingExchanged: () => "The box office exchanged the booking.",
     RefundDue: () => "A payment could not become a booking: the money goes back to you.",
   },
 };

@@ -59,6 +59,7 @@ export const historyMessages = {
     BookingPaid: () => "Se registró el pago en el lugar.",
     RefundPaid: () => "Se devolvió el dinero.",
     BookingCancelled: ({ seats }) => `Los asientos ${seats} se cancelaron.`,
+    BookingExchanged: () => "La taquilla cambió la reserva por otra.",
     RefundDue: () => "Un pago no pudo convertirse en reserva: se te devuelve el dinero.",
   },
 };

@@ -58,6 +58,7 @@ export const historyMessages = {
     BookingPaid: () => "会場でのお支払いが完了しました。",
     RefundPaid: () => "返金が完了しました。",
     BookingCancelled: ({ seats }) => `${seats}の予約がキャンセルされました。`,
+    BookingExchanged: () => "窓口で予約が交換されました。",
     RefundDue: () => "支払いが予約につながらなかったため、返金されます。",
   },
 };

@@ -58,6 +58,7 @@ export const historyMessages = {
     BookingPaid: () => "현장 결제가 완료되었습니다.",
     RefundPaid: () => "환불이 완료되었습니다.",
     BookingCancelled: ({ seats }) => `${seats} 좌석 예매가 취소되었습니다.`,
+    BookingExchanged: () => "매표소에서 예매를 교환했습니다.",
     RefundDue: () => "결제가 예매로 이어지지 못해 금액을 돌려드립니다.",
   },
 };

@@ -51,6 +51,7 @@ export const historyMessages = {
     BookingPaid: () => "已在现场付款。",
     RefundPaid: () => "已退款。",
     BookingCancelled: ({ seats }) => `座位${seats}已取消。`,
+    BookingExchanged: () => "售票处已为此预订换票。",
     RefundDue: () => "付款未能成为预订，款项将退还。",
   },
 };

@@ -10,7 +10,7 @@ import { HOUR_S, OPERATOR_KEY, joinQueue, krw } from "../support/index.mjs";
  *   time: string}} Slot
  * @typedef {Slot & {cancelled: boolean, left: number, free: string[]}} Showing
  * @typedef {{hold?: string, booking?: string, ticket: string, showing: string, seats: string[], state: string,
- *   reference?: string, expires_at?: string}} Purchase A hold or a booking.
+ *   reference?: string, expires_at?: string, exchanged_for?: object}} Purchase A hold or a booking.
  * @typedef {{ticket: string, state: string, number: number, ahead: number | null, enter_by?: string}} QueueTicket
  *
  * @typedef {object} Truth

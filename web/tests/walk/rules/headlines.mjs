@@ -6,7 +6,8 @@ const ANY = ["none", "waiting", "away", "admitted", "inside"];
 /** The states of her queue ticket in which a headline is true; "none" if she has none, or it has ended.
  * @type {[RegExp, string[]][]} */
 const HEADLINES = [
-  [/^(Tickets are open|You have left the line|Your turn has passed|Thank you|Your booking was cancelled)$/, ["none"]],
+  [/^(Tickets are open|You have left the line|Your turn has passed|Thank you)$/, ["none"]],
+  [/^Your booking was (cancelled|exchanged)$/, ["none"]],
   [/^Sold out$/, ["none", "waiting"]],
   [/^(People ahead of you|Waiting for other seats|You are (back )?in line|\w+ has seats again)$/, ["waiting"]],
   [/^The new seats at \w+ are gone$/, ["waiting"]],

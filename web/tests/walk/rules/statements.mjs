@@ -8,7 +8,7 @@ import { statesOfHeadline } from "./headlines.mjs";
 /**
  * @import { Control } from "../reading.mjs"
  * @import { Moment } from "../catch-up.mjs"
- * @import { Truth } from "../world.mjs"
+ * @import { Purchase, Truth } from "../world.mjs"
  */
 
 /** A countdown can be drawn between a jump of the page's clock and the response that corrects it. */
@@ -16,6 +16,8 @@ const COUNTDOWN_ERROR_MINUTES = 10;
 const VENUE = `(${VENUES.join("|")})`;
 const pattern = (/** @type {string} */ source) => new RegExp(source.replace("VENUE", VENUE));
 const stateOf = (/** @type {Truth} */ { places }) => places[0]?.state;
+const isExchanged = (/** @type {Purchase} */ booking) => Boolean(booking.exchanged_for);
+const isCancelled = (/** @type {Purchase} */ booking) => booking.state === "cancelled" && !isExchanged(booking);
 const isOnSale = (/** @type {Truth} */ { showings }, /** @type {string} */ venue) =>
   showings.some((showing) => showing.venue === venue && !showing.cancelled);
 
@@ -57,7 +59,8 @@ const SENTENCES = [
   [/^You have booked as many seats as/, ({ truth }) => seatsOwned(truth) >= truth.status.rules.max_seats],
   [/[Ss]eats are held for you/, ({ truth }) => liveHolds(truth).length > 0],
   [/^Your booking is complete/, ({ truth }) => truth.bookings.some(({ state }) => state === "booked")],
-  [/^Your booking .*was cancelled/, ({ truth }) => truth.bookings.some(({ state }) => state === "cancelled")],
+  [/^Your booking .*was cancelled/, ({ truth }) => truth.bookings.some(isCancelled)],
+  [/Your booking .*was exchanged/, ({ truth }) => truth.bookings.some(isExchanged)],
   [/^Your hold on (.*) was released/, ({ truth }, seats) => hasEndedHold(truth, namedSeats(seats))],
   [/No connection|The service is (interrupted|busy)|This could not be done/, () => false],
 ];
@@ -173,13 +176,14 @@ function isTrueOfControl(control, moment) {
 function isTrueOfCard(card, { view, truth }) {
   // The header names the showing of the first card.
   const showing = (namedShowing(card, truth) ?? namedShowing(view.header, truth))?.showing;
-  const isAsNamed = (/** @type {import("../world.mjs").Purchase} */ purchase) =>
+  const isAsNamed = (/** @type {Purchase} */ purchase) =>
     purchase.showing === showing && seatList(purchase.seats) === namedSeats(card);
   if (/[Hh]eld for you/.test(card)) return liveHolds(truth).some(isAsNamed);
 
   const booking = truth.bookings.find(({ reference }) => reference && card.includes(reference));
-  if (!booking) return !/Show this at the door|This booking was cancelled/.test(card);
-  if (card.includes("This booking was cancelled")) return booking.state === "cancelled";
+  if (!booking) return !/Show this at the door|This booking was (cancelled|exchanged)/.test(card);
+  if (card.includes("This booking was cancelled")) return isCancelled(booking);
+  if (card.includes("This booking was exchanged")) return isExchanged(booking);
   // The start page reads no bookings. It lists the copies on the device, and says so.
   const isSavedCopy = view.lines.includes("Open a ticket to see whether anything has changed.");
   if (isSavedCopy) return truth.holds.some((hold) => hold.state === "booked" && isAsNamed(hold));
