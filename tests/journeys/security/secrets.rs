@@ -16,6 +16,12 @@ use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
 const WAIT_TIMEOUT: Duration = Duration::from_secs(60);
+/// Part of every password, and of nothing else that usher could log.
+const PASSWORD_MARKER: &str = "q7xk2";
+
+fn password(server: &str, rotation: u32) -> String {
+    format!("{PASSWORD_MARKER}-{server}-{rotation}")
+}
 
 /// A local mock of AWS Secrets Manager, run by moto.
 struct MockSecretsManager {
@@ -159,10 +165,10 @@ async fn rotating_server_passwords_under_load_loses_no_acknowledged_command() {
     let brokers = shared.get_or_init(Brokers::start);
     let (servers, aws) =
         (PasswordProtectedServers::start(brokers).await, MockSecretsManager::start(free_port()).await);
-    let secret = |n: u32| json!({"kafka": format!("kafka-{n}"), "redis": format!("redis-{n}"), "postgres": format!("postgres-{n}")});
-    servers.set_kafka_password("kafka-0");
-    servers.set_redis_password("redis-0");
-    servers.set_postgres_password("postgres-0").await;
+    let secret = |n: u32| json!({"kafka": password("kafka", n), "redis": password("redis", n), "postgres": password("postgres", n)});
+    servers.set_kafka_password(&password("kafka", 0));
+    servers.set_redis_password(&password("redis", 0));
+    servers.set_postgres_password(&password("postgres", 0)).await;
     aws.create_secret("usher/servers", &secret(0)).await;
 
     let mut addresses = servers.postgres.addresses();
@@ -191,9 +197,9 @@ async fn rotating_server_passwords_under_load_loses_no_acknowledged_command() {
     let processes: Vec<_> = roles.commands.iter().chain([&roles.projector, &roles.query]).collect();
     for n in 1..=2 {
         let earlier_requests = aws.request_count();
-        servers.set_kafka_password(&format!("kafka-{n}"));
-        servers.set_redis_password(&format!("redis-{n}"));
-        servers.set_postgres_password(&format!("postgres-{n}")).await;
+        servers.set_kafka_password(&password("kafka", n));
+        servers.set_redis_password(&password("redis", n));
+        servers.set_postgres_password(&password("postgres", n)).await;
         until("a role to fetch the outdated secret", async || aws.request_count() > earlier_requests).await;
 
         aws.update_secret("usher/servers", &secret(n)).await;
@@ -215,7 +221,7 @@ async fn rotating_server_passwords_under_load_loses_no_acknowledged_command() {
     );
     for process in processes {
         let log = process.output();
-        assert!(!["kafka-", "redis-", "postgres-"].iter().any(|secret| log.contains(secret)), "{log}");
+        assert!(!log.contains(PASSWORD_MARKER), "{log}");
     }
 }
 

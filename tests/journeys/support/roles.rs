@@ -6,7 +6,7 @@ use usher_events::ids::OpeningId;
 use usher_log::Log;
 use usher_log::kafka::{KafkaConfig, KafkaLog};
 use usher_log::partition::partition_of;
-use usher_testing::{ApiClient, LONG_LOBBY_S, OPERATOR_KEY, Process, Visitor, binary};
+use usher_testing::{ApiClient, LONG_LOBBY_S, OPERATOR_KEY, Process, Visitor, binary, until};
 use uuid::Uuid;
 
 use crate::support::crowd::AcknowledgedCommand;
@@ -85,7 +85,16 @@ impl RoleProcesses {
         log::assert_nothing_lost(&events, acknowledged);
         let last = Visitor::new().join(api).await.as_of();
         let lag = api.caught_up(&last).await;
-        println!("the views had all of it after {lag:.1?}");
+        println!("the queue view had all of it after {lag:.1?}");
+
+        // The booking view has its own server and checkpoint, so it may be further behind than a query waits.
+        let has_caught_up = async || {
+            let response = api.query(&format!("/bookings?limit=1&after={last}"), OPERATOR_KEY).await;
+            assert!(matches!(response.status, 200 | 503), "{response:?}");
+            response.status == 200
+        };
+        until("the booking view to catch up", has_caught_up).await;
+
         for command in acknowledged {
             match command {
                 AcknowledgedCommand::Joined(ticket) => {
