@@ -19,9 +19,9 @@ use crate::http::sender::Sender;
 use crate::http::{SharedState, problems, response};
 use crate::writer::{Priority, Read, Reply};
 
-/// The refusals of the new booking that hold for good.
-const FINAL_PROBLEMS: [ProblemType; 4] =
-    [ProblemType::HoldOver, ProblemType::HoldBooked, ProblemType::IdReused, ProblemType::Archived];
+/// The refusals which prove that the new booking was not made, and never will be.
+const FINAL_PROBLEMS: [ProblemType; 3] =
+    [ProblemType::HoldOver, ProblemType::HoldBooked, ProblemType::IdReused];
 
 pub(super) struct ExchangeAcrossOpenings {
     pub(super) state: SharedState,
@@ -78,7 +78,7 @@ impl ExchangeAcrossOpenings {
             (Progress::Unfinished(exchange, old), ..) => {
                 check_hold(Some(exchange.order.hold))?;
                 let outcome = match self.book(&exchange, &old).await? {
-                    // The hold was changed. It could be changed back, so only its end makes the refusal final.
+                    // The hold or its showing was changed, and could be changed back. Only the hold's end makes the refusal final.
                     Err(failure) if failure.is(ProblemType::Invalid) => {
                         self.release_hold(&exchange, &old).await?
                     }

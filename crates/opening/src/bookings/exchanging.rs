@@ -105,11 +105,6 @@ impl Bookings {
         Ok(Decision::Accepted(undone.into()))
     }
 
-    /// Whether `booking` was made by exchanging `old`.
-    pub(crate) fn replaces(&self, booking: BookingId, old: &ExchangeLink) -> bool {
-        self.by_id.get(&booking).is_some_and(|found| found.exchanged_from.as_deref() == Some(old))
-    }
-
     // --- applying events ---
 
     pub(crate) fn apply_exchange_started(

@@ -18,7 +18,7 @@ use usher_events::venues::VenueAccess;
 use super::with_amounts;
 use crate::bookings::Exchangeable;
 use crate::command::Resource;
-use crate::holds::{MAX_SEATS_PER_HOLD, check_seat_count, same_seats};
+use crate::holds::{Hold, MAX_SEATS_PER_HOLD, check_seat_count, same_seats};
 use crate::indexes::ShowingIndex;
 use crate::{ApplyError, Decision, Opening, Refusal, Request};
 
@@ -170,7 +170,7 @@ impl Opening {
         old: &ExchangeLink,
         order: &ExchangeOrder,
     ) -> Result<Decision, Refusal> {
-        let hold = self.holds.live_and_owned_by(Ticket::HOUSE, order.hold)?;
+        let hold = self.require_staff_hold(order.hold)?;
         self.check_unused(booking, order.hold, &order.payment_reference)?;
         if !same_seats(&hold.seat_ids(&self.inventory), &order.seats) {
             return Err(Refusal::invalid("hold", "its seats were changed during the exchange"));
@@ -186,7 +186,7 @@ impl Opening {
         exchange: &ExchangeRequest,
         old: Option<(ShowingIndex, &Exchangeable<'_>)>,
     ) -> Result<ExchangeQuote, Refusal> {
-        let hold = exchange.hold.map(|hold| self.holds.live_and_owned_by(Ticket::HOUSE, hold)).transpose()?;
+        let hold = exchange.hold.map(|hold| self.require_staff_hold(hold)).transpose()?;
         let kept_from = old.filter(|_| !exchange.keep.is_empty());
         let at = hold.map(|hold| hold.showing()).or(kept_from.map(|(at, _)| at)).ok_or_else(no_seats)?;
         let showing = self.inventory.showing_id(at);
@@ -225,6 +225,16 @@ impl Opening {
 
         let price = fares.total(&seats, |seat| self.inventory.plan_price(at, seat));
         Ok(ExchangeQuote { showing, hold: hold_id, seats, fares, price })
+    }
+
+    fn require_staff_hold(&self, id: HoldId) -> Result<&Hold, Refusal> {
+        let hold = self.holds.live_and_owned_by(Ticket::HOUSE, id)?;
+
+        // Such a hold is live only until its timer runs.
+        if self.inventory.showing(hold.showing()).cancelled {
+            return Err(Refusal::invalid("hold", "its showing is cancelled"));
+        }
+        Ok(hold)
     }
 
     /// Refuses the id of an existing booking, and a payment that was reported for this hold before.
