@@ -6,4 +6,4 @@ FROM usher
 ADD --chmod=644 https://truststore.pki.rds.amazonaws.com/global/global-bundle.pem /etc/ssl/certs/rds.pem
 # The `NEWEST` of events/src/formats.rs, so build both images from the same commit. `infra/release` reads this label to
 # decide whether a rollback is safe.
-LABEL usher.event-format=4
+LABEL usher.event-format=5

@@ -9,6 +9,8 @@ mod beacons;
 mod bookings;
 mod broken_plans;
 mod claims;
+mod default_policy;
+mod exchanges;
 pub(crate) mod fixtures;
 mod forwarding;
 mod gate;

@@ -111,7 +111,10 @@ async fn a_members_ticket_admits_them_then_shows_as_used_and_reveals_no_more_tha
     book(instance, 'a', "kim", 1, &["G2", "G3"]).await;
     let unused = tickets_of(instance, "kim").await.remove(0);
     assert_eq!(unused.get("check_ins"), None);
-    instance.send(&check_in(&json!({"code": unused["code"], "seats": ["G3"]}))).await.expect_status(201);
+    instance
+        .send(&check_in(&json!({"code": unused["code"], "seats": ["G3"], "showing": "evening"})))
+        .await
+        .expect_status(201);
     let used = tickets_of(instance, "kim").await.remove(0);
     assert_eq!(used["check_ins"][0]["seats"], json!(["G3"]));
     let by_code = post(format!("{CONCERT_PATH}/codes")).json(&json!({"code": used["code"]}));
@@ -184,7 +187,7 @@ async fn a_shop_cancels_for_a_visitor_only_before_the_deadline_and_before_check_
     instance.send_expecting_refusal(cancel_for_visitor(1)).await.expect_problem(403, "merchant-cancels");
     allow_cancelling_until(instance, 3_600).await;
     instance
-        .send(&check_in(&json!({"reference": booked["reference"], "seats": ["G2"]})))
+        .send(&check_in(&json!({"reference": booked["reference"], "seats": ["G2"], "showing": "evening"})))
         .await
         .expect_status(201);
     instance.send_expecting_refusal(cancel_for_visitor(1)).await.expect_problem(409, "already-in");

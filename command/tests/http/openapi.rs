@@ -74,6 +74,8 @@ async fn the_openapi_document_lists_exactly_the_expected_routes() {
         ("/v1/openings/{opening}/bookings/{booking}", "patch"),
         ("/v1/openings/{opening}/bookings/{booking}/code", "delete"),
         ("/v1/openings/{opening}/bookings/{booking}/payment", "put"),
+        ("/v1/openings/{opening}/bookings/{booking}/exchanges/{new_booking}", "put"),
+        ("/v1/openings/{opening}/bookings/{booking}/exchanges/{new_booking}", "delete"),
         ("/v1/openings/{opening}/check-ins/{check_in}", "put"),
         ("/v1/openings/{opening}/check-ins/{check_in}", "delete"),
         ("/v1/openings/{opening}/refunds/{refund}/payment", "put"),

@@ -39,7 +39,9 @@ async fn a_door_code_still_checks_in_once_after_its_booking_moves_to_another_sea
     let elsewhere =
         instance.send_expecting_refusal(check_in(10, &json!({"code": code, "showing": "late"}))).await;
     assert_eq!(elsewhere.expect_problem(409, "other-showing")["showing"], "evening");
-    let scan = check_in(10, &json!({"code": code, "door": "정문"}));
+    let early = instance.send_expecting_refusal(check_in(10, &json!({"code": code}))).await;
+    assert_eq!(early.expect_problem(409, "wrong-time")["showing"], "evening");
+    let scan = check_in(10, &json!({"code": code, "door": "정문", "showing": "evening"}));
     assert_eq!(instance.send(&scan).await.expect_status(201)["seats"], json!(["G5"]));
     instance.send(&scan).await.expect_status(200);
     let typed = json!({"reference": reference.to_lowercase().replace('-', " ")});
@@ -60,7 +62,9 @@ async fn a_cancelled_booking_cannot_check_in_and_its_refund_is_marked_paid_once(
         .await
         .expect_problem(409, "booking-cancelled");
     let first = instance.send(&paid(MERCHANT_KEY)).await.expect_status(201);
-    assert_eq!(instance.send(&paid(OPERATOR_KEY)).await.expect_status(200)["paid_at"], first["paid_at"]);
+    assert_eq!(instance.send(&paid(MERCHANT_KEY)).await.expect_status(200)["paid_at"], first["paid_at"]);
+    let second_payer = instance.send_expecting_refusal(paid(OPERATOR_KEY)).await;
+    assert_eq!(second_payer.expect_problem(409, "already-repaid")["paid_at"], first["paid_at"]);
 }
 
 #[tokio::test]

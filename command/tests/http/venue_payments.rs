@@ -39,7 +39,7 @@ fn pay(key: &str, id: u128, amount: u64) -> TestRequest {
 }
 
 fn check_in(query: &str, booking: &Value) -> TestRequest {
-    let body = json!({"reference": booking["reference"]});
+    let body = json!({"reference": booking["reference"], "showing": "evening"});
     put(format!("{CONCERT_PATH}/check-ins/{}{query}", test_id(10))).bearer(OPERATOR_KEY).json(&body)
 }
 
@@ -52,7 +52,7 @@ async fn the_ticket_and_the_door_show_the_amount_due_until_the_payment_is_record
     let code = instance.send(&code).await.expect_status(200);
     let ticket = post(format!("{CONCERT_PATH}/codes")).json(&json!({"code": code["code"]}));
     assert_eq!(instance.send(&ticket).await.expect_status(200)["due"], won(24_000));
-    let scan = check_in("?unpaid=refuse", &booking);
+    let scan = check_in("", &booking);
     let refused = instance.send_expecting_refusal(scan.clone()).await.expect_problem(409, "payment-due");
     assert_eq!((&refused["booking"], &refused["due"]), (&booking["booking"], &won(24_000)));
     assert_eq!(refused["places"], booking["places"]);
@@ -63,14 +63,17 @@ async fn the_ticket_and_the_door_show_the_amount_due_until_the_payment_is_record
 }
 
 #[tokio::test]
-async fn a_door_admits_unpaid_guests_by_default_and_an_invalid_unpaid_parameter_is_refused() {
+async fn a_door_can_admit_unpaid_guests_explicitly_and_an_invalid_unpaid_parameter_is_refused() {
     let instance = Instance::new().await;
     let booking = book_unpaid(&instance).await;
     instance
         .send_expecting_refusal(check_in("?unpaid=refused", &booking))
         .await
         .expect_problem(400, "malformed");
-    assert_eq!(instance.send(&check_in("", &booking)).await.expect_status(201)["due"], won(24_000));
+    assert_eq!(
+        instance.send(&check_in("?unpaid=admit", &booking)).await.expect_status(201)["due"],
+        won(24_000)
+    );
 }
 
 #[tokio::test]

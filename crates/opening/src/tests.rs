@@ -9,6 +9,8 @@ mod claims;
 mod digests;
 mod door;
 mod draw;
+mod ended_showings;
+mod exchanges;
 mod fares;
 mod fixtures;
 mod framework;
@@ -19,6 +21,7 @@ mod joining;
 mod phases;
 mod presence;
 mod rate;
+mod refunds;
 mod requeue;
 mod returns;
 mod schedule;
@@ -31,7 +34,9 @@ mod sources;
 mod staff;
 mod states;
 mod swapping;
+mod time_zones;
 mod timers;
+mod unpriced_seats;
 mod venue_keys;
 mod venue_payments;
 mod visits;
@@ -85,29 +90,14 @@ impl Scenario {
     fn apply_event(&mut self, event: Event) {
         self.applied_event_count += 1;
         self.now = self.now.max(event.at());
-        let fact = match command_for_event(&event) {
+        let (id, digest) = match command_for_event(&event) {
             Some(command) => {
                 let digest = command.digest(&opening_id());
-                let id = command.own_id(&digest).unwrap_or_else(|| schedule_id(&opening_id()));
-                EventEnvelope {
-                    command_id: id,
-                    digest,
-                    event: event.into(),
-                    numbering: None,
-                    by_visitor: false,
-                    staff_key: None,
-                }
+                (command.own_id(&digest).unwrap_or_else(|| schedule_id(&opening_id())), digest)
             }
-            None => EventEnvelope {
-                command_id: CommandId(Uuid::from_u128(self.applied_event_count << 64)),
-                digest: Hash::default(),
-                event: event.into(),
-                numbering: None,
-                by_visitor: false,
-                staff_key: None,
-            },
+            None => (CommandId(Uuid::from_u128(self.applied_event_count << 64)), Hash::default()),
         };
-        self.opening.fold(&fact).unwrap();
+        self.opening.fold(&EventEnvelope::new(id, digest, event.into(), "")).unwrap();
     }
 
     /// Sets the clock to `now`.
@@ -166,16 +156,12 @@ impl Scenario {
         let Outcome { request, decision } = self.when_by(actor, command);
         match decision {
             Ok(Decision::Accepted(event)) => {
-                let by_visitor = matches!(request.actor, Actor::Visitor(_));
-                let Request { id: command_id, digest, .. } = request;
-                let fact = EventEnvelope {
-                    command_id,
-                    digest,
-                    event: event.clone().into(),
-                    by_visitor,
-                    numbering: None,
-                    staff_key: None,
-                };
+                let fact = EventEnvelope::new(
+                    request.id,
+                    request.digest,
+                    event.clone().into(),
+                    &request.actor.header(),
+                );
                 self.opening.fold(&fact).unwrap();
                 event
             }

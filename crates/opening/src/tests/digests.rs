@@ -54,11 +54,14 @@ fn command_behind(fixture: &str) -> Command {
             beacon: event.beacon,
             plans: event.plans,
             showings: event.showings,
+            start_offsets_s: [(showing_id(EVENING_SHOWING), 9 * 3_600)].into(),
             seed_commitment: event.seed_commitment,
             draw_key_id: event.draw_key_id,
         })),
         Event::PlanAdded(event) => Command::AddPlan { name: event.name, plan: event.plan.into() },
-        Event::ShowingAdded(event) => Command::AddShowing { showing: event.showing },
+        Event::ShowingAdded(event) => {
+            Command::AddShowing { showing: event.showing, start_offset_s: 9 * 3_600 }
+        }
         other => panic!("no command for {other:?}"),
     }
 }
@@ -72,6 +75,7 @@ fn staff_commands() -> Vec<Command> {
         title: text("Gala"),
         titles: Some(titles.clone()),
         starts_at: Some(at(1)),
+        start_offset_s: 9 * 3_600,
         time_zone: Some(text("Asia/Seoul")),
         cancelled: Some(true),
         plan: Some(plan_name("hall")),
@@ -206,8 +210,13 @@ fn booking_commands() -> Vec<Command> {
 
 #[test]
 fn stored_commands_keep_their_released_digests() {
-    let commands =
-        [EVENT_FIXTURES.map(command_behind).to_vec(), staff_commands(), hold_commands(), booking_commands()];
+    let commands = [
+        EVENT_FIXTURES.map(command_behind).to_vec(),
+        staff_commands(),
+        hold_commands(),
+        booking_commands(),
+        super::exchanges::sample_commands(),
+    ];
     let line = |command: &Command| format!("{} {}\n", command.name(), command.digest(&opening_id()));
 
     let digests: String = commands.iter().flatten().map(line).collect();

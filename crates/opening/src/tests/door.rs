@@ -5,9 +5,10 @@ use usher_events::ids::{Actor, CheckInId};
 use uuid::Uuid;
 
 use super::fixtures::*;
+use super::showings::change_showing_command;
 use super::staff::{move_booking_command, with_booking_and_hold};
-use super::{Command, CommandResult, Refusal, Scenario, at};
-use crate::Arrival;
+use super::{Command, CommandResult, Refusal, Request, Scenario, at};
+use crate::{Arrival, ShowingPatch};
 
 fn check_in_id(id: u128) -> CheckInId {
     CheckInId(Uuid::from_u128(0x5000 + id))
@@ -125,4 +126,66 @@ fn an_offline_check_in_counts_for_the_seat_that_its_guest_was_moved_to() {
     doors.execute_with_fresh_id(move_booking_command(&["B2", "A2"], None));
     doors.execute(check_in_command(1, &["A1"], Some(4)));
     assert_eq!(doors.door_of_earlier_check_in(staff_actor(), check_in_command(2, &["B2"], None)), "Door 1");
+}
+
+fn at_any_door(mut command: Command) -> Command {
+    if let Command::CheckIn { arrival, .. } = &mut command {
+        arrival.showing = None;
+    }
+    command
+}
+
+#[test]
+fn a_door_without_a_showing_admits_from_an_hour_before_the_start_until_the_end() {
+    const START_S: i64 = 86_400;
+    let admits = |doors: &Scenario, offset_s| {
+        let outcome =
+            doors.clone().at(at(START_S + offset_s)).when(at_any_door(check_in_command(1, &[], None)));
+        outcome.decision.inspect_err(|refusal| assert_eq!(refusal.kind(), "wrong-time")).is_ok()
+    };
+    let mut doors = with_booking_and_hold();
+    assert_eq!(
+        [-3_601, -3_600, 3_600, 3_601].map(|offset_s| admits(&doors, offset_s)),
+        [false, true, true, false]
+    );
+
+    let ends_at = Some(Some(at(START_S + 9_000)));
+    doors.execute_with_fresh_id(change_showing_command(ShowingPatch { ends_at, ..ShowingPatch::default() }));
+    assert_eq!([9_000, 9_001].map(|offset_s| admits(&doors, offset_s)), [true, false]);
+}
+
+#[test]
+fn a_ticket_for_tomorrow_is_checked_in_if_the_door_names_its_showing_or_was_offline() {
+    with_booking_and_hold().when(check_in_command(1, &[], None)).then_accepted();
+    with_booking_and_hold().when(at_any_door(check_in_command(1, &[], Some(3)))).then_accepted();
+}
+
+#[test]
+fn a_reference_follows_from_the_requests_random_number_and_is_never_issued_twice() {
+    let sale = with_booking_and_hold();
+    let reference = |random| {
+        let request = sale.request(Actor::Merchant("shop".into()), confirm(2, 2, "card"));
+        let Event::BookingConfirmed(booked) = sale.decide(Request { random, ..request }).then_accepted()
+        else {
+            panic!()
+        };
+        booked.reference.unwrap()
+    };
+
+    assert_eq!(reference(4_711), nth_reference(4_711));
+    assert_eq!(reference(0), nth_reference(1), "Ann's booking has the reference 0");
+}
+
+#[test]
+fn a_lost_bookings_code_does_not_stand_for_a_later_booking_with_the_same_reference() {
+    let mut restored = with_booking_and_hold();
+    let with_code = |sale: &Scenario, booking| {
+        sale.opening.booking_with_code(&nth_reference(0), Some(booking_id(booking)))
+    };
+    assert_eq!(with_code(&restored, 1), Ok(booking_id(1)));
+    assert_eq!(with_code(&restored, 7), Err(Refusal::UnknownBooking));
+
+    restored.execute(Command::ReplaceCode { booking: booking_id(1) });
+    assert_eq!(with_code(&restored, 1), Err(Refusal::CodeReplaced));
+    assert_eq!(with_code(&restored, 7), Err(Refusal::UnknownBooking));
 }

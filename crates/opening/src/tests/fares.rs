@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 use usher_events::event::Event;
-use usher_events::ids::{Actor, SeatId};
+use usher_events::ids::{Actor, PaymentId, SeatId};
 use usher_events::plan::{Money, Plan};
 use usher_events::prices::MAX_AMOUNT;
 use usher_events::time::Timestamp;
@@ -24,7 +24,7 @@ fn map_by_seat_id<T>(pairs: impl IntoIterator<Item = (&'static str, T)>) -> BTre
 }
 
 /// Row A is Prime and row B Standard; only Standard has a youth price.
-fn add_prices(plan: &mut Plan) {
+pub(super) fn add_prices(plan: &mut Plan) {
     plan.seating.categories =
         serde_json::from_value(json!([{"name": "Prime"}, {"name": "Standard"}])).unwrap();
     for (row, category) in plan.seating.zones[0].rows.iter_mut().zip(["Prime", "Standard"]) {
@@ -109,7 +109,7 @@ fn holds_and_bookings_keep_their_prices_after_repricing() {
     sale.execute(hold(1, ANN, &["B1"]));
     sale.execute_with_fresh_id(reprice_command(json!({"category_prices": {"Standard": korean_won(12_000)}})));
     sale.execute_with_fresh_id(swap(1, ANN, &["B1", "B2"]));
-    sale.execute(confirm(1, 1, "card"));
+    sale.execute(confirm_with_seats(1, 1, "card", &["B1", "B2"]));
     sale.execute_with_fresh_id(reprice_command(json!({})));
     assert_eq!(sale.describe_fares(&cancel(1)), "B1 Adult 10000, B2 Adult 12000");
     sale.execute(hold(2, BEN, &["B3"]));
@@ -188,7 +188,9 @@ fn mixing_two_currencies_in_one_hold_is_refused() {
     let mut sale = given(ann_and_ben_inside());
     let in_currency = |currency| {
         let price = json!({"amount": 2_000, "currency": currency});
-        reprice_command(json!({"seat_prices": {"A1": price, "A2": price}}))
+        let plan = hall_plan();
+        let seat_prices = BTreeMap::from_iter(plan.seating.seats().map(|seat| (&seat.seat_guid, &price)));
+        reprice_command(json!({"seat_prices": seat_prices}))
     };
     sale.execute_with_fresh_id(in_currency("EUR"));
     sale.execute(hold(1, ANN, &["B1"]));
@@ -255,4 +257,50 @@ fn best_seats_are_chosen_among_those_on_which_the_ticket_types_are_sold() {
     sale.execute(hold(3, BEN, &["B2", "B3"]));
     let refused = sale.when(best(&["Adult", "Youth"])).decision;
     assert!(matches!(refused, Err(Refusal::NoSuchChoice { free: 1, .. })), "{refused:?}");
+}
+
+/// Ann held B1 for 10,000 won, and has swapped it for `names`.
+fn swapped_to(names: &[&str]) -> Scenario {
+    let mut sale = priced_sale_scenario();
+    sale.execute(hold(1, ANN, &["B1"]));
+    sale.execute_with_fresh_id(swap(1, ANN, names));
+    sale
+}
+
+fn is_booked_by(sale: &Scenario, confirmation: Command) -> bool {
+    matches!(sale.when(confirmation).then_accepted(), Event::BookingConfirmed(_))
+}
+
+fn start_payment() -> Command {
+    Command::StartPayment { hold: hold_id(1), payment: PaymentId(uuid::Uuid::from_u128(7)), pay_by: None }
+}
+
+#[test]
+fn a_bare_confirmation_after_a_swap_to_dearer_seats_is_refunded_even_if_the_fan_locked_the_hold() {
+    let mut sale = swapped_to(&["A1", "A2"]);
+    assert!(!is_booked_by(&sale, confirm(1, 1, "card")));
+
+    sale.execute_as(Actor::Visitor(ANN), start_payment());
+    sale.execute(confirm(1, 1, "card"));
+    let result = sale.command_result(&confirm(1, 1, "card"));
+    assert!(matches!(result, CommandResult::Refund { cause: "other-seats", amount: None, .. }), "{result:?}");
+}
+
+#[test]
+fn dearer_seats_are_booked_if_the_shop_names_them_or_locked_the_hold_after_the_swap() {
+    let mut sale = swapped_to(&["A1"]);
+    assert!(is_booked_by(&sale, confirm_with_seats(1, 1, "card", &["A1"])));
+    assert!(is_booked_by(&sale, confirm_with_amounts(1, [("A1", korean_won(20_000))])));
+
+    sale.execute_as(Actor::Merchant("shop".into()), start_payment());
+    assert!(is_booked_by(&sale, confirm(1, 1, "card")));
+}
+
+#[test]
+fn a_bare_confirmation_is_booked_if_swaps_have_left_the_price_no_higher() {
+    assert!(is_booked_by(&swapped_to(&["B2"]), confirm(1, 1, "card")));
+
+    let mut back_again = swapped_to(&["A1"]);
+    back_again.execute_with_fresh_id(swap(1, ANN, &["B3"]));
+    assert!(is_booked_by(&back_again, confirm(1, 1, "card")));
 }

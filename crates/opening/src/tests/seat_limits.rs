@@ -165,32 +165,6 @@ fn a_payment_in_progress_ends_when_its_hold_expires() {
 }
 
 #[test]
-fn a_booking_is_flagged_as_swapped_if_no_payment_started_after_the_swap() {
-    let was_swapped = |ann: &Scenario| {
-        let CommandResult::Booking { swapped, .. } = ann.command_result(&confirm(1, 1, "p-1")) else {
-            panic!("expected `CommandResult::Booking`")
-        };
-        swapped
-    };
-    let ann = || {
-        given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1"])).and(swapped_event(
-            at(2),
-            1,
-            ANN,
-            &["A1"],
-            &["A2"],
-        ))
-    };
-    let mut unseen = ann();
-    unseen.execute(confirm(1, 1, "p-1"));
-    assert!(was_swapped(&unseen));
-    let mut seen = ann();
-    seen.execute(start_payment(1, 1));
-    seen.execute(confirm(1, 1, "p-1"));
-    assert!(!was_swapped(&seen));
-}
-
-#[test]
 fn a_payment_must_list_its_seats_if_the_policy_requires_it() {
     let strict = Policy { booking_names_seats: true, ..policy() };
     let ann = given(ann_inside_with(strict)).and(held_event(at(2), 1, ANN, &["A1"]));

@@ -57,10 +57,12 @@ fn insert_row_z(plan: &mut Plan) {
     plan.seating.zones[0].rows.insert(0, serde_json::from_value(row).unwrap());
 }
 
+/// Prices every seat, and `name` higher than the others.
 fn set_premium_price(plan: &mut Plan, name: &str) {
-    plan.details
-        .seat_prices
-        .insert(seats(&[name]).remove(0), Money { amount: 900, currency: "EUR".to_owned() });
+    for seat in plan.seating.seats() {
+        let amount = if seat.seat_guid.as_str() == name { 900 } else { 500 };
+        plan.details.seat_prices.insert(seat.seat_guid.clone(), Money { amount, currency: "EUR".to_owned() });
+    }
 }
 
 #[test]
@@ -84,12 +86,15 @@ fn a_booking_moves_to_equally_many_free_seats_and_can_block_the_old_ones() {
 
 #[test]
 fn moving_a_booking_to_a_seat_with_another_price_is_refused() {
-    let mut sold = with_booking_and_hold();
-    let more = sold.prepare_hall_change("more", |plan| {
+    let mut sale = given(ann_inside());
+    let priced = sale.prepare_hall_change("priced", |plan| {
         insert_row_z(plan);
         set_premium_price(plan, "Z1");
     });
-    sold.execute_with_fresh_id(more);
+    sale.execute_with_fresh_id(priced);
+    let mut sold = sale
+        .and(held_event(at(2), 1, ANN, &["A1", "A2"]))
+        .and(booked_event(at(3), 1, ANN, &["A1", "A2"]).into());
     sold.when(move_booking_command(&["A1", "Z1"], None)).then_invalid("seats");
     sold.execute_with_fresh_id(move_booking_command(&["A1", "Z2"], None));
 }
@@ -155,6 +160,7 @@ fn an_unsold_showing_can_change_hall_and_late_payments_are_then_refunded() {
 fn a_showing_id_is_reusable_only_if_it_was_cancelled_unsold() {
     let again = || Command::AddShowing {
         showing: Showing { title: "Another".to_owned(), ..showing(EVENING_SHOWING) },
+        start_offset_s: 0,
     };
     let (mut unsold, mut sold) = (given(ann_and_ben_inside()), with_booking_and_hold());
     unsold.when(again()).then_refused(Refusal::IdReused);
@@ -194,13 +200,33 @@ fn released_house_seats_stay_on_sale_after_a_hall_change() {
 }
 
 #[test]
+fn a_move_can_block_only_the_broken_seat() {
+    let blocking = |names: &[&str]| Command::Move {
+        booking: booking_id(1),
+        seats: seats(&["B1", "B2"]),
+        block: Some("broken".to_owned()),
+        block_seats: seats(names),
+    };
+    let mut sold = with_booking_and_hold();
+    sold.when(blocking(&["B3"])).then_invalid("block_seats");
+    assert_eq!(
+        sold.when(blocking(&["A2", "A1"])).then_accepted().format(),
+        2,
+        "blocking all needs no new format"
+    );
+
+    sold.execute_with_fresh_id(blocking(&["A2"]));
+    assert_eq!(sold.holdable_by_ben("A1 A2"), "A1");
+}
+
+#[test]
 fn each_refund_is_recorded_as_paid_only_once() {
     let mut sold = with_booking_and_hold();
     let unknown = RefundId { booking: booking_id(1), seats_left: 0 };
     sold.when(Command::PayBack { refund: unknown, take_over: false }).then_refused(Refusal::UnknownRefund);
     for cause in [cancel_seat(1, "A1"), cancel(1), confirm(7, 1, "twice")] {
         let refund = sold.execute(cause).refund().unwrap();
-        sold.execute(Command::PayBack { refund, take_over: false });
-        sold.when(Command::PayBack { refund, take_over: false }).then_repeated();
+        sold.execute(Command::PayBack { refund, take_over: true });
+        sold.when(Command::PayBack { refund, take_over: true }).then_repeated();
     }
 }

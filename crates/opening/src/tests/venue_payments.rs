@@ -16,12 +16,12 @@ fn won(amount: u64) -> Money {
     Money { amount, currency: "KRW".to_owned() }
 }
 
-/// A sale in which A1, A2 and A3 cost `price` each, and Ann holds A1 and A2.
+/// A sale in which every seat costs `price`, and Ann holds A1 and A2.
 fn held_at(price: u64) -> Scenario {
     let mut sale = given(ann_inside_with(Policy { payment: Payment::None, ..policy() }));
     let change = sale.prepare_hall_change("priced", |plan| {
         plan.details.seat_prices =
-            seats(&["A1", "A2", "A3"]).into_iter().map(|seat| (seat, won(price))).collect();
+            plan.seating.seats().map(|seat| (seat.seat_guid.clone(), won(price))).collect();
     });
     sale.execute_with_fresh_id(change);
     sale.execute(hold(1, ANN, &["A1", "A2"]));
@@ -40,7 +40,14 @@ fn pay(amount: u64) -> Command {
 
 fn check_in(refuses_unpaid: bool, offline_s: Option<i64>) -> Command {
     let (reference, door, entered_at) = (nth_reference(0), "North".to_owned(), offline_s.map(at));
-    let arrival = Arrival { reference, showing: None, door, seats: Vec::new(), entered_at, refuses_unpaid };
+    let arrival = Arrival {
+        reference,
+        showing: Some(showing_id(EVENING_SHOWING)),
+        door,
+        seats: Vec::new(),
+        entered_at,
+        refuses_unpaid,
+    };
     Command::CheckIn { check_in: CheckInId(Uuid::from_u128(0x5000)), arrival }
 }
 

@@ -101,7 +101,7 @@ proptest! {
                 let after = serde_json::to_value(&handled).unwrap();
                 match decided {
                     Ok(Decision::Accepted(event)) => {
-                        let fact = EventEnvelope { command_id: request.id, digest: request.digest, event: event.into(), numbering: None, by_visitor: matches!(request.actor, usher_events::ids::Actor::Visitor(_)), staff_key: None };
+                        let fact = EventEnvelope::new(request.id, request.digest, event.into(), &request.actor.header());
                         let mut folded = life.opening.clone();
                         folded.fold(&fact).unwrap();
                         prop_assert_eq!((outcome, facts), (Ok(()), vec![fact]));

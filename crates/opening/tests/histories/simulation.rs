@@ -339,14 +339,8 @@ impl Simulation {
             self.accepted_requests.retain(|request| !entries.contains(&request.command));
         }
         let numbering = request.command.drawn().map(|drawn| drawn.numbering.clone());
-        let fact = EventEnvelope {
-            command_id: request.id,
-            digest: request.digest,
-            event: event.into(),
-            numbering,
-            by_visitor: matches!(request.actor, usher_events::ids::Actor::Visitor(_)),
-            staff_key: None,
-        };
+        let fact = EventEnvelope::new(request.id, request.digest, event.into(), &request.actor.header());
+        let fact = EventEnvelope { numbering, ..fact };
         self.opening.fold(&fact).unwrap();
         self.history.push(HistoryEntry::Event(fact));
         Ok(())

@@ -61,6 +61,7 @@ impl Sale {
             beacon: None,
             plans: [(plan, halls::one_row_plan(&seats))].into(),
             showings,
+            start_offsets_s: Default::default(),
             seed_commitment: commitment(&DRAW_SEED),
             draw_key_id: "key-1".to_owned(),
         };
@@ -131,14 +132,8 @@ impl Sale {
         };
         self.checker.apply(&event, &audited_actor(request), false).unwrap();
 
-        let envelope = EventEnvelope {
-            command_id: request.id,
-            digest: request.digest,
-            event: event.clone().into(),
-            by_visitor: matches!(request.actor, Actor::Visitor(_)),
-            numbering: None,
-            staff_key: None,
-        };
+        let envelope =
+            EventEnvelope::new(request.id, request.digest, event.clone().into(), &request.actor.header());
         self.opening.fold(&envelope).unwrap();
         event
     }

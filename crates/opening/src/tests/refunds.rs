@@ -1,0 +1,73 @@
+//! Tests of who repays a refund.
+
+use usher_events::event::Event;
+use usher_events::ids::{Actor, RefundId, Ticket};
+use usher_events::takings::PaymentPlace;
+
+use super::fixtures::*;
+use super::{Command, Refusal, Scenario, given};
+
+fn shop() -> Actor {
+    Actor::Merchant("shop".into())
+}
+
+fn till(name: &str) -> Actor {
+    Actor::Operator(name.into())
+}
+
+/// A booking of `owner` that `seller` took the money for has been cancelled.
+fn refund_due(owner: Ticket, seller: Actor) -> Scenario {
+    let mut sale = given(ann_inside());
+    sale.execute(hold(1, owner, &["A1"]));
+    sale.execute_as(seller, confirm(1, 1, "card"));
+    sale.execute(cancel(1));
+    sale
+}
+
+fn pay_back(take_over: bool) -> Command {
+    Command::PayBack { refund: RefundId { booking: booking_id(1), seats_left: 0 }, take_over }
+}
+
+#[test]
+fn whoever_took_the_money_repays_it() {
+    let online = refund_due(ANN, shop());
+    let elsewhere = |payment_place| Refusal::RepaidElsewhere { payment_place };
+    online.when_by(till("till-1"), pay_back(false)).then_refused(elsewhere(PaymentPlace::Online));
+    online.when_by(shop(), pay_back(false)).then_accepted();
+
+    let at_venue = refund_due(Ticket::HOUSE, till("till-1"));
+    at_venue.when_by(shop(), pay_back(true)).then_refused(elsewhere(PaymentPlace::Venue));
+    at_venue.when_by(till("till-2"), pay_back(false)).then_accepted();
+}
+
+#[test]
+fn the_shop_is_refused_once_staff_have_taken_its_refund_over() {
+    let mut sale = refund_due(ANN, shop());
+    assert!(
+        matches!(sale.execute_as(till("till-1"), pay_back(true)), Event::RefundPaid(paid) if paid.taken_over)
+    );
+
+    sale.when_by(shop(), pay_back(false))
+        .then_refused(Refusal::AlreadyRepaid { paid_at: sale.now, by_staff: true });
+}
+
+#[test]
+fn staff_cannot_take_over_a_refund_that_the_shop_has_paid() {
+    let mut sale = refund_due(ANN, shop());
+    sale.execute_as(shop(), pay_back(false));
+
+    sale.when_by(shop(), pay_back(false)).then_repeated();
+    let repaid = Refusal::AlreadyRepaid { paid_at: sale.now, by_staff: false };
+    sale.when_by(till("till-1"), pay_back(true)).then_refused(repaid);
+}
+
+#[test]
+fn a_till_can_repeat_its_refund_but_a_second_till_is_refused() {
+    let mut sale = refund_due(Ticket::HOUSE, till("till-1"));
+    let paid = sale.execute_as(till("till-1"), pay_back(true));
+    assert_eq!(paid.format(), 2, "a refund that needed no takeover must not end rollback");
+
+    sale.when_by(till("till-1 with a reason"), pay_back(false)).then_repeated();
+    let repaid = Refusal::AlreadyRepaid { paid_at: sale.now, by_staff: true };
+    sale.when_by(till("till-2"), pay_back(false)).then_refused(repaid);
+}
