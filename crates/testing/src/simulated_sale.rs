@@ -168,17 +168,8 @@ impl ScriptedSale {
         let record = Record { key: Some(opening()), value: value.into(), headers };
         self.log.push(StoredRecord { offset: self.log.len() as u64, appended_at: self.now, record });
 
-        let by_visitor = matches!(request.actor, Actor::Visitor(_));
-        self.opening
-            .fold(&EventEnvelope {
-                command_id,
-                digest,
-                event: Arc::clone(&event),
-                numbering: None,
-                by_visitor,
-                staff_key: None,
-            })
-            .unwrap();
+        let envelope = EventEnvelope::new(command_id, digest, Arc::clone(&event), &request.actor.header());
+        self.opening.fold(&envelope).unwrap();
         event
     }
 

@@ -312,7 +312,7 @@ fn explanation_names_the_real_cause_of_a_bookings_end() {
             let reference = valid_history(&s.sale.log).sales.bookings[0].reference.clone().unwrap();
             let arrival = Arrival {
                 reference,
-                showing: None,
+                showing: Some(evening_showing()),
                 door: "east".to_owned(),
                 seats: Vec::new(),
                 entered_at: None,
@@ -432,14 +432,16 @@ fn booking_explanation_names_only_the_relaxed_rules_it_relied_on() {
         s.change_policy(json!({"max_seats": 10}))
             .swap_seats("A1 A2 A3")
             .change_policy(json!({"max_seats": 2}))
-            .pay()
+            .start_payment(None);
+        s.pay()
     });
-    assert_explained(TICKET_AND_SEAT_EXPLANATIONS, &["!changed rule"], |s| {
+    assert_explained(TICKET_AND_SEAT_EXPLANATIONS, &["Booking reference", "!changed rule"], |s| {
         s.change_policy(json!({"max_seats": 10, "hold_for_s": 600, "max_extensions": 5}))
             .swap_seats("A1 A2")
             .extend_hold()
             .advance_to(100)
-            .pay()
+            .start_payment(None);
+        s.pay()
     });
     assert_explained(SEAT_EXPLANATION, &["set “hold time” to 10 min"], |s| {
         s.change_policy(json!({"hold_for_s": 600})).extend_hold().advance_to(200).pay()

@@ -108,7 +108,7 @@ impl Steps for ScriptedSale {
         let reference = history.sales.bookings.iter().find(|it| it.id == booking).unwrap().reference.clone();
         let arrival = Arrival {
             reference: reference.unwrap_or_else(|| booking.to_string()),
-            showing: None,
+            showing: Some(evening_showing()),
             door: "north".to_owned(),
             seats: if names.is_empty() { Vec::new() } else { seats(names) },
             entered_at: None,

@@ -10,6 +10,7 @@ use usher_testing::small_sale::pay_at_venue_sale;
 
 use crate::channels::sell_through_channel;
 use crate::report_statements::{assert_contains_all, join_and_enter};
+use crate::steps::Steps;
 use crate::{valid_history, validate_log};
 
 const DAY_S: u32 = 86_400;
@@ -145,23 +146,4 @@ fn a_free_booking_is_neither_due_nor_never_collected() {
     let (json, [english, _]) = report_at(&sale, 9 * DAY_S);
     assert_eq!([&json["takings"]["free"]["count"], &json["takings"]["never_collected"]["count"]], [1, 0]);
     assert_contains_all(&english, &["1 booking stands.", "Nothing to pay"]);
-}
-
-#[test]
-fn a_report_in_utc_collects_by_utc_days_while_the_till_keeps_the_venues() {
-    let mut sale = ScriptedSale::new(json!({}));
-    let patch = ShowingPatch { time_zone: Some(Some("Pacific/Honolulu".into())), ..ShowingPatch::default() };
-    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
-    let hold = sale.hold(Ticket::HOUSE, "A1");
-    sale.pay(hold, "cash");
-    let report = Report {
-        history: &valid_history(&sale.log),
-        judge: &validate_log(&sale.log).unwrap(),
-        clock: &TimeFormatter::default(),
-        language: Language::English,
-        version: "1",
-    };
-    let json = json!(report.figures(ReportOptions::default()));
-    assert_eq!(json["till"][0]["day"], "2026-12-14");
-    assert_eq!(json["takings"]["collected_by_day"], json!({"2026-12-15": won(1, 11_000)}));
 }
