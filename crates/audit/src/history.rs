@@ -3,6 +3,7 @@
 
 mod actions;
 mod exceptions;
+mod exchanges;
 mod hold_log;
 mod outages;
 mod past_state;
@@ -38,6 +39,7 @@ use crate::validation::ValidRecord;
 
 pub(crate) use actions::{Action, ActionKind, Effect, Terms};
 pub(crate) use exceptions::RelaxedRule;
+pub(crate) use exchanges::{ExchangeStage, ExchangeStep};
 pub(crate) use hold_log::{HoldChange, HoldRecord};
 pub use prices::CurrencyTotals;
 pub(crate) use prices::{add_totals, currency_totals};
@@ -167,6 +169,7 @@ pub struct History {
     pub joins_without_source: u64,
     /// The staff member, shop or gate that ended a visit, keyed by the offset of that event's record.
     pub(crate) visits_ended_by: HashMap<Offset, Box<str>>,
+    pub(crate) exchanges: exchanges::Exchanges,
     pub(crate) till: Till,
     pub(crate) key_till: KeyTill,
     actions: actions::Actions,
@@ -238,6 +241,7 @@ impl History {
             self.quoted_fares.apply(entry);
             self.record_release(when, &headers.actor, entry);
             self.sales.apply((when, event.kind(), &headers.actor), entry, &self.halls, visitor);
+            self.exchanges.apply((when, event.kind(), &headers.actor), entry);
             self.record_hold_change(when, &headers.actor, entry);
             self.add_to_till(valid_record, entry);
         }

@@ -7,6 +7,7 @@
 mod deadlines;
 pub mod draw;
 pub mod evidence;
+mod exchange_text;
 pub mod formatting;
 mod halls;
 pub mod history;

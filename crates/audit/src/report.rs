@@ -12,6 +12,7 @@ macro_rules! t {
 mod action_totals;
 mod checks;
 mod drawing;
+mod exchanges;
 mod figures;
 mod incidents;
 mod key_names;

@@ -4,6 +4,7 @@
 mod booked_seats;
 mod bookings;
 mod estimates;
+mod exchanges;
 mod ledger_details;
 mod occupancy;
 mod refusals;
@@ -232,6 +233,7 @@ impl TableSource {
             |source| venues::visitor_venues_table(&source.history),
             |source| till::till_table(&source.history),
             |source| till::key_till_table(&source.history),
+            |source| exchanges::exchanges_table(&source.history),
         ];
         tables.into_iter().map(|table| table(self))
     }

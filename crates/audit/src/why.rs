@@ -2,6 +2,7 @@
 
 mod availability;
 mod booking;
+mod exchange;
 mod hold;
 mod seat;
 mod ticket;

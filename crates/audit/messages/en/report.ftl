@@ -145,6 +145,7 @@ column-event = Event
 column-finding = Finding
 column-from = From
 column-gap = Length
+column-incomplete-exchange = Unfinished or undone exchange
 column-number = No.
 column-payments = Payments
 column-position = Position
@@ -248,10 +249,11 @@ kind-discount = Bookings below the price
 kind-surcharge = Bookings above the price
 kind-ticket-type = Reduced ticket types sold without queueing
 kind-move = Bookings moved to other seats
+kind-exchange = Bookings exchanged
 kind-cancellation = Bookings cancelled
 kind-unpaid-entry = Unpaid bookings checked in
 kind-door-correction = Check-ins undone, or door codes replaced
-kind-other = Payment attempts, refunds, check-ins, exits
+kind-other = Refunds, check-ins, exits and other steps
 
 ## Checks
 
@@ -431,6 +433,7 @@ takings-answer = { $n ->
 }
 takings-online = Paid online
 takings-collected = Collected at the venue
+takings-elsewhere = Of this, credit from other openings
 takings-due = Still due
 takings-free = Nothing to pay
 takings-revenue = Revenue
@@ -444,7 +447,7 @@ till-answer = { $n ->
     [one] Payments or refunds were recorded on 1 day.
    *[other] Payments or refunds were recorded on { $n } days.
 }
-till-note = A day runs from 05:00 to 05:00 in the time zone that the showing had at the time, or in UTC without one. A refund counts on the day when it was marked as paid, in the place where its payment was made.
+till-note = A day runs from 05:00 to 05:00 in the time zone that the showing had at the time, or in UTC without one. A refund counts on the day when it was marked as paid, in the place where its payment was made. If staff repaid an online payment, it counts at the venue. Of an exchange, only the difference counts, in the new booking’s opening.
 till-cash = Cash
 till-card = Card
 till-other = Other
@@ -457,13 +460,18 @@ money-question = What happened to the payments?
 payments-held = Each reported payment led to one booking or one refund due.
 payments-broken = Not every payment was settled as promised.
 money-all = Reported
+money-credit-in = Credit from other openings
 money-kept = Current bookings of visitors and sales channels
 money-channel = Of these, sold by sales channel { $name }
 money-house = Sold at the box office
 money-due = Refunds due
 money-refunded = Reported as refunded
+money-given-back = Given back in exchanges
+money-credit-out = Credit to other openings
 money-note = Amounts are those that the shop stated, or else the prices when the seats were held. The log cannot prove that money was transferred.
+money-exchanges-note = In an exchange, what was paid at the venue for the old booking is credit for the new one, and only the difference is a payment. Credit from other openings was reported there.
 refund-cancelled = { $seats }: cancelled by { $who }.
+refund-exchanged = { $seats }: exchanged by { $who }. An online payment is refunded instead of credited.
 refund-showing-cancelled = { $seats }: the organiser cancelled the showing.
 refund-plan-replaced = { $seats }: the hold had ended, and the organiser replaced the seating plan before the payment was confirmed.
 refund-removed = { $seats }: an operator removed the visitor, which ended the hold.
@@ -477,6 +485,19 @@ refund-already-booked = { $seats }: already booked with another payment.
 refund-other-seats = { $seats }: the payment was for other seats than the hold had.
 refund-too-many = { $seats }: the booking would have exceeded the seat limit.
 refund-paid = Reported as refunded.
+refund-taken-over = Staff repaid the online payment at the venue.
+
+## Exchanges, also for explanations
+
+exchange-booking = booking { $booking } of { $seats }
+exchange-booking-elsewhere = booking { $booking } of the showing { $showing } in the opening { $opening }
+exchange-credit = The old payment of { $amount } counted as credit.
+exchange-paid = The guest paid { $amount }.
+exchange-given-back = The guest got { $amount } back.
+exchange-no-difference = No money changed hands.
+exchange-other-till = That is in the other opening’s till.
+exchange-unfinished = The exchange is unfinished. Only the other opening shows whether the new booking exists.
+exchange-old-stands = The new booking was never made, and the old one stayed valid.
 
 ## Staff actions
 
@@ -502,6 +523,10 @@ act-house-seats = Released house seats of “{ $title }” at { $time }.
 act-blocked = Blocked { $count }: { $seats }.
 act-moved = Moved a booking from { $former } to { $seats }.
 act-moved-and-blocked = Moved a booking from { $former } to { $seats }, and blocked its former seats.
+act-moved-and-blocked-some = Moved a booking from { $former } to { $seats }, and blocked { $blocked }.
+act-exchanged = Exchanged { $old } for { $new }.
+act-exchange-started = Started to exchange { $old } for { $new }.
+act-exchange-undone = Undid the exchange of { $old } for { $new }.
 act-cancelled = Cancelled { $count }: { $seats }.
 act-cancelled-and-blocked = Cancelled and blocked { $count }: { $seats }.
 act-visit-ended = Ended the visit of { $who }.
@@ -530,6 +555,7 @@ act-step = { $event ->
     [PaymentStarted] Started a payment for { $seats }.
     [PaymentEnded] Ended a payment for { $seats }.
     [BookingConfirmed] Confirmed { $count }: { $seats }.
+    [BookingExchanged] Booked { $count } in an exchange: { $seats }.
     [BookingPaid] Collected the payment for { $seats }.
     [CheckedIn] Checked in { $seats }.
     [CheckInUndone] Undid a check-in of { $seats }.

@@ -173,6 +173,11 @@ why-cancelled = { $actor } cancelled the booking of { $seats }.
 why-cancelled-with-showing = The booking of { $seats } ended because the venue cancelled the showing.
 why-cancelled-refund = A refund became due.
 why-moved = { $actor } moved the booking to { $seats }.
+why-exchanged = { $actor } exchanged { $old } for { $new }.
+why-exchanged-from = It was exchanged from { $old }.
+why-exchanged-refund = The old booking was paid online, so a refund became due.
+why-exchange-started = { $actor } started to exchange { $old } for { $new }.
+why-exchange-undone = { $actor } undid the exchange of { $old } for { $new }.
 why-checked-in = Checked in at door `{ $door }` at { $time }.
 why-check-in-undone = { $actor } undid the check-in at door `{ $door }`.
 why-code-replaced = { $actor } replaced the door code. The new booking reference is { $reference }.
@@ -189,6 +194,7 @@ why-refund-other-seats = It was for different seats than the hold had.
 why-refund-too-many-seats = The booking would have exceeded the seat limit per person.
 why-paid = { $actor } recorded a payment of { $amount } at the venue.
 why-refund-paid = { $actor } recorded the refund as paid.
+why-refund-taken-over = { $actor } took the refund over from the shop, and paid it at the venue.
 
 ## Seats
 

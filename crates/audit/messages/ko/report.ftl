@@ -142,6 +142,7 @@ column-event = 내용
 column-finding = 결과
 column-from = 시작
 column-gap = 길이
+column-incomplete-exchange = 끝나지 않았거나 철회된 교환
 column-number = 번호
 column-payments = 결제
 column-position = 위치
@@ -235,10 +236,11 @@ kind-discount = 가격보다 적은 금액으로 예매
 kind-surcharge = 가격보다 많은 금액으로 예매
 kind-ticket-type = 매표소·판매 창구의 할인 권종 판매
 kind-move = 예매 좌석 이동
+kind-exchange = 예매 교환
 kind-cancellation = 예매 취소
 kind-unpaid-entry = 미결제 예매 검표
 kind-door-correction = 검표 취소·입장 코드 재발급
-kind-other = 결제 시도·환불·검표·퇴장
+kind-other = 결제·교환 시도, 환불·검표·퇴장
 
 ## Checks
 
@@ -412,6 +414,7 @@ takings-question = 매출은 얼마인가?
 takings-answer = 유지 중인 예매는 { $n }건입니다.
 takings-online = 온라인 결제
 takings-collected = 현장 수납
+takings-elsewhere = 그중 다른 오픈에서 넘어온 금액
 takings-due = 결제 예정
 takings-free = 결제할 금액 없음
 takings-revenue = 매출
@@ -422,7 +425,7 @@ takings-note = 금액은 취소되지 않은 좌석의 가격입니다. 판매 �
 
 till-question = 입금과 출금은 얼마인가?
 till-answer = 입출금이 기록된 영업일은 { $n }일입니다.
-till-note = 영업일은 당시 회차의 시간대(없으면 UTC)로 05:00부터 다음 날 05:00까지입니다. 환불은 환불 완료로 표시한 날에, 결제한 곳의 출금으로 집계합니다.
+till-note = 영업일은 당시 회차의 시간대(없으면 UTC)로 05:00부터 다음 날 05:00까지입니다. 환불은 환불 완료로 표시한 날에, 결제한 곳의 출금으로 집계합니다. 온라인 결제를 직원이 환불했다면 현장 출금입니다. 교환은 차액만, 새 예매가 속한 오픈에 집계합니다.
 till-cash = 현금
 till-card = 카드
 till-other = 기타
@@ -435,13 +438,18 @@ money-question = 결제는 어떻게 처리되었나?
 payments-held = 보고된 결제는 각각 예매 또는 환불 대상으로 한 번씩 기록되었습니다.
 payments-broken = 약속대로 처리되지 않은 결제가 있습니다.
 money-all = 보고된 결제
+money-credit-in = 다른 오픈에서 넘어온 금액
 money-kept = 유지 중인 방문자·판매 창구 예매
 money-channel = 그중 판매 창구 { $name } 판매분
 money-house = 매표소 판매
 money-due = 환불 예정
 money-refunded = 환불 완료로 보고됨
+money-given-back = 교환 차액 반환
+money-credit-out = 다른 오픈으로 넘어간 금액
 money-note = 금액은 판매처가 알린 결제 금액이며, 없으면 좌석 선점 당시의 가격입니다. 실제 송금 여부는 로그로 증명할 수 없습니다.
+money-exchanges-note = 교환할 때는 기존 예매의 현장 결제 금액이 새 예매로 넘어가고, 차액만 결제로 집계합니다. 다른 오픈에서 넘어온 금액은 그 오픈에서 보고된 결제입니다.
 refund-cancelled = { $seats }: 예매가 취소되었습니다(처리: { $who }).
+refund-exchanged = { $seats }: 예매를 교환했습니다(처리: { $who }). 온라인 결제 금액은 새 예매로 넘기지 않고 환불합니다.
 refund-showing-cancelled = { $seats }: 주최 측이 회차를 취소했습니다.
 refund-plan-replaced = { $seats }: 선점이 끝난 뒤, 결제가 확정되기 전에 주최 측이 좌석 배치도를 교체했습니다.
 refund-removed = { $seats }: 운영자가 방문자를 제거하여 선점이 해제되었습니다.
@@ -455,6 +463,19 @@ refund-already-booked = { $seats }: 이미 다른 결제로 예매된 선점입�
 refund-other-seats = { $seats }: 선점한 좌석과 결제한 좌석이 달랐습니다.
 refund-too-many = { $seats }: 예매하면 1인당 좌석 한도를 넘는 경우였습니다.
 refund-paid = 환불 완료로 보고되었습니다.
+refund-taken-over = 온라인 결제를 직원이 현장에서 환불했습니다.
+
+## Exchanges, also for explanations
+
+exchange-booking = { $seats } 좌석의 예매 { $booking }
+exchange-booking-elsewhere = 오픈 { $opening }, 회차 { $showing }의 예매 { $booking }
+exchange-credit = 새 예매로 넘어간 기존 결제 금액은 { $amount }입니다.
+exchange-paid = 관객이 낸 금액은 { $amount }입니다.
+exchange-given-back = 관객에게 돌려준 금액은 { $amount }입니다.
+exchange-no-difference = 주고받은 금액은 없습니다.
+exchange-other-till = 이 금액은 상대 오픈의 입출금에 집계됩니다.
+exchange-unfinished = 교환이 아직 끝나지 않았습니다. 새 예매가 만들어졌는지는 상대 오픈에서만 알 수 있습니다.
+exchange-old-stands = 새 예매는 만들어지지 않았고, 기존 예매가 그대로 유지되었습니다.
 
 ## Staff actions
 
@@ -477,6 +498,10 @@ act-house-seats = “{ $title }” 회차({ $time })의 초대석을 일반 판�
 act-blocked = { $count }의 판매를 중지했습니다: { $seats }.
 act-moved = 예매 좌석을 옮겼습니다: { $former } → { $seats }.
 act-moved-and-blocked = 예매 좌석을 옮기고 기존 좌석의 판매를 중지했습니다: { $former } → { $seats }.
+act-moved-and-blocked-some = 예매 좌석을 옮겼습니다: { $former } → { $seats }. 판매를 중지한 좌석: { $blocked }.
+act-exchanged = 예매를 교환했습니다: { $old } → { $new }.
+act-exchange-started = 교환을 시작했습니다: { $old } → { $new }.
+act-exchange-undone = 교환을 철회했습니다: { $old } → { $new }.
 act-cancelled = { $count }의 예매를 취소했습니다: { $seats }.
 act-cancelled-and-blocked = { $count }의 예매를 취소하고 판매를 중지했습니다: { $seats }.
 act-visit-ended = { $who }의 이용을 종료했습니다.
@@ -505,6 +530,7 @@ act-step = { $event ->
     [PaymentStarted] 결제를 시작했습니다: { $seats }.
     [PaymentEnded] 결제를 종료했습니다: { $seats }.
     [BookingConfirmed] { $count }의 예매를 확정했습니다: { $seats }.
+    [BookingExchanged] 교환으로 { $count }을 예매했습니다: { $seats }.
     [BookingPaid] 현장에서 수납했습니다: { $seats }.
     [CheckedIn] 검표했습니다: { $seats }.
     [CheckInUndone] 검표를 취소했습니다: { $seats }.

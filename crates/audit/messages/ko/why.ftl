@@ -149,6 +149,11 @@ why-cancelled = { $actor }가 { $seats } 좌석의 예매를 취소했습니다.
 why-cancelled-with-showing = 주최 측이 회차를 취소해 { $seats } 좌석의 예매가 취소되었습니다.
 why-cancelled-refund = 환불 대상이 되었습니다.
 why-moved = { $actor }가 예매를 { $seats } 좌석으로 옮겼습니다.
+why-exchanged = { $actor }가 예매를 교환했습니다: { $old } → { $new }.
+why-exchanged-from = 교환으로 만든 예매입니다. 교환 전: { $old }.
+why-exchanged-refund = 기존 예매는 온라인 결제여서 환불 대상이 되었습니다.
+why-exchange-started = { $actor }가 교환을 시작했습니다: { $old } → { $new }.
+why-exchange-undone = { $actor }가 교환을 철회했습니다: { $old } → { $new }.
 why-checked-in = { $time }에 `{ $door }` 입구로 입장했습니다.
 why-check-in-undone = { $actor }가 `{ $door }` 입구의 입장 기록을 취소했습니다.
 why-code-replaced = { $actor }가 입장 코드를 재발급했습니다. 새 예매 번호는 { $reference }입니다.
@@ -165,6 +170,7 @@ why-refund-other-seats = 선점한 좌석과 다른 좌석에 대한 결제였�
 why-refund-too-many-seats = 예매하면 1인당 좌석 한도를 넘는 상황이었습니다.
 why-paid = { $actor }가 현장 결제({ $amount })를 기록했습니다.
 why-refund-paid = { $actor }가 환불 완료로 기록했습니다.
+why-refund-taken-over = { $actor }가 판매처 대신 현장에서 환불했습니다.
 
 ## Seats
 

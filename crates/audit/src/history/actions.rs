@@ -37,7 +37,7 @@ action_kinds! {
     NewShowing, ShowingTime, ShowingCancellation, Reinstatement, Plan, Price,
     Reserved, Block, Unblock, Hold, Extension, Release,
     StaffSale, ChannelSale, Payment, LatePayment, UnbookedPayment, Discount, Surcharge, TicketType,
-    Move, Cancellation, UnpaidEntry, DoorCorrection, Other,
+    Move, Exchange, Cancellation, UnpaidEntry, DoorCorrection, Other,
 }
 
 impl ActionKind {
@@ -61,11 +61,16 @@ pub(crate) enum Audience {
     Queue,
 }
 
-/// The amounts or the deadline that an action set.
+/// The amounts, the deadline or the payer that an action set.
 #[derive(Debug)]
 pub(crate) enum Terms {
-    Paid { paid: Money, price: Money },
+    Paid {
+        paid: Money,
+        price: Money,
+    },
     Deadline(Timestamp),
+    /// Staff paid a refund in the shop's place.
+    TakenOver,
 }
 
 /// What an action did. One event can have effects of several kinds.

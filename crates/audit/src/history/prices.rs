@@ -5,9 +5,10 @@ use std::collections::{BTreeMap, HashMap};
 use usher_events::ids::HoldId;
 use usher_events::ledger::{Cause, Entry};
 use usher_events::plan::Money;
-use usher_events::prices::Fares;
+use usher_events::prices::{Fare, Fares};
 
 use super::{Booking, History};
+use crate::halls::ShowingState;
 
 /// Amounts by currency code, in minor units.
 pub type CurrencyTotals = BTreeMap<String, u64>;
@@ -60,6 +61,30 @@ impl History {
             .into_iter()
             .for_each(|seat| add_totals(&mut total, &currency_totals(self.price(showing, seat).as_ref())));
         total
+    }
+
+    /// Returns what the new booking of an exchange costs before staff correct an amount, or `None` for any other booking.
+    /// Kept seats cost what they did, and a seat with another ticket type has that type's price. Call this before the
+    /// exchange is applied to the sales.
+    pub(super) fn quote_exchange(&self, confirmed: &Entry<'_>, held: &Fares) -> Option<Fares> {
+        let old = confirmed.exchange?;
+        let ShowingState { showing, hall } = self.halls.showing_at(self.halls.find(confirmed.showing?)?)?;
+
+        let kept_from = self.linked_booking(old).filter(|_| old.showing == showing.showing);
+        let mut quoted = kept_from.map(|old| old.fares.restricted_to(confirmed.seats)).unwrap_or_default();
+        quoted.0.extend(held.0.clone());
+
+        for seat in confirmed.seats {
+            let type_in = |fares: &Fares| fares.0.get(seat).and_then(|fare| fare.ticket_type.clone());
+            let ticket_type = type_in(confirmed.fares);
+            if ticket_type != type_in(&quoted) {
+                let cost = hall.cost(std::slice::from_ref(seat), confirmed.fares, &showing.prices);
+                let standard = hall.find(seat).and_then(|seat| hall.price(seat, &showing.prices));
+                let price = cost.zip(standard).map(|(amount, standard)| Money { amount, ..standard });
+                quoted.0.insert(seat.clone(), Fare { ticket_type, price });
+            }
+        }
+        Some(quoted)
     }
 
     /// The seats that are still booked, each with what was paid for it.

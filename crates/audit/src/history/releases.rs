@@ -67,6 +67,14 @@ impl History {
             }
         }
 
+        // Seats that an exchange keeps are booked again in the event that cancels them, so they were never free.
+        if matches!(entry.cause, Cause::Booked { .. }) {
+            let same_event = self.releases.list.iter_mut().rev().take_while(|release| release.when == when);
+            for release in same_event.filter(|release| Some(&release.showing) == entry.showing) {
+                release.seats.retain(|seat| !entry.seats.contains(seat));
+            }
+        }
+
         if let Some((actor, showing)) = self.freed_by(actor, entry).zip(entry.showing) {
             let seats = entry.seats.to_vec();
             let release = SeatRelease { when, actor: actor.into(), showing: showing.clone(), seats };

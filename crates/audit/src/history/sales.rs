@@ -79,13 +79,13 @@ impl Hold {
     }
 }
 
-/// The cancellation of some or all seats of a booking.
+/// The cancellation of some or all seats of a booking, or its end in an exchange.
 #[derive(Debug, Clone)]
 pub struct Cancellation {
     pub when: EventTime,
     pub actor: Box<str>,
     pub seats: Vec<u32>,
-    /// The refund, or `None` if nothing was paid for the seats.
+    /// The refund, or `None` if nothing was paid for the seats or the payment became an exchange's credit.
     pub refund: Option<RefundId>,
 }
 
@@ -108,6 +108,8 @@ pub enum BookingFollowUp {
     /// The door code was replaced. Contains the new booking reference.
     CodeReplaced(Box<str>),
     PaidBack,
+    /// Staff repaid an online payment at the venue, in the shop's place.
+    RefundTakenOver,
     /// Staff collected this amount at the venue.
     Paid(Money),
 }
@@ -139,6 +141,13 @@ impl Booking {
         self.stays.iter().filter(|stay| stay.until.is_none()).map(|stay| stay.seat)
     }
 
+    /// The seats that the booking had at `when`, including those that it lost then.
+    pub(crate) fn seats_at(&self, when: EventTime) -> Vec<u32> {
+        let had =
+            |stay: &&BookedSeatPeriod| stay.from <= when && stay.until.is_none_or(|(end, _)| end >= when);
+        self.stays.iter().filter(had).map(|stay| stay.seat).collect()
+    }
+
     fn end_seat_periods(&mut self, seats: &[u32], when: EventTime, reason: SeatLossReason) {
         for stay in self.stays.iter_mut().filter(|stay| seats.contains(&stay.seat)) {
             stay.until.get_or_insert((when, reason));
@@ -162,6 +171,14 @@ pub struct RefundAmount {
     /// The amount to refund, or `None` if it is unknown.
     pub amount: Option<Money>,
     pub is_paid: bool,
+    /// Whether staff paid it in the shop's place.
+    pub is_taken_over: bool,
+}
+
+impl RefundAmount {
+    fn due(amount: Option<Money>) -> Self {
+        Self { amount, is_paid: false, is_taken_over: false }
+    }
 }
 
 /// The holds, bookings and refunds of one opening. Each list is in log order.
@@ -316,7 +333,7 @@ impl Sales {
                 let held: Vec<SeatId> = held.iter().map(|seat| hall.seats[*seat as usize].clone()).collect();
                 let (seats, fares) = ledger::refunded(Some(reason), entry.seats, entry.fares, &held);
                 let amount = fares.total(&seats, |seat| hall.plan_price(seat));
-                self.owed.insert(entry.refund?, RefundAmount { amount, is_paid: false });
+                self.owed.insert(entry.refund?, RefundAmount::due(amount));
                 self.unbooked_holds.insert(entry.refund?, index);
                 let booking = entry.booking?;
                 let payment = entry.payment?.clone();
@@ -337,8 +354,15 @@ impl Sales {
         let id = entry.booking?;
         let mut note = |follow_up| self.later.entry(id).or_default().push((when, actor.into(), follow_up));
         if entry.cause == Cause::Refunded {
-            note(BookingFollowUp::PaidBack);
-            return self.owed.get_mut(&entry.refund?).map(|owed| owed.is_paid = true);
+            note(if entry.is_taken_over {
+                BookingFollowUp::RefundTakenOver
+            } else {
+                BookingFollowUp::PaidBack
+            });
+            let owed = self.owed.get_mut(&entry.refund?)?;
+            owed.is_paid = true;
+            owed.is_taken_over = entry.is_taken_over;
+            return Some(());
         }
 
         let booking = &mut self.bookings[*self.booking_indexes.get(&id)? as usize];
@@ -357,7 +381,7 @@ impl Sales {
                 booking.fares = entry.fares.restricted_to(entry.remaining);
                 let hall = &halls.showing_at(showing)?.hall;
                 let amount = entry.fares.total(entry.seats, |seat| hall.plan_price(seat));
-                self.owed.insert(entry.refund?, RefundAmount { amount, is_paid: false });
+                self.owed.insert(entry.refund?, RefundAmount::due(amount));
             }
             Cause::MovedFrom { .. } => booking.end_seat_periods(&seats, when, SeatLossReason::Moved),
             Cause::MovedTo => {

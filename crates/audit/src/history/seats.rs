@@ -41,7 +41,7 @@ impl History {
         let mut all: Vec<Vec<SeatHolder>> = vec![Vec::new(); size];
         for (hold, hold_index) in self.sales.holds.iter().zip(0..).filter(|(hold, _)| hold.showing == showing)
         {
-            for (span, end) in hold.spans_with_ends() {
+            for (nth, (span, end)) in (1..).zip(hold.spans_with_ends()) {
                 for seat in &*span.seats {
                     let holders = &mut all[*seat as usize];
                     // A seat that was kept in a swap stays with the same holder.
@@ -56,7 +56,7 @@ impl History {
 
                     if let Some(holder) = holders.last_mut() {
                         (holder.until, holder.how) = (end, SeatLossReason::Swapped);
-                        match hold.ended.filter(|(ended, _)| Some(*ended) == end) {
+                        match hold.ended.filter(|_| nth == hold.spans.len()) {
                             Some((_, HoldEnd::Booked)) => {
                                 (holder.booked, holder.until, holder.how) =
                                     (end, None, SeatLossReason::NotYet);

@@ -7,6 +7,7 @@ use usher_events::till::Till;
 use usher_events::time::{Timestamp, rfc3339};
 
 use super::action_totals::ActionTotals;
+use super::exchanges::ExchangeFigures;
 use super::limits::{Unprovable, find_unprovable};
 use super::removals::{Removal, SourceRuling, removals, source_rules};
 use super::takings::Takings;
@@ -37,6 +38,10 @@ pub struct PaymentTotals {
 }
 
 impl PaymentTotals {
+    pub(super) fn is_empty(&self) -> bool {
+        self.count == 0
+    }
+
     pub(super) fn add_payment(&mut self, amounts: &CurrencyTotals) {
         self.count += 1;
         add_totals(&mut self.amounts, amounts);
@@ -79,7 +84,8 @@ pub struct ReportFigures {
     pub sold: i64,
     #[serde(with = "rfc3339::option")]
     pub sold_out_at: Option<Timestamp>,
-    /// All payments received. The amounts are the sum of `kept`, `house`, `back` and `refunded`.
+    /// All payments received, of an exchange only the difference. With the exchanges' `credit_in`, the amounts are the
+    /// sum of `kept`, `house`, `back`, `refunded`, and the exchanges' `given_back` and `credit_out`.
     pub payments: PaymentTotals,
     /// Payments for visitors' and sales channels' bookings that have not been cancelled. Unpaid bookings and the box
     /// office are left out: `takings` has the revenue.
@@ -88,12 +94,14 @@ pub struct ReportFigures {
     /// `kept`.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub channels: BTreeMap<String, PaymentTotals>,
-    /// Payments for box office bookings that have not been cancelled.
+    /// Payments and credit for box office bookings that have not been cancelled.
     pub house: PaymentTotals,
     /// Refunds that are still due.
     pub back: PaymentTotals,
     /// Refunds that were paid.
     pub refunded: PaymentTotals,
+    #[serde(skip_serializing_if = "ExchangeFigures::is_empty")]
+    pub(super) exchanges: ExchangeFigures,
     pub outages: Vec<Outage>,
     pub removals: Vec<Removal>,
     pub source_rules: Vec<SourceRuling>,
@@ -127,7 +135,8 @@ impl ReportFigures {
         let turns = count_turns(history, &stock);
         let buyers = history.buyer_count();
         let stock = stock.last().copied().unwrap_or_default();
-        let [payments, kept, house, back, refunded] = payment_totals(report);
+        let exchanges = ExchangeFigures::of(history);
+        let [payments, kept, house, back, refunded] = payment_totals(report, &exchanges);
         let (_, chain) = history.last;
 
         let mut figures = Self {
@@ -157,6 +166,7 @@ impl ReportFigures {
             channels: channel_totals(report),
             back,
             refunded,
+            exchanges,
             outages: history
                 .outages_until(report.final_takeover().map(|(_, at)| at))
                 .into_iter()
@@ -254,7 +264,7 @@ pub(super) fn total_still_booked(history: &History, booking: &Booking) -> Option
 }
 
 /// Returns the totals `payments`, `kept`, `house`, `back` and `refunded` of [`ReportFigures`], in that order.
-fn payment_totals(report: &Report<'_>) -> [PaymentTotals; 5] {
+fn payment_totals(report: &Report<'_>, exchanges: &ExchangeFigures) -> [PaymentTotals; 5] {
     let history = report.history;
     let sales = &report.history.sales;
     let [mut all, mut kept, mut house, mut back, mut refunded] = <[PaymentTotals; 5]>::default();
@@ -264,7 +274,9 @@ fn payment_totals(report: &Report<'_>) -> [PaymentTotals; 5] {
             all.count += usize::from(booking.cancelled.iter().any(|cancelled| cancelled.refund.is_some()));
             continue;
         }
-        all.count += 1;
+
+        let difference = history.exchanges.origin_of(booking.id).and_then(|it| it.other.difference.as_ref());
+        all.count += usize::from(difference.is_none_or(|difference| difference.amount > 0));
         if let Some(total) = total_still_booked(history, booking) {
             if sales.hold_by_index(booking.hold).is_house() { &mut house } else { &mut kept }
                 .add_payment(&total);
@@ -277,8 +289,12 @@ fn payment_totals(report: &Report<'_>) -> [PaymentTotals; 5] {
             .add_payment(&currency_totals(owed.amount.as_ref()));
     }
 
-    [&kept, &house, &back, &refunded]
-        .into_iter()
-        .for_each(|part| add_totals(&mut all.amounts, &part.amounts));
+    for part in [&kept, &house, &back, &refunded, &exchanges.given_back, &exchanges.credit_out] {
+        add_totals(&mut all.amounts, &part.amounts);
+    }
+    for (currency, credit) in &exchanges.credit_in.amounts {
+        all.amounts.entry(currency.clone()).and_modify(|sum| *sum = sum.saturating_sub(*credit));
+    }
+
     [all, kept, house, back, refunded]
 }

@@ -27,19 +27,22 @@ impl ReportPage<'_> {
 
     pub(super) fn money_section(&self) -> Markup {
         let figures = &self.figures;
-        if figures.payments.count == 0 {
+        let exchanges = &figures.exchanges;
+        if figures.payments.is_empty() && exchanges.is_empty() {
             return html! {};
         }
 
-        let mut totals = vec![("money-all", &figures.payments), ("money-kept", &figures.kept)];
-        totals.extend((figures.house.count > 0).then_some(("money-house", &figures.house)));
-        totals.extend([("money-due", &figures.back), ("money-refunded", &figures.refunded)]);
-        let mut totals: Vec<_> = totals.into_iter().map(|(id, payments)| (t!(self, id), payments)).collect();
-        let channels = figures.channels.iter();
-        totals.splice(
-            2..2,
-            channels.map(|(name, paid)| (t!(self, "money-channel", name = name.as_str()), paid)),
-        );
+        let mut totals = vec![(t!(self, "money-all"), &figures.payments)];
+        totals.extend(self.row_if_any("money-credit-in", &exchanges.credit_in));
+        totals.push((t!(self, "money-kept"), &figures.kept));
+        for (name, paid) in &figures.channels {
+            totals.push((t!(self, "money-channel", name = name.as_str()), paid));
+        }
+        totals.extend(self.row_if_any("money-house", &figures.house));
+        totals.push((t!(self, "money-due"), &figures.back));
+        totals.push((t!(self, "money-refunded"), &figures.refunded));
+        totals.extend(self.row_if_any("money-given-back", &exchanges.given_back));
+        totals.extend(self.row_if_any("money-credit-out", &exchanges.credit_out));
 
         let row = |(label, payments): (String, &PaymentTotals)| {
             html! {
@@ -56,9 +59,18 @@ impl ReportPage<'_> {
                     (self.table("sum", &["payments", "count", "amount"], MAX_TABLE_ROWS, totals.into_iter(), row))
                     div { (self.refunds_table()) }
                 }
-                p.note { (t!(self, "money-note")) }
+                p.note {
+                    (t!(self, "money-note"))
+                    @if !exchanges.is_empty() { " " (t!(self, "money-exchanges-note")) }
+                }
+                (self.incomplete_exchanges_table())
             },
         )
+    }
+
+    /// Returns a row's label and totals, unless it counts nothing.
+    fn row_if_any<'a>(&self, id: &str, totals: &'a PaymentTotals) -> Option<(String, &'a PaymentTotals)> {
+        (!totals.is_empty()).then(|| (t!(self, id), totals))
     }
 
     fn refunds_table(&self) -> Markup {
@@ -89,16 +101,22 @@ impl ReportPage<'_> {
                     // A timer cancels bookings only when their showing was cancelled.
                     let id = if actor.starts_with("timer:") {
                         "refund-showing-cancelled"
+                    } else if self.history.exchanges.step_at(when).is_some() {
+                        "refund-exchanged"
                     } else {
                         "refund-cancelled"
                     };
                     t!(self, id, seats = self.seats_with_showing(showing, seats), who = self.actor(actor))
                 }
             };
+            let paid = owed
+                .filter(|owed| owed.is_paid)
+                .map(|owed| t!(self, if owed.is_taken_over { "refund-taken-over" } else { "refund-paid" }));
+
             html! {
                 th scope="row" { (self.time(when.at)) }
                 td.n { (self.format_amounts(&currency_totals(owed.and_then(|owed| owed.amount.as_ref())))) }
-                td { (why) @if owed.is_some_and(|owed| owed.is_paid) { " " (t!(self, "refund-paid")) } }
+                td { (why) @if let Some(paid) = paid { " " (paid) } }
             }
         };
 

@@ -117,11 +117,12 @@ impl ReportPage<'_> {
         match terms {
             Terms::Paid { paid, price } => t!(self, "act-paid", paid = money(paid), price = money(price)),
             Terms::Deadline(at) => t!(self, "act-deadline", time = self.date_time(*at)),
+            Terms::TakenOver => t!(self, "refund-taken-over"),
         }
     }
 
     /// Describes an action on a hold or booking by its event type and seats.
-    fn describe_step(&self, Action { event, effect, .. }: &Action) -> String {
+    fn describe_step(&self, Action { when, event, effect, .. }: &Action) -> String {
         let Effect { kind, seat_count, seats, .. } = effect;
         let seats = seats.as_ref().and_then(|(showing, seats)| {
             let hall = &self.history.halls.showing_at(*showing)?.hall;
@@ -130,11 +131,15 @@ impl ReportPage<'_> {
                 &Vec::from_iter(seats.iter().filter_map(|seat| hall.find(seat))),
             ))
         });
-        let is_swapped_out = *event == "HoldSwapped" && *kind == ActionKind::Release;
+        let event = match *event {
+            "HoldSwapped" if *kind == ActionKind::Release => "HoldReleased",
+            "BookingConfirmed" if self.history.exchanges.step_at(*when).is_some() => "BookingExchanged",
+            event => event,
+        };
         t!(
             self,
             "act-step",
-            event = if is_swapped_out { "HoldReleased" } else { *event },
+            event = event,
             count = self.count_with_unit("seats", *seat_count),
             seats = seats.unwrap_or_default()
         )
@@ -142,11 +147,16 @@ impl ReportPage<'_> {
 
     /// Returns a description of an action, and any free text that its event carries.
     fn describe_action(&self, action: &Action) -> (String, Option<&str>) {
+        let kind = action.effect.kind;
+        if matches!(kind, ActionKind::Exchange | ActionKind::Other)
+            && let Some(step) = self.history.exchanges.step_at(action.when)
+        {
+            return (self.describe_exchange(step), None);
+        }
         let Some(act) = self.history.act_at(action.when.offset) else {
             return (self.describe_step(action), None);
         };
 
-        let kind = action.effect.kind;
         let is_of_kind = |difference: &&Difference| difference.setting.kind == kind;
         let count = self.count_with_unit("seats", action.effect.seat_count);
         let named = |showing: &ShowingId, seats: &[SeatId]| {
@@ -222,9 +232,15 @@ impl ReportPage<'_> {
             }
             Event::BookingMoved(event) => {
                 text = event.blocked.as_deref();
+                let id = match text {
+                    None => "act-moved",
+                    Some(_) if event.blocked_seats.is_empty() => "act-moved-and-blocked",
+                    Some(_) => "act-moved-and-blocked-some",
+                };
                 t!(
                     self,
-                    if text.is_some() { "act-moved-and-blocked" } else { "act-moved" },
+                    id,
+                    blocked = named(&event.showing, &event.blocked_seats),
                     former = named(&event.showing, &event.left),
                     seats = named(&event.showing, &event.taken)
                 )

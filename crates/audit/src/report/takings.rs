@@ -4,13 +4,15 @@ use std::collections::BTreeMap;
 
 use maud::{Markup, html};
 use serde::Serialize;
-use usher_events::calendar::showing_end;
+use usher_events::calendar::{BusinessDay, showing_end};
+use usher_events::ids::ShowingId;
 use usher_events::takings::TakingsPart;
 use usher_events::time::{Timestamp, rfc3339};
 
 use super::figures::{PaymentTotals, total_still_booked};
 use super::{Report, ReportPage};
 use crate::formatting::format_count;
+use crate::history::{Booking, CurrencyTotals, History, add_totals};
 
 /// The bookings that stand, from every seller, by how they were paid. Amounts are the prices of the seats that are
 /// still booked.
@@ -28,8 +30,12 @@ pub struct Takings {
     pub paid_online: PaymentTotals,
     /// Box office sales, and visitors' bookings whose payment staff recorded at the venue.
     pub collected: PaymentTotals,
-    /// `collected`, by the till's business day of the payment.
+    /// `collected` without `collected_elsewhere`, by the till's business day of the payment. An exchange's credit
+    /// stays on the day when the old booking was paid for, so one booking can count on several days.
     pub collected_by_day: BTreeMap<String, PaymentTotals>,
+    /// The part of `collected` that other openings took, and that came here as the credit of exchanges.
+    #[serde(skip_serializing_if = "PaymentTotals::is_empty")]
+    pub collected_elsewhere: PaymentTotals,
     /// Unpaid bookings for showings that have not ended.
     pub due: PaymentTotals,
     /// Bookings that visitors confirmed, and that cost nothing or have no price.
@@ -57,8 +63,7 @@ impl Takings {
             let totals = match part {
                 TakingsPart::PaidOnline => &mut takings.paid_online,
                 TakingsPart::Collected => {
-                    let day = business_day(&shown.showing.showing, history.sales.paid_at(booking));
-                    takings.collected_by_day.entry(day.to_string()).or_default().add_payment(&total);
+                    takings.add_collection(history, booking, &total, &business_day);
                     &mut takings.collected
                 }
                 TakingsPart::Due | TakingsPart::NeverCollected if is_free => &mut takings.free,
@@ -78,6 +83,31 @@ impl Takings {
         }
         takings
     }
+
+    /// Attributes what `booking` is worth to the days on which the money changed hands.
+    fn add_collection(
+        &mut self,
+        history: &History,
+        booking: &Booking,
+        total: &CurrencyTotals,
+        business_day: impl Fn(&ShowingId, Timestamp) -> BusinessDay,
+    ) {
+        let mut days = BTreeMap::<_, CurrencyTotals>::new();
+        for (paid_for, amounts) in history.trace_payments(booking, total) {
+            let day = paid_for.and_then(|paid_for| {
+                let shown = history.halls.showing_at(history.sales.hold_by_index(paid_for.hold).showing)?;
+                Some(business_day(&shown.showing.showing, history.sales.paid_at(paid_for)))
+            });
+            match day {
+                Some(day) => add_totals(days.entry(day).or_default(), &amounts),
+                None => self.collected_elsewhere.add_payment(&amounts),
+            }
+        }
+
+        for (day, amounts) in days {
+            self.collected_by_day.entry(day.to_string()).or_default().add_payment(&amounts);
+        }
+    }
 }
 
 impl ReportPage<'_> {
@@ -87,12 +117,12 @@ impl ReportPage<'_> {
             return html! {};
         }
 
-        let mut parts = vec![
-            ("takings-online", &takings.paid_online),
-            ("takings-collected", &takings.collected),
-            ("takings-due", &takings.due),
-        ];
-        parts.extend((takings.free.count > 0).then_some(("takings-free", &takings.free)));
+        let elsewhere = &takings.collected_elsewhere;
+        let mut parts =
+            vec![("takings-online", &takings.paid_online), ("takings-collected", &takings.collected)];
+        parts.extend((!elsewhere.is_empty()).then_some(("takings-elsewhere", elsewhere)));
+        parts.push(("takings-due", &takings.due));
+        parts.extend((!takings.free.is_empty()).then_some(("takings-free", &takings.free)));
         parts.extend([("takings-revenue", &takings.revenue), ("takings-never", &takings.never_collected)]);
 
         let cells = |totals: &PaymentTotals| {

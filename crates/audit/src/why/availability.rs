@@ -1,7 +1,8 @@
 //! Explains when a seat was taken off sale or put on sale, by whom and why.
 
-use usher_events::event::{BookingCancelled, BookingMoved, Event, HallChanged};
-use usher_events::ids::SeatId;
+use usher_events::event::{Event, HallChanged};
+use usher_events::ids::{SeatId, ShowingId};
+use usher_events::ledger::{self, Cause};
 use usher_events::plan::{SeatKind, Showing};
 
 use super::{LocalizedExplainer, Statement, join_sentences, statement};
@@ -27,6 +28,17 @@ impl AvailabilityHistory {
     }
 }
 
+/// Returns the reason with which `event` blocks `seat`. A cancellation or a move can block seats that it vacates.
+fn block_reason<'a>(event: &'a Event, showing: &ShowingId, seat: &SeatId) -> Option<&'a str> {
+    let entries = ledger::entries(event, None).into_iter();
+    let mut of_seat = entries.filter(|entry| entry.showing == Some(showing) && entry.seats.contains(seat));
+
+    of_seat.find_map(|entry| match entry.cause {
+        Cause::Blocked(reason) | Cause::MovedFrom { blocked: Some(reason) } => Some(reason),
+        _ => None,
+    })
+}
+
 impl LocalizedExplainer<'_> {
     pub(super) fn explain_availability(&self, showing: u32, seat: u32, found: &mut AvailabilityHistory) {
         let Some(shown) = self.history.halls.showing_at(showing) else { return };
@@ -50,20 +62,7 @@ impl LocalizedExplainer<'_> {
                 // passed.
                 let withheld = event.until.map(|_| say!(self.language, "why-withheld"));
                 found.add_block(act, withheld.unwrap_or_else(|| blocked(&event.reason)));
-            } else if let Event::BookingCancelled(BookingCancelled {
-                showing,
-                freed: seats,
-                blocked: Some(reason),
-                ..
-            })
-            | Event::BookingMoved(BookingMoved {
-                showing,
-                left: seats,
-                blocked: Some(reason),
-                ..
-            }) = &*act.event
-                && is_listed(showing, seats)
-            {
+            } else if let Some(reason) = block_reason(&act.event, &shown.showing.showing, seat) {
                 found.add_block(act, blocked(reason));
             } else if let Event::SeatsUnblocked(event) = &*act.event
                 && is_listed(&event.showing, &event.seats)

@@ -8,7 +8,9 @@ use usher_events::policy::Policy;
 use usher_events::reference::BookingReference;
 
 use super::{ExplainError, Explanation, LocalizedExplainer, Statement, join_sentences, statement};
-use crate::history::{BookedSeatPeriod, Booking, BookingFollowUp, Cancellation, Refund, RelaxedRule};
+use crate::history::{
+    BookedSeatPeriod, Booking, BookingFollowUp, Cancellation, ExchangeStage, Refund, RelaxedRule,
+};
 use crate::messages::say;
 use crate::setting_text::SettingText;
 use crate::settings::{self, Settings};
@@ -68,6 +70,7 @@ impl LocalizedExplainer<'_> {
     /// Returns the statements about a hold's booking and refunds.
     pub(super) fn explain_payments(&self, hold: u32) -> Vec<Statement> {
         let sales = &self.history.sales;
+        let exchanges = &self.history.exchanges;
         let showing = sales.hold_by_index(hold).showing;
         let mut told = Vec::new();
         for booking in sales.bookings.iter().filter(|booking| booking.hold == hold) {
@@ -80,15 +83,32 @@ impl LocalizedExplainer<'_> {
             let reference =
                 booking.reference.as_deref().map(|it| say!(self.language, "why-reference", reference = it));
             let payment = say!(self.language, "why-payment-reference", payment = booking.payment.as_str());
-            told.push(
-                self.explain_confirmation(booking, join_sentences([Some(booked), reference, Some(payment)])),
-            );
+            let origin = exchanges.origin_of(booking.id);
+            let says = join_sentences([
+                Some(booked),
+                reference,
+                Some(payment),
+                origin.map(|step| self.describe_exchange(step)),
+                origin.and_then(|step| self.exchange_outcome(step)),
+            ]);
+            told.push(self.explain_confirmation(booking, says));
 
             told.extend(self.explain_follow_ups(booking.id, showing, &booking.stays));
+            for step in exchanges.steps_of(booking.id) {
+                if matches!(step.stage, ExchangeStage::Started | ExchangeStage::Undone) {
+                    told.push(self.explain_exchange(step, None));
+                }
+            }
             for cancelled in &booking.cancelled {
-                let refund = cancelled.refund.map(|_| say!(self.language, "why-cancelled-refund"));
-                let says = join_sentences([Some(self.explain_cancellation(showing, cancelled)), refund]);
-                told.push(statement(cancelled.when, "BookingCancelled", says));
+                let refund = |id| cancelled.refund.map(|_| say!(self.language, id));
+                told.push(match exchanges.step_at(cancelled.when) {
+                    Some(step) => self.explain_exchange(step, refund("why-exchanged-refund")),
+                    None => {
+                        let cause = self.explain_cancellation(showing, cancelled);
+                        let says = join_sentences([Some(cause), refund("why-cancelled-refund")]);
+                        statement(cancelled.when, "BookingCancelled", says)
+                    }
+                });
             }
         }
 
@@ -112,7 +132,8 @@ impl LocalizedExplainer<'_> {
                 .into_iter()
                 .chain(exceptions),
         );
-        statement(booking.when, "BookingConfirmed", says)
+        let origin = self.history.exchanges.origin_of(booking.id);
+        statement(booking.when, origin.map_or("BookingConfirmed", |step| step.event), says)
     }
 
     fn explain_changed_price(&self, booking: &Booking) -> Option<String> {
@@ -245,6 +266,9 @@ impl LocalizedExplainer<'_> {
                     ("BookingPaid", say!(language, "why-paid", actor = actor, amount = amount))
                 }
                 BookingFollowUp::PaidBack => ("RefundPaid", say!(language, "why-refund-paid", actor = actor)),
+                BookingFollowUp::RefundTakenOver => {
+                    ("RefundPaid", say!(language, "why-refund-taken-over", actor = actor))
+                }
             };
 
             statement(*when, event, self.with_reason(says, by))

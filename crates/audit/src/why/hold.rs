@@ -19,6 +19,8 @@ impl LocalizedExplainer<'_> {
     pub(super) fn explain_hold_change(&self, hold: &Hold, record: &HoldRecord) -> Option<Statement> {
         let mut seats = String::new();
         let (event, id) = match (&record.change, record.deadline) {
+            // Kept seats pass through a hold in the ledger, but nobody held them.
+            _ if self.history.exchanges.step_at(record.when).is_some() => return None,
             (HoldChange::SeatsChosen(hall, chosen), _) => {
                 seats = self.seat_labels_in_hall(hall, hold.showing, chosen);
                 match (record.when == hold.created_at(), hold.is_house()) {

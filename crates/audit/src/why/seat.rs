@@ -103,7 +103,9 @@ impl LocalizedExplainer<'_> {
         }
 
         let mut told = Vec::new();
-        let during = |when| holder.from <= when && holder.until.is_none_or(|until| when < until);
+        // The hold has a seat only until it is booked, so a seat that an exchange kept was never held.
+        let during =
+            |when| holder.from <= when && holder.booked.or(holder.until).is_none_or(|until| when < until);
         for record in self.history.hold_records(hold).filter(|record| during(record.when)) {
             if record.when == holder.from {
                 let event = if record.when == hold.created_at() { "SeatsHeld" } else { "HoldSwapped" };
@@ -118,7 +120,9 @@ impl LocalizedExplainer<'_> {
         if let Some(booking) = booking {
             let id = if hold.is_house() { "why-seat-booked-by-staff" } else { "why-seat-booked" };
             let says = say!(self.language, id, who = who(), actor = self.actor_name(&booking.actor));
-            told.push(self.explain_confirmation(booking, join_sentences([Some(says), reference])));
+            let origin =
+                self.history.exchanges.origin_of(booking.id).map(|step| self.describe_exchange(step));
+            told.push(self.explain_confirmation(booking, join_sentences([Some(says), reference, origin])));
         }
         told
     }
@@ -154,10 +158,13 @@ impl LocalizedExplainer<'_> {
                 let says = say!(self.language, "why-seat-swapped", actor = self.actor_name(&record.actor));
                 ("HoldSwapped", says)
             }
-            SeatLossReason::Cancelled => {
-                let cancelled = self.booking_of(holder)?.cancelled.iter().find(|it| it.when == until)?;
-                ("BookingCancelled", self.explain_cancellation(hold.showing, cancelled))
-            }
+            SeatLossReason::Cancelled => match self.history.exchanges.step_at(until) {
+                Some(step) => (step.event, self.describe_exchange(step)),
+                None => {
+                    let cancelled = self.booking_of(holder)?.cancelled.iter().find(|it| it.when == until)?;
+                    ("BookingCancelled", self.explain_cancellation(hold.showing, cancelled))
+                }
+            },
             SeatLossReason::Moved => {
                 let actor = self.moved_by(self.booking_of(holder)?, until)?;
                 let says = say!(self.language, "why-seat-moved-out", actor = self.actor_name(actor));

@@ -1,12 +1,15 @@
 //! Tests of how the report words staff actions.
 
 use serde_json::json;
+use usher_audit::formatting::TimeFormatter;
+use usher_audit::why::Explainer;
 use usher_events::ids::Actor;
 use usher_opening::Command;
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, seats, staff};
 
 use crate::report_statements::{assert_contains_all, english_report, reports};
 use crate::steps::Steps;
+use crate::valid_history;
 
 #[test]
 fn a_move_away_from_a_broken_seat_says_that_the_seat_was_blocked() {
@@ -26,6 +29,25 @@ fn a_move_away_from_a_broken_seat_says_that_the_seat_was_blocked() {
     let [english, korean] = reports(&sale.log);
     assert_contains_all(&english, &["and blocked its former seats"]);
     assert_contains_all(&korean, &["기존 좌석의 판매를 중지했습니다"]);
+}
+
+#[test]
+fn a_move_that_blocks_only_some_seats_names_them_and_frees_the_others() {
+    let mut sale = ScriptedSale::open(json!({}));
+    let fan = sale.arrive(1);
+    let booking = sale.buy(fan, "A1 A2");
+    let block = Some("broken".to_owned());
+    sale.submit(staff(), Command::Move { booking, seats: seats("A3 A4"), block, block_seats: seats("A2") });
+
+    let [english, korean] = reports(&sale.log);
+    assert_contains_all(&english, &["to A3 A4 (Evening), and blocked A2 (Evening)."]);
+    assert_contains_all(&korean, &["판매를 중지한 좌석: A2"]);
+
+    let history = valid_history(&sale.log);
+    let explainer = Explainer { history: &history, clock: &TimeFormatter::default() };
+    let is_blocked =
+        |seat| explainer.seat(seat, None).unwrap().told.iter().any(|it| it.says.contains("broken"));
+    assert_eq!(["A1", "A2"].map(is_blocked), [false, true]);
 }
 
 #[test]

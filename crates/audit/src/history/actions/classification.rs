@@ -115,11 +115,15 @@ impl History {
             | Event::CheckedIn(_)
             | Event::CheckInUndone(_)
             | Event::CodeReplaced(_)
-            | Event::BookingExchanged(_)
             | Event::ExchangeStarted(_)
             | Event::ExchangeUndone(_)
             | Event::RefundDue(_)
             | Event::RefundPaid(_) => entries.iter().flat_map(|entry| self.entry_effects(entry)).collect(),
+            // Kept seats pass through a hold in the ledger, but nobody held them.
+            Event::BookingExchanged(_) => {
+                let of_bookings = entries.iter().filter(|entry| entry.booking.is_some());
+                of_bookings.flat_map(|entry| self.entry_effects(entry)).collect()
+            }
             // In a valid log, only visitors, timers and the writer cause these.
             Event::OpeningOpened(_)
             | Event::VisitorJoined(_)
@@ -221,34 +225,40 @@ impl History {
                     Some(ticket) if ticket.is_channel() => Kind::ChannelSale,
                     _ => Kind::Payment,
                 };
-                [sale].into_iter().chain(late.then_some(Kind::LatePayment)).collect()
+                // Within an opening, the end of the old booking counts as the exchange.
+                let exchange =
+                    entry.exchange.filter(|old| self.is_in_other_opening(old)).map(|_| Kind::Exchange);
+                [sale].into_iter().chain(late.then_some(Kind::LatePayment)).chain(exchange).collect()
             }
             Cause::Unbooked(_) => vec![Kind::UnbookedPayment],
             Cause::Paid(_) => vec![Kind::Payment],
             Cause::MovedFrom { blocked: None } => Vec::new(),
             Cause::MovedTo => vec![Kind::Move],
+            Cause::Cancelled if entry.exchange.is_some() => vec![Kind::Exchange],
             Cause::Cancelled => vec![Kind::Cancellation],
             Cause::CheckedIn(_) if self.owes_money(entry) => vec![Kind::UnpaidEntry],
-            Cause::ExchangeStarted(_) | Cause::ExchangeUndone => Vec::new(),
             Cause::CheckInUndone(_) | Cause::CodeReplaced => vec![Kind::DoorCorrection],
-            Cause::PaymentStarted | Cause::PaymentEnded | Cause::Refunded | Cause::CheckedIn(_) => {
+            Cause::PaymentStarted
+            | Cause::PaymentEnded
+            | Cause::Refunded
+            | Cause::CheckedIn(_)
+            | Cause::ExchangeStarted(_)
+            | Cause::ExchangeUndone => {
                 vec![Kind::Other]
             }
         };
 
         let seats = self.entry_seats(entry);
         let seat_count = seats.as_ref().map_or(0, |(_, seats)| seats.len());
-        let mut effects =
-            Vec::from_iter(
-                kinds.into_iter().map(|kind| Effect {
-                    seats: seats.clone(),
-                    terms: entry
-                        .deadline
-                        .filter(|_| kind == Kind::Extension)
-                        .map(|at| Box::new(Terms::Deadline(at))),
-                    ..self.on_visitors(kind, seat_count, entry.ticket)
-                }),
-            );
+        let terms = |kind| match entry.deadline {
+            Some(at) if kind == Kind::Extension => Some(Terms::Deadline(at)),
+            _ => entry.is_taken_over.then_some(Terms::TakenOver),
+        };
+        let mut effects = Vec::from_iter(kinds.into_iter().map(|kind| Effect {
+            seats: seats.clone(),
+            terms: terms(kind).map(Box::new),
+            ..self.on_visitors(kind, seat_count, entry.ticket)
+        }));
 
         if matches!(entry.cause, Cause::Booked { .. }) {
             effects.extend(self.price_effects(entry).unwrap_or_default());
@@ -279,7 +289,9 @@ impl History {
         let ShowingState { showing, hall } = self.halls.showing_at(index)?;
         let total = |fares: &Fares, seats: &[SeatId]| fares.total(seats, |seat| hall.plan_price(seat));
         let standard = Fares::default();
-        let quoted = self.quoted_fares.of(confirmed.hold?).unwrap_or(&standard);
+        let held = self.quoted_fares.of(confirmed.hold?).unwrap_or(&standard);
+        let in_exchange = self.quote_exchange(confirmed, held);
+        let quoted = in_exchange.as_ref().unwrap_or(held);
         let has_key_chosen = confirmed.ticket?.is_reserved();
 
         let mut seats_by_kind = BTreeMap::<_, Vec<SeatId>>::new();
