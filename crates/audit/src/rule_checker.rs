@@ -9,6 +9,8 @@ mod bookings;
 mod channels;
 mod check;
 mod duplicates;
+mod exchange_steps;
+mod exchanges;
 mod fares;
 mod hall;
 mod holds;
@@ -43,10 +45,12 @@ use usher_log::record::Offset;
 
 use check::EventCheck;
 use duplicates::Performances;
+use exchange_steps::ExchangeSteps;
 use overlaps::Timetable;
 use sale::SaleState;
 
 pub use duplicates::{DoubleBooking, DuplicateShowings, ShowingRef};
+pub use exchange_steps::{BookingRef, ExchangeMismatch};
 pub use rule::{DeadlineKind, Rule, ViolationKind};
 
 /// Maximum number of violations that are stored. Further ones are only counted.
@@ -130,6 +134,7 @@ pub struct AuditTotals {
 #[derive(Debug, Default)]
 struct TrackedOpening {
     partition: Partition,
+    last_event_at: Timestamp,
     sale: SaleState,
     performances: Performances,
     timetable: Timetable,
@@ -175,6 +180,7 @@ fn is_before_minor(version: &str, minor: u64) -> bool {
 pub struct RuleChecker {
     openings: HashMap<OpeningId, Box<TrackedOpening>>,
     writers_by_partition: HashMap<Partition, WriterInfo>,
+    exchange_steps: ExchangeSteps,
     totals: AuditTotals,
     violations: Vec<Violation>,
     violation_count: BTreeMap<Rule, u64>,
@@ -205,6 +211,7 @@ impl RuleChecker {
         tracked.performances.apply(recorded.opening, recorded.event, &tracked.sale);
         tracked.timetable.apply(recorded.opening, recorded.event);
         tracked.sale.check_event(&mut check);
+        tracked.last_event_at = check.at;
         self.short_admissions += u64::from(check.is_excused_by_heartbeat_pause);
         self.legacy_events += u64::from(check.is_legacy_release);
 
@@ -212,8 +219,17 @@ impl RuleChecker {
             event: recorded.event.kind(),
             requires: "a newer release than the one that its writer's takeover claims",
         });
-        for kind in check.violations().into_iter().chain(false_claim) {
+        let mismatch = self.exchange_steps.record(recorded, &self.openings);
+        for kind in check.violations().into_iter().chain(false_claim).chain(mismatch) {
             self.record_violation(recorded.offset, recorded.opening, kind);
+        }
+    }
+
+    /// Reports the exchanges that lack a step in an opening of another partition. Call this whenever all partitions have
+    /// been read to their ends.
+    pub fn check_missing_exchange_steps(&mut self) {
+        for Violation { offset, opening, broken } in self.exchange_steps.take_missing(&self.openings) {
+            self.record_violation(offset, &opening, broken);
         }
     }
 

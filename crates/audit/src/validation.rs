@@ -278,8 +278,9 @@ impl LogValidator {
     }
 
     /// Checks the published hash chain heads after the last record. A head beyond the end of the log is
-    /// reported as truncation.
+    /// reported as truncation. Also reports the exchanges that lack a step.
     pub fn finish(&mut self) {
+        self.referee.check_missing_exchange_steps();
         self.compare_published_heads();
         for head in self.published_heads.take_remaining() {
             self.referee.record_violation(

@@ -154,6 +154,9 @@ impl HistoryChecker {
             Event::BookingConfirmed(event) => {
                 self.payment_outcomes.insert((event.hold, event.payment_reference.clone()), true);
             }
+            Event::BookingExchanged(event) => {
+                self.payment_outcomes.insert((event.new.hold, event.new.payment_reference.clone()), true);
+            }
             Event::RefundDue(event) => {
                 self.payment_outcomes.insert((event.hold, event.payment_reference.clone()), false);
             }
@@ -185,6 +188,8 @@ fn listed_item_count(event: &Event) -> usize {
         Event::HoldReleased(event) => of_hold(&event.released),
         Event::BookingConfirmed(event) => event.seats.len(),
         Event::BookingCancelled(event) => event.freed.len() + event.remaining.len(),
+        Event::BookingExchanged(event) => event.old.freed.len() + event.kept.len() + event.new.seats.len(),
+        Event::ExchangeStarted(event) => event.order.seats.len(),
         Event::RefusalsCounted(event) => event.by_reason.len() + event.by_seat.len(),
         _ => 0,
     }

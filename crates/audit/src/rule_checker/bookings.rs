@@ -6,6 +6,7 @@ use std::hash::BuildHasher;
 use hashbrown::{HashMap, HashSet};
 use usher_events::event::{
     BookingCancelled, BookingConfirmed, BookingMoved, BookingPaid, CheckInUndone, CheckedIn, CodeReplaced,
+    ExchangeLink,
 };
 use usher_events::ids::{
     BookingId, CheckInId, HoldId, PaymentReference, RefundId, SeatId, ShowingId, Ticket,
@@ -15,10 +16,12 @@ use usher_events::reference::BookingReference;
 use usher_events::time::Timestamp;
 
 use super::check::{ActorKind, EventCheck, saturating_u32};
+use super::hall::Hall;
 use super::list::{Keyed, KeyedList};
 use super::payments::are_same_seats;
 use super::sale::SaleState;
 use super::seats::{BLOCKED, FREE};
+use super::tickets::BOX_OFFICE_INDEX;
 use crate::deadlines;
 
 const MAX_DOOR_NAME_CHARS: usize = 60;
@@ -31,7 +34,9 @@ pub(super) struct Booking {
     /// The seats that are still booked.
     pub(super) seats: Box<[u32]>,
     /// Whether the booking is paid for. A booking that its visitor confirmed is unpaid until staff record the payment.
-    is_paid: bool,
+    pub(super) is_paid: bool,
+    /// Whether staff take its payment, rather than the shop or a channel.
+    pub(super) is_payable_at_venue: bool,
     details: Option<Box<BookingDetails>>,
 }
 
@@ -69,6 +74,16 @@ impl Booking {
     fn details_mut(&mut self) -> &mut BookingDetails {
         self.details.get_or_insert_with(|| Box::new(EMPTY_DETAILS.clone()))
     }
+
+    pub(super) fn fares(&self) -> &Fares {
+        &self.details().fares
+    }
+
+    pub(super) fn is_any_checked_in(&self, seats: &[SeatId]) -> bool {
+        let covers_any =
+            |scan: &CheckIn| scan.seats.is_empty() || scan.seats.iter().any(|it| seats.contains(it));
+        self.details().check_ins.iter().any(covers_any)
+    }
 }
 
 impl Keyed for Booking {
@@ -77,24 +92,62 @@ impl Keyed for Booking {
     }
 }
 
+#[derive(Debug)]
+pub(super) struct UnpaidRefund {
+    /// The index of the ticket that the refund belongs to.
+    pub(super) owner: u32,
+    /// The hash of the payment reference.
+    pub(super) payment: u64,
+    pub(super) is_owed_at_venue: bool,
+}
+
 #[derive(Debug, Default)]
 pub(super) struct Bookings {
     pub(super) list: KeyedList<Booking>,
     /// Bookings that a timer must cancel because their showing was cancelled.
     pub(super) pending_cancellations: BTreeSet<BookingId>,
-    /// Number of booking references issued so far.
-    reference_count: u64,
+    /// For each booking with an unfinished exchange, the booking that is to replace it.
+    pub(super) unfinished_exchanges: HashMap<BookingId, ExchangeLink>,
+    /// Every reference that was issued, including those that were replaced.
+    references: HashSet<BookingReference>,
     /// Payments that booked nothing, as the hold's index and the hash of the payment reference.
     pub(super) refused_payments: HashSet<(u32, u64)>,
-    /// Unpaid refunds, each with the index of its owner's ticket and the hash of the payment reference.
-    pub(super) unpaid_refunds: HashMap<RefundId, (u32, u64)>,
+    pub(super) unpaid_refunds: HashMap<RefundId, UnpaidRefund>,
 }
 
 impl Bookings {
-    /// Returns whether the next booking that a timer must cancel was paid for, or `None` if there is none.
-    pub(super) fn is_next_cancellation_paid(&self) -> Option<bool> {
-        Some(self.list[self.list.find(self.pending_cancellations.first()?.0.as_bytes())?].is_paid)
+    /// Returns the next booking that a timer must cancel. One with an unfinished exchange has to wait for it.
+    pub(super) fn next_cancellation(&self) -> Option<&Booking> {
+        let id = self.pending_cancellations.iter().find(|id| !self.unfinished_exchanges.contains_key(*id))?;
+        Some(&self.list[self.list.find(id.0.as_bytes())?])
     }
+
+    /// References are random, so only their form and uniqueness can be checked.
+    fn check_new_reference(&mut self, check: &mut EventCheck<'_>, text: Option<&String>) {
+        if text.is_none() && check.is_legacy_release {
+            return;
+        }
+        let reference =
+            text.and_then(|text| text.parse().ok().filter(|it: &BookingReference| it.to_string() == *text));
+        if let Some(reference) = check.require_some(reference, "a well-formed booking reference") {
+            check
+                .require(self.references.insert(reference), "a booking reference that was not issued before");
+        }
+    }
+}
+
+/// Checks a move's `blocked_seats`, and returns those of the seats it `left` that it blocks.
+fn blocked_by_move(check: &mut EventCheck<'_>, event: &BookingMoved, hall: &Hall, left: &[u32]) -> Vec<u32> {
+    if event.blocked_seats.is_empty() {
+        return if event.blocked.is_some() { left.to_vec() } else { Vec::new() };
+    }
+
+    let is_listed = |seat: &u32| event.blocked_seats.contains(hall.seat_id(*seat));
+    let blocked: Vec<u32> = left.iter().copied().filter(is_listed).collect();
+    check.expect_field("blocked_seats", &event.blocked_seats, &hall.seat_ids(&blocked));
+    check.require(event.blocked.is_some(), "a reason for its `blocked_seats`");
+    check.require(blocked.len() < left.len(), "no `blocked_seats` if all vacated seats are blocked");
+    blocked
 }
 
 impl SaleState {
@@ -105,8 +158,7 @@ impl SaleState {
         hold: u32,
         seats: Box<[u32]>,
     ) {
-        self.require_unused_id(check, event.booking.0.as_bytes());
-        self.check_next_reference(check, event.reference.as_ref());
+        self.bookings.check_new_reference(check, event.reference.as_ref());
         if self.bookings.list.find(event.booking.0.as_bytes()).is_none() {
             let is_paid = !check.actor_kind.is_visitor();
             let index = self.bookings.list.push(Booking {
@@ -114,6 +166,7 @@ impl SaleState {
                 hold_index: hold,
                 seats,
                 is_paid,
+                is_payable_at_venue: !is_paid || self.holds.list[hold].owner == BOX_OFFICE_INDEX,
                 details: None,
             });
             if !event.fares.is_empty() {
@@ -122,16 +175,9 @@ impl SaleState {
         }
     }
 
-    fn check_next_reference(&mut self, check: &mut EventCheck<'_>, reference: Option<&String>) {
-        self.bookings.reference_count += 1;
-        let is_well_formed =
-            reference.map_or(check.is_legacy_release, |it| it.parse::<BookingReference>().is_ok());
-        check.require(is_well_formed, "a well-formed reference");
-    }
-
     /// Finds the booking that an event names, and checks that the event has the booking's owner, showing and
     /// payment.
-    fn find_booking(
+    pub(super) fn find_booking(
         &self,
         check: &mut EventCheck<'_>,
         (booking, ticket, showing): (BookingId, &Ticket, &ShowingId),
@@ -151,6 +197,16 @@ impl SaleState {
         let is_active =
             !booking.seats.is_empty() && !self.bookings.pending_cancellations.contains(&booking.id);
         check.require(is_active, "a booking that is not cancelled");
+    }
+
+    fn require_no_unfinished_exchange(&self, check: &mut EventCheck<'_>, booking: &Booking) {
+        let is_unfinished = self.bookings.unfinished_exchanges.contains_key(&booking.id);
+        check.require(!is_unfinished, "a booking without an unfinished exchange");
+    }
+
+    pub(super) fn require_changeable(&self, check: &mut EventCheck<'_>, booking: &Booking) {
+        self.require_not_cancelled(check, booking);
+        self.require_no_unfinished_exchange(check, booking);
     }
 
     /// Checks that the seats that a booking releases belong to it.
@@ -176,7 +232,7 @@ impl SaleState {
         let named = (event.booking, &event.ticket, &event.showing);
         let index = self.find_booking(check, named, Some(&event.payment_reference))?;
         let booking = &self.bookings.list[index];
-        self.require_not_cancelled(check, booking);
+        self.require_changeable(check, booking);
         let hold = &self.holds.list[booking.hold_index];
         let shown = self.seats.showing(hold.showing);
         let total = shown.total_price(hold, &shown.hall.seat_ids(&booking.seats), &booking.details().fares);
@@ -193,20 +249,46 @@ impl SaleState {
         check: &mut EventCheck<'_>,
         event: &BookingCancelled,
     ) -> Option<()> {
-        self.check_booked(check, event.booking, &event.showing, &event.freed);
-        let named = (event.booking, &event.ticket, &event.showing);
-        let index = self.find_booking(check, named, Some(&event.payment_reference))?;
+        let index = self.find_cancelled_booking(check, event)?;
+        let booking = &self.bookings.list[index];
+        self.require_no_unfinished_exchange(check, booking);
+        self.check_canceller(check, event, booking);
+        check.validate_text(event.blocked.as_ref());
 
+        self.cancel_seats(check, event, index, &[]);
+        Some(())
+    }
+
+    pub(super) fn find_cancelled_booking(
+        &self,
+        check: &mut EventCheck<'_>,
+        event: &BookingCancelled,
+    ) -> Option<u32> {
+        self.check_booked(check, event.booking, &event.showing, &event.freed);
+        self.find_booking(
+            check,
+            (event.booking, &event.ticket, &event.showing),
+            Some(&event.payment_reference),
+        )
+    }
+
+    /// Checks the seats and the money of a cancellation, and applies it. The `kept` seats go to an exchange's new
+    /// booking, so they are not withheld.
+    pub(super) fn cancel_seats(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &BookingCancelled,
+        index: u32,
+        kept: &[SeatId],
+    ) {
         let booking = &self.bookings.list[index];
         let hold_index = booking.hold_index;
         let hold = &self.holds.list[booking.hold_index];
         let owner = hold.owner;
         let showing = hold.showing;
         let payment = hold.payment_reference_hash;
+        let is_owed_at_venue = booking.is_payable_at_venue;
         let shown = self.seats.showing(showing);
-
-        self.check_canceller(check, event, booking);
-        check.validate_text(event.blocked.as_ref());
 
         let is_freed = |seat: &u32| event.freed.contains(shown.hall.seat_id(*seat));
         let (freed, remaining): (Vec<u32>, Vec<u32>) = booking.seats.iter().copied().partition(is_freed);
@@ -216,24 +298,33 @@ impl SaleState {
         );
         check.expect_field("freed", &event.freed, &shown.hall.seat_ids(&freed));
         check.expect_field("remaining", &event.remaining, &shown.hall.seat_ids(&remaining));
+        check.require(
+            event.exchanged_for.is_none() || remaining.is_empty() && event.blocked.is_none(),
+            "an exchange to free all seats of its old booking",
+        );
 
         check.expect_field("fares", &event.fares, &booking.details().fares);
         let is_free =
             shown.total_price(hold, &event.freed, &event.fares).is_some_and(|total| total.amount == 0);
+        // An exchange settles a payment at the venue as its credit, so no refund is due for that.
+        let has_credit =
+            event.exchanged_for.as_ref().filter(|_| is_owed_at_venue).map(|it| it.credit.is_some());
         // Releases 0.1.0 and 0.2.0 owed a refund for every cancellation.
         if event.unpaid || !check.is_legacy_release {
-            check.expect_field("unpaid", &event.unpaid, &(!booking.is_paid || is_free));
+            check.expect_field("unpaid", &event.unpaid, &!has_credit.unwrap_or(booking.is_paid && !is_free));
         }
 
+        let returned: Vec<u32> =
+            freed.iter().copied().filter(|seat| !kept.contains(shown.hall.seat_id(*seat))).collect();
         self.vacate_seats(hold_index, &freed, if event.blocked.is_some() { BLOCKED } else { FREE });
-        self.record_cancelled_seats(showing, &freed);
+        self.record_cancelled_seats(showing, &returned);
         let person = self.tickets.person_mut(owner);
         person.booked_seat_count =
             person.booked_seat_count.saturating_sub(u16::try_from(freed.len()).unwrap_or(u16::MAX));
 
-        if !event.unpaid {
+        if !event.unpaid && has_credit.is_none() {
             let refund = RefundId { booking: event.booking, seats_left: saturating_u32(remaining.len()) };
-            self.bookings.unpaid_refunds.insert(refund, (owner, payment));
+            self.bookings.unpaid_refunds.insert(refund, UnpaidRefund { owner, payment, is_owed_at_venue });
         }
         if remaining.is_empty() {
             self.bookings.pending_cancellations.remove(&event.booking);
@@ -244,7 +335,6 @@ impl SaleState {
         let details = booking.details_mut();
         details.fares = event.fares.restricted_to(&event.remaining);
         details.cancelled_seats.extend_from_slice(&event.freed);
-        Some(())
     }
 
     fn check_canceller(&self, check: &mut EventCheck<'_>, event: &BookingCancelled, booking: &Booking) {
@@ -252,7 +342,7 @@ impl SaleState {
         match check.actor_kind {
             _ if event.blocked.is_some() => check.require_actor(&[ActorKind::Operator]),
             ActorKind::Timer => check.require(
-                self.bookings.pending_cancellations.first() == Some(&booking.id)
+                self.bookings.next_cancellation().is_some_and(|next| next.id == booking.id)
                     && event.remaining.is_empty(),
                 "the next whole booking of a cancelled showing, if a timer cancels it",
             ),
@@ -266,12 +356,8 @@ impl SaleState {
                 let is_in_time = deadlines::allows_cancellation(&self.policy, starts_at, check.at);
                 check.require(is_in_time, "time left under `cancel_until_s`");
 
-                let is_checked_in = |scan: &CheckIn| {
-                    scan.seats.is_empty() || scan.seats.iter().any(|seat| event.freed.contains(seat))
-                };
                 // Release 0.2.0 allowed visitors to cancel after checking in.
-                let is_used =
-                    booking.details().check_ins.iter().any(is_checked_in) && !check.is_legacy_release;
+                let is_used = booking.is_any_checked_in(&event.freed) && !check.is_legacy_release;
                 check.require(!is_used, "seats that are not checked in");
             }
             ActorKind::Operator | ActorKind::Merchant | ActorKind::Channel(_) | ActorKind::Unknown => {
@@ -294,7 +380,7 @@ impl SaleState {
         let booking = &self.bookings.list[index];
         let hold = booking.hold_index;
         let shown = self.seats.showing(self.holds.list[booking.hold_index].showing);
-        self.require_not_cancelled(check, booking);
+        self.require_changeable(check, booking);
 
         let seats = shown.checked_indexes(check, &event.seats);
         check.require(seats.len() == booking.seats.len(), "as many seats as are booked");
@@ -344,7 +430,9 @@ impl SaleState {
             check.expect_field("fares", &event.fares, &fares);
         }
 
-        self.vacate_seats(hold, &left, if event.blocked.is_some() { BLOCKED } else { FREE });
+        let blocked = blocked_by_move(check, event, &shown.hall, &left);
+        self.vacate_seats(hold, &blocked, BLOCKED);
+        self.vacate_seats(hold, &left, FREE);
         self.assign_seats(check, hold, &taken);
 
         let booking = &mut self.bookings.list[index];
@@ -421,7 +509,7 @@ impl SaleState {
         event: &CodeReplaced,
     ) -> Option<()> {
         check.require_actor(&ActorKind::sellers_for(&event.ticket));
-        self.check_next_reference(check, Some(&event.reference));
+        self.bookings.check_new_reference(check, Some(&event.reference));
         let named = (event.booking, &event.ticket, &event.showing);
         let index = self.find_booking(check, named, Some(&event.payment_reference))?;
         self.require_not_cancelled(check, &self.bookings.list[index]);

@@ -81,6 +81,8 @@ pub(super) struct EventCheck<'a> {
     /// Whether a release before 0.5.0 wrote the event. Those releases also kept sales channels waiting for visitors who
     /// were being skipped.
     pub(super) is_before_0_5: bool,
+    /// Whether a release before 0.10.0 wrote the event. Those releases accepted commands that later ones refuse.
+    pub(super) is_before_0_10: bool,
     /// Whether the event admitted too few visitors, and was accepted only because a release before 0.4.0 may have
     /// paused the next visitor's heartbeats.
     pub(super) is_excused_by_heartbeat_pause: bool,
@@ -94,7 +96,7 @@ impl<'a> EventCheck<'a> {
     pub(super) fn new(fact: RecordedEvent<'a>, writer: WriterInfo, totals: &'a mut AuditTotals) -> Self {
         let at = fact.event.at();
         let actor_kind = ActorKind::parse(fact.actor);
-        let WriterInfo { is_legacy_release, is_before_0_4, is_before_0_5, .. } = writer;
+        let WriterInfo { is_legacy_release, is_before_0_4, is_before_0_5, is_before_0_10, .. } = writer;
         Self {
             recorded: fact,
             at,
@@ -102,6 +104,7 @@ impl<'a> EventCheck<'a> {
             is_legacy_release,
             is_before_0_4,
             is_before_0_5,
+            is_before_0_10,
             is_excused_by_heartbeat_pause: false,
             totals,
             named_violations: Vec::new(),

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use serde::Serialize;
-use usher_events::event::{Event, HallChanged, ShowingChanged};
+use usher_events::event::{BookingExchanged, Event, HallChanged, ShowingChanged};
 use usher_events::ids::{OpeningId, SeatId, ShowingId};
 use usher_events::plan::Showing;
 use usher_events::rehearsal::is_rehearsal;
@@ -85,6 +85,10 @@ impl Performances {
             }
             Event::BookingCancelled(event) => {
                 self.update_booked_seats(event.at, &event.showing, &event.freed, &[])
+            }
+            Event::BookingExchanged(BookingExchanged { at, old, new, .. }) => {
+                self.update_booked_seats(*at, &old.showing, &old.freed, &[]);
+                self.update_booked_seats(*at, &new.showing, &[], &new.seats);
             }
             setup_events!() | queue_events!() | sale_events!() | writer_events!() => {}
         }

@@ -48,6 +48,9 @@ pub(super) struct Hold {
 pub(super) struct HoldDetails {
     pub(super) fares: Fares,
     pub(super) repricing_cause: RepricingCause,
+    /// How much swaps have raised the total price since anybody but the visitor last started a payment, or else since the
+    /// hold began. Negative if they have lowered it.
+    pub(super) price_rise: i64,
     pub(super) was_paying: bool,
     /// The hold's payments that have started and not yet ended.
     pub(super) payments: Vec<PaymentId>,
@@ -68,6 +71,7 @@ pub(super) struct SlowPayments {
 static EMPTY_DETAILS: HoldDetails = HoldDetails {
     fares: Fares(BTreeMap::new()),
     repricing_cause: RepricingCause::Unchanged,
+    price_rise: 0,
     was_paying: false,
     payments: Vec::new(),
     slow_payments: None,
@@ -237,8 +241,9 @@ impl SaleState {
     fn require_on_sale(&self, check: &mut EventCheck<'_>, owner: u32, showing: u32) {
         let shown = self.seats.showing(showing);
         // Release 0.1.0 sold seats however long ago the showing had started.
-        let is_sold =
-            owner == BOX_OFFICE_INDEX || check.is_legacy_release || shown.is_on_sale(&self.policy, check.at);
+        let is_sold = owner == BOX_OFFICE_INDEX
+            || check.is_legacy_release
+            || shown.is_on_sale(&self.policy, check.at, self.seats.ended);
         check.require(is_sold && !shown.showing.cancelled, "a showing that is on sale");
     }
 
@@ -267,6 +272,7 @@ impl SaleState {
         self.require_no_visitor_ahead(check, owner, seats.len());
         self.require_on_sale(check, owner, showing);
         self.require_seats_allowed(check, owner, showing, &seats);
+        self.seats.showing(showing).require_priced(check, seats.iter().copied());
 
         check.expect_time("expires_at", event.expires_at, check.at.plus_s(self.policy.hold_for_s));
         check.expect_time("leave_by", event.leave_by, self.tickets.leave_by(owner, event.expires_at));
@@ -276,28 +282,42 @@ impl SaleState {
             &self.seats.showing(showing).expected_fares(&seats, &event.fares, None),
         );
 
+        let index = self.add_hold(event.hold, owner, showing, &seats, event.expires_at, &event.fares);
+        self.assign_seats(check, index, &seats);
+        self.tickets.set_deadline(owner, event.leave_by);
+        Some(())
+    }
+
+    /// Adds a live hold, whose seats are yet to be assigned to it, and returns its index.
+    pub(super) fn add_hold(
+        &mut self,
+        id: HoldId,
+        owner: u32,
+        showing: u32,
+        seats: &[u32],
+        expires_at: Timestamp,
+        fares: &Fares,
+    ) -> u32 {
         let index = self.holds.list.push(Hold {
-            id: event.hold,
+            id,
             owner,
             showing,
-            seats: seats.as_slice().into(),
+            seats: seats.into(),
             state: HoldState::Live,
-            expires_at: event.expires_at,
+            expires_at,
             max_seats: self.policy.max_seats,
             payment_reference_hash: 0,
             extension_count: 0,
             has_slow_payment: false,
             details: None,
         });
-        if !event.fares.is_empty() {
-            self.holds.list[index].details_mut().fares = event.fares.clone();
+        if !fares.is_empty() {
+            self.holds.list[index].details_mut().fares = fares.clone();
         }
 
-        self.holds.by_deadline.insert((event.expires_at, event.hold, index));
+        self.holds.by_deadline.insert((expires_at, id, index));
         self.update_person_holds(index);
-        self.assign_seats(check, index, &seats);
-        self.tickets.set_deadline(owner, event.leave_by);
-        Some(())
+        index
     }
 
     pub(super) fn on_hold_swapped(&mut self, check: &mut EventCheck<'_>, event: &HoldSwapped) -> Option<()> {
@@ -319,9 +339,12 @@ impl SaleState {
         self.require_within_max_seats(check, owner, seats.len(), Some(index));
         let freed: Vec<u32> = hold.seats.iter().copied().filter(|seat| !seats.contains(seat)).collect();
         check.expect_field("freed", &event.freed, &shown.hall.seat_ids(&freed));
-        check.expect_field("fares", &event.fares, &shown.expected_fares(&seats, &event.fares, Some(hold)));
+        let held = Some((&*hold.seats, &hold.details().fares));
+        check.expect_field("fares", &event.fares, &shown.expected_fares(&seats, &event.fares, held));
 
-        let taken = seats.iter().filter(|seat| !hold.seats.contains(seat)).count();
+        let taken = seats.iter().copied().filter(|seat| !hold.seats.contains(seat));
+        shown.require_priced(check, taken.clone());
+        let taken = taken.count();
         if taken > 0 {
             self.require_no_visitor_ahead(check, owner, taken);
             self.require_on_sale(check, owner, showing);
@@ -335,17 +358,26 @@ impl SaleState {
             check.require(event.fares != hold.details().fares, "a change");
         }
 
-        let repriced = shown.repricing_cause(hold, event);
-        let fares = event.fares.restricted_to(&event.seats);
         self.vacate_seats(index, &freed, FREE);
         self.record_freed_seats(showing, &freed, owner == BOX_OFFICE_INDEX);
         self.assign_seats(check, index, &seats);
+        self.change_selection(index, seats, &event.fares);
+        Some(())
+    }
 
+    /// Gives a hold other seats or fares, and records how that changes its price.
+    pub(super) fn change_selection(&mut self, index: u32, seats: Vec<u32>, fares: &Fares) {
         let hold = &mut self.holds.list[index];
+        let shown = self.seats.showing(hold.showing);
+        let seat_ids = shown.hall.seat_ids(&seats);
+        let repriced = shown.repricing_cause(hold, &seat_ids, fares);
+        let rise = shown.price_rise(hold, &seat_ids, fares);
+
         (hold.seats, hold.max_seats) = (seats.into(), self.policy.max_seats);
         let details = hold.details_mut();
-        (details.repricing_cause, details.fares) = (details.repricing_cause.max(repriced), fares);
-        Some(())
+        details.repricing_cause = details.repricing_cause.max(repriced);
+        details.price_rise = details.price_rise.saturating_add(rise);
+        details.fares = fares.restricted_to(&seat_ids);
     }
 
     /// Returns whether `max_extensions` allows another extension. A visitor's extensions are counted per visit, and a

@@ -12,6 +12,7 @@ use usher_events::states::HoldState;
 use usher_events::time::Timestamp;
 
 use super::ViolationKind;
+use super::bookings::UnpaidRefund;
 use super::check::{ActorKind, EventCheck, saturating_u32};
 use super::fares::RepricingCause;
 use super::holds::{Hold, SlowPayments};
@@ -29,6 +30,10 @@ pub(super) fn are_same_seats(one: &[SeatId], other: &[SeatId]) -> bool {
         other.sort_unstable();
         one == other
     }
+}
+
+fn has_unknown_amounts(refund: &RefundDue) -> bool {
+    !refund.fares.is_empty() && refund.fares.0.values().all(|fare| *fare == Fare::default())
 }
 
 impl SaleState {
@@ -70,6 +75,9 @@ impl SaleState {
         details.payments.push(event.payment);
         if !std::mem::replace(&mut details.was_paying, true) {
             details.repricing_cause = RepricingCause::Unchanged;
+        }
+        if !check.actor_kind.is_visitor() {
+            details.price_rise = 0;
         }
 
         let Some(pay_by) = event.pay_by else { return Some(()) };
@@ -159,7 +167,12 @@ impl SaleState {
     }
 
     /// Checks that the payment of a hold was not settled before, and returns its hash.
-    fn check_not_settled(&self, check: &mut EventCheck<'_>, at: u32, payment: &PaymentReference) -> u64 {
+    pub(super) fn check_not_settled(
+        &self,
+        check: &mut EventCheck<'_>,
+        at: u32,
+        payment: &PaymentReference,
+    ) -> u64 {
         let hold = &self.holds.list[at];
         let hash = self.payment_hasher.hash_one(payment);
         let is_booked = hold.state == HoldState::Booked && hold.payment_reference_hash == hash;
@@ -174,9 +187,6 @@ impl SaleState {
         check: &mut EventCheck<'_>,
         event: &BookingConfirmed,
     ) -> Option<()> {
-        check.totals.bookings += 1;
-        check.totals.booked += event.seats.len() as u64;
-
         let not_bookable = |state| ViolationKind::NotBookable {
             hold: event.hold,
             payment: event.payment_reference.clone(),
@@ -189,16 +199,15 @@ impl SaleState {
 
         let payment = self.check_not_settled(check, at, &event.payment_reference);
         let hold = &self.holds.list[at];
-        let owner = hold.owner;
         let shown = self.seats.showing(hold.showing);
-        let seats = hold.seats.clone();
-        let held = shown.hall.seat_ids(&seats);
+        let held = shown.hall.seat_ids(&hold.seats);
         let state = if event.late { HoldState::Expired } else { HoldState::Live };
         if hold.state != state || !are_same_seats(&event.seats, &held) {
             check.report(not_bookable(Some(hold.state)));
         }
 
-        self.tickets.require_owner(check, owner, &event.ticket);
+        self.tickets.require_owner(check, hold.owner, &event.ticket);
+        self.require_unused_id(check, event.booking.0.as_bytes());
         self.check_confirmer(check, event, hold);
         check.expect_field("showing", &event.showing, shown.id());
         check.expect_field("seats", &event.seats, &held);
@@ -213,6 +222,22 @@ impl SaleState {
             check.expect_field("fares", &event.fares, &hold.details().fares);
         }
 
+        self.book_hold(check, event, at, payment);
+        Some(())
+    }
+
+    /// Turns the hold at index `at` into a booking, and checks what that means for its owner. `payment` is the hash of
+    /// the payment reference.
+    pub(super) fn book_hold(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &BookingConfirmed,
+        at: u32,
+        payment: u64,
+    ) {
+        let hold = &self.holds.list[at];
+        let owner = hold.owner;
+        let seats = hold.seats.clone();
         let booked = self.tickets.booked_seats(owner) + saturating_u32(seats.len());
         let max_seats = self.seat_limit(hold);
         let visit_continues = self.tickets.visit(owner).map(|visit| {
@@ -235,8 +260,9 @@ impl SaleState {
             self.set_state(check, owner, TicketState::Done);
         }
 
+        check.totals.bookings += 1;
+        check.totals.booked += event.seats.len() as u64;
         self.add_booking(check, event, at, seats);
-        Some(())
     }
 
     /// Checks that the actor may report a payment. The shop may for any hold, a channel for its own holds, and staff
@@ -283,14 +309,33 @@ impl SaleState {
         } else {
             self.check_refunded_seats_and_fares(check, event, hold)
         };
-        if self.refund_reason(check, hold, is_for_other_seats) != Some(reason) {
+        let is_underpaid = self.may_be_underpaid(check, hold) && has_unknown_amounts(event);
+        let expected = self.refund_reason(check, hold, is_for_other_seats);
+        if expected.or(is_underpaid.then_some(RefundReason::OtherSeats)) != Some(reason) {
             check.report(refused());
         }
 
         let refund = RefundId { booking: event.booking, seats_left: 0 };
-        self.bookings.unpaid_refunds.insert(refund, (hold.owner, payment));
+        let is_owed_at_venue = hold.owner == BOX_OFFICE_INDEX;
+        self.bookings
+            .unpaid_refunds
+            .insert(refund, UnpaidRefund { owner: hold.owner, payment, is_owed_at_venue });
         self.bookings.refused_payments.insert((at, payment));
         Some(())
+    }
+
+    /// Returns whether a shop may report a payment for `hold` without listing its seats.
+    fn allows_unnamed_seats(&self, hold: &Hold) -> bool {
+        !self.policy.booking_names_seats || hold.owner == BOX_OFFICE_INDEX
+    }
+
+    /// Returns whether the shop may have charged a price that swaps have raised since. If it lists no seats, which the
+    /// log does not record, such a payment is refunded.
+    fn may_be_underpaid(&self, check: &EventCheck<'_>, hold: &Hold) -> bool {
+        !check.is_before_0_10
+            && check.actor_kind == ActorKind::Merchant
+            && self.allows_unnamed_seats(hold)
+            && hold.details().price_rise > 0
     }
 
     /// Checks the seats and fares of a payment that booked nothing, and returns whether its seats differ from
@@ -317,9 +362,10 @@ impl SaleState {
         // If the shop stated no amounts, the fares must be the hold's, or unknown if a swap may have changed
         // what was paid.
         let repriced = hold.details().repricing_cause;
-        let may_be_unnamed = !self.policy.booking_names_seats || hold.owner == BOX_OFFICE_INDEX;
         let may_be_own = are_held && repriced < RepricingCause::ByTicketType;
-        let may_be_unknown = !may_be_own || repriced == RepricingCause::ByOtherSeats && may_be_unnamed;
+        let may_be_unknown = !may_be_own
+            || repriced == RepricingCause::ByOtherSeats && self.allows_unnamed_seats(hold)
+            || self.may_be_underpaid(check, hold);
         let unknown = || Fares(seats.iter().map(|seat| (seat.clone(), Fare::default())).collect());
         check.require(
             may_be_own && event.fares == hold.details().fares.restricted_to(seats)
@@ -336,12 +382,19 @@ impl SaleState {
     pub(super) fn on_refund_paid(&mut self, check: &mut EventCheck<'_>, event: &RefundPaid) -> Option<()> {
         check.require_actor(&ActorKind::sellers_for(&event.ticket));
         let owed = self.bookings.unpaid_refunds.remove(&event.refund);
-        let (owner, payment) = check.require_some(owed, "a refund that is owed and was not paid before")?;
-        self.tickets.require_owner(check, owner, &event.ticket);
+        let owed = check.require_some(owed, "a refund that is owed and was not paid before")?;
+        self.tickets.require_owner(check, owed.owner, &event.ticket);
         check.require(
-            self.payment_hasher.hash_one(&event.payment_reference) == payment,
+            self.payment_hasher.hash_one(&event.payment_reference) == owed.payment,
             "the reference of its payment",
         );
+
+        // Releases before 0.10.0 let staff and the shop repay each other's payments.
+        if !check.is_before_0_10 {
+            let is_by_staff = check.actor_kind == ActorKind::Operator;
+            check.require(is_by_staff || !owed.is_owed_at_venue, "staff to repay a payment at the venue");
+            check.expect_field("taken_over", &event.taken_over, &(is_by_staff && !owed.is_owed_at_venue));
+        }
         Some(())
     }
 }

@@ -7,6 +7,7 @@ use usher_events::states::HoldState;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 
+use super::{BookingRef, ExchangeMismatch};
 use crate::formatting::api_name;
 
 /// A guarantee that usher gives to visitors, and that the audit checks.
@@ -131,6 +132,8 @@ pub enum ViolationKind {
         api_name(reason)
     )]
     RefusedPayment { hold: HoldId, payment: PaymentReference, reason: RefundReason },
+    #[error("the exchange of booking {old} for {new} {mismatch}")]
+    Exchange { old: BookingRef, new: BookingRef, mismatch: ExchangeMismatch },
     #[error("ticket {ticket} had time until {until}, but lost it earlier")]
     TooEarly { ticket: Ticket, time: DeadlineKind, until: Timestamp },
     #[error("ticket {ticket} held seats after the close")]
@@ -222,9 +225,10 @@ impl ViolationKind {
             | Self::NotTheirs { .. }
             | Self::SeatLost { .. } => Rule::Seats,
             Self::MoreThanTheirShare { .. } => Rule::Shares,
-            Self::SettledTwice { .. } | Self::NotBookable { .. } | Self::RefusedPayment { .. } => {
-                Rule::Payments
-            }
+            Self::SettledTwice { .. }
+            | Self::NotBookable { .. }
+            | Self::RefusedPayment { .. }
+            | Self::Exchange { .. } => Rule::Payments,
             Self::TooEarly { .. } | Self::WaitlistAdmission { .. } => Rule::Deadlines,
             Self::NoClaim { .. }
             | Self::JoinedAgain { .. }

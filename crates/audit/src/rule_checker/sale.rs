@@ -21,6 +21,7 @@ use super::seats::SeatInventory;
 use super::setup::{AnnouncedSchedule, GateState};
 use super::tickets::Tickets;
 use super::timers::TimerState;
+use crate::deadlines::EndedShowings;
 
 /// The state of one opening, rebuilt from its events.
 #[derive(Debug, Default)]
@@ -58,6 +59,8 @@ impl SaleState {
         if !matches!(event, Event::RefusalsCounted(_)) {
             check.require(!self.is_archived(check.at), "an opening that is not archived");
         }
+
+        self.seats.ended = if check.is_before_0_10 { EndedShowings::Sold } else { EndedShowings::NotSold };
         self.check_phase(check);
         self.check_timers(check);
         self.end_expired_skips(check.at);
@@ -110,18 +113,24 @@ impl SaleState {
             Event::HoldsExpired(event) => self.on_holds_expired(check, event),
             Event::PaymentStarted(event) => self.on_payment_started(check, event)?,
             Event::PaymentEnded(event) => self.on_payment_ended(check, event)?,
-            Event::BookingConfirmed(event) => self.on_booking_confirmed(check, event)?,
+            Event::BookingConfirmed(event) => match &event.exchanged_from {
+                None => self.on_booking_confirmed(check, event)?,
+                Some(to_old) => self.on_exchange_booked(check, event, to_old)?,
+            },
             Event::RefundDue(event) => self.on_refund_due(check, event)?,
             Event::RefundPaid(event) => self.on_refund_paid(check, event)?,
             Event::BookingPaid(event) => self.on_booking_paid(check, event)?,
-            Event::BookingCancelled(event) => self.on_booking_cancelled(check, event)?,
+            Event::BookingCancelled(event) => match &event.exchanged_for {
+                None => self.on_booking_cancelled(check, event)?,
+                Some(to_new) => self.on_exchange_finished(check, event, to_new)?,
+            },
+            Event::BookingExchanged(event) => self.on_booking_exchanged(check, event)?,
+            Event::ExchangeStarted(event) => self.on_exchange_started(check, event)?,
+            Event::ExchangeUndone(event) => self.on_exchange_undone(check, event)?,
             Event::BookingMoved(event) => self.on_booking_moved(check, event)?,
             Event::CheckedIn(event) => self.on_checked_in(check, event)?,
             Event::CheckInUndone(event) => self.on_check_in_undone(check, event)?,
             Event::CodeReplaced(event) => self.on_code_replaced(check, event)?,
-            Event::BookingExchanged(_) | Event::ExchangeStarted(_) | Event::ExchangeUndone(_) => {
-                check.require(false, "an audit that knows exchanges");
-            }
             // Refused requests leave no other trace, so their counts cannot be checked.
             Event::RefusalsCounted(_) => check.require_actor(&[ActorKind::Timer]),
             Event::WriterClaimed(_) | Event::WriterAlive(_) | Event::KeysChanged(_) => {
@@ -165,7 +174,7 @@ impl SaleState {
             && at >= self.closed_at.plus_s(ARCHIVED_AFTER_S)
             && at >= last_start().unwrap_or(self.schedule.closes_at).plus_s(ARCHIVED_AFTER_S)
             && self.holds.by_deadline.is_empty()
-            && self.bookings.pending_cancellations.is_empty()
+            && self.bookings.next_cancellation().is_none()
             && self.tickets.window_places.is_empty()
             && self.next_unblock().is_none()
     }

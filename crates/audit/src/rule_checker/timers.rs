@@ -58,7 +58,7 @@ impl SaleState {
             ("HoldsExpired", is_due(self.holds.by_deadline.first().map(|(time, ..)| *time))),
         ];
         let later = [
-            ("BookingCancelled", !self.bookings.pending_cancellations.is_empty()),
+            ("BookingCancelled", self.bookings.next_cancellation().is_some()),
             ("AdmissionsExpired", is_due(self.tickets.entry_deadlines.first().map(|(time, _)| *time))),
             ("VisitsEnded", is_due(self.tickets.visit_deadlines.first().map(|(time, _)| *time))),
             ("OpeningClosed", !matches!(self.state, Scheduled | Closed) && self.schedule.closes_at <= now),
@@ -68,8 +68,8 @@ impl SaleState {
         // and all timers that run after it.
         let may_wait = self
             .bookings
-            .is_next_cancellation_paid()
-            .is_some_and(|is_paid| !is_paid || self.timers.has_legacy_events);
+            .next_cancellation()
+            .is_some_and(|booking| !booking.is_paid || self.timers.has_legacy_events);
 
         earlier
             .into_iter()

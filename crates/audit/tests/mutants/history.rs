@@ -34,9 +34,13 @@ impl fmt::Display for HistoryStep {
     }
 }
 
+pub(crate) fn opening_id() -> OpeningId {
+    OpeningId::new("sale").unwrap()
+}
+
 /// Converts steps to log records with a valid hash chain. Each record's offset is its step's index.
 pub(crate) fn to_log_records(steps: &[HistoryStep]) -> impl Iterator<Item = StoredRecord> {
-    let opening = OpeningId::new("sale").unwrap();
+    let opening = opening_id();
     let (mut tenure, mut n, mut seq, mut before) = (0, 0, 0, Hash::default());
     (0..).zip(steps).map(move |(offset, step)| {
         let record = if step.is_takeover() {

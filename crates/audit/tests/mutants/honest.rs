@@ -1,6 +1,8 @@
 //! Generates seeded, valid histories with the real aggregate, covering every command, the timers and
 //! takeovers.
 
+mod counter;
+
 use std::collections::BTreeMap;
 
 use rand::rngs::StdRng;
@@ -12,6 +14,7 @@ use usher_events::ids::{
     Actor, AdmissionId, BookingId, CheckInId, ExtensionId, Hash, HoldId, PaymentId, PaymentReference,
     RefundId, SeatId, ShowingId, Source, Ticket,
 };
+use usher_events::metadata::PaymentMethod;
 use usher_events::time::Timestamp;
 use usher_opening::{
     Arrival, BestSeatsRequest, Command, DueTimer, Joiner, Pseudonyms, Relaxation, ShowingPatch,
@@ -19,7 +22,7 @@ use usher_opening::{
 use uuid::Uuid;
 
 use crate::history::HistoryStep;
-use crate::oracle::{Oracle, may_send};
+use crate::oracle::{Oracle, WriterInputs, may_send};
 use crate::venue::{self, DRAW_SEED, MAX_SEAT_COUNT, PLAN_NAMES, SHOWING_IDS};
 
 const COMMAND_ATTEMPTS_PER_HISTORY: usize = 450;
@@ -32,6 +35,8 @@ struct HistoryGenerator {
     holds: Vec<(HoldId, Ticket)>,
     payments: Vec<(HoldId, PaymentId)>,
     bookings: Vec<(BookingId, Ticket, usize)>,
+    /// The old and the new booking of each.
+    unfinished_exchanges: Vec<(BookingId, BookingId)>,
     refunds: Vec<RefundId>,
     check_ins: Vec<CheckInId>,
 }
@@ -45,6 +50,7 @@ pub(crate) fn generate_history(seed: u64) -> Vec<HistoryStep> {
         holds: Vec::new(),
         payments: Vec::new(),
         bookings: Vec::new(),
+        unfinished_exchanges: Vec::new(),
         refunds: Vec::new(),
         check_ins: Vec::new(),
     };
@@ -66,6 +72,9 @@ pub(crate) fn generate_history(seed: u64) -> Vec<HistoryStep> {
         }
         if round % 16 == 0 {
             generator.collect_payment();
+        }
+        if round % 8 == 4 {
+            generator.work_at_counter();
         }
     }
     generator.steps
@@ -131,16 +140,26 @@ impl HistoryGenerator {
     }
 
     fn submit(&mut self, actor: &Actor, command: &Command) -> bool {
-        let Ok(Some(event)) = self.oracle.decide(actor, command, self.now) else { return false };
+        // Half of the numbers are the same, so that references collide.
+        let random = if self.rng.random() { self.rng.random() } else { 0 };
+        let inputs =
+            WriterInputs { random, method: self.rng.random_bool(0.5).then_some(PaymentMethod::Cash) };
+        let Ok(Some(event)) = self.oracle.decide(actor, command, self.now, inputs) else { return false };
         match &event {
             Event::SeatsHeld(event) => self.holds.push((event.hold, event.ticket)),
             Event::PaymentStarted(event) => self.payments.push((event.hold, event.payment)),
             Event::BookingConfirmed(event) => {
                 self.bookings.push((event.booking, event.ticket, event.seats.len()))
             }
+            Event::BookingExchanged(event) => {
+                self.holds.push((event.new.hold, event.new.ticket));
+                self.bookings.push((event.new.booking, event.new.ticket, event.new.seats.len()));
+            }
             Event::CheckedIn(event) => self.check_ins.push(event.check_in),
-            other => self.refunds.extend(other.refund()),
+            _ => {}
         }
+        self.refunds.extend(event.refund());
+
         let step = HistoryStep::new(&actor.header(), event);
         self.oracle.apply(actor, command, &step.event);
         self.steps.push(step);
@@ -320,7 +339,10 @@ impl HistoryGenerator {
             }
             15 => Command::UndoCheckIn { check_in: pick_recent(&mut self.rng, &self.check_ins)? },
             16 => Command::ReplaceCode { booking },
-            _ => Command::PayBack { refund: pick_recent(&mut self.rng, &self.refunds)?, take_over: false },
+            _ => Command::PayBack {
+                refund: pick_recent(&mut self.rng, &self.refunds)?,
+                take_over: self.rng.random_bool(0.8),
+            },
         };
         Some((ticket, command))
     }
@@ -359,7 +381,10 @@ impl HistoryGenerator {
                 name: plan.parse().ok()?,
                 plan: Box::new(venue::random_plan(rng, MAX_SEAT_COUNT)),
             },
-            23..25 => Command::AddShowing { showing: venue::random_showing(rng, showing.as_str(), plan) },
+            23..25 => Command::AddShowing {
+                showing: venue::random_showing(rng, showing.as_str(), plan),
+                start_offset_s: 0,
+            },
             25 => changed(ShowingPatch { plan: plan.parse().ok(), ..no_patch }),
             26 => changed(ShowingPatch { prices: Some(venue::random_prices(rng)), ..no_patch }),
             27 => changed(ShowingPatch { cancelled: Some(true), ..no_patch }),

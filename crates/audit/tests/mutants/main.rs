@@ -3,6 +3,7 @@
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
 
+mod exchanges;
 mod history;
 mod honest;
 mod mutate;
@@ -17,7 +18,7 @@ use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use usher_audit::rule_checker::{Violation, ViolationKind};
 use usher_audit::validation::LogValidator;
-use usher_events::event::{Event, MessageChanged};
+use usher_events::event::{Event, MessageChanged, RefundReason};
 
 use crate::history::{HistoryStep, to_log_records};
 use crate::mutate::Mutator;
@@ -106,13 +107,47 @@ fn classify_mutant(
     Ok(())
 }
 
-/// Tests `per_type` mutants of every event type in every history, prints a table of results, and returns the
+/// Whether an event is of a variant, given the state before it.
+type IsVariant = fn(&Event, &Oracle) -> bool;
+
+/// Variants of events that have rules of their own. Each gets its own mutants, because it may be rare among its type.
+const VARIANTS: [(&str, IsVariant); 7] = [
+    (
+        "Booked by exchange",
+        |event, _| matches!(event, Event::BookingConfirmed(it) if it.exchanged_from.is_some()),
+    ),
+    (
+        "Exchange finished",
+        |event, _| matches!(event, Event::BookingCancelled(it) if it.exchanged_for.is_some()),
+    ),
+    ("Exchanged, all kept", |event, _| matches!(event, Event::BookingExchanged(it) if it.creates_hold())),
+    (
+        "Exchanged, some kept",
+        |event, _| matches!(event, Event::BookingExchanged(it) if !it.kept.is_empty() && !it.creates_hold()),
+    ),
+    (
+        "Moved, some blocked",
+        |event, _| matches!(event, Event::BookingMoved(it) if !it.blocked_seats.is_empty()),
+    ),
+    ("Refund taken over", |event, _| matches!(event, Event::RefundPaid(it) if it.taken_over)),
+    ("Refund, price rose", |event, before| {
+        matches!(event, Event::RefundDue(it)
+            if it.reason == RefundReason::OtherSeats && it.seats.as_ref() == before.seats_by_hold.get(&it.hold))
+    }),
+];
+
+/// Returns the name of an event's variant, or else of its type.
+fn row_name(event: &Event, before: &Oracle) -> &'static str {
+    VARIANTS.iter().find(|(_, is_variant)| is_variant(event, before)).map_or(event.kind(), |(name, _)| name)
+}
+
+/// Tests `per_type` mutants of every event type and variant in every history, prints a table of results, and returns the
 /// number of mutants.
 fn run_mutants(seeds: Range<u64>, per_type: usize) -> usize {
     let of_openings =
         Event::TYPES.iter().filter(|(kind, _)| !kind.starts_with("Writer") && *kind != "KeysChanged");
-    let mut table: BTreeMap<&str, MutantCounts> =
-        of_openings.map(|(kind, _)| (*kind, MutantCounts::default())).collect();
+    let names = of_openings.map(|(kind, _)| *kind).chain(VARIANTS.map(|(name, _)| name));
+    let mut table: BTreeMap<&str, MutantCounts> = names.map(|name| (name, MutantCounts::default())).collect();
     let (mut mutator, mut failures) = (Mutator::default(), Vec::new());
     for seed in seeds {
         let (steps, mut rng) = (honest::generate_history(seed), StdRng::seed_from_u64(seed));
@@ -121,7 +156,7 @@ fn run_mutants(seeds: Range<u64>, per_type: usize) -> usize {
         mutator.learn_from_history(&steps);
         for (kind, row) in &mut table {
             let indexes: Vec<usize> =
-                (0..steps.len()).filter(|at| steps[*at].event.kind() == *kind).collect();
+                (0..steps.len()).filter(|at| row_name(&steps[*at].event, &states[*at]) == *kind).collect();
             for _ in 0..per_type {
                 let Some(at) = indexes.choose(&mut rng) else { break };
                 let (mutant, from, mutation) = mutator.create_mutant(&mut rng, &steps, *at);
@@ -175,7 +210,12 @@ fn an_omitted_timer_event_is_reported_as_a_violation_at_the_next_event() {
         "VisitsEnded",
     ];
     let mut found = BTreeSet::new();
-    for steps in (0..24).map(honest::generate_history) {
+    // Few histories last until their opening closes by itself.
+    for steps in (0..200).map(honest::generate_history) {
+        if found.len() == kinds.len() {
+            break;
+        }
+
         let is_timer = |step: &HistoryStep| step.actor.starts_with("timer:");
         for (at, step) in steps.iter().enumerate().filter(|(_, step)| is_timer(step)) {
             if found.contains(step.event.kind()) || !kinds.contains(&step.event.kind()) {

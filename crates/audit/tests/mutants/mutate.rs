@@ -114,7 +114,7 @@ impl Mutator {
         (mutant, from, description)
     }
 
-    fn mutate_field(&self, rng: &mut StdRng, step: &mut HistoryStep) -> String {
+    pub(crate) fn mutate_field(&self, rng: &mut StdRng, step: &mut HistoryStep) -> String {
         loop {
             let mut body = event_body(&step.event);
             let path = self.mutate_value(rng, step.event.kind(), "", &mut body);

@@ -2,18 +2,22 @@
 //! them on the real aggregate, and compares the result. It knows no rule of the sale, only which callers the HTTP
 //! API accepts for a command.
 
+pub(crate) mod exchanges;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde_json::{Value, json};
 use usher_events::draw::merkle_root;
-use usher_events::event::{Event, PolicyChanged};
+use usher_events::event::{BookingCancelled, Event, PolicyChanged};
 use usher_events::ids::{
-    Actor, BookingId, CommandId, Hash, HoldId, PaymentReference, SeatId, ShowingId, Ticket,
+    Actor, BookingId, CommandId, Hash, HoldId, OpeningId, PaymentReference, SeatId, ShowingId, Ticket,
 };
-use usher_events::plan::Showing;
+use usher_events::metadata::{Metadata, PaymentMethod};
+use usher_events::plan::{Money, Showing};
 use usher_events::policy::Policy;
 use usher_events::prices::Fares;
+use usher_events::reference::BookingReference;
 use usher_events::time::Timestamp;
 use usher_opening::{
     Arrival, Command, CommandResult, Decision, EventEnvelope, Joiner, Opening, Pseudonyms, Refusal, Request,
@@ -21,7 +25,7 @@ use usher_opening::{
 };
 use uuid::Uuid;
 
-use crate::history::HistoryStep;
+use crate::history::{HistoryStep, opening_id};
 use crate::venue;
 
 #[derive(Debug, Clone, Default)]
@@ -32,9 +36,39 @@ pub(crate) struct Oracle {
     /// The most recent seats of each hold, used to derive the commands behind an event.
     pub(crate) seats_by_hold: BTreeMap<HoldId, Vec<SeatId>>,
     released_house_seats: BTreeMap<ShowingId, BTreeSet<SeatId>>,
+    /// The bookings of other openings that one in this opening has replaced.
+    replaced_bookings: BTreeSet<(OpeningId, BookingId)>,
     event_count: u128,
     last_event_at: Timestamp,
     taken_over_at: Timestamp,
+}
+
+/// What the writer passes in with a command, and the aggregate copies into an event.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct WriterInputs {
+    pub(crate) random: u64,
+    pub(crate) method: Option<PaymentMethod>,
+}
+
+impl WriterInputs {
+    fn behind(event: &Event) -> Self {
+        let (reference, method) = match event {
+            Event::BookingConfirmed(event) => (event.reference.as_ref(), None),
+            Event::BookingExchanged(event) => (event.new.reference.as_ref(), None),
+            Event::CodeReplaced(event) => (Some(&event.reference), None),
+            Event::ExchangeStarted(event) => (None, event.order.method),
+            _ => (None, None),
+        };
+        Self { random: reference.map_or(0, |reference| number_of(reference)), method }
+    }
+}
+
+/// The number that a well-formed reference is made from: its first six letters are digits to the base 23.
+fn number_of(reference: &str) -> u64 {
+    let letters = |text: &str| text.replace('-', "").into_bytes();
+    let digit =
+        |letter| (0..23).find(|it| letters(&BookingReference::from_number(*it).to_string())[5] == letter);
+    letters(reference).into_iter().take(6).filter_map(digit).fold(0, |number, digit| number * 23 + digit)
 }
 
 /// Whether the HTTP API or the writer sends `command` for `actor`.
@@ -68,6 +102,8 @@ pub(crate) fn may_send(actor: &Actor, command: &Command) -> bool {
         ExtendForPayment { .. } | CallOff { .. } | WithholdSeats { .. } | StartPhase | OpenSeats => timer,
         Requeue | EndAbandoned { .. } => timer,
         GoAway { .. } | Return { .. } | DrainOnTime | CloseOnTime | CountRefusals { .. } => timer,
+        StartExchange { new_opening, .. } => staff && *new_opening != opening_id(),
+        BookExchange { old, .. } => staff && old.opening != opening_id(),
         _ => staff,
     }
 }
@@ -85,8 +121,11 @@ impl Oracle {
         actor: &Actor,
         command: &Command,
         now: Timestamp,
+        WriterInputs { random, method }: WriterInputs,
     ) -> Result<Option<Event>, Refusal> {
-        Ok(match self.opening.decide(&self.build_request(actor, command, now))? {
+        let stated = Metadata { method, ..Metadata::default() };
+        let request = Request { random, stated, ..self.build_request(actor, command, now) };
+        Ok(match self.opening.decide(&request)? {
             Decision::Accepted(event) => Some(event),
             Decision::Repeated | Decision::Already => None,
         })
@@ -94,22 +133,20 @@ impl Oracle {
 
     pub(crate) fn apply(&mut self, actor: &Actor, command: &Command, event: &Arc<Event>) {
         let Request { id: command_id, digest, .. } = self.build_request(actor, command, event.at());
-        let by_visitor = matches!(actor, Actor::Visitor(_));
         self.opening
-            .fold(&EventEnvelope {
-                command_id,
-                digest,
-                event: Arc::clone(event),
-                by_visitor,
-                numbering: None,
-                staff_key: None,
-            })
+            .fold(&EventEnvelope::new(command_id, digest, Arc::clone(event), &actor.header()))
             .unwrap();
         (self.event_count, self.last_event_at) = (self.event_count + 1, event.at());
         let mut showings = Vec::new();
         match &**event {
             Event::SeatsHeld(event) => drop(self.seats_by_hold.insert(event.hold, event.seats.clone())),
             Event::HoldSwapped(event) => drop(self.seats_by_hold.insert(event.hold, event.seats.clone())),
+            Event::BookingExchanged(event) => {
+                drop(self.seats_by_hold.insert(event.new.hold, event.new.seats.clone()))
+            }
+            Event::BookingConfirmed(event) => self
+                .replaced_bookings
+                .extend(event.exchanged_from.iter().map(|old| (old.opening.clone(), old.booking))),
             Event::OpeningScheduled(event) => showings.extend(&event.showings),
             Event::ShowingAdded(event) => showings.push(&event.showing),
             Event::HallChanged(event) => showings.push(&event.showing),
@@ -131,9 +168,10 @@ impl Oracle {
         }
         // The writer's clock never goes back within an opening.
         let Some(actor) = self.parse_actor(step).filter(|_| now >= self.last_event_at) else { return false };
+        let inputs = WriterInputs::behind(&step.event);
         for command in self.candidate_commands(&step.event).iter().filter(|command| may_send(&actor, command))
         {
-            let mut decided = self.decide(&actor, command, now);
+            let mut decided = self.decide(&actor, command, now, inputs);
             let leaves_single =
                 matches!(decided, Err(Refusal::PlaceRule { rule: SeatRule::NoSingleSeat, .. }));
             if leaves_single {
@@ -141,7 +179,7 @@ impl Oracle {
                 let policy = Policy { no_single_seat: false, ..policy };
                 let change = PolicyChanged { at: now, policy, changed: Vec::new() };
                 relaxed.apply(&actor, &Command::Pause, &Arc::new(change.into()));
-                decided = relaxed.decide(&actor, command, now);
+                decided = relaxed.decide(&actor, command, now, inputs);
             }
             if decided.is_ok_and(|event| event.is_some_and(|event| is_same_event(event, &step.event))) {
                 self.single_seat_exceptions += usize::from(leaves_single);
@@ -200,6 +238,7 @@ impl Oracle {
                 beacon: e.beacon,
                 plans: e.plans,
                 showings: e.showings,
+                start_offsets_s: Default::default(),
                 seed_commitment: e.seed_commitment,
                 draw_key_id: e.draw_key_id,
             }))],
@@ -212,10 +251,13 @@ impl Oracle {
                 closes_at: Some(e.closes_at),
             }],
             Event::PlanAdded(e) => vec![C::AddPlan { name: e.name, plan: Box::new(e.plan) }],
-            Event::ShowingAdded(e) => vec![C::AddShowing { showing: e.showing }],
+            Event::ShowingAdded(e) => vec![C::AddShowing { showing: e.showing, start_offset_s: 0 }],
             Event::ShowingChanged(e) => vec![change_showing_command(e.showing)],
             Event::HallChanged(e) => {
-                vec![change_showing_command(e.showing.clone()), C::AddShowing { showing: e.showing }]
+                vec![
+                    change_showing_command(e.showing.clone()),
+                    C::AddShowing { showing: e.showing, start_offset_s: 0 },
+                ]
             }
             Event::HouseSeatsReleased(e) => {
                 let before = self.released_house_seats.get(&e.showing.showing).cloned().unwrap_or_default();
@@ -236,6 +278,9 @@ impl Oracle {
             }
             Event::PolicyChanged(e) => {
                 let mut patch = json!(e.policy);
+                // Null would give these rules the API's defaults, instead of those of a stored policy.
+                patch["sold_until_s"] = e.policy.sold_until_s.into();
+                patch["only_while_seats_last"] = e.policy.only_while_seats_last.into();
                 for field in json!(self.opening.policy()).as_object().unwrap().keys() {
                     patch.as_object_mut().unwrap().entry(field).or_insert(Value::Null);
                 }
@@ -333,13 +378,22 @@ impl Oracle {
                 [e.ticket, Ticket::HOUSE].map(|ticket| C::Release { hold: e.released.hold, ticket }).into()
             }
             Event::HoldsExpired(_) => vec![C::ExpireHolds],
-            Event::BookingConfirmed(e) => {
-                self.confirm_commands(e.booking, e.hold, &e.payment_reference, None, &e.fares)
-            }
+            Event::BookingConfirmed(e) => match &e.exchanged_from {
+                Some(old) => self.book_command(&e, old).into_iter().collect(),
+                None => self.confirm_commands(e.booking, e.hold, &e.payment_reference, None, &e.fares),
+            },
             Event::RefundDue(e) => {
                 self.confirm_commands(e.booking, e.hold, &e.payment_reference, e.seats, &e.fares)
             }
             Event::BookingPaid(e) => vec![C::RecordPayment { booking: e.booking, amount: e.amount }],
+            Event::BookingExchanged(e) => exchanges::exchange_commands(&e),
+            Event::ExchangeStarted(e) => exchanges::start_command(&e).into_iter().collect(),
+            Event::ExchangeUndone(e) => {
+                vec![C::EndExchange { booking: e.booking, new_booking: e.new.booking, is_made: false }]
+            }
+            Event::BookingCancelled(BookingCancelled { booking, exchanged_for: Some(new), .. }) => {
+                vec![C::EndExchange { booking, new_booking: new.booking, is_made: true }]
+            }
             Event::BookingCancelled(e) => {
                 let cancel = |seat| match e.blocked.clone() {
                     Some(reason) => C::CancelAndBlock { booking: e.booking, seat, reason },
@@ -347,7 +401,12 @@ impl Oracle {
                 };
                 vec![cancel(None), cancel(e.freed.first().cloned()), C::CallOff { booking: e.booking }]
             }
-            Event::BookingMoved(e) => vec![C::Move { booking: e.booking, seats: e.seats, block: e.blocked }],
+            Event::BookingMoved(e) => vec![C::Move {
+                booking: e.booking,
+                seats: e.seats,
+                block: e.blocked,
+                block_seats: e.blocked_seats,
+            }],
             Event::CheckedIn(e) => {
                 // An offline door scanner may name a seat from before a move, so try every seat.
                 let candidates =
@@ -370,7 +429,7 @@ impl Oracle {
             }
             Event::CheckInUndone(e) => vec![C::UndoCheckIn { check_in: e.check_in }],
             Event::CodeReplaced(e) => vec![C::ReplaceCode { booking: e.booking }],
-            Event::RefundPaid(e) => vec![C::PayBack { refund: e.refund }],
+            Event::RefundPaid(e) => vec![C::PayBack { refund: e.refund, take_over: e.taken_over }],
             Event::WriterClaimed(_) | Event::WriterAlive(_) | Event::KeysChanged(_) => Vec::new(),
         }
     }
@@ -380,7 +439,12 @@ impl Oracle {
         let (mut low, mut high) = (0, u32::MAX);
         while low < high {
             let random = low.midpoint(high);
-            let decided = self.decide(&Actor::Timer("any"), &Command::WithholdSeats { random }, now);
+            let decided = self.decide(
+                &Actor::Timer("any"),
+                &Command::WithholdSeats { random },
+                now,
+                WriterInputs::default(),
+            );
             let Ok(Some(Event::SeatsBlocked(blocked))) = decided else { return None };
             (low, high) = if blocked.until < Some(until) { (random + 1, high) } else { (low, random) };
         }
@@ -398,9 +462,7 @@ impl Oracle {
         fares: &Fares,
     ) -> Vec<Command> {
         let seats = seats.or_else(|| self.seats_by_hold.get(&hold).cloned());
-        let amounts =
-            fares.0.iter().filter_map(|(seat, fare)| Some((seat.clone(), fare.price.clone()?))).collect();
-        let ways = [(None, BTreeMap::new()), (seats.clone(), BTreeMap::new()), (seats, amounts)];
+        let ways = [(None, BTreeMap::new()), (seats.clone(), BTreeMap::new()), (seats, amounts_of(fares))];
         ways.map(|(seats, paid)| Command::Confirm {
             booking,
             hold,
@@ -424,6 +486,10 @@ fn is_same_event(decided: Event, recorded: &Event) -> bool {
     }
 }
 
+fn amounts_of(fares: &Fares) -> BTreeMap<SeatId, Money> {
+    fares.0.iter().filter_map(|(seat, fare)| Some((seat.clone(), fare.price.clone()?))).collect()
+}
+
 fn ticket_types_of(fares: &Fares, seats: &[SeatId]) -> BTreeMap<SeatId, String> {
     fares
         .restricted_to(seats)
@@ -438,6 +504,7 @@ fn change_showing_command(showing: Showing) -> Command {
         title: Some(showing.title),
         titles: Some(showing.titles),
         starts_at: Some(showing.starts_at),
+        start_offset_s: 0,
         time_zone: Some(showing.time_zone),
         cancelled: Some(showing.cancelled),
         plan: Some(showing.plan),

@@ -149,6 +149,13 @@ pub(crate) fn random_schedule(rng: &mut StdRng) -> Schedule {
         seed_commitment: commitment(&DRAW_SEED),
         draw_key_id: "a".to_owned(),
     };
+    // A showing with prices must price every seat, also if its hall has none.
+    if schedule.plans.values().all(|plan| plan.details.prices().is_empty()) {
+        let all = json!({"Floor": krw_price(12_000), "Box": krw_price(0)});
+        for showing in schedule.showings.iter_mut().filter(|showing| !showing.prices.is_empty()) {
+            showing.prices.category_prices = serde_json::from_value(all.clone()).unwrap();
+        }
+    }
     // Some sales sell out at once, so that the waitlist fills and returned seats are withheld.
     if rng.random_bool(0.3) {
         schedule.showings.truncate(1);

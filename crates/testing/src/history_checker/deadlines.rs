@@ -37,6 +37,9 @@ impl Deadlines {
         match event {
             Event::SeatsHeld(event) => drop(self.hold_deadlines.insert(event.hold, event.expires_at)),
             Event::HoldExtended(event) => drop(self.hold_deadlines.insert(event.hold, event.expires_at)),
+            Event::BookingExchanged(event) if event.creates_hold() => {
+                self.hold_deadlines.insert(event.new.hold, event.at);
+            }
             Event::PaymentStarted(event) => {
                 self.hold_deadlines.extend(event.pay_by.map(|at| (event.hold, at)))
             }
