@@ -20,7 +20,7 @@ import { checkOverlaps } from "../schedule/programme-checks.js";
 import { acceptsWarnings } from "../schedule/schedule-warnings.js";
 import { SharedRecord, deleteStored, listStored } from "../shell/storage.js";
 import { shortList } from "../widgets/long-lists.js";
-import { hasShop, openingPageUrl } from "../shell/links.js";
+import { openingPageUrl } from "../shell/links.js";
 import { button, field, form, html, redraw } from "../widgets/markup.js";
 import { confirmDialog } from "../widgets/dialogs.js";
 import { formatDateTime } from "../localization/localization.js";
