@@ -37,9 +37,14 @@ fn exchange_step(fact: &LogEntry) -> Option<&'static str> {
 #[tokio::test]
 async fn postgres_matches_memory_on_random_histories_with_every_kind_of_exchange() {
     let mut seen = BTreeSet::new();
-    for (seed, batch_size) in [(9, 3), (11, 40), (14, 1_000)] {
+    for (seed, batch_size) in (5..30).zip([3, 40, 1_000].into_iter().cycle()) {
+        // Only a history with a new kind of step is worth a database.
         let facts = random_sale(seed, Exchanges::Some);
-        seen.extend(facts.iter().filter_map(exchange_step));
+        let steps = BTreeSet::from_iter(facts.iter().filter_map(exchange_step));
+        if steps.is_subset(&seen) {
+            continue;
+        }
+        seen.extend(steps);
 
         let memory = views_after_history(&facts).await.bookings;
         let database = PostgresDatabase::new().await;
