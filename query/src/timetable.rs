@@ -26,6 +26,7 @@ use utoipa_axum::router::OpenApiRouter;
 
 use self::index::IndexCache;
 use self::onsales::PreparedOnsales;
+pub(crate) use self::titles::FilmId;
 use crate::response::PreparedResponse;
 use crate::state::QueryState;
 use crate::views::after::AfterParam;

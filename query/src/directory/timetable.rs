@@ -18,6 +18,7 @@ use super::VenueKey;
 use crate::callers::DeploymentStaff;
 use crate::response::private_json;
 use crate::state::{QueryState, view_unavailable};
+use crate::timetable::FilmId;
 use crate::views::after::AfterParam;
 
 pub(super) const MAX_SLOTS: usize = 50_000;
@@ -37,6 +38,9 @@ struct TimetableParams {
     venue: Option<VenueKey>,
     /// Only the showings in a hall of this name
     hall: Option<String>,
+    /// Only the showings of the film with this title, in all its formats
+    #[param(value_type = Option<String>)]
+    film: Option<FilmId>,
     /// Only the showings with one of these external ids, separated by line feeds
     external_id: Option<String>,
     /// The start of the period; by default, now
@@ -157,11 +161,13 @@ async fn get_timetable(
 ) -> Result<Response, Problem> {
     let current = state.current_openings(&AfterParam::new(params.after.take())).await?;
 
+    let film = params.film.take();
     let filter = params.into_filter(&current.value.entries);
     let mut slots = state.directory.slots(&filter).await.map_err(view_unavailable)?;
     if slots.len() > MAX_SLOTS {
         return Err(Problem::invalid("venue", format!("more than {MAX_SLOTS} showings match: name a venue")));
     }
+    slots.retain(|slot| film.as_ref().is_none_or(|film| *film == FilmId::from(slot.title.clone())));
     slots.sort_by_cached_key(|slot| (slot.opening.clone(), slot.starts_at, slot.showing.clone()));
 
     let openings = slots.chunk_by(|one, next| one.opening == next.opening).map(|slots| TimetableOpening {

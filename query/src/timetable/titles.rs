@@ -11,7 +11,7 @@ const HALL_FORMATS: [&str; 10] =
 /// Identifies a film in all its formats and spellings. A title and the id itself give the same id.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(from = "String")]
-pub(super) struct FilmId(pub(super) String);
+pub(crate) struct FilmId(pub(super) String);
 
 impl From<String> for FilmId {
     fn from(mut title: String) -> Self {

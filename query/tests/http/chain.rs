@@ -137,6 +137,19 @@ async fn a_key_for_other_openings_sees_the_upcoming_showings_at_a_venue() {
 }
 
 #[tokio::test]
+async fn a_film_has_the_showings_of_all_its_formats_also_in_a_closed_opening() {
+    let app = TestApp::new();
+    for (opening, title) in [("a", "Paper Moons (자막)"), ("b", "paper moons"), ("c", "Paper Moons 2")] {
+        let showing = Showing { title: title.into(), ..showing_at("Jeju", "evening", 2 * DAY_MINUTES) };
+        app.apply_operator_events("jeju", opening, &[scheduled([showing]), opening_closed()]).await;
+    }
+
+    let timetable = read(&app, OPERATOR_KEY, "/v1/showings?film=Paper%20Moons%20(3D)").await;
+
+    assert_eq!(opening_ids(&timetable), ["a", "b"]);
+}
+
+#[tokio::test]
 async fn a_key_has_the_money_that_it_took_for_another_venue() {
     let till = read(&chain().await, OPERATOR_KEY, "/v1/till?to=2027-01-15&venue=Jeju").await;
     let lines = |name: &str| {
