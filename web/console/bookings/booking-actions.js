@@ -2,8 +2,7 @@
 // Box office actions on a booking, shared by all screens that show one.
 
 import { checkedInSeats } from "../door/arrivals.js";
-import { reversalText } from "../exchange/settlement-text.js";
-import { findUncreditedExchange } from "../exchange/uncredited-sales.js";
+import { typeCounts } from "../prices/fares.js";
 import { selectInput } from "../widgets/draft-fields.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { field, html, redraw } from "../widgets/markup.js";
@@ -11,15 +10,14 @@ import { confirmDialog, reasonField } from "../widgets/dialogs.js";
 import { formatDateTime, placeNames, formatTotals, formatShortTime } from "../localization/localization.js";
 import { STAFF_TICKET, takingsPart } from "./takings.js";
 import { offerRefund } from "./refunds.js";
+import { methodText } from "./venue-payment.js";
 import { showingSubject } from "../showings/showing-label.js";
-import { messages as exchangeMessages } from "../exchange/messages/exchange.messages.js";
 import { messages } from "./messages/bookings.messages.js";
 
 /**
  * @typedef {import("../shell/shell.js").Shell} Shell
  * @typedef {import("../shell/shell.js").Schemas["ListedBooking"]} Booking
  * @typedef {import("../shell/shell.js").Schemas["ListedHold"]} Hold
- * @typedef {Awaited<ReturnType<typeof findUncreditedExchange>>} UncreditedExchange
  */
 
 export { STAFF_TICKET };
@@ -44,14 +42,8 @@ export function checkInSummary({ check_ins: entries, seats }, zone) {
 /** @param {string} payBy @param {string | undefined} zone */
 export const awaitingPaymentText = (payBy, zone) => messages.awaitingPayment(formatDateTime(payBy, zone));
 
-/** @param {Booking} booking @param {Booking["places"]} places @param {UncreditedExchange} exchange */
-function refundSentence(booking, places, exchange) {
-  if (exchange) {
-    const isWhole = places.length === booking.places.length;
-    const warning = isWhole ? exchangeMessages.onlyDifference(reversalText(exchange)) : exchangeMessages.finishFirst;
-    return html("b", { class: "alarm" }, warning);
-  }
-
+/** @param {Booking} booking @param {Booking["places"]} places */
+function refundSentence(booking, places) {
   const part = takingsPart(booking, false);
   if (part === "due" || places.every(({ price }) => price?.amount === 0)) return messages.noRefundDue;
   const amount = formatTotals(places.map(({ price }) => price));
@@ -65,9 +57,8 @@ const withholdsReturnedSeats = ({ watch: monitor, status }) =>
 /**
  * Lists the consequences of cancelling the given seats (`places`) of a booking.
  * @param {Shell} shell @param {Booking} booking @param {Booking["places"]} places @param {boolean} willBlock
- * @param {UncreditedExchange} exchange
  */
-function cancellationConsequences(shell, booking, places, willBlock, exchange) {
+function cancellationConsequences(shell, booking, places, willBlock) {
   const [seats, checkedInNames] = [
     placeNames(places),
     placeNames(places.filter(({ seat }) => checkedInSeats(booking.check_ins, [seat]).length > 0)),
@@ -79,14 +70,13 @@ function cancellationConsequences(shell, booking, places, willBlock, exchange) {
       : withholdsReturnedSeats(shell)
         ? messages.seatsReturnAfterDelay(seats)
         : messages.seatsReturnNow(seats),
-    refundSentence(booking, places, exchange),
+    refundSentence(booking, places),
     messages.irreversible,
   ];
 }
 
 /** What a cancellation's refund depends on. @param {Pick<Booking, "seats" | "due" | "paid_at">} booking */
-export const paymentState = ({ seats, due, paid_at: paidAt }) =>
-  JSON.stringify([[...seats].sort(), due?.amount, paidAt]);
+const paymentState = ({ seats, due, paid_at: paidAt }) => JSON.stringify([[...seats].sort(), due?.amount, paidAt]);
 
 /** Tells staff that their command was not sent, because its dialog was out of date.
  * @param {Shell} shell @param {string} message */
@@ -107,14 +97,13 @@ async function currentBooking(shell, shown) {
 
 /** Builds the cancellation dialog's fields, with a list of consequences that updates as they change.
  * @param {Shell} shell @param {Booking} booking @param {() => Booking["places"]} places */
-async function cancellationForm(shell, booking, places) {
-  const exchange = await findUncreditedExchange(shell, booking);
+function cancellationForm(shell, booking, places) {
   const [reason, consequenceList] = [reasonField(), html("ul", { "aria-live": "polite" })];
   const blockReasonInput = html("input", { name: "block", maxlength: 200, autocomplete: "off", oninput: show });
   function show() {
     redraw(
       consequenceList,
-      cancellationConsequences(shell, booking, places(), blockReasonInput.value.trim() !== "", exchange).map(
+      cancellationConsequences(shell, booking, places(), blockReasonInput.value.trim() !== "").map(
         (line) => line && html("li", {}, line),
       ),
     );
@@ -137,7 +126,8 @@ async function cancellationForm(shell, booking, places) {
     );
 
     const isOwedHere = takingsPart(booking, false) === "collected" && prices.some((price) => price?.amount);
-    if (remaining && isOwedHere && shell.opening === opening) await offerRefund(shell, remaining, formatTotals(prices));
+    if (remaining && isOwedHere && shell.opening === opening)
+      await offerRefund(shell, remaining, formatTotals(prices), methodText(current));
     return remaining;
   }
   show();
@@ -154,13 +144,16 @@ export async function cancelSeat(shell, shown, seat) {
   if (!booking) return;
   if (seat && !booking.seats.includes(seat)) return void reportChange(shell, messages.bookingChanged);
   const name = referenceOf(booking);
+  const types = await shell.ticketTypes(booking);
+  const describe = (/** @type {Booking["places"][number]} */ place) =>
+    [placeNames([place]), typeCounts(types, [place]), formatTotals([place.price])].filter(Boolean).join(" · ");
   const seatSelect = selectInput(
     "seat",
-    booking.places.map((place) => [place.seat, placeNames([place])]),
+    booking.places.map((place) => [place.seat, describe(place)]),
     seat ?? booking.seats[0],
   );
   const places = () => booking.places.filter((place) => place.seat === seatSelect.value);
-  const { show, send, fields } = await cancellationForm(shell, booking, places);
+  const { show, send, fields } = cancellationForm(shell, booking, places);
   seatSelect.addEventListener("change", show);
   const isConfirmed = await confirmDialog({
     title: messages.cancelSeatTitle(name),
@@ -201,7 +194,7 @@ export async function cancelBooking(shell, shown) {
   const booking = await currentBooking(shell, shown);
   if (!booking) return null;
   const name = referenceOf(booking);
-  const { send, fields } = await cancellationForm(shell, booking, () => booking.places);
+  const { send, fields } = cancellationForm(shell, booking, () => booking.places);
   const isConfirmed = await confirmDialog({
     title: messages.cancelBookingTitle(name),
     subject: showingSubject(shell, booking.showing),

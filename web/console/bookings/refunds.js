@@ -1,92 +1,85 @@
 // @ts-check
-// Recording that a refund was paid.
+// Paying a refund at the venue. It is recorded before the money is handed over, because only the server knows whether
+// somebody else has just paid it.
 
-import { askForMethod } from "./payment-method.js";
+import { askForMethod, methodLabel, withMethod } from "./payment-method.js";
 import { refundId } from "./refund-id.js";
-import { findExchangeOf } from "../exchange/exchange-refunds.js";
-import { html } from "../widgets/markup.js";
-import { confirmDialog } from "../widgets/dialogs.js";
+import { button, html } from "../widgets/markup.js";
 import { formatDateTime, formatTotals } from "../localization/localization.js";
+import { problemKind } from "../localization/problems.js";
+import { ApiError } from "../shell/api-client.js";
 import { queryString } from "../shell/opening-client.js";
 import { showingSubject } from "../showings/showing-label.js";
-import { messages as exchangeMessages } from "../exchange/messages/exchange.messages.js";
 import { messages } from "./messages/bookings.messages.js";
 
 /**
- * @import { Shell } from "../shell/shell.js"
- * @import { VenueRefund } from "../exchange/exchange-refunds.js"
+ * @import { Schemas, Shell } from "../shell/shell.js"
+ * @import { Attributes } from "../widgets/markup.js"
  * @import { DialogOptions } from "../widgets/dialogs.js"
+ * @typedef {{refund: string, amount: string, reference?: string | null, showing: string, isTakeOver?: boolean}} Payout
+ *   `amount` is formatted, and empty if only the shop knows it.
  */
 
-/** @param {Shell} shell @param {string} refund @param {import("./payment-method.js").Method} [method] */
-export async function recordRefund(shell, refund, method, opening = shell.opening) {
-  const { zone } = shell;
-  const query = queryString({ reason: shell.reason.trim(), method });
+/** Asks for the method, records the refund, and says whether to hand the money over.
+ * @param {Shell} shell @param {Payout} payout @param {Pick<DialogOptions, "title" | "lines">} dialog */
+async function payFromTill(shell, { refund, amount, reference, showing, isTakeOver }, { title, lines = [] }) {
+  const { opening, zone } = shell;
+  const subject = [reference && `${reference} · `, ...showingSubject(shell, showing)];
+  const dialog = { title, subject, lines: [...lines, messages.recordFirst], no: messages.notYet };
+  const method = await askForMethod(dialog, messages.refundedBy);
+  if (!method) return;
+
+  const query = queryString({ reason: shell.reason.trim(), method, take_over: isTakeOver || null });
   shell.tell("");
-  const url = `/v1/openings/${opening}/refunds/${refund}/payment${query}`;
-  const { status, document } = await shell.desk.commandWithStatus("PUT", url);
-  shell.reason = "";
-  shell.saw(opening, document.as_of);
+  try {
+    const url = `/v1/openings/${opening}/refunds/${refund}/payment${query}`;
+    const { status, document, isRetry } = await shell.desk.commandWithStatus("PUT", url);
+    shell.reason = "";
+    shell.saw(opening, document.as_of);
 
-  // The writer answers 201 only to the first till, however close the second one is.
-  if (status === 201) shell.tell(messages.markedRefunded);
-  else shell.tell(messages.alreadyRefunded(formatDateTime(document.paid_at, zone)), true);
-  void shell.refresh();
+    // A first attempt gets 200 only if this key has recorded the refund before, perhaps on another device.
+    if (status === 201 || isRetry)
+      shell.tell(messages.markedRefunded(withMethod(amount || messages.thePayment, method)));
+    else shell.tell(messages.alreadyRefunded(formatDateTime(document.paid_at, zone)), true);
+  } catch (error) {
+    if (!(error instanceof ApiError && problemKind(error.document) === "already-repaid")) throw error;
+
+    const describe = error.document.by_staff ? messages.refundedByOtherTill : messages.refundedByShop;
+    shell.tell(describe(formatDateTime(error.document.paid_at, zone)), true);
+  } finally {
+    void shell.refresh();
+  }
 }
 
-/** Asks how a refund came out of the till, and records it. One that belongs to an exchange leads to that instead.
- * @param {Shell} shell @param {VenueRefund} refund @param {DialogOptions} dialog */
-async function payFromTill(shell, refund, dialog) {
-  const { opening } = shell;
-  const { exchange, isComplete } = await findExchangeOf(shell, refund);
-  if (shell.opening !== opening) return;
+/** @param {Shell} shell @param {Schemas["ListedRefund"]} row */
+function payListedRefund(shell, row) {
+  const amount = formatTotals([row.amount]);
+  const paidBy = methodLabel(row.payment_method);
 
-  if (exchange) {
-    const title = exchangeMessages.refundOfExchangeTitle;
-    const lines = [exchangeMessages.refundOfExchange];
-    if (await confirmDialog({ ...dialog, title, lines, yes: exchangeMessages.finishButton }))
-      await shell.go("exchange", exchange);
-    return;
+  if (row.payment_place === "venue") {
+    const lines = [messages.refundFromTill, paidBy && messages.wasPaidBy(paidBy)];
+    return payFromTill(shell, { ...row, amount }, { title: messages.refundTitle(amount), lines });
   }
 
-  const warning = !isComplete && html("b", { class: "alarm" }, exchangeMessages.exchangeUnchecked);
-  const method = await askForMethod({ ...dialog, lines: [warning, ...(dialog.lines ?? [])] }, messages.refundedBy);
-  if (method) await recordRefund(shell, refund.refund, method);
+  const lines = [html("b", { class: "alarm" }, messages.refundOnline), messages.takeOverNote];
+  return payFromTill(shell, { ...row, amount, isTakeOver: true }, { title: messages.takeOverTitle(amount), lines });
 }
 
-/** Asks whether a refund was paid, and how if it comes out of the till. Then records it.
- * @param {Shell} shell @param {import("../shell/shell.js").Schemas["ListedRefund"]} row */
-export async function markRefunded(shell, row) {
-  const { refund, reference, showing, payment_place: place } = row;
-  const dialog = {
-    title: messages.markRefundedTitle(formatTotals([row.amount])),
-    subject: [reference && `${reference} · `, ...showingSubject(shell, showing)],
-    lines: [
-      place === "venue" && messages.refundFromTill,
-      place === "online" && messages.refundOnline,
-      messages.markRefundedNote,
-    ],
-    no: messages.notYet,
-  };
-
-  if (place === "venue") {
-    await payFromTill(shell, row, dialog);
-  } else if (await confirmDialog({ ...dialog, yes: messages.markRefunded })) {
-    await recordRefund(shell, refund);
-  }
+/** The button of a due refund. An online payment is the shop's to repay, so staff can only take that over.
+ * @param {Shell} shell @param {Schemas["ListedRefund"]} row
+ * @param {string} text @param {Attributes} attributes Both for a payment at the venue */
+export function refundButton(shell, row, text, attributes) {
+  const pay = () => payListedRefund(shell, row);
+  return row.payment_place === "venue"
+    ? button(text, pay, attributes)
+    : button(messages.takeOver(formatTotals([row.amount])), pay, { ...attributes, name: "take-over" });
 }
 
 /** Follows the cancellation of seats that were paid for at the venue, while the guest is still at the counter.
- * @param {Shell} shell @param {import("../shell/shell.js").Schemas["BookingDocument"]} remaining The booking after the cancellation
- * @param {string} amount Formatted */
-export async function offerRefund(shell, remaining, amount) {
-  const { booking, reference, showing, seats } = remaining;
-  const dialog = {
-    title: messages.giveBackTitle(amount),
-    subject: [reference && `${reference} · `, ...showingSubject(shell, showing)],
-    lines: [messages.refundFromTill, messages.refundLater],
-    no: messages.notYet,
-  };
-
-  await payFromTill(shell, { ...remaining, refund: refundId(booking, seats.length) }, dialog);
+ * @param {Shell} shell @param {Schemas["BookingDocument"]} remaining The booking after the cancellation
+ * @param {string} amount Formatted @param {string} paidBy The payment's method, if it is known */
+export function offerRefund(shell, { booking, reference, showing, seats }, amount, paidBy) {
+  const payout = { refund: refundId(booking, seats.length), amount, reference, showing };
+  const lines = [messages.refundFromTill, paidBy && messages.wasPaidBy(paidBy), messages.refundLater];
+  return payFromTill(shell, payout, { title: messages.giveBackTitle(amount), lines });
 }

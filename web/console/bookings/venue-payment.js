@@ -1,7 +1,7 @@
 // @ts-check
 // Paying at the venue: a booking's payment status, and the dialog that records the payment.
 
-import { askForMethod } from "./payment-method.js";
+import { askForMethod, methodLabel } from "./payment-method.js";
 import { queryString } from "../shell/opening-client.js";
 import { money, placeNames, formatShortTime } from "../localization/localization.js";
 import { showingSubject } from "../showings/showing-label.js";
@@ -31,15 +31,6 @@ export function venuePaymentText({ due, paid_at: paidAt }, zone) {
 const NO_PAYMENT_PATTERN = /^none(-[\da-f-]{36})?$/;
 /** The built-in API key's name. A box office sale without a note has its key's name as the payment reference. */
 const OPERATOR_KEY_NAME = "operator";
-const EXCHANGE_PREFIX = "exchange-";
-
-/** The payment reference of the booking that replaces `booking` in an exchange. It has the method, because no response
- * states a single payment's. @param {string} booking @param {import("./payment-method.js").Method} method */
-export const exchangePaymentReference = (booking, method) => `${EXCHANGE_PREFIX}${booking}-${method}`;
-
-/** The id of the old booking that an exchange's payment reference names. @param {string} payment */
-export const replacedBookingOf = (payment) =>
-  payment.startsWith(EXCHANGE_PREFIX) ? payment.slice(EXCHANGE_PREFIX.length, payment.lastIndexOf("-")) : undefined;
 
 /** Whether cancelling a booking leaves a refund to the shop or a sales channel. @param {Booking} booking */
 export const isPaidOnline = (booking) =>
@@ -51,8 +42,14 @@ export const isPaidOnline = (booking) =>
  * @param {{payment_reference: string, ticket: string}} row */
 export function venueSourceText({ payment_reference: payment, ticket }) {
   const source = ticket === STAFF_TICKET ? messages.atBoxOffice : messages.atVenue;
-  if (ticket === STAFF_TICKET && payment.startsWith(EXCHANGE_PREFIX)) return `${source} (${messages.exchanged})`;
   return payment === OPERATOR_KEY_NAME || NO_PAYMENT_PATTERN.test(payment) ? source : `${source} (${payment})`;
+}
+
+/** How staff took a booking's money. After an exchange with a credit, that is only the difference.
+ * @param {Booking} booking */
+export function methodText({ method, exchanged_from: exchange }) {
+  const label = methodLabel(method);
+  return label && exchange?.credit ? messages.differenceBy(label) : label;
 }
 
 /** Describes the payment of any booking. @param {Booking} booking @param {Shell} shell */
@@ -61,7 +58,9 @@ export function paymentText(booking, shell) {
   const part = takingsPart(booking, Boolean(due) && hasEnded(shell, booking.showing));
   if (due && part === "never_collected") return messages.neverCollected(money(due));
   if (part === "paid_online") return NO_PAYMENT_PATTERN.test(payment) ? messages.noPayment : payment;
-  return venuePaymentText(booking, shell.zone) || venueSourceText(booking);
+
+  const source = venuePaymentText(booking, shell.zone) || venueSourceText(booking);
+  return [source, methodText(booking)].filter(Boolean).join(" · ");
 }
 
 /** The label of the button that calls `recordPayment`. */

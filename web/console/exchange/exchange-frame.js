@@ -1,21 +1,17 @@
 // @ts-check
 // What all steps of an exchange share: their URLs, and how they present the bookings and the money.
 
-import { balanceOf } from "./settlement.js";
 import { referenceOf } from "../bookings/booking-actions.js";
-import { methodChoices } from "../bookings/payment-method.js";
 import { isPaidOnline } from "../bookings/venue-payment.js";
 import { formatTotals, placeNames } from "../localization/localization.js";
 import { typeCounts } from "../prices/fares.js";
 import { showingLabel } from "../showings/showing-label.js";
-import { button, html } from "../widgets/markup.js";
+import { html } from "../widgets/markup.js";
 import { messages } from "./messages/exchange.messages.js";
 
 /**
  * @import { Located } from "./exchange-bookings.js"
- * @import { Method } from "../bookings/payment-method.js"
  * @import { OpeningClient } from "../shell/opening-client.js"
- * @import { Settlement } from "./settlement.js"
  * @import { QueryParams, Shell } from "../shell/shell.js"
  */
 
@@ -41,14 +37,14 @@ export async function ticketSummary(title, client, tickets) {
   const { showing: id, places } = tickets;
   const showing = client.showings.find((candidate) => candidate.showing === id);
   const types = typeCounts(await client.ticketTypes(tickets), places);
-  const details = [placeNames(places), types, formatTotals(places.map(({ price }) => price))];
+  const details = [placeNames(places), types, formatTotals(places.map(({ price }) => price))].filter(Boolean);
 
   return html(
     "div",
     { class: "tickets" },
     html("h3", {}, title),
     html("p", {}, showing ? showingLabel(showing) : id),
-    html("p", {}, details.filter(Boolean).join(" · ")),
+    details.length > 0 && html("p", {}, details.join(" · ")),
   );
 }
 
@@ -59,28 +55,3 @@ export const oldSummary = ({ client, booking }) =>
 /** Says that an online payment is not carried over. @param {Located} old */
 export const onlineNotice = ({ booking }) =>
   isPaidOnline(booking) && html("p", { class: "online" }, messages.shopRefunds(formatTotals([booking.amount])));
-
-/** The buttons that state the method and record the exchange. An even exchange moves no money, so it has only one.
- * @param {Settlement} settlement @param {(method: Method) => Promise<unknown>} record */
-export function methodButtons(settlement, record) {
-  const isEven = balanceOf(settlement).length === 0;
-  /** @type {[Method, string][]} */
-  const choices = isEven ? [["other", messages.exchangeEven]] : methodChoices();
-
-  const buttons = choices.map(([method, text]) =>
-    button(
-      text,
-      () => {
-        for (const other of buttons) other.disabled = true;
-        return record(method);
-      },
-      { class: "main", name: "method", value: method },
-    ),
-  );
-  return html(
-    "div",
-    { class: "choices", role: "group", "aria-label": messages.methodQuestion },
-    !isEven && html("p", {}, messages.methodQuestion),
-    buttons,
-  );
-}

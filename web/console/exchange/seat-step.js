@@ -28,6 +28,13 @@ export const askedSeats = ({ asked }) => new URLSearchParams(asked.get("seats") 
 /** @param {string[]} ids */
 const seatsParam = (ids) => String(new URLSearchParams(ids.map((id) => ["id", id])));
 
+/** The URL parameters that name an attempt's hold and its new booking. */
+export const freshIds = () => ({ hold: uuid(), new: uuid() });
+
+/** Only there can the guest keep seats. @param {Shell} shell @param {Located} old @param {string} showing */
+export const isBookedShowing = ({ selected }, { client, booking }, showing) =>
+  selected === client && showing === booking.showing;
+
 /** The old booking's seats in its own plan. @param {Located} old @returns {Promise<Seat[]>} */
 async function bookedSeats({ client, booking }) {
   const showing = client.showings.find((candidate) => candidate.showing === booking.showing);
@@ -41,10 +48,10 @@ export async function mountSeatStep(section, shell, old, target) {
   const live = new LiveSeats(shell, showing, FALLBACK_REFRESH_MS);
   const [{ hall, prices }, oldSeats] = await Promise.all([shell.plan(target.plan), bookedSeats(old), live.read()]);
 
-  const isSellable = (/** @type {Seat} */ seat) => ["free", "house"].includes(live.look(seat));
-  const isFree = (/** @type {Seat} */ seat) => live.look(seat) === "free";
   const sameSeats = oldSeats.flatMap((seat) => sameSeat(hall.seats, seat) ?? []);
-  const isBookedShowing = shell.selected === old.client && showing === old.booking.showing;
+  const ownSeats = isBookedShowing(shell, old, showing) ? sameSeats : [];
+  const isFree = (/** @type {Seat} */ seat) => ownSeats.includes(seat) || live.look(seat) === "free";
+  const isSellable = (/** @type {Seat} */ seat) => isFree(seat) || live.look(seat) === "house";
   /** @type {Seat[]} */
   let chosen = hall
     .seatsOf(askedSeats(shell))
@@ -54,7 +61,7 @@ export async function mountSeatStep(section, shell, old, target) {
   /** @param {Seat[]} seats */
   function choose(seats) {
     const ids = seatsParam(idsOf(seats));
-    if (seats.length === count) return shell.go("exchange", stepParams(old, { showing, seats: ids, hold: uuid() }));
+    if (seats.length === count) return shell.go("exchange", stepParams(old, { showing, seats: ids, ...freshIds() }));
 
     chosen = seats;
     shell.replaceParams({ seats: ids });
@@ -63,7 +70,7 @@ export async function mountSeatStep(section, shell, old, target) {
 
   const plan = new HallPlan(hall, {
     look: live.look,
-    marks: (seat) => (chosen.includes(seat) ? "to" : isBookedShowing && sameSeats.includes(seat) ? "from" : ""),
+    marks: (seat) => (chosen.includes(seat) ? "to" : ownSeats.includes(seat) ? "from" : ""),
     pick(seat) {
       if (chosen.includes(seat)) choose(chosen.filter((other) => other !== seat));
       else if (isSellable(seat)) choose([...chosen, seat]);
@@ -102,7 +109,7 @@ export async function mountSeatStep(section, shell, old, target) {
         "footer",
         {},
         await oldSummary(old),
-        isBookedShowing && html("p", {}, messages.cannotKeepSeat),
+        ownSeats.length > 0 && html("p", {}, messages.canKeepSeats),
         html("p", { class: "acts" }, html("a", { class: "button", href: back }, messages.otherShowing)),
       ),
     ),

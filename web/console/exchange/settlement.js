@@ -1,33 +1,58 @@
 // @ts-check
-// The money of an exchange. Only what was paid at the venue is set against the new price: the shop refunds an online
-// payment itself, and an unpaid booking has nothing to carry over.
+// The money of an exchange, as the guest is told. Only what was paid at the venue is set against the new price: the shop
+// refunds an online payment itself, and an unpaid booking has nothing to carry over.
 
+import { methodChoices, withMethod } from "../bookings/payment-method.js";
 import { takingsPart } from "../bookings/takings.js";
-import { groupBy } from "../widgets/group-by.js";
+import { money } from "../localization/localization.js";
+import { messages } from "./messages/exchange.messages.js";
 
 /**
- * @typedef {import("../localization/localization.js").Price} Price
- * @typedef {{price: Price[], credit: Price[]}} Settlement The new seats' prices, and what the venue refunds
+ * @import { Price } from "../localization/localization.js"
+ * @typedef {{difference?: Price | null, method?: string | null}} Settlement
+ *   `difference` is what the guest pays, and is negative if they get money back.
  */
 
-/** @param {{price?: Price | null}[]} places */
-export const pricesOf = (places) => places.flatMap(({ price }) => (price?.amount ? [price] : []));
+/** @param {Price[]} prices */
+const sumOf = (prices) => prices.reduce((sum, { amount }) => sum + amount, 0);
 
-/** @param {import("../bookings/booking-actions.js").Booking} booking */
-export const creditOf = (booking) => (takingsPart(booking, false) === "collected" ? pricesOf(booking.places) : []);
+/** The amounts that count towards the new price. @param {import("../bookings/booking-actions.js").Booking} booking */
+export const creditOf = (booking) =>
+  takingsPart(booking, false) === "collected"
+    ? booking.places.flatMap(({ price }) => (price?.amount ? [price] : []))
+    : [];
 
-/** What the guest owes in each currency: negative if they get money back, and nothing where it is even.
- * @param {Settlement} settlement @returns {Price[]} */
-export function balanceOf({ price, credit }) {
-  const signed = [...price, ...credit.map((it) => ({ ...it, amount: -it.amount }))];
-  return [...groupBy(signed, ({ currency }) => currency)]
-    .map(([currency, parts]) => ({ currency, amount: parts.reduce((sum, { amount }) => sum + amount, 0) }))
-    .filter(({ amount }) => amount !== 0);
+/** The server refuses the exchange if it computes another difference.
+ * @param {Price[]} prices @param {Price[]} credit In the same currency @returns {Price | undefined} */
+export const differenceOf = (prices, credit) =>
+  prices.length > 0 ? { amount: sumOf(prices) - sumOf(credit), currency: prices[0].currency } : undefined;
+
+/** "Collect ₩2,000 (Cash)" or "Give back ₩2,000". @param {Settlement} settlement */
+export function settlementText({ difference, method }) {
+  if (!difference?.amount) return messages.even;
+
+  const amount = money({ ...difference, amount: Math.abs(difference.amount) });
+  return withMethod(difference.amount > 0 ? messages.collect(amount) : messages.giveBack(amount), method);
 }
 
-/** The old booking's credit, as the server has it.
- * @param {import("./exchange-bookings.js").Located} old @param {import("./exchange-sales.js").Refund | null} refund */
-export function recordedCredit({ booking }, refund) {
-  if (booking.state === "booked") return creditOf(booking);
-  return refund?.payment_place === "venue" ? pricesOf([{ price: refund.amount }]) : [];
+/** What to do with the money of an exchange that did not happen. Empty if there is none. @param {Settlement} settlement */
+export const reversalText = ({ difference, method }) =>
+  difference?.amount
+    ? messages.toReverse(settlementText({ difference: { ...difference, amount: -difference.amount }, method }))
+    : "";
+
+/** The server does not know a settlement that it refused or never received, so the URL keeps it.
+ * @param {Settlement} settlement */
+export const settlementParams = ({ difference, method }) => ({
+  difference: difference?.amount,
+  currency: difference?.currency,
+  method,
+});
+
+/** The settlement that staff have confirmed, if any. @param {import("../shell/shell.js").Shell} shell
+ * @returns {Settlement | null} */
+export function askedSettlement({ asked }) {
+  const [amount, currency] = [Number(asked.get("difference")), asked.get("currency")];
+  const method = methodChoices().find(([name]) => name === asked.get("method"))?.[0];
+  return amount && currency ? { difference: { amount, currency }, method } : null;
 }

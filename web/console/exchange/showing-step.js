@@ -6,7 +6,9 @@ import { isSameVenue } from "../hall/same-hall.js";
 import { formatTime, localizedTitle } from "../localization/localization.js";
 import { wallClock } from "../localization/venue-time.js";
 import { formatDay } from "../schedule/programme-days.js";
-import { VenueShowings } from "../shell/venue-showings.js";
+import { ignoreApiError } from "../shell/api-client.js";
+import { queryString } from "../shell/opening-client.js";
+import { VenueShowings, showingKey } from "../shell/venue-showings.js";
 import { selectInput } from "../widgets/draft-fields.js";
 import { groupBy } from "../widgets/group-by.js";
 import { field, html, redraw } from "../widgets/markup.js";
@@ -21,8 +23,14 @@ import { messages } from "./messages/exchange.messages.js";
  * @import { VenueShowing } from "../shell/venue-showings.js"
  */
 
-/** As in the reports, a film is a title without regard to case and spaces. @param {{title: string}} showing */
-const filmKey = ({ title }) => title.replace(/\s/g, "").normalize().toLowerCase();
+/** The keys of the venue's showings that the server counts as the film `title`, in any format.
+ * @param {Shell} shell @param {string} venue @param {string} title */
+async function showingsOfFilm({ desk, list, venue: venues }, venue, title) {
+  const query = queryString({ film: title, venue: venues.hasSeveral ? venue : null, after: list.after });
+  /** @type {import("../shell/shell.js").Schemas["TimetableDocument"]} */
+  const { openings } = await desk.read(`/v1/showings${query}`);
+  return new Set(openings.flatMap(({ showings }) => showings).map(showingKey));
+}
 
 /** @param {VenueShowing} showing */
 const dayOf = ({ starts_at: startsAt, time_zone: zone }) =>
@@ -61,8 +69,16 @@ export async function mountShowingStep(section, shell, old) {
   const showings = new VenueShowings(shell, venue);
   // The titles of a single event's showings may only name their halls.
   const isOneEvent = !namesFilms(client.showings);
+  /** Null if they could not be read. @type {Set<string> | null} */
+  let ofFilm = new Set();
+  // The server lists no rehearsal's showings.
   const isSameFilm = (/** @type {VenueShowing} */ it) =>
-    (isOneEvent && it.opening === client.opening) || (booked && filmKey(it) === filmKey(booked));
+    ofFilm?.has(showingKey(it)) || (it.opening === client.opening && (isOneEvent || it.title === booked?.title));
+
+  async function read() {
+    const film = booked ? showingsOfFilm(shell, venue, booked.title).catch(ignoreApiError) : ofFilm;
+    [ofFilm] = await Promise.all([film, showings.read()]);
+  }
 
   const days = html("div", { class: "days" });
   function show() {
@@ -78,7 +94,7 @@ export async function mountShowingStep(section, shell, old) {
         ),
       ]),
       offered.length === 0 && html("p", {}, messages.noShowings),
-      showings.isIncomplete && html("p", { class: "alarm" }, showingMessages.otherOpeningsUnavailable),
+      (showings.isIncomplete || !ofFilm) && html("p", { class: "alarm" }, showingMessages.otherOpeningsUnavailable),
     );
   }
 
@@ -96,7 +112,7 @@ export async function mountShowingStep(section, shell, old) {
   );
   return {
     async refresh() {
-      await showings.poll.run(() => showings.read());
+      await showings.poll.run(read);
       show();
     },
   };

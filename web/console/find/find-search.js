@@ -17,7 +17,7 @@ import { messages } from "./messages/find.messages.js";
  * @typedef {import("../shell/shell.js").Shell} Shell
  * @typedef {import("../shell/opening-client.js").OpeningClient} OpeningClient
  * @typedef {import("../bookings/booking-actions.js").Booking} Booking
- * @typedef {{name: string, how: string, namesSeats?: boolean, ticket: string, channel?: string | null, booking?: string, payment?: string, reference?: string | null}} Match
+ * @typedef {{name: string, how: string, namesSeats?: boolean, ticket: string, channel?: string | null, booking?: string, payment?: string, reference?: string | null, formerReference?: string | null}} Match
  *   A search result. `name` is its title and `how` its subtitle. With `namesSeats`, that lists a booking's seats.
  * @typedef {{client: OpeningClient, named: {title: string, titles?: Record<string, string>}, byId: Match[], others: Match[]}} OpeningMatches
  */
@@ -51,8 +51,8 @@ const toSearchResult = (
   reference,
 });
 
-/** @param {OpeningClient} client @param {string} text */
-async function searchByBooking(client, text) {
+/** @param {OpeningClient} client @param {string} text @param {string} [description] */
+async function searchByBooking(client, text, description) {
   const found = await client.fresh(`/bookings/${encodeURIComponent(text)}`).catch(nullIfNotFound);
   if (!found?.booking) return [];
   // Look the booking up in the bookings list too, because only that list includes its queue ticket.
@@ -61,7 +61,7 @@ async function searchByBooking(client, text) {
     "bookings",
     found.reference ? { reference: found.reference } : { payment_reference: found.payment_reference, limit: null },
   );
-  return rows.filter((row) => referenceOf(row) === referenceOf(found)).map((row) => toSearchResult(row));
+  return rows.filter((row) => referenceOf(row) === referenceOf(found)).map((row) => toSearchResult(row, description));
 }
 
 /** @param {OpeningClient} client @param {string} text */
@@ -93,7 +93,7 @@ async function searchByTicket(client, text) {
  * @param {OpeningClient} client @param {import("../shell/shell.js").Showing} showing
  * @param {import("../hall/hall-drawing.js").Seat} seat */
 async function matchesForSeat(client, showing, seat) {
-  /** @type {import("../hall/seat-panel.js").SeatDetails} */
+  /** @type {import("../hall/seat-details.js").SeatDetails} */
   const { booking, history } = await client.fresh(`/showings/${showing.showing}/seats/${encodeURIComponent(seat.id)}`);
   const seatDescription = `${seat.label}, ${showingName(showing)}, ${formatDateTime(showing.starts_at, showing.time_zone)}`;
   const formerHolders = [...history]
@@ -103,7 +103,15 @@ async function matchesForSeat(client, showing, seat) {
         ? [{ name: messages.holderAt(formatShortTime(at, client.zone)), how: seatDescription, ticket }]
         : [],
     );
-  return [...(booking ? [toSearchResult(booking, seatDescription)] : []), ...formerHolders];
+
+  // A sale of staff or of a channel has no visitor to lead to.
+  const formerSales = history.flatMap(({ booking: id, ticket, channel }) =>
+    id && id !== booking?.booking && (channel || ticket === STAFF_TICKET) ? [id] : [],
+  );
+  const latestSales = [...new Set(formerSales.reverse())].slice(0, MAX_MATCHES);
+  const sales = await Promise.all(latestSales.map((id) => searchByBooking(client, id, seatDescription)));
+
+  return [...(booking ? [toSearchResult(booking, seatDescription)] : []), ...sales.flat(), ...formerHolders];
 }
 
 /** Searches by seat. "G7" searches all showings, and "Hall 2 G7" only those that match "Hall 2". Each showing needs its
@@ -184,7 +192,11 @@ async function searchAllOpenings({ desk, list, venue }, origin, text) {
   return openings.map((it) => ({
     client: list.client(it.opening),
     named: it,
-    byId: it.booking ? [toSearchResult(it.booking)] : it.has_visitor ? [visitorMatch(text)] : [],
+    byId: it.booking
+      ? [{ ...toSearchResult(it.booking), formerReference: it.former_reference }]
+      : it.has_visitor
+        ? [visitorMatch(text)]
+        : [],
     others: [...it.paid_bookings, ...it.refunds].map((row) => toSearchResult(row)),
   }));
 }

@@ -10,9 +10,16 @@ import {
   referenceOf,
   releaseUnpaid,
 } from "../bookings/booking-actions.js";
-import { markRefunded } from "../bookings/refunds.js";
-import { exchangeLink } from "../exchange/exchange-link.js";
-import { exchangeAnnotator, finishExchangeLink } from "../exchange/exchange-refunds.js";
+import { methodLabel } from "../bookings/payment-method.js";
+import { refundButton } from "../bookings/refunds.js";
+import {
+  exchangeAnnotator,
+  exchangeLink,
+  exchangedForLink,
+  exchangedFromLink,
+  otherBookingName,
+} from "../exchange/exchange-link.js";
+import { unfinishedExchangePanel } from "../exchange/unfinished-exchange.js";
 import { ignoreApiError } from "../shell/api-client.js";
 import { cameraPanel } from "../door/door-camera.js";
 import { typeCounts } from "../prices/fares.js";
@@ -36,14 +43,13 @@ import ko from "../../languages/ko.js";
 import { describeHistory } from "../../waiting-room/story.js";
 import { otherVenueWarning, showingLabel, showingLabelOf } from "../showings/showing-label.js";
 import { polled } from "../shell/polling.js";
-import { messages as exchangeMessages } from "../exchange/messages/exchange.messages.js";
 import { messages } from "./messages/find.messages.js";
 
 /**
  * @typedef {import("../shell/shell.js").Shell} Shell
  * @typedef {import("./find-search.js").Match} Match
- * @typedef {Awaited<ReturnType<ReturnType<typeof exchangeAnnotator>>>} Refund
- * @typedef {{booking?: import("../bookings/booking-actions.js").Booking, refunds: Refund[], unpaid: import("../bookings/booking-actions.js").Hold[], types: string,
+ * @typedef {import("../shell/shell.js").Schemas["ListedRefund"]} Refund
+ * @typedef {{booking?: import("../bookings/booking-actions.js").Booking & import("../exchange/exchange-link.js").Exchanged, refunds: Refund[], unpaid: import("../bookings/booking-actions.js").Hold[], types: string,
  *   history: import("../../waiting-room/story.js").History | null, isLive: boolean}} VisitorRecord
  */
 
@@ -64,10 +70,11 @@ async function loadVisitorRecord(shell, { ticket, channel, booking, payment, ref
   ]);
   const isMatchingBooking = (/** @type {{booking: string, state: string}} */ row) =>
     booking ? row.booking === booking : row.state === "booked";
-  const matchingBooking = bookings.find(isMatchingBooking);
+  const isExchanged = (/** @type {{exchanged_for?: object}} */ row) => !booking && row.exchanged_for;
+  const matchingBooking = bookings.find(isMatchingBooking) ?? bookings.find(isExchanged);
   return {
-    booking: matchingBooking,
-    refunds: await Promise.all((isDirectSale ? refunds.filter(isMatchingBooking) : refunds).map(withExchange)),
+    booking: matchingBooking && (await withExchange(matchingBooking)),
+    refunds: isDirectSale ? refunds.filter(isMatchingBooking) : refunds,
     history,
     isLive: ACTIVE_TICKET_STATES.includes(queueTicket?.state),
     unpaid: holds.filter((/** @type {VisitorRecord["unpaid"][number]} */ hold) => hold.pay_by),
@@ -76,11 +83,10 @@ async function loadVisitorRecord(shell, { ticket, channel, booking, payment, ref
 }
 
 /** @param {Shell} shell @param {Refund} refund @param {boolean} isCauseKnown */
-function refundText({ zone }, { reason, cause = reason, amount, paid_at: paidAt, exchange }, isCauseKnown) {
-  if (exchange) return exchangeMessages.refundWasCredited;
-
+function refundText({ zone }, { reason, cause = reason, amount, paid_at: paidAt, method }, isCauseKnown) {
   const sum = formatTotals([amount]) || messages.thePayment;
-  const stateText = paidAt ? messages.refunded(sum, formatDateTime(paidAt, zone)) : messages.willBeRefunded(sum);
+  const details = [paidAt && formatDateTime(paidAt, zone), methodLabel(method)].filter(Boolean).join(", ");
+  const stateText = paidAt ? messages.refunded(sum, details) : messages.willBeRefunded(sum);
   if (isCauseKnown) return stateText;
 
   const reasonText =
@@ -120,13 +126,17 @@ function summarizeVisitor(shell, { booking, refunds, unpaid, history }, fallback
   const showing = shell.showings.find((candidate) => candidate.showing === booking?.showing);
   if (booking?.state === "cancelled") {
     const describe = showing?.cancelled ? messages.showingCancelled : messages.bookingCancelled;
-    const cancellation = describe(referenceOf(booking));
+    const cancellation = booking.exchanged_for
+      ? messages.bookingExchanged(referenceOf(booking), otherBookingName(booking.exchanged_for))
+      : describe(referenceOf(booking));
     return { says: [cancellation, ...notes.slice(0, 1)].join(" "), tell: [cancellation, ...notes].join(" ") };
   }
   if (!booking || !showing) {
     return { says: notes[0] ?? messages.nothingBooked, tell: notes.join(" ") || fallbackAdvice };
   }
   const [name, seats] = [referenceOf(booking), placeNames(booking.places)];
+  if (booking.unfinished_exchange) return { says: messages.bookingBeingExchanged(name, seats), tell: undefined };
+
   const seatsAdvice = messages.seatsAdvice(seats, showingLabel(showing), name);
   if (booking.due) notes.unshift(messages.payAdvice(money(booking.due)));
   const says = booking.due
@@ -144,12 +154,10 @@ function actionButtons(shell, { booking, refunds, unpaid }) {
         ...refunds
           .filter(({ state }) => state === "due")
           .map((row) =>
-            row.exchange
-              ? finishExchangeLink(shell, row.exchange)
-              : button(messages.markRefunded(formatTotals([row.amount])), () => markRefunded(shell, row), {
-                  name: "refund",
-                  "data-for": row.refund,
-                }),
+            refundButton(shell, row, messages.markRefunded(formatTotals([row.amount])), {
+              name: "refund",
+              "data-for": row.refund,
+            }),
           ),
         ...unpaid.map((hold) =>
           button(messages.releaseSeats(placeNames(hold.places)), () => releaseUnpaid(shell, hold), {
@@ -158,7 +166,7 @@ function actionButtons(shell, { booking, refunds, unpaid }) {
           }),
         ),
       ];
-  if (booking?.state !== "booked") return pending;
+  if (booking?.state !== "booked" || booking.unfinished_exchange) return pending;
   const href = shell.link("hall", { showing: booking.showing, seat: booking.seats[0] });
   /**
    * `redraw` keeps an element and its old listener if its markup is unchanged. Putting the booking into `data-for`
@@ -206,6 +214,8 @@ function renderVisitorRecord(shell, match, record) {
   return {
     answer: [
       html("h2", {}, summary),
+      match.formerReference && html("p", { class: "alarm" }, messages.reissued(match.formerReference)),
+      booking && unfinishedExchangePanel(shell, booking),
       booking && otherVenueWarning(shell, booking.showing),
       html("p", { class: "soft" }, source),
       timelineList(steps.map((step) => [step.at, step.says])),
@@ -216,6 +226,9 @@ function renderVisitorRecord(shell, match, record) {
       definitionList([
         [messages.showing, booking && showingLabelOf(shell, booking.showing)],
         [messages.payment, booking ? paymentText(booking, shell) : match.payment],
+        [messages.oldBooking, booking && exchangedFromLink(shell, booking)],
+        [messages.difference, booking?.exchanged_from && formatTotals([booking.exchanged_from.difference])],
+        [messages.newBooking, booking && exchangedForLink(shell, booking)],
         [messages.ticketType, record.types],
         [messages.price, formatTotals([booking?.amount])],
         [messages.checkIn, booking && checkInSummary(booking, shell.zone)],

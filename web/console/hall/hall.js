@@ -8,6 +8,7 @@ import { LiveSeats, categoryTitle, seatStateLabels } from "./live-seats.js";
 import { button, field, form, html, redraw } from "../widgets/markup.js";
 import { number, formatTotals } from "../localization/localization.js";
 import { startMove } from "./seat-move.js";
+import { seatDetailsReader } from "./seat-details.js";
 import { seatPanel } from "./seat-panel.js";
 import { parseSeatList } from "./seat-search.js";
 import { isOver } from "./seats-left.js";
@@ -47,10 +48,11 @@ const legendItem = (seatClass, name, count, kind) =>
 class HallScreen {
   /** @type {Seat[]} */
   #selectedSeats = [];
-  /** The server's details of the most recently selected seat. @type {import("./seat-panel.js").SeatDetails | null} */
+  /** The server's details of the most recently selected seat. @type {import("./seat-details.js").SeatDetails | null} */
   #seatDetails = null;
   #latestRequestNumber = 0;
   #seatDetailsPoll;
+  #readSeatDetails;
   #shownSales = "";
   /** @type {ReturnType<typeof startMove> | null} */
   #pendingMove = null;
@@ -77,6 +79,7 @@ class HallScreen {
     this.ownPrices = showingPrices;
     this.prices = withOverrides(prices, showingPrices);
     this.live = liveSeats;
+    this.#readSeatDetails = seatDetailsReader(shell);
     this.#seatDetailsPoll = new Poll(shell.activity, { idleMs: IDLE_SEAT_DETAILS_MS });
     this.plan = new HallPlan(hall, {
       look: liveSeats.look,
@@ -197,9 +200,7 @@ class HallScreen {
 
   async #loadSeatDetails() {
     const [seat, requestNumber] = [this.#selectedSeats.at(-1), ++this.#latestRequestNumber];
-    const details = seat
-      ? await this.shell.fresh(`/showings/${this.showing}/seats/${encodeURIComponent(seat.id)}`)
-      : null;
+    const details = seat ? await this.#readSeatDetails(this.showing, seat.id) : null;
     if (requestNumber !== this.#latestRequestNumber) return;
     this.#seatDetails = details;
     this.#render();
@@ -215,8 +216,10 @@ class HallScreen {
     } = this;
     const move = (/** @type {import("../bookings/booking-actions.js").Booking} */ booking) => {
       const from = hall.seatsOf(booking.seats);
-      this.#pendingMove = startMove(shell, { booking, from, look: stateOf, list: prices }, (seats) =>
-        this.#selectSeats(seats.slice(0, 1)),
+      this.#pendingMove = startMove(
+        shell,
+        { booking, from, selected: this.#selectedSeats, look: stateOf, list: prices },
+        (seats) => this.#selectSeats(seats.slice(0, 1)),
       );
       this.#seatPanel.replaceChildren(this.#pendingMove.panel);
       this.plan.reveal(from[0])?.focus();

@@ -14,10 +14,11 @@ import { idsOf, seatNames, totalPrice } from "./seat-actions.js";
 
 /**
  * @param {import("../shell/shell.js").Shell} shell
- * @param {{booking: import("../bookings/booking-actions.js").Booking, from: Seat[], look: (seat: Seat) => string, list: import("../prices/fares.js").PriceList}} options
+ * @param {{booking: import("../bookings/booking-actions.js").Booking, from: Seat[], selected: Seat[], look: (seat: Seat) => string, list: import("../prices/fares.js").PriceList}} options
+ *   The `selected` seats are those to block, until staff choose others
  * @param {(seats: Seat[]) => unknown} onEnd Called with the booking's seats after the move is completed or abandoned
  */
-export function startMove(shell, { booking, from, look: stateOf, list: priceList }, onEnd) {
+export function startMove(shell, { booking, from, selected, look: stateOf, list: priceList }, onEnd) {
   /** @param {Seat[]} seats */
   const priceSignature = (seats) =>
     seats
@@ -31,13 +32,37 @@ export function startMove(shell, { booking, from, look: stateOf, list: priceList
   const prices = new Set(from.map((seat) => priceSignature([seat])));
   const [comparisonTable, blockReasonInput] = [
     html("table", { class: "swap" }),
-    html("input", { name: "block", maxlength: 200, autocomplete: "off" }),
+    html("input", { name: "block", maxlength: 200, autocomplete: "off", oninput: show }),
   ];
+  const blockChoices = from.map((seat) => {
+    const attributes = { type: "checkbox", name: "block-seat", value: seat.id, checked: selected.includes(seat) };
+    const checkbox = html("input", { ...attributes, onchange: show });
+    return { seat, checkbox, label: html("label", { class: "tick" }, checkbox, seat.label) };
+  });
+  const blockField = html(
+    "fieldset",
+    {},
+    html("legend", {}, messages.seatsToBlock),
+    blockChoices.map(({ label }) => label),
+  );
   const submitButton = html("button", { class: "main" }, messages.moveBooking);
   const isEligible = (/** @type {Seat} */ seat) =>
     from.includes(seat) || (["free", "house"].includes(stateOf(seat)) && prices.has(priceSignature([seat])));
 
+  const blockReason = () => blockReasonInput.value.trim();
+  const vacated = () => blockChoices.filter(({ seat }) => !targetSeats.includes(seat));
+  const ticked = () => vacated().filter(({ checkbox }) => checkbox.checked);
+  const asksWhichToBlock = () => blockReason() !== "" && vacated().length > 1;
+
+  function showBlockChoices() {
+    blockField.hidden = !asksWhichToBlock();
+    for (const { seat, label } of blockChoices) label.hidden = targetSeats.includes(seat);
+    blockReasonInput.setCustomValidity(asksWhichToBlock() && ticked().length === 0 ? messages.chooseSeatsToBlock : "");
+  }
+
   function show() {
+    showBlockChoices();
+
     const row = (/** @type {string} */ name, /** @type {Seat[]} */ seats) =>
       html(
         "tr",
@@ -59,7 +84,12 @@ export function startMove(shell, { booking, from, look: stateOf, list: priceList
 
   async function send() {
     const successMessage = messages.bookingMoved(referenceOf(booking), seatNames(targetSeats));
-    const body = { seats: idsOf(targetSeats), block: blockReasonInput.value.trim() || undefined };
+    const blocksSome = asksWhichToBlock() && ticked().length < vacated().length;
+    const body = {
+      seats: idsOf(targetSeats),
+      block: blockReason() || undefined,
+      block_seats: blocksSome ? ticked().map(({ seat }) => seat.id) : undefined,
+    };
     if (await shell.send(successMessage, "PATCH", `/bookings/${booking.booking}`, body)) await onEnd(targetSeats);
   }
 
@@ -73,6 +103,7 @@ export function startMove(shell, { booking, from, look: stateOf, list: priceList
       html("p", {}, messages.moveInstructions(count)),
       comparisonTable,
       loggedField(messages.moveBlockReason, blockReasonInput, "wide"),
+      blockField,
       actionList([submitButton, button(messages.cancelMove, () => onEnd(from))]),
       html("p", { class: "soft" }, messages.moveNote),
     ),

@@ -10,7 +10,8 @@ import {
   referenceOf,
   releaseUnpaid,
 } from "../bookings/booking-actions.js";
-import { exchangeLink } from "../exchange/exchange-link.js";
+import { exchangeLink, exchangedForLink, exchangedFromLink } from "../exchange/exchange-link.js";
+import { unfinishedExchangePanel } from "../exchange/unfinished-exchange.js";
 import { faresOf, typeCounts } from "../prices/fares.js";
 import { blockInFutureShowings, putOnSaleInFutureShowings } from "./future-blocks.js";
 import { categoryTitle, seatStateLabels } from "./live-seats.js";
@@ -19,14 +20,12 @@ import { formatDateTime, formatTimeWithSeconds, formatTotals, formatShortTime } 
 import { blockSeats, extendHold, putOnSale, holdSeats, seatNames, releaseHold, totalPrice } from "./seat-actions.js";
 import { bookSeats } from "./seat-sale.js";
 import { showTicket } from "../bookings/ticket-actions.js";
-import { recordPayment, recordPaymentLabel, venuePaymentText } from "../bookings/venue-payment.js";
+import { methodText, recordPayment, recordPaymentLabel, venuePaymentText } from "../bookings/venue-payment.js";
 import { messages } from "./messages/hall.messages.js";
 
 /**
  * @typedef {import("../bookings/booking-actions.js").Booking} Booking
- * @typedef {{at: string, event: string, state: string, ticket: string | null, channel?: string, by: string | null, reason: string | null}} SeatHistoryEntry
- * @typedef {{place: {seat: string}, reason: string | null, sold_from: string | null, booking: Booking | null,
- *   hold: import("../bookings/booking-actions.js").Hold | null, history: SeatHistoryEntry[]}} SeatDetails
+ * @import { SeatDetails, SeatHistoryEntry } from "./seat-details.js"
  * @typedef {import("./seat-actions.js").SeatSelection & {hall: import("../../seats/hall.js").Hall, look: import("./hall-drawing.js").SeatClassifier,
  *   told: SeatDetails | null, move: (booking: Booking) => void}} PanelContext
  */
@@ -70,7 +69,8 @@ function ownerDetails(panel, { booking, hold: held, reason, sold_from: from, his
       [messages.seats, seatNames(hall.seatsOf(booking.seats))],
       [messages.ticketType, typeCounts(prices.ticket_types, booking.places)],
       [messages.price, formatTotals([booking.amount])],
-      [messages.payment, venuePaymentText(booking, shell.zone)],
+      [messages.payment, [venuePaymentText(booking, shell.zone), methodText(booking)].filter(Boolean).join(" · ")],
+      [messages.exchange, exchangedFromLink(shell, booking)],
       [messages.checkIn, checkInSummary(booking, shell.zone)],
     ]);
   }
@@ -114,6 +114,7 @@ function actionButtons(panel) {
   const renderKey = JSON.stringify([seats.map(({ id }) => [id, faresOf(prices, id)]), booking, held]);
   /** @param {string} name @param {string} text @param {() => unknown} action */
   const actionButton = (name, text, action) => button(text, action, { name, "data-for": renderKey });
+  if (booking?.unfinished_exchange && coversSelection(booking)) return [];
   if (booking && coversSelection(booking)) {
     return [
       booking.due && actionButton("pay", recordPaymentLabel(), () => recordPayment(shell, booking)),
@@ -195,6 +196,7 @@ export function seatPanel(panel) {
       ),
     ),
     html("div", {}, seatDetails && ownerDetails(panel, seatDetails)),
+    html("div", {}, seatDetails?.booking && unfinishedExchangePanel(shell, seatDetails.booking)),
     html("div", {}, actions.length > 0 && [html("h3", {}, messages.actions), actionList(actions)]),
     html(
       "div",
@@ -209,7 +211,11 @@ export function seatPanel(panel) {
               (step.ticket && step.ticket !== STAFF_TICKET && visitorLink(panel, step.ticket));
             return [
               formatShortTime(step.at, shell.zone),
-              [historyText(step), step.reason && !isWithheld(step) && `: ${step.reason}`, actor && [" (", actor, ")"]],
+              [
+                exchangedForLink(shell, step) ?? exchangedFromLink(shell, step) ?? historyText(step),
+                step.reason && !isWithheld(step) && `: ${step.reason}`,
+                actor && [" (", actor, ")"],
+              ],
             ];
           }),
         ),

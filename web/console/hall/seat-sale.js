@@ -1,57 +1,21 @@
 // @ts-check
 // The box office's sale dialog, in which staff enter each seat's ticket type, the amount paid and its method.
 
-import { amountText, parsePrice, invalidAmountMessage } from "../prices/amounts.js";
 import { askForMethod } from "../bookings/payment-method.js";
+import { fareForm } from "./fare-form.js";
 import { queryString } from "../shell/opening-client.js";
-import { selectInput } from "../widgets/draft-fields.js";
-import { currencyOf, faresOf, typeTitle } from "../prices/fares.js";
+import { currencyOf } from "../prices/fares.js";
 import { loggedField } from "../widgets/logged-field.js";
-import { button, html, redraw, table } from "../widgets/markup.js";
+import { html } from "../widgets/markup.js";
 import { confirmDialog } from "../widgets/dialogs.js";
-import { formatTotals } from "../localization/localization.js";
 import { problemKind } from "../localization/problems.js";
-import { ApiError } from "../shell/api-client.js";
+import { ApiError, isOutcomeUnknown } from "../shell/api-client.js";
 import { idsOf, seatNames } from "./seat-actions.js";
 import { uuid } from "../../shared/digest.js";
 import { showingSubject } from "../showings/showing-label.js";
 import { messages } from "./messages/hall.messages.js";
 
-/**
- * @param {import("../prices/fares.js").PriceList} prices
- * @param {import("./hall-drawing.js").Seat} seat
- * @param {import("../localization/localization.js").Place} [heldPlace]
- *   A held seat keeps the fare that it was held at, even if the showing's prices have changed
- */
-function seatSaleRow(prices, seat, heldPlace) {
-  const [current, currency] = [faresOf(prices, seat.id), currencyOf(prices)];
-  const initialFare = heldPlace ? { type: heldPlace.ticket_type ?? null, price: heldPlace.price ?? null } : current[0];
-  const fares = [initialFare, ...current.filter(({ type }) => type !== initialFare.type)];
-  const paid = html("input", {
-    name: "paid",
-    size: 7,
-    inputmode: "decimal",
-    autocomplete: "off",
-    required: true,
-    value: amountText(initialFare.price),
-    "aria-label": messages.amountPaidFor(seat.label),
-  });
-  const titles = fares.map(({ type }, index) => [String(index), type ? typeTitle(prices.ticket_types, type) : "–"]);
-  const typeSelect = selectInput("type", titles, "0");
-  const fare = () => fares[typeSelect.selectedIndex];
-  typeSelect.setAttribute("aria-label", messages.ticketTypeOf(seat.label));
-  let isWaived = false;
-  const waive = () => {
-    [paid.value, isWaived] = ["0", true];
-  };
-  paid.addEventListener("input", () => {
-    isWaived = false;
-  });
-  typeSelect.addEventListener("input", () => {
-    if (!isWaived) paid.value = amountText(fare().price);
-  });
-  return { seat, chosen: typeSelect, paid, fare, waive, price: () => parsePrice(paid.value, currency) };
-}
+const OUTCOME_CHECK_MS = 2_000;
 
 /** Says what has happened to a hold since the dialog opened, or returns null if it is unchanged. The server cannot
  * refuse for this reason: it takes a second confirmation for a second payment, and makes a refund due.
@@ -69,10 +33,34 @@ async function changeToHold(shell, shown) {
   return current.state === "released" || fares(current) !== fares(shown) ? messages.holdChanged : null;
 }
 
+/** Watches the hold of a sale that got no response, until it shows whether the sale was recorded. It only reads, because
+ * staff may release the hold or sell it again meanwhile.
+ * @param {import("../shell/shell.js").Shell} shell @param {import("../shell/opening-client.js").OpeningClient} client
+ * @param {{hold: string, booking: string, seats: string}} sale */
+async function reportLateOutcome(shell, client, { hold, booking, seats }) {
+  shell.tell(messages.saleUnconfirmed(seats), true);
+
+  for (;;) {
+    try {
+      const current = await client.fresh(`/holds/${hold}`);
+      if (current.booking === booking) {
+        const { reference } = await client.read(`/bookings/${booking}`, { after: current.as_of });
+        return shell.tell(messages.bookedAfterAll(seats, reference));
+      }
+      if (current.state === "booked") return undefined;
+      if (current.state !== "live") return shell.tell(messages.saleNotRecorded(seats), true);
+    } catch (error) {
+      if (!isOutcomeUnknown(error)) throw error;
+    }
+    await new Promise((resolve) => setTimeout(resolve, OUTCOME_CHECK_MS));
+  }
+}
+
 /** Books a hold, and tells staff whether this till or another one did so.
- * @param {import("../shell/shell.js").Shell} shell @param {object} body
+ * @param {import("../shell/shell.js").Shell} shell @param {{hold: string}} body @param {string} seats Their names
  * @param {import("../bookings/payment-method.js").Method} [method] */
-async function confirmHold(shell, body, method) {
+async function confirmHold(shell, body, seats, method) {
+  const { selected } = shell;
   const id = uuid();
   const path = `/bookings/${id}${queryString({ method })}`;
   try {
@@ -82,6 +70,9 @@ async function confirmHold(shell, body, method) {
     if (booking === id) shell.tell(messages.booked(reference));
     else shell.tell(messages.alreadyBooked(reference), true);
   } catch (error) {
+    if (isOutcomeUnknown(error))
+      return void reportLateOutcome(shell, selected, { hold: body.hold, booking: id, seats });
+
     const isRefundDue = error instanceof ApiError && problemKind(error.document) === "refund-due";
     if (!isRefundDue || error.document.reason !== "already-booked") throw error;
     shell.tell(messages.paidTwice, true);
@@ -93,54 +84,15 @@ async function confirmHold(shell, body, method) {
 /** @param {import("./seat-actions.js").SeatSelection} selection
  * @param {import("../bookings/booking-actions.js").Hold} [staffHold] The existing staff hold on these seats */
 export async function bookSeats({ shell, showing, seats, prices }, staffHold) {
-  const [currency, hasTypes] = [currencyOf(prices), prices.ticket_types.length > 0];
-  const lines = seats.map((seat) =>
-    seatSaleRow(
-      prices,
-      seat,
-      staffHold?.places.find((place) => place.seat === seat.id),
-    ),
-  );
-  const [payment, total] = [
-    html("input", { name: "payment", maxlength: 100, autocomplete: "off" }),
-    html("b", { role: "status" }),
-  ];
+  const currency = currencyOf(prices);
+  const fares = fareForm(prices, seats, { places: staffHold?.places, amountHeading: messages.amountPaid });
+  const payment = html("input", { name: "payment", maxlength: 100, autocomplete: "off" });
 
-  function updateTotal() {
-    for (const { paid, price } of lines) paid.setCustomValidity(price() ? "" : invalidAmountMessage());
-    redraw(
-      total,
-      messages.total,
-      lines.every(({ price }) => price()) ? formatTotals(lines.map(({ price }) => price())) : "?",
-    );
-  }
-
-  function waive() {
-    for (const line of lines) line.waive();
-    updateTotal();
-  }
-
-  updateTotal();
-  const columns = (/** @type {import("../widgets/markup.js").Child[]} */ ...[seat, type, paid]) => [
-    seat,
-    ...(hasTypes ? [type] : []),
-    ...(currency ? [paid] : []),
-  ];
-  const fares = html(
-    "div",
-    { class: "sale", oninput: updateTotal },
-    table(
-      messages.seats,
-      columns(messages.seat, messages.ticketType, messages.amountPaid(currency)),
-      lines.map((line) => columns(line.seat.label, line.chosen, line.paid)),
-    ),
-    currency && html("p", { class: "acts" }, total, button(messages.complimentary, waive, { name: "complimentary" })),
-  );
   const dialog = {
     title: messages.bookTitle(seatNames(seats)),
     subject: showingSubject(shell, showing),
     lines: currency ? [messages.bookNote] : [],
-    fields: [...(currency || hasTypes ? [fares] : []), loggedField(messages.receiptNote, payment, "wide")],
+    fields: [...(fares.element ? [fares.element] : []), loggedField(messages.receiptNote, payment, "wide")],
     no: messages.cancel,
   };
   // Without prices, no money moves.
@@ -153,14 +105,11 @@ export async function bookSeats({ shell, showing, seats, prices }, staffHold) {
   if (change) return shell.tell(change, true);
 
   const hold = staffHold?.hold ?? uuid();
-  const changed = lines.filter((line) => line.chosen.selectedIndex > 0).map(({ seat, fare }) => [seat.id, fare().type]);
-  const holdRequest = { seats: idsOf(seats), ticket_types: Object.fromEntries(changed) };
+  const holdRequest = { seats: idsOf(seats), ticket_types: fares.changedTypes() };
   if (!staffHold) await shell.command("PUT", `/holds/${hold}`, { showing, ...holdRequest });
-  else if (changed.length > 0) await shell.command("PATCH", `/holds/${hold}`, holdRequest);
-  const paid = currency ? Object.fromEntries(lines.map(({ seat, price }) => [seat.id, price()])) : undefined;
-  await confirmHold(
-    shell,
-    { hold, payment_reference: payment.value.trim() || shell.me.name, paid },
-    method ?? undefined,
-  );
+  else if (Object.keys(holdRequest.ticket_types).length > 0)
+    await shell.command("PATCH", `/holds/${hold}`, holdRequest);
+
+  const body = { hold, payment_reference: payment.value.trim() || shell.me.name, paid: fares.paid() };
+  await confirmHold(shell, body, seatNames(seats), method ?? undefined);
 }

@@ -29,6 +29,9 @@ function changedValue(name, text, { zone }) {
 /** Replaces a showing's id with its name and time. @param {string} detail @param {Context} context */
 const seatActionText = (detail, { showings }) =>
   detail
+    .replace(/^([0-9a-f-]{36}) exchanged (for|from) (\S+)/, (_, booking, side, other) =>
+      side === "for" ? messages.exchangedFor(booking, other) : messages.exchangedFrom(booking, other),
+    )
     .replace(/ and (\d+) more(?= \(| → |: |$)/, (_, count) => ` ${messages.moreSeats(count)}`)
     .replace(/^((?:[0-9a-f-]{36}, )?)([a-z0-9-]+)(?=: |$)/, (text, booking, id) => {
       const showing = showings.get(id);

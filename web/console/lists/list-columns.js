@@ -8,17 +8,19 @@ import {
   referenceOf,
   releaseUnpaid,
 } from "../bookings/booking-actions.js";
-import { markRefunded } from "../bookings/refunds.js";
+import { methodLabel, withMethod } from "../bookings/payment-method.js";
+import { refundButton } from "../bookings/refunds.js";
 import { venueSourceText, paymentText, recordPayment, recordPaymentLabel } from "../bookings/venue-payment.js";
-import { exchangeAnnotator, finishExchangeLink } from "../exchange/exchange-refunds.js";
+import { exchangeAnnotator, exchangedForLink, exchangedFromLink } from "../exchange/exchange-link.js";
+import { unfinishedExchangePanel } from "../exchange/unfinished-exchange.js";
 import { button, html } from "../widgets/markup.js";
 import { formatDateTime, number, placeNames, formatTotals } from "../localization/localization.js";
 import { listedShowings } from "../showings/showing-search.js";
 import { showingLabel, showingLabelOf } from "../showings/showing-label.js";
-import { messages as exchangeMessages } from "../exchange/messages/exchange.messages.js";
 import { messages } from "./messages/lists.messages.js";
 
 /**
+ * @typedef {import("../shell/shell.js").Schemas["ListedRefund"]} Refund
  * @typedef {{name: string, label: string, choices?: Record<string, string>}} Filter
  * @typedef {[head: string, cell: (row: any) => any, look?: string]} Column
  *   Phones hide columns with the class `wider`, and show elements with the class `narrower` instead.
@@ -95,23 +97,19 @@ export function listDefinitions(shell) {
     ],
   ];
 
-  /** @param {any} row */
+  /** @param {Refund} row */
   const refundPayment = (row) =>
     row.payment_place === "venue"
-      ? venueSourceText(row)
-      : html("span", {}, row.payment_place === "online" && `${messages.online} `, searchLink(row.payment_reference));
+      ? [venueSourceText(row), methodLabel(row.payment_method)].filter(Boolean).join(" · ")
+      : html("span", {}, `${messages.online} `, searchLink(row.payment_reference));
 
-  /** @param {any} row */
+  /** @param {Refund} row */
   function refundState(row) {
-    if (row.exchange)
-      return [
-        html("b", {}, exchangeMessages.partOfExchange),
-        " ",
-        shell.may("sell") && finishExchangeLink(shell, row.exchange),
-      ];
-    if (row.state === "paid" || !shell.may("sell")) return `${labels.refund[row.state]} ${timeText(row.paid_at)}`;
-    const onClick = () => markRefunded(shell, row);
-    return button(messages.markRefunded, onClick, { name: "paid", value: row.refund });
+    if (row.state === "due" && shell.may("sell"))
+      return refundButton(shell, row, messages.markRefunded, { name: "paid", value: row.refund });
+
+    const text = `${row.taken_over ? messages.takenOver : labels.refund[row.state]} ${timeText(row.paid_at)}`;
+    return withMethod(text, row.method);
   }
 
   /** @param {import("../bookings/booking-actions.js").Hold} row */
@@ -127,6 +125,8 @@ export function listDefinitions(shell) {
 
   /** @param {import("../bookings/booking-actions.js").Booking} row */
   function bookingState(row) {
+    if (row.unfinished_exchange) return unfinishedExchangePanel(shell, row);
+    if (row.exchanged_for) return exchangedForLink(shell, row);
     if (!row.due) return row.late && row.state === "booked" ? messages.paidLate : labels.booking[row.state];
     // `data-for` holds the amount due, so that a new amount changes the markup and `redraw` replaces the button.
     const attributes = { name: "pay", value: row.booking, "data-for": row.due.amount };
@@ -141,6 +141,7 @@ export function listDefinitions(shell) {
   const bookings = {
     title: messages.bookings,
     order: "newest",
+    annotate: exchangeAnnotator(shell),
     filters: [
       byShowing,
       byState(labels.booking),
@@ -155,7 +156,10 @@ export function listDefinitions(shell) {
       amount,
       [messages.bookedAt, (row) => timeText(row.booked_at), "wider"],
       [payment, (row) => paymentText(row, shell), "wider"],
-      [state, bookingState],
+      [
+        state,
+        (row) => [bookingState(row), row.exchanged_from && html("div", {}, exchangedFromLink(shell, row))].flat(),
+      ],
       [door, (row) => checkInSummary(row, shell.zone), "wider"],
     ],
   };
@@ -163,7 +167,6 @@ export function listDefinitions(shell) {
     bookings,
     refunds: {
       title: messages.refunds,
-      annotate: exchangeAnnotator(shell),
       filters: [byShowing, byState(labels.refund), byPayment],
       columns: [
         // A payment that never became a booking has no booking reference.

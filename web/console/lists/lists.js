@@ -4,6 +4,7 @@
 import { doorList, doorListLinks } from "../door/door-list.js";
 import { typeCounts } from "../prices/fares.js";
 import { revenueOf } from "../report/revenue.js";
+import { readDueRefundsFirst } from "./due-refunds-first.js";
 import { listDefinitions, showingChoices } from "./list-columns.js";
 import { mapInBatches } from "../widgets/batches.js";
 import { downloadButtons } from "../widgets/download-buttons.js";
@@ -101,12 +102,12 @@ function mountList(section, heading, shell, name, list) {
   async function refresh() {
     const requestedView = view;
     const { filters, cursors } = requestedView;
-    const page = await shell.fresh(`/${name}`, {
-      ...filters,
-      order: list.order,
-      limit: String(PAGE_SIZE),
-      ...(cursors.length > 0 && { cursor: cursors[cursors.length - 1] }),
-    });
+    const cursor = cursors.at(-1);
+    /** @type {any} */
+    const page =
+      name === "refunds" && !filters.state
+        ? await readDueRefundsFirst(shell, filters, PAGE_SIZE, cursor)
+        : await shell.fresh(`/${name}`, { ...filters, order: list.order, limit: PAGE_SIZE, cursor });
     const headline = await listHeadline(shell, name, page.total ?? total, Object.keys(filters).length === 0);
     const annotated = list.annotate ? await mapInBatches(page[name], list.annotate) : page[name];
     const rowsWithTypes = await Promise.all(

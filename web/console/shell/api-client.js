@@ -25,6 +25,9 @@ export class ApiError extends Error {
 /** @param {ApiError} error */
 export const errorMessage = ({ status, document }) => problemText(status, document);
 
+/** Whether a command may have taken effect despite its error. @param {unknown} error */
+export const isOutcomeUnknown = (error) => error instanceof ApiError && (error.status === 0 || error.status >= 500);
+
 /** A `catch` handler for optional requests: turns an `ApiError` into null, and rethrows any other error.
  * @param {unknown} error */
 export function ignoreApiError(error) {

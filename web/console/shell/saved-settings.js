@@ -27,8 +27,5 @@ export const doorSession = storedSetting(() => sessionStorage, "usher:door-shift
 /** The name of this device's venue, or the empty text for all venues. */
 export const savedVenue = storedSetting(() => localStorage, "usher:console-venue");
 
-/** The exchange that this tab recorded last, with its outcome. */
-export const latestExchange = storedSetting(() => sessionStorage, "usher:latest-exchange");
-
 /** The changes to all future showings that this device has left unfinished, and the notices that staff have dismissed. */
 export const blockRuns = storedSetting(() => localStorage, "usher:block-runs");

@@ -3,7 +3,6 @@
 
 import { ApiError, errorMessage } from "./api-client.js";
 import { DeviceVenue } from "./device-venue.js";
-import { REMINDER_INTERVALS, dropSettledReminders, renderExchangeReminder } from "../exchange/exchange-reminder.js";
 import { renderFooter } from "./footer.js";
 import { KeyRights } from "./key-rights.js";
 import { renderBanner } from "./status-banner.js";
@@ -56,7 +55,6 @@ export class Shell {
    * @type {{mounted: import("../screens.js").Mounted | null, looking: Promise<void>}} */
   #activeScreen = { mounted: null, looking: Promise.resolve() };
   #doorStatus = new Poll(this.activity, { idleMs: DOOR_STATUS_EVERY_MS });
-  #reminderPoll = new Poll(this.activity, REMINDER_INTERVALS);
 
   /** @param {import("./api-client.js").ApiClient} api @param {{name: string, role: string, may: string[], prefixes: string[]}} me */
   constructor(api, me) {
@@ -141,7 +139,6 @@ export class Shell {
       if (this.watch.unheardSince !== null) loop.hurry();
       if (document.visibilityState !== "visible") continue;
 
-      void dropSettledReminders(this, this.#reminderPoll);
       await loop.run(() => this.#refresh({ withFigures: true }));
     }
   }
@@ -339,7 +336,6 @@ export class Shell {
     body.toggleAttribute("data-wall", this.asked.has("wall"));
     body.toggleAttribute("data-rehearsal", Boolean(this.status?.rehearsal));
     renderHeader(this);
-    renderExchangeReminder(this);
     if (!isMonitored) return;
     renderBanner(this);
     renderFooter(this);

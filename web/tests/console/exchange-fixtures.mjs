@@ -1,5 +1,5 @@
 // @ts-check
-// A venue's counter for the tests of exchanges. Importing this starts usher and the browser.
+// A venue's counter for the tests of exchanges and refunds. Importing this starts usher and the browser.
 
 import { randomUUID } from "node:crypto";
 import {
@@ -21,7 +21,8 @@ import {
 /** @import { Page } from "playwright-core" */
 /** @typedef {{opening: string, booking: string, reference: string}} Booked */
 
-export const { service, browser } = await startBrowserAndService();
+const { service, browser } = await startBrowserAndService();
+export { service };
 
 /**
  * Opens two sales of one film at a new venue, and signs in with a key for only that venue. An adult pays ₩18,000 in the
@@ -40,7 +41,7 @@ export async function openCounter(venue, device = DESKTOP) {
 
   const week = await open([evening, { ...evening, showing: "other-film", title: "Dune", starts_at: inHours(28) }]);
   const next = await open([
-    { ...evening, showing: "tuesday", title: "night ferry", starts_at: inHours(120) },
+    { ...evening, showing: "tuesday", title: "night ferry (3D)", starts_at: inHours(120) },
     { ...evening, showing: "elsewhere", venue: `Not ${venue}`, starts_at: inHours(120) },
   ]);
   const key = await createApiKey(service, venue.toLowerCase(), "box-office", [`@${venue}`]);
@@ -49,11 +50,12 @@ export async function openCounter(venue, device = DESKTOP) {
   return { week, next, key, context, page };
 }
 
-/** Sells seats of the evening at another till. @param {string} opening @param {string[]} seats @returns {Promise<Booked>} */
+/** Sells seats of the evening by card, at another till. @param {string} opening @param {string[]} seats @returns {Promise<Booked>} */
 export async function sell(opening, seats, types = {}) {
   const hold = randomUUID();
   await service.operate("PUT", `${opening}/holds/${hold}`, { showing: "evening", seats, ticket_types: types });
-  const sold = await service.operate("PUT", `${opening}/bookings/${randomUUID()}`, { hold, payment_reference: "till" });
+  const path = `${opening}/bookings/${randomUUID()}?method=card`;
+  const sold = await service.operate("PUT", path, { hold, payment_reference: "Till" });
   await pollOpening(service, opening, `/bookings/${sold.booking}`);
   return { ...sold, opening };
 }
@@ -100,28 +102,6 @@ export async function drawerOf(page) {
       .reduce((sum, amount) => sum + amount, 0);
   return { cash: await net("cash"), card: await net("card"), other: await net("other"), none: await net("not_stated") };
 }
-
-/** Interrupts the console at a command. With `arrives`, usher carries it out and only the response is lost.
- * @param {Page} page @param {string} method @param {RegExp} url @param {boolean} arrives @param {() => Promise<unknown>} act */
-export async function interruptAt(page, method, url, arrives, act) {
-  /** @type {Promise<unknown>} */
-  const reached = new Promise((resolve) => {
-    void page.route(url, (route) => {
-      if (route.request().method() !== method) return route.continue();
-      return resolve(arrives ? route.fetch() : null);
-    });
-  });
-  await act();
-  await reached;
-  await page.reload();
-  await page.unroute(url);
-}
-
-export const [SALE, CANCELLATION, REFUND] = /** @type {[string, RegExp][]} */ ([
-  ["PUT", /\/bookings\/[\da-f-]{36}\?/],
-  ["DELETE", /\/bookings\/[\da-f-]{36}\?/],
-  ["PUT", /\/refunds\/.*\/payment/],
-]);
 
 export const EMPTY_DRAWER = { cash: 0, card: 0, other: 0, none: 0 };
 

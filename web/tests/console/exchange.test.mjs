@@ -5,16 +5,15 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 import {
-  DESKTOP,
   PHONE,
   assertAccessibleFullPage,
   closeContexts,
+  confirmDialog,
   createApiKey,
   downloadList,
   goToScreen,
   joinAndBook,
   krw,
-  newContext,
   openConsole,
   pollOpening,
   scanAtDoor,
@@ -23,16 +22,13 @@ import {
   waitForText,
 } from "../support/index.mjs";
 import {
-  CANCELLATION,
-  REFUND,
-  SALE,
+  EMPTY_DRAWER,
   bookedSeats,
-  browser,
   chooseNewSeats,
   drawerOf,
   find,
-  interruptAt,
   openCounter,
+  openTwoTills,
   rowsOf,
   sell,
   service,
@@ -40,7 +36,7 @@ import {
   waitForStep,
 } from "./exchange-fixtures.mjs";
 
-/** @import { Booked } from "./exchange-fixtures.mjs" */
+const EXCHANGE_URL = /\/exchanges\//;
 
 test("a party of four is exchanged into another opening in seven steps, with a reload after each", async () => {
   const { week, next, key, context, page } = await openCounter("Jeju");
@@ -52,8 +48,8 @@ test("a party of four is exchanged into another opening in seven steps, with a r
     [() => page.click("[data-action=exchange]"), /Which showing.*Jeju.*hall 1booked now/],
     [() => page.click("[data-showing=tuesday]"), /Choose 4 seats.*Take C5, C6, C7, C8/],
     [() => page.click("[data-seat=D13]"), /1 of 4 chosen D13Take D11, D12, D13, D14/],
-    [() => page.click("[name=take]"), /^Nothing to collect.*D11, D12, D13, D14 · Adult × 3, Youth.*member.*audit/],
-    [() => page.click("[name=method]"), new RegExp(`^${old.reference} was exchanged for`)],
+    [() => page.click("[name=take]"), /^Nothing to collect.*D11.*D14.*Total: ₩101,000.*member.*audit/],
+    [() => page.click("[name=method]"), new RegExp(`^${old.reference} was exchanged for.*Adult × 3, Youth`)],
   ];
   for (const [index, [act, text]] of steps.entries()) {
     await act();
@@ -61,7 +57,8 @@ test("a party of four is exchanged into another opening in seven steps, with a r
     await page.reload();
     await signIn(page, key);
     await waitForText(page, "main > section", text);
-    if (index === 1) assert.equal(await page.locator("[data-showing]").count(), 2, "only this film, at this venue");
+    if (index === 1)
+      assert.equal(await page.locator("[data-showing]").count(), 2, "only this film in its formats, at this venue");
     if (index > 0) await assertAccessibleFullPage(page, `exchange-${index}-desktop`);
   }
   await page.click("[name=ticket]");
@@ -71,137 +68,119 @@ test("a party of four is exchanged into another opening in seven steps, with a r
   assert.deepEqual(await bookedSeats(next), ["D11", "D12", "D13", "D14"]);
   assert.equal((await rowsOf(next, "holds")).length, 1, "a reload must not hold the seats again");
   const [{ reference }] = await rowsOf(next, "bookings");
-  const reasonsIn = async (/** @type {string} */ opening) => JSON.stringify(await rowsOf(opening, "acts"));
-  assert.match(await reasonsIn(week), new RegExp(`replaced by ${reference} in ${next}`));
-  assert.match(await reasonsIn(next), new RegExp(`replaces ${old.reference} in ${week}`));
+  await page.click("dialog [value=no]");
+  await find(page, old);
+  await waitForText(page, ".answer h2", `${old.reference} was exchanged for ${reference}.`);
+  assert.deepEqual(await rowsOf(week, "refunds"), []);
   await closeContexts(context);
 });
 
-test("an exchange that is interrupted at any command leaves a valid ticket, and finishing it counts once", async () => {
+test("a guest keeps her seat and pays a youth's price, and cancelling then refunds that whole price", async () => {
+  const { week, key, context, page } = await openCounter("Daegu");
+  const old = await sell(week, ["C5", "C6"]);
+
+  await chooseNewSeats(page, old, ["C5", "C7"], "evening");
+  await page.selectOption("#exchange [name=type] >> nth=0", { label: "Youth" });
+  await waitForText(page, ".amount", "Give back ₩7,000");
+  await page.fill("#exchange [name=paid] >> nth=1", "25000");
+  await page.reload();
+  await signIn(page, key);
+  await waitForText(page, ".amount", "Give back ₩9,000");
+  await assertAccessibleFullPage(page, "exchange-payment-phone", PHONE.viewport);
+  await settleBy(page, "cash");
+  await waitForText(page, "[data-step=done]", /Give back ₩9,000 \(Cash\).*C5, C7 · Youth, Adult · ₩45,000/);
+
+  const [{ reference }] = await rowsOf(week, "bookings", "&state=booked");
+  await goToScreen(page, "lists");
+  await waitForText(page, "#lists tbody tr", new RegExp(`^${old.reference}.*Exchanged for ${reference}`));
+  await assertAccessibleFullPage(page, "exchanged-list");
+  await goToScreen(page, "hall");
+  await page.click("[data-showings] [href$='showing=evening']");
+  await page.click("[data-seat=C6]");
+  await page.click(`#seat a:text("Exchanged for ${reference}")`);
+  await waitForText(page, ".say .facts", new RegExp(`Cash.*Exchanged from ${old.reference}`));
+
+  await page.click("#find [name=cancel]");
+  await confirmDialog(page);
+  await page.click("dialog [name=cash]");
+  await waitForText(page, "#answer", "give back ₩45,000 (Cash)");
+  assert.deepEqual(await drawerOf(page), { ...EMPTY_DRAWER, cash: -54_000 });
+  await closeContexts(context);
+});
+
+test("an exchange counts once, whether its request or its response is lost", async () => {
   const { week, next, key, context, page } = await openCounter("Busan");
-  const cases = [SALE, CANCELLATION, REFUND].flatMap((command) =>
-    [false, true].map((arrives) => ({ command, arrives })),
-  );
-  const validTickets = [];
 
-  for (const [index, { command, arrives }] of cases.entries()) {
-    const old = await sell(week, [`A${index + 5}`]);
-    await chooseNewSeats(page, old, [`C${index + 5}`]);
-    await interruptAt(page, ...command, arrives, () => settleBy(page, "card"));
-    validTickets.push((await bookedSeats(week)).length + (await bookedSeats(next)).length - index);
+  await chooseNewSeats(page, await sell(week, ["A5"]), ["C5"]);
+  await page.route(EXCHANGE_URL, (route) => route.abort());
+  await Promise.all([page.waitForRequest(EXCHANGE_URL), settleBy(page, "card")]);
+  await page.reload();
+  await page.unroute(EXCHANGE_URL);
+  await signIn(page, key);
+  await waitForText(page, "[data-step=payment] .alarm", /Collect ₩9,000 \(Card\).*Do not settle the amount again/);
 
-    await signIn(page, key);
-    const isComplete = command === REFUND && arrives;
-    if (!isComplete) {
-      await waitForText(page, "[data-step=interrupted]", "Collect ₩9,000 (Card)");
-      await page.click("[name=finish]");
-    }
-    await waitForText(page, "[data-step=done]", "Collect ₩9,000 (Card)");
-    assert.equal(await page.locator("#exchange .alarm").count(), 0);
-  }
+  await page.route(EXCHANGE_URL, (route) => route.fetch().then(() => route.abort()));
+  await settleBy(page, "card");
 
-  assert.deepEqual(validTickets, [1, 2, 2, 1, 1, 1]);
-  assert.deepEqual(await bookedSeats(week), []);
-  assert.deepEqual(await drawerOf(page), { cash: 0, card: 6 * 9_000, other: 0, none: 0 });
+  await waitForText(page, "[data-step=done]", "Collect ₩9,000 (Card)");
+  assert.equal(await page.innerText("#answer"), "", "no error stays once the exchange is known to be recorded");
+  assert.deepEqual([await bookedSeats(week), await bookedSeats(next)], [[], ["C5"]]);
+  assert.deepEqual(await drawerOf(page), { ...EMPTY_DRAWER, card: 9_000 });
   await closeContexts(context);
 });
 
-test("another screen and another device offer to finish an exchange, on a phone in Korean", async () => {
-  const { week, next, key, context, page } = await openCounter("Daegu", PHONE);
-  const old = await sell(week, ["C1"]);
-  await chooseNewSeats(page, old, ["A5"]);
-  await waitForText(page, ".amount", "돌려줄 금액 9,000원");
-  await assertAccessibleFullPage(page, "exchange-payment-phone");
+test("the till that comes second learns what to reverse, and releases its seats", async () => {
+  const { week, next, first, second, secondKey, close } = await openTwoTills("Gumi");
+  const old = await sell(week, ["A5"]);
+  await chooseNewSeats(first, old, ["C5"]);
+  await chooseNewSeats(second, old, ["K5"], "evening");
+  await settleBy(first, "cash");
+  await waitForStep(first, "done");
 
-  await page.goBack();
-  await page.waitForSelector("[data-seat=A5][data-state=free]");
-  await assertAccessibleFullPage(page, "exchange-seats-phone");
-  await page.click("[data-seat=A6]");
-  await interruptAt(page, ...CANCELLATION, false, () => settleBy(page, "cash"));
-  await page.close();
+  await settleBy(second, "card");
 
-  const reopened = await openConsole(context, service, { screen: "hall" }, key);
-  await waitForText(reopened, "#exchange-reminder", old.reference);
-  await assertAccessibleFullPage(reopened, "exchange-reminder-phone");
-
-  const otherContext = await newContext(browser, DESKTOP);
-  const other = await openConsole(otherContext, service, { screen: "find", opening: week, q: old.reference }, key);
-  await other.click("[data-action=exchange]");
-  await waitForText(other, "[data-step=interrupted]", /already sold.*Give back ₩9,000 \(Cash\)/);
-  await other.click("[name=finish]");
-  await waitForStep(other, "done");
-
-  await reopened.waitForSelector("#exchange-reminder", { state: "detached" });
-  assert.deepEqual([await bookedSeats(week), await bookedSeats(next)], [[], ["A6"]]);
-  assert.deepEqual(await drawerOf(other), { cash: -9_000, card: 0, other: 0, none: 0 });
-  await closeContexts(context, otherContext);
+  await waitForStep(second, "undone");
+  await pollOpening(service, week, "/holds?state=live", ({ holds }) => holds.length === 0);
+  await second.reload();
+  await signIn(second, secondKey);
+  await waitForText(second, "[data-step=undone]", /Another till.*Give back ₩4,000 \(Card\)/);
+  assert.equal(await second.locator("[name=ticket]").count(), 0, "the other till's ticket is not offered");
+  await assertAccessibleFullPage(second, "exchange-undone");
+  assert.deepEqual([await bookedSeats(week), await bookedSeats(next)], [[], ["C5"]]);
+  assert.deepEqual(await drawerOf(first), { ...EMPTY_DRAWER, cash: 9_000 });
+  await goToScreen(second, "report");
+  await waitForText(second, "#drawer", "Nothing was taken or paid out");
+  await close();
 });
 
-test("an exchange never cancels a used ticket, or one whose new seats were lost", async () => {
-  const { week, next, key, context, page } = await openCounter("Ulsan");
-  const checkIn = (/** @type {Booked} */ { reference }) =>
-    service
-      .operate("PUT", `${week}/check-ins/${randomUUID()}`, { reference, showing: "evening", door: "north" })
-      .then(() => rowsOf(week, "bookings"));
+test("nothing is exchanged if the ticket was used, the seats were lost or the amount has changed", async () => {
+  const { week, next, context, page } = await openCounter("Ulsan");
 
-  const usedBeforeSale = await sell(week, ["A5"]);
-  await chooseNewSeats(page, usedBeforeSale, ["C5"]);
-  await checkIn(usedBeforeSale);
+  const used = await sell(week, ["A5"]);
+  await chooseNewSeats(page, used, ["C5"]);
+  const checkIn = { reference: used.reference, showing: "evening", door: "north" };
+  await service.operate("PUT", `${week}/check-ins/${randomUUID()}`, checkIn);
   await settleBy(page, "cash");
   await waitForText(page, "[data-step=refused]", "is checked in");
 
-  const released = await sell(week, ["A6"]);
-  await chooseNewSeats(page, released, ["C6"]);
+  await chooseNewSeats(page, await sell(week, ["A6"]), ["C6"]);
   await service.operate("DELETE", `${next}/holds/${new URL(page.url()).searchParams.get("hold")}`);
   await settleBy(page, "cash");
-  await waitForText(page, "#answer", "Nothing was exchanged");
+  await waitForText(page, "#answer", /Nothing was exchanged.*released.*Give back ₩9,000 \(Cash\)/);
 
-  const newCancelled = await sell(week, ["A7"]);
-  await chooseNewSeats(page, newCancelled, ["C7"]);
-  await interruptAt(page, ...SALE, true, () => settleBy(page, "cash"));
-  await service.operate("DELETE", `${next}/bookings/${(await rowsOf(next, "bookings"))[0].booking}`);
-  await signIn(page, key);
-  await waitForText(page, "[data-step=reversal]", "Give back ₩9,000 (Cash)");
-
-  const usedAfterSale = await sell(week, ["A8"]);
-  await chooseNewSeats(page, usedAfterSale, ["C8"]);
-  await interruptAt(page, ...SALE, true, () => settleBy(page, "cash"));
-  await checkIn(usedAfterSale);
-  await signIn(page, key);
-  await page.click("[name=finish]");
-  await waitForText(
-    page,
-    "[data-step=refused]",
-    /was checked in before the exchange was finished.*Give back ₩9,000 \(Cash\)/,
-  );
-
-  assert.deepEqual([await bookedSeats(week), await bookedSeats(next)], [["A5", "A6", "A7", "A8"], ["C8"]]);
-  await closeContexts(context);
-});
-
-test("a payment or a refund that another till records during an interruption is pointed out", async () => {
-  const { week, key, context, page } = await openCounter("Jinju");
-
-  const paidMeanwhile = await joinAndBook(service, week, ["A5"]);
+  const paidMeanwhile = await joinAndBook(service, week, ["A7"]);
   await rowsOf(week, "bookings");
-  await chooseNewSeats(page, paidMeanwhile, ["C5"]);
-  await interruptAt(page, ...SALE, true, () => settleBy(page, "cash"));
+  await chooseNewSeats(page, paidMeanwhile, ["C7"]);
   await service.operate("PUT", `${week}/bookings/${paidMeanwhile.booking}/payment`, { amount: krw(18_000) });
-  await signIn(page, key);
-  await page.click("[name=finish]");
-  await waitForText(page, "[data-step=done]", /Collect ₩27,000.*In addition.*Give back ₩18,000/);
+  await settleBy(page, "card");
+  await waitForText(page, "#answer", /Nothing was exchanged.*amount is now different.*Give back ₩27,000 \(Card\)/);
 
-  const refundedMeanwhile = await sell(week, ["A6"]);
-  await chooseNewSeats(page, refundedMeanwhile, ["C6"]);
-  await interruptAt(page, ...CANCELLATION, true, () => settleBy(page, "cash"));
-  await service.operate("PUT", `${week}/refunds/${refundedMeanwhile.booking}.0/payment`);
-  await signIn(page, key);
-  await waitForText(page, "[data-step=done] .alarm", /Another till had already.*₩18,000/);
+  assert.deepEqual([await bookedSeats(week), await bookedSeats(next)], [["A5", "A6", "A7"], []]);
   await closeContexts(context);
 });
 
-test("a free ticket gives no credit, and the console says why the guest pays the whole price", async () => {
-  const { week, context, page } = await openCounter("Mokpo");
+test("a free ticket gives no credit, and can be exchanged for another free one", async () => {
+  const { week, next, context, page } = await openCounter("Mokpo");
   const hold = randomUUID();
   await service.operate("PUT", `${week}/holds/${hold}`, { showing: "evening", seats: ["C5"] });
   const body = { hold, payment_reference: "guest list", paid: { C5: krw(0) } };
@@ -210,10 +189,30 @@ test("a free ticket gives no credit, and the console says why the guest pays the
 
   await chooseNewSeats(page, free, ["C5"]);
   await waitForText(page, "#exchange", /^Collect ₩27,000The old ticket was free/);
-  await settleBy(page, "cash");
+  await page.click("[name=complimentary]");
+  await settleBy(page, "even");
 
-  await waitForStep(page, "done");
-  assert.deepEqual(await drawerOf(page), { cash: 27_000, card: 0, other: 0, none: 0 });
+  await waitForText(page, "[data-step=done]", "Nothing to collect");
+  assert.deepEqual((await rowsOf(next, "bookings"))[0].amount, krw(0));
+  await closeContexts(context);
+});
+
+test("if the guest's seats are held, the nearest ones are suggested, and the held ones look taken", async () => {
+  const { week, next, context, page } = await openCounter("Iksan");
+  const old = await sell(week, ["C5", "C6"]);
+  await service.operate("PUT", `${next}/holds/${randomUUID()}`, { showing: "tuesday", seats: ["C5", "C6"] });
+  await rowsOf(next, "holds");
+
+  await find(page, old);
+  await page.click("[data-action=exchange]");
+  await page.click("#exchange [data-showing=tuesday]");
+  await page.waitForSelector("[data-seat=C5][data-state=held]");
+  await waitForText(page, "[name=take]", /^Take [CD]\d, [CD]\d$/);
+
+  await page.click("[data-seat=E5]");
+  const fillOf = (/** @type {string} */ seat) =>
+    page.$eval(`[data-seat=${seat}] path`, (path) => getComputedStyle(path).fill);
+  assert.notEqual(await fillOf("C5"), await fillOf("E5"));
   await closeContexts(context);
 });
 
@@ -288,7 +287,7 @@ test("after a shift of sales, exchanges and refunds, the drawer equals the cashi
   await sellSeats("G5 G6", "other", 54_000);
   await page.click("#seat [name=cancel-seat]");
   await page.click("dialog [value=yes]");
-  await waitForText(page, "dialog h2", "Give back ₩27,000");
+  await waitForText(page, "dialog h2", "Refund ₩27,000");
   await assertAccessibleFullPage(page, "refund-offer-phone", PHONE.viewport);
   await answer("cash", -27_000);
   await waitForText(page, "#answer", "Marked as refunded");

@@ -273,10 +273,10 @@ test("staff find a booking by reference, payment, queue ticket or seat, then can
   await waitForText(page, ".answer h2", "₩18,000 will be refunded");
   await pollOpening(service, opening, "", ({ seats }) => seats.booked === 1);
   await page.click("[data-language=ko]");
-  await page.click("[name=refund]");
+  await page.click("[name=take-over]");
   await confirmDialog(page);
   await waitForText(page, ".answer h2", "18,000원 환불이 완료되었습니다");
-  assert.equal(await page.locator("[name=refund]").count(), 0);
+  assert.equal(await page.locator("[name=take-over]").count(), 0);
   await closeContexts(context);
 });
 

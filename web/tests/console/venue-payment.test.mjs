@@ -335,6 +335,6 @@ test("a stale dialog cancels nothing, and a second till learns that a refund was
   await page.click(`[name=paid][value="${booking}.0"]`);
   await service.operate("PUT", `${opening}/refunds/${booking}.0/payment`);
   await confirmDialog(page);
-  await waitForText(page, "#answer", "already marked as refunded");
+  await waitForText(page, "#answer", "another till has already refunded it");
   await closeContexts(context);
 });

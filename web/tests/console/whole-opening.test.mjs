@@ -227,7 +227,7 @@ async function cancelAndRefund({ page, shop, venue, checkScreen }, { refundedBoo
   await goToList(page, "refunds");
   await waitForText(page, "#lists h2", venue.texts.refundDue);
   await checkScreen("refunds");
-  await page.click("[name=paid]");
+  await page.click("[name=take-over]");
   await confirmDialog(page);
   await waitForText(page, "#lists h2", venue.texts.noRefundsDue);
   await shop.waitForWebhook("refund.paid");

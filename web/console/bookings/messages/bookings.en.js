@@ -44,21 +44,33 @@ export const en = {
   /** @param {string} reference */
   bookingCancelled: (reference) => `Booking ${reference} was cancelled.`,
   /** @param {string} amount */
-  markRefundedTitle: (amount) => `Has ${amount || "the payment"} been refunded?`,
-  markRefundedNote:
-    "This does not transfer money. It records the refund and notifies the shop, so that nobody refunds it twice.",
+  refundTitle: (amount) => `Refund ${amount || "the payment"}?`,
+  recordFirst: "Record it first, and hand the money over once the console confirms. This does not transfer money.",
+  /** @param {string} method */
+  wasPaidBy: (method) => `Method of payment: ${method}.`,
   refundFromTill: "It was paid at the venue, so it counts as paid out of today's till.",
-  refundOnline: "It was paid online, so the shop or kiosk repays it. Do not pay it out of the till.",
+  refundOnline: "It was paid online, so the shop or kiosk repays it. Take it over only if they cannot.",
+  /** @param {string} amount */
+  takeOver: (amount) => `Take over ${amount || "the refund"}…`,
+  /** @param {string} amount */
+  takeOverTitle: (amount) => `Repay ${amount || "the payment"} in the shop's place?`,
+  takeOverNote:
+    "It then counts as paid out of today's till, and the shop is told not to pay it. If the shop has sent the money without recording it yet, the guest is paid twice.",
   /** @param {string} time */
-  alreadyRefunded: (time) => `This was already marked as refunded (${time}). Do not pay it out again.`,
+  refundedByOtherTill: (time) => `Do not pay this out: another till has already refunded it (${time}).`,
+  /** @param {string} time */
+  refundedByShop: (time) => `Do not pay this out: the shop has already refunded it (${time}).`,
+  /** @param {string} time */
+  alreadyRefunded: (time) => `This was already marked as refunded with this key (${time}). Do not pay it out twice.`,
   /** @param {string} reference */
   alreadyCancelled: (reference) => `Booking ${reference} was already cancelled.`,
   bookingChanged: "Nothing was cancelled, because the booking's payment or seats have changed. Check it and try again.",
   notYet: "Not yet",
-  markRefunded: "Mark as refunded",
-  markedRefunded: "Marked as refunded.",
+  thePayment: "the payment",
   /** @param {string} amount */
-  giveBackTitle: (amount) => `Cancelled. Give back ${amount}`,
+  markedRefunded: (amount) => `Marked as refunded. Now give back ${amount}.`,
+  /** @param {string} amount */
+  giveBackTitle: (amount) => `Cancelled. Refund ${amount}?`,
   refundLater: "If you give it back later, record it then in Find or under Lists, Refunds.",
   refundedBy: "Record it as refunded by",
   cash: "Cash",
@@ -73,7 +85,8 @@ export const en = {
   paidAtVenue: (time) => `paid at the venue, ${time}`,
   atVenue: "at the venue",
   atBoxOffice: "box office",
-  exchanged: "exchange",
+  /** @param {string} method */
+  differenceBy: (method) => `${method} (the exchange's difference)`,
   noPayment: "no payment",
   recordPaymentButton: "Record payment…",
   /** @param {string} amount @param {string} reference */

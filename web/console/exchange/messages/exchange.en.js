@@ -29,8 +29,7 @@ export const en = {
   chosenSeats: (chosen, count) => `${chosen} of ${count} chosen`,
   /** @param {string} seats */
   takeSeats: (seats) => `Take ${seats}`,
-  cannotKeepSeat:
-    "The guest can't keep a seat of the old booking. To change only some seats at the same price, move the booking instead.",
+  canKeepSeats: "The guest can keep the outlined seats. To change only a ticket type, choose the same seats again.",
   otherShowing: "Choose another showing",
 
   /** @param {string} amount */
@@ -38,102 +37,67 @@ export const en = {
   /** @param {string} amount */
   giveBack: (amount) => `Give back ${amount}`,
   even: "Nothing to collect or give back",
-  newSeats: "New seats, held for the guest",
+  newSeats: "New seats",
+  /** @param {string} currency */
+  newPrice: (currency) => `Price (${currency})`,
   methodQuestion: "Record the exchange, settled by",
   exchangeEven: "Exchange",
   wasUnpaid: "The old booking is unpaid, so the guest pays the whole new price now.",
   wasFree:
-    "The old ticket was free, so there is nothing to set against the new price. If the new ticket is to be free too, sell it in Hall with the amount 0, and cancel the old one.",
+    "The old ticket was free, so there is nothing to set against the new price. If the new ticket is to be free too, choose “Complimentary”.",
   typesDiffer: "The ticket types differ from the old booking's, because these seats are sold with other types.",
   leavesMemberTickets:
     "The new booking belongs to the box office, and does not appear among a member's tickets. Give the guest the new ticket.",
   listedInAudit: "If visitors are waiting in the queue, the audit report lists it as a staff booking.",
   otherSeats: "Choose other seats",
-  /** @param {string} reference @param {string} opening */
-  saleReason: (reference, opening) => `Exchange: replaces ${reference} in ${opening}`,
-  /** @param {string} reference @param {string} opening */
-  cancellationReason: (reference, opening) => `Exchange: replaced by ${reference} in ${opening}`,
-  /** @param {string} reference @param {string} opening */
-  withdrawalReason: (reference, opening) => `Exchange: undone, because ${reference} in ${opening} was exchanged twice`,
+  otherCurrency:
+    "That showing has no prices in the old booking's currency. Cancel the booking, and sell the new seats.",
+  /** @param {string} settlement */
+  unconfirmed: (settlement) =>
+    `You chose “${settlement}”, but the exchange is not confirmed yet. Do not settle the amount again. Choose the method once more: the exchange counts only once.`,
 
-  failures: {
-    "exchanged-elsewhere": "This exchange does not count, because another till has exchanged the same booking.",
-    "other-cancelled": "Nothing was cancelled, because no other valid new booking could be found.",
-    "old-changed":
-      "Nothing was exchanged, because the old booking has changed meanwhile. If money has changed hands, reverse that.",
-    "seats-lost":
-      "Nothing was exchanged, because the new seats were no longer held. If money has changed hands, reverse that. The old ticket is still valid.",
-    "new-cancelled":
-      "The new booking was cancelled meanwhile, so the old one was left as it is. See the new booking's refund under Lists.",
-  },
+  notExchanged: "Nothing was exchanged.",
+  /** @param {string} reversal */
+  toReverse: (reversal) => `If the money has changed hands, reverse it once: ${reversal}.`,
+  reverseAnyMoney: "If money has changed hands at this till, reverse it.",
   /** @param {string} reference */
-  reminder: (reference) => `The exchange of ${reference} is not finished. The guest may have two valid tickets.`,
-  finishFromReminder: "Finish it…",
+  otherTillWon: (reference) => `Another till was first to exchange ${reference}`,
+  otherTillNote: "Only that exchange counts. This one leaves no booking, and no money in the records.",
+  showOther: "Show the exchange that counts",
+
   /** @param {string} reference */
   interrupted: (reference) => `The exchange of ${reference} is not finished`,
-  interruptedNote:
-    "The guest may have two valid tickets. Finishing does only what is still missing, and nothing twice.",
-  begunElsewhere:
-    "The new seats are already sold. The till that sold them settles the amount, so do not settle it a second time. Finishing only completes the records.",
+  unfinished: "Unfinished exchange:",
   /** @param {string} key */
-  begunWithOtherKey: (key) =>
-    `It was begun with the key “${key}”. Finish it with that key, or its money is split between two drawers.`,
-  agreed: "Amount:",
+  unfinishedMoney: (key) =>
+    `The till with the key “${key}” settles this amount, so do not settle it a second time. Finishing counts it in that key's drawer.`,
+  needsOtherKey: "A box office key that covers both bookings can finish or undo it.",
   finish: "Finish the exchange",
-  dismissButton: "Leave it unfinished…",
-  dismissTitle: "Leave the exchange unfinished?",
-  dismissNote: "This only ends the reminder. Check both bookings and their refunds in Find.",
-  keepReminder: "Keep the reminder",
-  dismiss: "Leave it unfinished",
+  undoButton: "Undo the exchange…",
   /** @param {string} reference */
-  usedMeanwhile: (reference) => `${reference} was checked in before the exchange was finished`,
-  usedMeanwhileNote: "It was not cancelled, so the guest has two bookings. Cancel the new one.",
-  onlyReverse: "Then reverse only what the guest settled:",
-  /** @param {string} reversal */
-  onlyDifference: (reversal) =>
-    `This booking comes from an unfinished exchange, so its price is not refunded. Only the difference is reversed: ${reversal}.`,
-  finishFirst: "This booking comes from an unfinished exchange. Finish that before you refund a seat.",
-  /** @param {string} reference @param {string} old */
-  reversalNote: (reference, old) =>
-    `The new booking ${reference} was cancelled before it replaced ${old}. The guest settled only the difference, so reverse only that, by the same method.`,
-  recordReversal: "Record the reversal",
+  undoTitle: (reference) => `Undo the exchange of ${reference}?`,
+  undoNote:
+    "The old ticket stays valid, and the new seats are released. If they are already booked, the exchange is finished instead.",
+  undoBeforeMoney: "Do not reverse any money until the console says so.",
+  notNow: "Not now",
+  undo: "Undo the exchange",
+  wasUndone: "The exchange was undone, and no drawer counts its money. The old ticket is valid.",
+  undoneElsewhere: "The exchange has been undone meanwhile.",
+  finishedInstead: "The new seats were already booked, so the exchange was finished instead. Do not reverse its money.",
 
-  finishButton: "Finish the exchange…",
-  partOfExchange: "Part of an exchange: do not pay out",
-  refundWasCredited: "This refund belongs to an unfinished exchange, and is not paid out.",
-  refundOfExchangeTitle: "This refund belongs to an exchange",
-  refundOfExchange: "Do not pay it out. The exchange is not finished, and shows what the guest pays or gets back.",
-  exchangeUnchecked:
-    "Other openings can't be searched right now. If this booking was being exchanged, do not pay its refund out.",
-
-  /** @param {string} reference */
-  undone: (reference) => `Another till has exchanged ${reference}`,
-  undoneNote: "Only that exchange counts. This one leaves no booking, and no money in the records.",
-  toReverse: "If money changed hands for the second exchange, reverse it once:",
-  showOther: "Show the exchange that counts",
-  /** @param {string} reference */
-  exchangedTwice: (reference) => `Two tills sold a new booking for ${reference}`,
-  /** @param {string} kept @param {string} surplus */
-  keepOnly: (kept, surplus) => `The guest keeps ${kept}. Undo ${surplus}, or the drawer will not balance.`,
-  surplusSoldHere: "The second booking is this till's. Undoing cancels it and records its refund.",
-  surplusSoldElsewhere: "Undo it at the till that sold it, if you can. Undoing cancels it and records its refund.",
-  /** @param {string} reference */
-  secondBooking: (reference) => `Second booking ${reference}`,
-  /** @param {string} reference */
-  undoSurplus: (reference) => `Undo ${reference}`,
-
-  /** @param {string} reference */
-  newCancelled: (reference) => `The new booking ${reference} has been cancelled since.`,
-  /** @param {string} old @param {string} reference */
-  done: (old, reference) => `${old} was exchanged for ${reference}`,
+  /** @param {string} old @param {string} name */
+  done: (old, name) => `${old} was exchanged for ${name}`,
+  recorded: "Recorded:",
   /** @param {string} reference */
   newBooking: (reference) => `New booking ${reference}`,
-  /** @param {string} balance */
-  correction: (balance) => `The old booking's payment changed meanwhile. In addition, by the same method: ${balance}.`,
-  /** @param {string} amount */
-  refundedElsewhere: (amount) =>
-    `Another till had already recorded the old booking's refund. If it only finished this exchange, nothing is left to do. If it paid the guest ${amount}, collect that again.`,
-  recorded: "Recorded:",
+  /** @param {string} reference */
+  newEnded: (reference) => `The new booking ${reference} has been cancelled or exchanged since.`,
   printTicket: "Print or send the new ticket…",
   showNewBooking: "Show the new booking",
+  /** @param {string} opening */
+  bookingIn: (opening) => `a booking in ${opening}`,
+  /** @param {string} name */
+  exchangedFor: (name) => `Exchanged for ${name}`,
+  /** @param {string} name */
+  exchangedFrom: (name) => `Exchanged from ${name}`,
 };

@@ -15,8 +15,8 @@ export const en = {
   refundOtherSeats: "The payment was for other seats.",
   refundOverLimit: "The booking exceeded the seat limit per person.",
   thePayment: "The payment",
-  /** @param {string} amount @param {string} time */
-  refunded: (amount, time) => `${amount} was refunded (${time}).`,
+  /** @param {string} amount @param {string} details */
+  refunded: (amount, details) => `${amount} was refunded (${details}).`,
   /** @param {string} amount */
   willBeRefunded: (amount) => `${amount} will be refunded.`,
   /** @param {string} reason */
@@ -24,6 +24,13 @@ export const en = {
   nothingBooked: "Nothing is booked.",
   /** @param {string} reference */
   bookingCancelled: (reference) => `${reference} was cancelled.`,
+  /** @param {string} reference @param {string} other */
+  bookingExchanged: (reference, other) => `${reference} was exchanged for ${other}.`,
+  /** @param {string} reference @param {string} seats */
+  bookingBeingExchanged: (reference, seats) => `${reference} is being exchanged: ${seats}.`,
+  /** @param {string} reference */
+  reissued: (reference) =>
+    `The ticket ${reference} was reissued, and no longer admits. Give the new reference only to the booking's owner.`,
   /** @param {string} reference */
   showingCancelled: (reference) => `${reference} was cancelled. Its showing will not take place.`,
   /** @param {string} seats @param {string} showing @param {string} reference */
@@ -36,7 +43,7 @@ export const en = {
   /** @param {string} amount */
   payAdvice: (amount) => `Please pay ${amount} at the venue.`,
   /** @param {string} amount */
-  markRefunded: (amount) => `Mark ${amount} as refunded…`,
+  markRefunded: (amount) => `Refund ${amount}…`,
   /** @param {string} seats */
   releaseSeats: (seats) => `Release ${seats}…`,
   viewOrMoveSeats: "View or move seats",
@@ -56,6 +63,9 @@ export const en = {
   actions: "Actions",
   showing: "Showing",
   payment: "Payment",
+  oldBooking: "Old booking",
+  difference: "Difference",
+  newBooking: "New booking",
   ticketType: "Ticket type",
   price: "Price",
   checkIn: "Check-in",

@@ -50,7 +50,9 @@ export const en = {
   /** @param {string} seats */
   moveInstructions: (seats) =>
     `Select ${seats} at the same price on the seat map, including any that the customer keeps.`,
-  moveBlockReason: "Reason to block the old seats, such as damage (optional)",
+  moveBlockReason: "Reason to block an old seat, such as damage (optional)",
+  seatsToBlock: "Seats to block",
+  chooseSeatsToBlock: "Choose the seats to block, or remove the reason.",
   cancelMove: "Cancel move",
   moveNote: "The reference and the amount paid stay the same. The shop is notified.",
 
@@ -58,6 +60,7 @@ export const en = {
   movedHere: "A booking was moved here",
   movedAway: "Booking moved to another seat",
   bookingCancelled: "Booking cancelled",
+  exchange: "Exchange",
   holderRemoved: "Visitor removed from the queue",
   holdExpired: "Hold expired",
   putOnSaleEvent: "Put on sale",
@@ -108,8 +111,15 @@ export const en = {
   booked: (reference) => `Booked. Reference: ${reference}.`,
   /** @param {string} reference */
   alreadyBooked: (reference) => `Already booked at another till, as ${reference}. Do not collect the money again.`,
+  /** @param {string} seats */
+  saleUnconfirmed: (seats) =>
+    `The sale of ${seats} is not confirmed yet, and the console keeps checking. Do not collect the money again. If the seats still show as held, select them and sell them once more.`,
+  /** @param {string} seats @param {string} reference */
+  bookedAfterAll: (seats, reference) => `The sale of ${seats} was recorded. Reference: ${reference}.`,
+  /** @param {string} seats */
+  saleNotRecorded: (seats) => `The sale of ${seats} was not recorded. Sell the seats again, or give the money back.`,
   paidTwice:
-    "Already booked at another till. Your payment is listed under Refunds: give it back, and mark it as refunded.",
+    "Already booked at another till. Your payment is listed under Refunds: mark it as refunded, and give it back.",
   holdChanged: "Nothing was booked, because the hold was changed or released meanwhile. Check the seats again.",
 
   blockFuture: "Block in all future showings…",

@@ -47,6 +47,8 @@ export const ko = {
   bookingMoved: (reference, seats) => `${reference} 예매를 옮겼습니다: ${seats}`,
   moveInstructions: (seats) => `배치도에서 같은 가격의 ${seats}을 고르세요. 그대로 둘 좌석도 고릅니다.`,
   moveBlockReason: "기존 좌석을 판매 중지하려면 파손 등 그 사유 (선택)",
+  seatsToBlock: "판매 중지할 좌석",
+  chooseSeatsToBlock: "판매 중지할 좌석을 선택하거나 사유를 지우세요.",
   cancelMove: "옮기기 취소",
   moveNote: "예매 번호와 결제 금액은 그대로이고, 예매 사이트에 알립니다.",
 
@@ -54,6 +56,7 @@ export const ko = {
   movedHere: "이 좌석으로 예매 변경",
   movedAway: "다른 좌석으로 예매 변경",
   bookingCancelled: "예매 취소",
+  exchange: "교환",
   holderRemoved: "선점한 방문자가 대기열에서 제외됨",
   holdExpired: "선점 시간 만료",
   putOnSaleEvent: "판매 시작",
@@ -98,8 +101,12 @@ export const ko = {
   bookPaidBy: "결제 수단을 누르면 예매됩니다",
   booked: (reference) => `예매했습니다. 예매 번호: ${reference}`,
   alreadyBooked: (reference) => `다른 창구에서 이미 예매했습니다(${reference}). 다시 받지 마세요.`,
+  saleUnconfirmed: (seats) =>
+    `${seats} 판매가 아직 확인되지 않아 계속 확인하고 있습니다. 금액을 다시 받지 마세요. 좌석이 계속 선점 상태이면 좌석을 선택해 한 번 더 판매하세요.`,
+  bookedAfterAll: (seats, reference) => `${seats} 판매가 기록되었습니다. 예매 번호: ${reference}.`,
+  saleNotRecorded: (seats) => `${seats} 판매가 기록되지 않았습니다. 다시 판매하거나 받은 금액을 돌려주세요.`,
   paidTwice:
-    "다른 창구에서 이미 예매했습니다. 이 결제는 환불 목록에 있습니다. 받은 금액을 돌려주고 환불 완료로 표시하세요.",
+    "다른 창구에서 이미 예매했습니다. 이 결제는 환불 목록에 있습니다. 환불 완료로 표시한 뒤 받은 금액을 돌려주세요.",
   holdChanged: "그사이 선점이 바뀌었거나 해제되어 예매하지 않았습니다. 좌석을 다시 확인하세요.",
 
   blockFuture: "남은 모든 회차에서 판매 중지…",

@@ -18,6 +18,10 @@ export const en = {
   queueCloses: (time) => `queue closes ${time}`,
   /** @param {string} count */
   moreSeats: (count) => `and ${count} more`,
+  /** @param {string} booking @param {string} other */
+  exchangedFor: (booking, other) => `${booking} exchanged for ${other}`,
+  /** @param {string} booking @param {string} other */
+  exchangedFrom: (booking, other) => `${booking} exchanged from ${other}`,
   showingCancelled: "cancelled",
   otherAction: "made a change",
   /** The description of each staff action, keyed by event type. @type {Record<string, string | undefined>} */
@@ -50,6 +54,9 @@ export const en = {
     BookingConfirmed: "booked",
     BookingMoved: "moved a booking",
     BookingCancelled: "cancelled a booking",
+    BookingExchanged: "exchanged a booking",
+    ExchangeStarted: "started an exchange",
+    ExchangeUndone: "undid an exchange",
     PaymentStarted: "started a payment",
     PaymentEnded: "ended a payment",
     CheckInUndone: "undid a check-in",

@@ -15,6 +15,8 @@ export const ko = {
   salePeriod: (opens, ends) => `판매 기간 ${opens} ~ ${ends}`,
   queueCloses: (time) => `대기열 마감 ${time}`,
   moreSeats: (count) => `외 ${count}석`,
+  exchangedFor: (booking, other) => `${booking}, ${other} 예매로 교환`,
+  exchangedFrom: (booking, other) => `${booking}, ${other} 예매에서 교환`,
   showingCancelled: "취소됨",
   otherAction: "기타 작업",
   actions: {
@@ -46,6 +48,9 @@ export const ko = {
     BookingConfirmed: "예매",
     BookingMoved: "예매 좌석 이동",
     BookingCancelled: "예매 취소",
+    BookingExchanged: "예매 교환",
+    ExchangeStarted: "교환 시작",
+    ExchangeUndone: "교환 철회",
     PaymentStarted: "결제 시작",
     PaymentEnded: "결제 중단",
     CheckInUndone: "입장 취소",

@@ -24,9 +24,11 @@ export const en = {
     "The beacon fixes the time of the draw. Tickets must open before it, and the sale must end after it.",
   openingFull:
     "This would exceed the halls, showings or seats that one opening can have. Put the rest in another opening.",
-  movePricesDiffer: "The new seats have different prices. Cancel the booking and make a new one.",
+  movePricesDiffer: "The new seats have different prices. Exchange the booking instead.",
   moveToCancelledSeat: "That seat was cancelled from this booking. Make a new booking for it.",
   cancelledShowingPlan: "Put the showing back on sale before you change its hall.",
+  /** @param {string} name A category or a seat */
+  priceMissing: (name) => `“${name}” has no price. Give it one in the showing’s prices, or 0 if it is free.`,
   /** @param {number} status */
   unexpected: (status) =>
     `The request failed (error ${status}). Try again, and tell your administrator if it continues.`,
@@ -145,8 +147,13 @@ export const en = {
     "unknown-booking": "Booking not found. Check the reference.",
     "unknown-refund": "Refund not found. Reload the list.",
     "booking-cancelled": "This booking was cancelled.",
+    "exchange-unfinished": "This booking has an unfinished exchange. Find the booking, and finish or undo that first.",
+    "other-difference": "The old booking or the new seats have changed, so the amount is now different.",
+    "repaid-elsewhere": "This was paid online, so the shop repays it. Do not pay it out of the till.",
+    "already-repaid": "Somebody else has already paid this refund. Do not pay it out.",
     "code-replaced": "This ticket was reissued. Ask the customer for the new one.",
     "other-showing": "This booking is for another showing.",
+    "wrong-time": "This ticket is for another time.",
     "payment-due": "The amount due has changed, so the payment was not recorded. Check the new amount.",
     "nothing-due": "This booking is already paid. Do not collect the money again.",
     "already-in": "This booking is already checked in.",

@@ -86,7 +86,7 @@ export const en = {
   tillWithoutOnline: "Money also moved online or at kiosks. To see it, change “Payments”.",
   tillWithoutVenue: "Money also moved at the venue. To see it, change “Payments”.",
   tillNote:
-    "A day runs from 05:00 to 05:00, and never changes afterwards. A refund counts when it is marked as refunded. Cash from an offline door counts on the day of its upload. Rehearsals are left out.",
+    "A day runs from 05:00 to 05:00, and never changes afterwards. A refund counts when it is marked as refunded, and an exchange counts only its difference. Cash from an offline door counts on the day of its upload. Rehearsals are left out.",
   tillUpTo: "Two weeks up to",
   tillEmpty: "Nothing was taken or paid out in these two weeks.",
   tillUnavailable: "The till can't be read right now. It will appear here as soon as it can.",
@@ -138,5 +138,5 @@ export const en = {
     "What this key took and paid out, also for other venues' showings. Count the drawer against Cash, and the card slips against Card: each is less its refunds.",
   drawerUnavailable: "The drawers can't be read right now. The totals below are for all keys.",
   drawerIncomplete:
-    "This leaves out the openings that your key does not cover. To count a drawer, sign in with its own key.",
+    "This leaves out the openings that your key does not cover. A key for all openings shows the whole drawer.",
 };
