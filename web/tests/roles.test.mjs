@@ -5,6 +5,7 @@ import { execFile } from "node:child_process";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { goToScreen as goTo, oneFilmInTwoHalls, openConsole as signedIn, waitForText as says } from "./support/index.mjs";
+import { runUnfinishedExchanges } from "./console/unfinished-exchanges.mjs";
 import { runGateAcceptanceTest as protectSites } from "./gate/acceptance.mjs";
 import { twoHalls } from "./halls.mjs";
 import { assertCommandDecides, openDoors } from "./outages/doors.mjs";
@@ -117,3 +118,5 @@ test("without Postgres doors refuse used and cancelled tickets, and upload offli
   await says(hall, ".net", "saved on this device");
   await done(hall.context(), entrance.context());
 });
+
+test("any till can end an unfinished exchange", { skip }, (t) => runUnfinishedExchanges(t));
