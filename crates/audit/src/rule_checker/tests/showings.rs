@@ -6,10 +6,14 @@ use super::*;
 
 /// Returns what the last of `events` lacks, if a writer of `version` wrote them.
 fn failed_requirement(version: &str, events: &[Event]) -> Option<&'static str> {
+    let Event::OpeningScheduled(scheduled) = scheduled_event() else { panic!("expected `OpeningScheduled`") };
+    let upcoming =
+        OpeningScheduled { opens_at: NOW.plus_s(60), closes_at: NOW.plus_s(120), ..scheduled }.into();
+
     let mut checker = RuleChecker::default();
     checker.set_writer_version(0, version);
     let opening = OpeningId::new("concert").unwrap();
-    for (offset, event) in (0..).zip([&scheduled_event()].into_iter().chain(events)) {
+    for (offset, event) in (0..).zip([&upcoming].into_iter().chain(events)) {
         checker.check_event(RecordedEvent {
             partition: 0,
             offset,
