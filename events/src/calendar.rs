@@ -16,6 +16,18 @@ pub fn local_time(at: Timestamp, zone: Option<&str>) -> DateTime {
     zone.to_datetime(jiff::Timestamp::from_millisecond(at.0).unwrap_or(jiff::Timestamp::MAX))
 }
 
+/// Returns the IANA zone that is always `offset_s` ahead of UTC. Only whole hours have one.
+pub fn fixed_offset_zone(offset_s: i32) -> Option<String> {
+    let hours = offset_s / 3_600;
+    // These names have the opposite sign: `Etc/GMT-9` is nine hours ahead.
+    (offset_s % 3_600 == 0 && (-12..=14).contains(&hours)).then(|| format!("Etc/GMT{:+}", -hours))
+}
+
+/// Whether `zone` is only an offset from UTC, which may be wrong for the same venue in another season.
+pub fn is_fixed_offset(zone: &str) -> bool {
+    zone.starts_with("Etc/GMT+") || zone.starts_with("Etc/GMT-")
+}
+
 /// Returns the day that a venue's wall-clock time counts towards.
 pub fn business_day(local: DateTime) -> BusinessDay {
     let date = local.date();
@@ -29,5 +41,5 @@ pub fn business_day_at(at: Timestamp, zone: Option<&str>) -> BusinessDay {
 
 /// Returns when `showing` ends. Without `ends_at`, it ends when its sale does, but not before it starts.
 pub fn showing_end(showing: &Showing, policy: &Policy) -> Timestamp {
-    showing.ends_at.unwrap_or_else(|| policy.sold_until(showing.starts_at).max(showing.starts_at))
+    showing.ends_at.unwrap_or_else(|| policy.sold_until(showing.starts_at, None).max(showing.starts_at))
 }

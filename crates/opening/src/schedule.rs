@@ -22,6 +22,7 @@ pub use self::lifecycle::GateFlags;
 pub(crate) use self::lifecycle::Lifecycle;
 use self::phases::check_phases;
 use crate::draw::Draw;
+use crate::showings::with_time_zones;
 use crate::{ApplyError, Decision, Hall, Opening, Refusal, Request, Schedule};
 
 impl Opening {
@@ -66,10 +67,8 @@ impl Opening {
                     format!("no plan `{}`", showing.plan),
                 ));
             };
-            if !showing.prices.is_empty() {
-                let hall = halls.entry(name).or_insert_with(|| Hall::new(plan));
-                hall.check_prices(&format!("showings[{i}].prices"), showing)?;
-            }
+            let hall = halls.entry(name).or_insert_with(|| Hall::new(plan));
+            hall.check_prices(&format!("showings[{i}].prices"), showing)?;
             if !ids.insert(&showing.showing) {
                 let problem = format!("duplicate showing `{}`", showing.showing);
                 return Err(Refusal::invalid(format!("showings[{i}].showing"), problem));
@@ -90,7 +89,7 @@ impl Opening {
                 draw_key_id: schedule.draw_key_id.clone(),
                 beacon: schedule.beacon.clone(),
                 plans: schedule.plans.clone(),
-                showings: schedule.showings.clone(),
+                showings: with_time_zones(&schedule.showings, &schedule.start_offsets_s)?,
             }
             .into(),
         ))
@@ -113,7 +112,9 @@ impl Opening {
                 value => merged[field.as_str()] = value.clone(),
             }
         }
+        let is_reset = |rule: &str| changes.get(rule).is_some_and(Value::is_null);
         let policy: Policy = serde_json::from_value(merged).map_err(unreadable)?;
+        let policy = policy.with_api_defaults(self.inventory.has_plans(), is_reset);
 
         check_policy(&policy)?;
         if !self.policy.phases.ends_with(&policy.phases) {
