@@ -200,8 +200,9 @@ export interface Booking {
   /** The short booking reference that a guest can read out to staff, such as `K7M-4QXA`. */
   reference: string | null;
   state: "booked" | "cancelled";
-  /** The booking for which the box office exchanged this one, whose `state` is then `cancelled`. */
-  exchangedFor: Schemas["ExchangeLink"] | null;
+  /** The booking for which the box office exchanged this one, whose `state` is then `cancelled`.
+   * `showingDetails` has its film, time and hall, or is null if they could not be loaded. */
+  exchangedFor: (Schemas["ExchangeLink"] & { showingDetails: Showing | null }) | null;
   showing: string;
   /** The film, time and hall, also while offline. Null only if this device has never loaded them. */
   showingDetails: Showing | null;

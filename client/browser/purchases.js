@@ -52,11 +52,12 @@ export class Purchases {
   /** @param {HoldRecord} record @returns {Booking} */
   describeBooking = (record) => {
     const { booking, showing, places, code } = record;
+    const { exchanged_for: link, newShowing = null } = booking;
     return {
       id: booking.booking,
       reference: booking.reference,
       state: booking.state,
-      exchangedFor: booking.exchanged_for ?? null,
+      exchangedFor: link ? { ...link, showingDetails: newShowing } : null,
       showing,
       showingDetails: this.#showingOf(showing, booking.booking),
       places,

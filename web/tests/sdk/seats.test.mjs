@@ -183,6 +183,7 @@ test("a booking that the box office has exchanged names the new one, and has no 
   const seats = createSeats(openQueue(t, sale));
   const [booking] = (await stateWhere(seats, ({ bookings }) => bookings[0]?.state === "cancelled")).bookings;
   assert.deepEqual([booking.exchangedFor?.booking, booking.code], [replacement, null]);
+  assert.equal(booking.exchangedFor?.showingDetails?.showing, booking.showing);
 });
 
 test("the first command after a reload waits until the showings have loaded", async (t) => {
