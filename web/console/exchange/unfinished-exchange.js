@@ -81,8 +81,14 @@ export function unfinishedExchangePanel(shell, booking, client = shell.selected)
   return html(
     "div",
     { class: "unfinished-exchange" },
-    html("p", {}, html("b", {}, messages.unfinished, " ", settlementText(exchange))),
-    exchange.difference?.amount ? html("p", {}, messages.unfinishedMoney(exchange.key ?? "")) : null,
+    html("p", {}, html("b", {}, messages.unfinished)),
+    html(
+      "p",
+      {},
+      exchange.difference?.amount
+        ? messages.unfinishedMoney(settlementText(exchange), exchange.key ?? "")
+        : messages.even,
+    ),
     mayEnd
       ? html(
           "p",

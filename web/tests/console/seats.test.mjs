@@ -177,7 +177,7 @@ test("the box office can release a hold, sell at custom prices, cancel a seat an
     [[["G2"], 20_000]],
   );
 
-  await waitForText(page, "dialog h2", "Give back ₩20,000");
+  await waitForText(page, "dialog h2", "Refund ₩20,000");
   await page.click("dialog [value=no]");
   await page.click("[name=replace]");
   await confirmDialog(page);

@@ -278,7 +278,7 @@ test("the box office lists unpaid bookings, records payments, and refunds only w
   await page.click("#find [name=cancel]");
   await waitForText(page, "dialog ul", "A refund of ₩27,000 becomes due");
   await confirmDialog(page);
-  await waitForText(page, "dialog h2", "Give back ₩27,000");
+  await waitForText(page, "dialog h2", "Refund ₩27,000");
   await page.click("dialog [value=no]");
   const { refunds } = await pollOpening(service, opening, "/refunds", ({ total }) => total > 0);
   assert.deepEqual(

@@ -67,10 +67,10 @@ export const en = {
 
   /** @param {string} reference */
   interrupted: (reference) => `The exchange of ${reference} is not finished`,
-  unfinished: "Unfinished exchange:",
-  /** @param {string} key */
-  unfinishedMoney: (key) =>
-    `The till with the key “${key}” settles this amount, so do not settle it a second time. Finishing counts it in that key's drawer.`,
+  unfinished: "Unfinished exchange",
+  /** @param {string} settlement @param {string} key */
+  unfinishedMoney: (settlement, key) =>
+    `“${settlement}” was confirmed with the key “${key}”. Do not settle it again. Finishing counts it in that key's drawer.`,
   needsOtherKey: "A box office key that covers both bookings can finish or undo it.",
   finish: "Finish the exchange",
   undoButton: "Undo the exchange…",

@@ -51,9 +51,9 @@ export const ko = {
   showOther: "유효한 교환 보기",
 
   interrupted: (reference) => `${reference} 예매의 교환이 끝나지 않았습니다`,
-  unfinished: "끝나지 않은 교환:",
-  unfinishedMoney: (key) =>
-    `이 금액은 “${key}” 키를 쓰는 창구에서 정산하므로 다시 주고받지 마세요. 교환을 마치면 그 키의 시재에 집계됩니다.`,
+  unfinished: "끝나지 않은 교환",
+  unfinishedMoney: (settlement, key) =>
+    `“${key}” 키로 확인한 내용: ${settlement}. 다시 주고받지 마세요. 교환을 마치면 그 키의 시재에 집계됩니다.`,
   needsOtherKey: "두 예매에 모두 권한이 있는 매표소 키로 교환을 마치거나 철회할 수 있습니다.",
   finish: "교환 마치기",
   undoButton: "교환 철회…",
