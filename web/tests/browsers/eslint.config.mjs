@@ -40,6 +40,8 @@ const oldNames = new Set(members.filter(({ feature }) => isSupported(feature)).m
 const COMMON_TYPES =
   /^(Array|TypedArray|Uint8Array|String|Set|Map|Node|Element|HTML(|Form|Input|Select|Dialog|Canvas)Element|CanvasRenderingContext2D)$/;
 const SINGLETONS = new Set(["Crypto", "Document", "History", "Navigator", "Performance", "Screen", "Window"]);
+/** An exchange has a field of this name, so `Set`'s method is refused only where it is called. */
+const API_FIELD = "difference";
 
 const restrictedProperties = [
   ...newMembers.map(({ owner, name }) => ({
@@ -47,7 +49,7 @@ const restrictedProperties = [
     property: name,
   })),
   ...newMembers
-    .filter(({ owner, name }) => COMMON_TYPES.test(owner) && !oldNames.has(name))
+    .filter(({ owner, name }) => COMMON_TYPES.test(owner) && !oldNames.has(name) && name !== API_FIELD)
     .map(({ name }) => ({ property: name })),
 ];
 const restrictedGlobals = [...globals, ...childrenOf(api.Window)]
@@ -55,6 +57,7 @@ const restrictedGlobals = [...globals, ...childrenOf(api.Window)]
   .map(([name]) => name);
 const restrictedSyntax = [
   "StaticBlock",
+  `CallExpression[callee.property.name=${API_FIELD}]`,
   // Lookbehind in a regular expression stops the whole script from loading.
   String.raw`Literal[regex.pattern=/\(\?<[=!]/]`,
   String.raw`[callee.name=RegExp] :matches(Literal[value=/\(\?<[=!]/], TemplateElement[value.raw=/\(\?<[=!]/])`,
