@@ -37,7 +37,6 @@ pub struct ExchangeLink {
 
 /// The money that changes hands in an exchange.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
 #[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
 pub struct Difference {
     /// What the guest pays, in minor units. It is negative if the guest gets money back.

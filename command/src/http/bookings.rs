@@ -261,9 +261,8 @@ struct MoveBody {
     #[schema(example = "the backrest is broken")]
     block: Option<String>,
     /// The vacated seats to block, if not all of them.
-    #[serde(default)]
-    #[schema(value_type = Vec<String>, example = json!([]))]
-    block_seats: Vec<SeatId>,
+    #[schema(value_type = Option<Vec<String>>, example = json!(null))]
+    block_seats: Option<Vec<SeatId>>,
 }
 
 /// Move a booking to other seats in the same showing.
@@ -289,9 +288,8 @@ async fn move_booking(
     IdempotencyKey(id): IdempotencyKey,
     Json(MoveBody { seats, block, block_seats }): Json<MoveBody>,
 ) -> Result<Response, Problem> {
-    response::created_as_ok(
-        state.decide(opening, Some(id), sender, Command::Move { booking, seats, block, block_seats }).await,
-    )
+    let command = Command::Move { booking, seats, block, block_seats: block_seats.unwrap_or_default() };
+    response::created_as_ok(state.decide(opening, Some(id), sender, command).await)
 }
 
 #[derive(Deserialize)]

@@ -19,9 +19,10 @@ fn anonymous_request(template: &str, method: &str) -> TestRequest {
         .replace("{plan}", "hall-9")
         .replace("{source}", "9f31c2aa0b8e4c9f")
         .replace("{showing}", "late");
-    let path = ["{admission}", "{hold}", "{extension}", "{payment}", "{booking}", "{check_in}"]
-        .iter()
-        .fold(path, |path, name| path.replace(name, &test_id(1).to_string()));
+    let path =
+        ["{admission}", "{hold}", "{extension}", "{payment}", "{booking}", "{new_booking}", "{check_in}"]
+            .iter()
+            .fold(path, |path, name| path.replace(name, &test_id(1).to_string()));
     let method = Method::from_bytes(method.to_uppercase().as_bytes()).unwrap();
     TestRequest { method, ..put(path).raw_json("no JSON at all") }
 }

@@ -1,11 +1,10 @@
 //! Tests of exchanges across openings that two instances own, also after an interruption between any two steps.
 
 use serde_json::{Value, json};
-use usher_command::writer::{Owner, Priority, Read, Reply};
+use usher_command::writer::{Owner, Reply};
 use usher_events::event::ExchangeLink;
 use usher_events::ids::{Actor, BookingId, HoldId, OpeningId, PaymentReference};
 use usher_events::time::Timestamp;
-use usher_events::venues::VenueAccess;
 use usher_log::simulated::SimulatedLog;
 use usher_opening::{Command, CommandResult, ExchangeRequest, Request};
 
@@ -54,10 +53,11 @@ impl Week {
         }
     }
 
+    /// Undoing an exchange that never started changes nothing, and returns the booking.
     async fn booking(&self, booking: u128) -> Option<Value> {
-        let read =
-            Read::new(Priority::High, move |it| it.booking(&VenueAccess::All, BookingId(test_id(booking))));
-        self.owner.writers().read(&self.id, read).await.ok().map(|(booking, _)| json!(booking))
+        let path = self.path(&format!("/bookings/{}/exchanges/{}", test_id(booking), test_id(99)));
+        let response = self.owner.send(&delete(path).bearer(OPERATOR_KEY)).await;
+        (response.status != 404).then(|| response.expect_status(200))
     }
 }
 
@@ -109,9 +109,9 @@ impl Counter {
             difference: None,
             payment_reference: PaymentReference::new("exchange").unwrap(),
         });
-        let request = exchange.clone();
-        let quote = Read::new(Priority::High, move |it| it.quote_exchange(&VenueAccess::All, &request));
-        let quote = Box::new(new.owner.writers().read(&new.id, quote).await.unwrap().0);
+        let price = json!({"amount": 9_000, "currency": "KRW"});
+        let quote = json!({"showing": "evening", "hold": test_id(HOLD), "seats": ["G2"], "fares": {}, "price": price});
+        let quote = serde_json::from_value(quote).unwrap();
 
         let booking = BookingId(test_id(OLD));
         let started = old

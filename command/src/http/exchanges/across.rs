@@ -57,14 +57,14 @@ impl ExchangeAcrossOpenings {
         // A repeated request fails to start, so the old booking has the last word.
         let not_started = match request {
             Some((new_opening, request)) => {
-                self.start(new_opening, request).await.err().unwrap_or_else(|| refused(&Refusal::IdReused))
+                self.start(new_opening, request).await.err().unwrap_or_else(|| id_reused().into())
             }
             None => {
                 Problem::invalid("hold", "required, because no exchange has started under this id").into()
             }
         };
         let check_hold = |hold: Option<HoldId>| match requested_hold {
-            Some(requested) if requested != hold => Err(refused(&Refusal::IdReused)),
+            Some(requested) if requested != hold => Err(id_reused()),
             _ => Ok(()),
         };
 
@@ -73,7 +73,7 @@ impl ExchangeAcrossOpenings {
             (Progress::Finished(new), _, as_of) => {
                 let booking = self.step(&new.opening, Step::Read { booking: new.booking }).await??;
                 check_hold(booking.get("hold").and_then(|hold| serde_json::from_value(hold.clone()).ok()))?;
-                respond_with_new_booking(StatusCode::OK, booking, &as_of)
+                Ok(respond_with_new_booking(StatusCode::OK, booking, &as_of)?)
             }
             (Progress::Unfinished(exchange, old), ..) => {
                 check_hold(Some(exchange.order.hold))?;
@@ -87,7 +87,9 @@ impl ExchangeAcrossOpenings {
 
                 let (_, as_of) = self.end(&outcome).await?;
                 match outcome {
-                    Outcome::Made(booking) => respond_with_new_booking(StatusCode::CREATED, booking, &as_of),
+                    Outcome::Made(booking) => {
+                        Ok(respond_with_new_booking(StatusCode::CREATED, booking, &as_of)?)
+                    }
                     Outcome::Refused(failure) => Err(failure.into()),
                 }
             }
@@ -141,7 +143,7 @@ impl ExchangeAcrossOpenings {
     ) -> Result<Outcome, ErrorResponse> {
         match self.step(&exchange.new.opening, Step::Release { hold: exchange.order.hold }).await? {
             Err(failure) if !is_final(&failure) => Err(failure.into()),
-            _ => Outcome::of(self.book(exchange, old).await?),
+            _ => Ok(Outcome::of(self.book(exchange, old).await?)?),
         }
     }
 
@@ -204,11 +206,11 @@ impl ExchangeAcrossOpenings {
 
 impl Outcome {
     /// Fails if the new booking may exist, or may still be made.
-    fn of(booked: Result<Map<String, Value>, StepFailure>) -> Result<Self, ErrorResponse> {
+    fn of(booked: Result<Map<String, Value>, StepFailure>) -> Result<Self, StepFailure> {
         match booked {
             Ok(booking) => Ok(Self::Made(booking)),
             Err(failure) if is_final(&failure) => Ok(Self::Refused(failure)),
-            Err(failure) => Err(failure.into()),
+            Err(failure) => Err(failure),
         }
     }
 }
@@ -217,8 +219,8 @@ fn is_final(failure: &StepFailure) -> bool {
     FINAL_PROBLEMS.into_iter().any(|problem| failure.is(problem))
 }
 
-fn refused(refusal: &Refusal) -> ErrorResponse {
-    problems::from_refusal(refusal).into()
+fn id_reused() -> Problem {
+    problems::from_refusal(&Refusal::IdReused)
 }
 
 /// The response's `as_of` covers both bookings.
@@ -226,10 +228,10 @@ fn respond_with_new_booking(
     status: StatusCode,
     mut booking: Map<String, Value>,
     old_as_of: &AsOf,
-) -> Result<Response, ErrorResponse> {
+) -> Result<Response, Problem> {
     let new_as_of = booking.get("as_of").and_then(Value::as_str).unwrap_or_default();
     let new_as_of: AsOf = new_as_of.parse().map_err(Problem::internal)?;
     booking.insert("as_of".to_owned(), old_as_of.merged(&new_as_of).to_string().into());
 
-    Ok(response::json_response(status, &booking)?)
+    response::json_response(status, &booking)
 }

@@ -2,9 +2,10 @@
 
 #![allow(dead_code, reason = "never constructed; the HTTP tests compare every problem with these schemas")]
 
-use usher_events::event::TicketState;
+use usher_events::event::{Difference, ExchangeLink, TicketState};
 use usher_events::plan::{Money, SeatLabel};
 use usher_events::states::OpeningState;
+use usher_events::takings::PaymentPlace;
 use utoipa::openapi::{ObjectBuilder, RefOr, Schema, Type};
 use utoipa::{PartialSchema, ToSchema};
 use uuid::Uuid;
@@ -77,9 +78,28 @@ pub(crate) struct ProblemFields {
     /// In `no-more-extensions` problems, the maximum number of hold extensions per visitor.
     max_extensions: Option<u32>,
     /// In `sale-over`, `too-late-to-hold` and `merchant-cancels` problems, the deadline that has passed, if
-    /// there is one.
+    /// there is one. In `wrong-time`, until when the ticket admits.
     #[schema(format = DateTime)]
     until: Option<String>,
+    /// In `wrong-time` problems, from when the ticket admits.
+    #[schema(format = DateTime)]
+    from: Option<String>,
+    /// In `wrong-time` problems, when the ticket's showing starts.
+    #[schema(format = DateTime)]
+    starts_at: Option<String>,
+    /// In `booking-cancelled` problems, the new booking if this one was exchanged.
+    exchanged_for: Option<ExchangeLink>,
+    /// In `exchange-unfinished` problems, the booking that the exchange is to make.
+    unfinished_exchange: Option<ExchangeLink>,
+    /// In `other-difference` problems, the exchange's true difference; null if the new seats have no price.
+    difference: Option<Difference>,
+    /// In `repaid-elsewhere` problems, where the payment was made.
+    payment_place: Option<PaymentPlace>,
+    /// In `already-repaid` problems, when the refund was marked as paid.
+    #[schema(format = DateTime)]
+    paid_at: Option<String>,
+    /// In `already-repaid` problems, whether staff paid the refund, and not the shop.
+    by_staff: Option<bool>,
     /// In `wrong-state` problems, the opening's state. In `not-your-turn`, `not-inside`, `gone` and
     /// `already-served`, the queue ticket's state.
     state: Option<ProblemState>,
