@@ -9,6 +9,7 @@ pub(crate) mod ledger;
 pub(crate) mod rehearsal;
 pub(crate) mod roles;
 pub(crate) mod schedules;
+pub(crate) mod shift;
 pub(crate) mod speed_up;
 pub(crate) mod staff;
 pub(crate) mod turns;
