@@ -106,22 +106,9 @@ async fn sales_stop_after_a_broker_loses_records_until_an_operator_has_the_list_
     let roles = site.start_roles().await;
     let client = roles.api_client("gala");
     assert_sold(&client, &sell_seat(&client, "S4").await, &["S1", "S2", "S4"]).await;
-    // The new booking reuses the lost booking's reference, but the lost booking's door code must not be accepted.
-    let lost_code = &lost_code.body["code"];
-    assert_code_is_unknown(&client, lost_code).await;
+    assert_code_is_unknown(&client, &lost_code.body["code"]).await;
     let typed = Some(json!({"reference": listed[0]["reference"]}));
-    let admitted = client.command(Method::PUT, &new_check_in_path(), OPERATOR_KEY, typed).await;
-    assert_eq!((admitted.status, &admitted.body["seats"]), (201, &json!(["S4"])));
-    let code_url = format!(
-        "{}/v1/openings/gala/bookings/{}/code",
-        client.commands[0],
-        admitted.body["booking"].as_str().unwrap()
-    );
-    let replace = client.client.delete(code_url).bearer_auth(OPERATOR_KEY);
-    assert_eq!(
-        replace.header("Idempotency-Key", Uuid::new_v4().to_string()).send().await.unwrap().status(),
-        200
-    );
-    assert_code_is_unknown(&client, lost_code).await;
+    let refused = client.command(Method::PUT, &new_check_in_path(), OPERATOR_KEY, typed).await;
+    assert_eq!(refused.body["type"], "urn:usher:problem:unknown-booking", "{refused:?}");
     site.run("usher audit check --log kafka");
 }

@@ -195,8 +195,8 @@ async fn sell(client: &mut Recorder, opening: Value) {
     let paid = json!({"hold": hold_id, "payment_reference": "none"});
     let reference = client.call(&format!("PUT {booking}"), secret, paid).await["reference"].clone();
     client.get(&booking).await;
-    let check_in = json!({"reference": reference, "door": "North"});
-    client.call(&format!("PUT /check-ins/{}", Uuid::new_v4()), OPERATOR_KEY, check_in).await;
+    let check_in = json!({"reference": reference, "door": "North", "showing": "evening"});
+    client.call(&format!("PUT /check-ins/{}?unpaid=admit", Uuid::new_v4()), OPERATOR_KEY, check_in).await;
     let due = client.get(&booking).await["due"].clone();
     if is_elaborate {
         client.call(&format!("PUT {booking}/payment"), OPERATOR_KEY, json!({"amount": due})).await;

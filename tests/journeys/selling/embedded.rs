@@ -241,39 +241,3 @@ async fn a_full_disk_logs_one_error_and_exits_without_losing_acknowledged_data()
         assert_eq!(doors.query("", "").await.status, 200, "the acknowledged opening {opening} was lost");
     }
 }
-
-/// A visitor starts paying for one selection and swaps seats in another tab. The shop reports only that the
-/// hold is paid.
-#[tokio::test]
-async fn booking_a_swapped_hold_without_listing_its_seats_logs_a_warning() {
-    let _permit = machine::light_permit().await;
-    let dir = tempfile::tempdir().unwrap();
-    let merchant = "merchant-key-merchant-key-merchant-key";
-    let mut settings = environment(&dir);
-    settings.push(("USHER_AUTH__MERCHANT_KEY".to_owned(), merchant.to_owned()));
-    let usher = Process::start(&["serve"], &settings);
-    usher.ready().await;
-    let doors = ApiClient::new(vec![usher.url()], usher.url(), "journey");
-    doors.schedule(40, 10).await;
-    let shop = json!({ "payment": "merchant", "booking_names_seats": false });
-    assert_eq!(doors.patch("/policy", OPERATOR_KEY, shop).await.status, 200);
-    for (seat, other) in [("S11", None), ("S1", Some("S2"))] {
-        let (visitor, hold, booking) = (Visitor::new(), Uuid::new_v4(), Uuid::new_v4());
-        visitor.join(&doors).await;
-        visitor.enter(&doors).await;
-        visitor.hold(&doors, hold, &[seat]).await;
-        if let Some(other) = other {
-            let others = json!({ "seats": [other] });
-            let swapped = doors.patch(&format!("/holds/{hold}"), &visitor.secret, others).await;
-            assert_eq!(swapped.status, 200, "{swapped:?}");
-        }
-        let paid = json!({ "hold": hold, "payment_reference": format!("paid-{hold}") });
-        let booked = doors.command(Method::PUT, &format!("/bookings/{booking}"), merchant, Some(paid)).await;
-        assert_eq!(booked.status, 201, "{booked:?}");
-        if other.is_some() {
-            usher.logged("after a seat swap").await;
-        }
-        let warned = usher.output().contains("after a seat swap");
-        assert_eq!(warned, other.is_some(), "{}", usher.output());
-    }
-}

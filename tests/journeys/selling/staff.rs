@@ -78,8 +78,12 @@ async fn each_key_role_gets_403_for_commands_outside_its_permissions() {
     let (id, ticket) = (Uuid::new_v4().to_string(), Visitor::new().ticket.to_string());
     let refund = format!("{id}.0");
     let selling = ["/holds/", "/bookings/", "/refunds/", "/seats", "/vitals", "/source-reports"];
-    let staff_only =
-        ["PATCH openings/{opening}/bookings/{booking}", "PUT openings/{opening}/bookings/{booking}/payment"];
+    let staff_only = [
+        "PATCH openings/{opening}/bookings/{booking}",
+        "PUT openings/{opening}/bookings/{booking}/payment",
+        "PUT openings/{opening}/bookings/{booking}/exchanges/{new_booking}",
+        "DELETE openings/{opening}/bookings/{booking}/exchanges/{new_booking}",
+    ];
     for (role, allowed_paths, except) in [
         ("reader", &["/vitals", "/source-reports"][..], &[][..]),
         ("door", &["/check-ins/", "/bookings/{booking}/payment"], &[]),
@@ -330,7 +334,10 @@ async fn invalid_staff_requests_return_the_expected_problem_types() {
         "POST schedule-templates",
         "POST rehearsals",
     ];
-    for route in ["GET keys", "DELETE keys/a", "GET vitals", "POST vitals"].into_iter().chain(with_body) {
+    for route in ["GET default-policy", "GET keys", "DELETE keys/a", "GET vitals", "POST vitals"]
+        .into_iter()
+        .chain(with_body)
+    {
         send_expecting(401, &usher, "", route, NO_BODY).await;
         send_expecting(403, &usher, &Visitor::new().secret, route, NO_BODY).await;
         send_expecting(400, &usher, OPERATOR_KEY, &format!("{route}?what=1"), NO_BODY).await;

@@ -122,9 +122,12 @@ pub(super) async fn record_scenario(doors: &ApiClient) -> RecordedFormat3 {
     let (undone, (seating, details)) = (Uuid::new_v4(), hall(6));
     for (route, body) in [
         (format!("DELETE /sources/{source}/tickets?block=true&reason=script"), Value::Null),
-        (format!("PUT /check-ins/{undone}"), json!({"code": code, "seats": ["S2"]})),
+        (format!("PUT /check-ins/{undone}"), json!({"code": code, "seats": ["S2"], "showing": "evening"})),
         (format!("DELETE /check-ins/{undone}"), Value::Null),
-        (format!("PUT /check-ins/{}", Uuid::new_v4()), json!({"code": code, "seats": ["S1"]})),
+        (
+            format!("PUT /check-ins/{}", Uuid::new_v4()),
+            json!({"code": code, "seats": ["S1"], "showing": "evening"}),
+        ),
         (format!("DELETE /bookings/{cancelled}/seats/S4"), Value::Null),
         ("PATCH /showings/evening/seats".to_owned(), json!({"free": ["S0"]})),
     ] {
@@ -170,8 +173,10 @@ impl RecordedFormat3 {
             (&self.code, "S1", json!("urn:usher:problem:already-in")),
             (&self.code, "S2", Value::Null),
         ] {
-            let (path, body) =
-                (format!("/check-ins/{}", Uuid::new_v4()), json!({"code": code, "seats": [seat]}));
+            let (path, body) = (
+                format!("/check-ins/{}", Uuid::new_v4()),
+                json!({"code": code, "seats": [seat], "showing": "evening"}),
+            );
             let response = doors.command(Method::PUT, &path, OPERATOR_KEY, Some(body)).await;
             assert_eq!(response.body["type"], problem, "{seat}: {response:?}");
         }

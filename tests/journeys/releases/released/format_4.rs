@@ -115,7 +115,8 @@ impl RecordedFormat4 {
         }
         let own_sales = api.query("/bookings", &self.channel_key).await;
         assert_eq!(own_sales.body["bookings"][0]["seats"], json!(["S1"]), "{own_sales:?}");
-        let (path, body) = (format!("/check-ins/{}", Uuid::new_v4()), json!({"code": self.code}));
+        let (path, body) =
+            (format!("/check-ins/{}", Uuid::new_v4()), json!({"code": self.code, "showing": "evening"}));
         let checked_in = api.command(Method::PUT, &path, OPERATOR_KEY, Some(body)).await;
         assert_eq!(
             checked_in.status, 201,

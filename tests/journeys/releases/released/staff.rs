@@ -135,10 +135,13 @@ pub(super) async fn record_scenario(doors: &ApiClient, halfway: impl FnOnce()) -
         (sell_seat(doors, &merchant, "S2").await, sell_seat(doors, &merchant, "S3").await);
     let mut as_of = String::new();
     for (route, body) in [
-        (format!("PUT /check-ins/{}", Uuid::new_v4()), Some(json!({"code": used.door_code}))),
+        (
+            format!("PUT /check-ins/{}", Uuid::new_v4()),
+            Some(json!({"code": used.door_code, "showing": "evening"})),
+        ),
         (format!("PATCH /bookings/{}", unused.booking), Some(json!({"seats": ["S4"]}))),
         (format!("DELETE /bookings/{}", refunded.booking), None),
-        (format!("PUT /refunds/{}.0/payment", refunded.booking), None),
+        (format!("PUT /refunds/{}.0/payment?take_over=true", refunded.booking), None),
         ("PATCH /showings/evening/seats".to_owned(), Some(json!({"free": ["S0"]}))),
         ("PATCH /showings/evening".to_owned(), Some(json!({"title": "Late evening"}))),
         ("PATCH /showings/evening".to_owned(), Some(json!({"plan": "larger"}))),
@@ -180,7 +183,9 @@ impl RecordedStaff {
             (&self.door_key, &self.unused_code, 201),
         ] {
             let path = format!("/check-ins/{}", Uuid::new_v4());
-            let response = doors.command(Method::PUT, &path, key, Some(json!({"code": code}))).await;
+            let response = doors
+                .command(Method::PUT, &path, key, Some(json!({"code": code, "showing": "evening"})))
+                .await;
             assert_eq!(response.status, status, "check-in with key {key}: {response:?}");
         }
         let published = call_api(doors, "GET /.well-known/jwks.json", OPERATOR_KEY, None).await;

@@ -18,7 +18,7 @@ const SHOWING_IDS: [&str; 3] = ["early", "late", "spare"];
 /// The showing title that the last command of every sale sets, so that the last webhook is recognisable.
 pub(super) const FINAL_SHOWING_TITLE: &str = "The end";
 /// The commands that a sale tries, with their relative weights.
-pub(super) const WEIGHTED_COMMANDS: [(&str, u32); 25] = [
+pub(super) const WEIGHTED_COMMANDS: [(&str, u32); 26] = [
     ("hold", 16),
     ("hold best", 3),
     ("hold for the house", 4),
@@ -36,6 +36,7 @@ pub(super) const WEIGHTED_COMMANDS: [(&str, u32); 25] = [
     ("cancel seat", 4),
     ("cancel and block", 3),
     ("move", 7),
+    ("exchange", 7),
     ("check in", 4),
     ("undo check-in", 2),
     ("replace code", 2),
@@ -156,6 +157,7 @@ impl RandomSale {
         let mut policy = json!({
             "capacity": 1_000, "stay_for_s": 7_200, "hold_for_s": 5, "max_seats": 4, "books_again": true,
             "cancel_until_s": 0, "late_payment_grace_s": 7_200, "payment": if self.is_free { "none" } else { "merchant" },
+            "only_while_seats_last": false,
         });
         if self.has_fares {
             policy["max_payment_s"] = json!(86_400);
@@ -348,13 +350,48 @@ impl RandomSale {
                     .choose(&mut self.rng)
                     .map(|problem| format!("{}.0", json_string(&problem["booking"])));
                 let refund = of_problem.filter(|_| self.rng.random_bool(0.4)).unwrap_or(of_booking);
-                self.send(MERCHANT_KEY, &format!("PUT /refunds/{refund}/payment"), Value::Null).await
+                // The shop is refused if staff took the money.
+                let route = format!("PUT /refunds/{refund}/payment");
+                match self.send(MERCHANT_KEY, &route, Value::Null).await {
+                    None => self.send_as_operator(&route, Value::Null).await,
+                    paid => paid,
+                }
             }
+            "exchange" => self.exchange(showing).await,
             "cancel" | "cancel seat" | "cancel and block" | "move" | "check in" | "replace code" => {
                 self.change_booking(command).await
             }
             _ => self.change_hold(command).await,
         }
+    }
+
+    /// Exchanges a booking for new seats in `showing`, for some of its own, or for both.
+    async fn exchange(&mut self, showing: &str) -> Option<Value> {
+        let at = self.pick_recent_index(self.bookings.len())?;
+        let old = self.bookings[at].0.clone();
+        let reference = format!("paid-{}", Uuid::new_v4());
+        let mut body = json!({"payment_reference": reference});
+
+        let keeps_a_seat = self.rng.random_bool(0.5);
+        if keeps_a_seat {
+            body["keep"] = json!([old["seats"].get(0)?]);
+        }
+        if !keeps_a_seat || self.rng.random_bool(0.5) {
+            let showing = if keeps_a_seat { old["showing"].clone() } else { json!(showing) };
+            let seats = self.with_random_seats(json!({"showing": showing}));
+            body["hold"] = self.hold_as(OPERATOR_KEY.to_owned(), None, seats).await?["hold"].take();
+        }
+
+        let route = format!("PUT /bookings/{}/exchanges/{}", json_string(&old["booking"]), Uuid::new_v4());
+        let new = self.send_as_operator(&route, body).await?;
+
+        // The credit leaves the old payment, and becomes a part of the new one.
+        let amount = |part: &str| new["exchanged_from"][part]["amount"].as_i64().unwrap_or(0);
+        let old_payment = self.payments_taken.entry(json_string(&old["payment_reference"])).or_default();
+        *old_payment -= u64::try_from(amount("credit")).unwrap();
+        self.payments_taken.insert(reference, (amount("credit") + amount("difference")).try_into().unwrap());
+        self.bookings.push((new.clone(), OPERATOR_KEY.to_owned()));
+        Some(new)
     }
 
     async fn change_hold(&mut self, command: &str) -> Option<Value> {
@@ -429,14 +466,18 @@ impl RandomSale {
                     .await?
             }
             _ => {
-                let (id, mut body) = (Uuid::new_v4(), json!({"reference": booking["reference"]}));
+                let (id, mut body) = (
+                    Uuid::new_v4(),
+                    json!({"reference": booking["reference"], "showing": booking["showing"]}),
+                );
                 if self.rng.random_bool(0.6) {
                     body["seats"] = json!([seat]);
                 }
                 if self.rng.random_bool(0.3) {
                     body["at"] = json!(Timestamp::now().to_rfc3339());
                 }
-                let guests = self.send_as_operator(&format!("PUT /check-ins/{id}"), body).await?;
+                let guests =
+                    self.send_as_operator(&format!("PUT /check-ins/{id}?unpaid=admit"), body).await?;
                 self.check_ins.push(id);
                 return Some(guests);
             }

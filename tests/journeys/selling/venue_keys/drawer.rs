@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use usher_testing::{OPERATOR_KEY, succeeds};
 
-use super::national::{OPENING, PAYMENT, won};
+use super::national::{OPENING, PAYMENT, Request, won};
 use super::{JEJU, start_serve};
 use crate::selling::embedded::environment;
 use crate::support::machine;
@@ -30,11 +30,13 @@ async fn the_till_splits_a_drawer_by_the_first_method_that_staff_stated() {
         .succeed(&key, &format!("PUT /bookings/{unpaid}/payment?method=other"), json!({"amount": won(1)}))
         .await;
 
-    // Neither an unknown method nor a shop's counts.
+    // An unknown method does not count, and the shop cannot repay what the venue took.
     let (hold, [_, _]) = national.hold(&key, "jeju").await;
     national.confirm(&key, hold, PAYMENT, "?method=barter").await;
     let refund = twice["refund"].as_str().unwrap();
-    national.succeed(&shop, &format!("PUT /refunds/{refund}/payment?method=card"), Value::Null).await;
+    let route = format!("PUT /refunds/{refund}/payment");
+    assert_eq!(national.send(&shop, &Request::new(&route, Value::Null)).await.0, 409);
+    national.succeed(OPERATOR_KEY, &route, Value::Null).await;
 
     for showing in ["seoul", "nowhere"] {
         let (hold, [_]) = national.hold(OPERATOR_KEY, showing).await;

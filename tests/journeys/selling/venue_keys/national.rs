@@ -207,7 +207,7 @@ impl National {
         let reference = booked["reference"].take();
 
         let check_in = Uuid::new_v4();
-        let arrival = json!({"reference": reference, "seats": [used_seat]});
+        let arrival = json!({"reference": reference, "seats": [used_seat], "showing": showing});
         self.succeed(OPERATOR_KEY, &format!("PUT /check-ins/{check_in}"), arrival).await;
         self.succeed(
             OPERATOR_KEY,

@@ -26,7 +26,9 @@ fn access_to(operation: &str) -> Access {
     match operation {
         "hold" | "swap" | "extend" | "release" | "start" | "end" | "confirm" | "move_booking" | "cancel"
         | "cancel_seat" | "cancel_for_visitor" | "record_payment" | "pay_back" | "code" | "replace_code"
-        | "check_in" | "undo_check_in" | "change_seats" => Access::Command,
+        | "check_in" | "undo_check_in" | "change_seats" | "exchange_booking" | "undo_exchange" => {
+            Access::Command
+        }
 
         "read_hold" | "booking" | "get_refund" => Access::Item(404),
         "seat" => Access::Item(403),
@@ -41,7 +43,9 @@ fn access_to(operation: &str) -> Access {
         | "end_gate_bypass" | "list_keys" | "make_key" | "withdraw_key" => Access::Refused,
 
         "console" | "policy" | "views" | "timetable" | "vitals" | "vitals_of_commands" | "check_plan"
-        | "check_programme" | "check_schedule" | "schedule_templates" | "rehearse" => Access::Shared,
+        | "check_programme" | "check_schedule" | "schedule_templates" | "rehearse" | "default_policy" => {
+            Access::Shared
+        }
 
         _ => panic!("say what a key for one venue gets from the new operation `{operation}`"),
     }
@@ -90,7 +94,7 @@ impl Operation {
     /// A request that is valid for new things in `showing`.
     async fn command_in(&self, national: &National, showing: &str) -> Request {
         let mut things = national.things_in(showing).await;
-        if matches!(self.id, "record_payment" | "cancel_for_visitor") {
+        if matches!(self.id, "record_payment" | "cancel_for_visitor" | "exchange_booking") {
             things.booking = national.book_unpaid(showing, "").await;
         }
 
@@ -101,7 +105,8 @@ impl Operation {
             "confirm" => json!({"hold": things.hold, "payment_reference": PAYMENT}),
             "move_booking" => json!({"seats": things.free_seats}),
             "record_payment" => json!({"amount": won(1)}),
-            "check_in" => json!({"reference": things.reference}),
+            "check_in" => json!({"reference": things.reference, "showing": showing}),
+            "exchange_booking" => json!({"hold": things.hold}),
             "change_seats" => json!({"block": [free], "reason": "broken"}),
             _ if self.route.starts_with("DELETE") || self.id == "pay_back" => Value::Null,
             _ => json!({}),
