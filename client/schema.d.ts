@@ -61,6 +61,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/default-policy": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the rules with which the console and the command line start an opening.
+         * @description They add limits per address, delayed returns and a waitlist to the defaults of `PUT /v1/openings/{opening}`.
+         */
+        get: operations["default_policy"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/films": {
         parameters: {
             query?: never;
@@ -334,6 +354,33 @@ export interface paths {
          *     webhook.
          */
         delete: operations["replace_code"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/openings/{opening}/bookings/{booking}/exchanges/{new_booking}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Exchange a booking for a new one, in this opening or another.
+         * @description What was paid at the venue counts towards the new price, so only the difference changes hands. If the old booking
+         *     was paid online, the guest pays the whole new price, and a refund is due from the shop. Across openings, a 503 may
+         *     leave the exchange unfinished. Any key that covers both bookings then finishes it, by repeating the request or sending `{}`.
+         */
+        put: operations["exchange_booking"];
+        post?: never;
+        /**
+         * Undo an unfinished exchange across openings.
+         * @description usher releases the hold, and the old booking is valid as before. If the new booking has been made already, usher
+         *     finishes the exchange instead.
+         */
+        delete: operations["undo_exchange"];
         options?: never;
         head?: never;
         patch?: never;
@@ -830,7 +877,8 @@ export interface paths {
         get?: never;
         /**
          * Mark a refund as paid.
-         * @description usher does not transfer money. This only removes the refund from the list of refunds due.
+         * @description usher does not transfer money. This only removes the refund from the list of refunds due. Whoever took the money
+         *     repays it: the shop an online payment, and staff a payment at the venue.
          */
         put: operations["pay_back"];
         post?: never;
@@ -1674,7 +1722,7 @@ export interface webhooks {
         };
         get?: never;
         put?: never;
-        /** Booked seats were cancelled */
+        /** Booked seats were cancelled or exchanged */
         post: operations["on_booking_cancelled"];
         delete?: never;
         options?: never;
@@ -2044,6 +2092,8 @@ export interface components {
             /** Format: uuid */
             booking: string;
             due?: components["schemas"]["Price"] | null;
+            exchanged_for?: components["schemas"]["ExchangeLink"] | null;
+            exchanged_from?: components["schemas"]["ExchangeLink"] | null;
             /** Format: uuid */
             hold: string;
             /** @description Whether the payment arrived after the hold expired. */
@@ -2133,7 +2183,8 @@ export interface components {
             payment_reference: string;
             /**
              * @description The seats that were paid for, by `seat_guid`. If the hold's seats differ, a refund is due. If omitted, the
-             *     hold's current seats are booked. Required if the policy sets `booking_names_seats`.
+             *     hold's current seats are booked, unless a swap has raised their price since the shop last started a payment.
+             *     Required if the policy sets `booking_names_seats`.
              * @example [
              *       "G7",
              *       "G8"
@@ -2145,10 +2196,11 @@ export interface components {
             amount?: components["schemas"]["Price"] | null;
             /** @description Why the refund is due: cancelled or showing-cancelled. Omitted without a refund, or if the views were unavailable. */
             cause?: string | null;
+            exchanged_for?: components["schemas"]["ExchangeLink"] | null;
             /** @description The cancelled seats. */
             freed: string[];
             payment_reference: string;
-            /** @description The refund's id; null if nothing was paid. */
+            /** @description The refund's id; null if nothing was paid, or if the payment is an exchange's `credit`. */
             refund: string | null;
             /** @description The seats that are still booked. */
             remaining: string[];
@@ -2165,6 +2217,7 @@ export interface components {
             amount?: components["schemas"]["Price"] | null;
             collected?: components["schemas"]["Price"] | null;
             due?: components["schemas"]["Price"] | null;
+            exchanged_from?: components["schemas"]["ExchangeLink"] | null;
             /** Format: uuid */
             hold: string;
             /** @description Whether the payment arrived after the hold expired. */
@@ -2182,7 +2235,7 @@ export interface components {
             data: components["schemas"]["BookingConfirmedData"];
         };
         /** @description A booking's current state. */
-        BookingDocument: {
+        BookingDocument: components["schemas"]["BookingSettlement"] & {
             /** @example 3.1042 */
             as_of: string;
             /** Format: uuid */
@@ -2256,6 +2309,22 @@ export interface components {
         /** @description A webhook whose `type` is `booking.paid`. */
         BookingPaidEvent: components["schemas"]["WebhookEvent"] & {
             data: components["schemas"]["BookingPaidData"];
+        };
+        /** @description A booking's payment method and exchanges. */
+        BookingSettlement: {
+            /** @description The booking that this one was exchanged for. Its own `state` is then `cancelled`. Omitted for other bookings. */
+            exchanged_for?: components["schemas"]["ExchangeLink"];
+            /** @description The booking that was exchanged for this one. Omitted for other bookings. */
+            exchanged_from?: components["schemas"]["ExchangeLink"];
+            /**
+             * @description How staff took the payment or, with `exchanged_from`, settled the difference. Only for staff, and omitted if they
+             *     stated none.
+             *
+             *     Known values: `cash`, `card`, `other`.
+             */
+            method?: "cash" | "card" | "other" | (string & {});
+            /** @description An exchange for a booking in another opening, until staff finish or undo it. */
+            unfinished_exchange?: components["schemas"]["UnfinishedExchangeDocument"];
         };
         /** @description The state of a booking. */
         BookingState: "booked" | "cancelled" | (string & {});
@@ -2385,7 +2454,10 @@ export interface components {
             reference?: string | null;
             /** @description The seats whose guests are arriving, by `seat_guid`. Defaults to all seats not yet checked in. */
             seats?: string[] | null;
-            /** @description The showing that this door admits to. If omitted, any showing is accepted. */
+            /**
+             * @description The showing that this door admits to. If omitted, a ticket admits from an hour before its showing starts
+             *     until `ends_at`, or else until an hour after the start.
+             */
             showing?: string | null;
         };
         /** @description The file that contains the error. */
@@ -2606,6 +2678,34 @@ export interface components {
         };
         /** @description Decimal separator. */
         DecimalMark: "comma" | "point" | (string & {});
+        /** @description The rules with which the console and the command line start an opening. */
+        DefaultPolicyDocument: {
+            /**
+             * @description A `policy` for an opening with seats. Rules that are off may be omitted. `payment` is `merchant` if the pages
+             *     can send fans to a shop, and otherwise `none`.
+             */
+            policy: Record<string, unknown>;
+            /**
+             * Format: int32
+             * @description The `cancel_until_s` that goes with a `payment` of `none`.
+             * @example 0
+             */
+            venue_cancel_until_s: number;
+        };
+        /** @description The money that changes hands in an exchange. */
+        Difference: {
+            /**
+             * Format: int64
+             * @description What the guest pays, in minor units. It is negative if the guest gets money back.
+             * @example -3000
+             */
+            amount: number;
+            /**
+             * @description The ISO 4217 currency code.
+             * @example KRW
+             */
+            currency: string;
+        };
         /** @description Expected and actual attendance. */
         DoorFigures: {
             /**
@@ -2780,6 +2880,83 @@ export interface components {
              * @example 2026-03-01T11:22:10Z
              */
             late: string;
+        };
+        /**
+         * @description The new booking's seats and price. An empty object finishes an exchange that has started under this id.
+         * @example {
+         *       "difference": {
+         *         "amount": 3000,
+         *         "currency": "KRW"
+         *       },
+         *       "hold": "4a3ba2e1-7c0d-4f6b-9a55-0d1f3c8e2b47"
+         *     }
+         */
+        ExchangeBody: {
+            /** @default null */
+            difference?: components["schemas"]["Difference"] | null;
+            /**
+             * Format: uuid
+             * @description A live staff hold of the new seats. Omit it only if all seats are in `keep`.
+             * @default null
+             */
+            hold?: string | null;
+            /**
+             * @description Seats of the old booking that the new one has too, by `seat_guid`. A hold must then be for the same showing.
+             * @default []
+             * @example []
+             */
+            keep?: string[];
+            /**
+             * @description The opening of the new seats. Defaults to the old booking's.
+             * @default null
+             * @example gangnam-week-10
+             */
+            opening?: string | null;
+            /**
+             * @description The whole amount for each seat of the new booking, by `seat_guid`, if it is not the seat's price.
+             * @default {}
+             * @example {}
+             */
+            paid?: {
+                [key: string]: components["schemas"]["Price"];
+            };
+            /**
+             * @description The new booking's payment reference. Defaults to `exchange`. It is stored permanently in the log: omit personal data.
+             * @default null
+             * @example till-4711
+             */
+            payment_reference?: string | null;
+            /**
+             * @description New ticket types, by `seat_guid`. Other seats keep the type and price that they are held or booked with.
+             * @default {}
+             * @example {}
+             */
+            ticket_types?: {
+                [key: string]: string;
+            };
+        };
+        /**
+         * @description The other booking of an exchange, and how the new one is paid for. It has no booking reference, because that admits a
+         *     guest.
+         */
+        ExchangeLink: {
+            /**
+             * Format: uuid
+             * @description The other booking's id.
+             */
+            booking: string;
+            credit?: components["schemas"]["Price"] | null;
+            difference?: components["schemas"]["Difference"] | null;
+            /**
+             * @description The other booking's opening.
+             * @example gangnam-week-10
+             */
+            opening: string;
+            /**
+             * @description The other booking's showing.
+             * @example gangnam-1-1900
+             */
+            showing: string;
         };
         /**
          * @description Seat counts by state, and takings. Every seat is free, kept (reserved for the house), held, booked or
@@ -3200,6 +3377,8 @@ export interface components {
              * @example VisitorsAdmitted
              */
             event: string;
+            /** @description The booking that the visitor's was exchanged for. */
+            exchanged_for?: components["schemas"]["ExchangeLink"];
             /**
              * Format: int32
              * @description The ticket's number at the time.
@@ -3662,7 +3841,7 @@ export interface components {
             preferred?: string | null;
         };
         /** @description A booking in a list. */
-        ListedBooking: components["schemas"]["Seated"] & {
+        ListedBooking: components["schemas"]["Seated"] & components["schemas"]["BookingSettlement"] & {
             /**
              * Format: date-time
              * @description When the booking was made. Null if an older release stored it without the time.
@@ -3775,13 +3954,25 @@ export interface components {
              */
             due_at: string | null;
             /**
+             * @description How staff paid the refund. Only for staff, and omitted if they stated none.
+             *
+             *     Known values: `cash`, `card`, `other`.
+             */
+            method?: "cash" | "card" | "other" | (string & {});
+            /**
              * Format: date-time
              * @description When the refund was marked as paid; null while it is due.
              * @example 2026-03-01T11:15:00Z
              */
             paid_at: string | null;
             /**
-             * @description Where the payment was made. The refund counts as repaid in the same place.
+             * @description How staff took the payment: the booking's `method`. Only for staff, and omitted if they stated none.
+             *
+             *     Known values: `cash`, `card`, `other`.
+             */
+            payment_method?: "cash" | "card" | "other" | (string & {});
+            /**
+             * @description Where the payment was made. The refund is repaid in the same place, unless it is `taken_over`.
              *
              *     Known values: `online`, `venue`.
              */
@@ -3810,6 +4001,8 @@ export interface components {
              *     Known values: `due`, `paid`.
              */
             state: "due" | "paid" | (string & {});
+            /** @description Whether staff repaid an online payment at the venue, in the shop's place. */
+            taken_over: boolean;
             /**
              * @description The owner's queue ticket; all zeros for the house.
              * @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc
@@ -3892,7 +4085,7 @@ export interface components {
         /** @description A possible sheet, column or unit. To choose it, repeat the request with `value` in `field`. */
         MappingCandidate: {
             /** @description A request field that selects a sheet, column or unit. */
-            field: "name_column" | "price_columns" | "type_column" | "default_type" | "band_columns" | "standard_band" | "ignore_columns" | "plan_marks" | "unit" | "prices_sheet" | "plan_sheet" | "plan_columns" | "schedule_sheet" | "schedule_columns" | "date_order" | "year" | "night_times" | "repeated_times" | "empty_cells" | "keep_showings" | "change_showings" | "remove_omitted" | "skip_notes" | "only_hall" | "only_date" | (string & {});
+            field: "name_column" | "price_columns" | "type_column" | "default_type" | "band_columns" | "standard_band" | "ignore_columns" | "plan_marks" | "unit" | "prices_sheet" | "plan_sheet" | "plan_columns" | "schedule_sheet" | "schedule_columns" | "date_order" | "year" | "night_times" | "repeated_times" | "empty_cells" | "keep_showings" | "change_showings" | "remove_omitted" | "shop_sets_prices" | "skip_notes" | "only_hall" | "only_date" | (string & {});
             /** @description A description of the candidate: the column's heading or first cell, or the unit's meaning. */
             label: string;
             /**
@@ -3902,7 +4095,7 @@ export interface components {
             value: string;
         };
         /** @description A request field that selects a sheet, column or unit. */
-        MappingField: "name_column" | "price_columns" | "type_column" | "default_type" | "band_columns" | "standard_band" | "ignore_columns" | "plan_marks" | "unit" | "prices_sheet" | "plan_sheet" | "plan_columns" | "schedule_sheet" | "schedule_columns" | "date_order" | "year" | "night_times" | "repeated_times" | "empty_cells" | "keep_showings" | "change_showings" | "remove_omitted" | "skip_notes" | "only_hall" | "only_date" | (string & {});
+        MappingField: "name_column" | "price_columns" | "type_column" | "default_type" | "band_columns" | "standard_band" | "ignore_columns" | "plan_marks" | "unit" | "prices_sheet" | "plan_sheet" | "plan_columns" | "schedule_sheet" | "schedule_columns" | "date_order" | "year" | "night_times" | "repeated_times" | "empty_cells" | "keep_showings" | "change_showings" | "remove_omitted" | "shop_sets_prices" | "skip_notes" | "only_hall" | "only_date" | (string & {});
         /** @description The member whose tickets to list. */
         MemberBody: {
             /**
@@ -3937,6 +4130,11 @@ export interface components {
              * @example the backrest is broken
              */
             block?: string | null;
+            /**
+             * @description The vacated seats to block, if not all of them.
+             * @example null
+             */
+            block_seats?: string[] | null;
             /**
              * @description The booking's complete list of seats after the move. There must be as many as before, currently at the
              *     same prices. They inherit the old seats' ticket types and amounts.
@@ -4091,6 +4289,11 @@ export interface components {
         /** @description What a search found in one opening. */
         OpeningMatches: {
             booking: components["schemas"]["ListedBooking"] | null;
+            /**
+             * @description The reference that was searched for, if `booking` had it before its ticket was reissued. It no longer admits.
+             * @example C4R-7TWE
+             */
+            former_reference?: string | null;
             /** @description Whether this queue ticket has joined. */
             has_visitor: boolean;
             /** @example concert-2026 */
@@ -4202,12 +4405,14 @@ export interface components {
              */
             pay_by?: string | null;
         };
+        /** @description How money changed hands at the venue. */
+        PaymentMethod: "cash" | "card" | "other" | (string & {});
         /**
          * @description How a hold becomes a booking.
          * @example merchant
          */
         PaymentMode: "merchant" | "none" | (string & {});
-        /** @description Where a payment was made. Its refund counts as repaid in the same place. */
+        /** @description Where a payment was made. Its refund is repaid in the same place, unless staff take it over. */
         PaymentPlace: "online" | "venue" | (string & {});
         /** @description A scheduled change of who may join and of the seat limit, such as the general sale after a presale. */
         Phase: {
@@ -4651,7 +4856,7 @@ export interface components {
             as_of: string;
             policy: components["schemas"]["RulesDocument"];
         };
-        /** @description An opening's policy. Omitted rules use their defaults. */
+        /** @description An opening's policy. Omitted rules use their defaults. Without `plans`, the default of `only_while_seats_last` is false. */
         PolicySettings: {
             /**
              * Format: int32
@@ -4768,7 +4973,7 @@ export interface components {
             misses?: number;
             /** @description Whether to refuse a hold that leaves an isolated free seat, if another selection of its size would not. Default: `false`. */
             no_single_seat?: boolean;
-            /** @description Whether to admit visitors only while seats are left for them, so that nobody enters a sold-out sale. Default: `false`. */
+            /** @description Whether to admit visitors only while seats are left for them, so that nobody enters a sold-out sale. Default: `true`. */
             only_while_seats_last?: boolean;
             /**
              * @description Who confirms a hold. With `merchant`, the shop does. With `none`, the visitor does, and pays at the venue. Default: `"merchant"`.
@@ -4794,7 +4999,8 @@ export interface components {
             return_within_s?: number | null;
             /**
              * Format: int32
-             * @description Seconds after a showing starts at which sales stop. 0 stops them at the start, -1800 half an hour earlier. Default: `86400`.
+             * @description Seconds after a showing starts at which sales stop. 0 stops them at the start, -1800 half an hour earlier.
+             *     They stop at the showing's `ends_at` at the latest. Staff can still sell. Default: `0`.
              * @example 0
              */
             sold_until_s?: number;
@@ -4946,6 +5152,8 @@ export interface components {
              *     booking's id.
              */
             booking?: string | null;
+            /** @description In `already-repaid` problems, whether staff paid the refund, and not the shop. */
+            by_staff?: boolean | null;
             /**
              * @description In `refund-due` problems, `showing-cancelled` if `reason` is `too-late` because the showing was cancelled.
              *     Otherwise the same as `reason`.
@@ -4956,9 +5164,11 @@ export interface components {
              * @description In `no-such-choice` problems, the number of seats requested.
              */
             count?: number | null;
+            difference?: components["schemas"]["Difference"] | null;
             /** @description In `already-in` problems, the door of the first check-in. */
             door?: string | null;
             due?: components["schemas"]["Price"] | null;
+            exchanged_for?: components["schemas"]["ExchangeLink"] | null;
             /**
              * Format: date-time
              * @description In `hold-over` problems, when the hold expired; null if it was released.
@@ -4979,6 +5189,11 @@ export interface components {
              * @description In `nothing-to-admit` problems, the seat window's unused capacity.
              */
             free_slots?: number | null;
+            /**
+             * Format: date-time
+             * @description In `wrong-time` problems, from when the ticket admits.
+             */
+            from?: string | null;
             /**
              * Format: int32
              * @description In `too-many-seats` problems, the number of seats that the visitor holds.
@@ -5027,6 +5242,17 @@ export interface components {
              * @description In `archived` problems, when the opening and its last showing were over.
              */
             over_at?: string | null;
+            /**
+             * Format: date-time
+             * @description In `already-repaid` problems, when the refund was marked as paid.
+             */
+            paid_at?: string | null;
+            /**
+             * @description In `repaid-elsewhere` problems, where the payment was made.
+             *
+             *     Known values: `online`, `venue`.
+             */
+            payment_place?: "online" | "venue" | (string & {}) | null;
             /** @description In `refund-due` problems, the reference of the payment to refund. */
             payment_reference?: string | null;
             /**
@@ -5083,6 +5309,11 @@ export interface components {
             /** @description In problems about a showing or its seats, the showing's id. */
             showing?: string | null;
             /**
+             * Format: date-time
+             * @description In `wrong-time` problems, when the ticket's showing starts.
+             */
+            starts_at?: string | null;
+            /**
              * @description In `wrong-state` problems, the opening's state. In `not-your-turn`, `not-inside`, `gone` and
              *     `already-served`, the queue ticket's state.
              *
@@ -5094,10 +5325,11 @@ export interface components {
              * @description In `timed-out` problems, the time limit in seconds.
              */
             timeout_s?: number | null;
+            unfinished_exchange?: components["schemas"]["ExchangeLink"] | null;
             /**
              * Format: date-time
              * @description In `sale-over`, `too-late-to-hold` and `merchant-cancels` problems, the deadline that has passed, if
-             *     there is one.
+             *     there is one. In `wrong-time`, until when the ticket admits.
              */
             until?: string | null;
             /** @description In `queue-first` problems, the URL of the waiting room. */
@@ -5120,12 +5352,12 @@ export interface components {
             /** @description Human-readable summary of the problem type. */
             title: string;
             /** @description `urn:usher:problem:` followed by a stable name. */
-            type: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:payment-due" | "urn:usher:problem:nothing-due" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
+            type: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:exchange-unfinished" | "urn:usher:problem:other-difference" | "urn:usher:problem:repaid-elsewhere" | "urn:usher:problem:already-repaid" | "urn:usher:problem:payment-due" | "urn:usher:problem:nothing-due" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:wrong-time" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
         };
         /** @description The state of an opening or of a queue ticket. */
         ProblemState: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {});
         /** @description `urn:usher:problem:` followed by a stable name. */
-        ProblemType: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:payment-due" | "urn:usher:problem:nothing-due" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
+        ProblemType: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:exchange-unfinished" | "urn:usher:problem:other-difference" | "urn:usher:problem:repaid-elsewhere" | "urn:usher:problem:already-repaid" | "urn:usher:problem:payment-due" | "urn:usher:problem:nothing-due" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:wrong-time" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
         /**
          * @description An opening, and the showings to add to it.
          * @example {
@@ -5334,6 +5566,8 @@ export interface components {
             payment_reference: string;
             /** @description The refund's id. */
             refund: string;
+            /** @description Whether staff repaid an online payment in the shop's place. Omitted if false. */
+            taken_over?: boolean;
         };
         /** @description A webhook whose `type` is `refund.paid`. */
         RefundPaidEvent: components["schemas"]["WebhookEvent"] & {
@@ -5751,6 +5985,7 @@ export interface components {
             /**
              * Format: int32
              * @description Seconds after a showing starts at which sales stop. 0 stops them at the start, -1800 half an hour earlier.
+             *     They stop at the showing's `ends_at` at the latest. Staff can still sell.
              * @default 86400
              * @example 0
              */
@@ -6040,7 +6275,7 @@ export interface components {
             stated?: components["schemas"]["HallDocument"] | null;
             /** @description The hall's own time zone. In a draft, it overrides the `time_zone` of the options. */
             time_zone?: string | null;
-            /** @description The categories with seats that have no price in the plan. */
+            /** @description The categories with seats that the plan neither prices nor blocks. */
             unpriced?: string[];
             venue?: string | null;
         };
@@ -6123,6 +6358,8 @@ export interface components {
             schedule_columns?: string[];
             /** @description Sheet with the schedule, in a workbook that has several. */
             schedule_sheet?: string | null;
+            /** @description Accept halls that have no prices at all, because your shop states every amount. */
+            shop_sets_prices?: boolean;
             /**
              * @description Whether seats that staff blocked in a single showing are also blocked in the new showings.
              *
@@ -6511,6 +6748,10 @@ export interface components {
              * @example SeatsBlocked
              */
             event: string;
+            /** @description The new booking, if an exchange freed the seat. */
+            exchanged_for?: components["schemas"]["ExchangeLink"];
+            /** @description The old booking, if an exchange booked the seat. */
+            exchanged_from?: components["schemas"]["ExchangeLink"];
             /** @example a camera */
             reason: string | null;
             /**
@@ -6706,7 +6947,8 @@ export interface components {
              */
             starts_at: string;
             /**
-             * @description The venue's IANA time zone. All visitors see times in this zone.
+             * @description The venue's IANA time zone. All visitors see times in this zone. By default it is that of the venue's
+             *     other showings, or else the offset that `starts_at` is written with.
              * @example Asia/Seoul
              */
             time_zone?: string | null;
@@ -6786,7 +7028,7 @@ export interface components {
              * @example 2036-03-09T10:00:00Z
              */
             starts_at?: string;
-            /** @description The venue's time zone; null if unknown. */
+            /** @description The venue's time zone; null derives it as for a new showing. */
             time_zone?: string | null;
             /** @description The showing's new title, as shown to visitors. */
             title?: string;
@@ -6899,7 +7141,8 @@ export interface components {
              */
             starts_at: string;
             /**
-             * @description The venue's IANA time zone. All visitors see times in this zone.
+             * @description The venue's IANA time zone. All visitors see times in this zone. By default it is that of the venue's
+             *     other showings, or else the offset that `starts_at` is written with.
              * @example Asia/Seoul
              */
             time_zone?: string | null;
@@ -7605,7 +7848,7 @@ export interface components {
              * @example 2026-03-02
              */
             day: string;
-            /** @description The refunds that were marked as paid on that day. */
+            /** @description The refunds that were marked as paid on that day, and the differences that exchanges gave back. */
             paid_out: components["schemas"]["Price"];
             /**
              * @description Where the payments were made.
@@ -7613,7 +7856,10 @@ export interface components {
              *     Known values: `online`, `venue`.
              */
             payment_place: "online" | "venue" | (string & {});
-            /** @description The payments of that day, including those that were refunded later or booked nothing. */
+            /**
+             * @description The payments of that day, including those that were refunded later or booked nothing. Of an exchange, only the
+             *     difference counts.
+             */
             taken: components["schemas"]["Price"];
             /**
              * @description The showing's venue when the money moved; null if it had none.
@@ -7687,6 +7933,33 @@ export interface components {
             proxy: components["schemas"]["HidingProxy"] | null;
             /** Format: double */
             requests_per_s: number;
+        };
+        /** @description An exchange whose new booking may not exist yet. */
+        UnfinishedExchangeDocument: components["schemas"]["ExchangeLink"] & {
+            /**
+             * Format: uuid
+             * @description The box office's hold of the new seats. Only for staff.
+             */
+            hold?: string;
+            /**
+             * @description The name of the staff key that started the exchange, and whose drawer has the difference. Only for staff.
+             * @example box-office-1
+             */
+            key?: string;
+            /**
+             * @description How the difference changed hands. Only for staff, and omitted if they stated none.
+             *
+             *     Known values: `cash`, `card`, `other`.
+             */
+            method?: "cash" | "card" | "other" | (string & {});
+            /**
+             * @description The new seats. Only for staff.
+             * @example [
+             *       "G7",
+             *       "G8"
+             *     ]
+             */
+            seats?: string[];
         };
         /** @description The language of the user who uploads a table. It helps to guess the table's encoding if no time zone does. */
         UploadLanguage: "en" | "ko" | (string & {});
@@ -8195,6 +8468,71 @@ export interface operations {
                 };
             };
             /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    default_policy: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The rules */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DefaultPolicyDocument"];
+                };
+            };
+            /** @description Problem `malformed` */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized` */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden` */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9819,7 +10157,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `already-in`: a visitor cannot cancel after check-in */
+            /** @description Problem `already-in`: a visitor cannot cancel after check-in; `exchange-unfinished` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -9923,7 +10261,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `seats-taken` or `booking-cancelled` */
+            /** @description Problem `seats-taken`, `booking-cancelled` or `exchange-unfinished` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -10226,6 +10564,250 @@ export interface operations {
             };
         };
     };
+    exchange_booking: {
+        parameters: {
+            query?: {
+                /**
+                 * @description Staff only: how the money changed hands, for the till. `cash`, `card` or `other`; any other value counts as not
+                 *     stated. A retry cannot change it
+                 */
+                method?: string;
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
+            header?: never;
+            path: {
+                opening: string;
+                booking: string;
+                /** @description Client-generated id of the new booking */
+                new_booking: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ExchangeBody"];
+            };
+        };
+        responses: {
+            /** @description Already exchanged under this id; returns the new booking */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BookingAnswer"];
+                };
+            };
+            /** @description Exchanged; returns the new booking */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BookingAnswer"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: missing or unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden`: these credentials lack permission */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening`, `unknown-booking` or `unknown-hold` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `booking-cancelled`, with `exchanged_for` if another exchange has finished; `exchange-unfinished` if another has started; `already-in`; `other-difference` with `difference`; `hold-over`; `hold-booked`. The old booking is then unchanged */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `too-large` */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unsupported-media-type` */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid` or `id-reused`. Problem `invalid` identifies the field */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    undo_exchange: {
+        parameters: {
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
+            header?: never;
+            path: {
+                opening: string;
+                booking: string;
+                new_booking: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Undone, or never started; returns the old booking */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BookingAnswer"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: missing or unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden`: these credentials lack permission */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening` or `unknown-booking` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `booking-cancelled` with `exchanged_for`: the exchange is finished */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     record_payment: {
         parameters: {
             query?: {
@@ -10306,7 +10888,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `payment-due` with `due`, if the amount differs; `nothing-due`; `booking-cancelled` */
+            /** @description Problem `payment-due` with `due`, if the amount differs; `nothing-due`; `booking-cancelled`; `exchange-unfinished` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -10434,7 +11016,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `already-in`: a visitor cannot cancel after check-in */
+            /** @description Problem `already-in`: a visitor cannot cancel after check-in; `exchange-unfinished` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -10545,7 +11127,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `already-in`: a seat to cancel is checked in */
+            /** @description Problem `already-in`: a seat to cancel is checked in; `exchange-unfinished` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -10613,7 +11195,7 @@ export interface operations {
     check_in: {
         parameters: {
             query?: {
-                /** @description What to do while a payment is due: `admit` (the default) or `refuse`. A check-in with `at` is always recorded. */
+                /** @description What to do while a payment is due: `refuse` (the default) or `admit`. A check-in with `at` is always recorded. */
                 unpaid?: string;
                 /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
@@ -10686,7 +11268,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `already-in` with `at` and `door`; `other-showing` with `showing`; `booking-cancelled`; `code-replaced`; `payment-due` with `booking`, `due` and `places` */
+            /** @description Problem `already-in` with `at` and `door`; `other-showing` with `showing`; `wrong-time` with `showing`, `starts_at`, `from` and `until`; `booking-cancelled`, with `exchanged_for` after an exchange; `exchange-unfinished`; `code-replaced`; `payment-due` with `booking`, `due` and `places` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -13705,6 +14287,8 @@ export interface operations {
                  *     stated. A retry cannot change it
                  */
                 method?: string;
+                /** @description Staff only: repay an online payment in the shop's place. The refund then counts in the venue's till. */
+                take_over?: boolean;
                 /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
@@ -13718,7 +14302,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Already marked as paid */
+            /** @description Already marked as paid by the same payer */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -13765,6 +14349,15 @@ export interface operations {
             };
             /** @description Problem `unknown-opening` or `unknown-refund` */
             404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `repaid-elsewhere` with `payment_place`; `already-repaid` with `paid_at` and `by_staff` */
+            409: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -17654,7 +18247,7 @@ export interface operations {
     search: {
         parameters: {
             query?: {
-                /** @description A booking's reference or id, a payment reference, or a queue ticket */
+                /** @description A booking's id, its current or former reference, a payment reference in any case, or a queue ticket */
                 q?: string;
                 /** @description An opening to search first, even if it is not current */
                 opening?: string;
@@ -17732,6 +18325,8 @@ export interface operations {
                 venue?: string;
                 /** @description Only the showings in a hall of this name */
                 hall?: string;
+                /** @description Only the showings of the film with this title, in all its formats */
+                film?: string;
                 /** @description Only the showings with one of these external ids, separated by line feeds */
                 external_id?: string;
                 /** @description The start of the period; by default, now */
