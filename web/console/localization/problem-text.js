@@ -67,6 +67,7 @@ export function problemText(status, problem) {
   // Strip the field's path, which may prefix the detail.
   if (kind === "invalid") return invalidFieldText(problem.field ?? "", problem.detail?.replace(/^`.*?`: /, "") ?? "");
   if (isOtherVenue(problem)) return messages.otherVenue;
+  if (problem.exchanged_for) return messages.exchanged;
   const text = lookUp(messages.types, kind) ?? messages.unexpected(status);
   const seats = refusedSeatNames(problem);
   return seats ? `${text} (${seats})` : text;

@@ -15,6 +15,7 @@ const BAD_SEATS = "These seats cannot be used for this. Select them again.";
 const BAD_TICKET = "This is not a booking reference or a ticket for this opening.";
 
 export const en = {
+  exchanged: "This booking was exchanged for another. Find it to see the new one.",
   otherVenue: "That is at another venue, which this key is not for.",
   noResponse: "The server cannot be reached. Check this device's connection and try again.",
   membersNotSetUp: "Selling to members only needs member sign-in, which your administrator has not set up.",
@@ -148,6 +149,7 @@ export const en = {
     "unknown-refund": "Refund not found. Reload the list.",
     "booking-cancelled": "This booking was cancelled.",
     "exchange-unfinished": "This booking has an unfinished exchange. Find the booking, and finish or undo that first.",
+    "exchange-undone": "The new seats are no longer held, or the old ticket has been used.",
     "other-difference": "The old booking or the new seats have changed, so the amount is now different.",
     "repaid-elsewhere": "This was paid online, so the shop repays it. Do not pay it out of the till.",
     "already-repaid": "Somebody else has already paid this refund. Do not pay it out.",

@@ -15,6 +15,7 @@ const BAD_TICKET = "이 티켓 오픈의 예매 번호나 티켓이 아닙니다
 
 /** @type {typeof import("./problems.en.js").en} */
 export const ko = {
+  exchanged: "다른 예매로 교환되었습니다. 예매를 조회해 새 예매를 확인하세요.",
   otherVenue: "다른 극장의 회차여서 이 키로는 처리할 수 없습니다.",
   noResponse: "서버에 연결할 수 없습니다. 이 기기의 네트워크를 확인하고 다시 시도하세요.",
   membersNotSetUp: "회원 전용 판매에는 회원 로그인 연동이 필요합니다. 관리자에게 설정을 요청하세요.",
@@ -135,6 +136,7 @@ export const ko = {
     "unknown-refund": "없는 환불 건입니다. 목록을 새로고침하세요.",
     "booking-cancelled": "취소된 예매입니다.",
     "exchange-unfinished": "끝나지 않은 교환이 있는 예매입니다. 예매를 조회해 교환을 먼저 마치거나 철회하세요.",
+    "exchange-undone": "새 좌석의 선점이 끝났거나 기존 티켓으로 이미 입장했습니다.",
     "other-difference": "기존 예매나 새 좌석이 바뀌어 금액이 달라졌습니다.",
     "repaid-elsewhere": "온라인 결제이므로 판매처에서 환불합니다. 현장에서 지급하지 마세요.",
     "already-repaid": "다른 곳에서 이미 환불했습니다. 지급하지 마세요.",
