@@ -2,6 +2,7 @@
 // Box office actions on a booking, shared by all screens that show one.
 
 import { checkedInSeats } from "../door/arrivals.js";
+import { howPaid } from "../exchange/exchange-link.js";
 import { typeCounts } from "../prices/fares.js";
 import { selectInput } from "../widgets/draft-fields.js";
 import { loggedField } from "../widgets/logged-field.js";
@@ -10,7 +11,6 @@ import { confirmDialog, reasonField } from "../widgets/dialogs.js";
 import { formatDateTime, placeNames, formatTotals, formatShortTime } from "../localization/localization.js";
 import { STAFF_TICKET, takingsPart } from "./takings.js";
 import { offerRefund } from "./refunds.js";
-import { methodText } from "./venue-payment.js";
 import { showingSubject } from "../showings/showing-label.js";
 import { messages } from "./messages/bookings.messages.js";
 
@@ -127,7 +127,7 @@ function cancellationForm(shell, booking, places) {
 
     const isOwedHere = takingsPart(booking, false) === "collected" && prices.some((price) => price?.amount);
     if (remaining && isOwedHere && shell.opening === opening)
-      await offerRefund(shell, remaining, formatTotals(prices), methodText(current));
+      await offerRefund(shell, remaining, formatTotals(prices), await howPaid(shell, current));
     return remaining;
   }
   show();

@@ -1,14 +1,19 @@
 // @ts-check
-// The links from a booking to its exchange, and to the other booking of a finished one.
+// The links from a booking to its exchange, and to the other booking of a finished one, with how its credit was paid.
 
+import { methodLabel, withMethod } from "../bookings/payment-method.js";
+import { money } from "../localization/localization.js";
 import { ignoreApiError } from "../shell/api-client.js";
 import { html } from "../widgets/markup.js";
 import { messages } from "./messages/exchange.messages.js";
 
 /**
+ * @import { Booking } from "../bookings/booking-actions.js"
+ * @import { Price } from "../localization/localization.js"
  * @import { Schemas, Shell } from "../shell/shell.js"
- * @typedef {Schemas["ExchangeLink"] & {reference?: string | null}} OtherBooking
- *   It has a `reference` only if the key may read that booking.
+ * @typedef {{amount?: Price, method?: string | null}} Payment A negative amount was given back.
+ * @typedef {Schemas["ExchangeLink"] & {reference?: string | null, payments?: Payment[]}} OtherBooking
+ *   It has a `reference` only if the key may read that booking. `payments` led to the credit.
  * @typedef {{exchanged_from?: OtherBooking | null, exchanged_for?: OtherBooking | null}} Exchanged
  */
 
@@ -20,27 +25,63 @@ export const exchangeLink = (shell, { booking }) =>
     messages.exchangeButton,
   );
 
-/** Returns a function that adds the references to a booking's links. It reads each one once, because screens poll.
+/** Returns a function that reads a link's booking, if the key may. It reads each one once, because screens poll.
  * @param {Shell} shell */
+function otherBookingReader(shell) {
+  /** @type {Map<string, Booking>} */
+  const known = new Map();
+
+  /** @param {Schemas["ExchangeLink"]} link */
+  return async ({ opening, booking }) => {
+    if (!known.has(booking) && shell.covers(opening)) {
+      const other = await shell.list.client(opening).fresh(`/bookings/${booking}`).catch(ignoreApiError);
+      if (other) known.set(booking, other);
+    }
+    return known.get(booking);
+  };
+}
+
+/** Follows a chain of exchanges back to the first payment, and lists the money that changed hands since, oldest first.
+ * @param {ReturnType<typeof otherBookingReader>} read @param {Partial<Booking>} booking
+ * @param {Payment["amount"]} [price] What it cost, for a booking that was bought without a credit
+ * @returns {Promise<Payment[]>} */
+async function paymentsFor(read, { method, exchanged_from: link }, price) {
+  if (!link?.credit) return [{ amount: price, method }];
+
+  const earlier = await paymentsFor(read, (await read(link)) ?? {}, link.credit);
+  return link.difference?.amount ? [...earlier, { amount: link.difference, method }] : earlier;
+}
+
+/** "₩27,000 (Card), then ₩5,000 given back (Cash)". @param {Payment[]} payments */
+const paymentsText = (payments) =>
+  payments
+    .map(({ amount, method }) => {
+      if (!amount) return methodLabel(method);
+
+      const text = money({ ...amount, amount: Math.abs(amount.amount) });
+      return withMethod(amount.amount < 0 ? messages.givenBack(text) : text, method);
+    })
+    .reduce((earlier, later) => messages.oneThenOther(earlier, later));
+
+/** How a booking was paid at the venue, including an exchange's credit. Empty if that is not known.
+ * @param {Shell} shell @param {Booking} booking */
+export const howPaid = async (shell, booking) => paymentsText(await paymentsFor(otherBookingReader(shell), booking));
+
+/** Returns a function that adds to a booking's links what only the other bookings say. @param {Shell} shell */
 export function exchangeAnnotator(shell) {
-  /** @type {Map<string, string | null>} */
-  const references = new Map();
+  const read = otherBookingReader(shell);
 
   /** @param {OtherBooking | null} [link] */
-  async function withReference(link) {
-    if (!link || !shell.covers(link.opening)) return link;
+  const withReference = async (link) => link && { ...link, reference: (await read(link))?.reference };
 
-    if (!references.has(link.booking)) {
-      const other = await shell.list.client(link.opening).fresh(`/bookings/${link.booking}`).catch(ignoreApiError);
-      if (other) references.set(link.booking, other.reference);
-    }
-    return { ...link, reference: references.get(link.booking) };
-  }
+  /** @param {OtherBooking | null} [link] */
+  const withPayments = async (link) =>
+    link?.credit ? { ...link, payments: await paymentsFor(read, (await read(link)) ?? {}, link.credit) } : link;
 
   /** @template {Exchanged} Row @param {Row} booking @returns {Promise<Row & Exchanged>} */
   return async (booking) => ({
     ...booking,
-    exchanged_from: await withReference(booking.exchanged_from),
+    exchanged_from: await withPayments(await withReference(booking.exchanged_from)),
     exchanged_for: await withReference(booking.exchanged_for),
   });
 }
@@ -59,6 +100,15 @@ function otherBookingLink(shell, link, describe) {
 export const exchangedForLink = (shell, { exchanged_for: link }) =>
   link && otherBookingLink(shell, link, messages.exchangedFor);
 
+/** @param {OtherBooking} link */
+function creditText({ credit, payments }) {
+  if (!credit || !payments) return "";
+
+  const paid = paymentsText(payments);
+  return ` · ${payments.length > 1 ? messages.creditFrom(money(credit), paid) : messages.credit(paid)}`;
+}
+
 /** @param {Shell} shell @param {Exchanged} booking */
 export const exchangedFromLink = (shell, { exchanged_from: link }) =>
-  link && otherBookingLink(shell, link, messages.exchangedFrom);
+  link &&
+  html("span", { class: "exchanged-from" }, otherBookingLink(shell, link, messages.exchangedFrom), creditText(link));

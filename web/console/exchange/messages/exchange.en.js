@@ -40,6 +40,7 @@ export const en = {
   newSeats: "New seats",
   /** @param {string} currency */
   newPrice: (currency) => `Price (${currency})`,
+  guestAgrees: "The guest agrees to the seats and the price",
   methodQuestion: "Record the exchange, settled by",
   exchangeEven: "Exchange",
   wasUnpaid: "The old booking is unpaid, so the guest pays the whole new price now.",
@@ -54,7 +55,7 @@ export const en = {
     "That showing has no prices in the old booking's currency. Cancel the booking, and sell the new seats.",
   /** @param {string} settlement */
   unconfirmed: (settlement) =>
-    `You chose “${settlement}”, but the exchange is not confirmed yet. Do not settle the amount again. Choose the method once more: the exchange counts only once.`,
+    `You chose “${settlement}”, but the exchange is not confirmed yet. Do not settle the amount again. Record it once more: the exchange counts only once.`,
 
   notExchanged: "Nothing was exchanged.",
   /** @param {string} reversal */
@@ -62,7 +63,8 @@ export const en = {
   reverseAnyMoney: "If money has changed hands at this till, reverse it.",
   /** @param {string} reference */
   otherTillWon: (reference) => `Another till was first to exchange ${reference}`,
-  otherTillNote: "Only that exchange counts. This one leaves no booking, and no money in the records.",
+  otherTillNote:
+    "Only that exchange counts, so settle nothing for it here. This one leaves no booking, and no money in the records.",
   showOther: "Show the exchange that counts",
 
   /** @param {string} reference */
@@ -88,6 +90,11 @@ export const en = {
   /** @param {string} old @param {string} name */
   done: (old, name) => `${old} was exchanged for ${name}`,
   recorded: "Recorded:",
+  /** @param {string} settlement */
+  settledAtStart: (settlement) => `“${settlement}” was confirmed when the exchange started. Do not settle it again.`,
+  /** @param {string} old @param {string} name */
+  alreadyExchanged: (old, name) => `${old} has already been exchanged for ${name}`,
+  settleNothing: "Another till has exchanged it, unless you did so earlier. Do not collect or give back anything now.",
   /** @param {string} reference */
   newBooking: (reference) => `New booking ${reference}`,
   /** @param {string} reference */
@@ -100,4 +107,12 @@ export const en = {
   exchangedFor: (name) => `Exchanged for ${name}`,
   /** @param {string} name */
   exchangedFrom: (name) => `Exchanged from ${name}`,
+  /** @param {string} payment */
+  credit: (payment) => `credit ${payment}`,
+  /** @param {string} amount @param {string} payments */
+  creditFrom: (amount, payments) => `credit ${amount}, paid as ${payments}`,
+  /** @param {string} amount */
+  givenBack: (amount) => `${amount} given back`,
+  /** @param {string} earlier @param {string} later */
+  oneThenOther: (earlier, later) => `${earlier}, then ${later}`,
 };

@@ -30,6 +30,7 @@ export const ko = {
   even: "차액 없음",
   newSeats: "새 좌석",
   newPrice: (currency) => `금액 (${currency})`,
+  guestAgrees: "고객이 좌석과 금액에 동의했습니다",
   methodQuestion: "결제 수단을 누르면 교환됩니다",
   exchangeEven: "교환",
   wasUnpaid: "기존 예매가 미결제 상태이므로 새 티켓 금액을 지금 전액 받습니다.",
@@ -41,13 +42,13 @@ export const ko = {
   otherSeats: "다른 좌석 선택",
   otherCurrency: "그 회차에는 기존 예매와 같은 통화의 가격이 없습니다. 예매를 취소한 뒤 새 좌석을 판매하세요.",
   unconfirmed: (settlement) =>
-    `선택한 내용(${settlement})의 교환이 아직 확인되지 않았습니다. 금액을 다시 주고받지 말고 결제 수단만 한 번 더 누르세요. 교환은 한 번만 기록됩니다.`,
+    `선택한 내용(${settlement})의 교환이 아직 확인되지 않았습니다. 금액을 다시 주고받지 말고 교환만 한 번 더 기록하세요. 교환은 한 번만 기록됩니다.`,
 
   notExchanged: "교환하지 않았습니다.",
   toReverse: (reversal) => `이미 주고받았다면 한 번만 되돌리세요: ${reversal}.`,
   reverseAnyMoney: "이 창구에서 이미 주고받은 금액이 있으면 되돌리세요.",
   otherTillWon: (reference) => `다른 창구에서 ${reference} 예매를 먼저 교환했습니다`,
-  otherTillNote: "그 교환만 유효합니다. 이 교환으로 남는 예매나 금액 기록은 없습니다.",
+  otherTillNote: "그 교환만 유효하므로 여기서는 차액을 주고받지 마세요. 이 교환으로 남는 예매나 금액 기록은 없습니다.",
   showOther: "유효한 교환 보기",
 
   interrupted: (reference) => `${reference} 예매의 교환이 끝나지 않았습니다`,
@@ -68,6 +69,9 @@ export const ko = {
 
   done: (old, name) => `${old} 예매를 ${name} 예매로 교환했습니다`,
   recorded: "기록한 내용:",
+  settledAtStart: (settlement) => `교환을 시작할 때 확인한 내용: ${settlement}. 다시 주고받지 마세요.`,
+  alreadyExchanged: (old, name) => `${old} 예매는 이미 ${name} 예매로 교환되었습니다`,
+  settleNothing: "앞서 직접 교환한 것이 아니라면 다른 창구에서 교환한 것입니다. 지금은 금액을 받거나 돌려주지 마세요.",
   newBooking: (reference) => `새 예매 ${reference}`,
   newEnded: (reference) => `새 예매(${reference})는 그 뒤에 취소되거나 교환되었습니다.`,
   printTicket: "새 티켓 인쇄·전송…",
@@ -75,4 +79,8 @@ export const ko = {
   bookingIn: (opening) => `${opening} 오픈의`,
   exchangedFor: (name) => `${name} 예매로 교환됨`,
   exchangedFrom: (name) => `${name} 예매에서 교환됨`,
+  credit: (payment) => `기존 결제액 ${payment}`,
+  creditFrom: (amount, payments) => `기존 결제액 ${amount}, 결제 내역: ${payments}`,
+  givenBack: (amount) => `${amount} 반환`,
+  oneThenOther: (earlier, later) => `${earlier}, 이후 ${later}`,
 };
