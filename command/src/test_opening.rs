@@ -39,6 +39,7 @@ fn apply_event(opening: &mut Opening, event: impl Into<Event>) {
             event,
             numbering: None,
             by_visitor: false,
+            by_channel: false,
             staff_key: None,
         })
         .unwrap();

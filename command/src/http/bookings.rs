@@ -146,7 +146,8 @@ async fn record_payment(
         (status = 403, description = "Problem `merchant-cancels` with `until`: visitors cannot cancel, or the \
             deadline has passed"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
-        (status = 409, description = "Problem `already-in`: a visitor cannot cancel after check-in; `exchange-unfinished`")
+        (status = 409, description = "Problem `already-in`: a visitor cannot cancel after check-in; `exchange-unfinished`; \
+            for staff, `booking-cancelled` with `exchanged_for`")
     )
 )]
 async fn cancel_booking(
@@ -195,7 +196,8 @@ impl CancellationParams {
         (status = 403, description = "Problem `merchant-cancels` with `until`: visitors cannot cancel, or the \
             deadline has passed"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
-        (status = 409, description = "Problem `already-in`: a visitor cannot cancel after check-in; `exchange-unfinished`"),
+        (status = 409, description = "Problem `already-in`: a visitor cannot cancel after check-in; `exchange-unfinished`; \
+            for staff, `booking-cancelled` with `exchanged_for`"),
         (status = 422, description = "Problem `unknown-seats`: the seat was never part of this booking")
     )
 )]

@@ -96,7 +96,7 @@ impl ExchangeBody {
         (status = 404, description = "Problem `unknown-opening`, `unknown-booking` or `unknown-hold`"),
         (status = 409, description = "Problem `booking-cancelled`, with `exchanged_for` if another exchange has finished; \
             `exchange-unfinished` if another has started; `already-in`; `other-difference` with `difference`; `hold-over`; \
-            `hold-booked`. The old booking is then unchanged"),
+            `hold-booked`; `exchange-undone` with `difference`. The old booking is then unchanged"),
         (status = 422, description = "Problem `invalid` or `id-reused`")
     )
 )]

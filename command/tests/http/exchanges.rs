@@ -8,7 +8,7 @@ use usher_events::time::Timestamp;
 use usher_log::simulated::SimulatedLog;
 use usher_opening::{Command, CommandResult, ExchangeRequest, Request};
 
-use crate::http::fixtures::opening;
+use crate::http::fixtures::{opening, timestamp_from_now};
 use crate::http::forwarding::{ListeningInstance, start_listening_instance};
 use crate::http::instance::{PARTITION_COUNT, POLLING_WAIT};
 use crate::http::requests::{OPERATOR_KEY, TestRequest, delete, patch, post, put, test_id};
@@ -181,8 +181,24 @@ async fn either_instance_runs_an_exchange_and_its_response_covers_both_openings(
         counter.old.owner.send(&counter.exchange()).await.expect_status(200)["reference"],
         new["reference"]
     );
-    let other_hold = counter.exchange().json(&json!({"opening": counter.new.id, "hold": test_id(7)}));
-    counter.old.owner.send(&other_hold).await.expect_problem(422, "id-reused");
+    let even = json!({"amount": 0, "currency": "KRW"});
+    for (hold, difference) in [(7, Value::Null), (HOLD, even)] {
+        let other = json!({"opening": counter.new.id, "hold": test_id(hold), "difference": difference});
+        counter.old.owner.send(&counter.exchange().json(&other)).await.expect_problem(422, "id-reused");
+    }
+}
+
+#[tokio::test]
+async fn an_interrupted_exchange_is_undone_if_an_offline_door_has_admitted_the_old_ticket() {
+    let counter = Counter::interrupted(false).await;
+    let Counter { old, new } = &counter;
+    let upload =
+        json!({"reference": old.booking(OLD).await.unwrap()["reference"], "at": timestamp_from_now(0)});
+    let upload = put(old.path(&format!("/check-ins/{}", test_id(9)))).bearer(OPERATOR_KEY).json(&upload);
+    old.owner.send(&upload).await.expect_status(201);
+
+    old.owner.send(&counter.exchange()).await.expect_problem(409, "exchange-undone");
+    assert_eq!(new.booking(NEW).await, None);
 }
 
 #[tokio::test]
@@ -237,14 +253,15 @@ async fn an_interrupted_exchange_is_undone_if_its_hold_was_sold_or_changed_meanw
         .send(&sale.json(&json!({"hold": test_id(HOLD), "payment_reference": "sale"})))
         .await
         .expect_status(201);
-    sold.old.owner.send(&sold.exchange()).await.expect_problem(409, "hold-booked");
+    let undone = sold.old.owner.send(&sold.exchange()).await.expect_problem(409, "exchange-undone");
+    assert_eq!(undone["difference"]["amount"], -3_000);
     sold.assert_not_exchanged().await;
 
     let changed = Counter::interrupted(false).await;
     let swap =
         patch(changed.new.path(&format!("/holds/{}", test_id(HOLD)))).bearer(OPERATOR_KEY).idempotency_key(8);
     changed.new.owner.send(&swap.json(&json!({"seats": ["G3", "G4"]}))).await.expect_status(200);
-    changed.old.owner.send(&changed.exchange()).await.expect_problem(409, "hold-over");
+    changed.old.owner.send(&changed.exchange()).await.expect_problem(409, "exchange-undone");
     changed.assert_not_exchanged().await;
 }
 

@@ -69,6 +69,7 @@ fn replay_log(cluster: &TestCluster) -> (Opening, Timestamp) {
                     event,
                     numbering: None,
                     by_visitor: false,
+                    by_channel: false,
                     staff_key: None,
                 })
                 .unwrap();

@@ -105,9 +105,7 @@ impl Bookings {
     /// Refuses a booking that is cancelled, or about to be cancelled with its showing.
     fn require_active(&self, id: BookingId) -> Result<&Booking, Refusal> {
         let booking = self.require(id)?;
-        if let Some(new) = &booking.exchanged_for {
-            return Err(Refusal::BookingExchanged { new: new.clone() });
-        }
+        self.check_not_exchanged(id)?;
         if booking.seats.is_empty() || self.to_cancel.contains(&id) {
             return Err(Refusal::BookingCancelled);
         }
@@ -207,6 +205,10 @@ impl Bookings {
             exchanged_from: found.exchanged_from.clone(),
             exchanged_for: found.exchanged_for.clone(),
             unfinished_exchange: found.unfinished_exchange.clone(),
+            is_checked_in: !found.check_ins.is_empty()
+                && found
+                    .check_not_checked_in(booking, &inventory.seat_ids(found.showing, &found.seats))
+                    .is_err(),
         })
     }
 

@@ -63,7 +63,7 @@ use draw::Draw;
 use holds::{Customers, Holds, Selection};
 use inventory::Inventory;
 use joining::Subjects;
-use sales::{PaymentReport, Settlements};
+use sales::{PaymentReport, Repayer, Settlements};
 use schedule::Lifecycle;
 use showings::ReturnedSeats;
 
@@ -87,6 +87,9 @@ pub struct EventEnvelope {
     /// Whether a visitor sent the command. A booking that its visitor confirms was not paid for.
     #[serde(default)]
     pub by_visitor: bool,
+    /// Whether a sales channel sent the command.
+    #[serde(default)]
+    pub by_channel: bool,
     /// The name of the staff key that sent the command, if one did.
     #[serde(default)]
     pub staff_key: Option<Box<str>>,
@@ -99,12 +102,12 @@ impl EventEnvelope {
     /// Wraps `event`. `actor` is its record's actor header.
     pub fn new(command_id: CommandId, digest: Hash, event: Arc<Event>, actor: &str) -> Self {
         let actor = ActorHeader::parse(actor);
-        let by_visitor = actor.kind == "visitor";
         Self {
             command_id,
             digest,
             event,
-            by_visitor,
+            by_visitor: actor.kind == "visitor",
+            by_channel: actor.kind == "channel",
             staff_key: actor.staff_key().map(Box::from),
             numbering: None,
         }
@@ -455,7 +458,9 @@ impl Opening {
             Event::BookingPaid(event) => self.bookings.apply_paid(event)?,
             Event::BookingCancelled(event) => self.apply_booking_cancelled(event)?,
             Event::RefundDue(event) => self.apply_refund_due(event),
-            Event::RefundPaid(event) => self.settlements.apply_refund_paid(event, staff_key)?,
+            Event::RefundPaid(event) => {
+                self.settlements.apply_refund_paid(event, Repayer::new(staff_key, envelope.by_channel))?
+            }
             Event::BookingMoved(event) => self.apply_booking_moved(event)?,
             Event::BookingExchanged(event) => self.apply_booking_exchanged(event)?,
             Event::ExchangeStarted(event) => {

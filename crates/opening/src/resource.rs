@@ -305,6 +305,8 @@ pub enum CommandResult {
         exchanged_for: Option<Box<ExchangeLink>>,
         #[serde(skip)]
         unfinished_exchange: Option<Box<UnfinishedExchange>>,
+        #[serde(skip)]
+        is_checked_in: bool,
     },
     /// A booking's check-in details.
     #[cfg_attr(feature = "schema", schema(title = "GuestsAnswer"))]

@@ -16,7 +16,7 @@ use usher_events::states::{HoldState, SeatState};
 use usher_events::time::Timestamp;
 
 pub use self::exchanges::{ExchangeQuote, ExchangeRequest};
-pub(crate) use self::settlements::Settlements;
+pub(crate) use self::settlements::{Repayer, Settlements};
 use crate::holds::{Hold, MAX_SEATS_PER_HOLD, check_seat_count, same_seats};
 use crate::{ApplyError, Decision, Opening, Refusal, Request};
 

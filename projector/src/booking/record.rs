@@ -109,6 +109,11 @@ pub enum BookingEdit {
 }
 
 impl BookingView {
+    /// The method, unless a part of the payment is an exchange's credit, which may have been paid in another way.
+    pub(super) fn method_of_whole_payment(&self) -> Option<PaymentMethod> {
+        self.method.filter(|_| self.exchanged_from.as_ref().is_none_or(|old| old.credit.is_none()))
+    }
+
     pub(super) fn edit(&mut self, edit: BookingEdit) {
         match edit {
             BookingEdit::Seats(seats, fares) => {

@@ -17,6 +17,7 @@ use crate::support::machine;
 
 /// Optional fields that are always present or always absent in this test's responses, each with the reason.
 const ONE_SIDED: &[(&str, &str)] = &[
+    ("BookingSettlement.unfinished_exchange", "needs a server that fails during an exchange"),
     ("CameInDocument.check_in", "only check-ins from older releases lack it"),
     ("HappenedDocument.reason", "needs a removal by staff"),
     ("HappenedDocument.refund", "needs a payment that books nothing"),
@@ -195,19 +196,33 @@ async fn sell(client: &mut Recorder, opening: Value) {
     let paid = json!({"hold": hold_id, "payment_reference": "none"});
     let reference = client.call(&format!("PUT {booking}"), secret, paid).await["reference"].clone();
     client.get(&booking).await;
-    let check_in = json!({"reference": reference, "door": "North", "showing": "evening"});
-    client.call(&format!("PUT /check-ins/{}?unpaid=admit", Uuid::new_v4()), OPERATOR_KEY, check_in).await;
+    let check_in = Uuid::new_v4();
+    let arrival = json!({"reference": reference, "door": "North", "showing": "evening"});
+    client.call(&format!("PUT /check-ins/{check_in}?unpaid=admit"), OPERATOR_KEY, arrival).await;
     let due = client.get(&booking).await["due"].clone();
     if is_elaborate {
         client.call(&format!("PUT {booking}/payment"), OPERATOR_KEY, json!({"amount": due})).await;
         client.get(&booking).await;
     }
+    exchange(client, &booking, check_in).await;
     client.call(&format!("DELETE {ticket}/entry"), secret, none()).await;
     sell_through_a_channel(client).await;
     client.call("PATCH /showings/evening", OPERATOR_KEY, json!({"cancelled": true})).await;
     read_opening(client, &ticket).await;
     client.call("POST /close", OPERATOR_KEY, none()).await;
     client.get("").await;
+}
+
+/// Undoes the check-in, and exchanges the booking for one with the same seat.
+async fn exchange(client: &mut Recorder, booking: &str, check_in: Uuid) {
+    client.call(&format!("DELETE /check-ins/{check_in}"), OPERATOR_KEY, Value::Null).await;
+
+    let new = Uuid::new_v4();
+    let path = format!("{booking}/exchanges/{new}?method=cash");
+    client.call(&format!("PUT {path}"), OPERATOR_KEY, json!({"keep": ["S1"]})).await;
+    client.call(&format!("DELETE {booking}/exchanges/{}", Uuid::new_v4()), OPERATOR_KEY, Value::Null).await;
+    client.get(booking).await;
+    client.get(&format!("/bookings/{new}")).await;
 }
 
 async fn sell_through_a_channel(client: &mut Recorder) {

@@ -212,6 +212,7 @@ fn every_event_fixture_round_trips_through_the_json_values_of_cqrs_es() {
             event,
             by_visitor: false,
             numbering: None,
+            by_channel: false,
             staff_key: None,
         };
         assert_eq!(

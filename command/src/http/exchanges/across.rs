@@ -44,7 +44,7 @@ enum Progress {
 /// What has become of the new booking, for good.
 enum Outcome {
     Made(Map<String, Value>),
-    Refused(StepFailure),
+    Refused,
 }
 
 impl ExchangeAcrossOpenings {
@@ -53,44 +53,50 @@ impl ExchangeAcrossOpenings {
         self,
         request: Option<(OpeningId, Box<ExchangeRequest>)>,
     ) -> Result<Response, ErrorResponse> {
-        let requested_hold = request.as_ref().map(|(_, request)| request.hold);
+        let requested = request.clone();
         // A repeated request fails to start, so the old booking has the last word.
         let not_started = match request {
             Some((new_opening, request)) => {
                 self.start(new_opening, request).await.err().unwrap_or_else(|| id_reused().into())
             }
             None => {
-                Problem::invalid("hold", "required, because no exchange has started under this id").into()
+                Problem::invalid("hold", "required, because no exchange has this id, or it was undone").into()
             }
         };
-        let check_hold = |hold: Option<HoldId>| match requested_hold {
-            Some(requested) if requested != hold => Err(id_reused()),
-            _ => Ok(()),
+        let check_is_repetition = |new: &ExchangeLink, hold: Option<HoldId>| {
+            let differs = requested.as_ref().is_some_and(|(opening, request)| {
+                let is_other_difference =
+                    request.difference.is_some() && request.difference != new.difference;
+                *opening != new.opening || request.hold != hold || is_other_difference
+            });
+            if differs { Err(id_reused()) } else { Ok(()) }
         };
 
         match self.progress().await? {
             (Progress::None, ..) => Err(not_started),
             (Progress::Finished(new), _, as_of) => {
                 let booking = self.step(&new.opening, Step::Read { booking: new.booking }).await??;
-                check_hold(booking.get("hold").and_then(|hold| serde_json::from_value(hold.clone()).ok()))?;
+                let hold = booking.get("hold").and_then(|hold| serde_json::from_value(hold.clone()).ok());
+                check_is_repetition(&new, hold)?;
                 Ok(respond_with_new_booking(StatusCode::OK, booking, &as_of)?)
             }
-            (Progress::Unfinished(exchange, old), ..) => {
-                check_hold(Some(exchange.order.hold))?;
-                let outcome = match self.book(&exchange, &old).await? {
-                    // The hold or its showing was changed, and could be changed back. Only the hold's end makes the refusal final.
-                    Err(failure) if failure.is(ProblemType::Invalid) => {
+            (Progress::Unfinished(exchange, old), old_booking, _) => {
+                check_is_repetition(&exchange.new, Some(exchange.order.hold))?;
+
+                // An offline door may have reported the old ticket as used since the start.
+                let outcome = match old_booking {
+                    CommandResult::Booking { is_checked_in: true, .. } => {
                         self.release_hold(&exchange, &old).await?
                     }
-                    booked => Outcome::of(booked)?,
+                    _ => self.make_new_booking(&exchange, &old).await?,
                 };
 
-                let (_, as_of) = self.end(&outcome).await?;
+                let as_of = self.end(&outcome).await?;
                 match outcome {
                     Outcome::Made(booking) => {
                         Ok(respond_with_new_booking(StatusCode::CREATED, booking, &as_of)?)
                     }
-                    Outcome::Refused(failure) => Err(failure.into()),
+                    Outcome::Refused => Err(undone(&exchange.new).with("as_of", as_of).into()),
                 }
             }
         }
@@ -98,19 +104,28 @@ impl ExchangeAcrossOpenings {
 
     /// Undoes the exchange, unless its new booking is made. Responds with the old booking.
     pub(super) async fn undo(self) -> Result<Response, ErrorResponse> {
-        let (old_booking, as_of) = match self.progress().await? {
-            (Progress::Unfinished(exchange, old), ..) => {
-                self.end(&self.release_hold(&exchange, &old).await?).await?
-            }
-            (_, old_booking, as_of) => (old_booking, as_of),
-        };
-
-        if let Progress::Finished(new) = self.progress_of(&old_booking) {
-            return Err(problems::from_refusal(&Refusal::BookingExchanged { new })
-                .with("as_of", as_of)
-                .into());
+        if let (Progress::Unfinished(exchange, old), ..) = self.progress().await? {
+            self.end(&self.release_hold(&exchange, &old).await?).await?;
         }
-        Ok(response::respond_with_resource(&old_booking, as_of)?)
+
+        match self.progress().await? {
+            (Progress::Finished(new), _, as_of) => {
+                Err(problems::from_refusal(&Refusal::BookingExchanged { new }).with("as_of", as_of).into())
+            }
+            (_, old_booking, as_of) => Ok(response::respond_with_resource(&old_booking, as_of)?),
+        }
+    }
+
+    async fn make_new_booking(
+        &self,
+        exchange: &UnfinishedExchange,
+        old: &ExchangeLink,
+    ) -> Result<Outcome, ErrorResponse> {
+        match self.book(exchange, old).await? {
+            // The hold or its showing was changed, and could be changed back. Only the hold's end makes the refusal final.
+            Err(failure) if failure.is(ProblemType::Invalid) => self.release_hold(exchange, old).await,
+            booked => Ok(Outcome::of(booked)?),
+        }
     }
 
     async fn start(
@@ -147,7 +162,7 @@ impl ExchangeAcrossOpenings {
         }
     }
 
-    async fn end(&self, outcome: &Outcome) -> Result<(CommandResult, AsOf), ErrorResponse> {
+    async fn end(&self, outcome: &Outcome) -> Result<AsOf, ErrorResponse> {
         let is_made = matches!(outcome, Outcome::Made(_));
         self.decide(Command::EndExchange { booking: self.booking, new_booking: self.new_booking, is_made })
             .await
@@ -184,11 +199,11 @@ impl ExchangeAcrossOpenings {
         }
     }
 
-    /// Sends `command` to the old booking's writer, and returns that booking.
-    async fn decide(&self, command: Command) -> Result<(CommandResult, AsOf), ErrorResponse> {
+    /// Sends `command` to the old booking's writer.
+    async fn decide(&self, command: Command) -> Result<AsOf, ErrorResponse> {
         let partition = self.state.writers.partition_of(&self.opening);
         match self.state.submit(&self.opening, None, self.sender.clone(), command)?.await {
-            Ok(Reply::Done { resource, position, .. }) => Ok((*resource, AsOf::one(partition, position))),
+            Ok(Reply::Done { position, .. }) => Ok(AsOf::one(partition, position)),
             reply => Err(response::respond(&self.opening, partition, reply).into()),
         }
     }
@@ -209,7 +224,7 @@ impl Outcome {
     fn of(booked: Result<Map<String, Value>, StepFailure>) -> Result<Self, StepFailure> {
         match booked {
             Ok(booking) => Ok(Self::Made(booking)),
-            Err(failure) if is_final(&failure) => Ok(Self::Refused(failure)),
+            Err(failure) if is_final(&failure) => Ok(Self::Refused),
             Err(failure) => Err(failure),
         }
     }
@@ -217,6 +232,12 @@ impl Outcome {
 
 fn is_final(failure: &StepFailure) -> bool {
     FINAL_PROBLEMS.into_iter().any(|problem| failure.is(problem))
+}
+
+fn undone(new: &ExchangeLink) -> Problem {
+    let detail = "the exchange was undone, because its hold has ended or changed, or the old ticket was used; reverse \
+                  the difference";
+    Problem::of(ProblemType::ExchangeUndone).detail(detail).with("difference", &new.difference)
 }
 
 fn id_reused() -> Problem {

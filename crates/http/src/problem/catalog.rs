@@ -247,6 +247,10 @@ problem_types! {
         remedy: "Have the box office finish or undo the exchange.",
         fields: {"unfinished_exchange": {"opening": "gangnam-week-10", "booking": "528ca33d-6f0e-4c1b-9a57-0d1c2b3a4f5e",
                                          "showing": "gangnam-1-1900"}};
+    ExchangeUndone = CONFLICT "exchange-undone" "The exchange was undone",
+        cause: "An exchange across openings had started, but its hold has since ended or changed, or the old ticket was used.",
+        remedy: "Reverse `difference` with the guest, who keeps the old booking.",
+        fields: {"difference": {"amount": 3000, "currency": "KRW"}};
     OtherDifference = CONFLICT "other-difference" "The exchange has another difference",
         cause: "The old booking or the hold has changed since you computed the difference. Nothing was exchanged.",
         remedy: "Settle `difference` with the guest, and send it.",

@@ -91,7 +91,8 @@ pub(crate) struct ProblemFields {
     exchanged_for: Option<ExchangeLink>,
     /// In `exchange-unfinished` problems, the booking that the exchange is to make.
     unfinished_exchange: Option<ExchangeLink>,
-    /// In `other-difference` problems, the exchange's true difference; null if the new seats have no price.
+    /// In `other-difference` problems, the exchange's true difference. In `exchange-undone`, the one to reverse. Null if
+    /// the new seats have no price.
     difference: Option<Difference>,
     /// In `repaid-elsewhere` problems, where the payment was made.
     payment_place: Option<PaymentPlace>,

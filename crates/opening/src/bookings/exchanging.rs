@@ -41,6 +41,11 @@ impl Booking {
 }
 
 impl Bookings {
+    pub(crate) fn check_not_exchanged(&self, booking: BookingId) -> Result<(), Refusal> {
+        let new = self.require(booking)?.exchanged_for.clone();
+        new.map_or(Ok(()), |new| Err(Refusal::BookingExchanged { new }))
+    }
+
     pub(crate) fn require_exchangeable(
         &self,
         booking: BookingId,

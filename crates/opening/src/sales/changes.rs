@@ -33,6 +33,11 @@ impl Opening {
         request.block_reason.map_or(Ok(()), |reason| check_text("block", reason))?;
         self.check_booking_access(actor, request.booking)?;
 
+        // A cashier must not take a colleague's exchange for her own cancellation, and pay the guest out.
+        if matches!(actor, Actor::Operator(_)) {
+            self.bookings.check_not_exchanged(request.booking)?;
+        }
+
         let as_visitor = request.as_visitor || matches!(actor, Actor::Visitor(_));
         self.bookings.cancel(
             now,

@@ -207,7 +207,11 @@ impl Opening {
         let mut seats = exchange.keep.clone();
         seats.extend(hold.iter().flat_map(|hold| hold.seat_ids(&self.inventory)));
         check_seat_count("keep", seats.len(), MAX_SEATS_PER_HOLD)?;
-        let (_, indexes) = self.inventory.require_seats(&showing, &seats)?;
+        let (_, indexes) =
+            self.inventory.require_seats(&showing, &seats).map_err(|refusal| match refusal {
+                Refusal::Invalid { problem, .. } => Refusal::invalid("keep", problem),
+                other => other,
+            })?;
 
         let mut current =
             kept_from.map(|(_, old)| old.fares.restricted_to(&exchange.keep)).unwrap_or_default();

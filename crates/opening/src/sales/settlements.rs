@@ -42,9 +42,31 @@ struct Refund {
     payment_reference: PaymentReference,
     /// Where the payment was made, which says who repays it.
     place: PaymentPlace,
-    paid_at: Option<Timestamp>,
-    /// The name of the staff key that paid the refund. `None` if the shop or a channel did, or nobody yet.
-    paid_by: Option<Box<str>>,
+    paid: Option<(Timestamp, Repayer)>,
+}
+
+/// Who pays a refund. All merchant keys are one shop, which may replace its key between two attempts.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub(crate) enum Repayer {
+    Shop,
+    /// The channel that took the payment. No other one sees the refund.
+    Channel,
+    /// The staff key with this name.
+    Staff(Box<str>),
+}
+
+impl Repayer {
+    pub(crate) fn new(staff_key: Option<&str>, is_channel: bool) -> Self {
+        match staff_key {
+            Some(name) => Self::Staff(name.into()),
+            None if is_channel => Self::Channel,
+            None => Self::Shop,
+        }
+    }
+
+    fn is_staff(&self) -> bool {
+        matches!(self, Self::Staff(_))
+    }
 }
 
 impl Settlements {
@@ -72,27 +94,25 @@ impl Settlements {
         refund: RefundId,
         take_over: bool,
     ) -> Result<Decision, Refusal> {
-        let Refund { ticket, payment_reference, place, paid_at, paid_by } =
+        let Refund { ticket, payment_reference, place, paid } =
             self.refunds.get(&refund).ok_or(Refusal::UnknownRefund)?.clone();
         if matches!(actor, Actor::Channel(own) if *own != ticket) {
             return Err(Refusal::UnknownRefund);
         }
 
-        let header = actor.header();
-        let staff_key = ActorHeader::parse(&header).staff_key();
-        if let Some(paid_at) = paid_at {
-            let is_retry = paid_by.as_deref() == staff_key;
-            let by_staff = paid_by.is_some();
-            return if is_retry {
-                Ok(Decision::Repeated)
-            } else {
-                Err(Refusal::AlreadyRepaid { paid_at, by_staff })
-            };
+        let repayer =
+            Repayer::new(ActorHeader::parse(&actor.header()).staff_key(), matches!(actor, Actor::Channel(_)));
+        match paid {
+            Some((_, first)) if first == repayer => return Ok(Decision::Repeated),
+            Some((paid_at, first)) => {
+                return Err(Refusal::AlreadyRepaid { paid_at, by_staff: first.is_staff() });
+            }
+            None => {}
         }
 
-        let taken_over = match (place, staff_key) {
-            (PaymentPlace::Online, None) | (PaymentPlace::Venue, Some(_)) => false,
-            (PaymentPlace::Online, Some(_)) if take_over => true,
+        let taken_over = match (place, repayer.is_staff()) {
+            (PaymentPlace::Online, false) | (PaymentPlace::Venue, true) => false,
+            (PaymentPlace::Online, true) if take_over => true,
             _ => return Err(Refusal::RepaidElsewhere { payment_place: place }),
         };
         Ok(Decision::Accepted(RefundPaid { at: now, refund, ticket, payment_reference, taken_over }.into()))
@@ -116,7 +136,7 @@ impl Settlements {
     }
 
     pub(crate) fn paid_refund_result(&self, refund: RefundId) -> Option<CommandResult> {
-        Some(CommandResult::PaidBack { refund, paid_at: self.refunds.get(&refund)?.paid_at? })
+        Some(CommandResult::PaidBack { refund, paid_at: self.refunds.get(&refund)?.paid.as_ref()?.0 })
     }
 
     // --- applying events ---
@@ -155,17 +175,16 @@ impl Settlements {
         place: PaymentPlace,
     ) {
         let payment_reference = payment_reference.clone();
-        self.refunds.insert(id, Refund { ticket, payment_reference, place, paid_at: None, paid_by: None });
+        self.refunds.insert(id, Refund { ticket, payment_reference, place, paid: None });
     }
 
     pub(crate) fn apply_refund_paid(
         &mut self,
         event: &RefundPaid,
-        staff_key: Option<&str>,
+        repayer: Repayer,
     ) -> Result<(), ApplyError> {
         let refund = self.refunds.get_mut(&event.refund).ok_or(ApplyError::Booking(event.refund.booking))?;
-        refund.paid_at = Some(event.at);
-        refund.paid_by = staff_key.map(Box::from);
+        refund.paid = Some((event.at, repayer));
         Ok(())
     }
 }

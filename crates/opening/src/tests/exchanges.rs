@@ -151,7 +151,8 @@ fn an_exchange_frees_the_old_seats_and_the_old_ticket_names_the_new_booking() {
     assert_eq!(exchanged.new.exchanged_from.unwrap().booking, booking_id(OLD));
     let new = exchanged.old.exchanged_for.unwrap();
     assert_eq!(new.booking, booking_id(NEW));
-    sale.when(check_in(None)).then_refused(Refusal::BookingExchanged { new });
+    sale.when(check_in(None)).then_refused(Refusal::BookingExchanged { new: new.clone() });
+    sale.when_by(desk(), cancel(OLD)).then_refused(Refusal::BookingExchanged { new });
 }
 
 #[test]

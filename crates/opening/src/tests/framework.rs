@@ -17,6 +17,7 @@ fn envelope(id: u128, event: Event) -> EventEnvelope {
         event: event.into(),
         numbering: None,
         by_visitor: false,
+        by_channel: false,
         staff_key: None,
     }
 }

@@ -17,7 +17,7 @@ fn till(name: &str) -> Actor {
 
 /// A booking of `owner` that `seller` took the money for has been cancelled.
 fn refund_due(owner: Ticket, seller: Actor) -> Scenario {
-    let mut sale = given(ann_inside());
+    let mut sale = given(if owner == ANN { ann_inside() } else { open_events() });
     sale.execute(hold(1, owner, &["A1"]));
     sale.execute_as(seller, confirm(1, 1, "card"));
     sale.execute(cancel(1));
@@ -70,4 +70,19 @@ fn a_till_can_repeat_its_refund_but_a_second_till_is_refused() {
     sale.when_by(till("till-1 with a reason"), pay_back(false)).then_repeated();
     let repaid = Refusal::AlreadyRepaid { paid_at: sale.now, by_staff: true };
     sale.when_by(till("till-2"), pay_back(false)).then_refused(repaid);
+}
+
+#[test]
+fn the_shop_and_a_kiosk_cannot_both_repay_the_kiosks_sale() {
+    let ticket = Ticket::for_channel("kiosk").unwrap();
+    let kiosk = || Actor::Channel(ticket);
+
+    for (first, second) in [(kiosk(), shop()), (shop(), kiosk())] {
+        let mut sale = refund_due(ticket, kiosk());
+        sale.execute_as(first.clone(), pay_back(false));
+
+        sale.when_by(first, pay_back(false)).then_repeated();
+        sale.when_by(second, pay_back(false))
+            .then_refused(Refusal::AlreadyRepaid { paid_at: sale.now, by_staff: false });
+    }
 }

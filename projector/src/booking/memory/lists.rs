@@ -40,7 +40,11 @@ impl Bookings {
             fares,
             former_plan: hold.former_plan.clone(),
             due_at: Some(due.due_at),
-            payment_method: if reason.is_some() { due.payment_method } else { booking?.method },
+            payment_method: if reason.is_some() {
+                due.payment_method
+            } else {
+                booking?.method_of_whole_payment()
+            },
             repayment: due.repayment,
             was_showing_cancelled: due.was_showing_cancelled,
             changed: due.changed,

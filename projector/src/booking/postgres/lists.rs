@@ -172,7 +172,8 @@ impl<'a> ListQueries<'a> {
             concat!("SELECT due.booking, seats_left, due.payment_reference, due_at, paid_at, reference, holds.ticket,
                     holds.showing, former_plan, due.cancelled::text AS listed, holds.seats::text AS held,
                     due.fares::text AS fares, due.changed, showing_cancelled, due.method, taken_over,
-                    CASE WHEN due.hold IS NULL THEN bookings.method ELSE payment_method END AS payment_method,
+                    CASE WHEN due.hold IS NOT NULL THEN payment_method
+                         WHEN exchanged_from -> 'credit' IS NULL THEN bookings.method END AS payment_method,
                     (SELECT refund FROM settlements
                      WHERE opening = $2 AND hold = due.hold AND payment_reference = due.payment_reference) AS reason
              FROM refunds AS due LEFT JOIN bookings USING (opening, booking)

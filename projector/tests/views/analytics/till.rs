@@ -114,14 +114,23 @@ async fn methods(view: &dyn BookingReader) -> Value {
     let refunds = view.refunds(&opening(), 0, &RefundFilter::default(), Paging::first(STEPS)).await;
 
     let mut methods = BTreeMap::new();
+    let mut credited = Vec::new();
     for booking in bookings.unwrap().value.rows {
+        credited.extend(booking.exchanged_from.and_then(|old| old.credit).map(|_| booking.booking));
         methods.extend(booking.method.map(|method| (booking.booking.to_string(), method)));
     }
     for RefundView { refund, payment_method, repayment, .. } in refunds.unwrap().value.rows {
         methods.extend(repayment.and_then(|it| it.method).map(|method| (refund.to_string(), method)));
         // The booking of a cancellation has given its method already, and a payment that booked nothing has none.
         let payment = refund.booking.to_string();
-        assert!(methods.get(&payment).is_none_or(|method| payment_method == Some(*method)), "{refund}");
+        if credited.contains(&refund.booking) {
+            assert_eq!(
+                payment_method, None,
+                "{refund} repays a credit, whose method the booking does not have"
+            );
+        } else {
+            assert!(methods.get(&payment).is_none_or(|method| payment_method == Some(*method)), "{refund}");
+        }
         methods.extend(payment_method.map(|method| (payment, method)));
     }
     json!(methods)

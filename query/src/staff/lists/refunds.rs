@@ -93,7 +93,8 @@ pub(crate) struct ListedRefund {
     payment_reference: PaymentReference,
     /// Where the payment was made. The refund is repaid in the same place, unless it is `taken_over`.
     payment_place: PaymentPlace,
-    /// How staff took the payment: the booking's `method`. Only for staff, and omitted if they stated none.
+    /// How staff took the payment: the booking's `method`. Only for staff, and omitted if they stated none, or if a part
+    /// of the payment is an exchange's credit.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     payment_method: Option<PaymentMethod>,

@@ -105,8 +105,8 @@ impl Till {
     async fn refund(&mut self, cinema: &Cinema, ticket: &Ticket) -> bool {
         let (status, cancelled) =
             cinema.send(&self.key, &format!("DELETE {}", ticket.path()), Value::Null).await;
-        if status != 200 || cancelled.get("exchanged_for").is_some() {
-            assert!(status == 200 || kind(&cancelled) == "exchange-unfinished", "{cancelled}");
+        if status != 200 {
+            assert!(matches!(kind(&cancelled), "booking-cancelled" | "exchange-unfinished"), "{cancelled}");
             return false;
         }
 

@@ -62,16 +62,17 @@ async fn the_till_splits_a_drawer_by_the_first_method_that_staff_stated() {
         method.map_or(line, |method| &line["by_method"][method])[amount]["amount"].as_u64().unwrap()
     };
     assert_eq!(sums(till["till"].as_array().unwrap(), &in_line), at_venue);
-    assert_eq!(sums(till["by_key"].as_array().unwrap(), &in_line), in_drawer);
+    let drawer = till["by_key"].as_array().unwrap().iter().filter(|line| line["key"] == "cashier");
+    assert_eq!(sums(&Vec::from_iter(drawer.cloned()), &in_line), in_drawer);
 
     let in_row = |row: &Value, column: &str| row[column].as_u64().unwrap();
-    for (by, expected) in [("venue", at_venue), ("key", in_drawer)] {
+    for by in ["venue", "key"] {
         let lines = national.download(&key, &format!("/v1/till?by={by}")).await;
         let rows = lines[1..].iter().map(|line| {
             let amounts = line.split('\t').map(|cell| cell.parse::<u64>().ok());
             Value::from_iter(lines[0].split('\t').zip(amounts))
         });
-        assert_eq!(sums(&Vec::from_iter(rows), &in_row), expected, "the download by {by}");
+        assert_eq!(sums(&Vec::from_iter(rows), &in_row), at_venue, "the download by {by}");
     }
 
     let out = tempfile::tempdir().unwrap();
