@@ -79,7 +79,7 @@ export async function mount(section, shell) {
   if (finished) {
     // The new ticket is printed from the selected opening.
     if (finished.opening !== shell.opening && shell.covers(finished.opening))
-      return replaceStep(shell, old, { opening: finished.opening });
+      return replaceStep(shell, old, { ...Object.fromEntries(shell.asked), opening: finished.opening });
 
     // An earlier attempt's error is no longer true.
     shell.tell("");

@@ -45,8 +45,9 @@ export const interruptedStep = async (shell, old) =>
     await oldSummary(old),
   );
 
-/** @param {Shell} shell @param {Located["booking"]} booking In the selected opening */
-async function newTicket(shell, booking) {
+/** @param {Shell} shell @param {Located["booking"]} booking In the selected opening
+ * @param {boolean} offersTicket */
+async function newTicket(shell, booking, offersTicket) {
   const located = { client: shell.selected, booking };
   const reference = referenceOf(booking);
   const isValid = booking.state === "booked";
@@ -58,13 +59,16 @@ async function newTicket(shell, booking) {
     html(
       "p",
       { class: "acts" },
-      isValid && button(messages.printTicket, () => showTicket(shell, booking), { class: "main", name: "ticket" }),
+      isValid &&
+        offersTicket &&
+        button(messages.printTicket, () => showTicket(shell, booking), { class: "main", name: "ticket" }),
       findLink(shell, located, messages.showNewBooking),
     ),
   ];
 }
 
-/** @param {Shell} shell @param {Located} old @param {Schemas["ExchangeLink"]} link
+/** Only the till that sent the exchange, and so has its id in the URL, is told what to settle.
+ * @param {Shell} shell @param {Located} old @param {Schemas["ExchangeLink"]} link
  *   In the selected opening, if the key covers it */
 export async function doneStep(shell, old, link) {
   const [booking, refund] = await Promise.all([
@@ -72,13 +76,24 @@ export async function doneStep(shell, old, link) {
     readRefund(old.client, old.booking.booking),
   ]);
   const newName = otherBookingName({ ...link, reference: booking?.reference });
-  const settled = settlementText({ difference: link.difference, method: booking?.method });
+  const isSender = shell.asked.get("new") === link.booking;
 
+  if (!isSender && !shell.asked.has("finished"))
+    return step(
+      "already",
+      html("h2", {}, messages.alreadyExchanged(referenceOf(old.booking), newName)),
+      html("p", { class: "alarm" }, html("b", {}, messages.settleNothing)),
+      booking && (await newTicket(shell, booking, false)),
+    );
+
+  const settled = settlementText({ difference: link.difference, method: booking?.method });
   return step(
     "done",
     html("h2", {}, messages.done(referenceOf(old.booking), newName)),
-    html("p", {}, messages.recorded, " ", html("b", {}, settled)),
+    isSender || !link.difference?.amount
+      ? html("p", {}, messages.recorded, " ", html("b", {}, settled))
+      : html("p", {}, messages.settledAtStart(settled)),
     refund?.state === "due" && html("p", { class: "online" }, messages.shopRefunds(formatTotals([refund.amount]))),
-    booking && (await newTicket(shell, booking)),
+    booking && (await newTicket(shell, booking, true)),
   );
 }

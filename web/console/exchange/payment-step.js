@@ -16,8 +16,9 @@ import {
 } from "./settlement.js";
 import { methodChoices } from "../bookings/payment-method.js";
 import { fareForm } from "../hall/fare-form.js";
+import { problemKind } from "../localization/problems.js";
 import { currencyOf, withOverrides } from "../prices/fares.js";
-import { ApiError, errorMessage, ignoreApiError } from "../shell/api-client.js";
+import { ApiError, errorMessage, ignoreApiError, isOutcomeUnknown } from "../shell/api-client.js";
 import { otherVenueWarning } from "../showings/showing-label.js";
 import { button, form, html, redraw } from "../widgets/markup.js";
 import { messages } from "./messages/exchange.messages.js";
@@ -49,14 +50,14 @@ async function holdSeats(shell, old, showing, hold, prices) {
 }
 
 /** The buttons that state the method and record the exchange. An even exchange moves no money, so it has only one.
- * @param {boolean} isEven @param {(method?: Method) => unknown} record */
-const methodButtons = (isEven, record) =>
+ * @param {boolean} isEven @param {boolean} disabled @param {(method?: Method) => unknown} record */
+const methodButtons = (isEven, disabled, record) =>
   isEven
-    ? button(messages.exchangeEven, () => record(), { class: "main", name: "method", value: "even" })
+    ? button(messages.exchangeEven, () => record(), { class: "main", name: "method", value: "even", disabled })
     : [
         html("p", {}, messages.methodQuestion),
         methodChoices().map(([value, text]) =>
-          button(text, () => record(value), { class: "main", name: "method", value }),
+          button(text, () => record(value), { class: "main", name: "method", value, disabled }),
         ),
       ];
 
@@ -64,7 +65,9 @@ const methodButtons = (isEven, record) =>
  * @param {Shell} shell @param {Located} old @param {Settlement} settlement @param {ApiError} error */
 function showFailure(shell, old, settlement, error) {
   if (!isRefusal(error)) {
-    shell.tell(errorMessage(error), true);
+    // The next step says that the exchange is unconfirmed, and the shell reports an outage for as long as it lasts.
+    const isOutage = isOutcomeUnknown(error) && problemKind(error.document) !== "older-instances";
+    if (!isOutage) shell.tell(errorMessage(error), true);
     return void shell.mount();
   }
 
@@ -93,7 +96,7 @@ export async function mountPaymentStep(section, shell, old, target, ids) {
     shell.tell(errorMessage(error), true);
   });
   const held = holding?.held;
-  const unconfirmed = askedSettlement(shell);
+  const unconfirmed = shell.asked.has("sent") && settlementText(askedSettlement(shell) ?? {});
   /** Releasing the hold would undo an exchange that the server may have begun. */
   let mayHaveBegun = shell.asked.has("sent");
 
@@ -122,13 +125,16 @@ export async function mountPaymentStep(section, shell, old, target, ids) {
       show();
     },
   });
-  const controls = html("fieldset", {}, fares.element, choices);
+  // The second half of a double tap can land anywhere on this step, so no single tap may record the exchange.
+  const agreed = html("input", { type: "checkbox", name: "agreed", onchange: show });
+  const agreement = html("label", { class: "tick" }, agreed, messages.guestAgrees);
+  const controls = html("fieldset", {}, fares.element, agreement, choices);
   const paymentForm = form({}, () => {}, controls);
   const difference = () => differenceOf(Object.values(fares.paid() ?? {}), credit);
 
   function show() {
     redraw(amount, fares.isValid() ? settlementText({ difference: difference() }) : "?");
-    redraw(choices, methodButtons(fares.isValid() && !difference()?.amount, record));
+    redraw(choices, methodButtons(fares.isValid() && !difference()?.amount, !agreed.checked, record));
   }
 
   /** @param {Method} [method] */
@@ -173,7 +179,7 @@ export async function mountPaymentStep(section, shell, old, target, ids) {
     html(
       "div",
       { "data-step": "payment" },
-      unconfirmed && html("p", { class: "alarm" }, messages.unconfirmed(settlementText(unconfirmed))),
+      unconfirmed && html("p", { class: "alarm" }, messages.unconfirmed(unconfirmed)),
       onlineNotice(old),
       amount,
       wasFree && places.some(({ price }) => price?.amount) && html("p", { class: "online" }, messages.wasFree),

@@ -30,6 +30,9 @@ export const reportUndoneElsewhere = (shell, old, exchange) =>
   reportUndone(shell, old, exchange, `${messages.notExchanged} ${messages.undoneElsewhere}`);
 
 /** @param {Shell} shell @param {Located} old @param {Unfinished} exchange */
+const showFinished = (shell, old, { opening }) => shell.go("exchange", stepParams(old, { opening, finished: 1 }));
+
+/** @param {Shell} shell @param {Located} old @param {Unfinished} exchange */
 async function finish(shell, old, exchange) {
   shell.tell("");
   try {
@@ -41,7 +44,7 @@ async function finish(shell, old, exchange) {
     if (problemKind(error.document) === "invalid") return reportUndoneElsewhere(shell, old, exchange);
     return reportUndone(shell, old, exchange, `${messages.notExchanged} ${errorMessage(error)}`);
   }
-  return shell.go("exchange", stepParams(old, { opening: exchange.opening }));
+  return showFinished(shell, old, exchange);
 }
 
 /** @param {Shell} shell @param {Located} old @param {Unfinished} exchange */
@@ -61,7 +64,7 @@ async function undo(shell, old, exchange) {
   } catch (error) {
     if (!(error instanceof ApiError && error.document.exchanged_for)) throw error;
 
-    await shell.go("exchange", stepParams(old, { opening: exchange.opening }));
+    await showFinished(shell, old, exchange);
     return shell.tell(messages.finishedInstead, true);
   }
   return reportUndone(shell, old, exchange, messages.wasUndone);

@@ -80,7 +80,10 @@ export async function chooseNewSeats(page, booked, seats, showing = "tuesday") {
 }
 
 /** @param {Page} page @param {string} method */
-export const settleBy = (page, method) => page.click(`#exchange [name=method][value=${method}]`);
+export async function settleBy(page, method) {
+  await page.check("#exchange [name=agreed]");
+  await page.click(`#exchange [name=method][value=${method}]`);
+}
 
 /** The rows of a list, once the view has every command so far. @param {string} opening @param {string} list */
 export async function rowsOf(opening, list, query = "") {

@@ -38,18 +38,18 @@ import {
 
 const EXCHANGE_URL = /\/exchanges\//;
 
-test("a party of four is exchanged into another opening in seven steps, with a reload after each", async () => {
+test("a party of four is exchanged into another opening with a reload after each step", async () => {
   const { week, next, key, context, page } = await openCounter("Jeju");
   const old = await sell(week, ["C5", "C6", "C7", "C8"], { C8: "Youth" });
 
-  /** Each step is one tap or one entry, with the text that it leads to. @type {[() => Promise<unknown>, RegExp][]} */
+  /** Each step, with the text that it leads to. @type {[() => Promise<unknown>, RegExp][]} */
   const steps = [
     [() => submitField(page, "#wanted", old.reference), /is booked/],
     [() => page.click("[data-action=exchange]"), /Which showing.*Jeju.*hall 1booked now/],
     [() => page.click("[data-showing=tuesday]"), /Choose 4 seats.*Take C5, C6, C7, C8/],
     [() => page.click("[data-seat=D13]"), /1 of 4 chosen D13Take D11, D12, D13, D14/],
     [() => page.click("[name=take]"), /^Nothing to collect.*D11.*D14.*Total: ₩101,000.*member.*audit/],
-    [() => page.click("[name=method]"), new RegExp(`^${old.reference} was exchanged for.*Adult × 3, Youth`)],
+    [() => settleBy(page, "even"), new RegExp(`^${old.reference} was exchanged for.*Adult × 3, Youth`)],
   ];
   for (const [index, [act, text]] of steps.entries()) {
     await act();
@@ -114,6 +114,8 @@ test("an exchange counts once, whether its request or its response is lost", asy
   await chooseNewSeats(page, await sell(week, ["A5"]), ["C5"]);
   await page.route(EXCHANGE_URL, (route) => route.abort());
   await Promise.all([page.waitForRequest(EXCHANGE_URL), settleBy(page, "card")]);
+  await page.waitForSelector("[data-step=payment] .alarm");
+  assert.equal(await page.innerText("#answer"), "", "no error stays beside the recovered step");
   await page.reload();
   await page.unroute(EXCHANGE_URL);
   await signIn(page, key);
@@ -151,6 +153,73 @@ test("the till that comes second learns what to reverse, and releases its seats"
   await goToScreen(second, "report");
   await waitForText(second, "#drawer", "Nothing was taken or paid out");
   await close();
+});
+
+test("a till that has not sent the exchange is told to settle nothing", async () => {
+  const { week, first, second, close } = await openTwoTills("Naju");
+  const old = await sell(week, ["C5"]);
+  await find(first, old);
+  await first.click("[data-action=exchange]");
+  await waitForStep(first, "showing");
+  await chooseNewSeats(second, old, ["A5"]);
+  await settleBy(second, "cash");
+  await waitForText(second, "[data-step=done]", "Give back ₩9,000 (Cash)");
+
+  await first.click("#exchange [data-showing=evening]");
+
+  await waitForText(first, "[data-step=already]", /Another till has exchanged it.*Do not collect or give back/);
+  assert.doesNotMatch(await first.innerText("#exchange"), /₩9,000|Print/);
+  await assertAccessibleFullPage(first, "exchange-already-phone", PHONE.viewport);
+  await close();
+});
+
+test("no single tap records an exchange, so the second half of a double tap cannot", async () => {
+  const { week, next, context, page } = await openCounter("Sejong", PHONE);
+
+  for (const [from, to] of [
+    ["A5", "C5"],
+    ["D5", "D5"],
+  ]) {
+    await chooseNewSeats(page, await sell(week, [from]), [to]);
+    const buttons = await page.locator("#exchange [name=method]").all();
+    assert.notEqual(buttons.length, 0);
+    for (const button of buttons) await button.click({ force: true });
+    assert.equal(new URL(page.url()).searchParams.has("sent"), false);
+
+    const place = () => buttons[0].evaluate((it) => it.getBoundingClientRect().top + scrollY);
+    const before = await place();
+    await page.dblclick("#exchange [name=agreed]");
+    await page.check("#exchange [name=agreed]");
+    assert.equal(await place(), before, "agreeing moves no button under the finger");
+  }
+
+  assert.deepEqual([await bookedSeats(week), await bookedSeats(next)], [["A5", "D5"], []]);
+  await closeContexts(context);
+});
+
+test("after a chain of exchanges, the booking and its refund say how the credit was paid", async () => {
+  const { week, context, page } = await openCounter("Gimje");
+  /** @param {{reference: string}} old @param {string} seat @param {string} method */
+  async function exchange(old, seat, method) {
+    await chooseNewSeats(page, old, [seat], "evening");
+    await settleBy(page, method);
+    await waitForStep(page, "done");
+    const [booking] = await rowsOf(week, "bookings", "&state=booked");
+    await find(page, booking);
+    return booking;
+  }
+
+  const cheaper = await exchange(await sell(week, ["C5"]), "K5", "cash");
+  await waitForText(page, ".say .facts", "credit ₩27,000 (Card)");
+  await exchange(cheaper, "K6", "even");
+
+  const payments = "₩27,000 (Card), then ₩5,000 given back (Cash)";
+  await waitForText(page, ".say .facts", `credit ₩22,000, paid as ${payments}`);
+  await page.click("#find [name=cancel]");
+  await confirmDialog(page);
+  await waitForText(page, "dialog", `Method of payment: ${payments}.`);
+  await assertAccessibleFullPage(page, "exchange-credit-phone", PHONE.viewport);
+  await closeContexts(context);
 });
 
 test("nothing is exchanged if the ticket was used, the seats were lost or the amount has changed", async () => {
