@@ -8,6 +8,7 @@ import { button, html } from "../widgets/markup.js";
 import { formatDateTime, formatTotals } from "../localization/localization.js";
 import { problemKind } from "../localization/problems.js";
 import { ApiError } from "../shell/api-client.js";
+import { sendUntilAnswered } from "../shell/late-outcome.js";
 import { queryString } from "../shell/opening-client.js";
 import { showingSubject } from "../showings/showing-label.js";
 import { messages } from "./messages/bookings.messages.js";
@@ -30,16 +31,18 @@ async function payFromTill(shell, { refund, amount, reference, showing, isTakeOv
   if (!method) return;
 
   const query = queryString({ reason: shell.reason.trim(), method, take_over: isTakeOver || null });
-  shell.tell("");
+  const payout = withMethod(amount || messages.thePayment, method);
   try {
     const url = `/v1/openings/${opening}/refunds/${refund}/payment${query}`;
-    const { status, document, isRetry } = await shell.desk.commandWithStatus("PUT", url);
+    const response = await sendUntilAnswered(shell, messages.refundUnconfirmed(payout), url);
+    if (!response) return;
+
+    const { status, document, isRetry } = response;
     shell.reason = "";
     shell.saw(opening, document.as_of);
 
     // A first attempt gets 200 only if this key has recorded the refund before, perhaps on another device.
-    if (status === 201 || isRetry)
-      shell.tell(messages.markedRefunded(withMethod(amount || messages.thePayment, method)));
+    if (status === 201 || isRetry) shell.tell(messages.markedRefunded(payout, reference));
     else shell.tell(messages.alreadyRefunded(formatDateTime(document.paid_at, zone)), true);
   } catch (error) {
     if (!(error instanceof ApiError && problemKind(error.document) === "already-repaid")) throw error;

@@ -2,6 +2,7 @@
 // Paying at the venue: a booking's payment status, and the dialog that records the payment.
 
 import { askForMethod, methodLabel } from "./payment-method.js";
+import { sendUntilAnswered } from "../shell/late-outcome.js";
 import { queryString } from "../shell/opening-client.js";
 import { money, placeNames, formatShortTime } from "../localization/localization.js";
 import { showingSubject } from "../showings/showing-label.js";
@@ -80,6 +81,17 @@ export async function recordPayment(shell, { booking, reference, showing, places
   const method = await askForMethod(dialog, messages.paidBy);
   if (!method) return;
 
-  const path = `/bookings/${booking}/payment${queryString({ method })}`;
-  await shell.send(messages.paymentRecorded(amount, name), "PUT", path, { amount: due });
+  const { opening } = shell;
+  const query = queryString({ reason: shell.reason.trim(), method });
+  try {
+    const url = `/v1/openings/${opening}/bookings/${booking}/payment${query}`;
+    const response = await sendUntilAnswered(shell, messages.paymentUnconfirmed(amount, name), url, { amount: due });
+    if (!response) return;
+
+    shell.reason = "";
+    shell.saw(opening, response.document.as_of);
+    shell.tell(messages.paymentRecorded(amount, name));
+  } finally {
+    void shell.refresh();
+  }
 }

@@ -10,12 +10,11 @@ import { html } from "../widgets/markup.js";
 import { confirmDialog } from "../widgets/dialogs.js";
 import { problemKind } from "../localization/problems.js";
 import { ApiError, isOutcomeUnknown } from "../shell/api-client.js";
+import { keepChecking } from "../shell/late-outcome.js";
 import { idsOf, seatNames } from "./seat-actions.js";
 import { uuid } from "../../shared/digest.js";
 import { showingSubject } from "../showings/showing-label.js";
 import { messages } from "./messages/hall.messages.js";
-
-const OUTCOME_CHECK_MS = 2_000;
 
 /** Says what has happened to a hold since the dialog opened, or returns null if it is unchanged. The server cannot
  * refuse for this reason: it takes a second confirmation for a second payment, and makes a refund due.
@@ -38,22 +37,16 @@ async function changeToHold(shell, shown) {
  * @param {import("../shell/shell.js").Shell} shell @param {import("../shell/opening-client.js").OpeningClient} client
  * @param {{hold: string, booking: string, seats: string}} sale */
 async function reportLateOutcome(shell, client, { hold, booking, seats }) {
-  shell.tell(messages.saleUnconfirmed(seats), true);
+  const { state, reference } = await keepChecking(shell, messages.saleUnconfirmed(seats), async () => {
+    const current = await client.fresh(`/holds/${hold}`);
+    if (current.state === "live") return null;
 
-  for (;;) {
-    try {
-      const current = await client.fresh(`/holds/${hold}`);
-      if (current.booking === booking) {
-        const { reference } = await client.read(`/bookings/${booking}`, { after: current.as_of });
-        return shell.tell(messages.bookedAfterAll(seats, reference));
-      }
-      if (current.state === "booked") return undefined;
-      if (current.state !== "live") return shell.tell(messages.saleNotRecorded(seats), true);
-    } catch (error) {
-      if (!isOutcomeUnknown(error)) throw error;
-    }
-    await new Promise((resolve) => setTimeout(resolve, OUTCOME_CHECK_MS));
-  }
+    const own = current.booking === booking && (await client.read(`/bookings/${booking}`, { after: current.as_of }));
+    return { state: current.state, reference: own?.reference };
+  });
+
+  if (reference) shell.tell(messages.bookedAfterAll(seats, reference));
+  else if (state !== "booked") shell.tell(messages.saleNotRecorded(seats), true);
 }
 
 /** Books a hold, and tells staff whether this till or another one did so.

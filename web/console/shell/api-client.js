@@ -70,9 +70,8 @@ export class ApiClient {
 
   /** Like `command`, but also returns the status, which tells a new change (201) from one that was already made (200).
    * With `isRetry`, an earlier attempt of this command may have made it.
-   * @param {string} method @param {string} url @param {unknown} [body] */
-  async commandWithStatus(method, url, body) {
-    const id = uuid();
+   * @param {string} method @param {string} url @param {unknown} [body] @param {string} [id] The idempotency key */
+  async commandWithStatus(method, url, body, id = uuid()) {
     for (let attempt = 1; ; attempt++) {
       try {
         const response = await this.#fetch(method, url, body, timeoutSignal(TIMEOUT_MS), id);

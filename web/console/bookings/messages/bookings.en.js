@@ -68,7 +68,11 @@ export const en = {
   notYet: "Not yet",
   thePayment: "the payment",
   /** @param {string} amount */
-  markedRefunded: (amount) => `Marked as refunded. Now give back ${amount}.`,
+  refundUnconfirmed: (amount) =>
+    `The refund of ${amount} is not confirmed yet, and the console keeps checking. Keep this page open, and do not hand the money over yet.`,
+  /** @param {string} amount @param {string | null} [reference] */
+  markedRefunded: (amount, reference) =>
+    `Marked as refunded. Now give back ${amount}${reference ? ` for ${reference}` : ""}.`,
   /** @param {string} amount */
   giveBackTitle: (amount) => `Cancelled. Refund ${amount}?`,
   refundLater: "If you give it back later, record it then in Find or under Lists, Refunds.",
@@ -93,6 +97,9 @@ export const en = {
   recordPaymentTitle: (amount, reference) => `Has ${amount} been paid for ${reference}?`,
   recordPaymentNote: "This does not charge anything. It records the money that you collected.",
   paidBy: "Record it as paid by",
+  /** @param {string} amount @param {string} reference */
+  paymentUnconfirmed: (amount, reference) =>
+    `The payment of ${amount} for ${reference} is not confirmed yet, and the console keeps checking. Keep this page open, and do not collect the money again.`,
   /** @param {string} amount @param {string} reference */
   paymentRecorded: (amount, reference) => `Recorded the payment of ${amount} for ${reference}.`,
 

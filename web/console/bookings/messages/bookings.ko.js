@@ -47,7 +47,10 @@ export const ko = {
   bookingChanged: "예매의 결제 상태나 좌석이 바뀌어 취소하지 않았습니다. 확인한 뒤 다시 시도하세요.",
   notYet: "아직 안 함",
   thePayment: "결제 금액",
-  markedRefunded: (amount) => `환불 완료로 표시했습니다. 이제 돌려주세요: ${amount}.`,
+  refundUnconfirmed: (amount) =>
+    `${amount} 환불이 아직 확인되지 않아 계속 확인하고 있습니다. 이 화면을 열어 두고, 금액은 아직 돌려주지 마세요.`,
+  markedRefunded: (amount, reference) =>
+    `${reference ? `${reference} 예매를 ` : ""}환불 완료로 표시했습니다. 이제 돌려주세요: ${amount}.`,
   giveBackTitle: (amount) => `취소했습니다. ${amount} 환불을 진행할까요?`,
   refundLater: "나중에 돌려준다면 그때 예매를 조회하거나 환불 목록에서 기록하세요.",
   refundedBy: "환불 수단을 누르면 기록됩니다",
@@ -66,6 +69,8 @@ export const ko = {
   recordPaymentTitle: (amount, reference) => `${reference} 예매의 ${amount} 결제를 받았나요?`,
   recordPaymentNote: "여기서는 청구하지 않습니다. 직접 받은 금액만 기록합니다.",
   paidBy: "결제 수단을 누르면 기록됩니다",
+  paymentUnconfirmed: (amount, reference) =>
+    `${reference} 예매의 ${amount} 결제가 아직 확인되지 않아 계속 확인하고 있습니다. 이 화면을 열어 두고, 금액을 다시 받지 마세요.`,
   paymentRecorded: (amount, reference) => `${reference} 예매의 ${amount} 결제를 기록했습니다.`,
 
   payment: "결제",
