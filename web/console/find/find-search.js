@@ -146,7 +146,7 @@ async function searchBySeat(shell, client, text) {
 }
 
 /** The URL parameters of a search. A scanned code or ticket link becomes its opening and booking reference, so that the
- * code never appears in the URL. Throws if the code is forged or was replaced.
+ * code never appears in the URL. Throws if the code is forged.
  * @param {Shell} shell @param {string} text */
 export async function searchParams(shell, text) {
   const code = extractCode(text);
@@ -157,7 +157,9 @@ export async function searchParams(shell, text) {
     .client(claims.opening)
     .command("POST", "/codes", { code })
     .catch((error) => {
-      if (!(error instanceof ApiError && problemKind(error.document) === "booking-cancelled")) throw error;
+      const isGenuine =
+        error instanceof ApiError && ["booking-cancelled", "code-replaced"].includes(problemKind(error.document));
+      if (!isGenuine) throw error;
     });
   return { q: claims.reference, opening: claims.opening };
 }

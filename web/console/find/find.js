@@ -264,6 +264,7 @@ export async function mount(section, shell) {
   const result = html("p", { class: "soft", role: "status" });
   const find = async (/** @type {string} */ text) => {
     searchInput.select();
+    result.replaceChildren();
     await shell.go("find", await searchParams(shell, text.trim()));
   };
   section.append(

@@ -186,7 +186,7 @@ test("the box office can release a hold, sell at custom prices, cancel a seat an
   } = await pollOpening(service, opening, "/bookings", ({ bookings }) => bookings[0].former_references?.length);
   await waitForText(page, ".answer h2", `${reference} is booked`);
   await submitField(page, "#wanted", link);
-  await waitForText(page, "#answer.refused", "This ticket was reissued");
+  await waitForText(page, ".answer .alarm", "was reissued");
   await goToScreen(page, "lists");
   await waitForText(page, "#lists tbody", "G1 (Adult)₩25,000");
   await closeContexts(context);
