@@ -216,10 +216,8 @@ class HallScreen {
     } = this;
     const move = (/** @type {import("../bookings/booking-actions.js").Booking} */ booking) => {
       const from = hall.seatsOf(booking.seats);
-      this.#pendingMove = startMove(
-        shell,
-        { booking, from, selected: this.#selectedSeats, look: stateOf, list: prices },
-        (seats) => this.#selectSeats(seats.slice(0, 1)),
+      this.#pendingMove = startMove(shell, { booking, from, look: stateOf, list: prices }, (seats) =>
+        this.#selectSeats(seats.slice(0, 1)),
       );
       this.#seatPanel.replaceChildren(this.#pendingMove.panel);
       this.plan.reveal(from[0])?.focus();

@@ -14,11 +14,10 @@ import { idsOf, seatNames, totalPrice } from "./seat-actions.js";
 
 /**
  * @param {import("../shell/shell.js").Shell} shell
- * @param {{booking: import("../bookings/booking-actions.js").Booking, from: Seat[], selected: Seat[], look: (seat: Seat) => string, list: import("../prices/fares.js").PriceList}} options
- *   The `selected` seats are those to block, until staff choose others
+ * @param {{booking: import("../bookings/booking-actions.js").Booking, from: Seat[], look: (seat: Seat) => string, list: import("../prices/fares.js").PriceList}} options
  * @param {(seats: Seat[]) => unknown} onEnd Called with the booking's seats after the move is completed or abandoned
  */
-export function startMove(shell, { booking, from, selected, look: stateOf, list: priceList }, onEnd) {
+export function startMove(shell, { booking, from, look: stateOf, list: priceList }, onEnd) {
   /** @param {Seat[]} seats */
   const priceSignature = (seats) =>
     seats
@@ -34,9 +33,9 @@ export function startMove(shell, { booking, from, selected, look: stateOf, list:
     html("table", { class: "swap" }),
     html("input", { name: "block", maxlength: 200, autocomplete: "off", oninput: show }),
   ];
+  // None is ticked at first: staff reach a booking through any of its seats, so the selected one may be sound.
   const blockChoices = from.map((seat) => {
-    const attributes = { type: "checkbox", name: "block-seat", value: seat.id, checked: selected.includes(seat) };
-    const checkbox = html("input", { ...attributes, onchange: show });
+    const checkbox = html("input", { type: "checkbox", name: "block-seat", value: seat.id, onchange: show });
     return { seat, checkbox, label: html("label", { class: "tick" }, checkbox, seat.label) };
   });
   const blockField = html(

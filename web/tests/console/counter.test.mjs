@@ -1,5 +1,5 @@
 // @ts-check
-// Tests the counter's refunds, searches and moves, and a sale whose response is lost.
+// Tests the counter's refunds, searches and moves, and commands whose response is lost.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -22,6 +22,17 @@ async function selectSeat(page, seat) {
   await goToScreen(page, "hall");
   await page.click("[data-showings] [href$='showing=evening']");
   await page.click(`[data-seat=${seat}]`);
+}
+
+/** Pays by cash in the open dialog. The request arrives, but no response does until the returned function is called.
+ * @param {import("playwright-core").Page} page */
+async function payWithoutResponse(page) {
+  let isOffline = true;
+  await page.route(/\/payment\?/, (route) => (isOffline ? route.fetch().then(() => route.abort()) : route.continue()));
+
+  await page.click("dialog [name=cash]");
+  await waitForText(page, "#answer.refused", "not confirmed yet, and the console keeps checking");
+  return () => (isOffline = false);
 }
 
 test("an online payment's refund can only be taken over, and not once the shop has paid it", async () => {
@@ -102,11 +113,13 @@ test("Find has a sale's method and types, and finds it by a former reference, a 
 test("moving a couple off a broken seat blocks only that one", async () => {
   const { week, context, page } = await openCounter("Ulsan");
   await sell(week, ["C5", "C6"]);
-  await selectSeat(page, "C6");
+  await selectSeat(page, "C5");
 
   await page.click("#seat [name=move]");
   for (const seat of ["D5", "D6"]) await page.click(`[data-seat=${seat}]`);
   await page.fill("#move [name=block]", "a broken back");
+  assert.equal(await page.locator("#move [name=block-seat]:checked").count(), 0);
+  await page.check("#move [name=block-seat][value=C6]");
   await assertAccessibleFullPage(page, "move-broken-seat");
   await page.click("#move .main");
 
@@ -127,5 +140,36 @@ test("a sale whose response is lost is reported as recorded", async () => {
   const [{ reference }] = await rowsOf(week, "bookings");
   await waitForText(page, "#answer", reference);
   await waitForText(page, "#seat .facts", "Cash");
+  await closeContexts(context);
+});
+
+test("a refund whose response is lost is confirmed once the connection is back", async () => {
+  const { week, context, page } = await openCounter("Pohang");
+  const sold = await sell(week, ["C5"]);
+  await service.operate("DELETE", `${week}/bookings/${sold.booking}`);
+  await rowsOf(week, "refunds");
+  await find(page, sold);
+
+  await page.click("#find [name=refund]");
+  const reconnect = await payWithoutResponse(page);
+  reconnect();
+
+  await waitForText(page, "#answer:not(.refused)", `Now give back ₩27,000 (Cash) for ${sold.reference}`);
+  assert.deepEqual(await drawerOf(page), { ...EMPTY_DRAWER, cash: -27_000 });
+  await closeContexts(context);
+});
+
+test("a payment whose response is lost is reported as recorded, not as another till's", async () => {
+  const { week, context, page } = await openCounter("Gumi");
+  const booked = await joinAndBook(service, week, ["C5"]);
+  await rowsOf(week, "bookings");
+  await find(page, booked);
+
+  await page.click("#find [name=pay]");
+  const reconnect = await payWithoutResponse(page);
+  reconnect();
+
+  await waitForText(page, "#answer:not(.refused)", `Recorded the payment of ₩27,000 for ${booked.reference}`);
+  assert.deepEqual(await drawerOf(page), { ...EMPTY_DRAWER, cash: 27_000 });
   await closeContexts(context);
 });
