@@ -173,7 +173,13 @@ export async function askWhoIsHere(places, types) {
         "div",
         { class: "party", oninput: validate },
         places.map((place, index) =>
-          html("label", {}, boxes[index], html("b", {}, placeNames([place])), typeCounts(types, [place])),
+          html(
+            "label",
+            { class: "tick" },
+            boxes[index],
+            html("b", {}, placeNames([place])),
+            typeCounts(types, [place]),
+          ),
         ),
       ),
     ],

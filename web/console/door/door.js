@@ -206,14 +206,16 @@ function mountScanner(section, shell, registers, mode, panels) {
   const doorName = () => doorInput.value.trim() || shell.me.name;
   /** Runs checks one at a time, so that each sees the result of the previous one.
    * @param {() => Promise<Verdict>} decide */
-  const enqueue = (decide) => (queue = queue.catch(() => {}).then(() => showVerdict(decide)));
+  const enqueue = (decide, minHeight = 0) => (queue = queue.catch(() => {}).then(() => showVerdict(decide, minHeight)));
 
   /** Runs an action that a result offered. @param {Verdict} verdict @param {() => Promise<Verdict>} decide */
   function enqueueFollowUp({ register }, decide) {
     // Refocus the input, because a handheld scanner types into the focused element. Skip this on phones, where the
     // keyboard would cover the result.
-    if (matchMedia("(pointer: fine)").matches) referenceInput.focus();
-    return enqueue(async () => ({ register, ...(await decide()) }));
+    if (matchMedia("(pointer: fine)").matches) referenceInput.focus({ preventScroll: true });
+
+    // The result keeps its height, or the controls below it would slide under the finger.
+    return enqueue(async () => ({ register, ...(await decide()) }), result.offsetHeight);
   }
 
   /** Buttons to undo a check-in or limit it to some seats. A scan admits the whole party by default, which is faster.
@@ -255,8 +257,9 @@ function mountScanner(section, shell, registers, mode, panels) {
     }
   }
 
-  /** @param {() => Promise<Verdict>} decide */
-  async function showVerdict(decide) {
+  /** @param {() => Promise<Verdict>} decide @param {number} minHeight In pixels */
+  async function showVerdict(decide, minHeight) {
+    result.style.minHeight = minHeight ? `${minHeight}px` : "";
     clearTimeout(fadeTimer);
     result.classList.remove("faded");
     result.dataset.result = "checking";

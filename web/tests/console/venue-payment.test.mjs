@@ -155,6 +155,34 @@ test("the door records no payment if its list learned of a cancellation or a new
   await closeContexts(context);
 });
 
+test("a second tap on a button that admits a party hits no control, on a short or a tall phone", async () => {
+  const opening = await openSale();
+  const heights = { C: 664, D: 844, E: 1_000 };
+  const parties = await Promise.all(
+    Object.keys(heights).map((row) => joinAndBook(service, opening, [`${row}1`, `${row}2`])),
+  );
+  const { context, door } = await openDoor(opening, 6);
+
+  for (const [index, height] of Object.values(heights).entries()) {
+    await door.setViewportSize({ width: 390, height });
+    assert.equal(await scanAtDoor(door, parties[index].reference), "unpaid");
+    const spots = await door.$$eval(".result button", (buttons) =>
+      buttons.map((it) => it.getBoundingClientRect()).map((box) => [box.x + box.width / 2, box.y + box.height / 2]),
+    );
+    assert.equal(await tap(door, "pay"), "admitted");
+
+    const hit = await door.evaluate(
+      (points) => points.flatMap(([x, y]) => document.elementFromPoint(x, y)?.closest("button, a")?.textContent ?? []),
+      spots,
+    );
+    assert.deepEqual(hit, [], `at a height of ${height}`);
+  }
+
+  await door.click("[name=some]");
+  await assertAccessible(door, "door-party-phone");
+  await closeContexts(context);
+});
+
 test("a party that is admitted unpaid, even a few guests at a time, still owes the whole amount", async () => {
   const opening = await openSale();
   const party = await joinAndBook(service, opening, ["C1", "C2", "C3"]);
