@@ -218,14 +218,14 @@ export function ticketCard({ words, tag, keepingControls }, ticket, footer = nul
     picture(),
     // Warnings go below the QR code, so that they cannot push it off a phone's screen.
     ...warnings(changes),
-    ticket.newTicket ? element("p", { class: "warning", textContent: ticket.newTicket }) : null,
     refund ? element("p", { textContent: refund }) : null,
     element(
       "p",
-      { class: "reference" },
+      { class: ticket.newTicket ? "soft" : "reference" },
       element("span", { class: "unseen", textContent: `${words.reference} ` }),
-      element("span", { id: `reference-${id}`, textContent: reference }),
+      element(ticket.newTicket ? "s" : "span", { id: `reference-${id}`, textContent: reference }),
     ),
+    ticket.newTicket ? element("p", { class: "warning", textContent: ticket.newTicket }) : null,
     code && !isPast && !used ? element("p", { class: "soft", textContent: words.door }) : null,
     isCancelled || isPast || !keepingControls ? null : keepingControls({ words, tag }, ticket, picture()),
     definitionList(facts),

@@ -63,6 +63,7 @@ test("the old ticket and its link name the new showing, and nobody is sent the n
     await waitForText(page, "#headline", "Your booking was exchanged");
     await waitForText(page, "#bookings", /This booking was exchanged.*Your new ticket is for Winter Train · Hall 3/);
     assert.equal(await page.locator("#bookings .code").count(), 0);
+    assert.equal(await page.locator("#bookings p:has(s) + .warning").count(), 1, "the old reference is struck out");
     assert.ok(!(await Promise.all(responses)).join().includes(reference), "the new reference admits a guest");
   }
   await assertAccessible(old.page, "ticket-exchanged-phone");
