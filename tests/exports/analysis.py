@@ -58,7 +58,7 @@ NOTEBOOK_TABLES = {
     "funnel": [[47, 47, 45, 45, 41]],
     "demand": [["fri-gangnam", "Stalls", "A", "7", 1, 4]],
     "outcomes": [["booked", 42, 78], ["released", 4, 4]],
-    "groups": [[1, 11], [2, 28], [3, 4]],
+    "groups": [[1, 12], [2, 28], [3, 4]],
     "revenue": [
         ["Dune", "Adult", 47, 603_000, "KRW"],
         ["Dune", "Youth", 21, 189_000, "KRW"],

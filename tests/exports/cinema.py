@@ -142,12 +142,13 @@ def sell_premiere():
 
     kiosk = create_key("kiosk-1", "channel")
     sale.pay(sale.hold(kiosk, "fri-busan", [], ["B-1", "B-2"]), kiosk)
-    sale.pay(sale.hold(KEY, "fri-gangnam", ["Box-a"]), KEY)
+    box = sale.pay(sale.hold(KEY, "fri-gangnam", ["Box-a"]), KEY)
+    sale.call("PUT", f"/bookings/{box['booking']}/exchanges/{uuid.uuid4()}", {"keep": box["seats"]})
 
     for booking, (_, youth) in zip(pairs[:5], PAIRS, strict=False):
         sale.call("DELETE", f"/bookings/{booking['booking']}/seats/{youth}")
     for booking in pairs[:2]:
-        sale.call("PUT", f"/refunds/{booking['booking']}.1/payment")
+        sale.call("PUT", f"/refunds/{booking['booking']}.1/payment", key=sale.shop)
     sale.refused("refund-due", lambda: sale.pay(pairs[-1]))
     for booking in pairs[:10]:
         arrival = {"reference": booking["reference"], "showing": booking["showing"]}

@@ -4,10 +4,11 @@
 
 import { askForMethod, methodLabel, withMethod } from "./payment-method.js";
 import { refundId } from "./refund-id.js";
+import { howPaid } from "../exchange/exchange-link.js";
 import { button, html } from "../widgets/markup.js";
 import { formatDateTime, formatTotals } from "../localization/localization.js";
 import { problemKind } from "../localization/problems.js";
-import { ApiError } from "../shell/api-client.js";
+import { ApiError, ignoreApiError } from "../shell/api-client.js";
 import { sendUntilAnswered } from "../shell/late-outcome.js";
 import { queryString } from "../shell/opening-client.js";
 import { showingSubject } from "../showings/showing-label.js";
@@ -55,11 +56,20 @@ async function payFromTill(shell, { refund, amount, reference, showing, isTakeOv
 }
 
 /** @param {Shell} shell @param {Schemas["ListedRefund"]} row */
-function payListedRefund(shell, row) {
+async function paymentOf(shell, row) {
+  if (row.payment_method || row.reason !== "cancelled") return methodLabel(row.payment_method);
+
+  // A refund has no method if a part of the payment is an exchange's credit.
+  const booking = await shell.selected.fresh(`/bookings/${row.booking}`).catch(ignoreApiError);
+  return booking && howPaid(shell, booking);
+}
+
+/** @param {Shell} shell @param {Schemas["ListedRefund"]} row */
+async function payListedRefund(shell, row) {
   const amount = formatTotals([row.amount]);
-  const paidBy = methodLabel(row.payment_method);
 
   if (row.payment_place === "venue") {
+    const paidBy = await paymentOf(shell, row);
     const lines = [messages.refundFromTill, paidBy && messages.wasPaidBy(paidBy)];
     return payFromTill(shell, { ...row, amount }, { title: messages.refundTitle(amount), lines });
   }

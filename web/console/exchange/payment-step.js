@@ -16,9 +16,9 @@ import {
 } from "./settlement.js";
 import { methodChoices } from "../bookings/payment-method.js";
 import { fareForm } from "../hall/fare-form.js";
-import { problemKind } from "../localization/problems.js";
 import { currencyOf, withOverrides } from "../prices/fares.js";
-import { ApiError, errorMessage, ignoreApiError, isOutcomeUnknown } from "../shell/api-client.js";
+import { ApiError, errorMessage, ignoreApiError } from "../shell/api-client.js";
+import { isUnanswered } from "../shell/late-outcome.js";
 import { otherVenueWarning } from "../showings/showing-label.js";
 import { button, form, html, redraw } from "../widgets/markup.js";
 import { messages } from "./messages/exchange.messages.js";
@@ -66,8 +66,7 @@ const methodButtons = (isEven, disabled, record) =>
 function showFailure(shell, old, settlement, error) {
   if (!isRefusal(error)) {
     // The next step says that the exchange is unconfirmed, and the shell reports an outage for as long as it lasts.
-    const isOutage = isOutcomeUnknown(error) && problemKind(error.document) !== "older-instances";
-    if (!isOutage) shell.tell(errorMessage(error), true);
+    if (!isUnanswered(error)) shell.tell(errorMessage(error), true);
     return void shell.mount();
   }
 

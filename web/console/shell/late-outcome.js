@@ -13,7 +13,7 @@ const OUTCOME_CHECK_MS = 2_000;
 const pendingPaths = new Set();
 
 /** A rolling upgrade's 503 is a refusal, which may last long and which staff need to see. @param {unknown} error */
-const isUnanswered = (error) =>
+export const isUnanswered = (error) =>
   error instanceof ApiError && isOutcomeUnknown(error) && problemKind(error.document) !== "older-instances";
 
 /** Shows `notice`, and repeats `check` until it returns an outcome or the server refuses it.
