@@ -154,6 +154,21 @@ fn run_released(binary: &str, dir: &Path, words: &[&str]) {
     assert!(output.status.success(), "{words:?}: {output:?}");
 }
 
+/// The audit of 0.9.0 expects references in a sequence, so it reports one violation for each booking.
+fn assert_only_references_are_reported(binary: &str, dir: &Path) {
+    let output =
+        isolated_command(binary).args(["audit", "check", "--log", "."]).current_dir(dir).output().unwrap();
+    let report = String::from_utf8(output.stdout).unwrap();
+    let (before, _) = report.split_once(" bookings, ").unwrap();
+    let bookings = before.rsplit(' ').next().unwrap();
+
+    assert_eq!(report.matches("  BROKEN  ").count(), 1, "{report}");
+    assert!(
+        report.contains(&format!("({bookings} violations)")) && report.contains("has `reference`"),
+        "{report}"
+    );
+}
+
 #[tokio::test]
 #[ignore = "trial: needs the binary of the previous release"]
 async fn the_previous_release_audits_copies_and_serves_a_log_with_metadata() {
@@ -165,7 +180,7 @@ async fn the_previous_release_audits_copies_and_serves_a_log_with_metadata() {
     let old = previous_binary();
     let copy = tempfile::tempdir().unwrap();
     let copy_path = copy.path().to_str().unwrap();
-    run_released(&old, original.path(), &["audit", "check", "--log", "."]);
+    assert_only_references_are_reported(&old, original.path());
     run_released(&old, original.path(), &["log", "copy", "--from", ".", "--to", copy_path]);
 
     let mut served = Process::start_other(&old, &["serve"], &environment(&copy));

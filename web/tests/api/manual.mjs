@@ -18,8 +18,8 @@ const ROUTE_IN_TEXT = /`(GET|PUT|POST|PATCH|DELETE) ((?:\.\.\.|\/v1)\/[^`\s]*)`(
 // Skips a JSON block that directly follows another code block, because it shows a response and not a request.
 const JSON_BLOCK = /(?<!```\n)^```json\n(.*?)^```$/gms;
 
-/** Routes in the manual that the OpenAPI description omits: a payment provider's, and usher's internal forwarding
- * route. */
+/** Routes in the manual that the OpenAPI description omits: a payment provider's, and those that usher's instances
+ * use among themselves. */
 const FOREIGN_ROUTE = /^\/v1\/(payments\/|command-batches$|exchange-steps$)/;
 
 /** @param {string} page @param {string} commandLine @returns {ManualRequest[]} */
