@@ -61,6 +61,7 @@ impl WriterDriver {
         let id = command.own_id(&digest).unwrap_or_else(|| schedule_id(opening));
         let request = Request::new(id, digest, actor, self.now, command);
         let submitted = SubmittedCommand {
+            clearance: None,
             opening: opening.clone(),
             request,
             patience_until: Timestamp::MAX,

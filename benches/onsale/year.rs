@@ -98,6 +98,8 @@ fn schedule_opening(
         start_offsets_s: Default::default(),
         seed_commitment,
         draw_key_id,
+        halls: Default::default(),
+        rehearsal: None,
     };
     driver.submit(opening, Actor::Operator("bench".into()), Command::Schedule(Box::new(schedule)));
 }

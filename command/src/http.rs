@@ -9,6 +9,7 @@ mod door_codes;
 mod exchanges;
 pub mod forward;
 pub mod gate;
+mod halls;
 mod heartbeats;
 mod holds;
 mod joining;
@@ -26,6 +27,7 @@ mod receipts;
 mod response;
 mod seating;
 mod sender;
+mod showing_changes;
 mod showing_fields;
 mod showings;
 mod sources;
@@ -239,6 +241,7 @@ fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
         .merge(openings::routes())
         .merge(showings::routes())
+        .merge(halls::routes())
         .merge(opening_control::routes())
         .merge(gate::api_routes())
         .merge(passes::routes())
@@ -285,9 +288,12 @@ pub fn router(state: CommandState, forwarder: Option<Forwarder>) -> (Router, Ope
     };
     let router = match forwarder {
         Some(forwarder) => {
+            state.writers.set_remote_asker(halls::remote_asker(forwarder.clone(), Arc::clone(&state.passes)));
             let forwarding = Arc::new(ForwardingState::new(state, forwarder));
             let router = router.layer(from_fn_with_state(forwarding, forward::forward_to_owner));
-            router.merge(forward::routes().merge(exchanges::internal_routes()).with_state(shared))
+            let internal =
+                forward::routes().merge(exchanges::internal_routes()).merge(halls::internal_routes());
+            router.merge(internal.with_state(shared))
         }
         None => router,
     };

@@ -77,11 +77,15 @@ pub(crate) fn opening_with_seats(seats: usize) -> Opening {
             region: None,
             external_id: None,
             venue: None,
+            shares_hall: false,
+            sale_ended: false,
         }],
         start_offsets_s: Default::default(),
         seed_commitment: Hash::default(),
         draw_key_id: "a".to_owned(),
         poster: None,
+        halls: Default::default(),
+        rehearsal: None,
     };
 
     let mut opening = Opening::default();

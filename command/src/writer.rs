@@ -10,6 +10,7 @@ mod driver;
 mod evicted;
 mod follow;
 mod give_way;
+mod hall_checks;
 mod halls;
 mod hangs;
 mod inbox;
@@ -20,6 +21,7 @@ mod notices;
 mod partition;
 mod priority;
 mod reads;
+mod reply;
 mod reply_to;
 mod snapshots;
 mod stalls;
@@ -29,15 +31,18 @@ mod threads;
 
 pub use config::{LogLocation, WriterConfig, WriterRules};
 pub use give_way::{GiveWay, Surroundings, Trouble};
+pub(crate) use hall_checks::{AskFailure, RemoteAsker};
+pub use hall_checks::{HallAnswer, HallClearance, HallQuestion, ReservationId, ReservedCommand};
 pub use keys::LoggedKeys;
-pub use mailbox::{Overloaded, Owner, Reply, Writers};
+pub use mailbox::{Overloaded, Owner, Writers};
 pub use partition::{
     ClockCheck, HashPurpose, HashRequest, Output, Partition, PartitionHealth, Signal, SubmittedCommand,
-    SubmittedRead,
+    SubmittedQuestion, SubmittedRead,
 };
 pub(crate) use priority::ByPriority;
 pub use priority::Priority;
 pub use reads::{QueueReceipt, Read, ReadValue};
+pub use reply::Reply;
 #[cfg(feature = "servers")]
 pub use snapshots::shared::{SharedSnapshotError, SharedSnapshots};
 pub use snapshots::{SnapshotLoadGuard, Snapshots};

@@ -21,6 +21,7 @@ pub use crate::booking::*;
 pub use crate::exchange::*;
 pub use crate::keys::*;
 pub use crate::opening::*;
+pub use crate::programme::*;
 pub use crate::tenure_records::*;
 pub use crate::waiting::*;
 
@@ -176,6 +177,7 @@ events! {
             3 in format 2 if formats::schedule_needs_2,
             4 in format 3 if formats::schedule_needs_3,
             5 in format 4 if |event| formats::policy_needs(&event.policy).format_4,
+            6 in format 5 if formats::schedule_needs_5,
         },
         OpeningRescheduled {
             1 in format 1,
@@ -192,10 +194,25 @@ events! {
             1 in format 1,
             2 in format 2 if |event| formats::showing_needs_2(&event.showing),
             3 in format 3 if |event| formats::showing_needs_3(&event.showing),
+            4 in format 5 if |event| formats::showing_needs_5(&event.showing),
         },
-        ShowingChanged { 1 in format 2, 2 in format 3 if |event| formats::showing_needs_3(&event.showing) },
-        HallChanged { 1 in format 2, 2 in format 3 if |event| formats::showing_needs_3(&event.showing) },
-        HouseSeatsReleased { 1 in format 2, 2 in format 3 if |event| formats::showing_needs_3(&event.showing) },
+        ShowingChanged {
+            1 in format 2,
+            2 in format 3 if |event| formats::showing_needs_3(&event.showing),
+            3 in format 5 if |event| formats::showing_needs_5(&event.showing),
+        },
+        HallChanged {
+            1 in format 2,
+            2 in format 3 if |event| formats::showing_needs_3(&event.showing),
+            3 in format 5 if |event| formats::showing_needs_5(&event.showing),
+        },
+        HouseSeatsReleased {
+            1 in format 2,
+            2 in format 3 if |event| formats::showing_needs_3(&event.showing),
+            3 in format 5 if |event| formats::showing_needs_5(&event.showing),
+        },
+        ShowingsChanged { 1 in format 5 },
+        HallFactsStated { 1 in format 5 },
         PolicyChanged {
             1 in format 1,
             2 in format 1 if always,

@@ -13,6 +13,9 @@ use crate::policy::{Phase, Policy};
 /// first event or event version that the last release cannot read.
 pub const NEWEST: u32 = 5;
 
+/// The first format whose builds ask each other before they put a showing into a hall.
+pub const HALL_CHECKS: u32 = 5;
+
 /// The highest `max_tickets` that is supported by builds that read only formats up to 3. They would refuse the
 /// additional joins of a larger queue, and report them as violations in an audit.
 const FORMAT_3_MAX_TICKETS: u32 = 2_000_000;
@@ -57,6 +60,10 @@ pub(crate) fn schedule_needs_3(event: &OpeningScheduled) -> bool {
         || event.showings.iter().any(showing_needs_3)
 }
 
+pub(crate) fn schedule_needs_5(event: &OpeningScheduled) -> bool {
+    event.rehearsal.is_some() || !event.halls.is_empty() || event.showings.iter().any(showing_needs_5)
+}
+
 pub(crate) fn policy_change_needs_2(event: &PolicyChanged) -> bool {
     policy_needs(&event.policy).format_2
         || event.changed.iter().any(|rule| FORMAT_2_POLICY_FIELDS.contains(&rule.as_str()))
@@ -72,6 +79,10 @@ pub(crate) fn showing_needs_3(showing: &Showing) -> bool {
         || showing.region.is_some()
         || showing.external_id.is_some()
         || !showing.prices.is_empty()
+}
+
+pub(crate) fn showing_needs_5(showing: &Showing) -> bool {
+    showing.shares_hall || showing.sale_ended
 }
 
 /// Policy fields that format 1 builds cannot read.

@@ -396,6 +396,8 @@ pub(crate) fn for_each_entry<'a>(event: &'a Event, mut add: impl FnMut(Entry<'a>
         | Event::ShowingAdded(_)
         | Event::ShowingChanged(_)
         | Event::HallChanged(_)
+        | Event::ShowingsChanged(_)
+        | Event::HallFactsStated(_)
         | Event::PolicyChanged(_)
         | Event::MessageChanged(_)
         | Event::GateChanged(_)

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use crate::halls::HallFacts;
 use crate::ids::{Hash, PlanName, SeatId, ShowingId};
 use crate::plan::{Plan, Showing, Titles};
 use crate::policy::Policy;
@@ -52,6 +53,12 @@ pub struct OpeningScheduled {
     /// The URL of the opening's poster.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub poster: Option<String>,
+    /// What staff state about the halls from the start.
+    #[serde(default, skip_serializing_if = "HallFacts::is_empty")]
+    pub halls: HallFacts,
+    /// Whether the opening is a load test. Read it with [`Self::is_rehearsal`], because it may be implied.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub rehearsal: Option<bool>,
 }
 
 /// An opening's title or times changed. The event carries all current values.

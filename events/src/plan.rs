@@ -323,6 +323,13 @@ pub struct Showing {
     /// same performance.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub external_id: Option<String>,
+    /// Whether the showing occupies only the seats that its plan does not block, so that another can sell the rest at
+    /// the same time.
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub shares_hall: bool,
+    /// Whether the sale has ended for good, also for staff. The showing occupies only its held and booked seats.
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub sale_ended: bool,
 }
 
 impl Plan {

@@ -269,7 +269,7 @@ impl Policy {
 
     /// Whether anybody but staff may take seats of `showing` at `at`.
     pub fn is_on_sale(&self, showing: &Showing, at: Timestamp) -> bool {
-        !showing.cancelled && at < self.sold_until(showing.starts_at, showing.ends_at)
+        !showing.cancelled && !showing.sale_ended && at < self.sold_until(showing.starts_at, showing.ends_at)
     }
 
     /// When wheelchair spaces stop being reserved for wheelchair users. `None` if they are never reserved.

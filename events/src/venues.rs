@@ -15,6 +15,8 @@ use crate::time::Timestamp;
 pub fn showings_in(event: &Event) -> &[Showing] {
     if let Event::OpeningScheduled(event) = event {
         &event.showings
+    } else if let Event::ShowingsChanged(event) = event {
+        &event.showings
     } else if let Event::ShowingAdded(ShowingAdded { showing, .. })
     | Event::ShowingChanged(ShowingChanged { showing, .. })
     | Event::HallChanged(HallChanged { showing, .. })
@@ -44,12 +46,17 @@ pub fn name_key(name: &str) -> String {
     name.to_lowercase().chars().filter(|c| c.is_alphanumeric() || *c == '+').collect()
 }
 
+/// Returns the [`name_key`] of a showing's venue, which is empty if it has none.
+pub fn venue_key(venue: Option<&str>) -> String {
+    venue.map(name_key).unwrap_or_default()
+}
+
 /// The venues of an opening at which a caller may act.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum VenueAccess {
     /// The whole opening.
     All,
-    /// The showings at the venues with these [`name_key`]s.
+    /// The showings at the venues with these [`venue_key`]s. The empty key stands for showings without a venue.
     Only(BTreeSet<String>),
 }
 
@@ -59,11 +66,11 @@ impl VenueAccess {
         *self == Self::All
     }
 
-    /// Whether the caller may act at a showing's `venue`. A showing without one belongs to no venue's key.
+    /// Whether the caller may act at a showing's `venue`.
     pub fn includes(&self, venue: Option<&str>) -> bool {
         match self {
             Self::All => true,
-            Self::Only(keys) => venue.is_some_and(|venue| keys.contains(&name_key(venue))),
+            Self::Only(keys) => keys.contains(&venue_key(venue)),
         }
     }
 }

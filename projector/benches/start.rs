@@ -61,6 +61,8 @@ fn scheduled_event() -> Event {
         plans: [].into(),
         showings: Vec::new(),
         poster: None,
+        halls: Default::default(),
+        rehearsal: None,
     }
     .into()
 }

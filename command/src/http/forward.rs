@@ -36,7 +36,7 @@ pub(super) use batcher::MAX_BATCH_ITEMS;
 pub(super) use client::PostError;
 pub use client::{Forwarder, unreachable_for};
 pub(super) use relay::HeartbeatRelay;
-pub(super) use signed::{ask_owner, read_signed};
+pub(super) use signed::{ask_owner, post_signed, read_signed};
 
 use super::{CommandState, problems};
 use crate::writer::{Owner, Priority, Writers};

@@ -10,9 +10,11 @@ use serde::{Deserialize, Deserializer};
 use serde_json::value::RawValue;
 use serde_json::{Map, Value};
 use usher_events::event::Beacon;
+use usher_events::halls::HallFacts;
 use usher_events::ids::{Actor, OpeningId, PlanName};
 use usher_events::plan::{Plan, SeatDetails, Showing, Titles};
 use usher_events::policy::{Join, Policy};
+use usher_events::rehearsal::rehearsal_field;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::body::{IdempotencyKey, Json, LARGE_LIMIT_BYTES, Path};
 use usher_http::problem::Problem;
@@ -22,6 +24,7 @@ use utoipa_axum::routes;
 
 use super::beacon::BeaconSpec;
 use super::callers::Operator;
+use super::halls::Programmer;
 use super::openapi::{OpeningResponse, PlanResponse};
 use super::policy_schema::PolicySettings;
 use super::seating::SeatingBody;
@@ -99,6 +102,13 @@ struct ScheduleBody {
         "starts_at": "2036-03-02T10:00:00Z", "plan": "gangnam-1"
     }]))]
     showings: Vec<ShowingBody>,
+    /// Facts that hold from the start, as in `PATCH /v1/openings/{opening}/halls`.
+    #[schema(example = json!(null))]
+    halls: Option<HallFacts>,
+    /// True for a load test. Its showings occupy no hall, and lists and reports leave it out.
+    #[serde(default)]
+    #[schema(required = false, example = false)]
+    rehearsal: bool,
 }
 
 /// The rules that a [`ScheduleBody`] states. Its parsed policy cannot tell them from omitted ones.
@@ -134,8 +144,8 @@ pub async fn schedule_as(
     opening: &OpeningId,
     body: &Value,
 ) -> Result<bool, Problem> {
-    let actor = Actor::Operator(name.into());
-    match schedule_from_body(state, opening.clone(), actor, &body.to_string()).await {
+    let programmer = Programmer::in_process(Actor::Operator(name.into()).into());
+    match schedule_from_body(state, opening.clone(), programmer, &body.to_string()).await {
         Ok(response) if response.status().is_success() => Ok(response.status() == StatusCode::CREATED),
         Ok(_) => Err(problems::owner_changed()),
         Err(problem) if problem.kind() == "id-reused" => Ok(false),
@@ -152,22 +162,23 @@ pub async fn schedule_as(
     responses(
         (status = 201, description = "Scheduled", body = OpeningResponse),
         (status = 200, description = "Already scheduled by the same request; returns the current opening"),
+        (status = 409, description = "Problem `hall-in-use` lists the showings that overlap"),
         (status = 422, description = "Problem `id-reused`: another opening has this id")
     )
 )]
 async fn schedule_opening(
     State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
-    Operator(actor): Operator,
+    programmer: Programmer,
     JsonWithPlans(body): JsonWithPlans<Box<RawValue>>,
 ) -> Result<Response, Problem> {
-    schedule_from_body(&state, opening, actor, body.get()).await
+    schedule_from_body(&state, opening, programmer, body.get()).await
 }
 
 async fn schedule_from_body(
     state: &CommandState,
     opening: OpeningId,
-    actor: Actor,
+    programmer: Programmer,
     json: &str,
 ) -> Result<Response, Problem> {
     let body: ScheduleBody = usher_http::body::parse(json.as_bytes())?;
@@ -198,6 +209,8 @@ async fn schedule_from_body(
         plans,
         start_offsets_s: start_offsets_s(&body.showings),
         showings: body.showings.into_iter().map(Showing::from).collect(),
+        halls: body.halls.unwrap_or_default(),
+        rehearsal: body.rehearsal.then_some(true),
         seed_commitment,
         draw_key_id,
     };
@@ -208,10 +221,10 @@ async fn schedule_from_body(
     if let Command::Schedule(schedule) = &mut command {
         let is_left_out = |rule: &str| stated.policy.get(rule).is_none_or(Value::is_null);
         schedule.policy = schedule.policy.clone().with_api_defaults(!schedule.plans.is_empty(), is_left_out);
+        schedule.rehearsal = rehearsal_field(body.rehearsal, &opening, &schedule.title);
     }
 
-    let reply = state.submit_with_digest(&opening, Some(id), digest, actor, command)?.await;
-    response::respond(&opening, state.writers.partition_of(&opening), reply)
+    programmer.decide(state, &opening, Some(id), Some(digest), command).await
 }
 
 /// Changes to an opening. Omitted fields are unchanged.

@@ -38,6 +38,7 @@ pub(super) fn from_refusal(refusal: &Refusal) -> Problem {
             .with("from", from.to_rfc3339())
             .with("until", until.to_rfc3339()),
         Refusal::HallInUse { showing, seat } => problem.with("showing", showing).with("seat", seat),
+        Refusal::OutOfService { seat } => problem.with("seat", seat),
         Refusal::UnknownShowing { showing } | Refusal::OtherShowing { showing } => {
             problem.with("showing", showing)
         }
@@ -124,6 +125,9 @@ pub(super) fn from_refusal(refusal: &Refusal) -> Problem {
         | Refusal::UnknownSource
         | Refusal::InsideElsewhere
         | Refusal::MerchantConfirms
+        // Only the routes that know the caller list the overlaps.
+        | Refusal::Overlap { .. }
+        | Refusal::HallsUnchecked
         | Refusal::WrongSeed
         | Refusal::NotDue => problem,
     }
@@ -154,7 +158,9 @@ fn problem_type(refusal: &Refusal) -> ProblemType {
         Refusal::NothingDue => ProblemType::NothingDue,
         Refusal::AlreadyIn { .. } => ProblemType::AlreadyIn,
         Refusal::OtherShowing { .. } => ProblemType::OtherShowing,
-        Refusal::HallInUse { .. } => ProblemType::HallInUse,
+        Refusal::HallInUse { .. } | Refusal::Overlap { .. } => ProblemType::HallInUse,
+        Refusal::OutOfService { .. } => ProblemType::OutOfService,
+        Refusal::HallsUnchecked => ProblemType::HallsUnchecked,
         Refusal::Invalid { .. } => ProblemType::Invalid,
         Refusal::IdReused => ProblemType::IdReused,
         Refusal::IdInUse => ProblemType::IdInUse,

@@ -79,7 +79,7 @@ fn respond_with_optional_pass(
         Ok(Reply::Refused { refusal, position }) => {
             Err(problems::from_refusal(&refusal).with("as_of", AsOf::one(partition, position)))
         }
-        Ok(Reply::Unknown) => Err(problems::outcome_unknown()),
+        Ok(Reply::Unknown | Reply::Reserved(_) | Reply::Answered(_)) => Err(problems::outcome_unknown()),
         Ok(Reply::Elsewhere(owner)) => {
             let mut response = problems::owner_changed().into_response();
             if let Owner::Other(address) = owner {

@@ -48,8 +48,13 @@ macro_rules! with_showing_fields {
             /// The performance's id in your own system. The console and `usher audit check` report two showings with one id.
             #[schema(example = "0013-20260302-01-4")]
             external_id: Option<String>,
-            /// Prices that override the plan's. If either has any, every seat on sale needs one.
+            /// Prices that override the plan's. If either has any, every seat on sale needs one. By default the showing
+            /// gets the hall's standard prices for its day.
             prices: Option<Prices>,
+            /// True lets another showing sell the seats that this one's plan blocks, at the same time.
+            #[serde(default)]
+            #[schema(required = false, example = false)]
+            shares_hall: bool,
         }
 
         impl $name {
@@ -71,6 +76,8 @@ macro_rules! with_showing_fields {
                     external_id: self.external_id,
                     prices: self.prices.unwrap_or_default().normalized(),
                     cancelled: false,
+                    shares_hall: self.shares_hall,
+                    sale_ended: false,
                     released: Default::default(),
                 }
             }

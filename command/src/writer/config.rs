@@ -102,10 +102,23 @@ pub struct WriterRules {
     pub latch: bool,
     /// Records that do not continue the current tenure are ignored.
     pub void: bool,
+    /// A question about halls takes the reservations into account.
+    pub honour_reservations: bool,
+    /// Its answer waits for a record that proves ownership.
+    pub prove_answers: bool,
+    /// A command that takes hall time is accepted only while its reservation stands.
+    pub write_while_reserved: bool,
 }
 
 impl Default for WriterRules {
     fn default() -> Self {
-        Self { reply_when_durable: true, latch: true, void: true }
+        Self {
+            reply_when_durable: true,
+            latch: true,
+            void: true,
+            honour_reservations: true,
+            prove_answers: true,
+            write_while_reserved: true,
+        }
     }
 }

@@ -16,8 +16,9 @@ use usher_log::{Log, Partition as PartitionId, ReportSink};
 use super::config::WriterConfig;
 use super::follow::Followers;
 use super::inbox::{Receiver, Sender};
-use super::mailbox::{EarlyHeartbeat, Owner, Reply, Writers};
+use super::mailbox::{EarlyHeartbeat, Owner, Writers};
 use super::partition::{HashRequest, Output, Partition, PartitionHealth, Signal};
+use super::reply::Reply;
 use super::reply_to::ReplyTo;
 use super::snapshots::SnapshotScheduler;
 use super::start::MAX_CLOCK_SKEW_MS;
@@ -241,6 +242,16 @@ impl WriterThread {
             WriterInput::Read(id, submitted) => {
                 if let Some(partition) = self.partition(id) {
                     partition.submit_read(submitted, now);
+                }
+            }
+            WriterInput::Question(id, submitted) => {
+                if let Some(partition) = self.partition(id) {
+                    partition.submit_question(submitted, now);
+                }
+            }
+            WriterInput::ReleaseHalls(id, reservation) => {
+                if let Some(partition) = self.partition(id) {
+                    partition.release_halls(reservation);
                 }
             }
             WriterInput::AppendReports(reports) => {

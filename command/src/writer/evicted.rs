@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{Hash, OpeningId};
 use usher_events::time::Timestamp;
-use usher_opening::GateFlags;
+use usher_opening::{GateFlags, HallSummary};
 use usher_spill::{SpillError, SpillFile, SpillHandle};
 
 use super::halls::{HallDigests, SharedHalls};
@@ -23,6 +23,7 @@ pub(super) struct EvictedOpening<S = SpillHandle> {
     /// When the opening may be archived; `None` while it has, or may still get, pending deadlines.
     pub(super) archived_from: Option<Timestamp>,
     gate: GateFlags,
+    pub(super) hall_summary: HallSummary,
 }
 
 impl EvictedOpening {
@@ -43,6 +44,7 @@ impl EvictedOpening {
             over_at: opening.over_at(),
             archived_from: opening.archived_from(),
             gate: opening.gate(),
+            hall_summary: opening.hall_summary().since(*last_at),
         })
     }
 
@@ -59,7 +61,7 @@ impl<S> EvictedOpening<S> {
         self,
         map: impl FnOnce(S) -> Result<T, SpillError>,
     ) -> Result<EvictedOpening<T>, SpillError> {
-        let Self { opening, halls, seq, chain, last_at, over_at, archived_from, gate } = self;
+        let Self { opening, halls, seq, chain, last_at, over_at, archived_from, gate, hall_summary } = self;
         Ok(EvictedOpening {
             opening: map(opening)?,
             halls,
@@ -69,6 +71,7 @@ impl<S> EvictedOpening<S> {
             over_at,
             archived_from,
             gate,
+            hall_summary,
         })
     }
 

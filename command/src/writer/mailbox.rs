@@ -13,14 +13,16 @@ use usher_events::time::Timestamp;
 use usher_log::Partition as PartitionId;
 use usher_log::partition::partition_of;
 use usher_log::record::Offset;
-use usher_opening::{CommandResult, Refusal, Request};
+use usher_opening::{Refusal, Request};
 
 use super::config::WriterConfig;
+use super::hall_checks::{HallAnswer, HallClearance, HallQuestion, RemoteAsker, ReservationId};
 use super::inbox::Sender;
 use super::keys::LoggedKeys;
-use super::partition::{PartitionHealth, SubmittedCommand, SubmittedRead};
+use super::partition::{PartitionHealth, SubmittedCommand, SubmittedQuestion, SubmittedRead};
 use super::priority::{ByPriority, Priority};
 use super::reads::Read;
+use super::reply::Reply;
 use super::reply_to::ReplyTo;
 use super::stalls::{Progress, ProgressSample};
 use super::state::PartitionState;
@@ -29,43 +31,6 @@ use crate::presence::{Presence, PresentVisitor};
 
 /// How long a request waits for this instance to learn of a partition's next owner.
 const HANDOVER_TIMEOUT: Duration = Duration::from_secs(2);
-
-/// The outcome of a submitted command.
-#[derive(Debug, Clone)]
-pub enum Reply {
-    /// The command was accepted and is durable, now or from an earlier attempt.
-    Done {
-        /// Whether this attempt applied the command, rather than an earlier one with the same id.
-        created: bool,
-        /// The current state of the affected resource.
-        resource: Box<CommandResult>,
-        /// The log position at which this reply describes the opening's state.
-        position: Offset,
-    },
-    /// The command was refused. The same command may be accepted later.
-    Refused {
-        /// The reason for the refusal.
-        refusal: Box<Refusal>,
-        /// The log position at which this reply describes the opening's state.
-        position: Offset,
-    },
-    /// The command may or may not have been applied. Retry it with the same id.
-    Unknown,
-    /// Another instance owns the partition.
-    Elsewhere(Owner),
-}
-
-impl Reply {
-    /// A one-word label for the outcome, for traces and metrics.
-    pub(crate) fn outcome(&self) -> &'static str {
-        match self {
-            Self::Done { .. } => "done",
-            Self::Refused { refusal, .. } => refusal.kind(),
-            Self::Unknown => "unknown",
-            Self::Elsewhere(_) => "elsewhere",
-        }
-    }
-}
 
 /// The owner of a partition, as far as this instance knows.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -116,6 +81,7 @@ struct WritersInner {
     presence: Arc<Presence>,
     logged_keys: watch::Sender<Option<LoggedKeys>>,
     is_log_reachable: OnceLock<watch::Receiver<bool>>,
+    remote_asker: OnceLock<RemoteAsker>,
 }
 
 /// One partition's mailbox.
@@ -184,6 +150,7 @@ impl Writers {
                 presence,
                 logged_keys: watch::Sender::default(),
                 is_log_reachable: OnceLock::new(),
+                remote_asker: OnceLock::new(),
             }),
         }
     }
@@ -195,8 +162,15 @@ impl Writers {
 
     /// Returns the owner of the partition of `opening`.
     pub fn owner(&self, opening: &OpeningId) -> Owner {
-        self.mailbox(self.partition_of(opening))
-            .map_or(Owner::Nobody, |mailbox| mailbox.owner.borrow().clone())
+        self.partition_owner(self.partition_of(opening))
+    }
+
+    pub(super) fn partition_owner(&self, partition: PartitionId) -> Owner {
+        self.mailbox(partition).map_or(Owner::Nobody, |mailbox| mailbox.owner.borrow().clone())
+    }
+
+    pub(super) fn partition_count(&self) -> u32 {
+        self.shared.partition_count
     }
 
     /// Waits until the owner of the partition of `opening` differs from `owner`.
@@ -327,19 +301,31 @@ impl Writers {
     /// Submits `request` to the writer of `opening`, and waits for the reply for at most the configured
     /// timeout.
     ///
-    /// The command is already queued when this returns, and dropping the future does not cancel it. The
-    /// future holds only the reply channel, because many wait at once.
+    /// The command is already queued when this returns, and dropping the future does not cancel it, unless it
+    /// takes hall time. The future is small, because many wait at once.
     pub fn decide(
         &self,
         opening: OpeningId,
         request: Request,
     ) -> impl Future<Output = Result<Reply, Overloaded>> + Send + use<> {
-        let receiver = self.submit(opening, request);
+        let receiver = self.submit(opening, request, None);
+        let writers = self.clone();
         // This wait needs no timeout, because the writer replies `Unknown` once the command's deadline has passed.
-        async move { Ok(receiver?.await.unwrap_or(Reply::Unknown)) }
+        async move {
+            let reserved = match receiver?.await.unwrap_or(Reply::Unknown) {
+                Reply::Reserved(reserved) => reserved,
+                reply => return Ok(reply),
+            };
+            Box::pin(writers.finish_reserved(reserved)).await
+        }
     }
 
-    fn submit(&self, opening: OpeningId, request: Request) -> Result<oneshot::Receiver<Reply>, Overloaded> {
+    pub(super) fn submit(
+        &self,
+        opening: OpeningId,
+        request: Request,
+        clearance: Option<Box<HallClearance>>,
+    ) -> Result<oneshot::Receiver<Reply>, Overloaded> {
         let partition = self.partition_of(&opening);
         let mailbox = self.mailbox(partition).ok_or(Overloaded)?;
         if matches!(request.actor, Actor::Visitor(_)) {
@@ -351,6 +337,7 @@ impl Writers {
         let submitted = SubmittedCommand {
             opening,
             request,
+            clearance,
             patience_until: Timestamp::now() + self.shared.command_timeout,
             reply_to: ReplyTo::new(sender, permit),
         };
@@ -379,6 +366,37 @@ impl Writers {
             Reply::Done { position, .. } => Ok((value.take().ok_or(Ok(Reply::Unknown))?, position)),
             failure => Err(Ok(failure)),
         }
+    }
+
+    /// Puts `question` to this instance's writer of `partition`. `None` if that gives no answer.
+    pub(crate) async fn ask_here(
+        &self,
+        partition: PartitionId,
+        question: HallQuestion,
+    ) -> Option<HallAnswer> {
+        let mailbox = self.mailbox(partition)?;
+        let (sender, receiver) = oneshot::channel();
+        let reply_to = ReplyTo::new(sender, mailbox.permit(Priority::High).ok()?);
+        let patience_until = Timestamp::now() + self.shared.command_timeout;
+        let submitted = SubmittedQuestion { question, patience_until, reply_to };
+
+        drop(mailbox.inbox.send(WriterInput::Question(partition, Box::new(submitted))));
+        if let Reply::Answered(answer) = receiver.await.ok()? { Some(*answer) } else { None }
+    }
+
+    pub(super) fn release_halls(&self, partition: PartitionId, reservation: ReservationId) {
+        if let Some(mailbox) = self.mailbox(partition) {
+            drop(mailbox.inbox.send(WriterInput::ReleaseHalls(partition, reservation)));
+        }
+    }
+
+    /// Sets how the writers on other instances are asked. Only the first call has an effect.
+    pub(crate) fn set_remote_asker(&self, asker: RemoteAsker) {
+        self.shared.remote_asker.get_or_init(|| asker);
+    }
+
+    pub(super) fn remote_asker(&self) -> Option<&RemoteAsker> {
+        self.shared.remote_asker.get()
     }
 
     /// Sets the channel that reports whether the log is reachable. Only the first call has an effect.

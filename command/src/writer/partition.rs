@@ -11,6 +11,7 @@ mod confirm;
 mod decide;
 mod eviction;
 mod following;
+mod halls;
 mod hashing;
 mod keys;
 mod outages;
@@ -33,6 +34,7 @@ use self::confirm::{Linger, PendingReplies, RecordPipeline};
 use self::decide::{Backlog, RefusalCounts, WorkingSet};
 use self::eviction::EvictionQueue;
 use self::following::Replay;
+use self::halls::Reservations;
 pub use self::hashing::{HashPurpose, HashRequest};
 use self::outages::{LogSilence, Recovery, Renewal};
 pub use self::outputs::Output;
@@ -40,9 +42,9 @@ use self::outputs::Outputs;
 use self::ownership::{Rivals, TakeoverState};
 pub use self::signals::{PartitionHealth, Signal};
 use self::submission::Submission;
-pub use self::submission::{SubmittedCommand, SubmittedRead};
+pub use self::submission::{SubmittedCommand, SubmittedQuestion, SubmittedRead};
 use super::config::WriterConfig;
-use super::mailbox::Reply;
+use super::reply::Reply;
 use super::start;
 use super::state::PartitionState;
 
@@ -65,6 +67,7 @@ pub struct Partition<T> {
     log_silence: LogSilence,
     backlog: Backlog<T>,
     working_set: WorkingSet,
+    reservations: Reservations,
     pipeline: RecordPipeline,
     linger: Linger,
     replies: PendingReplies<T>,
@@ -95,6 +98,7 @@ impl<T> Partition<T> {
             log_silence: LogSilence::default(),
             backlog: Backlog::new(),
             working_set: WorkingSet::default(),
+            reservations: Reservations::default(),
             pipeline: RecordPipeline::default(),
             linger: Linger::default(),
             replies: PendingReplies::new(),

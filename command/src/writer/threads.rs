@@ -15,10 +15,11 @@ use usher_opening::Command;
 use super::config::WriterConfig;
 use super::driver::WriterThread;
 use super::follow::{Followers, spawn_followers};
+use super::hall_checks::ReservationId;
 use super::inbox::{Sender, inbox};
 use super::mailbox::{EarlyHeartbeat, Writers};
 use super::notices::PresenceThread;
-use super::partition::{HashPurpose, Signal, SubmittedCommand, SubmittedRead};
+use super::partition::{HashPurpose, Signal, SubmittedCommand, SubmittedQuestion, SubmittedRead};
 use super::reply_to::ReplyTo;
 use super::snapshots::Snapshots;
 use super::state::DecodedRecord;
@@ -29,6 +30,8 @@ use crate::presence::Presence;
 pub(super) enum WriterInput {
     Submit(PartitionId, Box<SubmittedCommand<ReplyTo>>),
     Read(PartitionId, Box<SubmittedRead<ReplyTo>>),
+    Question(PartitionId, Box<SubmittedQuestion<ReplyTo>>),
+    ReleaseHalls(PartitionId, ReservationId),
     AppendReports(Vec<AppendReport>),
     /// A batch of records that the partition's follower read. `round` identifies the read instruction, so
     /// that stale batches are ignored. The permit limits how many batches are queued.

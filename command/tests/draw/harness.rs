@@ -157,6 +157,7 @@ impl TestWriter {
         let request = Request::new(id, digest, actor, now, command);
         let patience_until = Timestamp(now.0 + 8_000);
         let submitted = SubmittedCommand {
+            clearance: None,
             opening: opening.clone(),
             request,
             patience_until,
@@ -237,6 +238,8 @@ impl TestWriter {
             seed_commitment,
             draw_key_id,
             poster: None,
+            halls: Default::default(),
+            rehearsal: None,
         }))
     }
 

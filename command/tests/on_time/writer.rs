@@ -102,6 +102,8 @@ impl TestWriter {
             seed_commitment: commitment(&seed),
             draw_key_id: "a".to_owned(),
             poster: None,
+            halls: Default::default(),
+            rehearsal: None,
         };
         writer.submit_ok(Command::Schedule(Box::new(schedule)));
         writer
@@ -223,7 +225,13 @@ impl TestWriter {
         let (now, token) = (self.now, self.last_reply_token);
         let request = Request::new(id, digest, actor, now, command);
         let patience_until = now.plus_s(5);
-        let submitted = SubmittedCommand { opening: opening_id(), request, patience_until, reply_to: token };
+        let submitted = SubmittedCommand {
+            clearance: None,
+            opening: opening_id(),
+            request,
+            patience_until,
+            reply_to: token,
+        };
         self.partition().submit(Box::new(submitted), now);
         self.drain_outputs();
         match self.replies.remove(&token).expect("the test writer must reply to every command at once") {

@@ -134,6 +134,8 @@ pub(crate) fn schedule(now: Timestamp, random: &mut StdRng) -> Request {
         seed_commitment: commitment(&seed),
         draw_key_id: "a".to_owned(),
         poster: None,
+        halls: Default::default(),
+        rehearsal: None,
     };
     request(Actor::Operator("simulated".into()), Some(id), Command::Schedule(Box::new(schedule)))
 }

@@ -341,7 +341,13 @@ impl World {
             return token;
         }
         let patience_until = self.now + self.config.patience;
-        let submitted = SubmittedCommand { opening: opening(), request, patience_until, reply_to: token };
+        let submitted = SubmittedCommand {
+            clearance: None,
+            opening: opening(),
+            request,
+            patience_until,
+            reply_to: token,
+        };
         self.nodes[node_index].partition.submit(Box::new(submitted), self.now);
         token
     }

@@ -344,8 +344,13 @@ impl TestCluster {
         self.last_reply_token += 1;
         let patience_until = Timestamp(self.now.0 + COMMAND_TIMEOUT_S * 1_000);
         let request = request(command, key);
-        let submitted =
-            SubmittedCommand { opening: opening(), request, patience_until, reply_to: self.last_reply_token };
+        let submitted = SubmittedCommand {
+            clearance: None,
+            opening: opening(),
+            request,
+            patience_until,
+            reply_to: self.last_reply_token,
+        };
         let now = self.now;
         self.nodes[node].partition.submit(Box::new(submitted), now);
         self.last_reply_token

@@ -65,6 +65,8 @@ pub(crate) fn schedule_at(keys: &DrawKeys, opens_at: Timestamp) -> Command {
         seed_commitment,
         draw_key_id,
         poster: None,
+        halls: Default::default(),
+        rehearsal: None,
     }))
 }
 

@@ -8,7 +8,6 @@ mod amounts;
 mod blocks;
 mod history;
 mod names;
-mod occupancy;
 mod record;
 mod sales;
 mod standard;
@@ -24,9 +23,9 @@ pub use crate::amounts::{
 pub use crate::blocks::{Block, BlockScope, BlockedSeat, SeatLabels};
 pub use crate::history::{HallHistory, HallStep, SeatStatement};
 pub use crate::names::{Room, hall_key, hall_name, name_key, place_name, tidy, venue_key};
-pub use crate::occupancy::{ASSUMED_LENGTH_MS, Period, is_overlap, occupied_periods};
 pub use crate::record::{HallPlace, HallRecord};
 pub use crate::sales::SeatStates;
 pub use crate::standard::{Standard, StandardSource, is_same_list};
 pub use crate::stated::{StatedHall, stated_halls, stated_halls_with_sales};
 pub use crate::titles::{FORMAT_WORDS, names_hall, without_format};
+pub use usher_events::halls::{ASSUMED_LENGTH_MS, Period, is_overlap, occupied_periods};

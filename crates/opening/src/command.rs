@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 use usher_events::event::{Beacon, BeaconValue, ExchangeLink, ExchangeOrder, SeatRefusals, SourceRule};
+use usher_events::halls::{HallFacts, ShownName};
 use usher_events::ids::{
     Actor, AdmissionId, BookingId, CheckInId, CommandId, ExtensionId, Hash, HoldId, OpeningId, PaymentId,
     PaymentReference, PlanName, RefundId, SeatId, ShowingId, Source, Ticket,
@@ -27,7 +28,7 @@ use super::choosing::BestSeatsRequest;
 use super::joining::Joiner;
 use super::queue::Numbering;
 use super::sales::{ExchangeQuote, ExchangeRequest};
-use super::showings::ShowingPatch;
+use super::showings::{ShowingBatch, ShowingPatch};
 
 /// A command with every input that its decision may depend on.
 #[derive(Debug, Clone)]
@@ -75,6 +76,12 @@ pub struct Schedule {
     pub plans: BTreeMap<PlanName, Plan>,
     /// The opening's showings.
     pub showings: Vec<Showing>,
+    /// What staff state about the halls.
+    #[serde(skip_serializing_if = "HallFacts::is_empty")]
+    pub halls: HallFacts,
+    /// Whether the opening is a load test, as the event is to say it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rehearsal: Option<bool>,
     /// The offset from UTC that each showing's start was written with. The request digest excludes it.
     #[serde(skip)]
     pub start_offsets_s: BTreeMap<ShowingId, i32>,
@@ -164,6 +171,10 @@ pub enum Command {
         #[serde(skip)]
         only_if_unsold: bool,
     },
+    /// Adds and changes many showings, all or none.
+    ChangeShowings(Box<ShowingBatch>),
+    /// States facts about halls and venues.
+    StateHallFacts { facts: Box<HallFacts> },
     /// Takes free seats of a showing off sale.
     BlockSeats { showing: ShowingId, seats: Vec<SeatId>, reason: String },
     /// Puts blocked seats on sale.
@@ -352,6 +363,10 @@ pub enum Command {
     CallOff { booking: BookingId },
     /// Timer: blocks returned seats for a random time before they go on sale again.
     WithholdSeats { random: u32 },
+    /// Timer: blocks seats that are out of service, or frees those that are back. `step` makes its id unique.
+    ServiceSeats { step: u64 },
+    /// Timer: takes over the names that other openings have for this one's venues and halls.
+    InheritNames { names: Vec<ShownName> },
     /// Timer: the policy's next phase starts.
     StartPhase,
     /// Timer: unblocks seats whose sale time has come.

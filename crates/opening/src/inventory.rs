@@ -2,6 +2,7 @@
 
 mod alternative;
 mod availability;
+mod block_reasons;
 mod blocking;
 mod fares;
 mod freed;
@@ -9,7 +10,7 @@ mod hall;
 mod reseating;
 mod seat_rules;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use hashbrown::HashMap;
@@ -24,6 +25,8 @@ use usher_events::time::Timestamp;
 
 pub use self::alternative::Alternative;
 use self::availability::AvailableShowings;
+use self::block_reasons::BlockReasons;
+pub(crate) use self::block_reasons::UnusableSeat;
 pub(crate) use self::blocking::SaleStart;
 use self::freed::FreedSeats;
 pub use self::hall::{Hall, NamedSeats};
@@ -46,6 +49,11 @@ pub(crate) struct Inventory {
     /// Blocked seats that go on sale at a set time.
     #[serde(with = "crate::as_pairs")]
     sold_later: BTreeMap<SaleStart, Vec<SeatIndex>>,
+    #[serde(with = "crate::as_pairs")]
+    block_reasons: BlockReasons,
+    /// The showings whose seats the current event has changed.
+    #[serde(skip)]
+    changed: Vec<ShowingIndex>,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -118,12 +126,20 @@ impl Inventory {
         self.showing_seats(at).states.get(seat.position()) == Some(&SeatState::Free)
     }
 
-    fn is_blocked(&self, at: ShowingIndex, seat: SeatIndex) -> bool {
+    pub(crate) fn is_blocked(&self, at: ShowingIndex, seat: SeatIndex) -> bool {
         self.showing_seats(at).states.get(seat.position()) == Some(&SeatState::Blocked)
     }
 
     pub(crate) fn has_held_seats(&self, at: ShowingIndex) -> bool {
         self.showing_seats(at).states.contains(&SeatState::Held)
+    }
+
+    /// The seats that are held or booked.
+    pub(crate) fn taken_seats(&self, at: ShowingIndex) -> BTreeSet<SeatId> {
+        let seats =
+            self.hall_of(at).into_iter().flat_map(|hall| &hall.seats).zip(&self.showing_seats(at).states);
+        let taken = seats.filter(|(_, state)| matches!(state, SeatState::Held | SeatState::Booked));
+        taken.map(|(seat, _)| seat.clone()).collect()
     }
 
     fn require_hall(&self, showing: &ShowingId) -> Result<(ShowingIndex, &Hall), Refusal> {
@@ -171,8 +187,19 @@ impl Inventory {
     pub(crate) fn add_showing(&self, now: Timestamp, showing: &Showing) -> Result<Decision, Refusal> {
         let hall = self.halls.get(&showing.plan).ok_or(Refusal::UnknownPlan)?;
         check_showing_limits("showing", self.showings.len() + 1, self.seat_count() + hall.seats.len())?;
-        hall.check_prices("prices", showing)?;
+        hall.check_prices("prices", &showing.prices)?;
         Ok(Decision::Accepted(ShowingAdded { at: now, showing: showing.clone() }.into()))
+    }
+
+    /// Refuses if the opening would be too large once it has all of `showings`, which are new or changed.
+    pub(crate) fn check_limits_with(&self, showings: &[Showing]) -> Result<(), Refusal> {
+        let replaced = Vec::from_iter(showings.iter().filter_map(|showing| self.find(&showing.showing)));
+        let old_seats: usize = replaced.iter().map(|at| self.showing_seats(*at).states.len()).sum();
+        let halls = showings.iter().filter_map(|showing| self.halls.get(&showing.plan));
+        let new_seats: usize = halls.map(|hall| hall.seats.len()).sum();
+
+        let count = self.showings.len() - replaced.len() + showings.len();
+        check_showing_limits("add", count, self.seat_count() - old_seats + new_seats)
     }
 
     pub(crate) fn plan_result(&self, plan: &PlanName) -> Option<CommandResult> {
@@ -256,6 +283,11 @@ impl Inventory {
         Ok((showing.cancelled && !before.cancelled).then_some(at))
     }
 
+    /// Returns the showings whose seats have changed since the last call.
+    pub(crate) fn take_changed_showings(&mut self) -> Vec<ShowingIndex> {
+        std::mem::take(&mut self.changed)
+    }
+
     pub(crate) fn set_seat_states(
         &mut self,
         at: ShowingIndex,
@@ -268,6 +300,10 @@ impl Inventory {
         for seat in seats {
             states[seat.position()] = state;
             self.freed.set_free((at, *seat), state == SeatState::Free);
+            self.block_reasons.remove(&(at, *seat));
+        }
+        if !self.changed.contains(&at) {
+            self.changed.push(at);
         }
         Vacancy::set_free(vacancy, &hall.floor, seats, state == SeatState::Free);
         self.update_availability(at, policy);

@@ -18,10 +18,13 @@ mod bookings;
 mod choosing;
 mod command;
 mod draw;
+mod fold;
+mod hall_facts;
 mod holds;
 mod indexes;
 mod inventory;
 mod joining;
+mod occupancy;
 mod queue;
 mod refusal;
 mod resource;
@@ -36,10 +39,10 @@ mod venues;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use usher_events::event::{Event, OpeningOpened, OpeningResumed, RefusalsCounted};
+use usher_events::event::{Event, RefusalsCounted};
 use usher_events::ids::{ActorHeader, CommandId, Hash};
 use usher_events::policy::Policy;
-use usher_events::states::{HoldState, OpeningState};
+use usher_events::states::OpeningState;
 
 pub use apply_error::ApplyError;
 pub use bookings::{AdmissionTicket, Arrival, CheckIn, UnfinishedExchange};
@@ -48,28 +51,31 @@ pub use command::{Command, DrawResult, Request, Schedule, schedule_id};
 pub use draw::{HashJob, PendingDraw, SeedInputs, quicknet};
 pub use inventory::{Alternative, Hall, NamedSeats};
 pub use joining::{Joiner, Pseudonyms, SourceReport, presence};
+pub use occupancy::{HallClaim, HallConflict, HallFindings, HallSummary, HallUse};
 pub use queue::{Numbering, Queue, ReportedSource, SourceFigures};
 pub use refusal::{Refusal, RestrictedSeat, SeatConflict, SeatProblem};
 pub use resource::CommandResult;
 pub use sales::{ExchangeQuote, ExchangeRequest};
 pub use schedule::GateFlags;
-pub use showings::ShowingPatch;
+pub use showings::{ShowingBatch, ShowingChange, ShowingPatch};
 pub use timers::DueTimer;
 
 use admission::{Admissions, Visits};
 use bookings::{Bookings, Cancellation};
 use command::AcceptedCommands;
 use draw::Draw;
+use hall_facts::StatedHalls;
 use holds::{Customers, Holds, Selection};
 use inventory::Inventory;
 use joining::Subjects;
-use sales::{PaymentReport, Repayer, Settlements};
+use occupancy::HallCalendar;
+use sales::{PaymentReport, Settlements};
 use schedule::Lifecycle;
 use showings::ReturnedSeats;
 
 /// Snapshot version. Increment it when `fold` or the serialised layout changes. Snapshots of other versions are
 /// ignored.
-pub const VERSION: u32 = 10;
+pub const VERSION: u32 = 11;
 
 /// The maximum number of items, such as tickets or seats, that one event lists.
 pub const MAX_MEMBERS: usize = 4_096;
@@ -143,6 +149,8 @@ pub struct Opening {
     admissions: Admissions,
     visits: Visits,
     inventory: Inventory,
+    calendar: HallCalendar,
+    stated: StatedHalls,
     returns: ReturnedSeats,
     holds: Holds,
     customers: Customers,
@@ -179,9 +187,15 @@ impl Opening {
 
     /// Decides `request`, which yields an event, no change or a refusal.
     pub fn decide(&self, request: &Request) -> Result<Decision, Refusal> {
-        self.within_venues(&request.venues, request.command.resource(), || {
+        let decision = self.within_venues(&request.venues, request.command.resource(), || {
             self.decide_or_deduplicate(request)
-        })
+        })?;
+
+        if let Decision::Accepted(event) = &decision {
+            Self::check_stays_within(&request.venues, event)?;
+            self.check_own_halls(event)?;
+        }
+        Ok(decision)
     }
 
     fn decide_or_deduplicate(&self, request: &Request) -> Result<Decision, Refusal> {
@@ -239,10 +253,10 @@ impl Opening {
             Command::ChangeShowing { showing, patch, only_if_unsold } => {
                 self.change_showing(now, showing, patch, *only_if_unsold)
             }
-            Command::BlockSeats { showing, seats, reason } => {
-                self.inventory.block(now, showing, seats, reason)
-            }
-            Command::UnblockSeats { showing, seats } => self.inventory.unblock(now, showing, seats),
+            Command::ChangeShowings(batch) => self.change_showings(now, batch),
+            Command::StateHallFacts { facts } => self.state_hall_facts(request, facts),
+            Command::BlockSeats { showing, seats, reason } => self.block_seats(now, showing, seats, reason),
+            Command::UnblockSeats { showing, seats } => self.unblock_seats(now, showing, seats),
             Command::ChangePolicy { patch } => self.change_policy(now, patch),
             Command::SetMessage { message } => self.lifecycle.set_message(now, message.as_ref()),
             Command::ChangeGate { bypass, rollover } => {
@@ -347,6 +361,8 @@ impl Opening {
             Command::WithholdSeats { random } => {
                 self.returns.withhold(now, *random, &self.inventory, &self.queue, &self.policy)
             }
+            Command::ServiceSeats { .. } => self.service_seats(now),
+            Command::InheritNames { names } => Ok(Self::inherit_names(now, names)),
             Command::StartPhase => self.start_phase(now),
             Command::AdmitNext => self.admit_next(now),
             Command::Requeue => self.requeue_expired_turns(now),
@@ -371,111 +387,6 @@ impl Opening {
                 Ok(Decision::Accepted(counted.into()))
             }
         }
-    }
-
-    /// Applies an event. After an error the opening may be partly updated, and must be discarded.
-    pub fn fold(&mut self, envelope: &EventEnvelope) -> Result<(), ApplyError> {
-        self.commands.record(envelope, &self.queue);
-        self.end_expired_skips(envelope.event.at());
-
-        self.dispatch_event(envelope)?;
-
-        self.update_offers(&envelope.event);
-        self.returns.update_pending(
-            envelope.event.at(),
-            &self.inventory,
-            &self.policy,
-            self.lifecycle.is_closed(),
-        );
-        Ok(())
-    }
-
-    fn dispatch_event(&mut self, envelope: &EventEnvelope) -> Result<(), ApplyError> {
-        let staff_key = envelope.staff_key.as_deref();
-        match &*envelope.event {
-            Event::OpeningScheduled(event) => self.apply_scheduled(envelope.command_id, event)?,
-            Event::OpeningRescheduled(event) => self.lifecycle.apply_rescheduled(event),
-            Event::PlanAdded(event) => self.inventory.plan_added(&event.name, &event.plan),
-            Event::ShowingAdded(event) => self.inventory.showing_added(&event.showing, &self.policy)?,
-            Event::ShowingChanged(event) => self.apply_showing_changed(event)?,
-            Event::HallChanged(event) => self.apply_hall_changed(event)?,
-            Event::HouseSeatsReleased(event) => self.inventory.house_seats_released(event, &self.policy)?,
-            Event::PolicyChanged(event) => self.apply_policy_changed(event),
-            Event::MessageChanged(event) => self.lifecycle.apply_message_changed(event),
-            Event::GateChanged(event) => self.lifecycle.apply_gate_changed(event),
-            Event::OpeningOpened(OpeningOpened { at }) | Event::OpeningResumed(OpeningResumed { at }) => {
-                self.apply_admissions_started(OpeningState::Open, *at);
-            }
-            Event::OpeningPaused(event) => self.lifecycle.set_state(OpeningState::Paused, event.at),
-            Event::OpeningDrained(event) => self.apply_admissions_started(OpeningState::Draining, event.at),
-            Event::OpeningClosed(event) => self.lifecycle.set_state(OpeningState::Closed, event.at),
-            Event::VisitorJoined(event) => {
-                self.queue.apply_joined(event);
-                if let Some(subject) = &event.subject {
-                    self.subjects.link_ticket(&event.ticket, subject, &self.queue);
-                }
-            }
-            Event::TicketMoved(event) => {
-                self.queue.apply_ticket_moved(event)?;
-                self.subjects.link_ticket(&event.to, &event.subject, &self.queue);
-            }
-            Event::VisitorLeft(event) => {
-                self.apply_visit_ended(event.ticket, event.state, &event.released)?
-            }
-            Event::LobbyClosed(event) => self.lobby_closed(event),
-            Event::DrawHeld(event) => self.draw_held(event, envelope.numbering.as_deref()),
-            Event::VisitorsAdmitted(event) => self.apply_admitted(event)?,
-            Event::AdmissionsExpired(event) => self.queue.apply_missed_admissions(event)?,
-            Event::VisitorsWentAway(event) => self.queue.apply_went_away(event)?,
-            Event::VisitorsReturned(event) => self.queue.apply_returned(&event.tickets)?,
-            Event::VisitorEntered(event) => self.apply_entered(event)?,
-            Event::VisitsEnded(event) => {
-                for visit in &event.visits {
-                    self.apply_visit_ended(visit.ticket, visit.state, &visit.released)?;
-                }
-            }
-            Event::VisitorWaitlisted(event) => self.queue.apply_waitlisted(&event.ticket)?,
-            Event::VisitorsRequeued(event) => self.apply_requeued(event)?,
-            Event::TicketsAbandoned(event) => self.queue.apply_spent(&event.tickets)?,
-            Event::TicketsRemoved(event) => self.apply_tickets_removed(event)?,
-            Event::SourceRuled(event) => self.queue.apply_source_rule(event),
-            Event::SeatsBlocked(event) => self.apply_seats_blocked(event)?,
-            Event::SeatsUnblocked(event) => {
-                self.inventory.set_blocked(&event.showing, &event.seats, false, &self.policy)?
-            }
-            Event::SeatsHeld(event) => self.apply_seats_held(event)?,
-            Event::HoldSwapped(event) => self.apply_hold_swapped(event)?,
-            Event::HoldExtended(event) => self.apply_hold_extended(event)?,
-            Event::PaymentStarted(event) => self.apply_payment_started(event, envelope.by_visitor)?,
-            Event::PaymentEnded(event) => self.apply_payment_ended(event)?,
-            Event::HoldReleased(event) => self.apply_hold_ended(&event.released, HoldState::Released)?,
-            Event::HoldsExpired(event) => {
-                for expired in &event.holds {
-                    self.apply_hold_ended(&expired.released, HoldState::Expired)?;
-                }
-            }
-            Event::BookingConfirmed(event) => self.apply_booking_confirmed(event, envelope.by_visitor)?,
-            Event::BookingPaid(event) => self.bookings.apply_paid(event)?,
-            Event::BookingCancelled(event) => self.apply_booking_cancelled(event)?,
-            Event::RefundDue(event) => self.apply_refund_due(event),
-            Event::RefundPaid(event) => {
-                self.settlements.apply_refund_paid(event, Repayer::new(staff_key, envelope.by_channel))?
-            }
-            Event::BookingMoved(event) => self.apply_booking_moved(event)?,
-            Event::BookingExchanged(event) => self.apply_booking_exchanged(event)?,
-            Event::ExchangeStarted(event) => {
-                self.bookings.apply_exchange_started(event, staff_key.unwrap_or_default())?
-            }
-            Event::ExchangeUndone(event) => self.bookings.apply_exchange_undone(event)?,
-            Event::CheckedIn(event) => self.bookings.apply_checked_in(event)?,
-            Event::CheckInUndone(event) => self.bookings.check_in_undone(event)?,
-            Event::CodeReplaced(event) => self.bookings.code_replaced(event)?,
-            Event::RefusalsCounted(_)
-            | Event::WriterClaimed(_)
-            | Event::KeysChanged(_)
-            | Event::WriterAlive(_) => {}
-        }
-        Ok(())
     }
 }
 

@@ -9,7 +9,7 @@ use usher_events::takings::PaymentPlace;
 use usher_events::time::Timestamp;
 
 use super::choosing::{Relaxation, SeatRule};
-use super::{Alternative, CheckIn};
+use super::{Alternative, CheckIn, HallConflict};
 
 /// Why a seat cannot be held.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -103,6 +103,10 @@ pub enum Refusal {
         "seats were sold or are held, so the plan must keep each seat, its name and its price; `{seat}` differs"
     )]
     HallInUse { showing: ShowingId, seat: SeatId },
+    #[error("another showing is in that hall at that time")]
+    Overlap { conflicts: Vec<HallConflict> },
+    #[error("the seat is out of service; put it back in service for the whole hall")]
+    OutOfService { seat: SeatId },
     #[error("`{field}`: {problem}")]
     Invalid { field: String, problem: String },
     #[error("this id was already used with different content")]
@@ -189,8 +193,12 @@ pub enum Refusal {
          `max.message.bytes`); nothing was changed. Send less at once, e.g. smaller plans, one by one"
     )]
     TooLarge { max_bytes: usize },
-    #[error("an older usher instance is running and could not read this event; retry when all are upgraded")]
+    #[error(
+        "an older usher instance is running and cannot take part in this change; retry when all are upgraded"
+    )]
     OlderInstances,
+    #[error("other openings could not be checked for showings in the same halls; nothing was changed")]
+    HallsUnchecked,
     #[error("the seed does not match the draw's commitment")]
     WrongSeed,
     #[error("the timer is not due")]
@@ -225,7 +233,8 @@ impl Refusal {
             Self::NothingDue => "nothing-due",
             Self::AlreadyIn { .. } => "already-in",
             Self::OtherShowing { .. } => "other-showing",
-            Self::HallInUse { .. } => "hall-in-use",
+            Self::HallInUse { .. } | Self::Overlap { .. } => "hall-in-use",
+            Self::OutOfService { .. } => "out-of-service",
             Self::Invalid { .. } => "invalid",
             Self::IdReused => "id-reused",
             Self::IdInUse => "id-in-use",
@@ -264,6 +273,7 @@ impl Refusal {
             Self::MerchantCancels { .. } => "merchant-cancels",
             Self::TooLarge { .. } => "too-large",
             Self::OlderInstances => "older-instances",
+            Self::HallsUnchecked => "halls-unchecked",
             Self::WrongSeed => "wrong-seed",
             Self::NotDue => "not-due",
         }

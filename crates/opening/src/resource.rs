@@ -63,6 +63,14 @@ pub struct ShowingDetails {
     #[serde(skip_serializing_if = "Prices::is_empty")]
     #[cfg_attr(feature = "schema", schema(value_type = Option<Prices>))]
     pub prices: Prices,
+    /// True if another showing may sell the seats that this one's plan blocks, at the same time.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "schema", schema(required = false))]
+    pub shares_hall: bool,
+    /// True if staff have ended the sale for good.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "schema", schema(required = false))]
+    pub sale_ended: bool,
 }
 
 impl From<&Showing> for ShowingDetails {
@@ -79,6 +87,8 @@ impl From<&Showing> for ShowingDetails {
             region,
             external_id,
             prices,
+            shares_hall,
+            sale_ended,
             ..
         } = showing.clone();
         Self {
@@ -93,6 +103,8 @@ impl From<&Showing> for ShowingDetails {
             region,
             external_id,
             prices,
+            shares_hall,
+            sale_ended,
         }
     }
 }
@@ -387,7 +399,7 @@ impl Opening {
     fn find_resource(&self, resource: Resource<'_>) -> Option<CommandResult> {
         let booking_result = |id| self.bookings.command_result(id, &self.inventory, &self.holds);
         match resource {
-            Resource::Opening => Some(self.lifecycle.command_result(&self.policy)),
+            Resource::Opening | Resource::Halls => Some(self.lifecycle.command_result(&self.policy)),
             Resource::Plan(name) => self.inventory.plan_result(name),
             Resource::Showing(showing) | Resource::Seats(showing) => self.inventory.showing_result(showing),
             Resource::Ticket(ticket) => {

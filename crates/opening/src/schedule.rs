@@ -6,6 +6,7 @@ mod lifecycle;
 mod phases;
 
 use std::collections::{BTreeMap, HashSet};
+use std::sync::Arc;
 
 use serde_json::Value;
 use usher_events::event::{OpeningScheduled, PolicyChanged};
@@ -22,6 +23,7 @@ pub use self::lifecycle::GateFlags;
 pub(crate) use self::lifecycle::Lifecycle;
 use self::phases::check_phases;
 use crate::draw::Draw;
+use crate::hall_facts::{StatedHalls, Statement};
 use crate::showings::with_time_zones;
 use crate::{ApplyError, Decision, Hall, Opening, Refusal, Request, Schedule};
 
@@ -57,19 +59,30 @@ impl Opening {
         let seats_per_showing = schedule.showings.iter().filter_map(|showing| seats.get(&showing.plan));
         check_showing_limits("showings", schedule.showings.len(), seats_per_showing.sum())?;
 
-        let mut halls = BTreeMap::new();
+        let halls = schedule.plans.iter().map(|(name, plan)| (name.clone(), Arc::new(Hall::new(plan))));
+        let halls = BTreeMap::from_iter(halls);
+        let mut showings =
+            with_time_zones("showings", [].into_iter(), &schedule.showings, &schedule.start_offsets_s)?;
+
+        let mut stated = StatedHalls::default();
+        let statement =
+            Statement { halls: &halls, showings: showings.iter().collect(), stated: &stated, today: None };
+        let facts = statement.complete("halls.", &schedule.halls)?;
+        let facts = stated.news_in(facts, &halls, self.hall_summary().names())?;
+        stated.apply(&facts, &halls);
+
         let mut ids = HashSet::new();
-        for (i, showing) in schedule.showings.iter().enumerate() {
+        for (i, showing) in showings.iter_mut().enumerate() {
             check_showing(&format!("showings[{i}]."), showing)?;
-            let Some((name, plan)) = schedule.plans.get_key_value(&showing.plan) else {
+            let Some(hall) = halls.get(&showing.plan) else {
                 return Err(Refusal::invalid(
                     format!("showings[{i}].plan"),
                     format!("no plan `{}`", showing.plan),
                 ));
             };
-            let hall = halls.entry(name).or_insert_with(|| Hall::new(plan));
-            hall.check_prices(&format!("showings[{i}].prices"), showing)?;
-            if !ids.insert(&showing.showing) {
+            stated.price(showing, &halls);
+            hall.check_prices(&format!("showings[{i}].prices"), &showing.prices)?;
+            if !ids.insert(showing.showing.clone()) {
                 let problem = format!("duplicate showing `{}`", showing.showing);
                 return Err(Refusal::invalid(format!("showings[{i}].showing"), problem));
             }
@@ -89,7 +102,9 @@ impl Opening {
                 draw_key_id: schedule.draw_key_id.clone(),
                 beacon: schedule.beacon.clone(),
                 plans: schedule.plans.clone(),
-                showings: with_time_zones(&schedule.showings, &schedule.start_offsets_s)?,
+                showings,
+                halls: facts,
+                rehearsal: schedule.rehearsal,
             }
             .into(),
         ))

@@ -1,5 +1,6 @@
 //! Adding, changing and cancelling showings, and the timed sale of their seats.
 
+mod batch;
 mod halls;
 mod listing;
 mod returns;
@@ -12,7 +13,9 @@ use usher_events::ids::{PlanName, ShowingId};
 use usher_events::plan::{Showing, Titles};
 use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
+use usher_events::venues::venue_key;
 
+pub use self::batch::{ShowingBatch, ShowingChange};
 pub(crate) use self::returns::ReturnedSeats;
 use self::time_zones::VenueZones;
 pub(crate) use self::time_zones::with_time_zones;
@@ -55,6 +58,12 @@ pub struct ShowingPatch {
     /// The showing's new price overrides, which replace all earlier ones.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub prices: Option<Prices>,
+    /// Whether the showing shares its hall.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub shares_hall: Option<bool>,
+    /// Whether the sale has ended for good.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sale_ended: Option<bool>,
 }
 
 impl ShowingPatch {
@@ -73,6 +82,8 @@ impl ShowingPatch {
             external_id: self.external_id.unwrap_or(before.external_id),
             cancelled: self.cancelled.unwrap_or(before.cancelled),
             prices: self.prices.unwrap_or(before.prices),
+            shares_hall: self.shares_hall.unwrap_or(before.shares_hall),
+            sale_ended: self.sale_ended.unwrap_or(before.sale_ended),
             ..before
         }
     }
@@ -104,6 +115,7 @@ impl Opening {
         if showing.time_zone.is_none() {
             showing.time_zone = self.zones_of_others(&showing).zone_for("", &showing, start_offset_s)?;
         }
+        self.stated.price(&mut showing, self.inventory.halls());
         match known {
             Some(at) => self.inventory.change_hall(now, at, showing, true),
             None => self.inventory.add_showing(now, &showing),
@@ -111,7 +123,9 @@ impl Opening {
     }
 
     fn zones_of_others(&self, showing: &Showing) -> VenueZones {
-        VenueZones::of(self.inventory.all_showings().filter(|other| other.showing != showing.showing))
+        let venue = venue_key(showing.venue.as_deref());
+        let at_venue = self.calendar.showings_at(&venue).map(|at| self.inventory.showing(at));
+        VenueZones::beside(showing, at_venue.filter(|other| other.showing != showing.showing))
     }
 
     /// The time zone of a changed showing. Only a change of its start, venue or zone may move it to another day.
@@ -168,9 +182,13 @@ impl Opening {
         let mut after = patch.clone().apply(before.clone());
         after.time_zone = self.zone_after(before, &after, patch)?;
 
-        // Skip validation for a pure cancellation, so that data accepted by an earlier release cannot block
-        // it.
-        if after != (Showing { cancelled: after.cancelled, ..before.clone() }) {
+        if before.sale_ended && !after.sale_ended {
+            return Err(Refusal::invalid("sale_ended", "the sale has ended for good; add a new showing"));
+        }
+
+        // Skip validation for a pure cancellation or end of sale, so that data accepted by an earlier release cannot
+        // block it.
+        if after != (Showing { cancelled: after.cancelled, sale_ended: after.sale_ended, ..before.clone() }) {
             check_showing("", &after)?;
         }
         if let Some(plan) = patch.plan.as_ref().filter(|plan| **plan != before.plan) {
@@ -179,6 +197,9 @@ impl Opening {
         }
         if after == *before {
             return Ok(Decision::Already);
+        }
+        if after.shares_hall && !before.shares_hall {
+            self.inventory.check_can_share(at, &after)?;
         }
         // An earlier release may have accepted incomplete prices, which must not block other changes.
         if after.prices != before.prices {

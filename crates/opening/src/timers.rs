@@ -11,6 +11,7 @@ use super::{Command, Decision, HashJob, Opening, Refusal};
 /// The kinds of timer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum TimerKind {
+    ServiceSeats,
     WithholdSeats,
     StartPhase,
     CloseLobby,
@@ -49,6 +50,7 @@ impl Opening {
         let (timer, _) = self.timer_due_times(now).find(|(_, at)| at.is_some_and(|at| at <= now))?;
 
         Some(match timer {
+            TimerKind::ServiceSeats => DueTimer::Decide(self.seat_service_command()?),
             TimerKind::WithholdSeats => DueTimer::Random(|random| Command::WithholdSeats { random }),
             TimerKind::StartPhase => DueTimer::Decide(Command::StartPhase),
             TimerKind::CloseLobby => DueTimer::Hash(HashJob::for_closing_lobby(self.queue.cohort())),
@@ -96,6 +98,7 @@ impl Opening {
     /// holds expire before their visits end, and closing precedes admitting.
     fn timer_due_times(&self, now: Timestamp) -> impl Iterator<Item = (TimerKind, Option<Timestamp>)> {
         [
+            (TimerKind::ServiceSeats, self.stated.next_step().map(|_| Timestamp::default())),
             (TimerKind::WithholdSeats, self.returns.has_pending().then(Timestamp::default)),
             (TimerKind::StartPhase, self.next_phase_at()),
             (TimerKind::CloseLobby, self.lifecycle.lobby_closes_at().filter(|_| self.exists())),

@@ -50,6 +50,8 @@ pub fn showing(showing: ShowingId, title: &str, starts_at: Timestamp, plan: Plan
         region: None,
         external_id: None,
         venue: None,
+        shares_hall: false,
+        sale_ended: false,
     }
 }
 

@@ -95,6 +95,8 @@ impl ScriptedSale {
             seed_commitment: commitment(&SEED),
             draw_key_id: "a".to_owned(),
             poster: None,
+            halls: Default::default(),
+            rehearsal: None,
         };
 
         sale.submit(staff(), Command::Schedule(Box::new(schedule)));

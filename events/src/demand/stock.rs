@@ -152,9 +152,9 @@ impl Stock {
             self.plans.insert(event.name.clone(), (&event.plan).into());
         }
 
-        let is_fresh = matches!(event, Event::HallChanged(HallChanged { fresh: true, .. }));
-        for showing in showings_in(event) {
-            self.update_showing(showing, is_fresh);
+        for part in event.parts() {
+            let is_fresh = matches!(*part, Event::HallChanged(HallChanged { fresh: true, .. }));
+            showings_in(&part).iter().for_each(|showing| self.update_showing(showing, is_fresh));
         }
         for entry in ledger::entries(event, None) {
             if let Some((showing, before, after)) = stock_change(&entry)

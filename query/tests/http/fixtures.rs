@@ -47,6 +47,8 @@ pub(crate) fn opening_scheduled() -> OpeningScheduled {
         showings: vec![showing("evening"), showing("matinee")],
         plans: BTreeMap::from([(plan, hall())]),
         poster: None,
+        halls: Default::default(),
+        rehearsal: None,
     }
 }
 

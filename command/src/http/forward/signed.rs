@@ -7,10 +7,12 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use usher_events::ids::OpeningId;
 use usher_http::body;
+use usher_http::pass::PassKeys;
 use usher_http::problem::{Problem, ProblemType};
+use usher_log::Partition;
 use usher_opening::Refusal;
 
-use super::client::{self, ChannelKey, MAX_RESPONSE_BYTES};
+use super::client::{self, ChannelKey, Forwarder};
 use super::{problem_type, signature};
 use crate::http::{RouteState, problems};
 use crate::writer::Priority;
@@ -26,14 +28,27 @@ pub(in crate::http) async fn ask_owner(
         return Ok(None);
     };
 
+    let partition = state.writers.partition_of(opening);
+    post_signed(forwarder, &state.passes, &address, partition, path, message).await.map(Some)
+}
+
+/// Posts `message`, which concerns `partition`, to `path` on the instance at `address`.
+pub(in crate::http) async fn post_signed(
+    forwarder: &Forwarder,
+    passes: &PassKeys,
+    address: &str,
+    partition: Partition,
+    path: &'static str,
+    message: &impl Serialize,
+) -> Result<Response<Bytes>, Problem> {
     let body = serde_json::to_vec(message).map_err(Problem::internal)?;
-    let signature = signature::sign(state.passes.ring(), &body);
+    let signature = signature::sign(passes.ring(), &body);
     let mut request = client::post_json(path, body.into());
     request.headers_mut().extend(signature.map(|value| (signature::SIGNATURE_HEADER, value)));
 
-    let channel = ChannelKey { partition: state.writers.partition_of(opening), priority: Priority::High };
+    let channel = ChannelKey { partition, priority: Priority::High };
     let _permit = forwarder.reserve(channel)?;
-    let response = forwarder.send(channel, &address, request, MAX_RESPONSE_BYTES).await?;
+    let response = forwarder.send(channel, address, request, body::LARGE_LIMIT_BYTES).await?;
 
     if response.status() == StatusCode::UNAUTHORIZED {
         return Err(Problem::internal(format!(
@@ -43,11 +58,11 @@ pub(in crate::http) async fn ask_owner(
     match problem_type(&response) {
         // An instance of the previous release does not have the route.
         Some(ProblemType::NotFound) => Err(problems::from_refusal(&Refusal::OlderInstances)),
-        _ => Ok(Some(response)),
+        _ => Ok(response),
     }
 }
 
-/// Reads the message of a request that [`ask_owner`] sent.
+/// Reads the message of a request that [`post_signed`] sent.
 pub(in crate::http) async fn read_signed<T: DeserializeOwned>(
     state: &RouteState,
     request: Request,

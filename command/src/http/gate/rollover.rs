@@ -244,6 +244,8 @@ async fn schedule_successor(site: &Site, room: &WaitingRoom) -> Result<(), Probl
         start_offsets_s: Default::default(),
         seed_commitment,
         draw_key_id,
+        halls: Default::default(),
+        rehearsal: None,
     };
 
     site.submit_command(&next, Some(id), COMMAND_REASON, Command::Schedule(Box::new(schedule)))

@@ -152,7 +152,9 @@ impl Site {
         match self.state.submit(opening, id, actor, command)?.await {
             Ok(Reply::Done { resource, .. }) => Ok(*resource),
             Ok(Reply::Refused { refusal, .. }) => Err(problems::from_refusal(&refusal)),
-            Ok(Reply::Unknown | Reply::Elsewhere(_)) | Err(_) => Err(problems::outcome_unknown()),
+            Ok(Reply::Unknown | Reply::Elsewhere(_) | Reply::Reserved(_) | Reply::Answered(_)) | Err(_) => {
+                Err(problems::outcome_unknown())
+            }
         }
     }
 

@@ -14,12 +14,13 @@ use usher_events::metadata::Metadata;
 use usher_events::time::Timestamp;
 use usher_log::record::described::described_value;
 use usher_log::record::{self, Headers, Record};
-use usher_opening::{Command, Decision, EventEnvelope, Opening, Refusal, Request};
+use usher_opening::{Command, Decision, EventEnvelope, HallFindings, Opening, Refusal, Request};
 
 pub(super) use self::backlog::Backlog;
 pub(super) use self::refusals::RefusalCounts;
 pub(super) use self::working_set::WorkingSet;
 use super::confirm::{CommandOutcome, RecordEffect};
+use super::halls::HallCheck;
 use super::{Output, Partition, Submission, SubmittedCommand};
 use crate::writer::{OpeningWithChainHead, Priority, Reply, metadata};
 
@@ -104,13 +105,19 @@ impl<T> Partition<T> {
             self.linger.end();
         }
 
+        let submitted = match submitted {
+            Submission::Question(question) => return self.answer(question, now),
+            of_an_opening => of_an_opening,
+        };
         if let Some(refusal) = self.missing_opening_refusal(&submitted) {
             return self.refuse(submitted, refusal, now);
         }
 
         let Some(submitted) = self.read_evicted(submitted) else { return };
         let Some(submitted) = self.reload_for(submitted, now) else { return };
-        self.run_due_timers(submitted.opening(), now);
+        if !self.run_due_timers(submitted.opening(), now) {
+            self.service_seats(submitted.opening(), now);
+        }
         if self.backlog.is_closing_lobby(submitted.opening()) {
             return self.backlog.park(submitted);
         }
@@ -118,6 +125,7 @@ impl<T> Partition<T> {
         match submitted {
             Submission::Command(command) => self.decide(command, now),
             Submission::Read(read) => self.read(read, now),
+            Submission::Question(question) => self.answer(question, now),
         }
     }
 
@@ -139,6 +147,22 @@ impl<T> Partition<T> {
             decision = self.working_copy(&opening).opening.decide(&submitted.request);
         }
 
+        let mut found = None;
+        if let Ok(Decision::Accepted(event)) = &decision {
+            match self.check_halls(&opening, event, submitted.clearance.take(), now) {
+                HallCheck::Unneeded => {}
+                HallCheck::Passed(findings) => found = Some(findings),
+                HallCheck::Refused(refusal) => decision = Err(refusal),
+                HallCheck::Unasked(claim) => {
+                    self.drop_copy_if_unscheduled(&submitted);
+                    return self.reserve_halls(*submitted, claim, now);
+                }
+                HallCheck::Failed => {
+                    return self.outputs.push(Output::Reply(submitted.reply_to, Reply::Unknown));
+                }
+            }
+        }
+
         let sent = self.tenure.sent();
         let (n, as_of, outcome) = match decision {
             Ok(Decision::Accepted(event)) => match self.append_submitted(&submitted, event) {
@@ -146,7 +170,12 @@ impl<T> Partition<T> {
                     if Priority::for_command(&submitted.request.command) == Priority::Low {
                         self.linger.add_join(now, self.pipeline.len() > 1);
                     }
-                    let last = sent + 1 + u64::from(self.try_follow_up(&submitted, now));
+                    if let Some(found) = &found {
+                        self.inherit_names(&opening, found, now);
+                    }
+                    self.try_follow_up(&submitted, now);
+                    self.service_seats(&opening, now);
+                    let last = self.tenure.sent().max(sent + 1);
                     (last, last, self.success_outcome(&submitted, true))
                 }
                 Err(AppendFailure::TooLarge { max_bytes }) => {
@@ -168,11 +197,29 @@ impl<T> Partition<T> {
             Err(refusal) => (self.refusal_barrier(now), sent, refused(refusal)),
         };
 
-        let schedules = matches!(submitted.request.command, Command::Schedule(_));
-        if schedules && self.working_copy(&opening).seq == 0 {
-            self.working_set.drop_copy(&opening);
-        }
+        self.drop_copy_if_unscheduled(&submitted);
         self.replies.push(n, as_of, Submission::Command(submitted), outcome);
+    }
+
+    fn inherit_names(&mut self, opening: &OpeningId, found: &HallFindings, now: Timestamp) {
+        if let Some(command) = self.working_copy(opening).opening.names_to_inherit(found) {
+            self.try_timer_command(opening, command, now);
+        }
+    }
+
+    /// Blocks the seats that are out of service, and frees those that are back, however many showings have them. That
+    /// must precede any hold, and a view that has reached the command's position should show it.
+    fn service_seats(&mut self, opening: &OpeningId, now: Timestamp) {
+        while let Some(command) = self.working_copy(opening).opening.seat_service_command()
+            && self.try_timer_command(opening, command, now)
+        {}
+    }
+
+    fn drop_copy_if_unscheduled(&mut self, submitted: &SubmittedCommand<T>) {
+        let schedules = matches!(submitted.request.command, Command::Schedule(_));
+        if schedules && self.working_copy(&submitted.opening).seq == 0 {
+            self.working_set.drop_copy(&submitted.opening);
+        }
     }
 
     /// The refusal for a submission whose opening is archived or unknown.

@@ -300,6 +300,7 @@ impl<T> Partition<T> {
             self.recovery.begin(since);
         }
         self.working_set.clear();
+        self.reservations.clear();
         self.pipeline.clear();
         self.backlog.requeue(self.replies.abandon());
         self.outputs.clear_beacons();

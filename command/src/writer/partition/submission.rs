@@ -1,11 +1,11 @@
-//! What callers send to a partition and wait for: commands and reads.
+//! What callers send to a partition and wait for: commands, reads and questions.
 
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_opening::{Command, Request};
 
 use crate::writer::reads::AnyRead;
-use crate::writer::{Priority, Read, ReadValue};
+use crate::writer::{HallClearance, HallQuestion, Priority, Read, ReadValue};
 
 /// A command and its caller. It is passed in a box, because it is large and moves through several queues.
 #[derive(Debug)]
@@ -14,6 +14,8 @@ pub struct SubmittedCommand<T> {
     pub opening: OpeningId,
     /// The command with its id and actor.
     pub request: Request,
+    /// The other partitions' answers, if the command was returned as [`Reserved`](crate::writer::Reply::Reserved).
+    pub clearance: Option<Box<HallClearance>>,
     /// When the caller stops waiting.
     pub patience_until: Timestamp,
     /// Where to send the reply.
@@ -45,11 +47,23 @@ impl<T> SubmittedRead<T> {
     }
 }
 
-/// Both kinds wait for a takeover, for their turn and for durability in the same queues.
+/// Another partition's question, and its caller.
+#[derive(Debug)]
+pub struct SubmittedQuestion<T> {
+    /// The question.
+    pub question: HallQuestion,
+    /// When the caller stops waiting.
+    pub patience_until: Timestamp,
+    /// Where to send the reply.
+    pub reply_to: T,
+}
+
+/// All kinds wait for a takeover, for their turn and for durability in the same queues.
 #[derive(Debug)]
 pub(crate) enum Submission<T> {
     Command(Box<SubmittedCommand<T>>),
     Read(Box<SubmittedRead<T>>),
+    Question(Box<SubmittedQuestion<T>>),
 }
 
 impl<T> Submission<T> {
@@ -57,6 +71,7 @@ impl<T> Submission<T> {
         match self {
             Self::Command(command) => &command.opening,
             Self::Read(read) => &read.opening,
+            Self::Question(asked) => &asked.question.opening,
         }
     }
 
@@ -64,6 +79,7 @@ impl<T> Submission<T> {
         match self {
             Self::Command(command) => Priority::for_command(&command.request.command),
             Self::Read(read) => read.priority,
+            Self::Question(_) => Priority::High,
         }
     }
 
@@ -71,13 +87,14 @@ impl<T> Submission<T> {
         match self {
             Self::Command(command) => command.patience_until,
             Self::Read(read) => read.patience_until,
+            Self::Question(asked) => asked.patience_until,
         }
     }
 
     pub(super) fn request(&self) -> Option<&Request> {
         match self {
             Self::Command(command) => Some(&command.request),
-            Self::Read(_) => None,
+            Self::Read(_) | Self::Question(_) => None,
         }
     }
 
@@ -89,6 +106,7 @@ impl<T> Submission<T> {
         match self {
             Self::Command(command) => &command.reply_to,
             Self::Read(read) => &read.reply_to,
+            Self::Question(asked) => &asked.reply_to,
         }
     }
 
@@ -96,6 +114,7 @@ impl<T> Submission<T> {
         match self {
             Self::Command(command) => command.reply_to,
             Self::Read(read) => read.reply_to,
+            Self::Question(asked) => asked.reply_to,
         }
     }
 }

@@ -112,8 +112,13 @@ impl Deployment {
         if let Some(owner) = self.owner() {
             let now = self.clock(owner);
             let request = request(command, self.random.random());
-            let submitted =
-                SubmittedCommand { opening: opening(), request, patience_until: now.plus_s(1), reply_to: () };
+            let submitted = SubmittedCommand {
+                clearance: None,
+                opening: opening(),
+                request,
+                patience_until: now.plus_s(1),
+                reply_to: (),
+            };
             self.instances[owner].partition.submit(Box::new(submitted), now);
         }
         self.run(1);

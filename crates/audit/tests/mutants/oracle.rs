@@ -241,6 +241,8 @@ impl Oracle {
                 start_offsets_s: Default::default(),
                 seed_commitment: e.seed_commitment,
                 draw_key_id: e.draw_key_id,
+                halls: Default::default(),
+                rehearsal: None,
             }))],
             Event::OpeningRescheduled(e) => vec![C::Reschedule {
                 title: Some(e.title),

@@ -148,6 +148,8 @@ pub(crate) fn random_schedule(rng: &mut StdRng) -> Schedule {
         start_offsets_s: Default::default(),
         seed_commitment: commitment(&DRAW_SEED),
         draw_key_id: "a".to_owned(),
+        halls: Default::default(),
+        rehearsal: None,
     };
     // A showing with prices must price every seat, also if its hall has none.
     if schedule.plans.values().all(|plan| plan.details.prices().is_empty()) {

@@ -72,10 +72,18 @@ problem_types! {
     NoBeacon = CONFLICT "no-beacon" "The draw does not use a beacon",
         cause: "The opening was scheduled without a randomness beacon.",
         remedy: "Submit no round. A beacon cannot be added later.";
-    HallInUse = CONFLICT "hall-in-use" "The seating plan is in use",
-        cause: "Seats are held or were booked, and the new plan does not keep `seat` with its label and price.",
-        remedy: "Use a plan that only adds seats, or add a new showing.",
-        fields: {"showing": "gangnam-1-1900", "seat": "G7"};
+    HallInUse = CONFLICT "hall-in-use" "The hall is in use",
+        cause: "Another showing is in the hall at that time, as `overlaps` lists. Or seats are held or were booked, and a new plan does not keep `seat` with its label and price.",
+        remedy: "Choose another time or hall, or move the other showing. For a new plan, use one that only adds seats.",
+        fields: {"showing": "gangnam-1-1900", "overlaps": [{
+            "showing": "gangnam-1-1900", "venue": "Lumen Gangnam", "hall": "Hall 1",
+            "starts_at": "2036-03-02T09:30:00Z", "ends_at": "2036-03-02T11:30:00Z",
+            "other": {"opening": "gangnam-w10", "showing": "hall-1-0302-1830", "title": "Paper Moons"}
+        }]};
+    OutOfService = CONFLICT "out-of-service" "The seat is out of service",
+        cause: "The seat is out of service in the whole hall, so one showing cannot put it on sale.",
+        remedy: "Put it back in service with `PATCH /v1/openings/{opening}/halls`.",
+        fields: {"seat": "G7"};
     NothingToAdmit = CONFLICT "nothing-to-admit" "Nobody can be admitted now",
         cause: "The seat window is full, or no present visitor is waiting.",
         remedy: "Wait, or raise the policy's `capacity`.",
@@ -334,8 +342,11 @@ problem_types! {
         cause: "The instance that owns the opening does not respond.",
         remedy: "Retry with the same id after `Retry-After`.";
     OlderInstances = SERVICE_UNAVAILABLE "older-instances" "Unavailable during the upgrade",
-        cause: "An instance of an older release is running, and could not read the resulting event.",
+        cause: "An instance of an older release is running. It could not read the resulting event, or would not check halls for overlaps.",
         remedy: "Retry with the same id once all instances are upgraded.";
+    HallsUnchecked = SERVICE_UNAVAILABLE "halls-unchecked" "Service temporarily unavailable",
+        cause: "The writer of another partition did not say whether its openings use the same halls. Nothing was changed.",
+        remedy: "Retry with the same id after `Retry-After`.";
     LogEndangered = SERVICE_UNAVAILABLE "log-endangered" "Service temporarily unavailable",
         cause: "The Kafka topic allows records to be deleted, or has lost some.",
         remedy: "The operator must repair the topic. Then retry with the same id.";

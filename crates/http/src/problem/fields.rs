@@ -27,6 +27,9 @@ pub(crate) struct ProblemFields {
     /// In `refund-due` problems, `showing-cancelled` if `reason` is `too-late` because the showing was cancelled.
     /// Otherwise the same as `reason`.
     cause: Option<String>,
+    /// In `hall-in-use` problems, up to 100 showings that are in the way.
+    #[schema(inline)]
+    overlaps: Option<Vec<RefusedOverlap>>,
     /// In `refund-due` problems, the refund's id, as in the `refund.due` webhook and the list of refunds.
     refund: Option<String>,
     /// In `refund-due` problems, the amount to refund. If null, refund the whole payment.
@@ -173,6 +176,36 @@ pub(crate) struct RefusedSeat {
     why: Option<SeatProblem>,
     /// In `place-rule` problems, the violated seating rule.
     rule: Option<SeatRule>,
+}
+
+/// An element of `overlaps` in the problem `hall-in-use`.
+#[derive(ToSchema)]
+struct RefusedOverlap {
+    /// The id of the request's showing.
+    showing: String,
+    /// The venue's id.
+    venue: Option<String>,
+    /// The hall's id.
+    hall: String,
+    /// When the other showing starts.
+    #[schema(format = DateTime)]
+    starts_at: String,
+    /// When the other showing ends, or is assumed to.
+    #[schema(format = DateTime)]
+    ends_at: String,
+    /// The other showing, if the key may see it.
+    #[schema(inline)]
+    other: Option<OverlappingShowing>,
+}
+
+#[derive(ToSchema)]
+struct OverlappingShowing {
+    /// The id of its opening.
+    opening: String,
+    /// Its id.
+    showing: String,
+    /// Its title.
+    title: String,
 }
 
 /// Why a seat cannot be held.

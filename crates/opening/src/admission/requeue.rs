@@ -125,6 +125,7 @@ impl Opening {
             event,
             Event::ShowingAdded(_)
                 | Event::ShowingChanged(_)
+                | Event::ShowingsChanged(_)
                 | Event::HallChanged(_)
                 | Event::HouseSeatsReleased(_)
                 | Event::PolicyChanged(_)

@@ -50,6 +50,9 @@ impl Bookings {
                 format!("`{seat}` was cancelled from this booking; make a new booking for it"),
             ));
         }
+        if inventory.showing(at).sale_ended {
+            return Err(Refusal::SaleOver { showing, until: now });
+        }
         inventory.check_seats(at, SeatRules::unrestricted(), &found.seats, &wanted, false)?;
 
         let hall = inventory.hall_of(at).ok_or(Refusal::UnknownPlan)?;

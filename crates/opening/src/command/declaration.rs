@@ -31,6 +31,8 @@ pub(super) enum IdSource {
 #[derive(Clone, Copy)]
 pub(crate) enum Resource<'a> {
     Opening,
+    /// Facts about halls, each of which belongs to its venue.
+    Halls,
     Plan(&'a PlanName),
     /// A showing's place in the programme, which belongs to the whole opening.
     Showing(&'a ShowingId),
@@ -78,6 +80,8 @@ impl Command {
             Self::AddPlan { name, .. } => ("add-plan", Digest, Plan(name)),
             Self::AddShowing { showing, .. } => ("add-showing", Digest, Showing(&showing.showing)),
             Self::ChangeShowing { showing, .. } => ("change-showing", Key, Showing(showing)),
+            Self::ChangeShowings(_) => ("change-showings", Key, Opening),
+            Self::StateHallFacts { .. } => ("state-hall-facts", Key, Halls),
             Self::BlockSeats { showing, .. } => ("block-seats", Key, Seats(showing)),
             Self::UnblockSeats { showing, .. } => ("unblock-seats", Key, Seats(showing)),
             Self::ChangePolicy { .. } => ("change-policy", Key, Opening),
@@ -143,6 +147,8 @@ impl Command {
             Self::ExtendForPayment { .. } => ("extend-for-payment", Digest, Opening),
             Self::CallOff { .. } => ("call-off", Digest, Opening),
             Self::WithholdSeats { .. } => ("withhold-seats", Digest, Opening),
+            Self::ServiceSeats { .. } => ("service-seats", Digest, Opening),
+            Self::InheritNames { .. } => ("inherit-names", Digest, Opening),
             Self::StartPhase => ("start-phase", Digest, Opening),
             Self::OpenSeats => ("open-seats", Digest, Opening),
             Self::GoAway { .. } => ("go-away", Digest, Opening),

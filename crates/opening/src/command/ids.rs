@@ -36,6 +36,9 @@ impl Command {
         if let Self::WithholdSeats { random } = self {
             hasher.update(&random.to_le_bytes());
         }
+        if let Self::ServiceSeats { step } = self {
+            hasher.update(&step.to_le_bytes());
+        }
         derived_id(&Hash(hasher.finalize().into()))
     }
 

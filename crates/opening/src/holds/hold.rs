@@ -207,6 +207,7 @@ impl Hold {
             _ if paid.is_some_and(|paid| !same_seats(paid, &self.seat_ids(inventory))) => {
                 Err(RefundReason::OtherSeats)
             }
+            HoldState::Expired if inventory.showing(self.showing).sale_ended => Err(RefundReason::TooLate),
             HoldState::Expired if now > self.expires_at.plus_s(policy.late_payment_grace_s) => {
                 Err(RefundReason::TooLate)
             }

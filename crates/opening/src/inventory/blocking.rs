@@ -47,13 +47,14 @@ impl Inventory {
     }
 
     /// Takes free seats off sale, all or none. Listed seats that were due to go on sale later become
-    /// permanently blocked.
+    /// permanently blocked, and so do those that are `blocked_for_now`.
     pub(crate) fn block(
         &self,
         now: Timestamp,
         showing: &ShowingId,
         seats: &[SeatId],
         reason: &str,
+        mut blocked_for_now: HashSet<SeatIndex>,
     ) -> Result<Decision, Refusal> {
         check_seat_count("block", seats.len(), MAX_MEMBERS)?;
         check_text("reason", reason)?;
@@ -71,8 +72,8 @@ impl Inventory {
         }
 
         let later = self.sold_later.iter().filter(|((_, of), _)| *of == at);
-        let later: HashSet<SeatIndex> = later.flat_map(|(_, seats)| seats).copied().collect();
-        let kept = filter_by_index(seats, &indexes, |seat| later.contains(&seat));
+        blocked_for_now.extend(later.flat_map(|(_, seats)| seats));
+        let kept = filter_by_index(seats, &indexes, |seat| blocked_for_now.contains(&seat));
         let seats = filter_by_index(seats, &indexes, |seat| self.is_free(at, seat));
         if seats.is_empty() && kept.is_empty() {
             return Ok(Decision::Already);
@@ -98,6 +99,13 @@ impl Inventory {
         let blocked = indexes.iter().copied().filter(|seat| self.is_blocked(at, *seat));
         hall.check_priced("free", &before.showing.prices, blocked)?;
 
+        let of_other_showing = filter_by_index(seats, &indexes, |seat| hall.blocks_for_good(seat));
+        if let Some(seat) = of_other_showing.first().filter(|_| before.showing.shares_hall) {
+            let problem =
+                format!("the showing shares its hall, and its plan leaves `{seat}` to another showing");
+            return Err(Refusal::invalid("free", problem));
+        }
+
         let mut after = before.showing.clone();
         after
             .released
@@ -120,6 +128,22 @@ impl Inventory {
         Ok(Decision::Accepted(
             SeatsUnblocked { at: now, showing: showing.clone(), seats, by_hand: true }.into(),
         ))
+    }
+
+    /// Refuses unless the seats that the plan of `after` blocks are off sale for good in the showing as it is now.
+    pub(crate) fn check_can_share(&self, at: ShowingIndex, after: &Showing) -> Result<(), Refusal> {
+        let (old, new) = self.hall_of(at).zip(self.halls.get(&after.plan)).ok_or(Refusal::UnknownPlan)?;
+        let later = self.sold_later.iter().filter(|((_, of), _)| *of == at);
+        let later: HashSet<SeatIndex> = later.flat_map(|(_, seats)| seats).copied().collect();
+
+        let is_on_sale = |seat: &SeatId| {
+            new.find_seat(seat).is_some_and(|seat| new.blocks_for_good(seat))
+                && old.find_seat(seat).is_some_and(|seat| !self.is_blocked(at, seat) || later.contains(&seat))
+        };
+        new.seats.iter().find(|seat| is_on_sale(seat)).map_or(Ok(()), |seat| {
+            let problem = format!("the plan blocks `{seat}`, but this showing sells it; block it first");
+            Err(Refusal::invalid("shares_hall", problem))
+        })
     }
 
     pub(crate) fn next_sale_start(&self) -> Option<SaleStart> {
@@ -159,7 +183,10 @@ impl Inventory {
         event: &SeatsBlocked,
         policy: &Policy,
     ) -> Result<Option<SaleStart>, ApplyError> {
-        self.set_blocked(&event.showing, &[event.seats.as_slice(), &event.kept].concat(), true, policy)?;
+        let seats = [event.seats.as_slice(), &event.kept].concat();
+        self.set_blocked(&event.showing, &seats, true, policy)?;
+        self.set_block_reason(&event.showing, &seats, &event.reason)?;
+
         let Some(until) = event.until else { return Ok(None) };
         let (at, seats) = self.resolve_seats(&event.showing, &event.seats)?;
         self.sold_later.entry((until, at)).or_default().extend(seats);

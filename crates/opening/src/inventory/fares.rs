@@ -72,7 +72,7 @@ impl Inventory {
     /// Refuses new prices for the showing at `at` if they are invalid or incomplete.
     pub(crate) fn check_new_prices(&self, at: ShowingIndex, showing: &Showing) -> Result<(), Refusal> {
         let hall = self.hall_of(at).ok_or(Refusal::UnknownPlan)?;
-        hall.check_prices_with_blocks("prices", showing, |seat| self.is_blocked(at, seat))
+        hall.check_prices_with_blocks("prices", &showing.prices, |seat| self.is_blocked(at, seat))
     }
 
     /// The currency of a showing's current prices.

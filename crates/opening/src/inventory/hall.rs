@@ -1,16 +1,19 @@
 //! A hall: the seats of one plan, prepared for lookups and searches.
 
+use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::Arc;
 
-use hashbrown::{HashMap, HashSet};
+use hashbrown::HashMap;
 use serde::{Deserialize, Serialize, Serializer};
-use usher_events::ids::{Hash, SeatId};
-use usher_events::plan::{Names, OpensAt, Plan, SeatLabel, Showing};
+use usher_events::halls::{HallKey, SeatLabels};
+use usher_events::ids::{Hash, PlanName, SeatId};
+use usher_events::plan::{Names, OpensAt, Plan, SeatLabel};
 use usher_events::prices::{Fares, Prices};
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
+use super::UnusableSeat;
 use crate::Refusal;
 use crate::choosing::{SeatGeometry, Vacancy};
 use crate::indexes::SeatIndex;
@@ -23,10 +26,14 @@ const MAX_SEAT_PRICE_OVERRIDES: usize = 2_000;
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Hall {
     plan: Hash,
+    /// Empty if the plan gives the hall no name.
+    name: String,
     pub(super) seats: Vec<SeatId>,
     index: HashMap<SeatId, SeatIndex>,
     /// The seats that start off sale.
     blocked: Vec<u32>,
+    /// The seats that start off sale, and do not go on sale at a set time.
+    blocked_for_good: BTreeSet<SeatIndex>,
     /// The seats that go on sale at a set time.
     pub(super) opens: Vec<(Timestamp, SeatIndex)>,
     names: Names,
@@ -49,6 +56,9 @@ impl Hall {
         blocked.sort_unstable();
         let opens = plan.details.opens_at.iter();
         let opens = opens.filter_map(|(seat, OpensAt(at))| Some((*at, find(seat)?))).collect();
+        let for_good = plan.details.blocked.keys().filter(|seat| !plan.details.opens_at.contains_key(*seat));
+        let blocked_for_good = for_good.filter_map(find).collect();
+        let name = plan.seating.name.trim().to_owned();
         let names = Names::from_plan(plan);
         let floor = SeatGeometry::new(plan);
         let vacancy = Arc::new(Vacancy::new(&floor, &blocked));
@@ -56,12 +66,50 @@ impl Hall {
         // The plan was parsed from JSON, so serialising it cannot fail.
         let text = serde_json::to_vec(plan).unwrap_or_default();
         let plan = Hash(blake3::hash(&text).into());
-        Self { plan, seats, index, blocked, opens, names, prices, floor, vacancy }
+        Self { plan, name, seats, index, blocked, blocked_for_good, opens, names, prices, floor, vacancy }
     }
 
     /// The digest of the hall's plan. Halls with the same digest are equal.
     pub fn plan(&self) -> Hash {
         self.plan
+    }
+
+    /// The hall's name, or else that of its `plan`.
+    pub(crate) fn name<'a>(&'a self, plan: &'a PlanName) -> &'a str {
+        if self.name.is_empty() { plan.as_str() } else { &self.name }
+    }
+
+    /// The physical hall that `plan` describes at `venue`.
+    pub(crate) fn key(&self, plan: &PlanName, venue: Option<&str>) -> HallKey {
+        HallKey::new(venue, self.name(plan))
+    }
+
+    pub(crate) fn blocks_for_good(&self, seat: SeatIndex) -> bool {
+        self.blocked_for_good.contains(&seat)
+    }
+
+    /// The seats that a showing with this plan keeps from other showings.
+    pub(crate) fn occupied_seats(&self, shares_hall: bool) -> BTreeSet<SeatId> {
+        let seats = self.seats.iter().zip((0..).map(SeatIndex::new));
+        seats
+            .filter(|(_, at)| !(shares_hall && self.blocks_for_good(*at)))
+            .map(|(id, _)| id.clone())
+            .collect()
+    }
+
+    pub(crate) fn has_prices_of(&self, other: &Self) -> bool {
+        self.prices == other.prices
+    }
+
+    /// Finds `seats`, which may be of another plan of the hall. Returns the index of each with its position in `seats`.
+    pub(crate) fn find_all<'a>(
+        &'a self,
+        seats: &'a [UnusableSeat],
+    ) -> impl Iterator<Item = (SeatIndex, usize)> + 'a {
+        let labels = (!seats.is_empty()).then(|| SeatLabels::from_names(&self.names, self.seats.iter()));
+        seats.iter().enumerate().filter_map(move |(nth, wanted)| {
+            Some((self.find_seat(labels.as_ref()?.find(&wanted.seat, &wanted.label)?)?, nth))
+        })
     }
 
     /// The state of each seat in a new showing.
@@ -73,7 +121,7 @@ impl Hall {
         states
     }
 
-    pub(super) fn find_seat(&self, seat: &SeatId) -> Option<SeatIndex> {
+    pub(crate) fn find_seat(&self, seat: &SeatId) -> Option<SeatIndex> {
         self.index.get(seat).copied()
     }
 
@@ -100,8 +148,8 @@ impl Hall {
     }
 
     /// Refuses the prices of a showing whose seats start as the plan says, if they are invalid or incomplete.
-    pub(crate) fn check_prices(&self, field: &str, showing: &Showing) -> Result<(), Refusal> {
-        self.check_prices_with_blocks(field, showing, |_| true)
+    pub(crate) fn check_prices(&self, field: &str, prices: &Prices) -> Result<(), Refusal> {
+        self.check_prices_with_blocks(field, prices, |_| true)
     }
 
     /// Refuses a showing's prices if they are invalid or incomplete. A seat needs no price only while the plan's block
@@ -109,24 +157,18 @@ impl Hall {
     pub(super) fn check_prices_with_blocks(
         &self,
         field: &str,
-        showing: &Showing,
+        prices: &Prices,
         is_still_blocked: impl Fn(SeatIndex) -> bool,
     ) -> Result<(), Refusal> {
-        self.check_overrides(field, showing)?;
-        if !self.has_prices(&showing.prices) {
+        self.check_overrides(field, prices)?;
+        if !self.has_prices(prices) {
             return Ok(());
         }
 
-        let sold_later: HashSet<SeatIndex> = self.opens.iter().map(|(_, seat)| *seat).collect();
-        let is_off_sale = |seat: SeatIndex| {
-            self.blocked.binary_search(&seat.into()).is_ok()
-                && !sold_later.contains(&seat)
-                && is_still_blocked(seat)
-        };
-        let unpriced =
-            self.names.unpriced().filter(|(_, name)| !showing.prices.category_prices.contains_key(*name));
+        let is_off_sale = |seat: SeatIndex| self.blocks_for_good(seat) && is_still_blocked(seat);
+        let unpriced = self.names.unpriced().filter(|(_, name)| !prices.category_prices.contains_key(*name));
         let on_sale = unpriced.map(|(nth, _)| SeatIndex::new(nth)).filter(|seat| !is_off_sale(*seat));
-        self.check_priced(field, &showing.prices, on_sale)
+        self.check_priced(field, prices, on_sale)
     }
 
     /// Refuses if one of `seats` has no price, although the plan or the showing's `prices` have some.
@@ -169,17 +211,17 @@ impl Hall {
     }
 
     /// Refuses a showing's price overrides if they are too many or invalid for this hall's plan.
-    fn check_overrides(&self, field: &str, showing: &Showing) -> Result<(), Refusal> {
-        if showing.prices.is_empty() {
+    fn check_overrides(&self, field: &str, prices: &Prices) -> Result<(), Refusal> {
+        if prices.is_empty() {
             return Ok(());
         }
-        if showing.prices.seat_prices.len() > MAX_SEAT_PRICE_OVERRIDES {
+        if prices.seat_prices.len() > MAX_SEAT_PRICE_OVERRIDES {
             let problem =
                 format!("expected at most {MAX_SEAT_PRICE_OVERRIDES} seats; use categories for more");
             return Err(Refusal::invalid(format!("{field}.seat_prices"), problem));
         }
         let has_category = |name: &str| self.floor.category_index(name).is_some();
-        let errors = showing.prices.errors(&self.prices, |seat| self.find_seat(seat).is_some(), has_category);
+        let errors = prices.errors(&self.prices, |seat| self.find_seat(seat).is_some(), has_category);
         let first = errors.into_iter().next().map(|error| error.within(field));
         first.map_or(Ok(()), |error| Err(Refusal::invalid(error.path, error.problem)))
     }

@@ -73,9 +73,13 @@ impl Inventory {
             return Err(Refusal::HallInUse { showing: showing.showing, seat: seat.clone() });
         }
 
+        if showing.shares_hall && !is_unsold {
+            self.check_can_share(at, &showing)?;
+        }
+
         let carried_over = |seat| old.find_seat(&new.seat_id(seat)).filter(|_| !is_unsold);
         let is_still_blocked = |seat| carried_over(seat).is_none_or(|seat| self.is_blocked(at, seat));
-        new.check_prices_with_blocks("prices", &showing, is_still_blocked)?;
+        new.check_prices_with_blocks("prices", &showing.prices, is_still_blocked)?;
 
         Ok(Decision::Accepted(HallChanged { at: now, showing, fresh: is_unsold }.into()))
     }
@@ -95,6 +99,8 @@ impl Inventory {
             old_hall.seats.iter().map(|seat| new.find_seat(seat).filter(|_| !event.fresh)).collect();
         let reseating = Reseating { showing: at, old_hall, is_fresh: event.fresh, new_indexes };
 
+        let reasons = Vec::from_iter(self.block_reasons_in(at));
+        self.block_reasons.retain(|(showing, _), _| *showing != at);
         self.invalidate_availability();
         let before =
             std::mem::replace(&mut self.showings[at.position()], ShowingSeats::new(&event.showing, &new));
@@ -103,6 +109,10 @@ impl Inventory {
             self.set_seat_states(at, &seats.filter_map(|(_, seat)| *seat).collect::<Vec<_>>(), state, policy);
         }
         self.set_released_house_seats(&event.showing, policy)?;
+        for (seat, reason) in reasons {
+            self.block_reasons
+                .extend(reseating.new_indexes[seat.position()].map(|seat| ((at, seat), reason)));
+        }
 
         self.sold_later.retain(|(_, showing), seats| {
             reseating.apply(*showing, seats);

@@ -29,7 +29,7 @@ impl Inventory {
     }
 
     /// Refuses if the showing is cancelled or its sale has ended. The venue's own ticket may hold seats after
-    /// the sale.
+    /// the sale, unless staff have ended it for good.
     pub(crate) fn check_on_sale(
         &self,
         at: ShowingIndex,
@@ -38,7 +38,9 @@ impl Inventory {
         policy: &Policy,
     ) -> Result<(), Refusal> {
         let showing = self.showing(at);
-        if policy.is_on_sale(showing, now) || ticket == Ticket::HOUSE && !showing.cancelled {
+        if policy.is_on_sale(showing, now)
+            || ticket == Ticket::HOUSE && !showing.cancelled && !showing.sale_ended
+        {
             return Ok(());
         }
 

@@ -67,6 +67,9 @@ impl Opening {
         let (showing, freed) = self.inventory.resolve_seats(&event.showing, &event.freed)?;
         let state = if event.blocked.is_some() { SeatState::Blocked } else { SeatState::Free };
         self.inventory.set_seat_states(showing, &freed, state, &self.policy);
+        if let Some(reason) = &event.blocked {
+            self.inventory.set_block_reason(&event.showing, &event.freed, reason)?;
+        }
         self.returns.record_cancelled_seats(showing, &freed);
         self.bookings.apply_cancelled(event, &freed)?;
         self.customers.seats_cancelled(self.person_of(&event.ticket), freed.len());
@@ -80,6 +83,10 @@ impl Opening {
         let blocks_all = event.blocked.is_some() && event.blocked_seats.is_empty();
         self.inventory.set_blocked(&event.showing, &event.left, blocks_all, &self.policy)?;
         self.inventory.set_blocked(&event.showing, &event.blocked_seats, true, &self.policy)?;
+        if let Some(reason) = &event.blocked {
+            let blocked = if blocks_all { &event.left } else { &event.blocked_seats };
+            self.inventory.set_block_reason(&event.showing, blocked, reason)?;
+        }
         self.inventory.set_seat_states(showing, &seats, SeatState::Booked, &self.policy);
         self.bookings.apply_moved(event, seats)
     }

@@ -40,7 +40,7 @@ pub(crate) fn check_showing(path: &str, showing: &Showing) -> Result<(), Refusal
     let field = |name: &str| format!("{path}{name}");
     check_text(&field("title"), &showing.title)?;
     check_titles(&field("titles"), &showing.titles)?;
-    check_time_zone(&field("time_zone"), showing)?;
+    check_time_zone(&field("time_zone"), showing.time_zone.as_ref())?;
     check_time(&field("starts_at"), showing.starts_at)?;
     if let Some(ends_at) = showing.ends_at {
         check_time(&field("ends_at"), ends_at)?;
@@ -87,8 +87,8 @@ pub(crate) fn check_titles(field: &str, titles: &Titles) -> Result<(), Refusal> 
 }
 
 /// Requires an IANA time zone name, because browsers and calendars accept no others.
-fn check_time_zone(field: &str, showing: &Showing) -> Result<(), Refusal> {
-    let Some(name) = &showing.time_zone else { return Ok(()) };
+pub(crate) fn check_time_zone(field: &str, name: Option<&String>) -> Result<(), Refusal> {
+    let Some(name) = name else { return Ok(()) };
     let known = TimeZone::get(name).is_ok_and(|zone| zone.iana_name().is_some());
     let unknown = || Refusal::invalid(field, format!("`{name}` is not a time zone like `Asia/Seoul`"));
     if known { Ok(()) } else { Err(unknown()) }
@@ -150,7 +150,7 @@ pub(crate) fn check_showing_limits(field: &str, showings: usize, seats: usize) -
     check_count_limit(field, seats, "seats in all its showings", MAX_TOTAL_SHOWING_SEATS)
 }
 
-fn check_count_limit(field: &str, count: usize, what: &str, max: usize) -> Result<(), Refusal> {
+pub(crate) fn check_count_limit(field: &str, count: usize, what: &str, max: usize) -> Result<(), Refusal> {
     let problem = || {
         format!(
             "the opening would have {count} {what}, but the limit is {max}; put the rest into another \

@@ -19,6 +19,16 @@ struct Zones {
     latest_offset: Option<String>,
 }
 
+impl Zones {
+    fn add(&mut self, zone: &String) {
+        if is_fixed_offset(zone) {
+            self.latest_offset.get_or_insert_default().clone_from(zone);
+        } else if !self.named.contains(zone) {
+            self.named.insert(zone.clone());
+        }
+    }
+}
+
 fn venue_key(showing: &Showing) -> Option<String> {
     showing.venue.as_deref().map(name_key)
 }
@@ -30,13 +40,18 @@ impl VenueZones {
         zones
     }
 
+    /// Like [`Self::of`], for `others` that are known to be at the venue of `showing`.
+    pub(super) fn beside<'a>(showing: &Showing, others: impl Iterator<Item = &'a Showing>) -> Self {
+        let mut zones = None::<Zones>;
+        others
+            .filter_map(|other| other.time_zone.as_ref())
+            .for_each(|zone| zones.get_or_insert_default().add(zone));
+        Self(zones.map(|zones| (venue_key(showing), zones)).into_iter().collect())
+    }
+
     fn add(&mut self, showing: &Showing) {
-        let Some(zone) = showing.time_zone.clone() else { return };
-        let zones = self.0.entry(venue_key(showing)).or_default();
-        if is_fixed_offset(&zone) {
-            zones.latest_offset = Some(zone);
-        } else {
-            zones.named.insert(zone);
+        if let Some(zone) = &showing.time_zone {
+            self.0.entry(venue_key(showing)).or_default().add(zone);
         }
     }
 
@@ -75,13 +90,15 @@ impl VenueZones {
     }
 }
 
-/// Returns the showings of a new opening, with the time zones that they omit.
-pub(crate) fn with_time_zones(
-    showings: &[Showing],
+/// Returns new `showings` with the time zones that they omit. `list` is their field in the request.
+pub(crate) fn with_time_zones<'a>(
+    list: &str,
+    existing: impl Iterator<Item = &'a Showing>,
+    showings: &'a [Showing],
     start_offsets_s: &BTreeMap<ShowingId, i32>,
 ) -> Result<Vec<Showing>, Refusal> {
     let offset_s = |showing: &Showing| start_offsets_s.get(&showing.showing).copied().unwrap_or(0);
-    let mut zones = VenueZones::of(showings);
+    let mut zones = VenueZones::of(existing.chain(showings));
     let mut showings = showings.to_vec();
 
     // Showings written in UTC come last, so that they can take the others' offsets.
@@ -89,7 +106,7 @@ pub(crate) fn with_time_zones(
         Vec::from_iter(showings.iter_mut().enumerate().filter(|(_, it)| it.time_zone.is_none()));
     incomplete.sort_by_key(|(_, showing)| offset_s(showing) == 0);
     for (i, showing) in incomplete {
-        showing.time_zone = zones.zone_for(&format!("showings[{i}]."), showing, offset_s(showing))?;
+        showing.time_zone = zones.zone_for(&format!("{list}[{i}]."), showing, offset_s(showing))?;
         zones.add(showing);
     }
     Ok(showings)

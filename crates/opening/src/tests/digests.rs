@@ -57,6 +57,8 @@ fn command_behind(fixture: &str) -> Command {
             start_offsets_s: [(showing_id(EVENING_SHOWING), 9 * 3_600)].into(),
             seed_commitment: event.seed_commitment,
             draw_key_id: event.draw_key_id,
+            halls: Default::default(),
+            rehearsal: None,
         })),
         Event::PlanAdded(event) => Command::AddPlan { name: event.name, plan: event.plan.into() },
         Event::ShowingAdded(event) => {

@@ -95,6 +95,8 @@ pub(super) fn schedule() -> Schedule {
         seed_commitment: commitment(&DRAW_SEED),
         draw_key_id: "key-1".to_owned(),
         poster: None,
+        halls: Default::default(),
+        rehearsal: None,
     }
 }
 
@@ -120,6 +122,8 @@ pub(super) fn scheduled_event_from(schedule: Schedule) -> Event {
         plans: schedule.plans,
         showings: schedule.showings,
         poster: None,
+        halls: Default::default(),
+        rehearsal: None,
     }
     .into()
 }

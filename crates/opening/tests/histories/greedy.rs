@@ -153,6 +153,8 @@ pub(crate) fn random_schedule(sale: SaleKind, claims: bool, random: &mut StdRng)
         seed_commitment: commitment(&DRAW_SEED),
         draw_key_id: "key-1".to_owned(),
         poster: None,
+        halls: Default::default(),
+        rehearsal: None,
     }
 }
 

@@ -425,6 +425,8 @@ fn any_schedule() -> impl Strategy<Value = Schedule> {
                 seed_commitment: commitment(&DRAW_SEED),
                 draw_key_id: "key-1".to_owned(),
                 poster: None,
+                halls: Default::default(),
+                rehearsal: None,
             }
         },
     )

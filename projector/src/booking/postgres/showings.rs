@@ -66,5 +66,7 @@ fn showing_from_row(row: &PgRow) -> Result<Showing, sqlx::Error> {
         region: row.try_get("region")?,
         external_id: row.try_get("external_id")?,
         prices: json_or_default(row, "prices")?,
+        shares_hall: false,
+        sale_ended: false,
     })
 }

@@ -37,6 +37,8 @@ pub(super) fn scheduled_event() -> Event {
         showings: Vec::new(),
         plans: BTreeMap::new(),
         poster: None,
+        halls: Default::default(),
+        rehearsal: None,
     }
     .into()
 }

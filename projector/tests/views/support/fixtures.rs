@@ -41,6 +41,8 @@ pub(crate) fn opening_scheduled() -> Event {
         plans: request.plans,
         showings: request.showings,
         poster: None,
+        halls: Default::default(),
+        rehearsal: None,
     }
     .into()
 }

@@ -95,6 +95,8 @@ pub(crate) fn schedule() -> Schedule {
         seed_commitment: commitment(&DRAW_SEED),
         draw_key_id: "key-1".to_owned(),
         poster: None,
+        halls: Default::default(),
+        rehearsal: None,
     }
 }
 

@@ -91,6 +91,8 @@ fn scheduled() -> OpeningScheduled {
         beacon: None,
         plans: Default::default(),
         showings: Vec::new(),
+        halls: Default::default(),
+        rehearsal: None,
     }
 }
 

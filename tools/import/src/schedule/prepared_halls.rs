@@ -67,6 +67,8 @@ fn as_published(draft: &ScheduledShowing) -> Option<Showing> {
         region: draft.region.clone(),
         prices: draft.prices.clone(),
         external_id: None,
+        shares_hall: false,
+        sale_ended: false,
     })
 }
 

@@ -4,10 +4,10 @@ use std::collections::VecDeque;
 
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
-use usher_opening::{CommandResult, Refusal};
+use usher_opening::{CommandResult, HallFindings, Refusal};
 
-use crate::writer::Reply;
 use crate::writer::partition::Submission;
+use crate::writer::{HallAnswer, Reply};
 
 /// A decided command's [`Reply`], without its log position.
 #[derive(Debug)]
@@ -18,6 +18,8 @@ pub(crate) enum CommandOutcome {
         resource: Box<CommandResult>,
     },
     Refused(Box<Refusal>),
+    /// The answer to a question.
+    Found(Box<HallFindings>),
 }
 
 #[derive(Debug)]
@@ -76,6 +78,7 @@ impl<T> PendingReplies<T> {
         let reply = match outcome {
             CommandOutcome::Done { created, resource } => Reply::Done { created, resource, position },
             CommandOutcome::Refused(refusal) => Reply::Refused { refusal, position },
+            CommandOutcome::Found(found) => Reply::Answered(Box::new(HallAnswer::Found(*found))),
         };
         Some((submitted, reply))
     }

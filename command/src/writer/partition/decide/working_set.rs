@@ -38,6 +38,14 @@ impl WorkingSet {
         self.working_copies.contains_key(opening)
     }
 
+    pub(crate) fn copy(&self, opening: &OpeningId) -> Option<&OpeningWithChainHead> {
+        self.working_copies.get(opening)
+    }
+
+    pub(crate) fn copies(&self) -> impl Iterator<Item = (&OpeningId, &OpeningWithChainHead)> {
+        self.working_copies.iter()
+    }
+
     pub(crate) fn copy_count(&self) -> usize {
         self.working_copies.len()
     }

@@ -64,6 +64,8 @@ impl Sale {
             start_offsets_s: Default::default(),
             seed_commitment: commitment(&DRAW_SEED),
             draw_key_id: "key-1".to_owned(),
+            halls: Default::default(),
+            rehearsal: None,
         };
 
         let checker = HistoryChecker::new(opening_id());

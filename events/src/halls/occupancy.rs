@@ -4,13 +4,15 @@ use std::collections::HashMap;
 use std::hash::Hash;
 use std::ops::Range;
 
-use usher_events::time::Timestamp;
+use crate::time::Timestamp;
 
 /// The longest time for which a showing without an end occupies its hall.
 pub const ASSUMED_LENGTH_MS: i64 = 3_600_000;
 
+/// The time for which a showing occupies its hall.
 pub type Period = Range<Timestamp>;
 
+/// Whether two periods share a moment. One may start when the other ends.
 pub fn is_overlap(one: &Period, other: &Period) -> bool {
     one.start < other.end && other.start < one.end
 }

@@ -1,0 +1,132 @@
+//! What the writers of different openings tell each other about halls.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+use usher_events::halls::{HallKey, Period, PlaceKey, ShownNames, is_overlap};
+use usher_events::ids::{OpeningId, SeatId, ShowingId};
+use usher_events::time::Timestamp;
+
+use super::calendar::is_in;
+
+/// The hall time that an event would newly take, and the names that it would give.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HallClaim {
+    at: Timestamp,
+    #[serde(with = "crate::as_pairs")]
+    periods: BTreeMap<HallKey, Vec<ClaimedPeriod>>,
+    names: BTreeSet<PlaceKey>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct ClaimedPeriod {
+    pub(super) period: Period,
+    /// Whether a conflict depends on the seats, even with a showing that does not share its hall.
+    pub(super) needs_seats: bool,
+}
+
+impl HallClaim {
+    pub(super) fn new(
+        at: Timestamp,
+        periods: Vec<(HallKey, Vec<ClaimedPeriod>)>,
+        names: BTreeSet<PlaceKey>,
+    ) -> Option<Self> {
+        (!periods.is_empty() || !names.is_empty()).then(|| Self {
+            at,
+            periods: BTreeMap::from_iter(periods),
+            names,
+        })
+    }
+
+    /// When the event was decided. No claimed period starts earlier.
+    pub fn at(&self) -> Timestamp {
+        self.at
+    }
+
+    /// The keys that the new names would have as ids.
+    pub fn names(&self) -> impl Iterator<Item = &PlaceKey> {
+        self.names.iter()
+    }
+
+    /// Whether the answers to this claim also answer `other`.
+    pub fn covers(&self, other: &Self) -> bool {
+        let is_covered = |hall: &HallKey, wanted: &ClaimedPeriod| {
+            self.periods_in(hall).iter().any(|asked| {
+                asked.period.start <= wanted.period.start
+                    && wanted.period.end <= asked.period.end
+                    && (asked.needs_seats || !wanted.needs_seats)
+            })
+        };
+        other.names.is_subset(&self.names)
+            && other.periods.iter().all(|(hall, wanted)| wanted.iter().all(|it| is_covered(hall, it)))
+    }
+
+    /// Whether the events behind two claims could conflict.
+    pub fn competes_with(&self, other: &Self) -> bool {
+        let shares_time = |(hall, own): (&HallKey, &Vec<ClaimedPeriod>)| {
+            other
+                .periods_in(hall)
+                .iter()
+                .any(|theirs| own.iter().any(|it| is_overlap(&it.period, &theirs.period)))
+        };
+        self.periods.iter().any(shares_time) || self.names_a_place_of(other) || other.names_a_place_of(self)
+    }
+
+    fn names_a_place_of(&self, other: &Self) -> bool {
+        let is_used = |name| other.names.contains(name) || other.periods.keys().any(|hall| is_in(hall, name));
+        self.names.iter().any(is_used)
+    }
+
+    pub(super) fn periods_in(&self, hall: &HallKey) -> &[ClaimedPeriod] {
+        self.periods.get(hall).map_or(&[], Vec::as_slice)
+    }
+}
+
+/// A showing that occupies a hall.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs, reason = "fields are named as in the showing")]
+pub struct HallUse {
+    pub showing: ShowingId,
+    pub title: String,
+    pub venue: Option<String>,
+    /// The name in the hall's plan.
+    pub hall: String,
+    pub starts_at: Timestamp,
+    /// The showing's end, or the one that is assumed.
+    pub ends_at: Timestamp,
+    pub(super) key: HallKey,
+    pub(super) is_shared: bool,
+    /// The occupied seats. They are listed only if a conflict depends on them.
+    pub(super) seats: BTreeSet<SeatId>,
+}
+
+/// What other openings have found for a [`HallClaim`].
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HallFindings {
+    /// Their showings in the claimed periods.
+    pub uses: Vec<(OpeningId, HallUse)>,
+    /// All names that they know.
+    pub names: ShownNames,
+    /// The claimed names that are ids of places where they have showings.
+    pub names_in_use: BTreeSet<PlaceKey>,
+}
+
+impl HallFindings {
+    /// Adds the findings of further openings.
+    pub fn merge(&mut self, other: &Self) {
+        self.uses.extend_from_slice(&other.uses);
+        self.names.merge(&other.names);
+        self.names_in_use.extend(other.names_in_use.iter().cloned());
+    }
+}
+
+/// Two showings that would be in one hall at one time.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct HallConflict {
+    /// The showing of the refused command.
+    pub showing: ShowingId,
+    /// The other showing's opening, unless it is the same.
+    pub other_opening: Option<OpeningId>,
+    /// The other showing.
+    pub other: HallUse,
+}
