@@ -211,10 +211,11 @@ impl ApiClient {
         Wait::DEFAULT.every_ms(100).until("the lobby to end", opened).await;
     }
 
-    /// Schedules an opening that opens in `seconds`.
+    /// Schedules an opening that opens in `seconds`. Its hall is named after it, so that no two openings overlap.
     pub async fn schedule_in(&self, seconds: i64, seats: usize, capacity: u32) -> ApiResponse {
         let now = jiff::Timestamp::now();
-        let hall = halls::one_category("All", &halls::numbered("S", 0..seats), 20);
+        let mut hall = halls::one_category("All", &halls::numbered("S", 0..seats), 20);
+        hall["name"] = json!(format!("Hall of {}", self.opening));
         let body = json!({
             "title": "A journey",
             "opens_at": (now + jiff::SignedDuration::from_secs(seconds)).to_string(),
