@@ -9,6 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { generateKeyPairSync, randomInt, randomUUID, sign } from "node:crypto";
 import { chromium } from "playwright-core";
+import { HallRegister } from "./support/hall-register.mjs";
 
 export const KEY = "an-operator-key-for-the-tests-of-pages";
 export const MERCHANT_KEY = "a-merchant-key-for-the-tests-of-pages-";
@@ -117,6 +118,7 @@ class Frontend {
 /** A running usher: `serve` with a data directory of its own, or the roles. */
 export class Service {
   frontend = new Frontend();
+  halls = new HallRegister();
   base = "";
   /** @type {string[]} The URLs of the instances that take commands. */
   commands = [];
@@ -140,6 +142,8 @@ export class Service {
    * tells commands from queries as the one in docs/operate/proxy.md does. */
   static async startRoles(more = {}, { hasTwoCommands = false, binary = BINARY, querySettings = {}, commandSettings = (_at) => ({}) } = {}) {
     const service = new Service();
+    // Other services have used the same log.
+    service.halls = new HallRegister({ isShared: true });
     const servers = ["USHER_KAFKA__BROKERS", "USHER_REDIS__URL", "USHER_POSTGRES__URL"].map((name) => [name, process.env[name]]);
     const ring = (secret) => `[{id = "a", secret = "${secret.repeat(42)}A"}]`;
     const isQuery = ({ method, url }) => ["GET", "HEAD"].includes(method) && !url.startsWith("/.well-known/");
@@ -201,12 +205,13 @@ export class Service {
     return this.operate("PATCH", opening, { opens_at: new Date().toISOString() });
   }
 
-  /** Schedules an opening of a name of its own that opens in so many seconds. */
-  async schedule({ opensInS = 5, policy = {}, halls = {}, ...more } = {}) {
+  /** Schedules an opening of a name of its own that opens in so many seconds. Its halls are its own too, unless
+   * `inSameHalls` asks for those that earlier openings have. */
+  async schedule({ opensInS = 5, policy = {}, halls = {}, inSameHalls = false, ...more } = {}) {
     const opening = `o-${randomUUID()}`;
     const at = (seconds) => new Date(Date.now() + seconds * 1_000).toISOString();
     const seats = ["G6", "G7", "G8"].map((guid) => ({ seat_guid: guid, category: "All" }));
-    await this.operate("PUT", opening, {
+    const body = {
       title: "Northern Lights: the concert film",
       opens_at: at(opensInS),
       closes_at: at(3_600),
@@ -216,7 +221,8 @@ export class Service {
       showings: [{ showing: "evening", title: "Evening", starts_at: at(86_400), plan: "hall" }],
       ...halls,
       ...more,
-    });
+    };
+    await this.operate("PUT", opening, inSameHalls ? body : this.halls.inOwnHalls(body));
     return opening;
   }
 }

@@ -20,7 +20,7 @@ const JSON_BLOCK = /(?<!```\n)^```json\n(.*?)^```$/gms;
 
 /** Routes in the manual that the OpenAPI description omits: a payment provider's, and those that usher's instances
  * use among themselves. */
-const FOREIGN_ROUTE = /^\/v1\/(payments\/|command-batches$|exchange-steps$)/;
+const FOREIGN_ROUTE = /^\/v1\/(payments\/|command-batches$|exchange-steps$|hall-questions$)/;
 
 /** @param {string} page @param {string} commandLine @returns {ManualRequest[]} */
 function parseCurl(page, commandLine) {
