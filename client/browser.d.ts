@@ -66,7 +66,8 @@ export interface QueueState extends Activity {
   isWaitlisted: boolean;
   /** Whether the visitor has declined the free seats and waits for others. */
   hasDeclined: boolean;
-  /** What the visitor is waiting for after `waitForVenue`, while the phase is `away`. */
+  /** What the visitor is waiting for after `waitForVenue`, while the phase is `away`. These are ids: a showing there
+   * has the names to display, as `venue_name ?? venue` and `hall_name ?? hall`. */
   awaitedVenue: { venue: string; hall: string | null } | null;
   /** Whether a member's place was taken without their claim, so that its booking will be on this device only. */
   isDeviceOnly: boolean;
@@ -113,7 +114,7 @@ export interface Queue extends Store<QueueState> {
 }
 
 export interface VenueRequest {
-  /** The `venue` of a showing. */
+  /** The `venue` of a showing, and not its `venue_name`. */
   venue: string;
   /** The `hall` of a showing. If the venue's other halls have seats, only this one is watched. */
   hall?: string | null;
@@ -160,6 +161,7 @@ export interface Seat {
 }
 
 export interface Hall {
+  /** The plan's name. After a rename, display the showing's `hall_name` instead. */
   name: string;
   /** The box around the seats' centres and the drawn areas. */
   bounds: { left: number; top: number; right: number; bottom: number };
@@ -173,7 +175,8 @@ export interface Hall {
   areas: Record<string, unknown>[];
 }
 
-/** Something that staff have changed, with the value that this device last saw before. */
+/** Something that staff have changed, with the value that this device last saw before. A new name for the same
+ * venue or hall is not a change. */
 export type BookingChange =
   | { kind: "film"; previous: Pick<Showing, "title" | "titles"> }
   | { kind: "time"; previous: Pick<Showing, "starts_at" | "ends_at"> }
@@ -222,6 +225,7 @@ export interface Booking {
 }
 
 export interface SeatsState extends Activity {
+  /** Includes those that cannot be booked, such as those that are `cancelled` or have `sale_ended`. */
   showings: Showing[];
   /** The selected showing; null once the visit is over. */
   showing: Showing | null;
@@ -302,7 +306,8 @@ export interface TimetableQuery {
 export interface Timetable {
   /** Up to 20 sales that span venues or name none, or else the only sale. */
   onsales(): Promise<Onsale[]>;
-  venues(): Promise<{ venue: string; region: string | null }[]>;
+  /** Display `venue_name ?? venue`, and filter by `venue`. */
+  venues(): Promise<{ venue: string; venue_name?: string; region: string | null }[]>;
   /** All films that are on, those with the most showings first. */
   films(): Promise<Film[]>;
   /** A page of one day's showings, each with its seats left and the opening that sells it. */

@@ -57,7 +57,7 @@ function render() {
   const trouble = sentences([lookup?.state === "failed" && signInFailed, isOtherMember() && otherMember]);
   const isHidden = isChecking || isMemberHidden();
   const tickets = isHidden ? [] : storedTickets(Date.now());
-  places.render(language, isHidden);
+  places.render(language, isHidden, choice.venues);
   view.renderOwn(language, tickets, {
     notice: isChecking ? loading : trouble,
     isSignedIn: Boolean(currentSignIns()?.id),

@@ -55,6 +55,8 @@ export class OwnPlaces {
   #views = new Map();
   /** @type {Language | undefined} */
   #language;
+  /** @type {import("../venues/venue-chooser.js").Venue[]} */
+  #venues = [];
   #list = element("ul", { id: "places", hidden: true });
   #onChange;
 
@@ -65,9 +67,11 @@ export class OwnPlaces {
     setInterval(() => document.hidden || this.#update(), TICK_MS);
   }
 
-  /** @param {Language} language @param {import("./place-loader.js").StoredPlace[]} places @param {boolean} isHidden */
-  render(language, places, isHidden) {
+  /** @param {Language} language @param {import("./place-loader.js").StoredPlace[]} places @param {boolean} isHidden
+   * @param {import("../venues/venue-chooser.js").Venue[]} venues */
+  render(language, places, isHidden, venues) {
     this.#language = language;
+    this.#venues = venues;
 
     // A place that has ended stays on this page, to say so, for as long as its owner uses the browser.
     const isNews = (/** @type {PlaceReader} */ { hasEnded, session, version }) =>
@@ -90,7 +94,7 @@ export class OwnPlaces {
     }
 
     const cards = [...this.#readers.values()]
-      .flatMap((reader) => placeCards(language, reader).map((card) => ({ reader, card })))
+      .flatMap((reader) => placeCards(language, reader, this.#venues).map((card) => ({ reader, card })))
       .sort((a, b) => (a.card.deadline ?? Number.MAX_VALUE) - (b.card.deadline ?? Number.MAX_VALUE));
 
     const views = new Map();

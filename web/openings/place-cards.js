@@ -9,8 +9,10 @@ import { seatList, seatOfPlace } from "../seats/seat-names.js";
 import { beginning as formatStart } from "../seats/showings.js";
 import { showingName } from "../shared/showing-name.js";
 import { localMoment, number } from "../shared/words.js";
+import { shownVenueOf } from "../venues/venue-name.js";
 
 /**
+ * @typedef {import("../venues/venue-chooser.js").Venue[]} Venues
  * @typedef {import("./start-messages.js").Language} Language
  * @typedef {import("./place-reader.js").PlaceReader} PlaceReader
  *
@@ -66,8 +68,9 @@ function turnCard({ tag, messages }, { session }, ticket) {
   return { ...card, kind: "inside", deadline, note: words.insideNote };
 }
 
-/** @param {Language} language @param {PlaceReader} reader @param {any} ticket In the lobby or the queue. @returns {Card} */
-function queueCard({ tag, messages: { page } }, { session, status }, ticket) {
+/** @param {Language} language @param {PlaceReader} reader @param {any} ticket In the lobby or the queue.
+ * @param {Venues} venues @returns {Card} */
+function queueCard({ tag, messages: { page } }, { session, status }, ticket, venues) {
   const words = placeMessages[tag];
   if (status.state === "scheduled") return { kind: "lobby", heading: page.lobbyTitle, note: words.lobbyNote };
 
@@ -76,7 +79,7 @@ function queueCard({ tag, messages: { page } }, { session, status }, ticket) {
   if (ticket.state === "away") {
     const isWatching = wait?.ticket === ticket.ticket && wait.phase !== "resumed";
     return isWatching
-      ? { kind: "watching", heading: words.watching(wait.venue), facts, note: words.watchingNote }
+      ? { kind: "watching", heading: words.watching(shownVenueOf(venues, wait.venue)), facts, note: words.watchingNote }
       : { kind: "away", heading: words.away, facts, note: words.awayNote };
   }
 
@@ -88,8 +91,8 @@ function queueCard({ tag, messages: { page } }, { session, status }, ticket) {
 
 /** The card for a visitor without holds, if anything is worth saying.
  * @param {Language} language @param {PlaceReader} reader @param {import("./place-reader.js").Reading} reading
- * @returns {Card | null} */
-function ticketCard(language, reader, reading) {
+ * @param {Venues} venues @returns {Card | null} */
+function ticketCard(language, reader, reading, venues) {
   const { tag, messages } = language;
   const { status, ticket } = reading;
   /** @type {(heading: string) => Card} */
@@ -102,11 +105,12 @@ function ticketCard(language, reader, reading) {
   if (status.cancelled) return ended(messages.page.calledOffTitle);
   if (status.ended) return ended(messages.page.closedTitle);
 
-  return (["admitted", "inside"].includes(ticket.state) ? turnCard : queueCard)(language, reader, ticket);
+  if (["admitted", "inside"].includes(ticket.state)) return turnCard(language, reader, ticket);
+  return queueCard(language, reader, ticket, venues);
 }
 
-/** @param {Language} language @param {PlaceReader} reader @returns {Card[]} */
-export function placeCards(language, reader) {
+/** @param {Language} language @param {PlaceReader} reader @param {Venues} venues @returns {Card[]} */
+export function placeCards(language, reader, venues) {
   const { reading, session } = reader;
   if (!reading) return reader.hasEnded ? [] : [unknownCard(language)];
 
@@ -114,7 +118,8 @@ export function placeCards(language, reader) {
   const cards = holds.map((hold) => holdCard(language, reader, hold));
   const isHolding = holds.some(({ state, pay_by: payBy }) => state === "live" && !payBy);
   // A slow payment outlasts the visit, whose end is then no news.
-  const own = isHolding || (holds.length > 0 && !isInLine(reading)) ? null : ticketCard(language, reader, reading);
+  const own =
+    isHolding || (holds.length > 0 && !isInLine(reading)) ? null : ticketCard(language, reader, reading, venues);
   if (own) cards.unshift(own);
 
   // Only the server knows what follows a deadline, which an outage can extend.

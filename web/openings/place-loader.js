@@ -51,12 +51,13 @@ export class PlaceLoader {
   }
 
   /** @param {import("./start-messages.js").Language} language
-   * @param {boolean} isHidden Whether the stored places may be another member's. */
-  render(language, isHidden) {
+   * @param {boolean} isHidden Whether the stored places may be another member's.
+   * @param {import("../venues/venue-chooser.js").Venue[]} venues */
+  render(language, isHidden, venues) {
     const places = isHidden ? [] : storedPlaces();
     if (places.length > 0 && !this.#isRequested) void this.#load();
 
-    this.#places?.render(language, places, isHidden);
+    this.#places?.render(language, places, isHidden, venues);
     this.openings = places.filter(({ session }) => session.recall("place")).map(({ session }) => session.opening);
   }
 

@@ -4,7 +4,7 @@
 import { OnsaleView } from "./onsale-view.js";
 import { openingRow } from "./opening-list.js";
 import { startMessages } from "./start-messages.js";
-import { ticketRow } from "./ticket-list.js";
+import { ticketRow, withCurrentVenueName } from "./ticket-list.js";
 import { button, element, fill as renderIfChanged, say as setText } from "../seats/element.js";
 import { signOut } from "../shared/member.js";
 import { organiser } from "../shared/organiser.js";
@@ -64,7 +64,8 @@ export class StartView {
 
     $("mine").hidden = tickets.length === 0;
     document.body.classList.toggle("has-tickets", tickets.length > 0);
-    renderIfChanged($("tickets"), [language.tag, tickets], () => tickets.map((ticket) => ticketRow(language, ticket)));
+    const named = tickets.map((ticket) => withCurrentVenueName(ticket, this.#choice.venues));
+    renderIfChanged($("tickets"), [language.tag, named], () => named.map((ticket) => ticketRow(language, ticket)));
     setText($("mine-title"), words.mine);
     setText($("mine-note"), words.mineNote);
 

@@ -7,6 +7,7 @@ import { beginning as formatStart } from "../seats/showings.js";
 import { hasEnded } from "../seats/ticket-order.js";
 import { filmTitle, showingName, showingPlace } from "../shared/showing-name.js";
 import { called as titleInLanguage } from "../shared/words.js";
+import { findVenue } from "../venues/venue-name.js";
 
 /** @typedef {import("../seats/saved-tickets.js").SavedTicket} SavedTicket */
 
@@ -15,6 +16,14 @@ function headline(tag, ticket) {
   const { showing, film } = ticket;
   const named = [showing, ticket].find((it) => it && [it.title, ...Object.values(it.titles ?? {})].includes(film));
   return named ? titleInLanguage(tag, named) : (film ?? filmTitle(tag, showing, ticket));
+}
+
+/** The cinema may have been renamed since the ticket was saved.
+ * @param {SavedTicket} ticket @param {import("../venues/venue-chooser.js").Venue[]} venues @returns {SavedTicket} */
+export function withCurrentVenueName(ticket, venues) {
+  const { showing } = ticket;
+  const current = findVenue(venues, showing?.venue);
+  return showing && current ? { ...ticket, showing: { ...showing, venue_name: current.venue_name } } : ticket;
 }
 
 /** @param {import("./start-messages.js").Language} language @param {SavedTicket} ticket */

@@ -5,7 +5,7 @@ import { openingPath, opensText } from "./opening-list.js";
 import { startMessages } from "./start-messages.js";
 import { element } from "../seats/element.js";
 import { zoneNote, zoneOf } from "../seats/showings.js";
-import { filmTitle } from "../shared/showing-name.js";
+import { filmTitle, shownHall, shownVenue } from "../shared/showing-name.js";
 import { called as titleInLanguage, number, timeOfDay } from "../shared/words.js";
 import { chooserMessages } from "../venues/chooser-messages.js";
 import { nameKey } from "../venues/venue-name.js";
@@ -64,7 +64,7 @@ function availability(context, showing) {
 function remarks({ language: { tag }, day, filmTitle: film }, showing) {
   const title = titleInLanguage(tag, showing);
   const format = film && nameKey(title) !== nameKey(film) && /[([（]([^([（]+)[)\]）]\s*$/.exec(title)?.[1];
-  const hall = showing.several_halls && showing.hall;
+  const hall = showing.several_halls && shownHall(showing);
   const isFormatInHall = format && hall && nameKey(hall).includes(nameKey(format));
 
   // A showing after midnight is listed under the evening before, so it names its own date.
@@ -144,7 +144,7 @@ export function filmCards(context, venues) {
     // Some of a film's showings may lack the translation.
     const title = ofFilm.map((showing) => titleOf(tag, showing)).find((each) => each !== original) ?? original;
     const column = (/** @type {[string, Showing[]]} */ [key, row]) => {
-      const name = row[0].venue ?? "";
+      const name = shownVenue(row[0]);
       const side = venues.findIndex((venue) => nameKey(venue) === key);
       return element("div", { "data-side": side }, element("p", {}, name), times(context, `${title} ${name}`, row));
     };
@@ -165,7 +165,7 @@ export function cinemaCards(context, home) {
   return cinemas
     .sort(([a], [b]) => Number(isHome(b)) - Number(isHome(a)))
     .map(([key, row]) => {
-      const name = row[0].venue ?? context.filmTitle ?? "";
+      const name = shownVenue(row[0]) || (context.filmTitle ?? "");
       const note = isHome(key) ? startMessages[context.language.tag].yourCinema : "";
       return card(context, name, row, note, times(context, name, row));
     });

@@ -3,7 +3,7 @@
 
 import { chooseVenue, chosenVenue } from "../shared/chosen-venue.js";
 import { VenueChooser } from "../venues/venue-chooser.js";
-import { findVenue } from "../venues/venue-name.js";
+import { findVenue, nameKey } from "../venues/venue-name.js";
 
 /** @typedef {import("../venues/venue-chooser.js").Venue} Venue */
 
@@ -54,7 +54,9 @@ export class VenueChoice {
     const linked = new URLSearchParams(location.search).get("venue");
 
     this.venues = venues;
-    this.#choose(findVenue(venues, linked || chosenVenue()));
+    // Whoever writes a link by hand may know only the cinema's new name.
+    const withNewName = venues.find(({ venue_name: name }) => name && linked && nameKey(name) === nameKey(linked));
+    this.#choose(findVenue(venues, linked || chosenVenue()) ?? withNewName);
     this.isLinkUnknown = Boolean(linked) && !this.#chosen;
     this.#chooser.isOpen = this.needsChoice;
   }

@@ -15,25 +15,30 @@ import { isOlder, newest } from "../shared/as-of.js";
 /** @param {{seat: string}[]} places */
 const seatIds = (places) => JSON.stringify(places.map(({ seat }) => seat).sort());
 
+/** A venue or hall is stored as its id, with its name if it has been renamed. A rename moves nobody.
+ * @param {string} [id] @param {string} [name] */
+const placeValue = (id, name) => (id && name ? { id, name } : id);
+const isOtherPlace = (/** @type {any} */ before, /** @type {any} */ now) => (before.id ?? before) !== (now.id ?? now);
+
 /** Whether a value has changed in a way that matters to a visitor. Details that were only added do not count.
  * @type {Record<Kind, (before: any, now: any) => boolean>} */
 const DIFFERS = {
   film: (before, now) => before.title !== now.title,
   time: (before, now) =>
     before.starts_at !== now.starts_at || Boolean(before.ends_at && now.ends_at && before.ends_at !== now.ends_at),
-  venue: (before, now) => before !== "" && before !== now,
-  hall: (before, now) => before !== now,
+  venue: (before, now) => before !== "" && isOtherPlace(before, now),
+  hall: isOtherPlace,
   seats: (before, now) => seatIds(before) !== seatIds(now),
   reference: (before, now) => before !== now,
 };
 const KINDS = /** @type {Kind[]} */ (Object.keys(DIFFERS));
 
 /** @param {Showing} showing @returns {Values} */
-export const valuesOf = ({ title, titles, starts_at, ends_at, venue, hall }) => ({
+export const valuesOf = ({ title, titles, starts_at, ends_at, venue, venue_name, hall, hall_name }) => ({
   film: { title, titles },
   time: { starts_at, ends_at },
-  venue: venue ?? "",
-  hall: hall ?? undefined,
+  venue: placeValue(venue, venue_name) ?? "",
+  hall: placeValue(hall, hall_name) ?? undefined,
 });
 
 /**
@@ -103,6 +108,6 @@ export class Changes {
     }
     return known
       .filter((kind) => seen.previous[kind] !== undefined && DIFFERS[kind](seen.previous[kind], current[kind]))
-      .map((kind) => ({ kind, previous: seen.previous[kind] }));
+      .map((kind) => ({ kind, previous: seen.previous[kind].name ?? seen.previous[kind] }));
   }
 }

@@ -3,7 +3,7 @@
 
 import { zoneOf } from "./showings.js";
 import { normalizeForSearch } from "../shared/search.js";
-import { namesFilms } from "../shared/showing-name.js";
+import { namesFilms, shownHall, shownVenue } from "../shared/showing-name.js";
 import { businessDay } from "../shared/venue-calendar.js";
 
 /**
@@ -56,11 +56,13 @@ export function programme(showings) {
     .map((showing) => ({ showing, at: Date.parse(showing.starts_at) }))
     .sort((a, b) => a.at - b.at)
     .map(({ showing, at }) => {
-      const { title, titles = {}, region, hall, time_zone: zone } = showing;
+      const { title, titles = {}, region, time_zone: zone } = showing;
       const days = daysByStart.get(`${at} ${zone}`) ?? daysOf(showing);
       daysByStart.set(`${at} ${zone}`, days);
-      const venue = [region, showing.venue].filter(Boolean).join(" · ");
-      const text = normalizeForSearch([title, ...Object.values(titles), region, showing.venue, hall].join(" "));
+      const venue = [region, shownVenue(showing)].filter(Boolean).join(" · ");
+      const text = normalizeForSearch(
+        [title, ...Object.values(titles), region, shownVenue(showing), shownHall(showing)].join(" "),
+      );
       return { showing, film: hasFilms ? title : "", venue, text, ...days };
     });
 }
@@ -71,7 +73,7 @@ export function hallsToNameByPlan(entries) {
   const atLargerVenues = groups(entries, ({ venue }) => venue).filter((atVenue) =>
     atVenue.some(({ showing }) => showing.plan !== atVenue[0].showing.plan),
   );
-  return new Set(atLargerVenues.flat().flatMap(({ showing }) => (showing.hall ? [] : [showing])));
+  return new Set(atLargerVenues.flat().flatMap(({ showing }) => (shownHall(showing) ? [] : [showing])));
 }
 
 /** @param {Entry[]} entries @param {(entry: Entry) => string} keyOf */
@@ -96,7 +98,7 @@ function groups(entries, keyOf) {
  */
 export function films(entries, tag, limit, rankOf = () => 0) {
   const { compare } = new Intl.Collator(tag, { numeric: true });
-  const placeOf = (/** @type {Entry} */ { venue, showing }) => [venue, showing.hall ?? showing.plan].join("\n");
+  const placeOf = (/** @type {Entry} */ { venue, showing }) => [venue, shownHall(showing) || showing.plan].join("\n");
   const listed = groups(entries, ({ film }) => film)
     .sort((a, b) => b.length - a.length || compare(a[0].film, b[0].film))
     .flatMap((ofFilm) =>

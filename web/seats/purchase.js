@@ -8,7 +8,7 @@ import { Fares } from "./fares.js";
 import { categoryName, seatList, seatOfPlace } from "./seat-names.js";
 import { period as formatPeriod } from "./showings.js";
 import { money } from "../shared/money.js";
-import { showingNameParts } from "../shared/showing-name.js";
+import { showingNameParts, shownVenue } from "../shared/showing-name.js";
 import { called as titleInLanguage, number } from "../shared/words.js";
 
 /**
@@ -121,7 +121,7 @@ export class Purchase {
     const { title, hall } = showingNameParts(tag, showing);
     const facts = [
       [words.where, title],
-      [words.venue, [showing.venue, showing.region].filter(Boolean).join(", ")],
+      [words.venue, [shownVenue(showing), showing.region].filter(Boolean).join(", ")],
       [words.hall, hall],
       [words.when, formatPeriod(tag, showing)],
     ];

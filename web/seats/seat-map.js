@@ -113,8 +113,8 @@ export class SeatMap {
   }
 
   /** What the drawing is called, in the page's language. */
-  name(words) {
-    this.svg.setAttribute("aria-label", words.map(this.hall.name));
+  name(words, hallName = this.hall.name) {
+    this.svg.setAttribute("aria-label", words.map(hallName));
     if (this.screenName) this.screenName.textContent = words.screen;
     [...this.svg.querySelectorAll("[role=row]")].forEach((element, i) => {
       const row = this.rows[i];

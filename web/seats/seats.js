@@ -289,7 +289,7 @@ export class SeatWindow {
     $("zoom-whole").classList.toggle("as-icon", !this.#section);
     say($("map-help"), asSections ? words.tapSection : words.mapHelp);
     if (asSections) return this.map.render({ words, tag, only, isFree });
-    this.map.name(words);
+    this.map.name(words, this.auditorium.showingOf(this.auditorium.showing)?.hall_name);
     this.map.dim(only);
     this.showAll();
   }

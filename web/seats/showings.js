@@ -6,7 +6,8 @@ import { moment, timeOfDay, zoneName } from "../shared/words.js";
 
 /**
  * @typedef {{showing: string, title: string, starts_at: string, ends_at?: string | null, titles?: Record<string, string>, time_zone?: string,
- *   venue?: string, hall?: string, region?: string, plan: string, prices?: import("./fares.js").PriceList, cancelled?: boolean, released?: string[]}} Showing
+ *   venue?: string, venue_name?: string, hall?: string, hall_name?: string, region?: string, plan: string,
+ *   prices?: import("./fares.js").PriceList, cancelled?: boolean, sale_ended?: boolean, released?: string[]}} Showing
  */
 
 /**
@@ -15,8 +16,8 @@ import { moment, timeOfDay, zoneName } from "../shared/words.js";
  * @param {{rules: {sold_until_s: number}}} status
  * @param {number} now
  */
-export const isOver = ({ starts_at: startsAt, ends_at: endsAt, cancelled }, { rules }, now) =>
-  Boolean(cancelled) || Date.parse(startsAt) + rules.sold_until_s * 1_000 <= now || Date.parse(endsAt ?? "") <= now;
+export const isOver = ({ starts_at: startsAt, ends_at: endsAt, cancelled, sale_ended: isSaleEnded }, { rules }, now) =>
+  Boolean(cancelled || isSaleEnded) || Date.parse(startsAt) + rules.sold_until_s * 1_000 <= now || Date.parse(endsAt ?? "") <= now;
 
 const knownZones = new Map();
 

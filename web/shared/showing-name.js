@@ -3,7 +3,11 @@
 
 import { called as titleInLanguage } from "./words.js";
 
-/** @typedef {{title: string, titles?: Record<string, string>, venue?: string | null, hall?: string | null}} Named */
+/**
+ * @typedef {{venue?: string | null, venue_name?: string | null, hall?: string | null, hall_name?: string | null}} Located
+ *   `venue` and `hall` are ids, which a rename does not change.
+ * @typedef {Located & {title: string, titles?: Record<string, string>}} Named
+ */
 
 const SEPARATOR = " · ";
 const HALL_FORMAT = /[234]d|imax|screenx|dolby|atmos|35mm|70mm|아이맥스/i;
@@ -11,6 +15,12 @@ const normalize = (/** @type {string} */ text) => text.normalize("NFKC").toLower
 /** Whether two neighbouring characters belong to one word or number. Always false for letters of scripts without case,
  * such as Korean, because their words are often written without spaces between them. */
 const areJoined = (before = "", after = "") => /^[\p{N}\p{Ll}]{2}$/u.test(before + after);
+
+/** The name by which people know a venue; empty if there is none. @param {Located} located */
+export const shownVenue = ({ venue, venue_name: name }) => (venue ? (name ?? venue) : "");
+
+/** The name by which people know a hall; empty if it has none. @param {Located} located */
+export const shownHall = ({ hall, hall_name: name }) => name ?? hall ?? "";
 
 /** Whether two names differ at most in case, width and spacing. @param {string} a @param {string} b */
 export const isSameName = (a, b) => normalize(a) === normalize(b);
@@ -42,7 +52,7 @@ export function showingNameParts(language, showing) {
   // Venues and halls have no translations, so look for them in the original title too.
   const unlessInTitle = (/** @type {string} */ part) =>
     mentions(title, part) || mentions(showing.title, part) ? "" : part.trim();
-  const [venue, hall] = [unlessInTitle(showing.venue ?? ""), unlessInTitle(showing.hall ?? "")];
+  const [venue, hall] = [unlessInTitle(shownVenue(showing)), unlessInTitle(shownHall(showing))];
   // If the hall's name includes the title, as "Lumen Gangnam, Hall 1" includes "Hall 1", use it as the title.
   if (hall && mentions(hall, title)) return { title: hall, venue: mentions(hall, venue) ? "" : venue, hall: "" };
   if (mentions(venue, hall)) return { title, venue, hall: "" };
@@ -61,9 +71,9 @@ export function showingName(language, showing) {
 
 /**
  * Where a showing takes place, such as "Lumen Gangnam · Hall 1", for use apart from its title.
- * @param {Omit<Named, "title">} showing
+ * @param {Located} showing
  */
-export const showingPlace = ({ venue, hall }) => showingName("", { title: "", venue, hall });
+export const showingPlace = (showing) => showingName("", { ...showing, title: "", titles: {} });
 
 /** A film's title can mention a hall that is named after its format, as "Dune (IMAX)" does. Such a hall counts only by
  * itself or with a time of day, as in "IMAX, 19:00". tests/rules/cases.json checks this against its Rust version.

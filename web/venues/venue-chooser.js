@@ -4,10 +4,11 @@
 import { chooserMessages } from "./chooser-messages.js";
 import { button, element, fill as renderIfChanged, say as setText } from "../seats/element.js";
 import { normalizeForSearch, search } from "../shared/search.js";
+import { shownVenue } from "../shared/showing-name.js";
 import { number } from "../shared/words.js";
 
 /**
- * @typedef {{venue: string, region: string | null}} Venue
+ * @typedef {{venue: string, venue_name?: string, region: string | null}} Venue
  *
  * @typedef {object} State
  * @property {string} tag
@@ -68,7 +69,7 @@ export class VenueChooser {
     this.#panel.hidden = !this.isOpen;
     this.#toggle.setAttribute("aria-expanded", String(this.isOpen));
     renderIfChanged(this.#toggle, [tag, chosen], () => [
-      element("b", {}, chosen?.venue ?? words.choose),
+      element("b", {}, chosen ? shownVenue(chosen) : words.choose),
       " ",
       element("span", { class: "soft" }, chosen?.region ?? ""),
     ]);
@@ -82,7 +83,7 @@ export class VenueChooser {
     const inRegion = this.#renderRegions(query);
     const searchable = (/** @type {Venue} */ venue) => ({
       venue,
-      text: normalizeForSearch(`${venue.region ?? ""} ${venue.venue}`),
+      text: normalizeForSearch(`${venue.region ?? ""} ${shownVenue(venue)}`),
     });
     const listed = query ? search(venues.map(searchable), query).map(({ venue }) => venue) : inRegion;
     setText(this.#none, listed.length === 0 ? words.noMatch : null);
@@ -150,8 +151,8 @@ export class VenueChooser {
     this.#venueList.setAttribute("aria-label", words.choose);
     renderIfChanged(this.#venueList, [tag, listed], () =>
       [...listed]
-        .sort((a, b) => rankOf(a) - rankOf(b) || compare(a.venue, b.venue))
-        .map((venue) => row("venue", venue.venue, venue.venue, () => this.#choose(venue))),
+        .sort((a, b) => rankOf(a) - rankOf(b) || compare(shownVenue(a), shownVenue(b)))
+        .map((venue) => row("venue", venue.venue, shownVenue(venue), () => this.#choose(venue))),
     );
 
     for (const choice of this.#venueList.children) {

@@ -3,7 +3,7 @@
 
 import { ADMISSION_DELAY_MS, isNewcomerFaster, noteReturn, swapPlace } from "./new-place.js";
 import { roomMessages } from "./room-messages.js";
-import { nameKey } from "./venue-name.js";
+import { findVenue, nameKey, shownVenueOf } from "./venue-name.js";
 import { VenueProgramme } from "./venue-programme.js";
 import { VenueSeats } from "./venue-seats.js";
 import { VenueWatcher, seatsFor } from "./venue-watcher.js";
@@ -11,6 +11,7 @@ import { returningScene, watchingScene } from "./wait-scenes.js";
 import { element, fill as renderIfChanged } from "../seats/element.js";
 import { chooseVenue } from "../shared/chosen-venue.js";
 import { Problem } from "../shared/session.js";
+import { shownVenue } from "../shared/showing-name.js";
 import { number } from "../shared/words.js";
 
 /**
@@ -116,7 +117,7 @@ export class VenueRoom {
     else if (SCENES_WITH_SEATS.includes(shown.name)) this.#showVenue(shown);
 
     // A cinema whose showings are all cancelled is no longer one of the sale's.
-    const awaited = wait ? (this.#seats.find(wait.venue) ?? { venue: wait.venue, region: null }) : undefined;
+    const awaited = wait ? (this.#seats.find(wait.venue) ?? { ...this.#withNames(wait), region: null }) : undefined;
     const venue = shown.name === "watching" ? awaited : this.venue;
     const isAboutSeats = ["watching", "returning", ...SCENES_WITH_SEATS].includes(shown.name);
     this.#renderNews(isAboutSeats && document.body.dataset.view !== "mine" ? venue : undefined, shown.name);
@@ -140,7 +141,7 @@ export class VenueRoom {
         words.waitSure,
         `${words.watchingText} ${words.resumeText}`,
         words.keepTurn,
-        words.waitFor(venue),
+        words.waitFor(shownVenueOf(auditorium.showings, venue)),
       ))
     )
       return;
@@ -200,6 +201,15 @@ export class VenueRoom {
     return this.#returned.isRefused ? "refused" : "offered";
   }
 
+  /** A wait stores only ids, so that it outlasts a rename. @param {import("./venue-watcher.js").Wait} wait */
+  #withNames(wait) {
+    const { showings } = this.#page.auditorium;
+    const atVenue = showings.filter(({ venue }) => nameKey(venue) === nameKey(wait.venue));
+    const inHall = atVenue.find(({ hall, plan }) => nameKey(hall ?? plan) === nameKey(wait.hall));
+
+    return { ...wait, venue_name: atVenue[0]?.venue_name, hall_name: inHall?.hall_name };
+  }
+
   /** @param {Venue} venue */
   #isSoldOut(venue) {
     return this.#seats.counter()?.(venue) === 0;
@@ -208,7 +218,7 @@ export class VenueRoom {
   /** @param {any} shown @param {Venue} [venue] */
   #showSeatsLeft(shown, venue) {
     const seats = venue && this.#seats.counter()?.(venue);
-    if (seats) shown.facts.unshift([roomMessages[this.#tag].leftAt(venue.venue), number(this.#tag, seats)]);
+    if (seats) shown.facts.unshift([roomMessages[this.#tag].leftAt(shownVenue(venue)), number(this.#tag, seats)]);
   }
 
   /** @param {any} shown */
@@ -222,7 +232,7 @@ export class VenueRoom {
 
     const mayDecline = shown.name === "turn" ? status.rules.decline : shown.mayDecline;
     if (this.isWide && mayDecline && (shown.second?.does === "decline" || (this.#isSoldOut(venue) && !shown.second))) {
-      shown.second = { does: "waitForVenue", text: words.waitFor(venue.venue) };
+      shown.second = { does: "waitForVenue", text: words.waitFor(shownVenue(venue)) };
     }
   }
 
@@ -231,7 +241,7 @@ export class VenueRoom {
     const { missedTurns, place, status } = this.#page.visit;
     const state = { status, missed: missedTurns.count ?? 0, hasDeclined: place.hasDeclined };
 
-    Object.assign(shown, watchingScene(wait, state, this.#tag, pageWords));
+    Object.assign(shown, watchingScene(this.#withNames(wait), state, this.#tag, pageWords));
     this.#showSeatsLeft(shown, this.#seats.find(wait.venue));
   }
 
@@ -239,7 +249,7 @@ export class VenueRoom {
   #showReturning(shown, wait) {
     const state = { hasDeclined: this.#page.visit.place.hasDeclined, newPlace: this.#newPlace };
 
-    Object.assign(shown, returningScene(wait, state, this.#tag));
+    Object.assign(shown, returningScene(this.#withNames(wait), state, this.#tag));
   }
 
   /** @param {Venue | undefined} venue @param {string} scene */
@@ -258,14 +268,13 @@ export class VenueRoom {
     const { venues, region } = this.#seats.alternativesTo(venue);
     const count = number(this.#tag, venues.length);
     const soldOut = this.#seats.hasSpaces(venue) ? words.onlySpaces : words.soldOut;
-    // No showing names a venue that staff have renamed.
-    const isNamed = auditorium.showings.some((showing) => nameKey(showing.venue) === nameKey(venue.venue));
-    const gone = isNamed ? words.cancelled : words.unlisted;
-    const title = (this.#seats.find(venue.venue) ? soldOut : gone)(venue.venue);
+    // Staff may have moved all its showings to another venue.
+    const gone = findVenue(auditorium.showings, venue.venue) ? words.cancelled : words.unlisted;
+    const title = (this.#seats.find(venue.venue) ? soldOut : gone)(shownVenue(venue));
     const others = region ? words.othersIn(count, region) : words.others(count);
     const text = [!["open", "inside"].includes(scene) && words.placeCounts, others].filter(Boolean).join(" ");
     // While the visitor waits for their cinema, no programme names the others.
-    const named = scene === "watching" ? venues.slice(0, MAX_NAMED_VENUES).map((other) => other.venue) : [];
+    const named = scene === "watching" ? venues.slice(0, MAX_NAMED_VENUES).map(shownVenue) : [];
     const names = named.sort().join(" · ");
     renderIfChanged(this.#news, [title, text, names], () => [
       element("b", {}, title),

@@ -37,10 +37,10 @@ export class VenueSeats {
 
     /** @type {Map<string, Venue>} */
     const venues = new Map();
-    for (const { venue, region = null, cancelled } of auditorium.showings) {
+    for (const { venue, venue_name, region = null, cancelled } of auditorium.showings) {
       const known = venues.get(nameKey(venue));
       if (known) known.region ??= region;
-      else if (venue && !cancelled) venues.set(nameKey(venue), { venue, region });
+      else if (venue && !cancelled) venues.set(nameKey(venue), { venue, venue_name, region });
     }
     this.#cache = { showings: auditorium.showings, venues };
     return venues;

@@ -2,10 +2,11 @@
 // What the page says to a visitor who waits for their cinema, or has returned from that wait, as pure functions.
 
 import { roomMessages } from "./room-messages.js";
+import { shownHall, shownVenue } from "../shared/showing-name.js";
 import { sentences } from "../shared/words.js";
 
 /**
- * @typedef {import("./venue-watcher.js").Wait} Wait
+ * @typedef {import("./venue-watcher.js").Wait & {venue_name?: string, hall_name?: string}} Wait
  * @typedef {"offered" | "refused" | "member" | null} NewPlace What to say about newcomers getting in sooner.
  */
 
@@ -15,12 +16,12 @@ import { sentences } from "../shared/words.js";
  *   ends the skip.
  * @param {string} tag @param {any} pageWords
  */
-export function watchingScene({ venue, hall }, { status, missed, hasDeclined }, tag, pageWords) {
+export function watchingScene(wait, { status, missed, hasDeclined }, tag, pageWords) {
   const words = roomMessages[tag];
   const isLastChance = missed > 0 && missed >= status.rules.misses;
 
   return {
-    headline: words.watchingTitle([venue, hall].filter(Boolean).join(" · ")),
+    headline: words.watchingTitle([shownVenue(wait), shownHall(wait)].filter(Boolean).join(" · ")),
     label: words.watchingText,
     news: words.watchingText,
     text: sentences([
@@ -37,14 +38,15 @@ export function watchingScene({ venue, hall }, { status, missed, hasDeclined }, 
  * @param {{hasDeclined: boolean, newPlace: NewPlace}} state
  * @param {string} tag
  */
-export function returningScene({ venue, hasSeats, hasLostSeats }, { hasDeclined, newPlace }, tag) {
+export function returningScene(wait, { hasDeclined, newPlace }, tag) {
   const words = roomMessages[tag];
   const scene = { name: "returning", light: "calm" };
+  const venue = shownVenue(wait);
 
-  if (hasLostSeats) {
+  if (wait.hasLostSeats) {
     return { ...scene, headline: words.seatsGone(venue), text: words.seatsGoneText, news: words.seatsGoneText };
   }
-  if (hasSeats) return { ...scene, headline: words.seatsBack(venue), text: words.inOrderText };
+  if (wait.hasSeats) return { ...scene, headline: words.seatsBack(venue), text: words.inOrderText };
 
   const advice =
     newPlace && { offered: words.newPlaceText, refused: words.noNewPlace, member: words.memberText }[newPlace];

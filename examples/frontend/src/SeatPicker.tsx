@@ -18,8 +18,8 @@ export function SeatPicker() {
   return (
     <section>
       <select aria-label="Showing" value={showing?.showing} onChange={(event) => select(event.target.value)}>
-        {showings.map(({ showing: id, title }) => (
-          <option key={id} value={id}>
+        {showings.map(({ showing: id, title, cancelled, sale_ended }) => (
+          <option key={id} value={id} disabled={cancelled || sale_ended}>
             {title}
           </option>
         ))}

@@ -2,6 +2,8 @@ import type { Booking, BookingChange, Place, Showing } from "usher-client/browse
 
 const formatSeats = (places: Place[]) => places.map(({ row, number }) => `Row ${row}, seat ${number}`).join("; ");
 const formatStart = ({ starts_at }: Pick<Showing, "starts_at">) => new Date(starts_at).toLocaleString();
+const formatPlace = ({ venue, venue_name, hall, hall_name }: Showing) =>
+  [venue_name ?? venue, hall_name ?? hall].filter(Boolean).join(", ");
 
 function formatState({ state, exchangedFor }: Booking) {
   if (exchangedFor) return "Exchanged";
@@ -21,6 +23,7 @@ export function Tickets({ bookings }: { bookings: Booking[] }) {
     return (
       <section key={id}>
         {showing && <h2>{`${showing.title}, ${formatStart(showing)}`}</h2>}
+        {showing && <p>{formatPlace(showing)}</p>}
         <p>{`${formatState(booking)}: ${reference}`}</p>
         <p>{formatSeats(places)}</p>
         {used.length > 0 && <p>Used at the door: {formatSeats(used)}</p>}

@@ -18,7 +18,7 @@ import {
   showingName,
   formatShortTime,
 } from "../localization/localization.js";
-import { showingPlace } from "../../shared/showing-name.js";
+import { showingPlace, shownHall, shownVenue } from "../../shared/showing-name.js";
 import { groupBy } from "../widgets/group-by.js";
 import { messages as planMessages } from "../plans/messages/plans.messages.js";
 import { messages } from "./messages/door.messages.js";
@@ -56,7 +56,7 @@ function partyArrivalText(guest) {
 /** Venues reuse hall names and start times, so another venue is named first.
  * @param {Showing} booked @param {string} venue The door's venue */
 function placeAndTime(booked, venue) {
-  const place = isAtOtherVenue(booked, venue) ? showingPlace(booked) : booked.hall;
+  const place = isAtOtherVenue(booked, venue) ? showingPlace(booked) : shownHall(booked);
   return [place, formatShortTime(booked.starts_at, booked.time_zone)].filter(Boolean).join(", ");
 }
 
@@ -68,7 +68,7 @@ function directions(booked, venue, headline) {
     isOtherVenue ? messages.wrongVenue : headline,
     placeAndTime(booked, venue),
     isOtherVenue
-      ? messages.ticketIsForVenue(booked.venue ?? "", showingLabel({ ...booked, venue: null }))
+      ? messages.ticketIsForVenue(shownVenue(booked), showingLabel({ ...booked, venue: null }))
       : messages.ticketIsFor(showingLabel(booked)),
   ];
 }
@@ -145,7 +145,7 @@ export function destination({ outcome, register }) {
   const showing = register?.details;
   if (!showing || ["exchanged", "being-exchanged"].includes(outcome)) return null;
   const film = `${formatShortTime(showing.starts_at, showing.time_zone)}, ${localizedTitle(showing)}`;
-  return html("p", { class: "destination" }, html("strong", {}, showing.hall ?? showing.plan), " ", film);
+  return html("p", { class: "destination" }, html("strong", {}, shownHall(showing) || showing.plan), " ", film);
 }
 
 /** The buttons with which staff decide on a ticket that a shared entrance did not admit by itself.

@@ -8,6 +8,7 @@ import { isSameVenue, venueKey } from "../hall/same-hall.js";
 import { groupBy } from "../widgets/group-by.js";
 import { html, redraw, table } from "../widgets/markup.js";
 import { formatTime, number } from "../localization/localization.js";
+import { shownVenueOf } from "../../venues/venue-name.js";
 import { messages } from "./messages/door.messages.js";
 
 /** @param {import("../shell/shell.js").Shell} shell @param {import("./shared-entrance.js").SharedEntrance} entrance */
@@ -25,12 +26,15 @@ export function entrancePanels(shell, entrance) {
 
   function show() {
     const showings = entrance.openings.flatMap((opening) => opening.showings);
-    const venues = groupBy([entrance, ...(shell.venue.all ?? []), ...showings], ({ venue }) => venueKey(venue));
+    const known = [...(shell.venue.all ?? []), ...showings];
+    const venues = groupBy([entrance, ...known], ({ venue }) => venueKey(venue));
+    const label = (/** @type {string} */ venue) =>
+      [messages.allHalls, shownVenueOf(known, venue)].filter(Boolean).join(" · ");
     redraw(
       chooser,
       [...venues.values()]
         .map(([{ venue }]) => venue ?? "")
-        .map((venue) => html("option", { value: venue }, [messages.allHalls, venue].filter(Boolean).join(" · "))),
+        .map((venue) => html("option", { value: venue }, label(venue))),
     );
     const zone = showings.find(({ venue }) => isSameVenue(venue, entrance.venue))?.time_zone;
     redraw(timeWindow, messages.admissionWindow(formatTime(latestAdmittedStart(shell.now()), zone)));

@@ -7,7 +7,7 @@ import { findLink, replaceStep } from "./exchange-frame.js";
 import { doneStep, interruptedStep, undoneStep } from "./last-step.js";
 import { mountPaymentStep } from "./payment-step.js";
 import { askedSeats, mountSeatStep } from "./seat-step.js";
-import { mountShowingStep } from "./showing-step.js";
+import { mountShowingStep, takesExchanges } from "./showing-step.js";
 import { reportUndoneElsewhere } from "./unfinished-exchange.js";
 import { checkInSummary, isCheckedIn, referenceOf } from "../bookings/booking-actions.js";
 import { polled } from "../shell/polling.js";
@@ -36,7 +36,7 @@ function refusal(shell, old) {
 
 /** @param {HTMLElement} section @param {Shell} shell @param {Located} old */
 function mountChosenStep(section, shell, old) {
-  const target = shell.showings.find(({ showing, cancelled }) => showing === shell.asked.get("showing") && !cancelled);
+  const target = shell.showings.find((it) => it.showing === shell.asked.get("showing") && takesExchanges(it));
   if (!target) return mountShowingStep(section, shell, old);
 
   const [hold, booking] = [shell.asked.get("hold"), shell.asked.get("new")];

@@ -14,6 +14,7 @@ import { groupBy } from "../widgets/group-by.js";
 import { field, html, redraw } from "../widgets/markup.js";
 import { namesFilms, showingPlace } from "../../shared/showing-name.js";
 import { businessDay } from "../../shared/venue-calendar.js";
+import { shownVenueOf } from "../../venues/venue-name.js";
 import { messages as showingMessages } from "../showings/messages/showings.messages.js";
 import { messages } from "./messages/exchange.messages.js";
 
@@ -31,6 +32,9 @@ async function showingsOfFilm({ desk, list, venue: venues }, venue, title) {
   const { openings } = await desk.read(`/v1/showings${query}`);
   return new Set(openings.flatMap(({ showings }) => showings).map(showingKey));
 }
+
+/** @param {import("../shell/shell.js").Showing} showing */
+export const takesExchanges = (showing) => !showing.cancelled && !showing.sale_ended;
 
 /** @param {VenueShowing} showing */
 const dayOf = ({ starts_at: startsAt, time_zone: zone }) =>
@@ -53,9 +57,9 @@ function showingLink(shell, old, listed) {
 
 /** @param {Shell} shell @param {Located} old @param {string} venue */
 function venueField(shell, old, venue) {
-  const names = (shell.venue.all ?? []).map((it) => it.venue);
-  const chosen = names.find((name) => isSameVenue(name, venue)) ?? venue;
-  const choices = [...new Set([chosen, ...names])].map((name) => [name, name || "–"]);
+  const ids = (shell.venue.all ?? []).map((it) => it.venue);
+  const chosen = ids.find((id) => isSameVenue(id, venue)) ?? venue;
+  const choices = [...new Set([chosen, ...ids])].map((id) => [id, shownVenueOf(shell.venue.all, id) || "–"]);
   const choose = (/** @type {string} */ at) => shell.go("exchange", stepParams(old, { at }));
 
   return html("p", { class: "filters" }, field(messages.venue, selectInput("at", choices, chosen, choose)));
@@ -82,7 +86,7 @@ export async function mountShowingStep(section, shell, old) {
 
   const days = html("div", { class: "days" });
   function show() {
-    const offered = showings.here.filter((it) => isSameFilm(it) && !it.cancelled && !showings.isOver(it));
+    const offered = showings.here.filter((it) => isSameFilm(it) && takesExchanges(it) && !showings.isOver(it));
     redraw(
       days,
       [...groupBy(offered, dayOf)].map(([day, ofDay]) => [

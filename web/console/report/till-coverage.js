@@ -16,10 +16,12 @@ export class TillCoverage {
   /** By venue, the current openings there that the key does not cover. @type {Map<string, Status[]>} */
   #uncovered = new Map();
   #shell;
+  #nameOf;
 
-  /** @param {Shell} shell */
-  constructor(shell) {
+  /** @param {Shell} shell @param {(venue: string) => string} nameOf Gives the name of the venue with an id */
+  constructor(shell, nameOf) {
     this.#shell = shell;
+    this.#nameOf = nameOf;
   }
 
   get #isLimited() {
@@ -50,7 +52,7 @@ export class TillCoverage {
     if (!hasVenueEntries) return messages.tillPrefixes(entries.map(({ prefix }) => `“${prefix}”`).join(", "));
 
     const parts = entries.map(({ prefix, venue }) =>
-      venue === null ? messages.tillWholeOpenings(prefix) : messages.tillVenueInOpenings(venue, prefix),
+      venue === null ? messages.tillWholeOpenings(prefix) : messages.tillVenueInOpenings(this.#nameOf(venue), prefix),
     );
     return messages.tillEntries(parts.join("; "));
   }
@@ -58,7 +60,7 @@ export class TillCoverage {
   /** @param {string} venue Empty for all venues */
   title(venue) {
     if (this.#isLimited) return messages.tillOfSomeOpenings;
-    return venue ? messages.tillOfVenue(venue) : messages.till;
+    return venue ? messages.tillOfVenue(this.#nameOf(venue)) : messages.till;
   }
 
   /** @param {string} venue Empty for all venues
@@ -71,7 +73,7 @@ export class TillCoverage {
     return [
       names && html("p", { class: "alarm" }, messages.tillLeavesOut(names)),
       this.#isLimited && html("p", {}, this.#keyLimitText()),
-      venue && html("p", {}, messages.tillWithoutOtherVenues(venue)),
+      venue && html("p", {}, messages.tillWithoutOtherVenues(this.#nameOf(venue))),
       hasMoneyElsewhere && html("p", {}, otherPlace),
     ];
   }

@@ -10,6 +10,7 @@ import { selectInput } from "../widgets/draft-fields.js";
 import { venueKey } from "../hall/same-hall.js";
 import { groupBy } from "../widgets/group-by.js";
 import { field, html, redraw, saveFile, table } from "../widgets/markup.js";
+import { shownVenue } from "../../shared/showing-name.js";
 import { amountLines } from "./ticket-table.js";
 import { TillCoverage } from "./till-coverage.js";
 import { tillDays } from "./till-days.js";
@@ -54,7 +55,7 @@ export class TillPanel {
   #key;
   #drawer = html("div", { id: "drawer" });
   #venue;
-  /** @type {Map<string, string>} */
+  /** By `venueKey`. @type {Map<string, import("../../shared/showing-name.js").Located>} */
   #venues = new Map();
   #venueField = html("span");
   #table = html("div");
@@ -78,7 +79,7 @@ export class TillPanel {
   /** @param {import("../shell/shell.js").Shell} shell @param {string} after The report's position in the log
    * @param {boolean} isCashier Whether the panel begins with the signed-in key's drawer, even while that is empty */
   constructor(shell, after, isCashier) {
-    this.#coverage = new TillCoverage(shell);
+    this.#coverage = new TillCoverage(shell, (venue) => this.#nameOf(venue));
     this.#isCashier = isCashier;
     this.#shell = shell;
     this.#after = after;
@@ -133,7 +134,7 @@ export class TillPanel {
     this.#lines = response?.till ?? null;
     this.#keyLines = response?.by_key ?? null;
     for (const named of [...(this.#lines ?? []), ...(this.#shell.venue.all ?? [])])
-      this.#venues.set(venueKey(named.venue), named.venue ?? "");
+      this.#venues.set(venueKey(named.venue), named);
     this.#draw();
   }
 
@@ -148,7 +149,7 @@ export class TillPanel {
 
     const place = this.#place.value;
     const otherDays = tillDays(this.#lines, place === "venue" ? "online" : "venue", this.#venue);
-    redraw(this.#venueField, this.#venueChoice(new Set(this.#venues.values())));
+    redraw(this.#venueField, this.#venueChoice());
     redraw(this.#drawer, this.#drawerContent());
     redraw(this.#notices, this.#coverage.notices(this.#venue, place, otherDays.length > 0));
     redraw(this.#table, tillTable(tillDays(this.#lines, place, this.#venue), title, "data-day", place));
@@ -190,11 +191,20 @@ export class TillPanel {
     ];
   }
 
-  /** @param {Set<string>} venues */
-  #venueChoice(venues) {
-    if (venues.size < 2 && !this.#venue) return "";
+  /** @param {string} venue */
+  #nameOf(venue) {
+    return shownVenue(this.#venues.get(venueKey(venue)) ?? { venue });
+  }
+
+  #venueChoice() {
+    if (this.#venues.size < 2 && !this.#venue) return "";
+
+    const ids = new Set(["", this.#venue, ...[...this.#venues.values()].map(({ venue }) => venue ?? "")]);
     /** @type {[string, string][]} */
-    const choices = [...new Set(["", this.#venue, ...venues])].sort().map((name) => [name, name || messages.allVenues]);
+    const choices = [...ids]
+      .map((id) => ({ id, name: this.#nameOf(id) }))
+      .sort((a, b) => a.name.localeCompare(b.name))
+      .map(({ id, name }) => [id, name || messages.allVenues]);
     const select = selectInput("till-venue", choices, this.#venue, (venue) => {
       this.#venue = venue;
       return this.refresh();

@@ -235,6 +235,7 @@ for (const isReloaded of [false, true]) {
 test("a booking lists each change with the value that this device last saw, also after a reload", async (t) => {
   const halls = hallsWithTicketTypes();
   halls.plans.annex = { ...halls.plans.large, name: "Annex" };
+  halls.plans.large.name = "Main";
   halls.details.annex = halls.details.large;
   const sale = { baseUrl: service.base, opening: await service.schedule({ opensInS: 0, halls }) };
   const change = (/** @type {object} */ fields) => service.operate("PATCH", `${sale.opening}/showings/evening`, fields);
@@ -266,6 +267,6 @@ test("a booking lists each change with the value that this device last saw, also
   } = previous(await stateWhere(seats, (state) => previous(state).hall && previous(state).seats));
   assert.deepEqual(
     [film.title, time.starts_at, venue, hall, seatIds({ places })],
-    ["Summer Orchard", starts_at, "Lumen", "Lumen Gangnam, hall 1", ["C5"]],
+    ["Summer Orchard", starts_at, "Lumen", "Main", ["C5"]],
   );
 });

@@ -27,6 +27,12 @@ test("a showing's name has its title, venue and hall, and repeats none of them",
   assert.equal(showingPlace({ venue: "Lumen", hall: "Hall 1" }), "Lumen · Hall 1");
 });
 
+test("a showing is named by the new names of its venue and hall", () => {
+  const showing = { title: "Dune", venue: "Jeju", venue_name: "Seogwipo", hall: "Hall 1", hall_name: "Ocean Screen" };
+  assert.equal(showingName("en", showing), "Dune · Seogwipo · Ocean Screen");
+  assert.equal(showingPlace({ ...showing, venue: null }), "Ocean Screen");
+});
+
 /** Every combination of the given values, at 10:00 UTC. @param {Record<string, string[]>} values */
 const showingsOf = ({ titles = ["Dune"], venues = ["Lumen"], days = ["01"], halls = ["Hall 1", "Hall 2"] }) =>
   titles.flatMap((title) =>

@@ -75,7 +75,7 @@ test("a fan keeps her turn if seats come back to her cinema before she confirms 
   await closeContexts(context);
 });
 
-test("a fan who waits for a cinema that is renamed is not told that its showings are cancelled", async () => {
+test("a fan who waits for a cinema whose showings have moved to another is not told that they are cancelled", async () => {
   const { opening } = await nationalSale(service, { capacity: 1 });
   const { context, page } = await waitForRiverside(opening);
 

@@ -14,19 +14,24 @@ export const ZOOMED = { viewport: { width: 683, height: 325 }, locale: "en-US" }
 /** A phone at 200% zoom. */
 export const ZOOMED_PHONE = { viewport: { width: 188, height: 325 }, locale: "en-US" };
 
-/** Schedules two films at the same time, with deadlines that outlast a test.
+/** Schedules two films at the same time in two halls, with deadlines that outlast a test.
  * @param {import("../support/browser.mjs").RunningService} service @param {object} [policy] */
 export async function openCinema(service, policy = {}, opensInS = 0) {
-  const when = { starts_at: inHours(24), ends_at: inHours(26), plan: "small" };
+  const when = { starts_at: inHours(24), ends_at: inHours(26) };
+  const { plans, details } = oneSmallHall();
   const showings = [
-    { showing: "ferry", title: "Night Ferry", ...when },
-    { showing: "moons", title: "Paper Moons", ...when },
+    { showing: "ferry", title: "Night Ferry", plan: "small", ...when },
+    { showing: "moons", title: "Paper Moons", plan: "twin", ...when },
   ];
   const opening = await service.schedule({
     opensInS,
     title: "January programme",
     policy: { enter_within_s: HOUR_S, stay_for_s: HOUR_S, hold_for_s: HOUR_S, cancel_until_s: 0, ...policy },
-    halls: { ...oneSmallHall(), showings },
+    halls: {
+      plans: { ...plans, twin: { ...plans.small, name: "Lumen Hongdae, hall 3" } },
+      details: { ...details, twin: details.small },
+      showings,
+    },
   });
   return { opening, url: `${service.base}/openings/${opening}` };
 }

@@ -72,8 +72,9 @@ public final class Sale {
     var seats = Stream.of(1, 2, 3, 4, 5, 6).map(number -> Map.of(
         "seat_guid", "A" + number, "seat_number", "" + number, "category", "Standard",
         "position", Map.of("x", 30 * number, "y", 0)));
+    // A hall has one showing at a time, and each library's run schedules one on the same server.
     var hall = Map.of(
-        "name", "Hall 1", "categories", List.of(Map.of("name", "Standard")),
+        "name", "Hall of " + opening, "categories", List.of(Map.of("name", "Standard")),
         "zones", List.of(Map.of("rows", List.of(Map.of("row_number", "A", "seats", seats.toList())))));
     var prices = new Prices()
         .putCategoryPricesItem("Standard", won(15_000))
