@@ -170,7 +170,7 @@ impl CachedStatus {
     }
 
     pub(crate) fn is_rehearsal(&self) -> bool {
-        self.inventory.is_rehearsal(&self.opening, &self.queue_status.title)
+        self.inventory.is_rehearsal()
     }
 
     /// Returns the seat counts and showings, unless they are stale.

@@ -14,7 +14,6 @@ use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use usher_events::ids::OpeningId;
-use usher_events::rehearsal::is_rehearsal;
 use usher_http::as_of::AsOf;
 use usher_http::problem::Problem;
 use usher_log::Partition;
@@ -221,6 +220,17 @@ impl QueryState {
         Ok((ids, recent.value.as_of.positions().iter().copied().collect()))
     }
 
+    /// Drops the openings of `usher rehearse`, so that they take no room on a page. Any other rehearsal is left out by
+    /// its status, as these are while the directory is unavailable.
+    async fn drop_generated_rehearsals(&self, ids: &mut Vec<OpeningId>) {
+        let likely = Vec::from_iter(ids.iter().filter(|id| id.as_str().starts_with("rehearsal-")).cloned());
+        if !likely.is_empty()
+            && let Ok(entries) = self.directory_entries(OpeningSelection::Named(&likely)).await
+        {
+            ids.retain(|id| entries.get(id).is_none_or(|entry| !entry.is_rehearsal));
+        }
+    }
+
     async fn build_list(
         &self,
         query: &ListQuery,
@@ -233,8 +243,9 @@ impl QueryState {
 
         let (mut ids, mut positions) = self.filtered_ids(query, after, freshness).await?;
         ids.retain(|name| query.prefix.matches(name));
-        // Drop rehearsals that are recognisable by id before paginating, so that they take no room on a page.
-        ids.retain(|name| query.rehearsals || !is_rehearsal(name.as_str(), ""));
+        if !query.rehearsals {
+            self.drop_generated_rehearsals(&mut ids).await;
+        }
         if let Some(cursor) = &query.cursor {
             ids.drain(..ids.partition_point(|name| name <= cursor));
         }

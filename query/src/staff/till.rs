@@ -11,7 +11,6 @@ use jiff::ToSpan;
 use serde::{Deserialize, Serialize};
 use usher_events::calendar::{BusinessDay, business_day_at};
 use usher_events::ids::OpeningId;
-use usher_events::rehearsal::is_rehearsal;
 use usher_events::till::{KeyTill, KeyTillLine, Till, TillLine};
 use usher_events::time::Timestamp;
 use usher_halls::venue_key;
@@ -33,7 +32,6 @@ use crate::response::private_json;
 use crate::staff::spreadsheet::{DecimalSeparator, ResponseFormat};
 use crate::state::{QueryState, view_unavailable};
 use crate::views::after::{AfterParam, RequiredViews};
-use crate::views::cache::Freshness;
 
 const DEFAULT_DAYS: i32 = 14;
 const MAX_DAYS: i32 = 366;
@@ -180,21 +178,10 @@ async fn get_till(
 }
 
 impl QueryState {
-    /// The current title stands in for an opening that the directory does not have yet.
-    async fn without_rehearsals(&self, openings: Vec<OpeningId>) -> Result<Vec<OpeningId>, Problem> {
+    async fn without_rehearsals(&self, mut openings: Vec<OpeningId>) -> Result<Vec<OpeningId>, Problem> {
         let entries = self.directory_entries(OpeningSelection::Named(&openings)).await?;
-        let mut sales = Vec::new();
-        for opening in openings {
-            let is_rehearsal = if let Some(entry) = entries.get(&opening) {
-                entry.is_rehearsal
-            } else {
-                let queue =
-                    self.queue_status(&opening, self.partition_of(&opening), Freshness::at_least(0)).await?;
-                is_rehearsal(opening.as_str(), queue.value.status.as_ref().map_or("", |status| &status.title))
-            };
-            sales.extend((!is_rehearsal).then_some(opening));
-        }
-        Ok(sales)
+        openings.retain(|opening| entries.get(opening).is_none_or(|entry| !entry.is_rehearsal));
+        Ok(openings)
     }
 
     async fn key_lines(

@@ -3,7 +3,6 @@
 
 use usher_events::ids::OpeningId;
 use usher_events::policy::Policy;
-use usher_events::rehearsal::is_rehearsal;
 use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
@@ -31,9 +30,8 @@ pub(super) struct Inventory {
 }
 
 impl Inventory {
-    /// The queue view has only the current `title`, which stands in while the directory does not have the opening.
-    pub(super) fn is_rehearsal(&self, opening: &OpeningId, title: &str) -> bool {
-        self.is_rehearsal.unwrap_or_else(|| is_rehearsal(opening.as_str(), title))
+    pub(super) fn is_rehearsal(&self) -> bool {
+        self.is_rehearsal == Some(true)
     }
 
     pub(super) fn is_sold_out(&self) -> bool {
