@@ -25,7 +25,7 @@ use self::service_settings::ServicePaths;
 use crate::roles;
 use crate::roles::settings_check::{self, CheckOptions, SettingsAction};
 use crate::roles::signing_keys::SigningKeysAction;
-use crate::sample::sample_opening;
+use crate::sample::printed_opening;
 use crate::schedule::ScheduleCommand;
 
 /// Waiting room and seat reservation for ticket onsales: a fair queue, no double bookings, and results that anyone
@@ -321,7 +321,7 @@ impl Cli {
                 Launcher::new(Purpose::SettingsCheck, options.file.as_deref().or(file), codes)
                     .run(async |settings| check_settings(&settings, &options, codes).await)
             }
-            Role::Sample => print(&format!("{}\n", sample_opening(Timestamp::now()))),
+            Role::Sample => print(&format!("{}\n", printed_opening(Timestamp::now()))),
         }
     }
 }

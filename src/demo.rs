@@ -11,7 +11,7 @@ use axum::extract::Request;
 use axum::http::Method;
 use serde_json::{Value, json};
 use tracing::warn;
-use usher_command::http::{CommandState, JoinRateLimits, schedule_as};
+use usher_command::http::{CommandState, JoinRateLimits};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_rehearsal::demo::{self, ADMISSIONS_PER_MINUTE, Audience, Client};
@@ -59,11 +59,10 @@ impl Demo {
 
     /// Returns the demo opening that is still on sale, or else schedules a new one under the first free id.
     pub(crate) async fn find_or_schedule_opening(&self) -> Result<OpeningId, RoleError> {
-        let body = demo_opening(Timestamp::now());
         for number in 1..=MAX_DEMO_OPENINGS {
             let id = if number == 1 { "demo".to_owned() } else { format!("demo-{number}") };
             let opening = OpeningId::new(&id).map_err(other_error)?;
-            let scheduled = schedule_as("demo", &self.state, &opening, &body).await;
+            let scheduled = sample::schedule_on_free_days("demo", &self.state, &opening, demo_opening).await;
             if scheduled.map_err(|problem| other_error(format!("cannot schedule `{id}`: {problem:?}")))? {
                 return Ok(opening);
             }
@@ -98,8 +97,9 @@ fn is_user_activity(method: &Method, path: &str) -> bool {
 }
 
 /// Builds the demo's opening: the programme, labelled as simulated, with a queue and a long sale.
-fn demo_opening(now: Timestamp) -> Value {
-    let mut body = sample::opening(now, SALE_DURATION_S, programme::showings);
+fn demo_opening(now: Timestamp, days_later: u32) -> Value {
+    let mut body =
+        sample::opening(now, SALE_DURATION_S, |closes_at| programme::showings(closes_at, days_later));
     body["title"] = json!(format!("{TITLE_PREFIX}: Lumen Cinemas"));
     body["titles"] = json!({
         "de": "Simulierter Verkauf: Lumen Kinos",

@@ -4,10 +4,11 @@
 
 use serde_json::{Value, json};
 use tracing::info;
-use usher_command::http::CommandState;
+use usher_command::http::{CommandState, schedule_as};
 use usher_events::ids::OpeningId;
 use usher_events::policy::{Payment, Policy};
 use usher_events::time::Timestamp;
+use usher_http::problem::Problem;
 
 use crate::default_policy::default_policy;
 
@@ -15,6 +16,9 @@ use crate::default_policy::default_policy;
 const OPENS_IN_S: u32 = 30;
 /// How long the sample opening stays open, in seconds.
 const SALE_DURATION_S: u32 = 4 * 3600;
+
+/// How many days are tried for showings whose halls are in use.
+const MAX_DAYS_LATER: u32 = 3_000;
 
 /// The venues' time zone, and its offset from UTC, which is the same all year.
 const TIME_ZONE: &str = "Asia/Seoul";
@@ -88,14 +92,24 @@ pub(crate) const SAMPLE_HALLS: [HallPlan; 4] = [
 /// The distance between seats, rows and aisles, in plan units.
 const SEAT_SPACING: u32 = 25;
 
-/// The body of `PUT /v1/openings/{opening}` for the sample, as of `now`.
-pub(crate) fn sample_opening(now: Timestamp) -> Value {
+/// The body of `PUT /v1/openings/{opening}` that `usher sample` prints at `now`. It cannot know which halls are free,
+/// so its showings end before those of `--sample` and `--demo` begin.
+pub(crate) fn printed_opening(now: Timestamp) -> Value {
+    concert(now, 0, "matinee", 14)
+}
+
+/// The opening of `--sample`.
+fn sample_opening(now: Timestamp, days_later: u32) -> Value {
+    concert(now, days_later, "evening", 19)
+}
+
+fn concert(now: Timestamp, days_later: u32, time_of_day: &str, first_hour: u32) -> Value {
     let mut body = opening(now, SALE_DURATION_S, |closes_at| {
-        let evening_showing = |(i, hall): (u32, &HallPlan)| {
-            let starts_at = venue_time(closes_at, 1, 19, i * 30);
-            showing(&format!("{}-evening", hall.plan), hall, &CONCERT_FILM, starts_at)
+        let showing_in = |(i, hall): (u32, &HallPlan)| {
+            let starts_at = venue_time(closes_at, 1 + days_later, first_hour, i * 30);
+            showing(&format!("{}-{time_of_day}", hall.plan), hall, &CONCERT_FILM, starts_at)
         };
-        (0..).zip(&SAMPLE_HALLS).map(evening_showing).collect()
+        (0..).zip(&SAMPLE_HALLS).map(showing_in).collect()
     });
     body["title"] = json!("Northern Lights: the concert film");
     body["titles"] = json!({"ko": "노던 라이츠: 콘서트 필름"});
@@ -124,7 +138,7 @@ pub(crate) fn showing(id: &str, hall: &HallPlan, film: &Film, starts_at: Timesta
 
 /// Builds an untitled opening that uses the sample's halls and sells for `open_for_s` seconds. `showings` builds the
 /// showings from the time at which the sale closes.
-pub(crate) fn opening(now: Timestamp, open_for_s: u32, showings: fn(Timestamp) -> Vec<Value>) -> Value {
+pub(crate) fn opening(now: Timestamp, open_for_s: u32, showings: impl Fn(Timestamp) -> Vec<Value>) -> Value {
     let opens_at = now.plus_s(OPENS_IN_S);
     let closes_at = opens_at.plus_s(open_for_s);
     let mut plans = serde_json::Map::new();
@@ -143,16 +157,31 @@ pub(crate) fn opening(now: Timestamp, open_for_s: u32, showings: fn(Timestamp) -
     })
 }
 
+/// Like [`schedule_as`], but on the first days on which the halls are free: an earlier sample or demo keeps its halls,
+/// even after its sale has closed. `body` builds the opening with its showings that many days later.
+pub(crate) async fn schedule_on_free_days(
+    actor: &'static str,
+    state: &CommandState,
+    opening: &OpeningId,
+    body: fn(Timestamp, u32) -> Value,
+) -> Result<bool, Problem> {
+    let mut days_later = 0;
+    loop {
+        match schedule_as(actor, state, opening, &body(Timestamp::now(), days_later)).await {
+            Err(problem) if problem.kind() == "hall-in-use" && days_later < MAX_DAYS_LATER => days_later += 1,
+            outcome => return outcome,
+        }
+    }
+}
+
 /// Schedules the sample opening under the first free id.
 pub(crate) async fn schedule_sample(state: &CommandState) -> Result<(), String> {
-    let body = sample_opening(Timestamp::now());
     for i in 1..=1_000 {
         let name = if i == 1 { "concert".to_owned() } else { format!("concert-{i}") };
         let opening = OpeningId::new(&name).map_err(|error| error.to_string())?;
-        let scheduled = usher_command::http::schedule_as("sample", state, &opening, &body).await;
+        let scheduled = schedule_on_free_days("sample", state, &opening, sample_opening).await;
         if scheduled.map_err(|problem| format!("the sample opening: {problem:?}"))? {
-            let opens_at = body["opens_at"].as_str();
-            info!(%opening, opens_at, "the sample opening opens in half a minute");
+            info!(%opening, "the sample opening opens in half a minute");
             return Ok(());
         }
     }
@@ -250,7 +279,7 @@ mod tests {
     use super::*;
 
     fn sample_plans() -> Vec<Plan> {
-        let sample = sample_opening(Timestamp(0));
+        let sample = sample_opening(Timestamp(0), 0);
         let plan = |hall: &HallPlan| Plan {
             seating: serde_json::from_value::<Seating>(sample["plans"][hall.plan].clone()).unwrap(),
             details: serde_json::from_value::<SeatDetails>(sample["details"][hall.plan].clone()).unwrap(),
@@ -266,7 +295,7 @@ mod tests {
             ("2026-03-01T10:59:30Z", "2026-03-03T10:00:00Z"),
             ("2026-03-02T00:12:07Z", "2026-03-03T10:00:00Z"),
         ] {
-            let sample = sample_opening(Timestamp::parse_rfc3339(now).unwrap());
+            let sample = sample_opening(Timestamp::parse_rfc3339(now).unwrap(), 0);
             assert_eq!(sample["showings"][0]["starts_at"], starts_at, "{now}");
         }
     }

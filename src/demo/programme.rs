@@ -17,14 +17,14 @@ const TIMETABLE: [[(Film, u32, u32); 2]; SAMPLE_HALLS.len()] = [
     [(PAPER_WHALES, 18, 20), (LAST_TRAM, 20, 40)],
 ];
 
-/// Builds the showings, which begin on the day after `closes_at`.
-pub(super) fn showings(closes_at: Timestamp) -> Vec<Value> {
+/// Builds the showings, which begin `days_later` than the day after `closes_at`.
+pub(super) fn showings(closes_at: Timestamp, days_later: u32) -> Vec<Value> {
     let mut showings = Vec::new();
     for day in 1..=EVENINGS {
         for (hall, slots) in SAMPLE_HALLS.iter().zip(&TIMETABLE) {
             for (film, hour, minute) in slots {
                 let id = format!("{}-day{day}-{hour}{minute:02}", hall.plan);
-                let starts_at = sample::venue_time(closes_at, day, *hour, *minute);
+                let starts_at = sample::venue_time(closes_at, day + days_later, *hour, *minute);
                 showings.push(sample::showing(&id, hall, film, starts_at));
             }
         }

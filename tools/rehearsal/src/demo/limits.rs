@@ -46,6 +46,8 @@ struct Showing {
     venue: Option<String>,
     #[serde(default)]
     cancelled: bool,
+    #[serde(default)]
+    sale_ended: bool,
 }
 
 impl Status {
@@ -65,7 +67,7 @@ impl Status {
     }
 
     pub(super) fn showings(&self) -> Vec<String> {
-        let on_sale = self.showings.iter().filter(|showing| !showing.cancelled);
+        let on_sale = self.showings.iter().filter(|showing| !showing.cancelled && !showing.sale_ended);
         on_sale.map(|showing| showing.showing.clone()).collect()
     }
 
