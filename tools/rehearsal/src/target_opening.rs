@@ -18,7 +18,7 @@ use super::progress::print_to_stderr;
 use super::request::{ApiRequest, NoResponse, RequestKind, RequestOutcome, ResponseData};
 use super::request_factory::{RequestFactory, basic_request, bearer};
 
-/// The title by which lists, analytics and public events recognise a rehearsal.
+/// The title that tells people, and release 0.9.0, that an opening is a rehearsal.
 pub(super) const TITLE: &str = "A rehearsal";
 const SEATS_PER_ROW: u32 = 25;
 /// How long an operator request is retried.
@@ -135,10 +135,22 @@ impl TargetOpening {
 
     /// Schedules the opening, and waits until the `query` instances serve it.
     pub(super) async fn schedule(&self, options: &Options, merchant: bool) -> Result<(), RehearsalError> {
-        let body = schedule_body(options, merchant);
-        let response = self
-            .send_expecting_success(&self.command_addresses, || self.operator_request(Method::PUT, "", &body))
-            .await?;
+        let put = async |body: &Value| {
+            let make_request = || self.operator_request(Method::PUT, "", body);
+            self.send_expecting_success(&self.command_addresses, make_request).await
+        };
+        let unmarked = schedule_body(options, merchant);
+        let mut marked = unmarked.clone();
+        marked["rehearsal"] = true.into();
+
+        let response = match put(&marked).await {
+            // The benchmarks send this build's visitors to the previous release too.
+            Err(RehearsalError::RequestFailed { body, .. }) if body.contains("unknown field `rehearsal`") => {
+                put(&unmarked).await?
+            }
+            outcome => outcome?,
+        };
+
         let after = response.as_of.unwrap_or_default();
         let path = format!("/v1/openings/{}?after={after}", self.opening);
         let query = || ApiRequest {
