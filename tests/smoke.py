@@ -189,7 +189,8 @@ def schedule(usher: Deployment) -> str:
         "opens_at": now.isoformat(),
         "closes_at": (now + timedelta(hours=1)).isoformat(),
         "policy": {"payment": "merchant"},
-        "plans": {"hall": {"name": "Hall", "categories": [{"name": "All"}], "zones": [{"rows": rows}]}},
+        # A hall of its own overlaps neither an earlier smoke test nor a real showing.
+        "plans": {"hall": {"name": opening, "categories": [{"name": "All"}], "zones": [{"rows": rows}]}},
         "showings": [{"showing": SHOWING, "title": "Evening", "starts_at": tomorrow, "plan": "hall"}],
     }
     usher.call(f"PUT /v1/openings/{opening}", usher.operator, body)

@@ -62,6 +62,8 @@ function draftOf({ isNational }) {
 async function realBuyer(browser, service, scenario) {
   const opening = `real-${randomUUID()}`;
   const draft = draftOf(scenario);
+  // Several real buyers have an opening at the same venues and times.
+  for (const plan of Object.values(draft.plans)) Object.assign(plan, { name: opening.slice(0, 13) });
   const showing = draft.showings[draft.showings.length - 1];
   await service.operate("PUT", opening, draft);
   await waitForState(service, opening, "", "open");

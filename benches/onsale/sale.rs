@@ -61,14 +61,19 @@ impl Sale {
         let id = OpeningId::new(&format!("sale-{}", Uuid::new_v4().simple())).unwrap();
         let opens = Instant::now() + opens_in;
         let opens_at = Timestamp::now() + opens_in;
-        let closes_at = (opens_at + DISTANT_OPENING_DELAY).to_string();
-        let showing = |id| json!({"showing": id, "title": id, "starts_at": closes_at, "plan": "hall"});
+        let closes_at = opens_at + DISTANT_OPENING_DELAY;
+        let mut hall = seating_plan(SEATS_PER_SHOWING);
+        hall["name"] = id.as_str().into();
+        let showings = (0..).zip(showing_ids()).map(|(hour, id)| {
+            json!({"showing": id, "title": id, "starts_at": closes_at.plus_s(hour * 3_600).to_string(), "plan": "hall"})
+        });
+
         policy["payment"] = "none".into();
         // The scenarios admit more visitors than there are seats.
         policy["only_while_seats_last"] = false.into();
         let body = json!({
-            "title": "The premiere", "opens_at": opens_at.to_string(), "closes_at": closes_at, "policy": policy,
-            "plans": {"hall": seating_plan(SEATS_PER_SHOWING)}, "showings": showing_ids().map(showing).collect::<Vec<_>>(),
+            "title": "The premiere", "opens_at": opens_at.to_string(), "closes_at": closes_at.to_string(), "policy": policy,
+            "plans": {"hall": hall}, "showings": Vec::from_iter(showings),
         });
         let control = &deployment.control_client;
         let url = format!("{}/v1/openings/{id}", deployment.commands[0].url());

@@ -78,10 +78,14 @@ fn schedule_opening(
 ) {
     let closes_at = driver.now + WEEK;
     let (draw_key_id, seed_commitment) = driver.draw_keys.commit(opening, schedule_id(opening)).unwrap();
-    let plan = serde_json::from_value(json!({"seating": seating_plan(SEATS_PER_SHOWING as usize)})).unwrap();
+    let mut seating = seating_plan(SEATS_PER_SHOWING as usize);
+    seating["name"] = opening.as_str().into();
+    let plan = serde_json::from_value(json!({"seating": seating})).unwrap();
     let showings = (0..(buyers * SEATS_PER_BUYER).div_ceil(SEATS_PER_SHOWING)).map(|index| {
+        // Time slots of a minute, so that the last showing is over soon after the sale.
+        let starts_at = closes_at.plus_s(index * 60);
         let showing =
-            json!({"showing": showing_id(index), "title": "A film", "starts_at": closes_at, "plan": "hall"});
+            json!({"showing": showing_id(index), "title": "A film", "starts_at": starts_at, "plan": "hall"});
         serde_json::from_value(showing).unwrap()
     });
     let schedule = Schedule {

@@ -67,11 +67,12 @@ class Openings:
         return self.scheduled[-1]
 
     def draft(self, opens_in_s: float = 2, seats: int = 20, *, has_beacon: bool = False, **policy: Any) -> Any:
-        """An opening with the seats S0, S1 and so on."""
+        """An opening with the seats S0, S1 and so on, in a hall of its own."""
         rows = [
             {"seats": [{"seat_guid": f"S{seat}", "category": "All"} for seat in range(first, min(first + 20, seats))]}
             for first in range(0, seats, 20)
         ]
+        hall = {"name": f"Hall {uuid.uuid4().hex}", "categories": [{"name": "All"}], "zones": [{"rows": rows}]}
         beacon_round = int(time.time() + opens_in_s + 60 - QUICKNET_GENESIS) // 3
         round_at = datetime.fromtimestamp(QUICKNET_GENESIS + 3 * (beacon_round - 1), UTC).isoformat()
         return {
@@ -79,7 +80,7 @@ class Openings:
             "opens_at": in_seconds(opens_in_s),
             "closes_at": in_seconds(2 * DAY_S),
             "policy": {"capacity": 200, "payment": "none", "only_while_seats_last": False} | policy,
-            "plans": {"hall": {"name": "Hall", "categories": [{"name": "All"}], "zones": [{"rows": rows}]}},
+            "plans": {"hall": hall},
             "showings": [
                 {"showing": "evening", "title": "Evening", "starts_at": in_seconds(3 * DAY_S), "plan": "hall"}
             ],
