@@ -381,7 +381,10 @@ impl WriterThread {
                         self.writers.count_success(id)
                     }
                     // Any instance can answer these, such as a request for a receipt, without the log.
-                    Reply::Done { created: false, .. } | Reply::Elsewhere(_) => {}
+                    Reply::Done { created: false, .. }
+                    | Reply::Elsewhere(_)
+                    | Reply::Reserved(_)
+                    | Reply::Answered(_) => {}
                 }
                 reply_to.send(reply);
             }
