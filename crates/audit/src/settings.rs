@@ -164,6 +164,8 @@ classify!(Showing except showing {
     venue:       Text   Notice              -,
     region:      Text   Notice              -,
     external_id: Text   Notice              -,
+    shares_hall: Switch Plan                -,
+    sale_ended:  Switch Schedule            -,
 });
 
 /// Returns every setting of the policy, the schedule and a showing.

@@ -19,7 +19,6 @@ mod visitors;
 use std::collections::BTreeMap;
 
 use serde_json::Value;
-use usher_events::rehearsal::is_rehearsal;
 use usher_events::time::Timestamp;
 
 use crate::history::History;
@@ -246,8 +245,7 @@ impl History {
 
     /// Returns whether the opening was created by `usher rehearse`.
     pub fn is_rehearsal(&self) -> bool {
-        let title = self.initial_schedule().map_or("", |event| event.title.as_str());
-        is_rehearsal(&self.opening_name(), title)
+        self.initial_schedule().zip(self.opening.as_ref()).is_some_and(|(event, id)| event.is_rehearsal(id))
     }
 
     /// Returns the log position, as `partition.offset`, up to which the tables are complete.

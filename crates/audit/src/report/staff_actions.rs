@@ -280,7 +280,7 @@ impl ReportPage<'_> {
                 t!(self, "act-removed", tickets = self.count_with_unit("tickets", event.visits.len()))
             }
             Event::SourceRuled(event) => self.describe_source_rule(event.source, event.rule),
-            Event::OpeningOpened(_) | queue_events!() | sale_events!() | writer_events!() => {
+            Event::ShowingsChanged(_) | Event::HallFactsStated(_) | Event::OpeningOpened(_) | queue_events!() | sale_events!() | writer_events!() => {
                 self.describe_step(action)
             }
         };

@@ -9,7 +9,6 @@ use serde::Serialize;
 use usher_events::event::{BookingExchanged, Event, HallChanged, ShowingChanged};
 use usher_events::ids::{OpeningId, SeatId, ShowingId};
 use usher_events::plan::Showing;
-use usher_events::rehearsal::is_rehearsal;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
 
@@ -71,7 +70,7 @@ impl Performances {
     pub(super) fn apply(&mut self, opening: &OpeningId, event: &Event, sale: &SaleState) {
         match event {
             Event::OpeningScheduled(event) => {
-                self.is_rehearsal = is_rehearsal(opening.as_str(), &event.title);
+                self.is_rehearsal = event.is_rehearsal(opening);
                 event.showings.iter().for_each(|showing| self.set_external_id(event.at, showing, sale));
             }
             Event::ShowingAdded(event) => self.set_external_id(event.at, &event.showing, sale),

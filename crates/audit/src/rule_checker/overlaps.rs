@@ -8,10 +8,10 @@ use serde::Serialize;
 use usher_events::event::Event;
 use usher_events::ids::{OpeningId, PlanName, SeatId, ShowingId};
 use usher_events::plan::{Plan, Showing};
-use usher_events::rehearsal::is_rehearsal;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_events::venues::showings_in;
-use usher_halls::{Period, hall_key, hall_name, occupied_periods, venue_key};
+use usher_events::halls::{Period, hall_key, hall_name, occupied_periods};
+use usher_events::venues::venue_key;
 
 use super::sale::SaleState;
 use super::{RuleChecker, ShowingRef};
@@ -56,7 +56,7 @@ pub(super) struct Timetable {
 impl Timetable {
     pub(super) fn apply(&mut self, opening: &OpeningId, event: &Event) {
         if let Event::OpeningScheduled(event) = event {
-            self.is_rehearsal = is_rehearsal(opening.as_str(), &event.title);
+            self.is_rehearsal = event.is_rehearsal(opening);
             event.plans.iter().for_each(|(name, plan)| self.add_plan(name, plan));
         } else if let Event::PlanAdded(event) = event {
             self.add_plan(&event.name, &event.plan);
@@ -95,7 +95,7 @@ pub fn overlapping_showings(checker: &RuleChecker) -> Vec<OverlappingShowings> {
     let mut by_hall = BTreeMap::<_, Vec<_>>::new();
     for (opening, tracked) in &checker.openings {
         for (showing, slot) in &tracked.timetable.slots {
-            let hall = (venue_key(slot.venue.as_ref()), hall_key(&slot.hall));
+            let hall = (venue_key(slot.venue.as_deref()), hall_key(&slot.hall));
             by_hall.entry(hall).or_default().push(ListedShowing {
                 opening,
                 showing,

@@ -87,6 +87,7 @@ impl SaleState {
             Event::ShowingAdded(event) => self.on_showing_added(check, event)?,
             Event::ShowingChanged(event) => self.on_showing_changed(check, event)?,
             Event::HallChanged(event) => self.on_hall_changed(check, event)?,
+            Event::ShowingsChanged(_) | Event::HallFactsStated(_) => {}
             Event::HouseSeatsReleased(event) => self.on_house_seats_released(check, event)?,
             Event::SeatsBlocked(event) => self.on_seats_blocked(check, event)?,
             Event::SeatsUnblocked(event) => self.on_seats_unblocked(check, event)?,

@@ -52,6 +52,8 @@ fn change_details(event: &Event) -> Option<Value> {
         | Event::OpeningDrained(_)
         | Event::OpeningClosed(_) => value!({}),
         Event::PlanAdded(_)
+        | Event::ShowingsChanged(_)
+        | Event::HallFactsStated(_)
         | Event::ShowingAdded(_)
         | Event::HouseSeatsReleased(_)
         | Event::MessageChanged(_)

@@ -124,6 +124,7 @@ impl History {
                 let of_bookings = entries.iter().filter(|entry| entry.booking.is_some());
                 of_bookings.flat_map(|entry| self.entry_effects(entry)).collect()
             }
+            Event::ShowingsChanged(_) | Event::HallFactsStated(_) => Vec::new(),
             // In a valid log, only visitors, timers and the writer cause these.
             Event::OpeningOpened(_)
             | Event::VisitorJoined(_)
