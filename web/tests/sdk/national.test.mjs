@@ -56,16 +56,17 @@ test("only her own hall is watched if the venue's other halls have seats, and sh
   await service.operate("PUT", `${opening}/showings/${showing}`, otherHall);
   const booking = await sellAtCounter(service, opening, showing, ["A1"]);
   await pollOpening(service, opening, "/venues?venue=Riverside", ({ venues }) => venues[0].available === 23);
+  const { hall } = await pollOpening(service, opening, "/showings/riverside");
 
   const { queue } = await enterSeatWindow(t, { baseUrl, opening });
-  await queue.waitForVenue({ venue: "Riverside", hall: "Hall 1" });
+  await queue.waitForVenue({ venue: "Riverside", hall });
   const { as_of: asOf } = await service.operate("DELETE", `${opening}/bookings/${booking}`);
   await pollOpening(service, opening, `/venues?after=${asOf}`);
 
   const requests = interceptFetch(t, (_, send) => send());
   const polls = () => requests.calls.filter(({ arguments: [url] }) => String(url).includes("/venues")).length;
   const { phase, awaitedVenue } = await stateWhere(queue, () => polls() >= 2);
-  assert.deepEqual([phase, awaitedVenue?.hall], ["away", "Hall 1"]);
+  assert.deepEqual([phase, awaitedVenue?.hall], ["away", hall]);
 
   await queue.resume();
   await phaseIs(queue, "admitted");

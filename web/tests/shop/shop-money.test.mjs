@@ -135,9 +135,9 @@ function scheduleOpening(opening, showings) {
       cancel_until_s: 0,
       max_payment_s: 86_400,
     },
-    plans: { hall: { name: "Hall", categories: [{ name: "All" }], zones: [{ rows: [{ row_number: "A", seats }] }] } },
+    plans: { hall: { name: opening, categories: [{ name: "All" }], zones: [{ rows: [{ row_number: "A", seats }] }] } },
     details: { hall: { category_prices: categoryPrices("adult"), ticket_types: types } },
-    showings: showings.map((showing) => ({ showing, title: showing, starts_at: inHours(24), plan: "hall" })),
+    showings: showings.map((showing, nth) => ({ showing, title: showing, starts_at: inHours(24 + 3 * nth), plan: "hall" })),
   });
 }
 
