@@ -170,7 +170,7 @@ impl Translator {
         // Put the sales events first, so that they get the same ids as their webhooks. An id contains the event's
         // index within its record.
         let mut facts = state.sales.apply(event, *by_visitor).map_err(invalid)?;
-        payloads::add_queue_and_opening_facts(opening, event, &mut facts);
+        payloads::add_queue_and_opening_facts(opening, event, &state.sales, &mut facts);
 
         let count = facts.len();
         let events = (0..).zip(facts).map(|(part, (subject, payload))| {

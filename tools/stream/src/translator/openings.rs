@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 use tracing::warn;
 use usher_events::event::Event;
 use usher_events::ids::OpeningId;
-use usher_events::rehearsal::is_rehearsal;
 use usher_spill::{SpillError, SpillFile, SpillHandle};
 
 use super::sales::Sales;
@@ -61,7 +60,7 @@ impl Openings {
             self.mark_closed(opening)?;
         }
         if let Event::OpeningScheduled(scheduled) = event {
-            let rehearsal = is_rehearsal(opening.as_str(), &scheduled.title);
+            let rehearsal = scheduled.is_rehearsal(opening);
             let context = OpeningContext { opening: opening.clone(), rehearsal };
             self.resident.entry(opening.clone()).or_insert(OpeningState { context, sales: Sales::default() });
         }

@@ -1,23 +1,29 @@
-//! Derives the public events about openings, showings and the queue. They need no state from earlier records.
+//! Derives the public events about openings, showings and the queue. Only the names of places come from earlier records.
 
 use usher_events::event::{Admitted, EndedVisit, Event, HallChanged, ShowingChanged, TicketState};
 use usher_events::ids::{OpeningId, Ticket};
 use usher_events::plan::Showing;
 use usher_events::{sale_events, writer_events};
 
+use super::sales::Sales;
 use crate::vocabulary::{
     Admission, Arrival, Cohort, Draw, GateChange, NewOpening, Payload, PolicyChange, Requeue, Schedule,
-    StateChange, TicketChange, Time, Transfer, Visit,
+    ShowingDetails, StateChange, TicketChange, Time, Transfer, Visit,
 };
 
 /// A public event's CloudEvents `subject`, and its payload.
 pub(super) type Fact = (String, Payload);
 
 /// Appends the public events that `event` produces, except for those that `Sales` derives from the seat ledger.
-pub(super) fn add_queue_and_opening_facts(opening: &OpeningId, event: &Event, facts: &mut Vec<Fact>) {
+pub(super) fn add_queue_and_opening_facts(
+    opening: &OpeningId,
+    event: &Event,
+    sales: &Sales,
+    facts: &mut Vec<Fact>,
+) {
     use TicketState::{Away, Done, Inside, Lobby, Spent, Waiting};
 
-    let mut facts = Facts { opening, list: facts };
+    let mut facts = Facts { opening, sales, list: facts };
     match event {
         Event::OpeningScheduled(event) => {
             let schedule = Schedule {
@@ -30,7 +36,7 @@ pub(super) fn add_queue_and_opening_facts(opening: &OpeningId, event: &Event, fa
             let policy = Box::new(event.policy.clone());
             facts.opening(Payload::OpeningScheduled(NewOpening { schedule, policy }));
             for showing in &event.showings {
-                facts.showing(showing, Payload::ShowingAdded(showing.into()));
+                facts.showing(showing, Payload::ShowingAdded);
             }
         }
         Event::OpeningRescheduled(event) => facts.opening(Payload::OpeningRescheduled(Schedule {
@@ -53,12 +59,13 @@ pub(super) fn add_queue_and_opening_facts(opening: &OpeningId, event: &Event, fa
         Event::OpeningResumed(_) => facts.opening(Payload::OpeningResumed(StateChange {})),
         Event::OpeningDrained(_) => facts.opening(Payload::OpeningDrained(StateChange {})),
         Event::OpeningClosed(_) => facts.opening(Payload::OpeningClosed(StateChange {})),
-        Event::ShowingAdded(event) => {
-            facts.showing(&event.showing, Payload::ShowingAdded((&event.showing).into()))
-        }
+        Event::ShowingAdded(event) => facts.showing(&event.showing, Payload::ShowingAdded),
         Event::ShowingChanged(ShowingChanged { showing, .. })
         | Event::HallChanged(HallChanged { showing, .. }) => {
-            facts.showing(showing, Payload::ShowingChanged(showing.into()));
+            facts.showing(showing, Payload::ShowingChanged);
+        }
+        Event::ShowingsChanged(_) => {
+            event.parts().for_each(|part| add_queue_and_opening_facts(opening, &part, sales, facts.list));
         }
         Event::LobbyClosed(event) => {
             facts
@@ -113,6 +120,7 @@ pub(super) fn add_queue_and_opening_facts(opening: &OpeningId, event: &Event, fa
         // not public, and `Sales` translates the sale events.
         Event::PlanAdded(_)
         | Event::HouseSeatsReleased(_)
+        | Event::HallFactsStated(_)
         | Event::MessageChanged(_)
         | Event::SourceRuled(_)
         | sale_events!()
@@ -123,6 +131,7 @@ pub(super) fn add_queue_and_opening_facts(opening: &OpeningId, event: &Event, fa
 /// Appends payloads together with their subjects.
 struct Facts<'a> {
     opening: &'a OpeningId,
+    sales: &'a Sales,
     list: &'a mut Vec<Fact>,
 }
 
@@ -131,8 +140,14 @@ impl Facts<'_> {
         self.list.push((format!("openings/{}", self.opening), payload));
     }
 
-    fn showing(&mut self, showing: &Showing, payload: Payload) {
-        self.list.push((format!("showings/{}", showing.showing), payload));
+    fn showing(&mut self, showing: &Showing, payload: fn(ShowingDetails) -> Payload) {
+        let venue = showing.venue.as_deref();
+        let details = ShowingDetails::new(
+            showing,
+            self.sales.venue_name(venue),
+            self.sales.hall_name(venue, &showing.plan),
+        );
+        self.list.push((format!("showings/{}", showing.showing), payload(details)));
     }
 
     fn ticket(&mut self, ticket: Ticket, state: TicketState, payload: impl Fn(TicketChange) -> Payload) {

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use serde::{Deserialize, Serialize};
 use usher_events::event::{Event, RefundReason};
+use usher_events::halls::ShownNames;
 use usher_events::ids::{HoldId, PlanName, RefundId, SeatId, ShowingId};
 use usher_events::ledger::{self, Cause, Entry, refund_cause};
 use usher_events::plan::{Money, Showing};
@@ -25,6 +26,7 @@ use crate::vocabulary::{
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(super) struct Sales {
     halls: HashMap<PlanName, NamedHall>,
+    names: ShownNames,
     showings: HashMap<ShowingId, ShowingState>,
     /// All holds, including those that have ended, because a late payment for one can arrive at any time.
     holds: HashMap<HoldId, Hold>,
@@ -71,7 +73,8 @@ fn known<T>(value: Option<T>, kind: &'static str) -> Found<T> {
 impl Sales {
     /// Applies `event`. Returns a public event for each resulting entry in the seat ledger that has a webhook type.
     pub(super) fn apply(&mut self, event: &Event, by_visitor: bool) -> Found<Vec<Fact>> {
-        self.apply_setup(event);
+        event.parts().for_each(|part| self.apply_setup(&part));
+        self.names.apply(event);
         let entries = ledger::entries(event, None);
         let vacated = vacated_seats(&entries);
         let mut facts = Vec::new();
@@ -85,6 +88,16 @@ impl Sales {
             facts.push((subject, payload));
         }
         Ok(facts)
+    }
+
+    /// Returns a venue's name, if it has been renamed.
+    pub(super) fn venue_name(&self, venue: Option<&str>) -> Option<String> {
+        self.names.venue(venue).map(ToOwned::to_owned)
+    }
+
+    /// Returns the name of a plan's hall, if it has been renamed.
+    pub(super) fn hall_name(&self, venue: Option<&str>, plan: &PlanName) -> Option<String> {
+        self.names.hall(venue, self.halls.get(plan)?.id(plan)).map(ToOwned::to_owned)
     }
 
     fn apply_setup(&mut self, event: &Event) {
@@ -254,6 +267,8 @@ impl Sales {
             ends_at: showing.ends_at.map(Time),
             venue: showing.venue.clone(),
             hall: if hall.name.trim().is_empty() { showing.plan.to_string() } else { hall.name.clone() },
+            venue_name: self.venue_name(showing.venue.as_deref()),
+            hall_name: self.hall_name(showing.venue.as_deref(), &showing.plan),
         };
 
         Ok(BookingContext {

@@ -13,9 +13,16 @@ pub struct BookingDetails {
     pub title: String,
     pub starts_at: Time,
     pub ends_at: Option<Time>,
+    /// The venue's id, which is its first name.
     pub venue: Option<String>,
-    /// The hall's name, or its plan's id if it has none.
+    /// The hall's id: its first name, or its plan's id if it has none.
     pub hall: String,
+    /// The venue's name at the time. Omitted unless it has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub venue_name: Option<String>,
+    /// The hall's name at the time. Omitted unless it has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub hall_name: Option<String>,
 }
 
 /// How the seats that are still booked are paid for. Their price is in exactly one of `paid_online`, `collected` and

@@ -64,16 +64,29 @@ pub struct ShowingDetails {
     /// The name of the hall's seating plan.
     #[schema(value_type = String)]
     pub plan: PlanName,
+    /// The venue's id, which is its first name.
     pub venue: Option<String>,
+    /// The venue's name at the time. Omitted unless it has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub venue_name: Option<String>,
+    /// The hall's name at the time. Omitted unless it has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub hall_name: Option<String>,
     pub region: Option<String>,
     /// The showing's id in the operator's own system.
     pub external_id: Option<String>,
     /// Prices that override the plan's.
     pub prices: Prices,
+    /// Whether another showing may sell the seats that this one's plan blocks. Omitted if false.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub shares_hall: bool,
+    /// Whether staff ended the sale for good. Bookings stay valid. Omitted if false.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub sale_ended: bool,
 }
 
-impl From<&Showing> for ShowingDetails {
-    fn from(showing: &Showing) -> Self {
+impl ShowingDetails {
+    pub(crate) fn new(showing: &Showing, venue_name: Option<String>, hall_name: Option<String>) -> Self {
         let showing = showing.clone();
         Self {
             showing: showing.showing,
@@ -85,9 +98,13 @@ impl From<&Showing> for ShowingDetails {
             cancelled: showing.cancelled,
             plan: showing.plan,
             venue: showing.venue,
+            venue_name,
+            hall_name,
             region: showing.region,
             external_id: showing.external_id,
             prices: showing.prices,
+            shares_hall: showing.shares_hall,
+            sale_ended: showing.sale_ended,
         }
     }
 }
