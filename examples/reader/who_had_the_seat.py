@@ -148,7 +148,19 @@ def events(file: BinaryIO, opening: str) -> Iterator[tuple[Record, dict[str, Any
     for record in records(file):
         if tenures.setdefault(record.partition, Tenure()).counts(record) and record.key == opening.encode():
             chain.follow(record)
-            yield record, json.loads(record.value)
+            for part in parts(json.loads(record.value)):
+                yield record, part
+
+
+def parts(event: dict[str, Any]) -> Iterator[dict[str, Any]]:
+    """The event for each showing of a `ShowingsChanged`. Any other event is its own only part."""
+    if event["type"] != "ShowingsChanged":
+        yield event
+        return
+    for showing in event["showings"]:
+        seats = event.get("seats", {}).get(showing["showing"])
+        kind = {None: "ShowingChanged", "added": "ShowingAdded"}.get(seats, "HallChanged")
+        yield {"type": kind, "at": event["at"], "showing": showing, "fresh": seats == "fresh"}
 
 
 def changes(event: dict[str, Any]) -> Iterator[tuple[str, list[str], str]]:
