@@ -11,10 +11,11 @@ import { startMove } from "./seat-move.js";
 import { seatDetailsReader } from "./seat-details.js";
 import { seatPanel } from "./seat-panel.js";
 import { parseSeatList } from "./seat-search.js";
+import { hallBlocks } from "./seat-service.js";
 import { isOver } from "./seats-left.js";
 import { ShowingList } from "./showing-list.js";
-import { unfinishedBlocksNotice } from "./unfinished-blocks.js";
 import { showingsAcrossOpenings } from "../shell/venue-showings.js";
+import { ignoreApiError } from "../shell/api-client.js";
 import { nextShowing } from "../shell/next-showing.js";
 import { Poll } from "../shell/polling.js";
 import { listedShowings } from "../showings/showing-search.js";
@@ -29,6 +30,7 @@ import { messages } from "./messages/hall.messages.js";
 
 const FALLBACK_REFRESH_MS = 2_000;
 const IDLE_SEAT_DETAILS_MS = 60_000;
+const BLOCKS_INTERVALS = { busyMs: 30_000, idleMs: 120_000 };
 
 /** @param {string} seatClass @param {string} name @param {number} count @param {string} [kind] */
 const legendItem = (seatClass, name, count, kind) =>
@@ -54,12 +56,15 @@ class HallScreen {
   #seatDetailsPoll;
   #readSeatDetails;
   #shownSales = "";
+  /** The blocks of the whole hall. @type {import("../schedule/stated-halls.js").Block[]} */
+  #blocks = [];
+  #blocksPoll;
+  #blocksMark = "";
   /** @type {ReturnType<typeof startMove> | null} */
   #pendingMove = null;
   /** The index of the category to highlight, or null for all. @type {number | null} */
   #categoryFilter = null;
   #showingList;
-  #unfinishedBlocks;
   #heading = html("h2", { class: "open-showing" });
   #categoryList = html("ul", { class: "categories" });
   #legend = html("ul", { class: "legend" });
@@ -70,7 +75,6 @@ class HallScreen {
    * @param {ShowingList} showingList */
   constructor(shell, { showing, plan, prices: showingPrices }, { hall, prices }, liveSeats, showingList) {
     this.#showingList = showingList;
-    this.#unfinishedBlocks = unfinishedBlocksNotice(shell, showing, hall.seats);
     this.shell = shell;
     this.showing = showing;
     this.planName = plan;
@@ -81,6 +85,7 @@ class HallScreen {
     this.live = liveSeats;
     this.#readSeatDetails = seatDetailsReader(shell);
     this.#seatDetailsPoll = new Poll(shell.activity, { idleMs: IDLE_SEAT_DETAILS_MS });
+    this.#blocksPoll = new Poll(shell.activity, BLOCKS_INTERVALS);
     this.plan = new HallPlan(hall, {
       look: liveSeats.look,
       marks: (seat) => this.#highlightOf(seat),
@@ -102,7 +107,6 @@ class HallScreen {
     // Do not prepend the heading: HTML requires a `figcaption` to be its figure's first or last child.
     this.plan.figure.lastElementChild?.before(this.#heading);
     section.append(
-      this.#unfinishedBlocks.area,
       html(
         "div",
         { class: "showings" },
@@ -142,9 +146,9 @@ class HallScreen {
       [this.ownPrices, this.prices] = [current.prices, withOverrides(this.planPrices, current.prices)];
       this.#renderCounts();
     }
-    redraw(this.#heading, showingLabel(current), current.cancelled && ` (${messages.cancelled})`);
+    const state = current.cancelled ? messages.cancelled : current.sale_ended && messages.saleEnded;
+    redraw(this.#heading, showingLabel(current), state && ` (${state})`);
     this.#showingList.refresh();
-    this.#unfinishedBlocks.refresh(this.live.sales?.blocked);
     if (await this.live.read()) {
       this.plan.show();
       this.#renderCounts();
@@ -154,7 +158,25 @@ class HallScreen {
     const sales = JSON.stringify(this.live.sales);
     if (sales !== this.#shownSales) this.#seatDetailsPoll.hurry();
     this.#shownSales = sales;
+    this.#refreshBlocks();
     await this.#seatDetailsPoll.run(() => this.#loadSeatDetails());
+  }
+
+  /** Only the seat panel needs the blocks, and a sale does not wait for them. */
+  #refreshBlocks() {
+    if (this.#selectedSeats.length === 0) return;
+
+    const mark = JSON.stringify([this.live.sales?.blocked, this.shell.selected.after]);
+    if (mark !== this.#blocksMark) this.#blocksPoll.hurry();
+    this.#blocksMark = mark;
+
+    const read = async () => {
+      const blocks = await hallBlocks(this.shell, this.showing);
+      if (mark !== this.#blocksMark) return;
+      this.#blocks = blocks;
+      this.#render();
+    };
+    void this.#blocksPoll.run(read).catch(ignoreApiError);
   }
 
   /** @param {Seat} seat @returns {string} */
@@ -195,6 +217,7 @@ class HallScreen {
   #selectSeats(seats) {
     [this.#selectedSeats, this.#seatDetails, this.#pendingMove] = [seats, null, null];
     this.#render();
+    this.#refreshBlocks();
     return this.#loadSeatDetails();
   }
 
@@ -235,6 +258,7 @@ class HallScreen {
           move,
           seats: this.#selectedSeats,
           told: this.#seatDetails,
+          blocks: this.#blocks,
         }),
       );
   }

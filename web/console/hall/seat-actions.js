@@ -55,9 +55,3 @@ export async function blockSeats({ shell, showing, seats }) {
       reason: reason.value,
     });
 }
-
-/** @param {SeatSelection} selection */
-export const putOnSale = ({ shell, showing, seats }) =>
-  shell.send(`${messages.seatsOnSale} ${seatNames(seats)}`, "PATCH", `/showings/${showing}/seats`, {
-    free: idsOf(seats),
-  });

@@ -9,6 +9,7 @@ import { showingSubject } from "../showings/showing-label.js";
 import { messages } from "./messages/hall.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 import { idsOf, seatNames, totalPrice } from "./seat-actions.js";
+import { takeOutOfService } from "./seat-service.js";
 
 /** @typedef {import("./hall-drawing.js").Seat} Seat */
 
@@ -44,6 +45,8 @@ export function startMove(shell, { booking, from, look: stateOf, list: priceList
     html("legend", {}, messages.seatsToBlock),
     blockChoices.map(({ label }) => label),
   );
+  const inFuture = html("input", { type: "checkbox", name: "block-in-future" });
+  const inFutureField = html("label", { class: "tick" }, inFuture, messages.alsoBlockFuture);
   const submitButton = html("button", { class: "main" }, messages.moveBooking);
   const isEligible = (/** @type {Seat} */ seat) =>
     from.includes(seat) || (["free", "house"].includes(stateOf(seat)) && prices.has(priceSignature([seat])));
@@ -54,6 +57,7 @@ export function startMove(shell, { booking, from, look: stateOf, list: priceList
   const asksWhichToBlock = () => blockReason() !== "" && vacated().length > 1;
 
   function showBlockChoices() {
+    inFutureField.hidden = blockReason() === "";
     blockField.hidden = !asksWhichToBlock();
     for (const { seat, label } of blockChoices) label.hidden = targetSeats.includes(seat);
     blockReasonInput.setCustomValidity(asksWhichToBlock() && ticked().length === 0 ? messages.chooseSeatsToBlock : "");
@@ -89,7 +93,12 @@ export function startMove(shell, { booking, from, look: stateOf, list: priceList
       block: blockReason() || undefined,
       block_seats: blocksSome ? ticked().map(({ seat }) => seat.id) : undefined,
     };
-    if (await shell.send(successMessage, "PATCH", `/bookings/${booking.booking}`, body)) await onEnd(targetSeats);
+    const broken = (asksWhichToBlock() ? ticked() : vacated()).map(({ seat }) => seat);
+    if (!(await shell.send(successMessage, "PATCH", `/bookings/${booking.booking}`, body))) return;
+
+    await onEnd(targetSeats);
+    if (body.block && inFuture.checked)
+      await takeOutOfService({ shell, showing: booking.showing, seats: broken }, body.block);
   }
 
   show();
@@ -103,6 +112,7 @@ export function startMove(shell, { booking, from, look: stateOf, list: priceList
       comparisonTable,
       loggedField(messages.moveBlockReason, blockReasonInput, "wide"),
       blockField,
+      inFutureField,
       actionList([submitButton, button(messages.cancelMove, () => onEnd(from))]),
       html("p", { class: "soft" }, messages.moveNote),
     ),

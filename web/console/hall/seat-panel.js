@@ -13,12 +13,12 @@ import {
 import { exchangeLink, exchangedForLink, exchangedFromLink } from "../exchange/exchange-link.js";
 import { unfinishedExchangePanel } from "../exchange/unfinished-exchange.js";
 import { faresOf, typeCounts } from "../prices/fares.js";
-import { blockInFutureShowings, putOnSaleInFutureShowings } from "./future-blocks.js";
 import { categoryTitle, seatStateLabels } from "./live-seats.js";
 import { actionList, button, definitionList, html, timelineList } from "../widgets/markup.js";
 import { formatDateTime, formatTimeWithSeconds, formatTotals, formatShortTime } from "../localization/localization.js";
-import { blockSeats, extendHold, putOnSale, holdSeats, seatNames, releaseHold, totalPrice } from "./seat-actions.js";
+import { blockSeats, extendHold, holdSeats, seatNames, releaseHold, totalPrice } from "./seat-actions.js";
 import { bookSeats } from "./seat-sale.js";
+import { blocksOn, putBackInService, putOnSale, takeOutOfService } from "./seat-service.js";
 import { showTicket } from "../bookings/ticket-actions.js";
 import { methodText, recordPayment, recordPaymentLabel, venuePaymentText } from "../bookings/venue-payment.js";
 import { messages } from "./messages/hall.messages.js";
@@ -27,15 +27,14 @@ import { messages } from "./messages/hall.messages.js";
  * @typedef {import("../bookings/booking-actions.js").Booking} Booking
  * @import { SeatDetails, SeatHistoryEntry } from "./seat-details.js"
  * @typedef {import("./seat-actions.js").SeatSelection & {hall: import("../../seats/hall.js").Hall, look: import("./hall-drawing.js").SeatClassifier,
- *   told: SeatDetails | null, move: (booking: Booking) => void}} PanelContext
+ *   told: SeatDetails | null, blocks: import("../schedule/stated-halls.js").Block[], move: (booking: Booking) => void}} PanelContext
  */
 
-/**
- * Whether a seat history entry withholds a returned seat. An entry that blocks a seat without naming a staff key must
- * be one, because only the `return_within_s` timer does that.
- * @param {SeatHistoryEntry} [step]
- */
-const isWithheld = (step) => step?.event === "SeatsBlocked" && !step.by;
+/** The reason with which the `return_within_s` timer blocks a seat. */
+const WITHHELD_REASON = "returned; on sale again after a random delay";
+
+/** Whether a seat history entry withholds a returned seat. @param {SeatHistoryEntry} [step] */
+const isWithheld = (step) => step?.event === "SeatsBlocked" && !step.by && step.reason === WITHHELD_REASON;
 const withheldLabel = () => messages.returnedSeat;
 
 /** @param {SeatHistoryEntry} step */
@@ -103,6 +102,9 @@ const isCancelled = (panel) =>
   panel.shell.showings.some(({ showing, cancelled }) => showing === panel.showing && cancelled);
 
 /** @param {PanelContext} panel */
+const hasSaleEnded = (panel) => panel.shell.showings.some((it) => it.showing === panel.showing && it.sale_ended);
+
+/** @param {PanelContext} panel */
 function actionButtons(panel) {
   const { shell, seats, look: stateOf, hall, prices, told: seatDetails } = panel;
   const { booking, hold: held } = seatDetails ?? {};
@@ -120,7 +122,7 @@ function actionButtons(panel) {
       booking.due && actionButton("pay", recordPaymentLabel(), () => recordPayment(shell, booking)),
       actionButton("ticket", messages.printTicket, () => showTicket(shell, booking)),
       exchangeLink(shell, booking),
-      actionButton("move", messages.moveSeats, () => panel.move(booking)),
+      !hasSaleEnded(panel) && actionButton("move", messages.moveSeats, () => panel.move(booking)),
       booking.seats.length > 1 &&
         actionButton("cancel-seat", messages.cancelSeat, () => cancelSeat(shell, booking, seats.at(-1)?.id)),
       actionButton("cancel", messages.cancelBooking, () => cancelBooking(shell, booking)),
@@ -135,7 +137,7 @@ function actionButtons(panel) {
       actionButton("release", messages.releaseSeats, () => releaseHold(panel, held.hold)),
     ];
   }
-  if (isCancelled(panel)) return [];
+  if (isCancelled(panel) || hasSaleEnded(panel)) return [];
   const isSellable = allInState("free", "house");
   return [
     isSellable && actionButton("book", messages.sellSeats, () => bookSeats(panel)),
@@ -152,19 +154,31 @@ function futureShowingButtons(panel) {
   const { seats, look: stateOf, told: seatDetails } = panel;
   const isBlocked = seats.every((seat) => stateOf(seat) === "blocked") && !isWithheld(seatDetails?.history.at(-1));
   const reason = (isBlocked && seatDetails?.reason) || undefined;
-  const renderKey = JSON.stringify([seats.map(({ id }) => id), reason]);
+  const blocks = blocksOn(panel.blocks, seats);
+  const renderKey = JSON.stringify([seats.map(({ id }) => id), reason, blocks]);
+
   return [
-    button(messages.blockFuture, () => blockInFutureShowings(panel, reason), {
+    button(messages.blockFuture, () => takeOutOfService(panel, blocks[0]?.reason ?? reason), {
       name: "block-future",
       "data-for": renderKey,
     }),
-    reason &&
-      button(messages.freeFuture, () => putOnSaleInFutureShowings(panel, reason), {
+    blocks.length > 0 &&
+      button(messages.freeFuture, () => putBackInService(panel, blocks), {
         name: "free-future",
         "data-for": renderKey,
       }),
   ];
 }
+
+/** Says which of the selected seats are out of service, even if they are sold in this showing.
+ * @param {PanelContext} panel */
+const serviceNotes = ({ blocks, seats }) =>
+  blocksOn(blocks, seats)
+    .filter(({ scope }) => scope === "lasting")
+    .map((block) => {
+      const names = seatNames(seats.filter((seat) => blocksOn([block], [seat]).length > 0));
+      return html("p", { "data-note": "out-of-service" }, messages.outOfServiceNote(names, block.reason));
+    });
 
 /** @param {PanelContext} panel */
 export function seatPanel(panel) {
@@ -195,6 +209,7 @@ export function seatPanel(panel) {
         ]),
       ),
     ),
+    html("div", {}, serviceNotes(panel)),
     html("div", {}, seatDetails && ownerDetails(panel, seatDetails)),
     html("div", {}, seatDetails?.booking && unfinishedExchangePanel(shell, seatDetails.booking)),
     html("div", {}, actions.length > 0 && [html("h3", {}, messages.actions), actionList(actions)]),

@@ -108,6 +108,7 @@ export class ShowingList {
   #stateText(listed) {
     const shell = this.#shell;
     if (listed.cancelled) return messages.cancelled;
+    if (listed.sale_ended) return messages.saleEnded;
     if (this.#showings.isOver(listed)) return messages.over;
     if (!shell.reaches(listed)) return showingMessages.needsOtherKey;
 

@@ -32,7 +32,7 @@ async function uncoveredOpenings(shell, origin) {
  * empty string if it misses none.
  * @param {Shell} shell @param {Showing} origin A showing in the hall @param {"block" | "free"} action */
 export async function uncoveredOpeningsWarning(shell, origin, action) {
-  if (shell.me.prefixes.length === 0) return "";
+  if (shell.me.prefixes.length === 0 || shell.status.rehearsal) return "";
 
   const uncovered = await uncoveredOpenings(shell, origin);
   if (!uncovered) return messages.unchecked;

@@ -5,6 +5,8 @@
 import { formatDateTime, showingName } from "../localization/localization.js";
 import { allRules, offValue } from "../rules/rule-meanings.js";
 import { ruleName, ruleValue } from "../rules/rule-text.js";
+import { formatDay } from "../schedule/programme-days.js";
+import { showingPlace } from "../../shared/showing-name.js";
 import { OMITTED_SOLD_UNTIL_S } from "../../shared/venue-calendar.js";
 import { messages } from "./messages/action-log.messages.js";
 import { units } from "../localization/messages/units.messages.js";
@@ -15,7 +17,7 @@ const TIME = String.raw`\d{4}-[\d-]+T[\d:.]+Z`;
 /** Matches each `name value` pair at the start of a policy change's detail text. List values are JSON arrays. */
 const CHANGED_RULE = /(, )?(\w+) (by default|\[(?:"(?:[^"\\]|\\.)*"|[^"])*?\](?=, |: |$)|[\w-]+)/gy;
 const SALE_TIMES = new RegExp(`, opens (${TIME})(?:, drains (${TIME}))?, closes (${TIME})`);
-const CHANGED_SHOWING = new RegExp(`^([a-z0-9-]+): (.*?), (${TIME})(, called off)?`, "s");
+const CHANGED_SHOWING = new RegExp(`^([a-z0-9-]+): (.*?), (${TIME})(, called off)?(, sale ended)?`, "s");
 
 /** @param {string} name @param {string} text The value as the API wrote it @param {Context} context */
 function changedValue(name, text, { zone }) {
@@ -43,12 +45,52 @@ const seatActionText = (detail, { showings }) =>
 /** Describes a changed showing by the title and time that the action set, which may differ from its current ones.
  * @param {string} detail @param {Context} context */
 const changedShowingText = (detail, { showings, zone }) =>
-  detail.replace(CHANGED_SHOWING, (_, id, title, startsAt, cancelled) => {
+  detail.replace(CHANGED_SHOWING, (_, id, title, startsAt, cancelled, hasEnded) => {
     const current = showings.get(id);
     const name = showingName({ ...current, title, titles: current?.title === title ? current?.titles : {} });
     const time = formatDateTime(startsAt, current?.time_zone ?? zone);
-    return [name, time, cancelled && messages.showingCancelled].filter(Boolean).join(", ");
+    return [name, time, cancelled && messages.showingCancelled, hasEnded && messages.saleEnded]
+      .filter(Boolean)
+      .join(", ");
   });
+
+/** Describes each entry of a list that the API has shortened. @param {string} detail @param {(entry: string) => string} describe */
+const listText = (detail, describe) =>
+  detail
+    .split("; ")
+    .map(describe)
+    .join("; ")
+    .replace(/ and (\d+) more(?=[ :]|$)/g, (_, count) => ` ${messages.moreSeats(count)}`);
+
+/** An added showing is listed by its id alone. @param {string} entry @param {Context} context */
+const batchEntryText = (entry, context) =>
+  CHANGED_SHOWING.test(entry)
+    ? changedShowingText(entry, context)
+    : entry.replace(/^[a-z0-9-]+(?= and \d|: |$)/, (id) => seatActionText(id, context));
+
+/** Names a plan's hall, unless the plan is used at several venues. @param {string} plan @param {Context} context */
+function hallOfPlan(plan, { showings }) {
+  const places = new Set([...showings.values()].filter((it) => it.plan === plan).map(showingPlace));
+  return (places.size === 1 && [...places][0]) || plan;
+}
+
+/** @param {string} entry @param {Context} context */
+function hallFactText(entry, context) {
+  const hall = (/** @type {string} */ plan) => hallOfPlan(plan, context);
+  /** @type {[RegExp, (...values: string[]) => string][]} */
+  const forms = [
+    [/^([a-z0-9-]+): (.*?) out of service(?= \()/s, (plan, seats) => messages.outOfService(hall(plan), seats)],
+    [/^([a-z0-9-]+): (.*?) in service/s, (plan, seats) => messages.inService(hall(plan), seats)],
+    [
+      /^standard prices of ([a-z0-9-]+) from ([\d-]{10})/,
+      (plan, day) => messages.pricesFrom(hall(plan), formatDay(day)),
+    ],
+    [/^([a-z0-9-]+) at (?!.* → )/s, (plan) => `${plan} · `],
+  ];
+
+  const [pattern, text] = forms.find(([candidate]) => candidate.test(entry)) ?? [];
+  return pattern && text ? entry.replace(pattern, (_, ...values) => text(...values)) : entry;
+}
 
 /** @param {string} event @param {string} detail @param {Context} context */
 export function detailText(event, detail, context) {
@@ -82,6 +124,10 @@ export function detailText(event, detail, context) {
       );
     case "ShowingChanged":
       return changedShowingText(detail, context);
+    case "ShowingsChanged":
+      return listText(detail, (entry) => batchEntryText(entry, context));
+    case "HallFactsStated":
+      return listText(detail, (entry) => hallFactText(entry, context));
     case "TicketsRemoved":
       return detail
         .replace(/^(\w+) × (\d+)/, (_, source, count) =>

@@ -4,6 +4,7 @@
 
 import { lookUp } from "./catalogue.js";
 import { placeNames } from "./localization.js";
+import { overlapText } from "./overlap-text.js";
 import { isOtherVenue, problemKind } from "./problems.js";
 import { allRules } from "../rules/rule-meanings.js";
 import { ruleName, ruleValue } from "../rules/rule-text.js";
@@ -13,7 +14,7 @@ import { messages } from "./messages/problems.messages.js";
 
 /** Messages for the errors that can be recognised only by a problem's `detail` text. If the API rewords that text, the
  * console falls back to the field's general message.
- * @type {[RegExp, (limit: string) => string][]} */
+ * @type {[RegExp, (...values: string[]) => string][]} */
 const CAUSES = [
   [/^no claim issuer/, () => messages.membersNotSetUp],
   [/needs `postgres.url`/, () => messages.addressLimitNotSetUp],
@@ -23,6 +24,9 @@ const CAUSES = [
   [/was cancelled from this booking/, () => messages.moveToCancelledSeat],
   [/^the hall of a cancelled showing/, () => messages.cancelledShowingPlan],
   [/^the (?:category|seat) `(.*)` has no price/, (name) => messages.priceMissing(name)],
+  [/^another venue or hall is called `(.*)`/, (name) => messages.placeNameTaken(name)],
+  [/^`(.*)` is the new name of `(.*)`/, (name, id) => messages.renamedPlace(name, id)],
+  [/^the plan blocks `(.*)`, but/, (seat) => messages.sharedSeatOnSale(seat)],
   [/^longer than (\d+) characters/, (limit) => messages.textTooLong(limit)],
   [/^expected at most (\d+) seats/, (limit) => messages.tooManySeats(limit)],
 ];
@@ -38,13 +42,13 @@ function invalidRuleText(name, detail) {
 
 /** @param {string} path The rejected field, such as `showings[3].ends_at` @param {string} detail @returns {string} */
 function invalidFieldText(path, detail) {
-  const [, index, pathInShowing] = /^showings\[(\d+)\]\.(.+)/.exec(path) ?? [];
+  const [, index, pathInShowing] = /^(?:showings|add|change)\[(\d+)\]\.(.+)/.exec(path) ?? [];
   if (index) return messages.inShowing(Number(index) + 1, invalidFieldText(pathInShowing, detail));
   for (const [pattern, text] of CAUSES) {
     const match = pattern.exec(detail);
-    if (match) return text(match[1]);
+    if (match) return text(...match.slice(1));
   }
-  const [field, member] = path.split(/[.[]/);
+  const [field, member] = path.replace(/^halls\./, "").split(/[.[]/);
   if (field === "policy" && member) return invalidRuleText(member, detail);
   return lookUp(messages.fields, field) ?? messages.types.invalid;
 }
@@ -65,8 +69,9 @@ export function problemText(status, problem) {
   // A problem document without a type was created by the console, and is already translated.
   if (!kind && problem.detail) return problem.detail;
   // Strip the field's path, which may prefix the detail.
-  if (kind === "invalid") return invalidFieldText(problem.field ?? "", problem.detail?.replace(/^`.*?`: /, "") ?? "");
+  if (kind === "invalid") return invalidFieldText(problem.field ?? "", problem.detail?.replace(/^`[^`]*`: /, "") ?? "");
   if (isOtherVenue(problem)) return messages.otherVenue;
+  if (problem.overlaps?.length > 0) return overlapText(problem.overlaps);
   if (problem.exchanged_for) return messages.exchanged;
   const text = lookUp(messages.types, kind) ?? messages.unexpected(status);
   const seats = refusedSeatNames(problem);

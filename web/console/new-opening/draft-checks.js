@@ -1,12 +1,11 @@
 // @ts-check
 // Checks that concern a draft's programme as a whole: overlapping showings, and probable mistakes.
 
-import { placeOf, showingLabel, showingZones } from "./draft-names.js";
+import { placeOf, showingLabel, showingTimes } from "./draft-names.js";
 import { groupBy } from "../widgets/group-by.js";
 import { isCutShort } from "../schedule/occupancy.js";
 import { doubtText } from "../schedule/schedule-warnings.js";
 import { shortList } from "../widgets/long-lists.js";
-import { toTimestamp } from "../localization/venue-time.js";
 import { messages } from "./messages/new-opening.messages.js";
 
 /** @typedef {import("./draft.js").Draft} Draft */
@@ -17,12 +16,11 @@ import { messages } from "./messages/new-opening.messages.js";
  * @param {typeof isCutShort} collide
  */
 function firstOverlap(draft, collide) {
-  const zoneOf = showingZones(draft);
+  const timesOf = showingTimes(draft);
   const slots = draft.showings
     .map((showing) => {
-      const zone = zoneOf(showing);
-      const start = toTimestamp(showing.starts, zone);
-      return { showing, start, end: toTimestamp(showing.ends, zone) || undefined };
+      const { start, end } = timesOf(showing);
+      return { showing, start, end: end || undefined };
     })
     .filter(({ start }) => !Number.isNaN(start))
     .sort((a, b) => a.start - b.start);

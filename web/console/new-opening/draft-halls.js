@@ -2,7 +2,8 @@
 // The new-opening wizard's "Halls" step: halls and their showings, entered by hand or imported from a schedule.
 
 import { seatsOf } from "./draft.js";
-import { hallName, placeOf } from "./draft-names.js";
+import { canShare, setVenue, unsoldSeats } from "./draft-facts.js";
+import { placeOf, shownHallName } from "./draft-names.js";
 import { selectInput, fileInput, boundInput, zoneSelect } from "../widgets/draft-fields.js";
 import { layoutForm } from "./draft-layout.js";
 import { draftCopy, draftImport } from "./draft-schedule.js";
@@ -34,8 +35,9 @@ import { units } from "../localization/messages/units.messages.js";
 const MAX_EXPANDED_HALLS = 3;
 
 /** A form that marks special seats, because the plan editor's format has no wheelchair spaces or other seat kinds.
- * @param {StepContext} context @param {any} details @param {Seat[]} seats */
-function seatKindsForm({ shell, again: rerender }, details, seats) {
+ * @param {StepContext} context @param {DraftHall} hall @param {Seat[]} seats */
+function seatKindsForm({ shell, again: rerender }, { plan, outOfService }, seats) {
+  const details = plan?.details;
   const seatsInput = html("input", {
     name: "seats",
     required: true,
@@ -64,6 +66,7 @@ function seatKindsForm({ shell, again: rerender }, details, seats) {
     for (const id of names.flatMap((name) => idByName.get(name) ?? [])) {
       delete details.kinds[id];
       delete details.blocked[id];
+      if (!kind.value) delete outOfService?.[id];
       if (kind.value === "blocked") details.blocked[id] = messages.notForSale;
       else if (kind.value) details.kinds[id] = kind.value;
     }
@@ -80,9 +83,12 @@ function seatKindsForm({ shell, again: rerender }, details, seats) {
 
 /** An imported hall's drawing, with its statistics and the form for special seats.
  * @param {StepContext} context @param {DraftHall} hall */
-function importedHallPreview(context, { plan, faults, source, ignored }) {
+function importedHallPreview(context, hall) {
+  const { plan, faults, source, ignored } = hall;
   if (!plan) return null;
-  const { figure, figures, seats } = hallPreview(plan);
+  const { figure, figures, seats } = hallPreview(
+    hall.outOfService ? { ...plan, details: { kinds: {}, ...plan.details, blocked: unsoldSeats(hall) } } : plan,
+  );
   return [
     figure,
     faults.length === 0 &&
@@ -90,7 +96,7 @@ function importedHallPreview(context, { plan, faults, source, ignored }) {
         "div",
         { class: "beside" },
         definitionList([[messages.source, source], ...figures, [messages.ignored, ignoredText(ignored)]]),
-        seatKindsForm(context, plan.details, seats),
+        seatKindsForm(context, hall, seats),
       ),
   ];
 }
@@ -121,6 +127,34 @@ function fileFeedback(context, { faults, source, upload, encoding }) {
   ];
 }
 
+/** @param {StepContext} context @param {DraftHall} hall */
+const venueInput = ({ shell, changed }, hall) =>
+  html("input", {
+    name: "venue",
+    value: hall.shown?.venue_name ?? hall.venue,
+    maxlength: 200,
+    autocomplete: "off",
+    oninput({ target }) {
+      setVenue(shell, hall, target.value);
+      changed();
+    },
+  });
+
+/** @param {StepContext} context @param {DraftHall} hall */
+function sharingCheckbox({ changed }, hall) {
+  const checkbox = html("input", {
+    type: "checkbox",
+    name: "shares-hall",
+    onchange({ target }) {
+      hall.sharesHall = target.checked;
+      changed();
+    },
+  });
+  // An attribute would change the markup, and the checkbox would be replaced while it has the focus.
+  checkbox.checked = Boolean(hall.sharesHall);
+  return html("label", { class: "tick" }, checkbox, messages.sharesHall);
+}
+
 /** @param {StepContext} context @param {DraftHall} hall @param {DraftShowing[]} showings */
 function hallSection(context, hall, showings) {
   const { draft, again: rerender } = context;
@@ -138,17 +172,18 @@ function hallSection(context, hall, showings) {
   return html(
     "div",
     { class: "draft-hall", "data-hall": hall.id },
-    context.live(() => html("h3", {}, hallName(hall))),
+    context.live(() => html("h3", {}, shownHallName(hall))),
     hall.layout
       ? layoutEditor(context, hall, hall.layout)
       : [...fileFeedback(context, hall), ...(importedHallPreview(context, hall) ?? [])],
     html(
       "div",
       { class: "fields" },
-      field(messages.venue, boundInput(context, hall, "venue", { maxlength: 200 })),
+      field(messages.venue, venueInput(context, hall)),
       field(messages.region, boundInput(context, hall, "region", { maxlength: 200 })),
       hall.zone && field(messages.timeZone, zoneSelect(hall, rerender)),
     ),
+    context.live(() => canShare(hall) && sharingCheckbox(context, hall)),
     showingFields(context, hall, showings),
     html(
       "p",

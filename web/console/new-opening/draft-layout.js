@@ -15,7 +15,7 @@ const MAX_CATEGORIES = 12;
 /**
  * Rebuilds the hall's plan from its layout. If the layout is invalid, the preview keeps the last valid plan. A renamed
  * category keeps its prices; the prices of removed categories and seats are dropped.
- * @param {Pick<DraftHall, "plan" | "amounts" | "seatAmounts" | "types">} hall @param {Layout} layout
+ * @param {Pick<DraftHall, "plan" | "amounts" | "seatAmounts" | "types" | "outOfService" | "shown">} hall @param {Layout} layout
  */
 export function rebuildPlan(hall, layout) {
   const { plan } = buildPlan(layout);
@@ -34,6 +34,8 @@ export function rebuildPlan(hall, layout) {
   });
   const ids = new Set(plan.seating.zones[0].rows.flatMap(({ seats }) => seats.map((seat) => seat.seat_guid)));
   hall.seatAmounts = new Map([...hall.seatAmounts].filter(([id]) => ids.has(id)));
+  for (const id of Object.keys(hall.outOfService ?? {})) if (!ids.has(id)) delete hall.outOfService?.[id];
+  if (hall.shown && hall.plan && hall.plan.seating.name !== plan.seating.name) hall.shown.hall_name = undefined;
   hall.plan = plan;
 }
 

@@ -17,6 +17,8 @@ import { lazyDetails, shortList } from "../widgets/long-lists.js";
 import { button, field, html, table } from "../widgets/markup.js";
 import { money, number, formatTotals } from "../localization/localization.js";
 import { copySheet, sharePrices, sheetOf } from "../prices/price-sheets.js";
+import { allAmounts } from "../prices/price-texts.js";
+import { formatDay } from "../schedule/programme-days.js";
 import { pendingTableFeedback, readPriceTable } from "../prices/price-table.js";
 import { ticketTypesError, typesEditor } from "../prices/ticket-types.js";
 import { messages } from "./messages/new-opening.messages.js";
@@ -173,6 +175,20 @@ function uncertainPricesNote({ again: rerender }, halls) {
   );
 }
 
+/** The changes of the standard prices that the earlier opening has announced.
+ * @param {StepContext} context @param {DraftHall[]} halls */
+const laterPricesNotes = ({ again: rerender }, halls) =>
+  halls.flatMap((hall) =>
+    (hall.laterPrices ?? []).map((later) => {
+      const remove = () => {
+        hall.laterPrices = hall.laterPrices?.filter((other) => other !== later);
+        rerender();
+      };
+      const text = messages.laterPrices(placeOf(hall), formatDay(later.from), shortList(allAmounts(later.prices)));
+      return html("p", { class: "acts offer" }, text, button(messages.remove, remove, { name: "remove-later-prices" }));
+    }),
+  );
+
 /** @param {StepContext} context @param {DraftHall[]} halls Halls with one price sheet @param {string} title */
 function sheetEditor(context, halls, title) {
   const [sheet, categories, ids] = [sheetOf(halls[0]), categoriesOf(halls), new Set(halls.map(({ id }) => id))];
@@ -216,6 +232,7 @@ function sheetEditor(context, halls, title) {
     ),
     context.live(() => html("p", { class: "fault" }, ticketTypesError(sheet.types, sheet.currency))),
     context.live(() => seatPriceOverrides(context, halls)),
+    laterPricesNotes(context, halls),
     bands,
   );
 }

@@ -4,12 +4,12 @@
 import { parsePrice } from "../prices/amounts.js";
 import { DRAFT_KEY_PREFIX, requestBody, draftId, seatsOf, warnings } from "./draft.js";
 import { doubts } from "./draft-checks.js";
+import { unsoldSeats } from "./draft-facts.js";
 import { placeOf } from "./draft-names.js";
 import { shortList } from "../widgets/long-lists.js";
 import { findOriginChanges, originChangeElements } from "./origin-changes.js";
-import { darkHallRecords, draftSummary, scheduledShowings } from "./draft-schedule.js";
-import { checkOverlaps } from "../schedule/programme-checks.js";
-import { acceptsWarnings, warningElements } from "../schedule/schedule-warnings.js";
+import { draftSummary, scheduledShowings } from "./draft-schedule.js";
+import { overlapElements } from "../schedule/schedule-warnings.js";
 import { acceptsDuplicates, duplicateWarnings } from "../showings/external-ids.js";
 import { deleteStored } from "../shell/storage.js";
 import { groupBy } from "../widgets/group-by.js";
@@ -33,7 +33,7 @@ const MAX_TIMELINE_SHOWINGS = 10;
 
 /** @param {Shell} shell @param {string} opening @param {import("./publishing.js").OpeningBody} body @param {Draft} [draft] */
 export async function scheduleOpening(shell, opening, body, draft) {
-  const response = await publishOpening(shell, opening, body).catch((error) => {
+  const response = await publishOpening(shell, opening, body, draft && scheduledShowings(draft)).catch((error) => {
     if (!(error instanceof PartialPublishError)) throw error;
     shell.tell(error.message, true);
   });
@@ -54,7 +54,8 @@ export function inventorySummary({ halls, showings, isRoomOnly }) {
   const totals = halls.flatMap((hall) =>
     [...groupBy(showingsByHall.get(hall.id) ?? [], ({ band }) => band ?? "")].flatMap(([band, { length: count }]) => {
       const priced = seatsOf(hall, band ? findBand(sheetOf(hall), band) : undefined);
-      const seats = priced.filter(({ id }) => !hall.plan?.details?.blocked?.[id]);
+      const unsold = unsoldSeats(hall);
+      const seats = priced.filter(({ id }) => !unsold[id]);
       seatCount += seats.length * count;
       return [...groupBy(seats, ({ amount }) => amount)].map(([amount, { length }]) => {
         const price = parsePrice(amount, sheetOf(hall).currency);
@@ -67,14 +68,18 @@ export function inventorySummary({ halls, showings, isRoomOnly }) {
 }
 
 /** The timeline's `[time, text, zone]` entries for the showings. If there are many, one summarises the later ones.
- * @param {ReturnType<typeof requestBody>} body */
-function showingEvents({ showings, plans }) {
+ * @param {Draft} draft @param {ReturnType<typeof requestBody>} body */
+function showingEvents({ halls }, { showings, plans }) {
   const byStart = [...showings].sort((a, b) => a.starts_at.localeCompare(b.starts_at));
   const later = byStart.length > MAX_TIMELINE_SHOWINGS ? byStart.splice(MAX_TIMELINE_SHOWINGS / 2) : [];
   return [
     ...byStart.map((showing) => [
       showing.starts_at,
-      showingName({ ...showing, hall: plans[showing.plan]?.name }),
+      showingName({
+        ...showing,
+        ...halls.find(({ id }) => id === showing.plan)?.shown,
+        hall: plans[showing.plan]?.name,
+      }),
       showing.time_zone,
     ]),
     ...later
@@ -116,14 +121,13 @@ async function acceptsShopPrices(draft) {
 export function publishStep(context) {
   const { draft, shell, hasIssuer, overlaps, originChanges } = context;
   const body = requestBody(draft);
-  const showings = scheduledShowings(draft);
   const opensAtOnce = Date.parse(body.opens_at) <= shell.now();
   const upcomingEvents = [
     ...(body.beacon ? [[body.opens_at, messages.timelineLobbyCloses]] : []),
     ...(opensAtOnce ? [] : [[body.beacon?.round_at ?? body.opens_at, messages.timelineDraw]]),
     [body.closes_at, messages.timelineSaleEnds],
     ...body.policy.phases.map((phase) => [phase.starts_at, phaseText(phase)]),
-    ...showingEvents(body),
+    ...showingEvents(draft, body),
   ].sort(([a], [b]) => a.localeCompare(b));
   const draftDoubts = doubts(draft, hasIssuer);
   const isReady = draftDoubts.length + overlaps.length + originChanges.length === 0;
@@ -137,9 +141,7 @@ export function publishStep(context) {
       html(
         "ul",
         {},
-        [...originChangeElements(context), ...warningElements(overlaps, showings), ...texts].map((text) =>
-          html("li", {}, text),
-        ),
+        [...originChangeElements(context), ...overlapElements(overlaps), ...texts].map((text) => html("li", {}, text)),
       ),
     );
   };
@@ -163,10 +165,8 @@ export function publishStep(context) {
       isConfirmed &&
       (await acceptsShopPrices(draft)) &&
       (await acceptsDuplicates(shell, draftId(draft), body.showings)) &&
-      (await acceptsWarnings(await checkOverlaps(shell, draftId(draft), showings), showings, overlaps)) &&
       (await isUpToDate(context))
     ) {
-      for (const [name, { seating }] of Object.entries(await darkHallRecords(shell, draft))) body.plans[name] = seating;
       await scheduleOpening(shell, draftId(draft), body, draft);
     }
   }
@@ -179,13 +179,6 @@ export function publishStep(context) {
       ...upcomingEvents.map(([at, text, zone = draft.zone]) => [formatDateTime(at, zone), text]),
     ]),
     html("p", {}, messages.editableLater(draftId(draft)), draft.hasBeacon && messages.beaconFixesTime),
-    html(
-      "p",
-      { class: "acts" },
-      button(overlaps.length > 0 ? messages.publishAnyway : messages.publishOpening, publish, {
-        class: "main",
-        name: "publish",
-      }),
-    ),
+    html("p", { class: "acts" }, button(messages.publishOpening, publish, { class: "main", name: "publish" })),
   ];
 }

@@ -2,15 +2,16 @@
 // Imports and copies showings in a draft.
 
 import { draftId, editableTitles } from "./draft.js";
-import { hallName } from "./draft-names.js";
+import { blocksOf, canShare, laterPricesOf, setVenue } from "./draft-facts.js";
+import { hallName, showingTimes } from "./draft-names.js";
 import { pricesOrigin, programmeHalls } from "./hall-prices.js";
+import { groupBy } from "../widgets/group-by.js";
 import { lazyDetails } from "../widgets/long-lists.js";
 import { findBand, sheetOf } from "../prices/price-sheets.js";
 import { extensionButton } from "../schedule/sale-end.js";
 import { hasSameAmounts } from "../prices/price-texts.js";
-import { checkProgramme } from "../schedule/programme-checks.js";
 import { saleSummary } from "../schedule/sale-summary.js";
-import { filterSeats, hallFinder, layoutBlocks } from "../schedule/stated-halls.js";
+import { hallFinder } from "../schedule/stated-halls.js";
 import { scheduleCopy } from "../schedule/schedule-copy.js";
 import { scheduleImport } from "../schedule/schedule-import.js";
 import { toTimestamp, toLocalTime } from "../localization/venue-time.js";
@@ -25,13 +26,15 @@ import { units } from "../localization/messages/units.messages.js";
 
 /** The showings that have a valid start, in the API's form. Each one's id is its index in the draft.
  * @param {Draft} draft @returns {ScheduledShowing[]} */
-export function scheduledShowings({ halls, showings, zone: draftZone }) {
+export function scheduledShowings(draft) {
+  const { halls, showings, zone: draftZone } = draft;
+  const timesOf = showingTimes(draft);
   const hallsById = new Map(halls.map((hall) => [hall.id, hall]));
-  return showings.flatMap(({ hall: plan, titles, starts, ends, band = "" }, index) => {
+  return showings.flatMap((showing, index) => {
+    const { hall: plan, titles, band = "" } = showing;
     const hall = hallsById.get(plan);
     const zone = hall?.zone ?? draftZone;
-    const start = toTimestamp(starts, zone);
-    const end = toTimestamp(ends, zone);
+    const { start, end } = timesOf(showing);
     if (!hall || Number.isNaN(start)) return [];
     const [en, ko] = [titles.en.trim(), titles.ko.trim()];
     return {
@@ -44,20 +47,11 @@ export function scheduledShowings({ halls, showings, zone: draftZone }) {
       plan,
       hall: hallName(hall),
       venue: hall.venue?.trim() || undefined,
+      ...hall.shown,
+      shares_hall: hall.sharesHall && canShare(hall),
       band: band && (findBand(sheetOf(hall), band)?.name ?? band),
     };
   });
-}
-
-/** The hall's blocks, followed by those of the earlier opening's single showings, whose seats will be on sale.
- * @param {import("./draft.js").DraftHall} hall */
-function blocksOf({ plan, origin }) {
-  const blocked = plan?.details?.blocked ?? {};
-  const onSale = filterSeats(
-    origin?.hall.blocks ?? [],
-    (seat, { scope }) => scope === "one-showing" && !Object.hasOwn(blocked, seat),
-  );
-  return [...layoutBlocks(plan), ...onSale];
 }
 
 /** @param {Draft} draft @param {import("../schedule/schedule-preview.js").ProgrammeHall[]} described */
@@ -67,7 +61,8 @@ function pricedHalls({ halls }, described) {
     const own = /** @type {import("./draft.js").DraftHall} */ (byId.get(hall.plan));
     const origin = pricesOrigin(own);
     const isInherited = origin && hasSameAmounts(origin.hall.standard.prices, hall.prices ?? {});
-    return { ...hall, isDraft: true, blocks: blocksOf(own), origin: isInherited ? origin.opening : undefined };
+    const later = own.laterPrices;
+    return { ...hall, isDraft: true, blocks: blocksOf(own), later, origin: isInherited ? origin.opening : undefined };
   });
 }
 
@@ -80,29 +75,15 @@ export function draftSummary(draft) {
   });
 
   const hallOf = hallFinder(halls);
+  const byId = groupBy(draft.halls, ({ id }) => id);
   return saleSummary(
-    scheduledShowings(draft).map((showing) => ({ showing, hall: hallOf(showing) })),
+    scheduledShowings(draft).map((showing) => {
+      const [own] = byId.get(showing.plan) ?? [];
+      const prices = laterPricesOf(own, draft.showings[Number(showing.showing)]);
+      return { showing: { ...showing, prices }, hall: hallOf(showing) };
+    }),
     { changes },
   );
-}
-
-/** Returns the plans that keep the venue and time zone of the halls without showings, by name.
- * @param {import("../shell/shell.js").Shell} shell @param {Draft} draft
- * @returns {Promise<Record<string, import("../plans/plan-files.js").Plan>>} */
-export async function darkHallRecords(shell, draft) {
-  const used = new Set(draft.showings.map(({ hall }) => hall));
-  const halls = draft.halls
-    .filter(({ id }) => !used.has(id))
-    .map((hall) => ({
-      plan: hall.id,
-      name: hallName(hall),
-      venue: hall.venue?.trim() || undefined,
-      region: hall.region?.trim() || undefined,
-      time_zone: hall.zone ?? draft.zone,
-    }));
-  return halls.length > 0
-    ? (await checkProgramme(shell, { programme: { draft: true, halls, showings: [] } })).records
-    : {};
 }
 
 /** @param {ScheduledShowing} showing @param {string} zone @returns {DraftShowing} */
@@ -172,7 +153,8 @@ function draftTarget({ draft, shell, changed, again: rerender }) {
         draft,
         newHalls.filter(({ plan }) => venueByHall.has(plan)),
       );
-      for (const hall of draft.halls) hall.venue = hall.venue?.trim() || (venueByHall.get(hall.id) ?? undefined);
+      for (const hall of draft.halls.filter(({ shown }) => !shown?.venue_name))
+        setVenue(shell, hall, hall.venue?.trim() || (venueByHall.get(hall.id) ?? undefined));
       const existing = (/** @type {ScheduledShowing} */ { showing }) => described[Number(showing)];
       const removed = new Set(lines.flatMap(({ change, showing }) => (change === "removed" ? existing(showing) : [])));
       // A new hall comes with an empty showing, which the schedule replaces.
@@ -187,6 +169,7 @@ function draftTarget({ draft, shell, changed, again: rerender }) {
       }
       shell.tell(messages.saved(units.showings(saved.length + removed.size)));
       rerender();
+      return true;
     },
   };
 }

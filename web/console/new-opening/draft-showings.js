@@ -1,13 +1,14 @@
 // @ts-check
 // The form fields for the showings in one of a draft's halls. A hall with many showings lists one day at a time.
 
-import { hallName } from "./draft-names.js";
+import { hallName, showingTimes } from "./draft-names.js";
 import { selectInput, boundInput, timeField, titleFields } from "../widgets/draft-fields.js";
 import { externalIdLabel } from "../showings/external-ids.js";
 import { groupBy } from "../widgets/group-by.js";
 import { button, field, html } from "../widgets/markup.js";
 import { findBand, sheetOf } from "../prices/price-sheets.js";
 import { formatDay } from "../schedule/programme-days.js";
+import { toLocalTime } from "../localization/venue-time.js";
 import { businessDay } from "../../shared/venue-calendar.js";
 import { messages } from "./messages/programme.messages.js";
 import { units } from "../localization/messages/units.messages.js";
@@ -28,6 +29,21 @@ export const blankShowing = (hall) => ({
   ends: { local: "" },
 });
 
+/** When a showing's title becomes that of another film in the draft, its end becomes that film's too.
+ * @param {StepContext} context @param {DraftHall} hall @param {DraftShowing} showing
+ * @param {{target: HTMLInputElement}} event */
+function followFilm({ draft, changed }, hall, showing, { target }) {
+  if (!showing.ends.local || !["en", "ko"].includes(target.name)) return;
+
+  const others = draft.showings.filter((other) => other !== showing);
+  const { end } = showingTimes({ ...draft, showings: others })({ ...showing, ends: { local: "" } });
+  const input = target.closest("li")?.querySelector("[name=ends]");
+  if (!end || !(input instanceof HTMLInputElement)) return;
+
+  input.value = Object.assign(showing.ends, toLocalTime(end, hall.zone ?? draft.zone)).local;
+  changed();
+}
+
 /** @param {StepContext} context @param {DraftHall} hall @param {DraftShowing} showing @param {string[]} bands */
 function showingItem(context, hall, showing, bands) {
   const { draft, changed, again: rerender } = context;
@@ -40,7 +56,7 @@ function showingItem(context, hall, showing, bands) {
   const bandChoices = [["", messages.standardPrices], ...bands.map((name) => [name])];
   return html(
     "li",
-    { class: "fields" },
+    { class: "fields", onchange: (event) => followFilm(context, hall, showing, event) },
     timeField(inHall, messages.starts, "starts", showing.starts),
     timeField(inHall, messages.ends, "ends", showing.ends),
     titleFields(context, showing.titles, hallName(hall)),

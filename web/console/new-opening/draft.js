@@ -4,7 +4,8 @@
 import { amountTexts, parsePrice } from "../prices/amounts.js";
 import { beaconAfter } from "../rules/beacon.js";
 import { isForMembers, overlapText } from "./draft-checks.js";
-import { displayTitle, hallName, placeOf, showingLabel, showingZones } from "./draft-names.js";
+import { canShare, hallFacts, withFacts } from "./draft-facts.js";
+import { displayTitle, hallName, placeOf, showingLabel, showingTimes, showingZones } from "./draft-names.js";
 import { needsAnswer } from "../plans/file-errors.js";
 import { groupBy } from "../widgets/group-by.js";
 import { buildPlan } from "../plans/hall-layout.js";
@@ -52,6 +53,10 @@ export { detailsOf, displayTitle, hallName, seatsOf };
  *   Set while prices from an earlier opening need to be confirmed
  * @property {{opening: string, hall: import("../schedule/stated-halls.js").StatedHall, withoutPrices?: boolean}} [origin]
  *   The hall that this one is a copy of, as staff last saw it. A national onsale copies no prices
+ * @property {Record<string, string>} [outOfService] The reason for each seat
+ * @property {import("../schedule/stated-halls.js").LaterPrices[]} [laterPrices]
+ * @property {{venue_name?: string, hall_name?: string}} [shown] Set if the venue or the hall has been renamed
+ * @property {boolean} [sharesHall]
  * @property {string} [zone] Overrides the draft's time zone
  * @property {string} [venue]
  * @property {string} [region]
@@ -90,7 +95,7 @@ export { detailsOf, displayTitle, hallName, seatsOf };
  * @property {(make: () => import("../widgets/markup.js").Content) => HTMLElement} live
  *   Creates an element that is rendered again after each change
  * @property {boolean} [hasIssuer] Whether the server can admit members; undefined if that is not known
- * @property {import("../schedule/schedule-warnings.js").Warning[]} overlaps With other openings; only in the last step
+ * @property {import("../schedule/programme-checks.js").Overlap[]} overlaps With other openings; only in the last step
  * @property {import("./origin-changes.js").OriginChange[]} originChanges Only in the last step
  * @property {AbortSignal} left Aborts when the user leaves the step
  */
@@ -130,7 +135,7 @@ export const withDefaults = (stored, empty) => ({
   ...empty,
   ...stored,
   policy: { ...empty.policy, ...stored.policy },
-  halls: stored.halls.map((hall) => ({ ...hall, types: hall.types ?? [] })),
+  halls: stored.halls.map((hall) => withFacts({ ...hall, types: hall.types ?? [] })),
   showings: stored.showings.map((showing) => ({ ...showing, ends: showing.ends ?? { local: "" } })),
 });
 
@@ -310,6 +315,7 @@ export function requestBody(draft) {
     ...(en.trim() && ko.trim() && { titles: { ko: ko.trim() } }),
   });
   const [hallsById, bands] = [groupBy(halls, ({ id }) => id), bandPrices(draft)];
+  const timesOf = showingTimes(draft);
   /** @type {Map<string, number>} */
   const idCounts = new Map();
   const ids = showings.map(({ hall, starts }) => {
@@ -328,7 +334,9 @@ export function requestBody(draft) {
     policy: { ...effectivePolicy(draft), phases: phasesOf(laterPhases(draft), zone) },
     plans: Object.fromEntries(halls.map(({ id, plan }) => [id, plan?.seating])),
     details: Object.fromEntries(halls.map((hall) => [hall.id, detailsOf(hall)])),
+    halls: hallFacts(draft),
     showings: showings.map((showing, i) => {
+      const { end } = timesOf(showing);
       const [hall] = hallsById.get(showing.hall) ?? [];
       const band = showing.band ? findBand(sheetOf(hall), showing.band) : undefined;
       return {
@@ -337,10 +345,11 @@ export function requestBody(draft) {
         ...titleProperties(showing.titles, hallName(hall)),
         starts_at: isoTime(showing.starts, hall.zone),
         time_zone: hall.zone ?? zone,
-        ends_at: showing.ends.local ? isoTime(showing.ends, hall.zone) : undefined,
+        ends_at: end ? new Date(end).toISOString() : undefined,
         venue: hall.venue?.trim() || undefined,
         region: hall.region?.trim() || undefined,
         prices: band && bands[hall.id][band.name],
+        shares_hall: (hall.sharesHall && canShare(hall)) || undefined,
         external_id: showing.externalId?.trim() || undefined,
       };
     }),

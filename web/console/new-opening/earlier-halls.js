@@ -3,12 +3,12 @@
 
 import { checkProgramme } from "../schedule/programme-checks.js";
 import { PublishedHalls } from "../schedule/published-halls.js";
-import { blockedSeats, hallFinder, isKeptByDefault, statedHalls } from "../schedule/stated-halls.js";
+import { blockedSeats, hallFinder, inScope, statedHalls } from "../schedule/stated-halls.js";
 
 /**
  * @typedef {object} EarlierHall
  * @property {import("../schedule/stated-halls.js").StatedHall} stated
- * @property {import("../plans/plan-files.js").Plan} plan With the standard prices and the blocks that are kept
+ * @property {import("../plans/plan-files.js").Plan} plan With the standard prices and the blocks that the plan still has
  * @property {boolean} isCurrent False if the hall mostly uses another plan now
  * @property {import("../schedule/schedule-warnings.js").PriceDoubt} [priceDoubt]
  * @property {[string, import("../prices/fares.js").Prices][]} bands Those that this browser knows, unless outdated
@@ -33,7 +33,7 @@ export async function earlierHalls(shell, opening) {
   for (const stated of listed) {
     const { seating, details } = await opening.read(`/plans/${stated.plan}`);
     const { is_current: isCurrent, doubt: priceDoubt, outdated_bands: outdated } = checkOf(stated);
-    const blocked = blockedSeats(stated.blocks.filter(isKeptByDefault));
+    const blocked = blockedSeats(inScope(stated.blocks, "layout"));
     halls.push({
       stated,
       // The times at which seats went on sale belong to the earlier sale.

@@ -82,6 +82,7 @@ export function programmeHalls(halls) {
     plan: hall.id,
     name: hallName(hall),
     venue: hall.venue?.trim() || undefined,
+    ...hall.shown,
     time_zone: hall.zone,
     categories: [...new Set(seatsOf(hall).map(({ category }) => category))],
     prices: pricesOf(hall),

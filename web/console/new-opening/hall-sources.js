@@ -2,7 +2,8 @@
 // Sets the seats of a draft's halls from a form, a file, an earlier opening or another hall. A hall that was created by
 // a schedule import has no seats until then.
 
-import { hallKey, hallName, nameKey, placeOf } from "./draft-names.js";
+import { inheritedFacts } from "./draft-facts.js";
+import { hallName, placeOf, shownHallName } from "./draft-names.js";
 import { slug, editablePrices, uniqueId } from "./draft.js";
 import { base64, selectInput, fileInput } from "../widgets/draft-fields.js";
 import { rebuildPlan } from "./draft-layout.js";
@@ -19,7 +20,7 @@ import { button, field, form, html } from "../widgets/markup.js";
 import { localizedTitle } from "../localization/localization.js";
 import { sharePrices, sheetOf } from "../prices/price-sheets.js";
 import { placeName, statedHalls } from "../schedule/stated-halls.js";
-import { isSameName } from "../hall/same-hall.js";
+import { hallKey, isSameVenue } from "../hall/same-hall.js";
 import { messages } from "./messages/programme.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
@@ -27,7 +28,7 @@ import { units } from "../localization/messages/units.messages.js";
  * @typedef {import("./draft.js").StepContext} StepContext
  * @typedef {import("./draft.js").Draft} Draft
  * @typedef {import("./draft.js").DraftHall} DraftHall
- * @typedef {Pick<DraftHall, "source" | "plan" | "faults" | "layout" | "upload" | "encoding" | "ignored" | "priceDoubt" | "origin">} Seats
+ * @typedef {Pick<DraftHall, "source" | "plan" | "faults" | "layout" | "upload" | "encoding" | "ignored" | "priceDoubt" | "origin" | "outOfService" | "laterPrices" | "shown">} Seats
  */
 
 /** @param {DraftHall} hall */
@@ -38,8 +39,11 @@ export const lacksLayout = ({ plan, layout, source }) => !plan && !layout && !so
 function waitingHallNamed({ halls }, names) {
   const keys = names.map(hallKey);
   const waiting = halls.filter(lacksLayout);
-  const withVenue = waiting.filter((hall) => hall.venue && keys.includes(nameKey(hall.venue + hallName(hall))));
-  const found = withVenue.length > 0 ? withVenue : waiting.filter((hall) => keys.includes(hallKey(hallName(hall))));
+  const withVenue = waiting.filter((hall) => hall.venue && keys.includes(hallKey(placeOf(hall))));
+  const found =
+    withVenue.length > 0
+      ? withVenue
+      : waiting.filter((hall) => [hallName(hall), shownHallName(hall)].some((name) => keys.includes(hallKey(name))));
   return found.length === 1 ? found : [];
 }
 
@@ -52,11 +56,15 @@ function setSeats(halls, { plan, layout, ...rest }) {
   const pricesOf = (/** @type {DraftHall} */ hall) => editablePrices(plan?.details ?? {}, sheetOf(hall).currency);
   for (const hall of halls) {
     const { name } = hall;
-    // Another layout lacks the earlier opening's blocks, so publishing asks about them again.
-    const origin = hall.origin && { ...hall.origin, hall: { ...hall.origin.hall, blocks: [] } };
+    // Another layout lacks the earlier opening's blocks and later prices, so publishing asks about them again.
+    const origin = hall.origin && {
+      ...hall.origin,
+      hall: { ...hall.origin.hall, blocks: [], standard: { ...hall.origin.hall.standard, later: [] } },
+    };
     Object.assign(
       hall,
       { upload: undefined, encoding: undefined, ignored: undefined, origin, seatAmounts: new Map() },
+      { outOfService: {}, laterPrices: [] },
       rest,
       {
         plan: plan && { seating: { ...plan.seating, ...(name && { name }) }, details: structuredClone(plan.details) },
@@ -164,12 +172,15 @@ function addEarlierHall(draft, opening, { stated, plan, priceDoubt }) {
   const { plan: id, venue, region, time_zone: zone } = stated;
   const seats = { source: `${opening}/${id}`, faults: [], plan, priceDoubt, origin: { opening, hall: stated } };
   // One plan may serve several venues, each with its own prices and blocked seats.
-  const atVenue = draft.halls.filter((hall) => !venue || !hall.venue || isSameName(hall.venue, venue));
-  const found = hallsFor({ ...draft, halls: atVenue }, id, seats);
+  const atVenue = draft.halls.filter((hall) => !venue || !hall.venue || isSameVenue(hall.venue, venue));
+  const found = hallsFor({ ...draft, halls: atVenue }, stated.hall_name ?? id, seats);
   const halls = found.length > 0 ? found : [addEmptyHall(draft, id)];
 
   setSeats(halls, seats);
   for (const hall of halls) {
+    Object.assign(hall, inheritedFacts(stated, stated.blocks));
+    // A schedule may have called the hall by its new name, but the plan needs its id.
+    if (stated.hall_name && hall.plan) hall.name = hall.plan.seating.name = stated.name;
     hall.venue ||= venue;
     hall.region ||= region;
     if (zone !== draft.zone) hall.zone = zone;
@@ -216,7 +227,8 @@ async function takeVenueHalls({ draft, shell, again: rerender, left }, waiting, 
     Object.assign(hall, { name: stated.name, venue: stated.venue, region: hall.region || stated.region });
     if (stated.time_zone !== draft.zone) hall.zone = stated.time_zone;
     const origin = { opening, hall: stated, withoutPrices: true };
-    setSeats([hall], { source: `${opening}/${stated.plan}`, faults: [], plan, origin });
+    const facts = { ...inheritedFacts(stated, stated.blocks), laterPrices: [] };
+    setSeats([hall], { source: `${opening}/${stated.plan}`, faults: [], plan, origin, ...facts });
   }
   rerender();
 

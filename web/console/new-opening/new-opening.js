@@ -4,7 +4,9 @@
 
 import { ApiError, errorMessage } from "../shell/api-client.js";
 import { ignoreApiError } from "../shell/api-client.js";
-import { DRAFT_KEY_PREFIX, blankDraft, withDefaults, draftId, validateDraft, hallName, displayTitle } from "./draft.js";
+import { DRAFT_KEY_PREFIX, blankDraft, withDefaults, draftId, validateDraft, displayTitle } from "./draft.js";
+import { resolveNames } from "./draft-facts.js";
+import { shownHallName } from "./draft-names.js";
 import { boundInput, timeField, titleFields, zoneSelect } from "../widgets/draft-fields.js";
 import { hallsStep } from "./draft-halls.js";
 import { pricesStep } from "./draft-prices.js";
@@ -17,7 +19,6 @@ import { readJsonText } from "./json-file.js";
 import { causeText } from "../plans/file-causes.js";
 import { nextOpeningAction } from "./next-opening.js";
 import { checkOverlaps } from "../schedule/programme-checks.js";
-import { acceptsWarnings } from "../schedule/schedule-warnings.js";
 import { SharedRecord, deleteStored, listStored } from "../shell/storage.js";
 import { shortList } from "../widgets/long-lists.js";
 import { openingPageUrl } from "../shell/links.js";
@@ -57,13 +58,7 @@ function jsonForm(shell) {
     if (json === null) return shell.tell(causeText({ cause: "json-not-unicode", problem: "" }), true);
 
     try {
-      const opening = id.value.trim();
-      const body = JSON.parse(json);
-      /** @type {import("../schedule/schedule-preview.js").ScheduledShowing[]} */
-      const listed = Array.isArray(body?.showings) ? body.showings.filter(Boolean) : [];
-      const showings = listed.map((showing) => ({ ...showing, hall: body.plans?.[showing.plan]?.name }));
-      if (await acceptsWarnings(await checkOverlaps(shell, opening, showings), showings))
-        await scheduleOpening(shell, opening, body);
+      await scheduleOpening(shell, id.value.trim(), JSON.parse(json));
     } catch (error) {
       if (error instanceof SyntaxError) return shell.tell(messages.invalidJson(error.message), true);
       if (!(error instanceof ApiError && error.document.field)) throw error;
@@ -159,7 +154,7 @@ const wizardSteps = (draft) => [
     step: "hall",
     title: messages.stepHalls,
     show: hallsStep,
-    sum: () => shortList(draft.halls.map(hallName)) || messages.onAnotherSite,
+    sum: () => shortList(draft.halls.map(shownHallName)) || messages.onAnotherSite,
   },
   { step: "prices", title: messages.stepPrices, show: pricesStep, sum: () => inventorySummary(draft) },
   {
@@ -218,6 +213,7 @@ export async function mount(section, shell) {
   const vitals = await shell.desk.request("POST", "/v1/vitals").catch(ignoreApiError);
   /** @type {boolean | undefined} */
   const hasIssuer = vitals?.has_claim_issuer;
+  if (currentStep.step === "publish") await resolveNames(shell, draft);
   // Wait for these checks, so that the last step never says "Ready" before them.
   const overlaps =
     currentStep.step === "publish" ? await checkOverlaps(shell, draftId(draft), scheduledShowings(draft)) : [];

@@ -2,13 +2,14 @@
 // Starts the draft of a season's next opening from the selected one.
 
 import { DRAFT_KEY_PREFIX, blankDraft, editablePrices, editableTitles, slug, uniqueId } from "./draft.js";
+import { inheritedFacts } from "./draft-facts.js";
 import { earlierHalls } from "./earlier-halls.js";
 import { setBand, sharePrices } from "../prices/price-sheets.js";
 import { putStored } from "../shell/storage.js";
 import { confirmDialog } from "../widgets/dialogs.js";
 import { button, html } from "../widgets/markup.js";
 import { localizedTitle } from "../localization/localization.js";
-import { blockText, blockedSeats, distinctBlocks, isKeptByDefault, placeName } from "../schedule/stated-halls.js";
+import { blockText, blockedSeats, isKept, placeName } from "../schedule/stated-halls.js";
 import { uuid } from "../../shared/digest.js";
 import { messages } from "./messages/new-opening.messages.js";
 
@@ -17,12 +18,12 @@ import { messages } from "./messages/new-opening.messages.js";
  * @typedef {import("./earlier-halls.js").EarlierHall} EarlierHall
  */
 
-/** Asks which blocked seats stay blocked, and writes those into the halls' plans. Returns false if the user cancels.
+/** Asks which blocked seats stay blocked. Returns the halls with those blocks, or null if the user cancels.
  * @param {EarlierHall[]} halls */
 async function chooseBlockedSeats(halls) {
   const choices = halls.flatMap((hall) =>
-    distinctBlocks(hall.stated.blocks).map((block) => {
-      const checkbox = html("input", { type: "checkbox", name: "keep-blocked", checked: isKeptByDefault(block) });
+    hall.stated.blocks.map((block) => {
+      const checkbox = html("input", { type: "checkbox", name: "keep-blocked", checked: isKept(block) });
       const text = `${placeName(hall.stated)}: ${blockText(block)}, ${messages.blockScopes[block.scope]}`;
       return { hall, block, checkbox, label: html("label", { class: "tick" }, checkbox, text) };
     }),
@@ -36,21 +37,23 @@ async function chooseBlockedSeats(halls) {
       no: messages.cancel,
       yes: messages.nextOpening,
     }));
-  for (const hall of halls) {
+  if (!isConfirmed) return null;
+
+  return halls.map((hall) => {
     const kept = choices.flatMap((choice) => (choice.hall === hall && choice.checkbox.checked ? choice.block : []));
-    hall.plan.details.blocked = blockedSeats(kept);
-  }
-  return isConfirmed;
+    hall.plan.details.blocked = blockedSeats(kept.filter(({ scope }) => scope !== "lasting"));
+    return { ...hall, kept };
+  });
 }
 
 /** Halls with the same prices share them, so that the next change is typed once.
- * @param {string} opening @param {EarlierHall[]} earlier @param {string} zone The draft's */
+ * @param {string} opening @param {(EarlierHall & {kept: import("../schedule/stated-halls.js").Block[]})[]} earlier @param {string} zone The draft's */
 function draftHalls(opening, earlier, zone) {
   const hasOwnZones = earlier.some(({ stated }) => (stated.time_zone ?? zone) !== zone);
   /** @type {import("./draft.js").DraftHall[]} */
   const halls = [];
   const byPrices = new Map();
-  for (const { stated, plan, bands, priceDoubt } of earlier) {
+  for (const { stated, plan, bands, priceDoubt, kept } of earlier) {
     /** @type {import("./draft.js").DraftHall} */
     const hall = {
       id: uniqueId(
@@ -65,6 +68,7 @@ function draftHalls(opening, earlier, zone) {
       zone: hasOwnZones ? stated.time_zone : undefined,
       priceDoubt,
       origin: { opening, hall: stated },
+      ...inheritedFacts(stated, kept),
       ...editablePrices(plan.details, ""),
     };
     for (const [name, prices] of bands) setBand(hall, name, prices, plan.details);
@@ -85,8 +89,8 @@ const nextId = (id) =>
 /** @param {Shell} shell */
 async function startNextOpening(shell) {
   const last = shell.selected;
-  const halls = (await earlierHalls(shell, last)).filter(({ isCurrent }) => isCurrent);
-  if (!(await chooseBlockedSeats(halls))) return;
+  const halls = await chooseBlockedSeats((await earlierHalls(shell, last)).filter(({ isCurrent }) => isCurrent));
+  if (!halls) return;
   const { policy } = await last.fresh("/policy");
   const { beacon } = await last.fresh("/draw");
   const zone = last.zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone;

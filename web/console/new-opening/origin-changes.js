@@ -7,18 +7,19 @@ import { hallName, placeOf } from "./draft-names.js";
 import { isSameName } from "../hall/same-hall.js";
 import { bandPrices } from "./hall-prices.js";
 import { setBand, sheetOf } from "../prices/price-sheets.js";
-import { changedAmounts, hasSameAmounts } from "../prices/price-texts.js";
+import { allAmounts, changedAmounts, hasSameAmounts } from "../prices/price-texts.js";
 import {
   blockText,
   blockedSeats,
   blocksIn,
   filterSeats,
   hallFinder,
-  isInOneShowing,
-  isKeptByDefault,
-  layoutBlocks,
+  inScope,
+  isKept,
   statedHalls,
+  unpublishedBlocks,
 } from "../schedule/stated-halls.js";
+import { formatDay } from "../schedule/programme-days.js";
 import { mapInBatches } from "../widgets/batches.js";
 import { groupBy } from "../widgets/group-by.js";
 import { shortList } from "../widgets/long-lists.js";
@@ -50,7 +51,7 @@ function originFromSource(hall) {
   const standard = { prices: hall.plan.details, source: "plan", former: [] };
   return {
     opening,
-    hall: { plan, name: hallName(hall), venue: hall.venue, standard, blocks: layoutBlocks(hall.plan) },
+    hall: { plan, name: hallName(hall), venue: hall.venue, standard, blocks: unpublishedBlocks(hall.plan) },
   };
 }
 
@@ -77,58 +78,65 @@ function priceChanges(hall, origin, { standard }) {
     {
       text: messages.originRepriced(placeOf(hall), origin.opening, shortList(differences)),
       adopt: () => setStandard(hall, standard.prices),
-      markSeen: () => Object.assign(origin.hall, { standard }),
+      markSeen: () => Object.assign(origin.hall.standard, { prices: standard.prices }),
     },
   ];
 }
 
-/** @param {Block[]} blocks */
-const kept = (blocks) => blocks.filter(isKeptByDefault);
-/** @param {Block} block */
-const staysBehind = ({ scope }) => scope === "one-showing";
+/** @param {DraftHall} hall @param {Origin} origin @param {StatedHall} current @returns {OriginChange[]} */
+function laterPriceChanges(hall, { opening, hall: seen, withoutPrices }, { standard: { later = [] } }) {
+  const isNew = (/** @type {(typeof later)[number]} */ { from, prices }) =>
+    !seen.standard.later?.some((known) => known.from === from && hasSameAmounts(known.prices, prices));
+  /** @type {(list: typeof later | undefined, change: (typeof later)[number]) => typeof later} */
+  const including = (list = [], change) =>
+    [...list.filter(({ from }) => from !== change.from), change].sort((a, b) => a.from.localeCompare(b.from));
+
+  return (withoutPrices ? [] : later.filter(isNew)).map((change) => ({
+    text: messages.originRepriced(
+      placeOf(hall),
+      opening,
+      `${formatDay(change.from)}, ${shortList(allAmounts(change.prices))}`,
+    ),
+    adopt: () => Object.assign(hall, { laterPrices: including(hall.laterPrices, change) }),
+    markSeen: () => Object.assign(seen.standard, { later: including(seen.standard.later, change) }),
+  }));
+}
 
 /** @param {DraftHall} hall @param {Origin} origin @param {StatedHall} current @returns {OriginChange[]} */
 function blockChanges(hall, { opening, hall: seen }, current) {
   if (!hall.plan || hall.faults.length > 0) return [];
-  hall.plan.details = { blocked: {}, ...hall.plan.details };
-  const { blocked } = hall.plan.details;
-  const { matched: currentBlocks, unmatched } = blocksIn(hall.plan, kept(current.blocks));
-  const seenSeats = blockedSeats(kept(seen.blocks));
-  const seenLasting = blockedSeats(kept(seen.blocks).filter((block) => !isInOneShowing(block)));
-  const currentSeats = blockedSeats(currentBlocks);
+  const { plan } = hall;
+  plan.details = { blocked: {}, ...plan.details };
+  hall.outOfService ??= {};
 
-  // Blocks that end before the hall's last showing need no decision. The summary notes that their seats are on sale.
-  seen.blocks = [
-    ...seen.blocks.filter((block) => !staysBehind(block)),
-    ...blocksIn(hall.plan, current.blocks.filter(staysBehind)).matched,
-  ];
+  /** @param {Block["scope"]} scope @param {Record<string, string>} own The draft's seats of that scope */
+  function changesIn(scope, own) {
+    const { matched, unmatched } = blocksIn(plan, inScope(current.blocks, scope));
+    const known = { ...blockedSeats(inScope(seen.blocks, scope)), ...own };
+    const stillBlocked = blockedSeats(blocksIn(plan, current.blocks.filter(isKept)).matched);
+    const added = filterSeats(matched, (seat) => !Object.hasOwn(known, seat));
+    const released = filterSeats(
+      inScope(seen.blocks, scope),
+      (seat) => Object.hasOwn(own, seat) && !Object.hasOwn(stillBlocked, seat),
+    );
 
-  // Staff who declined a seat that was blocked in the last showing are asked again once it is blocked in several.
-  const added = filterSeats(
-    currentBlocks,
-    (seat, block) =>
-      !Object.hasOwn(blocked, seat) && !Object.hasOwn(isInOneShowing(block) ? seenSeats : seenLasting, seat),
-  );
-  const released = filterSeats(
-    kept(seen.blocks),
-    (seat) => Object.hasOwn(blocked, seat) && !Object.hasOwn(currentSeats, seat),
-  );
-
-  return [
-    ...added.map((block) => ({
-      text: messages.originBlocked(placeOf(hall), opening, `${blockText(block)}, ${messages.blockScopes[block.scope]}`),
-      adopt: () => Object.assign(blocked, blockedSeats([block])),
-      markSeen: () => seen.blocks.push(block),
-    })),
-    ...released.map((block) => ({
-      text: messages.originReleased(placeOf(hall), opening, blockText(block)),
-      adopt: () => block.seats.forEach(({ seat }) => delete blocked[seat]),
-      markSeen() {
-        seen.blocks = filterSeats(seen.blocks, (id) => block.seats.every(({ seat }) => seat !== id));
-      },
-    })),
-    ...unmatched.map((block) => ({ text: `${placeOf(hall)}: ${planMessages.unmatchedBlock(blockText(block))}` })),
-  ];
+    return [
+      ...added.map((block) => ({
+        text: messages.originBlocked(placeOf(hall), opening, `${blockText(block)}, ${messages.blockScopes[scope]}`),
+        adopt: () => Object.assign(own, blockedSeats([block])),
+        markSeen: () => seen.blocks.push(block),
+      })),
+      ...released.map((block) => ({
+        text: messages.originReleased(placeOf(hall), opening, blockText(block)),
+        adopt: () => block.seats.forEach(({ seat }) => delete own[seat]),
+        markSeen() {
+          seen.blocks = filterSeats(seen.blocks, (id) => block.seats.every(({ seat }) => seat !== id));
+        },
+      })),
+      ...unmatched.map((block) => ({ text: `${placeOf(hall)}: ${planMessages.unmatchedBlock(blockText(block))}` })),
+    ];
+  }
+  return [...changesIn("lasting", hall.outOfService), ...changesIn("layout", plan.details.blocked)];
 }
 
 /** @param {import("../shell/shell.js").Shell} shell @param {import("./draft.js").Draft} draft */
@@ -150,7 +158,7 @@ export async function findOriginChanges(shell, { halls }) {
       const current = findHall(origin.hall);
       if (!current) unchecked.push(placeOf(hall));
       else if (isSameName(current.name, origin.hall.name))
-        changes.push(...priceChanges(hall, origin, current), ...blockChanges(hall, origin, current));
+        changes.push(...[priceChanges, laterPriceChanges, blockChanges].flatMap((find) => find(hall, origin, current)));
     }
     if (unchecked.length > 0) changes.push({ text: messages.originUnchecked(shortList(unchecked), opening) });
   }

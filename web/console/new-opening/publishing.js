@@ -1,76 +1,116 @@
 // @ts-check
 // Publishes an opening: in one request if it fits, otherwise in several.
 
+import { isSameVenue } from "../hall/same-hall.js";
+import { mapInBatches } from "../widgets/batches.js";
+import { groupBy } from "../widgets/group-by.js";
 import { ApiError, errorMessage } from "../shell/api-client.js";
+import { locatingOverlaps } from "../localization/overlap-text.js";
 import { problemKind } from "../localization/problems.js";
 import { number } from "../localization/localization.js";
 import { messages } from "./messages/new-opening.messages.js";
 
-/** @typedef {{plans?: Record<string, unknown>, details?: Record<string, unknown>, showings?: {showing: string, plan: string}[]}} OpeningBody */
+/**
+ * @import { Shell } from "../shell/shell.js"
+ * @typedef {{showing: string, plan: string, title: string, starts_at: string, venue?: string, region?: string, time_zone?: string}} NewShowing
+ * @typedef {{plans?: Record<string, unknown>, details?: Record<string, unknown>, showings?: NewShowing[], halls?: Record<string, {plan?: string, venue?: string}[]>}} OpeningBody
+ */
 
 /** The server's request size limit. Kafka's record size limit may be lower; the console learns that only from a 413. */
 const MAX_REQUEST_BYTES = 15 * 2 ** 20;
-const MAX_CONCURRENT_REQUESTS = 6;
 
-/** Creates the opening with its first showing, so that it never appears as a waiting room without seats, and then adds
- * the other plans and showings. Each request is idempotent, so publishing the same body again resumes.
- * @param {import("../shell/shell.js").Shell} shell @param {string} url @param {OpeningBody} body */
-async function publishInParts(shell, url, { plans = {}, details = {}, showings: [first, ...later] = [], ...rest }) {
+/** Adds showings in one request, or in halves if the server finds that too large.
+ * @param {Shell} shell @param {string} url @param {NewShowing[]} add @returns {Promise<{as_of: string}>} */
+async function addShowings(shell, url, add) {
+  try {
+    return await shell.desk.command("PATCH", `${url}/showings`, { add });
+  } catch (error) {
+    if (!(error instanceof ApiError && error.status === 413) || add.length === 1) throw error;
+
+    const half = Math.ceil(add.length / 2);
+    await addShowings(shell, url, add.slice(0, half));
+    return addShowings(shell, url, add.slice(half));
+  }
+}
+
+/** A fact needs its venue to be known, although the showings there are added after it. @param {OpeningBody} body */
+function factsWithPlaces({ halls = {}, showings = [] }) {
+  const byPlace = groupBy(showings, ({ plan, venue }) => JSON.stringify([plan, venue]));
+  const places = [...byPlace.values()].map(([{ plan, venue, region, time_zone }]) => ({
+    plan,
+    venue,
+    region,
+    time_zone,
+  }));
+  return Object.values(halls).flat().length > 0 ? { ...halls, places: [...places, ...(halls.places ?? [])] } : null;
+}
+
+/** Creates the opening with its first showing, so that it never appears as a waiting room without seats. The other
+ * plans, the facts about halls and the other showings follow. Publishing the same body again resumes.
+ * @param {Shell} shell @param {string} url @param {OpeningBody} body
+ * @param {ReturnType<typeof locatingOverlaps>} locate */
+async function publishInParts(shell, url, body, locate) {
+  const { plans = {}, details = {}, showings: [first, ...later] = [], halls = {}, ...rest } = body;
   const forFirstPlan = (/** @type {Record<string, unknown>} */ byPlan) =>
     Object.fromEntries(Object.entries(byPlan).filter(([name]) => name === first?.plan));
-  const send = (/** @type {string} */ path, /** @type {unknown} */ part) => shell.desk.command("PUT", url + path, part);
-  let response = await send("", {
+  const isAboutFirst = (/** @type {{plan?: string, venue?: string}} */ { plan, venue }) =>
+    plan === first?.plan && (!venue || isSameVenue(venue, first.venue));
+  const opening = {
     ...rest,
     plans: forFirstPlan(plans),
     details: forFirstPlan(details),
+    halls: Object.fromEntries(Object.entries(halls).map(([list, facts]) => [list, facts.filter(isAboutFirst)])),
     showings: first ? [first] : [],
-  });
-  const steps = [
-    Object.keys(plans)
-      .filter((name) => name !== first?.plan)
-      .map((name) => ({
-        path: `/plans/${encodeURIComponent(name)}`,
-        part: { seating: plans[name], details: details[name] },
-      })),
-    later.map(({ showing, ...part }) => ({ path: `/showings/${encodeURIComponent(showing)}`, part })),
-  ];
-  const total = number(steps.flat().length);
-  let sent = 0;
-  for (const parts of steps) {
-    while (parts.length > 0) {
-      shell.tell(messages.publishingProgress(number(sent), total));
-      const responses = await Promise.all(
-        parts.splice(0, MAX_CONCURRENT_REQUESTS).map(({ path, part }) =>
-          send(path, part).catch((error) => {
-            throw error instanceof ApiError ? new PartialPublishError(path, error) : error;
-          }),
-        ),
-      );
-      [response, sent] = [responses[responses.length - 1], sent + responses.length];
-    }
+  };
+  let response = await shell.desk.command("PUT", url, opening).catch(locate);
+
+  try {
+    const others = Object.keys(plans).filter((name) => name !== first?.plan);
+    let sent = 0;
+    await mapInBatches(others, async (name) => {
+      shell.tell(messages.publishingProgress(number(sent++), number(others.length)));
+      const plan = { seating: plans[name], details: details[name] };
+      response = await shell.desk.command("PUT", `${url}/plans/${encodeURIComponent(name)}`, plan);
+    });
+
+    const facts = factsWithPlaces(body);
+    if (facts) response = await shell.desk.command("PATCH", `${url}/halls`, facts);
+
+    /** @type {{showings: NewShowing[]}} */
+    const published = await shell.desk.read(`${url}/showings?after=${response.as_of}`);
+    const keyOf = (/** @type {NewShowing} */ it) => [it.showing, it.plan, it.title, Date.parse(it.starts_at)].join();
+    const known = new Set(published.showings.map(keyOf));
+    const missing = later.filter((showing) => !known.has(keyOf(showing)));
+    if (missing.length > 0) response = await addShowings(shell, url, missing).catch(locate);
+  } catch (error) {
+    throw error instanceof ApiError ? new PartialPublishError(error) : error;
   }
+
   shell.tell("");
   return response;
 }
 
 /** Thrown when the opening was published, but some of its halls or showings could not be added. */
 export class PartialPublishError extends Error {
-  /** @param {string} path @param {ApiError} error */
-  constructor(path, error) {
-    super(messages.partlyPublished(`“${decodeURIComponent(path.split("/")[2])}”`, errorMessage(error)));
+  /** @param {ApiError} error */
+  constructor(error) {
+    super(messages.partlyPublished(errorMessage(error)));
   }
 }
 
-/** @param {import("../shell/shell.js").Shell} shell @param {string} opening @param {OpeningBody} body @returns {Promise<{as_of: string}>} */
-export async function publishOpening(shell, opening, body) {
+/** @param {Shell} shell @param {string} opening @param {OpeningBody} body
+ * @param {import("../localization/overlap-text.js").KnownShowing[]} [named] The showings with their halls' names
+ * @returns {Promise<{as_of: string}>} */
+export async function publishOpening(shell, opening, body, named = []) {
   const url = `/v1/openings/${encodeURIComponent(opening)}`;
-  if (new Blob([JSON.stringify(body)]).size > MAX_REQUEST_BYTES) return publishInParts(shell, url, body);
+  const locate = locatingOverlaps([...named, ...(Array.isArray(body?.showings) ? body.showings : [])]);
+  if (new Blob([JSON.stringify(body)]).size > MAX_REQUEST_BYTES) return publishInParts(shell, url, body, locate);
+
   return shell.desk.command("PUT", url, body).catch((error) => {
     // If the opening was partly published, the server rejects the full request with `id-reused`. Continue with separate
     // requests for the plans and showings.
     const needsParts =
       error instanceof ApiError && (error.status === 413 || problemKind(error.document) === "id-reused");
-    if (!needsParts) throw error;
-    return publishInParts(shell, url, body);
+    return needsParts ? publishInParts(shell, url, body, locate) : locate(error);
   });
 }

@@ -2,10 +2,10 @@
 // Finds a draft's halls in the venues' own openings, as `usher schedule import --halls-from` does. A national onsale
 // needs their layouts and broken seats, but has prices and rules of its own.
 
-import { hallKey, hallName } from "./draft-names.js";
+import { hallName } from "./draft-names.js";
 import { earlierHalls } from "./earlier-halls.js";
-import { isSameVenue } from "../hall/same-hall.js";
-import { blockedSeats, isKeptByDefault, statedHalls } from "../schedule/stated-halls.js";
+import { hallKey, isSameVenue } from "../hall/same-hall.js";
+import { blockedSeats, inScope, statedHalls } from "../schedule/stated-halls.js";
 import { queryString } from "../shell/opening-client.js";
 import { mapInBatches } from "../widgets/batches.js";
 import { groupBy } from "../widgets/group-by.js";
@@ -52,14 +52,14 @@ async function currentPlan(shell, candidates) {
   return (candidates.find(({ stated }) => current.has(stated.plan)) ?? candidates[0]).stated;
 }
 
-/** Reads a hall's plan, with the blocks that last and without prices.
+/** Reads a hall's plan, with the blocks that it still has, and without prices.
  * @param {Shell} shell @param {Candidate[]} candidates One hall's plans in one opening */
 async function readHall(shell, candidates) {
   const [{ opening }] = candidates;
   const stated = await currentPlan(shell, candidates);
   const { seating, details } = await shell.list.client(opening).read(`/plans/${stated.plan}`);
 
-  const blocked = blockedSeats(stated.blocks.filter(isKeptByDefault));
+  const blocked = blockedSeats(inScope(stated.blocks, "layout"));
   const withoutSale = { category_prices: {}, seat_prices: {}, ticket_types: [], opens_at: {} };
   return { opening, stated, plan: { seating, details: { ...details, ...withoutSale, blocked } } };
 }
@@ -71,11 +71,14 @@ export async function findVenueHalls(shell, halls, patterns) {
   const listed = await mapInBatches(openings, async (opening) =>
     (await statedHalls(shell.list.client(opening))).flatMap((stated) => (stated.is_spare ? [] : { opening, stated })),
   );
-  const byName = groupBy(listed.flat(), ({ stated }) => hallKey(stated.name));
+  const byName = groupBy(listed.flat(), ({ stated }) => hallKey(stated.hall_name ?? stated.name));
+  const byId = groupBy(listed.flat(), ({ stated }) => hallKey(stated.name));
 
   const matches = halls.map((hall) => {
-    const named = byName.get(hallKey(hallName(hall))) ?? [];
-    const candidates = named.filter(({ stated }) => isSameVenue(stated.venue, hall.venue));
+    const named = [byName, byId].map((index) => index.get(hallKey(hallName(hall))) ?? []);
+    const isAtVenue = (/** @type {Candidate} */ { stated }) =>
+      [stated.venue, stated.venue_name ?? stated.venue].some((name) => isSameVenue(name, hall.venue));
+    const candidates = named.find((list) => list.some(isAtVenue))?.filter(isAtVenue) ?? [];
     return { hall, candidates, openings: [...new Set(candidates.map(({ opening }) => opening))] };
   });
   const unique = matches.filter((match) => match.openings.length === 1);

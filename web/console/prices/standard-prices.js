@@ -2,7 +2,7 @@
 // Changes the prices of a published opening's halls, and offers a new standard to the other openings.
 
 import { ApiError } from "../shell/api-client.js";
-import { isSameName, isSameVenue } from "../hall/same-hall.js";
+import { hallKey, isSameVenue } from "../hall/same-hall.js";
 import { hasSameAmounts } from "./price-texts.js";
 import { sendRequests } from "../schedule/planned-requests.js";
 import { checkProgramme } from "../schedule/programme-checks.js";
@@ -25,7 +25,8 @@ import { messages } from "./messages/prices.messages.js";
 /** @typedef {{hall: StatedHall, prices: import("./fares.js").Prices, showings?: string[], from_now_on: boolean, resets_seat_prices?: boolean}} PriceChange */
 
 /** @param {{name: string, venue?: string}} one @param {{name: string, venue?: string}} other */
-export const isSameRoom = (one, other) => isSameVenue(one.venue, other.venue) && isSameName(one.name, other.name);
+export const isSameRoom = (one, other) =>
+  isSameVenue(one.venue, other.venue) && hallKey(one.name) === hallKey(other.name);
 
 /** @param {Shell} shell @param {OpeningClient} opening @param {PriceChange[]} changes
  * @returns {Promise<import("../schedule/programme-checks.js").PlannedRequest[]>} */

@@ -2,16 +2,18 @@
 // The form that adds a showing at a venue. It offers the venue's films, halls and openings, and asks for no ids.
 
 import { openingName } from "./day-chart.js";
-import { timestampOn, zoneOf } from "./day-layout.js";
+import { hallName, timestampOn, zoneOf } from "./day-layout.js";
 import { addShowing, categoriesOf, chooseHall, pricesLike, suggestedPrice } from "./new-showing.js";
-import { hasSpecialPrices, readVenueHalls } from "./hall-uses.js";
+import { hasSpecialPrices, readVenueHalls, shownName } from "./hall-uses.js";
 import { amountText, invalidAmountMessage, parsePrice } from "../prices/amounts.js";
 import { currencyOf, withOverrides } from "../prices/fares.js";
 import { allAmounts } from "../prices/price-texts.js";
+import { runningTimeMs } from "../schedule/occupancy.js";
 import { addDays } from "../schedule/programme-days.js";
 import { blockText } from "../schedule/stated-halls.js";
 import { ApiError, errorMessage } from "../shell/api-client.js";
 import { externalIdLabel } from "../showings/external-ids.js";
+import { resolveVenue } from "../showings/place-names.js";
 import { confirmDialog } from "../widgets/dialogs.js";
 import { selectInput } from "../widgets/draft-fields.js";
 import { readInput, venueFields } from "../widgets/edits.js";
@@ -19,6 +21,7 @@ import { groupBy } from "../widgets/group-by.js";
 import { button, field, form, html, redraw } from "../widgets/markup.js";
 import { formatDateTime, formatTime, localizedTitle } from "../localization/localization.js";
 import { messages } from "./messages/venue-day.messages.js";
+import { messages as showingMessages } from "../showings/messages/showings.messages.js";
 import { messages as widgetMessages } from "../widgets/messages/widgets.messages.js";
 
 /**
@@ -60,6 +63,10 @@ class AddShowingForm {
   #start = html("input", { name: "start", type: "time", required: true, oninput: () => this.#suggestEnd() });
   #startLabel = html("span");
   #end = html("input", { name: "end", type: "time" });
+  /** The film for which the end was last suggested. */
+  #filmOfEnd = OTHER_FILM;
+  #sharesHall = html("input", { type: "checkbox", name: "shares_hall" });
+  #sharingField = html("label", { class: "tick" }, this.#sharesHall, showingMessages.sharesHall);
   #priceMenu = selectInput("prices", [], "", () => this.#showPrices());
   #amountArea = html("div", { class: "amounts" });
   #priceText = html("p", { class: "soft price-text" });
@@ -97,7 +104,7 @@ class AddShowingForm {
       this.#followFilm(),
     );
 
-    const hallNames = halls.map(({ name }) => [name]);
+    const hallNames = halls.map((hall) => [hall.name, shownName(hall)]);
     this.#hall = selectInput("hall", halls.length > 1 ? [["", messages.chooseHall], ...hallNames] : hallNames, "", () =>
       this.#load(),
     );
@@ -169,6 +176,7 @@ class AddShowingForm {
       ),
       this.#priceText,
       this.#blockArea,
+      this.#sharingField,
       html(
         "p",
         { class: "acts" },
@@ -190,6 +198,7 @@ class AddShowingForm {
       }
       await update();
     }
+    this.#filmOfEnd = this.#film.value;
   }
 
   /** Proposes the opening that sells the film around that day, or for another film the venue's nearest showing. */
@@ -205,11 +214,19 @@ class AddShowingForm {
     return this.#load();
   }
 
+  /** Undefined if no showing of the film has an end. */
+  get #runningTimeMs() {
+    const title = this.#film.value || this.#title.value.trim();
+    return runningTimeMs(title, [...(this.#model ? [this.#model] : []), ...this.#candidates]);
+  }
+
   #suggestEnd() {
-    const model = this.#model;
+    if (this.#filmOfEnd !== this.#film.value) this.#end.value = "";
+    this.#filmOfEnd = this.#film.value;
+
     const start = this.#start.value && this.#at(this.#start.value);
-    if (!start || !model?.ends_at) return;
-    this.#end.value = formatTime(start + Date.parse(model.ends_at) - Date.parse(model.starts_at), this.#zone);
+    const lengthMs = this.#runningTimeMs;
+    if (start && lengthMs) this.#end.value = formatTime(start + lengthMs, this.#zone);
   }
 
   /** Reads the chosen hall, and the prices of the film's other showing. */
@@ -247,8 +264,7 @@ class AddShowingForm {
 
     // In a hall that is new to the opening, the standard prices are those of another sale.
     const canCopy = hall && model && modelPrices && (hall.isNew || currencyOf(modelPrices));
-    const copyText =
-      canCopy && messages.pricesAs(formatDateTime(model.starts_at, model.time_zone), model.hall ?? model.plan);
+    const copyText = canCopy && messages.pricesAs(formatDateTime(model.starts_at, model.time_zone), hallName(model));
     // Only staff know whether a second opera costs as much as the first, or whether that was a weekend's price.
     this.#priceMenu.required = Boolean(copyText) && !hall?.isNew && this.#choice?.hasSpecialPrices === true;
     this.#priceMenu.replaceChildren(
@@ -267,6 +283,8 @@ class AddShowingForm {
       ),
     );
     this.#blockArea.replaceChildren(...checkboxes);
+    // A plan that blocks nothing leaves no seats for another showing.
+    this.#sharingField.hidden = Object.keys(hall?.plan.details.blocked ?? {}).length === 0;
   }
 
   /** Asks for an amount for each of the hall's categories, because the other showing's hall may have different ones. */
@@ -328,6 +346,8 @@ class AddShowingForm {
   /** @param {HTMLFormElement} element */
   async #submit(element) {
     await this.#loading.catch(() => this.#load());
+    if (!this.#end.value) this.#suggestEnd();
+
     const hall = this.#choice?.hall;
     const times = hall && element.reportValidity() && this.#enteredTimes();
     if (!hall || !times) return;
@@ -344,15 +364,16 @@ class AddShowingForm {
       time_zone: this.#zone,
       // A showing at another venue than its hall's would get other standard prices and blocked seats.
       venue:
-        typed("venue") ??
+        resolveVenue(this.#shell, typed("venue")).venue ??
         hall.stated.venue ??
         (hall.isNew || hall.stated.is_spare ? this.#venueDay.venue || null : null),
       region: typed("region") ?? hall.stated.region ?? neighbours.find(({ region }) => region)?.region,
       external_id: typed("external_id"),
+      shares_hall: !this.#sharingField.hidden && this.#sharesHall.checked,
     };
     const checkboxes = [...this.#blockArea.querySelectorAll("input")];
     const blocks = hall.blocks.filter((_, index) => checkboxes[index].checked);
-    if (!(await addShowing(this.#shell, hall, details, this.#enteredPrices(), blocks, neighbours))) return;
+    if (!(await addShowing(this.#shell, hall, details, this.#enteredPrices(), blocks))) return;
 
     await hall.opening.refresh();
     if (!element.isConnected) return;

@@ -53,6 +53,8 @@ function showActions(shell, figures, key) {
     cancelled
       ? link("change", showingMessages.reopenKind, "reopen")
       : link("change", showingMessages.cancelKind, "cancel"),
+    !cancelled && !listed.sale_ended && link("change", showingMessages.endSaleKind, "end"),
+    link("change", showingMessages.renameKind, "rename"),
   ];
 
   return showDialog({
@@ -61,6 +63,7 @@ function showActions(shell, figures, key) {
       messages.soldIn(openingName(shell, opening)),
       sales ? messages.seatsSold(number(sales.booked), number(seatsOnSale(sales))) : false,
       figures.isOverlapping(key) && messages.overlapsOther,
+      Boolean(listed.shares_hall) && messages.isSharing,
       shell.reaches(listed) ? shell.isVenueOnly(opening) && messages.sharedOpening : messages.notCovered,
     ],
     fields: shell.reaches(listed) ? [actionList(links)] : [],
@@ -78,6 +81,7 @@ function showingButton(shell, figures, showing) {
 
   let state = sales && (isSoldOut ? messages.soldOut : formatShare(sales));
   if (showing.cancelled) state = messages.cancelled;
+  else if (showing.sale_ended) state = messages.saleEnded;
   else if (!shell.reaches(showing)) state = showingMessages.needsOtherKey;
 
   return button(

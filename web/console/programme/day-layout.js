@@ -13,7 +13,7 @@ import { DAY_START_HOUR, businessDay } from "../../shared/venue-calendar.js";
  */
 
 export const HOUR_MS = 3_600_000;
-/** A showing without an end gets this long, as in `crates/halls/src/occupancy.rs`. */
+/** A showing without an end gets this long, as in `events/src/halls/occupancy.rs`. */
 const ASSUMED_LENGTH_MS = HOUR_MS;
 /** An exhibition that lasts for days is cut off here, so that it does not stretch the chart. */
 const MAX_DRAWN_LENGTH_MS = 12 * HOUR_MS;
@@ -44,8 +44,8 @@ export function timestampOn(day, time, zone) {
 /** A period that includes a business day in every time zone. @param {string} day @returns {Period} */
 export const periodAround = (day) => ({ from: Date.parse(day) - 10 * HOUR_MS, to: Date.parse(day) + 42 * HOUR_MS });
 
-/** @param {{hall?: string | null, plan: string}} showing */
-const hallName = ({ hall, plan }) => hall ?? plan;
+/** @param {VenueShowing} showing */
+export const hallName = ({ hall_name: name, hall, plan }) => name ?? hall ?? plan;
 
 /** Whether two showings of one venue are in the same hall, even if only one of them names the venue.
  * @param {{hall?: string | null, plan: string}} a @param {{hall?: string | null, plan: string}} b */

@@ -1,10 +1,10 @@
 // @ts-check
 // A venue's halls in all its openings: where a new showing gets its layout, and which seats must stay off sale.
 
-import { isSameName } from "../hall/same-hall.js";
+import { hallKey } from "../hall/same-hall.js";
 import { withOverrides } from "../prices/fares.js";
 import { changedAmounts } from "../prices/price-texts.js";
-import { blocksIn, filterSeats, isKeptByDefault, statedHalls } from "../schedule/stated-halls.js";
+import { blocksIn, filterSeats, isKept, statedHalls } from "../schedule/stated-halls.js";
 
 /**
  * @import { Block, StatedHall } from "../schedule/stated-halls.js"
@@ -19,6 +19,9 @@ import { blocksIn, filterSeats, isKeptByDefault, statedHalls } from "../schedule
  *
  * @typedef {{name: string, uses: HallUse[]}} VenueHall
  */
+
+/** @param {VenueHall} hall */
+export const shownName = ({ name, uses }) => uses.find(({ stated }) => stated.hall_name)?.stated.hall_name ?? name;
 
 /** Throws if an opening's halls cannot be read, because a missing block would put a broken seat on sale.
  * @param {VenueShowings} showings @returns {Promise<VenueHall[]>} */
@@ -46,11 +49,11 @@ export async function readVenueHalls(showings) {
   /** @type {VenueHall[]} */
   const halls = [];
   for (const use of (await Promise.all(openings.map(usesIn))).flat()) {
-    const known = halls.find(({ name }) => isSameName(name, use.stated.name));
+    const known = halls.find(({ name }) => hallKey(name) === hallKey(use.stated.name));
     if (known) known.uses.push(use);
     else halls.push({ name: use.stated.name, uses: [use] });
   }
-  return halls.sort((a, b) => a.name.localeCompare(b.name, undefined, { numeric: true }));
+  return halls.sort((a, b) => shownName(a).localeCompare(shownName(b), undefined, { numeric: true }));
 }
 
 /** The use whose layout a showing at `time` gets: its opening's own, or else the one with the nearest showing.
@@ -70,12 +73,11 @@ export function layoutSource({ uses }, opening, time) {
  */
 export function blocksFromOtherOpenings({ uses }, opening, source, seating) {
   const others = uses.filter((use) => use.client !== opening && (use === source || !use.isPast));
-  const kept = others.flatMap(({ stated }) => stated.blocks.filter(isKeptByDefault));
+  const kept = others.flatMap(({ stated }) => stated.blocks.filter(isKept));
 
   // What staff have decided about a seat in the showing's own opening comes first.
   const own = source.client === opening ? source.stated.blocks : [];
-  const decided = own.filter(({ scope }) => ["lasting", "layout", "released"].includes(scope));
-  const seen = new Set(decided.flatMap(({ seats }) => seats.map(({ seat }) => seat)));
+  const seen = new Set(own.flatMap(({ seats }) => seats.map(({ seat }) => seat)));
   return filterSeats(blocksIn({ seating }, kept).matched, (seat) => !seen.has(seat) && Boolean(seen.add(seat)));
 }
 

@@ -2,17 +2,15 @@
 // Prices and saves a showing that staff add by hand, in a hall that its opening may not have yet.
 
 import { blocksFromOtherOpenings, layoutSource } from "./hall-uses.js";
-import { isSameName } from "../hall/same-hall.js";
 import { slug, uniqueId } from "../new-opening/draft.js";
 import { priceListOf, withOverrides } from "../prices/fares.js";
-import { isOverlap, timesOf } from "../schedule/occupancy.js";
-import { sendRequests } from "../schedule/planned-requests.js";
+import { plannedShowings, savesShowings, sendRequests } from "../schedule/planned-requests.js";
 import { checkShowings } from "../schedule/programme-checks.js";
 import { PublishedHalls } from "../schedule/published-halls.js";
 import { acceptsWarnings, noteElements } from "../schedule/schedule-warnings.js";
-import { blockedSeats } from "../schedule/stated-halls.js";
+import { blockedSeats, inScope, outOfServiceFacts } from "../schedule/stated-halls.js";
 import { acceptsDuplicates } from "../showings/external-ids.js";
-import { formatDateTime, localizedTitle } from "../localization/localization.js";
+import { overlapText } from "../localization/overlap-text.js";
 import { wallClock } from "../localization/venue-time.js";
 import { zoneOf } from "./day-layout.js";
 import { uuid } from "../../shared/digest.js";
@@ -86,13 +84,16 @@ export function pricesLike(hall, model, byCategory) {
   };
 }
 
-/** The hall's plan for an opening that lacks it. With its blocks in the plan, those seats are never on sale.
+/** The hall's plan for an opening that lacks it.
  * @param {ChosenHall} hall @param {Prices | null} prices @param {Block[]} blocks */
 function copiedPlan({ plan, stated, standard }, prices, blocks) {
   const { category_prices, seat_prices, ticket_types } = prices ?? standard;
   // The times at which seats go on sale belong to the other opening's sale.
   const details = { ...plan.details, category_prices, seat_prices, ticket_types, opens_at: {} };
-  return { seating: { ...plan.seating, name: stated.name }, details: { ...details, blocked: blockedSeats(blocks) } };
+  return {
+    seating: { ...plan.seating, name: stated.name },
+    details: { ...details, blocked: blockedSeats(inScope(blocks, "layout")) },
+  };
 }
 
 /** An id such as `hall-2-0316-1900`. @param {string} plan @param {ShowingDetails} details @param {Showing[]} taken */
@@ -104,22 +105,32 @@ function showingId(plan, details, taken) {
   );
 }
 
-/** Names the showings that use the hall at that time, because the server's warnings name only the new one.
- * @param {ChosenHall} hall @param {ShowingDetails} details @param {Showing[]} neighbours */
-const clashLines = ({ stated }, details, neighbours) =>
-  neighbours
-    .filter((it) => !it.cancelled && isSameName(it.hall ?? it.plan, stated.name))
-    .filter((it) => isOverlap(timesOf(it), timesOf(details)))
-    .map((it) => messages.alreadyInHall(`${formatDateTime(it.starts_at, it.time_zone)} · ${localizedTitle(it)}`));
+/** The requests that keep `blocks` off sale. Seats go out of service before the showing exists, so it never sells them.
+ * @param {ChosenHall} hall @param {ShowingDetails & {showing: string, plan: string}} showing @param {Block[]} blocks
+ * @param {number} stage That of the request that adds the showing
+ * @returns {import("../schedule/programme-checks.js").PlannedRequest[]} */
+function blockingRequests({ isNew, stated }, showing, blocks, stage) {
+  const { plan, venue, region, time_zone } = showing;
+  const places = isNew || stated.is_spare ? [{ plan, venue, region, time_zone }] : [];
+  const facts = outOfServiceFacts(showing, blocks);
+  const outOfService = { stage: stage - 1, method: "PATCH", path: "/halls", body: { places, out_of_service: facts } };
+
+  const inShowing = (isNew ? [] : inScope(blocks, "layout")).map(({ seats, reason }) => ({
+    stage: stage + 1,
+    method: "PATCH",
+    path: `/showings/${showing.showing}/seats`,
+    body: { block: seats.map(({ seat }) => seat), reason },
+  }));
+  return facts.length > 0 ? [outOfService, ...inShowing] : inShowing;
+}
 
 /**
- * Adds the showing, unless staff go back because of a warning. Returns whether it was added.
+ * Adds the showing, unless its hall is in use or staff go back because of a warning. Returns whether it was added.
  * @param {Shell} shell @param {ChosenHall} hall @param {ShowingDetails} details
  * @param {Prices | null} prices Null for the hall's standard prices
  * @param {Block[]} blocks Those of `hall.blocks` that stay off sale
- * @param {Showing[]} neighbours The venue's showings in all openings
  */
-export async function addShowing(shell, hall, details, prices, blocks, neighbours) {
+export async function addShowing(shell, hall, details, prices, blocks) {
   const { opening: client, stated, isNew } = hall;
   // An unused plan, such as that of a failed attempt, may already have the plain name.
   const plan = isNew ? `${slug(stated.plan).slice(0, 30)}-${uuid().slice(0, 8)}` : stated.plan;
@@ -133,29 +144,25 @@ export async function addShowing(shell, hall, details, prices, blocks, neighbour
     ? [{ plan, name: stated.name, venue: details.venue ?? undefined, is_new: true }]
     : await new PublishedHalls(shell, client).describe(showings, [stated]);
   const others = [...names].filter(([id]) => id !== plan).map(([id, name]) => ({ plan: id, name }));
-  const programme = { halls: [...described, ...others], showings, closes_at: client.status.closes_at };
+  const { closes_at, rehearsal } = client.status;
+  const programme = { halls: [...described, ...others], showings, closes_at, rehearsal };
 
   // The empty band asks for the hall's standard prices.
   const checked = { ...showing, ...(prices && !isNew ? { prices } : { band: "" }) };
-  const { warnings, notes, requests } = await checkShowings(shell, client.opening, programme, [checked]);
-  if (!(await acceptsWarnings(warnings, [showing], [], clashLines(hall, details, neighbours)))) return false;
+  const { warnings, notes, overlaps, requests } = await checkShowings(shell, client.opening, programme, [checked]);
+  if (overlaps.length > 0) {
+    shell.tell(overlapText(overlaps), true);
+    return false;
+  }
+  if (!(await acceptsWarnings(warnings, [showing]))) return false;
 
-  const path = `/showings/${showing.showing}`;
-  const completed = requests.map((request) => {
+  const [planned] = plannedShowings(requests).add;
+  const add = [{ ...showing, ends_at: planned.ends_at, prices: prices && !isNew ? prices : planned.prices }];
+  const completed = requests.flatMap((request) => {
     if (request.plan) return { ...request, body: copiedPlan(hall, prices, blocks) };
-    if (request.path !== path) return request;
-    return { ...request, body: { ...details, plan, prices: prices && !isNew ? prices : request.body.prices } };
+    if (!savesShowings(request)) return request;
+    return [{ ...request, body: { add } }, ...blockingRequests(hall, showing, blocks, request.stage)];
   });
-  const stage = Math.max(...requests.map((request) => request.stage)) + 1;
-  /** @type {import("../schedule/programme-checks.js").PlannedRequest[]} */
-  const blocking = (isNew ? [] : blocks).map(({ seats, reason }) => ({
-    stage,
-    method: "PATCH",
-    path: `${path}/seats`,
-    purpose: "seats",
-    body: { block: seats.map(({ seat }) => seat), reason },
-  }));
-
   const done = [messages.showingAdded, ...noteElements(notes).map((note) => note.textContent)].join(" ");
-  return sendRequests(shell, client.opening, [...completed, ...blocking], done);
+  return sendRequests(shell, client.opening, completed, done);
 }

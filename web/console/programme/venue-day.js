@@ -8,6 +8,7 @@ import { addDays, formatDay } from "../schedule/programme-days.js";
 import { ignoreApiError } from "../shell/api-client.js";
 import { nextShowing } from "../shell/next-showing.js";
 import { VenueShowings, showingKey } from "../shell/venue-showings.js";
+import { resolveVenue } from "../showings/place-names.js";
 import { salesOfShowings, seatsOnSale, sumSeats } from "../showings/share-sold.js";
 import { groupBy } from "../widgets/group-by.js";
 import { button, html, redraw } from "../widgets/markup.js";
@@ -171,7 +172,10 @@ export class VenueDay {
     if (!this.#hasRead) return;
 
     const showings = this.#showingsOfDay;
-    redraw(this.#heading, [this.venue, formatDay(this.day)].filter(Boolean).join(", "));
+    redraw(
+      this.#heading,
+      [resolveVenue(this.#shell, this.venue).venue_name ?? this.venue, formatDay(this.day)].filter(Boolean).join(", "),
+    );
     redraw(this.#summary, this.#summaryText(showings));
     if (document.activeElement !== this.#dayInput) this.#dayInput.value = this.day;
     if (showings.length === 0) return this.#chart.replaceChildren();

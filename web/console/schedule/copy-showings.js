@@ -34,11 +34,15 @@ export function showingsToCopy(showings, { from, days }, zone) {
 }
 
 /** @param {Slot} copy @param {Slot[]} inHall @param {number} now @returns {ScheduleLine["change"]} */
-function outcome({ showing: { title }, start, end }, inHall, now) {
-  const same = inHall.filter((slot) => slot.start === start && slot.showing.title === title);
+function outcome({ showing: copy, start, end }, inHall, now) {
+  const same = inHall.filter((slot) => slot.start === start && slot.showing.title === copy.title);
   if (same.length > 0) return same.every(({ showing }) => showing.cancelled) ? "cancelled" : "unchanged";
   if (start <= now) return "past";
-  return inHall.some((slot) => !slot.showing.cancelled && isOverlap(slot, { start, end })) ? "overlap" : "new";
+
+  // Whether showings that share their hall conflict depends on their seats, which the server compares.
+  const isExclusive = (/** @type {ScheduledShowing} */ it) => !it.cancelled && !it.shares_hall && !it.sale_ended;
+  const isTaken = inHall.some((slot) => isExclusive(slot.showing) && isOverlap(slot, { start, end }));
+  return isExclusive(copy) && isTaken ? "overlap" : "new";
 }
 
 /**
@@ -68,6 +72,7 @@ export function copyShowings(showings, request, { zone, now, hallOf }) {
     const { start: originalStart, end: originalEnd } = slotOf(original);
     const showing = {
       ...original,
+      sale_ended: undefined,
       showing: newId(original.plan, local),
       starts_at: new Date(start).toISOString(),
       ends_at: originalEnd ? new Date(start + originalEnd - originalStart).toISOString() : undefined,

@@ -15,7 +15,7 @@ import { messages } from "./messages/schedule.messages.js";
 /** A showing's complete prices. A draft's showing has a band instead of prices.
  * @param {ScheduledShowing} showing @param {PricedHall} [hall] @returns {import("../prices/fares.js").Prices} */
 export function pricesOf({ prices, band = "" }, hall) {
-  const own = hall?.isDraft ? (band ? hall.bands?.[band] : {}) : (prices ?? {});
+  const own = hall?.isDraft && band ? hall.bands?.[band] : (prices ?? {});
   return hall && own ? new Fares(hall.prices ?? {}, own).merged : {};
 }
 
@@ -45,7 +45,7 @@ export function differences(before, after, zone) {
     isSameTitle ? [messages.fields.titles, otherTitles] : [messages.fields.title, localizedTitle],
     [messages.fields.starts_at, (showing) => time(showing.starts_at)],
     [messages.fields.ends_at, (showing) => time(showing.ends_at)],
-    [messages.fields.venue, (showing) => showing.venue],
+    [messages.fields.venue, (showing) => showing.venue_name ?? showing.venue],
     [messages.fields.cancelled, (showing) => (showing.cancelled ? messages.isCancelled : messages.isOnSale)],
     // A published showing has no band to compare with.
     [messages.fields.band, (showing) => (before.band === undefined ? "" : showing.band || messages.standardBand)],

@@ -1,5 +1,5 @@
 // @ts-check
-// When a showing occupies its hall, among the showings of one opening. `crates/halls/src/occupancy.rs` has the whole rule.
+// When a showing occupies its hall, among the showings of one opening. `events/src/halls/occupancy.rs` has the whole rule.
 
 /** The longest time for which a showing without an end occupies its hall. */
 const ASSUMED_LENGTH_MS = 3_600_000;
@@ -22,3 +22,10 @@ export const timesOf = ({ starts_at: start, ends_at: end }) => ({
   start: Date.parse(start),
   end: end ? Date.parse(end) : undefined,
 });
+
+/** A film's running time, from the first of its showings that has an end.
+ * @param {string} title @param {{title: string, starts_at: string, ends_at?: string | null}[]} showings */
+export function runningTimeMs(title, showings) {
+  const known = showings.find((showing) => showing.title === title && showing.ends_at);
+  return known?.ends_at ? Date.parse(known.ends_at) - Date.parse(known.starts_at) : undefined;
+}

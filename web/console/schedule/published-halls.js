@@ -6,6 +6,7 @@ import { amountTexts, parsePrices } from "../prices/amounts.js";
 import { bandFieldset } from "../prices/band-editor.js";
 import { base64, selectInput, currencies, fileInput } from "../widgets/draft-fields.js";
 import { currencyOf, withOverrides, priceListOf } from "../prices/fares.js";
+import { resolveVenue } from "../showings/place-names.js";
 import { groupBy } from "../widgets/group-by.js";
 import { shortList } from "../widgets/long-lists.js";
 import { button, field, form, html } from "../widgets/markup.js";
@@ -159,7 +160,10 @@ export class PublishedHalls {
       const unpriced = [...seats]
         .filter(([seat, of]) => !Object.hasOwn(prices.seat_prices, seat) && !Object.hasOwn(prices.category_prices, of))
         .map(([, category]) => category);
+      const stated = this.#findStated({ plan, venue });
       const details = {
+        venue_name: stated?.venue_name,
+        hall_name: stated?.hall_name,
         categories,
         unpriced: [...new Set(unpriced)],
         prices,
@@ -167,7 +171,7 @@ export class PublishedHalls {
         remembered_bands: sheet.bands?.filter((band) => this.#unconfirmed.has(band)).map((band) => band.name),
         remembered_standard: this.#remembered[plan]?.[""],
         is_new: this.added.has(plan),
-        stated: this.#findStated({ plan, venue }),
+        stated,
       };
       return { plan, name, venue, ...details };
     });
@@ -180,7 +184,8 @@ export class PublishedHalls {
     const existing = new Map(
       this.#shell.showings.map((showing) => [showing.plan, showingPlace(showing) || showing.plan]),
     );
-    return newHalls.slice(0, MAX_SHOWN_NEW_HALLS).map(({ plan: preferred, name, venue }) => {
+    return newHalls.slice(0, MAX_SHOWN_NEW_HALLS).map(({ plan: preferred, name, venue: typed }) => {
+      const { venue, venue_name } = resolveVenue(this.#shell, typed);
       const add = (/** @type {Plan} */ { seating, details }, model = "") => {
         // Add a random suffix: an unused plan may already have the preferred id.
         const [id, plan] = [`${preferred}-${uuid().slice(0, 4)}`, { seating: { ...seating, name }, details }];
@@ -197,7 +202,7 @@ export class PublishedHalls {
       return html(
         "fieldset",
         { class: "step new-hall" },
-        html("legend", {}, messages.addHall(showingPlace({ venue, hall: name }))),
+        html("legend", {}, messages.addHall(showingPlace({ venue, venue_name, hall: name }))),
         html(
           "div",
           { class: "fields" },

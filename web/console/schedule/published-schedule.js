@@ -5,7 +5,7 @@ import { sendRequests } from "./planned-requests.js";
 import { offerToOtherOpenings } from "../prices/standard-prices.js";
 import { extendSale, extensionButton } from "./sale-end.js";
 import { isChange } from "./schedule-preview.js";
-import { layoutBlocks } from "./stated-halls.js";
+import { unpublishedBlocks } from "./stated-halls.js";
 import { PublishedHalls } from "./published-halls.js";
 import { rememberBands } from "../prices/remembered-bands.js";
 import { messages } from "./messages/schedule.messages.js";
@@ -30,7 +30,8 @@ export function publishedTarget(shell) {
         ...hall,
         isDraft: false,
         inherited: halls.inherited.get(hall.plan),
-        blocks: hall.stated?.blocks ?? layoutBlocks(halls.added.get(hall.plan)?.plan),
+        later: hall.stated?.standard.later,
+        blocks: hall.stated?.blocks ?? unpublishedBlocks(halls.added.get(hall.plan)?.plan),
       })),
     async describe() {
       const [current, sales] = await Promise.all([showings(), selected.fresh("/sales")]);
@@ -45,6 +46,7 @@ export function publishedTarget(shell) {
           sold,
           bookings,
           closes_at: selected.status.closes_at,
+          rehearsal: selected.status.rehearsal,
         },
         zone: current.some((showing) => showing.time_zone) ? undefined : zone,
       };
@@ -69,10 +71,11 @@ export function publishedTarget(shell) {
       );
       const { length: count } = lines.filter(isChange);
       const done = count > 0 ? messages.saved(units.showings(count)) : messages.hallsSaved;
-      if (!(await sendRequests(shell, opening, complete, done))) return;
+      if (!(await sendRequests(shell, opening, complete, done))) return false;
 
       halls.forgetTable();
       await offerToOtherOpenings(shell, selected, standardChanges);
+      return true;
     },
   };
 }

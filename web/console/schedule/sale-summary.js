@@ -3,7 +3,8 @@
 
 import { pricesOf } from "./differences.js";
 import { allAmounts, changedAmounts, hasSameAmounts } from "../prices/price-texts.js";
-import { blockText, distinctBlocks, isInOneShowing, placeName } from "./stated-halls.js";
+import { blockText, placeName } from "./stated-halls.js";
+import { formatDay } from "./programme-days.js";
 import { groupBy } from "../widgets/group-by.js";
 import { shortList } from "../widgets/long-lists.js";
 import { html } from "../widgets/markup.js";
@@ -37,6 +38,7 @@ function sourceOf({ showing, hall }) {
     const isRemembered = hall?.remembered_bands?.includes(showing.band);
     return isRemembered ? messages.rememberedBand(showing.band) : messages.namedBand(showing.band);
   }
+  if (hall?.isDraft && showing.prices) return sources.later;
   if (!hall || hall.isDraft) return hall?.origin ? messages.standardOf(hall.origin) : sources.draft;
   if (showing.band === "" && hall.bands?.[""])
     return allAmounts(hall.inherited ?? {}).length > 0 ? sources.tableAndHall : sources.table;
@@ -44,6 +46,7 @@ function sourceOf({ showing, hall }) {
   const { prices = {}, source, former } = hall.stated?.standard ?? { prices: hall.prices, source: "plan", former: [] };
   const own = pricesOf(showing, hall);
   if (hasSameAmounts(own, prices)) return sources[source];
+  if (hall.later?.some((it) => hasSameAmounts(own, it.prices))) return sources.later;
   return former.some((earlier) => hasSameAmounts(own, earlier)) ? sources.former : sources.own;
 }
 
@@ -79,27 +82,22 @@ function priceLists(lines) {
 export const standardChangeText = ({ before, after }) =>
   shortList(hasSameAmounts(before, after) ? allAmounts(after) : changedAmounts(before, after));
 
-/** @param {import("./stated-halls.js").Block} block @param {boolean} keepsSingleBlocks */
-function blockEffect(block, keepsSingleBlocks) {
-  if (isInOneShowing(block) && !keepsSingleBlocks) return messages.blockedInOne;
-  return block.scope === "released" && !block.showing ? messages.blockReleased : messages.blockedInNew;
-}
-
 /** @param {string} name @param {string} title @param {HTMLElement[]} items */
 const section = (name, title, items) =>
   items.length > 0 && [html("h3", {}, title), html("ul", { "data-summary": name }, items)];
 
 /** @param {PricedLine[]} lines The showings that will be on sale
- * @param {{changes?: StandardChange[], singleBlocks?: Choice}} [options] */
-export function saleSummary(lines, { changes = [], singleBlocks } = {}) {
+ * @param {{changes?: StandardChange[]}} [options] */
+export function saleSummary(lines, { changes = [] } = {}) {
   const changed = [...groupBy(changes, standardChangeText)].map(([text, halls]) =>
     item([text], shortList(halls.map(placeName))),
   );
   const halls = [...new Set(lines.flatMap(({ hall }) => hall ?? []))];
   const blocked = halls.flatMap((hall) =>
-    distinctBlocks(hall.blocks).map((block) =>
-      item([blockText(block)], `${blockEffect(block, singleBlocks?.isOn ?? false)} · ${placeName(hall)}`),
-    ),
+    hall.blocks.map((block) => item([blockText(block)], `${messages.blockEffects[block.scope]} · ${placeName(hall)}`)),
+  );
+  const later = halls.flatMap((hall) =>
+    (hall.later ?? []).map(({ from, prices }) => item(allAmounts(prices), `${formatDay(from)} · ${placeName(hall)}`)),
   );
 
   return html(
@@ -107,9 +105,7 @@ export function saleSummary(lines, { changes = [], singleBlocks } = {}) {
     { class: "sale-summary" },
     section("prices", messages.sellsAt, priceLists(lines)),
     section("standard", messages.newStandard, changed),
+    section("later", messages.laterStandard, later),
     section("blocked", messages.blockedSeats, blocked),
-    singleBlocks &&
-      halls.some(({ isDraft, blocks }) => !isDraft && blocks.some(isInOneShowing)) &&
-      choiceCheckbox("single-blocks", messages.keepSingleBlocks, singleBlocks),
   );
 }

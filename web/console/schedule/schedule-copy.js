@@ -7,8 +7,9 @@ import { field, form, html } from "../widgets/markup.js";
 import { addDays } from "./programme-days.js";
 import { businessDay } from "../../shared/venue-calendar.js";
 import { number } from "../localization/localization.js";
+import { plannedShowings } from "./planned-requests.js";
 import { checkShowings } from "./programme-checks.js";
-import { acceptsWarnings, noteElements, warningElements } from "./schedule-warnings.js";
+import { acceptsWarnings, noteElements, overlapElements, warningElements } from "./schedule-warnings.js";
 import { saleSummary } from "./sale-summary.js";
 import { hallFinder } from "./stated-halls.js";
 import { isChange, schedulePreview } from "./schedule-preview.js";
@@ -49,7 +50,7 @@ export function scheduleCopy(shell, target, known) {
 
   /** Returns the checked copies, or an error message if there is nothing to copy or there would be too many
    * showings. */
-  async function plan(keepsSingleBlocks = false) {
+  async function plan() {
     const request = { from: from.value, days: Number(span.value), to: to.value, copies: copies.valueAsNumber };
     const { programme } = await target.describe();
     const { showings } = programme;
@@ -58,19 +59,27 @@ export function scheduleCopy(shell, target, known) {
     const tooMany = messages.tooManyShowings(number(MAX_SHOWINGS));
     if (count > MAX_SHOWINGS) return tooMany;
     const lines = copyShowings(showings, request, { zone: target.zone, now: shell.now(), hallOf: target.hallOf });
-    const newLines = lines.filter(({ change }) => change === "new");
-    if (showings.length + newLines.length > MAX_SHOWINGS) return tooMany;
-    const added = newLines.map(({ showing }) => showing);
-    const check = await checkShowings(shell, target.opening, programme, added, keepsSingleBlocks);
-    const { warnings, notes, requests } = check;
+    const newLines = () => lines.filter(({ change }) => change === "new");
+    const added = () => newLines().map(({ showing }) => showing);
+    if (showings.length + newLines().length > MAX_SHOWINGS) return tooMany;
+
+    let check = await checkShowings(shell, target.opening, programme, added());
+    const { overlaps } = check;
+    if (overlaps.length > 0) {
+      const refused = new Set(overlaps.map(({ showing }) => showing));
+      for (const line of newLines()) if (refused.has(line.showing.showing)) line.change = "overlap";
+      check = await checkShowings(shell, target.opening, programme, added());
+    }
+
     // Preview the prices that the server has planned, which follow a change of the hall's prices.
-    const bodies = new Map(requests.map(({ path, body }) => [path, body]));
+    const { warnings, notes, requests } = check;
+    const prices = new Map(plannedShowings(requests).add.map((it) => [it.showing, it.prices]));
     const hallOf = hallFinder(target.priced(programme.halls));
-    for (const line of newLines) {
-      line.showing.prices = bodies.get(`/showings/${line.showing.showing}`)?.prices;
+    for (const line of newLines()) {
+      line.showing.prices = prices.get(line.showing.showing);
       line.hall = hallOf(line.showing);
     }
-    return { lines, added, warnings, notes, requests, keepsSingleBlocks };
+    return { lines, added: added(), overlaps, warnings, notes, requests };
   }
 
   /** @param {Awaited<ReturnType<typeof plan>>} planned */
@@ -78,35 +87,24 @@ export function scheduleCopy(shell, target, known) {
     if (typeof planned === "string")
       return result.replaceChildren(html("p", { class: "fault", role: "alert" }, planned));
     const apply = async () => {
-      const current = await plan(planned.keepsSingleBlocks);
+      const current = await plan();
       if (typeof current === "string" || fingerprint(current) !== fingerprint(planned)) {
         shell.tell(messages.previewOutdated, true);
         return show(current);
       }
       if (!target.isDraft && !(await acceptsWarnings(current.warnings, current.added, planned.warnings))) return;
-      await target.apply(current);
-      discard();
+      if (await target.apply(current)) discard();
     };
     const warnings = warningElements(
       planned.warnings,
       planned.added,
-      ({ kind }, later) =>
-        kind === "after-sale-end" && target.extension(later, async () => show(await plan(planned.keepsSingleBlocks))),
+      ({ kind }, later) => kind === "after-sale-end" && target.extension(later, async () => show(await plan())),
     );
-    const summary = saleSummary(planned.lines.filter(isChange), {
-      singleBlocks: {
-        isOn: planned.keepsSingleBlocks,
-        async set(isOn) {
-          show(await plan(isOn));
-          document.getElementById("single-blocks")?.focus();
-        },
-      },
-    });
     result.replaceChildren(
       schedulePreview(target, planned.lines, {
-        summary,
+        summary: saleSummary(planned.lines.filter(isChange)),
         warnings,
-        notes: noteElements(planned.notes),
+        notes: [...overlapElements(planned.overlaps), ...noteElements(planned.notes)],
         confirm: messages.addShowings,
         apply,
         discard,

@@ -16,7 +16,7 @@ import { scheduleErrorList } from "./schedule-errors.js";
 import { choiceCheckbox, saleSummary } from "./sale-summary.js";
 import { PURPOSES, purposeQuestion } from "../prices/table-purpose.js";
 import { hallFinder } from "./stated-halls.js";
-import { isChange, isImported, schedulePreview } from "./schedule-preview.js";
+import { isImported, schedulePreview } from "./schedule-preview.js";
 import { showingPlace } from "../../shared/showing-name.js";
 import { scheduleTemplateButton } from "./templates.js";
 import { messages as fileMessages } from "../plans/messages/plans.messages.js";
@@ -93,7 +93,8 @@ async function checkSchedule(shell, target, { bytes, answers }) {
   const [sold, bookings] = [programme.sold, programme.bookings].map((counts) => new Map(Object.entries(counts ?? {})));
   for (const line of lines) {
     const { showing: id, plan } = line.showing;
-    line.showing.hall = hallNames.get(plan);
+    const { venue_name, hall_name } = hallOf(line.showing) ?? {};
+    Object.assign(line.showing, { hall: hallNames.get(plan), venue_name, hall_name });
     Object.assign(line, { before: current.get(id), hall: hallOf(line.showing) });
     if (sold.has(id)) line.sales = { bookings: bookings.get(id) ?? 0, seats: sold.get(id) };
   }
@@ -117,7 +118,7 @@ async function checkSchedule(shell, target, { bytes, answers }) {
     warnings: check.warnings,
     notes: check.notes ?? [],
     tableDifferences: differences.map(({ plan, venue, before, after }) => ({
-      place: showingPlace({ venue, hall: hallNames.get(plan) }) || plan,
+      place: showingPlace({ ...hallOf({ plan, venue }), venue, hall: hallNames.get(plan) }) || plan,
       before,
       after,
       inherited: hallOf({ plan, venue })?.inherited,
@@ -125,6 +126,7 @@ async function checkSchedule(shell, target, { bytes, answers }) {
     requests: check.requests,
     isOneOff: Boolean(answers?.one_off_prices),
     standardChanges: check.standard_changes.map((/** @type {{plan: string}} */ change) => ({
+      ...hallOf(change),
       ...change,
       name: hallNames.get(change.plan),
     })),
@@ -143,7 +145,7 @@ const fingerprint = ({ lines, newHalls, faults, warnings, notes, tableDifference
     notes,
     tableDifferences,
     standardChanges,
-    requests.filter(({ purpose }) => purpose === "seats"),
+    requests.filter(({ path }) => path === "/halls"),
     lines.map(({ change, showing, before, proposed }) => [change, showing, before, proposed]),
   ]);
 
@@ -176,8 +178,7 @@ export function scheduleImport(shell, target) {
       return preview(upload);
     }
     if (!target.isDraft && !(await acceptsWarnings(current.warnings, current.showings, previewed.warnings))) return;
-    await target.apply(current);
-    discard();
+    if (await target.apply(current)) discard();
   }
 
   /** @param {ScheduleUpload} upload @param {ScheduleCheck} check */
@@ -194,14 +195,8 @@ export function scheduleImport(shell, target) {
       set: (isOn) => answer({ ...latestUpload.answers, [option]: isOn ? value : undefined }),
     });
     /** @type {import("./schedule-warnings.js").Remedy} */
-    const remedy = ({ kind, showings: ids }, showings) => {
-      if (kind === "after-sale-end") return target.extension(showings, () => preview(latestUpload));
-      const skip = () =>
-        answer({ ...latestUpload.answers, keep_showings: [...(latestUpload.answers?.keep_showings ?? []), ...ids] });
-      const canSkip =
-        kind === "other-opening" && lines.some((line) => isChange(line) && ids.includes(line.showing.showing));
-      return canSkip && button(messages.skipOverlapping, skip, { name: "skip-overlapping" });
-    };
+    const remedy = ({ kind }, showings) =>
+      kind === "after-sale-end" && target.extension(showings, () => preview(latestUpload));
     const purpose = purposeOf(answers);
     const needsPurpose = check.tableDifferences.length > 0 && !purpose;
     const choosePurpose = (/** @type {import("../prices/table-purpose.js").Purpose} */ chosen) => {
@@ -229,7 +224,6 @@ export function scheduleImport(shell, target) {
           summary: saleSummary(lines.filter(isImported), {
             // Without an answer, these are only the server's guess.
             changes: needsPurpose ? [] : check.standardChanges,
-            singleBlocks: choice("single_blocks", "keep"),
           }),
           hasRequests: check.requests.length > 0,
           facts: [

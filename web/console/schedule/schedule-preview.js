@@ -14,12 +14,12 @@ import { units } from "../localization/messages/units.messages.js";
 
 /**
  * @typedef {import("../widgets/markup.js").Content} Content
- * @typedef {Pick<import("../shell/shell.js").Showing, "showing" | "title" | "titles" | "starts_at" | "ends_at" | "time_zone" | "plan" | "hall" | "venue" | "region" | "prices" | "cancelled"> & {band?: string}} ScheduledShowing
+ * @typedef {Pick<import("../shell/shell.js").Showing, "showing" | "title" | "titles" | "starts_at" | "ends_at" | "time_zone" | "plan" | "hall" | "venue" | "region" | "prices" | "cancelled" | "venue_name" | "hall_name" | "shares_hall" | "sale_ended"> & {band?: string}} ScheduledShowing
  * @typedef {{plan: string, name: string, venue?: string}} NewHall
  *
  * @typedef {import("../prices/fares.js").Prices} Prices
- * @typedef {NewHall & {categories?: string[], prices?: Prices, bands?: Record<string, Prices>, remembered_bands?: string[], stated?: import("./stated-halls.js").StatedHall}} ProgrammeHall
- * @typedef {ProgrammeHall & {isDraft: boolean, blocks: import("./stated-halls.js").Block[], origin?: string, inherited?: Prices}} PricedHall
+ * @typedef {NewHall & {venue_name?: string, hall_name?: string, categories?: string[], prices?: Prices, bands?: Record<string, Prices>, remembered_bands?: string[], stated?: import("./stated-halls.js").StatedHall}} ProgrammeHall
+ * @typedef {ProgrammeHall & {isDraft: boolean, blocks: import("./stated-halls.js").Block[], later?: import("./stated-halls.js").LaterPrices[], origin?: string, inherited?: Prices}} PricedHall
  *   `origin` is the opening whose standard prices a draft's hall has. `inherited` has those that a price table omits.
  *
  * @typedef {object} Programme The `programme` of `POST /v1/schedule-checks`
@@ -28,6 +28,7 @@ import { units } from "../localization/messages/units.messages.js";
  * @property {Record<string, number>} [sold]
  * @property {Record<string, number>} [bookings]
  * @property {string} [closes_at]
+ * @property {boolean} [rehearsal]
  *
  * @typedef {object} ScheduleLine
  * @property {keyof typeof messages.changes} change
@@ -49,7 +50,8 @@ import { units } from "../localization/messages/units.messages.js";
  * @property {(halls: ProgrammeHall[]) => PricedHall[]} priced Adds what the preview shows of the described halls
  * @property {() => Promise<{programme: Programme, zone?: string}>} describe
  *   The `programme` for `POST /v1/schedule-checks`, and the time zone of the file's times unless each hall has its own
- * @property {(plan: {lines: ScheduleLine[], newHalls?: NewHall[], isOneOff?: boolean, standardChanges?: import("./sale-summary.js").StandardChange[], requests: import("./programme-checks.js").PlannedRequest[]}) => unknown} apply
+ * @property {(plan: {lines: ScheduleLine[], newHalls?: NewHall[], isOneOff?: boolean, standardChanges?: import("./sale-summary.js").StandardChange[], requests: import("./programme-checks.js").PlannedRequest[]}) => boolean | Promise<boolean>} apply
+ *   Returns whether everything was saved
  * @property {(later: ScheduledShowing[], checkAgain: () => unknown) => import("../widgets/markup.js").Child} extension
  *   The button that extends the sale to include the `later` showings
  * @property {(check: import("./schedule-import.js").ScheduleCheck, checkAgain: () => unknown) => Content} [remedies]

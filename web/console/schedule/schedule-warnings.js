@@ -4,12 +4,13 @@
 import { confirmDialog } from "../widgets/dialogs.js";
 import { html } from "../widgets/markup.js";
 import { formatDateTime, showingName } from "../localization/localization.js";
+import { overlapLines } from "../localization/overlap-text.js";
 import { messages } from "./messages/schedule.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
 /**
- * @typedef {{is_from_repricing: boolean, standard: string, other: string}} PriceDoubt
- * @typedef {{kind: string, message: string, showings: string[], opening?: string, band?: string, similar_band?: string, doubt?: PriceDoubt, seats?: string, amounts?: string, otherHasVenue?: boolean}} Warning
+ * @typedef {{standard: string, other: string}} PriceDoubt
+ * @typedef {{kind: string, message: string, showings: string[], band?: string, similar_band?: string, doubt?: PriceDoubt, amounts?: string}} Warning
  * @typedef {import("./schedule-preview.js").ScheduledShowing} ScheduledShowing
  * @typedef {(warning: Warning, showings: ScheduledShowing[]) => import("../widgets/markup.js").Child} Remedy
  */
@@ -17,20 +18,13 @@ import { units } from "../localization/messages/units.messages.js";
 const MAX_NAMED_SHOWINGS = 3;
 
 /** @param {PriceDoubt} doubt */
-export const doubtText = ({ is_from_repricing: isFromRepricing, standard, other }) =>
-  isFromRepricing ? messages.repricedStandard(standard, other) : messages.unusedStandard(standard, other);
+export const doubtText = ({ standard, other }) => messages.unusedStandard(standard, other);
 
 /** @param {Warning} warning */
 export function warningText(warning) {
-  const { kind, message, showings, opening = "", band = "", doubt, seats = "", amounts = "" } = warning;
+  const { kind, message, showings, band = "", doubt, amounts = "" } = warning;
   const count = units.showings(showings.length);
   switch (kind) {
-    case "other-opening":
-      return messages.otherOpening(opening, count);
-    case "hall-in-use":
-      return messages.hallInUse(count);
-    case "other-openings-unchecked":
-      return messages.otherOpeningsUnchecked;
     case "after-sale-end":
       return messages.afterSaleEnd(count);
     case "uncertain-prices":
@@ -41,8 +35,6 @@ export function warningText(warning) {
       return messages.sharedBand(band, amounts);
     case "mistyped-band":
       return messages.mistypedBand(band, warning.similar_band ?? "", amounts);
-    case "single-block":
-      return messages.singleBlock(seats, count);
     case "outdated-band":
       return messages.outdatedBand(band, count);
     case "lower-prices":
@@ -87,26 +79,29 @@ export const noteElements = (notes = []) =>
     .filter(({ kind }) => kind !== "new-standard" && kind !== "one-off-prices")
     .map((note) => html("p", { "data-note": note.kind }, warningText(note)));
 
-/**
- * Asks in a dialog about the warnings that the user has not seen. It asks a second time before a named venue's hall is
- * sold twice. If either opening names no venue, the halls may only have the same name.
- * @param {Warning[]} warnings @param {ScheduledShowing[]} known @param {Warning[]} [seen]
- * @param {string[]} [details] Lines that follow the warnings
- */
-export async function acceptsWarnings(warnings, known, seen = [], details = []) {
-  const isOverlap = (/** @type {Warning} */ { kind }) => kind === "other-opening";
-  const open = warnings.filter(
-    (warning) =>
-      !seen.some(({ message }) => message === warning.message) ||
-      (warning.otherHasVenue && showingsOf(warning, known).some(({ venue }) => venue)),
-  );
+/** Asks in a dialog about the warnings that the user has not seen.
+ * @param {Warning[]} warnings @param {ScheduledShowing[]} known @param {Warning[]} [seen] */
+export async function acceptsWarnings(warnings, known, seen = []) {
+  const open = warnings.filter((warning) => !seen.some(({ message }) => message === warning.message));
   if (open.length === 0) return true;
-  const hasOverlap = open.some(isOverlap);
+
   return confirmDialog({
-    title: hasOverlap ? messages.otherOpeningTitle : messages.warningsTitle,
-    lines: [...warningElements(open, known), ...details, hasOverlap && messages.otherOpeningHint],
-    danger: hasOverlap || open.some(({ kind }) => kind === "hall-in-use"),
+    title: messages.warningsTitle,
+    lines: warningElements(open, known),
     no: messages.cancel,
     yes: messages.continueAnyway,
   });
 }
+
+/** Lists the showings that are in the way. @param {import("./programme-checks.js").Overlap[]} overlaps */
+export const overlapElements = (overlaps) =>
+  overlaps.length > 0
+    ? [
+        html(
+          "div",
+          { "data-warning": "hall-in-use" },
+          html("p", {}, html("b", {}, messages.hallInUse)),
+          overlapLines(overlaps).map((line) => html("p", {}, html("small", {}, line))),
+        ),
+      ]
+    : [];

@@ -2,7 +2,7 @@
 // Reads an opening's halls with their standard prices and blocked seats.
 
 import { hallOf } from "../hall/hall-drawing.js";
-import { isSameName, sameSeat } from "../hall/same-hall.js";
+import { isSameVenue, sameSeat } from "../hall/same-hall.js";
 import { groupBy } from "../widgets/group-by.js";
 import { shortList } from "../widgets/long-lists.js";
 import { showingPlace } from "../../shared/showing-name.js";
@@ -10,21 +10,24 @@ import { showingPlace } from "../../shared/showing-name.js";
 /**
  * @typedef {import("../prices/fares.js").Prices} Prices
  * @typedef {{plan: string, venue?: string | null}} Place
+ * @typedef {{from: string, prices: Prices}} LaterPrices Standard prices that apply from a day that is still to come
  *
  * @typedef {object} Block
- * @property {"lasting" | "layout" | "last-showing" | "one-showing" | "released"} scope
+ * @property {"lasting" | "layout" | "released"} scope Out of service, blocked in the plan, or no longer so
  * @property {string} reason
- * @property {string} [showing]
+ * @property {boolean} [is_inferred] Set if an earlier release wrote the log, and nobody has stated the block since
  * @property {{seat: string, label: string}[]} seats
  *
  * @typedef {object} StatedHall An entry of `GET .../halls`
  * @property {string} plan
  * @property {string} name
  * @property {string} [venue]
+ * @property {string} [venue_name]
+ * @property {string} [hall_name]
  * @property {string} [region]
  * @property {string} [time_zone]
  * @property {boolean} [is_spare] Set if nothing says where the plan is used
- * @property {{prices: Prices, source: "plan" | "change" | "repricing", former: Prices[]}} standard
+ * @property {{prices: Prices, source: "plan" | "change" | "repricing", former: Prices[], later?: LaterPrices[]}} standard
  * @property {Block[]} blocks
  */
 
@@ -35,38 +38,46 @@ export const statedHalls = async (opening) => (await opening.fresh("/halls")).ha
  * @template {Place} Hall @param {Hall[]} halls @returns {(place: Place) => Hall | undefined} */
 export function hallFinder(halls) {
   const byPlan = groupBy(halls, ({ plan }) => plan);
-  return ({ plan, venue }) => byPlan.get(plan)?.find((hall) => isSameName(hall.venue, venue)) ?? byPlan.get(plan)?.[0];
+  return ({ plan, venue }) => byPlan.get(plan)?.find((hall) => isSameVenue(hall.venue, venue)) ?? byPlan.get(plan)?.[0];
 }
 
-/** @param {Place & {name: string}} hall */
-export const placeName = ({ venue, name, plan }) => showingPlace({ venue, hall: name }) || plan;
+/** @param {Place & {name: string, venue_name?: string, hall_name?: string}} hall */
+export const placeName = (hall) => showingPlace({ ...hall, hall: hall.name }) || hall.plan;
 
-/** @param {Block} block */
-export const isInOneShowing = ({ scope }) => scope === "last-showing" || scope === "one-showing";
+/** Whether the block still keeps its seats off sale. @param {Block} block */
+export const isKept = ({ scope }) => scope !== "released";
 
-/** Whether the next opening gets the block unless staff decide otherwise. @param {Block} block */
-export const isKeptByDefault = ({ scope }) => scope !== "one-showing" && scope !== "released";
+/** @param {Block[]} blocks @param {Block["scope"]} scope */
+export const inScope = (blocks, scope) => blocks.filter((block) => block.scope === scope);
 
-/** Joins the blocks that differ only in their showing, such as a group's seats on two evenings.
- * @param {Block[]} blocks */
-export const distinctBlocks = (blocks) =>
-  [...groupBy(blocks, (it) => JSON.stringify([it.scope, Boolean(it.showing), it.reason, it.seats])).values()].map(
-    ([first]) => first,
+/** An entry of `out_of_service` or `in_service`, unless there are no seats.
+ * @param {Place} hall @param {string[]} seats @param {{reason?: string, unblock_plan?: boolean}} [details] */
+export const seatFact = ({ plan, venue }, seats, details) =>
+  seats.length > 0 ? [{ plan, venue: venue ?? undefined, seats, ...details }] : [];
+
+/** The entries of `out_of_service` for a hall's lasting blocks. @param {Place} hall @param {Block[]} blocks */
+export const outOfServiceFacts = (hall, blocks) =>
+  inScope(blocks, "lasting").flatMap(({ seats, reason }) =>
+    seatFact(
+      hall,
+      seats.map(({ seat }) => seat),
+      { reason },
+    ),
   );
 
 /** @param {Block} block */
 export const blockText = ({ seats, reason }) => `${shortList(seats.map(({ label }) => label))} (${reason})`;
 
-/** The blocks of a plan that is not published yet.
- * @param {{seating: any, details?: any} | null} [plan] @returns {Block[]} */
-export function layoutBlocks(plan) {
-  /** @type {[string, string][]} */
-  const blocked = Object.entries(plan?.details?.blocked ?? {});
+/** The blocks in a plan that is not published yet.
+ * @param {{seating: any, details?: any} | null} [plan] @param {Block["scope"]} [scope]
+ * @param {Record<string, string>} [reasons] By seat @returns {Block[]} */
+export function unpublishedBlocks(plan, scope = "layout", reasons = plan?.details?.blocked ?? {}) {
+  const blocked = Object.entries(reasons);
   if (!plan || blocked.length === 0) return [];
 
   const { byId } = hallOf(plan);
   return [...groupBy(blocked, ([, reason]) => reason)].map(([reason, seats]) => ({
-    scope: "layout",
+    scope,
     reason,
     seats: seats.map(([seat]) => ({ seat, label: byId.get(seat)?.label ?? seat })),
   }));

@@ -2,16 +2,18 @@
 // The kinds of change to a showing, each with its form fields, its consequences and its PATCH body.
 
 import { priceChange } from "./change-prices.js";
-import { editedValues, patchOf, timeField, titleFields, venueFields } from "../widgets/edits.js";
+import { correctionChange } from "./correct-showing.js";
+import { saleEnding } from "./end-sale.js";
+import { placeRenaming } from "./rename-place.js";
+import { editedValues, timeField } from "../widgets/edits.js";
 import { acceptsDuplicates } from "./external-ids.js";
 import { hallOf, drawOverview } from "../hall/hall-drawing.js";
-import { field, html } from "../widgets/markup.js";
 import { planFileFields } from "../plans/plan-files.js";
 import { confirmDialog } from "../widgets/dialogs.js";
 import { formatDateTime } from "../localization/localization.js";
 import { showingLabel } from "./showing-label.js";
 import { blockText } from "../schedule/stated-halls.js";
-import { addPlan, blocksInNewPlan, keepStandard } from "./replacement-plans.js";
+import { addPlan, blocksInNewPlan } from "./replacement-plans.js";
 import { messages } from "./messages/showings.messages.js";
 import { messages as planMessages } from "../plans/messages/plans.messages.js";
 import { units } from "../localization/messages/units.messages.js";
@@ -26,8 +28,8 @@ import { units } from "../localization/messages/units.messages.js";
  * @property {string} deed The submit button's label
  * @property {(impact: ChangeImpact) => (string | false)[]} follows Lists the consequences
  * @property {(impact: ChangeImpact) => Promise<object | null>} [patch] Builds the PATCH body; null if the user cancels
- * @property {(patch: {plan?: string}) => unknown} [after] Runs once the patch is saved
- * @property {(reason: string) => Promise<void>} [save] Replaces `patch` for a change that needs several requests
+ * @property {(reason: string, impact: ChangeImpact) => Promise<void>} [save]
+ *   Replaces `patch` for a change that goes beyond this showing
  */
 
 /** @param {Shell} shell @param {string} text */
@@ -46,28 +48,6 @@ const confirmChange = (kind, impact, yes) =>
     yes,
     type: { count: impact.bookings, label: messages.confirmBookings(impact.bookings) },
   });
-
-/** @param {Shell} shell @param {ChangeImpact["showing"]} showing
- * @param {import("../prices/fares.js").Prices} standard @returns {ChangeKind} */
-const correctionChange = (shell, showing, standard) => ({
-  name: [messages.detailsKind, messages.detailsKindHint],
-  fields: [
-    ...titleFields(showing),
-    field(messages.hallName, html("input", { name: "hall", maxlength: 200 }), "wide"),
-    ...venueFields(),
-  ],
-  deed: messages.saveDetails,
-  after: ({ plan }) => plan && keepStandard(shell, plan, standard),
-  follows: (impact) => [messages.detailsEffect, bookingsKeptText(impact)],
-  async patch(impact) {
-    const { hall: name, ...patch } = patchOf(impact.form, impact.showing);
-    if (patch.external_id && !(await acceptsDuplicates(shell, shell.opening, [{ ...impact.showing, ...patch }])))
-      return null;
-    if (!name) return patch;
-    const { seating, details } = await shell.read(`/plans/${impact.showing.plan}`);
-    return { ...patch, plan: await addPlan(shell, impact.showing, { seating: { ...seating, name }, details }) };
-  },
-});
 
 /** @param {Shell} shell @param {ChangeImpact["showing"]} showing @returns {ChangeKind} */
 const postponementChange = (shell, { time_zone: zone }) => ({
@@ -139,7 +119,7 @@ function planReplacement(shell) {
       const plan = await files.read(old);
       const [before, after] = [await shell.hall(impact.showing.plan), hallOf(plan)];
       const [oldCount, newCount] = [before, after].map(({ seats }) => units.seats(seats.length));
-      const { unmatched } = await blocksInNewPlan(shell, impact.showing, plan);
+      const { matched, unmatched } = await blocksInNewPlan(shell, impact.showing, plan);
 
       const isConfirmed = await confirmDialog({
         title: messages.replacePlanTitle(newCount, oldCount),
@@ -148,7 +128,7 @@ function planReplacement(shell) {
         no: messages.goBack,
         yes: messages.replacePlan,
       });
-      return isConfirmed ? { plan: await addPlan(shell, impact.showing, plan) } : null;
+      return isConfirmed ? { plan: await addPlan(shell, impact.showing, plan, matched) } : null;
     },
   };
 }
@@ -159,9 +139,11 @@ function planReplacement(shell) {
  * @param {import("../prices/fares.js").Prices} standard The hall's standard prices
  * @returns {Record<string, ChangeKind>} */
 export const changeKinds = (shell, showing, prices, types, standard) => ({
-  correct: correctionChange(shell, showing, standard),
+  correct: correctionChange(shell, showing),
   prices: priceChange(shell, showing, prices, types, standard),
   postpone: postponementChange(shell, showing),
   ...(showing.cancelled ? { reopen: reopeningChange(shell) } : { cancel: cancellationChange(shell) }),
+  ...(!showing.cancelled && !showing.sale_ended && { end: saleEnding(shell, showing) }),
   plan: planReplacement(shell),
+  rename: placeRenaming(shell, showing),
 });

@@ -7,7 +7,7 @@ import { currencyOf, withOverrides, typeTitle } from "../prices/fares.js";
 import { field, html } from "../widgets/markup.js";
 import { hasSameAmounts } from "../prices/price-texts.js";
 import { isSameRoom, offerToOtherOpenings, planPriceChanges } from "../prices/standard-prices.js";
-import { sendRequests } from "../schedule/planned-requests.js";
+import { plannedShowings, sendRequests } from "../schedule/planned-requests.js";
 import { standardChangeText } from "../schedule/sale-summary.js";
 import { hallFinder, placeName, statedHalls } from "../schedule/stated-halls.js";
 import { confirmDialog } from "../widgets/dialogs.js";
@@ -127,7 +127,7 @@ export function priceChange(shell, showing, plan, types, hallStandard) {
     const requests = await planPriceChanges(shell, opening, changes);
     if (requests.length === 0) return shell.tell(messages.nothingChanged, true);
 
-    const { length: count } = requests.filter(({ purpose }) => !purpose);
+    const { length: count } = plannedShowings(requests).change;
     const standards = changes
       .filter((change) => change.from_now_on)
       .map(({ hall, prices }) => ({ ...hall, before: hall.standard.prices, after: prices }));

@@ -2,12 +2,9 @@
 // The screen that changes a showing. It previews the consequences and the affected bookings first.
 
 import { changeKinds } from "./change-kinds.js";
-import { isSameHall } from "../hall/same-hall.js";
 import { dayOf } from "../programme/day-layout.js";
 import { ignoreApiError } from "../shell/api-client.js";
 import { hallFinder, statedHalls } from "../schedule/stated-halls.js";
-import { checkOverlaps } from "../schedule/programme-checks.js";
-import { acceptsWarnings } from "../schedule/schedule-warnings.js";
 import { syncForm, titleValues } from "../widgets/edits.js";
 import { unsentInput } from "../widgets/unsent-input.js";
 import { withOverrides } from "../prices/fares.js";
@@ -15,41 +12,20 @@ import { editableTypes } from "../prices/ticket-types.js";
 import { form, html, redraw } from "../widgets/markup.js";
 import { reasonField } from "../widgets/dialogs.js";
 import { formatTotals } from "../localization/localization.js";
+import { locatingOverlaps } from "../localization/overlap-text.js";
+import { shownNames } from "./rename-place.js";
 import { showingLabel } from "./showing-label.js";
 import { listedShowingsParam } from "./showing-search.js";
 import { revenueOf } from "../report/revenue.js";
 import { messages } from "./messages/showings.messages.js";
-
-/** The fields that decide when a showing occupies its hall. */
-const OCCUPANCY_FIELDS = ["starts_at", "ends_at", "cancelled"];
-
-/** True if the changed showing has its hall to itself, or the operator accepts that it does not.
- * @param {import("../shell/shell.js").Shell} shell @param {import("../shell/shell.js").Showing} showing
- * @param {Partial<import("../shell/shell.js").Showing>} patch */
-async function acceptsOverlaps(shell, showing, patch) {
-  const { selected } = shell;
-  const changed = { ...showing, ...patch };
-  if (changed.cancelled || selected.status.rehearsal) return true;
-
-  await selected.refresh();
-  if (patch.plan) changed.hall = (await selected.hall(patch.plan)).name;
-  if (isSameHall(showing, changed) && !OCCUPANCY_FIELDS.some((name) => name in patch)) return true;
-
-  if (showing.ends_at && !("ends_at" in patch)) {
-    const delayMs = Date.parse(changed.starts_at) - Date.parse(showing.starts_at);
-    changed.ends_at = new Date(Date.parse(showing.ends_at) + delayMs).toISOString();
-  }
-
-  return acceptsWarnings(await checkOverlaps(shell, selected.opening, [changed], selected.showings), [changed]);
-}
 
 /** @type {import("../screens.js").Mount} */
 export async function mount(section, shell) {
   const unsent = unsentInput(section);
   const initial = shell.showings.find(({ showing }) => showing === shell.asked.get("showing"));
   if (!initial) return section.append(html("h2", {}, messages.unknownShowing));
-  const { showing: id, plan, cancelled, prices: initialPrices } = initial;
-  const { hall, prices } = await shell.plan(plan);
+  const { showing: id, plan, cancelled, sale_ended: hasSaleEnded, prices: initialPrices } = initial;
+  const { prices } = await shell.plan(plan);
   const types = unsent.state ?? editableTypes(withOverrides(prices, initialPrices).ticket_types);
   // Only a price change needs the halls, and it reads them again. Their failure must not prevent a cancellation.
   const halls = (await statedHalls(shell.selected).catch(ignoreApiError)) ?? [];
@@ -103,20 +79,26 @@ export async function mount(section, shell) {
     const { showing } = stake;
     // Prices are saved as a whole, so a stale form would overwrite a colleague's change.
     const isRepriced = JSON.stringify(showing.prices) !== JSON.stringify(initialPrices);
-    if (showing.cancelled !== cancelled || showing.plan !== plan || isRepriced) {
+    const hasOtherState = showing.cancelled !== cancelled || showing.sale_ended !== hasSaleEnded;
+    if (hasOtherState || showing.plan !== plan || isRepriced) {
       if (!hasSent) shell.tell(messages.reloaded, true);
       return void shell.mount();
     }
     syncForm(fields, {
       ends_at: null,
-      venue: null,
+      shares_hall: false,
       region: null,
       external_id: null,
       ...showing,
       ...titleValues(showing),
-      hall: hall.name,
+      ...shownNames(showing),
+      venue: shownNames(showing).venue_name,
     });
-    redraw(title, showingLabel(showing), cancelled && messages.cancelledSuffix);
+    redraw(
+      title,
+      showingLabel(showing),
+      cancelled ? messages.cancelledSuffix : hasSaleEnded && messages.saleEndedSuffix,
+    );
     redraw(
       consequenceList,
       kind.follows(stake).map((line) => line && html("li", {}, line)),
@@ -128,20 +110,18 @@ export async function mount(section, shell) {
   async function send() {
     if (kind.save) {
       hasSent = true;
-      return kind.save(reason.input.value);
+      return kind.save(reason.input.value, impactFrom(shell.watch.sales));
     }
 
     const impact = impactFrom(await shell.fresh("/sales", listedShowingsParam(shell)));
     const patch = await kind.patch?.(impact);
     if (!patch) return;
     if (Object.keys(patch).length === 0) return shell.tell(messages.nothingChanged, true);
-    if (!(await acceptsOverlaps(shell, impact.showing, patch))) return;
 
     hasSent = true;
-    await shell.command("PATCH", `/showings/${id}`, patch, reason.input.value);
+    await shell.command("PATCH", `/showings/${id}`, patch, reason.input.value).catch(locatingOverlaps(shell.showings));
     reason.input.value = "";
     shell.tell(messages.showingUpdated);
-    await kind.after?.(patch);
     void shell.refresh();
   }
 

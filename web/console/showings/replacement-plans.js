@@ -1,47 +1,73 @@
 // @ts-check
-// Gives a showing another plan, without losing its hall's blocked seats and standard prices.
+// Gives a showing another plan, without losing its blocked seats.
 
-import { planPriceChanges } from "../prices/standard-prices.js";
-import { sendRequests } from "../schedule/planned-requests.js";
-import { blockedSeats, blocksIn, hallFinder, statedHalls } from "../schedule/stated-halls.js";
+import { findRenamedHall } from "./place-names.js";
+import {
+  blockedSeats,
+  blocksIn,
+  hallFinder,
+  inScope,
+  isKept,
+  outOfServiceFacts,
+  statedHalls,
+  unpublishedBlocks,
+} from "../schedule/stated-halls.js";
+import { mapInBatches } from "../widgets/batches.js";
 import { uuid } from "../../shared/digest.js";
-import { messages } from "./messages/showings.messages.js";
 
-/** @import { Plan } from "../plans/plan-files.js" */
-/** @import { Shell, Showing } from "../shell/shell.js" */
+/**
+ * @import { Plan } from "../plans/plan-files.js"
+ * @import { Block } from "../schedule/stated-halls.js"
+ * @import { Shell, Showing } from "../shell/shell.js"
+ */
+
+/** @param {Shell} shell @param {Showing} showing */
+const blocksOfHall = async (shell, showing) => hallFinder(await statedHalls(shell.selected))(showing)?.blocks ?? [];
+
+/** The seats that staff have blocked in this showing only. @param {Shell} shell @param {Showing} showing
+ * @param {Block[]} ofHall */
+async function ownBlocks(shell, showing, ofHall) {
+  const path = `/showings/${showing.showing}/seats`;
+  const plan = await shell.read(`/plans/${showing.plan}`);
+  const explained = { ...plan.details?.opens_at, ...blockedSeats(ofHall) };
+  /** @type {{seats: {seat: string, state: string}[]}} */
+  const { seats } = await shell.fresh(path);
+
+  const blocked = seats.filter(({ seat, state }) => state === "blocked" && !Object.hasOwn(explained, seat));
+  const reasons = await mapInBatches(blocked, async ({ seat }) => {
+    const { reason, history } = await shell.fresh(`${path}/${encodeURIComponent(seat)}`);
+    // A timer's block of a returned seat ends by itself.
+    return reason && history.at(-1)?.by ? [[seat, reason]] : [];
+  });
+  return unpublishedBlocks(plan, "layout", Object.fromEntries(reasons.flat()));
+}
 
 /** Finds a showing's blocked seats in its new plan. @param {Shell} shell @param {Showing} showing @param {Plan} plan */
 export async function blocksInNewPlan(shell, showing, { seating }) {
-  const { blocks = [] } = hallFinder(await statedHalls(shell.selected))(showing) ?? {};
-  const own = blocks.filter(({ scope, showing: only }) => scope !== "released" && (!only || only === showing.showing));
-  return blocksIn({ seating }, own);
+  const ofHall = (await blocksOfHall(shell, showing)).filter(isKept);
+  return blocksIn({ seating }, [...ofHall, ...(await ownBlocks(shell, showing, ofHall))]);
 }
 
 /** Uploads a plan under a new name, since plans are immutable, and returns the name. An unsold showing's seats are
- * reset to its new plan, so that gets the blocks.
- * @param {Shell} shell @param {Showing} showing @param {Plan} plan */
-export async function addPlan(shell, showing, plan) {
-  const { seating, details } = plan;
-  const { matched } = await blocksInNewPlan(shell, showing, plan);
-  const blocked = { ...details.blocked, ...blockedSeats(matched) };
+ * reset to its new plan, so that gets the blocks, except those that the server places for seats out of service.
+ * @param {Shell} shell @param {Showing} showing @param {Plan} plan @param {Block[]} blocks With the new plan's ids */
+export async function addPlan(shell, showing, { seating, details }, blocks) {
+  const ofHall = await blocksOfHall(shell, showing);
+  const inferred = outOfServiceFacts(
+    showing,
+    ofHall.filter((block) => block.is_inferred),
+  );
+  if (inferred.length > 0) await shell.command("PATCH", "/halls", { out_of_service: inferred });
+
+  const released = blockedSeats(blocksIn({ seating }, inScope(ofHall, "released")).matched);
+  const inherited = Object.entries(details.blocked ?? {}).filter(([seat, reason]) => released[seat] !== reason);
+  const blocked = { ...Object.fromEntries(inherited), ...blockedSeats(inScope(blocks, "layout")) };
   const later = Object.entries(details.opens_at ?? {}).filter(([seat]) => !Object.hasOwn(blocked, seat));
 
   const name = `${showing.showing.slice(0, 50)}-${uuid().slice(0, 8)}`;
   await shell.command("PUT", `/plans/${name}`, {
-    seating,
+    seating: { ...seating, name: findRenamedHall(shell.showings, showing.venue, seating.name)?.hall ?? seating.name },
     details: { ...details, blocked, opens_at: Object.fromEntries(later) },
   });
   return name;
-}
-
-/** Records the standard prices under a hall's new name, unless that hall has some already.
- * @param {Shell} shell @param {string} plan @param {import("../prices/fares.js").Prices} prices */
-export async function keepStandard(shell, plan, prices) {
-  const opening = shell.selected;
-  const hall = hallFinder(await statedHalls(opening))({ plan });
-  if (hall?.standard.source !== "plan") return;
-
-  const requests = await planPriceChanges(shell, opening, [{ hall, prices, from_now_on: true }]);
-  const records = requests.filter(({ purpose }) => purpose === "record");
-  if (records.length > 0) await sendRequests(shell, opening.opening, records, messages.showingUpdated);
 }

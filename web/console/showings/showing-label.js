@@ -2,6 +2,7 @@
 // Labels that tell staff which showing a table row, a dialog or a seat map belongs to.
 
 import { formatDateTime, showingName } from "../localization/localization.js";
+import { resolveVenue } from "./place-names.js";
 import { html } from "../widgets/markup.js";
 import { messages } from "./messages/showings.messages.js";
 
@@ -19,11 +20,11 @@ export function showingLabelOf(shell, id) {
 /** Says so if the showing is at another venue than this device.
  * @param {import("../shell/shell.js").Shell} shell @param {string} id */
 export function otherVenueWarning(shell, id) {
-  const venue = shell.showings.find(({ showing }) => showing === id)?.venue ?? "";
-  return (
-    shell.venue.isElsewhere({ venue }) &&
-    html("b", { class: "alarm other-venue" }, messages.otherVenue(venue, shell.venue.name))
-  );
+  const { venue, venue_name: name } = shell.showings.find(({ showing }) => showing === id) ?? {};
+  if (!shell.venue.isElsewhere({ venue })) return null;
+
+  const own = resolveVenue(shell, shell.venue.name).venue_name ?? shell.venue.name;
+  return html("b", { class: "alarm other-venue" }, messages.otherVenue(name ?? venue ?? "", own));
 }
 
 /** What staff read before they change a showing's bookings or seats.

@@ -30,6 +30,8 @@ function searchText(showing) {
     titles,
     venue,
     hall,
+    venue_name: venueName,
+    hall_name: hallName,
     region,
     external_id: external,
     starts_at: starts,
@@ -37,7 +39,7 @@ function searchText(showing) {
   } = showing;
   searchTextCache.set(showing, byLanguage);
   return (byLanguage[language()] ??=
-    ` ${normalizeForSearch([id, title, ...Object.values(titles ?? {}), venue, hall, region, external, formatDateTime(starts, zone)].join(" "))} `.replaceAll(
+    ` ${normalizeForSearch([id, title, ...Object.values(titles ?? {}), venueName ?? venue, hallName ?? hall, region, external, formatDateTime(starts, zone)].join(" "))} `.replaceAll(
       ",",
       " ",
     ));
@@ -55,7 +57,9 @@ function searchTerms(showings, search) {
     if (!/^\d+$/.test(word)) return word;
     // The number in "hall 2" belongs to the hall, and must not match the 2nd of the month.
     const phrase = ` ${words[index - 1]} ${word} `;
-    const isHallNumber = showings.some(({ hall }) => hall && ` ${normalizeForSearch(hall)} `.includes(phrase));
+    const isHallNumber = showings.some((it) =>
+      ` ${normalizeForSearch(it.hall_name ?? it.hall ?? "")} `.includes(phrase),
+    );
     return isHallNumber ? phrase : ` ${word} `;
   });
 }

@@ -127,24 +127,30 @@ export const en = {
   /** @param {string} seats */
   blockFutureTitle: (seats) => `Take ${seats} off sale in all future showings?`,
   blockFutureNote:
-    "Bookings and holds stay as they are, and are listed afterwards. A published opening that is not listed here does not get the block, even if you add showings to it.",
+    "The seats go out of service in these openings, also for showings that are added later. Bookings and holds stay as they are, and are listed afterwards.",
   /** @param {string} seats */
   freeFutureTitle: (seats) => `Put ${seats} on sale in all future showings?`,
   /** @param {string} reason */
   freeFutureNote: (reason) => `Only blocks with the reason “${reason}” are lifted.`,
-  noFutureShowings: "This hall has no future showings.",
-  /** @param {number} done @param {number} total */
-  showingsDone: (done, total) => `Showings done: ${done} of ${total}.`,
-  repeatForRest: "Repeat the action for the rest.",
-  /** @param {string} seats @param {string} showings */
-  blockedIn: (seats, showings) => `Blocked ${seats} in ${showings}.`,
-  /** @param {string} seats @param {string} showings */
-  onSaleIn: (seats, showings) => `Put ${seats} on sale in ${showings}.`,
+  repeatForRest: "Repeat the action to finish it.",
   /** @param {string} showings */
   notBlockedIn: (showings) => `Not blocked in ${showings}`,
   /** @param {string} seats */
-  takenSeats: (seats) => `Sold or held: ${seats}. Move the guests, then block again.`,
+  takenSeats: (seats) => `Sold or held: ${seats}. Move the guests. The seats are blocked as soon as they are free.`,
   /** @param {string} seats */
   missingSeats: (seats) => `Not in this showing’s seating plan: ${seats}.`,
   close: "Close",
+  /** @param {string} opening @param {string} cause */
+  failedIn: (opening, cause) => `Not saved in ${opening}: ${cause}`,
+  /** @param {string} seats */
+  inServiceNow: (seats) => `Back on sale in this hall: ${seats}.`,
+  /** @param {string} seats @param {string} reason */
+  outOfServiceNote: (seats, reason) => `Out of service in this hall: ${seats} (${reason})`,
+  /** @param {string} seats */
+  guestsUnchecked: (seats) =>
+    `Blocked ${seats}, but the bookings can't be read right now. Search Find for the seats, and move any guests.`,
+  alsoBlockFuture: "Block it in all future showings too",
+  saleEnded: "sale ended",
+  /** @param {string} seats @param {string} showings */
+  blockedIn: (seats, showings) => `Blocked ${seats} in ${showings}.`,
 };

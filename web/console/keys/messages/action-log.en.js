@@ -43,6 +43,8 @@ export const en = {
     PlanAdded: "added a seating plan",
     ShowingAdded: "added a showing",
     ShowingChanged: "changed a showing",
+    ShowingsChanged: "added or changed showings",
+    HallFactsStated: "changed a hall or venue",
     HallChanged: "replaced a seating plan",
     SeatsBlocked: "blocked seats",
     SeatsUnblocked: "put seats on sale",
@@ -65,4 +67,11 @@ export const en = {
     BookingPaid: "recorded a payment at the venue",
   },
   standardPricesSet: "set the standard prices",
+  saleEnded: "sale ended",
+  /** @param {string} hall @param {string} seats */
+  outOfService: (hall, seats) => `${hall}: ${seats} out of service`,
+  /** @param {string} hall @param {string} seats */
+  inService: (hall, seats) => `${hall}: ${seats} back in service`,
+  /** @param {string} hall @param {string} day */
+  pricesFrom: (hall, day) => `standard prices of ${hall} from ${day}`,
 };

@@ -37,6 +37,8 @@ export const ko = {
     PlanAdded: "배치도 추가",
     ShowingAdded: "회차 추가",
     ShowingChanged: "회차 변경",
+    ShowingsChanged: "여러 회차 추가·변경",
+    HallFactsStated: "상영관·극장 정보 변경",
     HallChanged: "배치도 교체",
     SeatsBlocked: "좌석 판매 중지",
     SeatsUnblocked: "좌석 판매 시작",
@@ -59,4 +61,8 @@ export const ko = {
     BookingPaid: "현장 결제 기록",
   },
   standardPricesSet: "일반 가격 지정",
+  saleEnded: "판매 종료",
+  outOfService: (hall, seats) => `${hall}: ${seats} 사용 중지`,
+  inService: (hall, seats) => `${hall}: ${seats} 사용 재개`,
+  pricesFrom: (hall, day) => `${hall}의 ${day} 이후 일반 가격`,
 };

@@ -64,6 +64,10 @@ export const en = {
     details:
       "The prices or seat types do not fit the seating plan. Use one currency, and only its categories and seats.",
     prices: BAD_PRICES,
+    names: "A name needs a letter or a digit, and at most 200 characters.",
+    standard_prices: BAD_PRICES,
+    out_of_service: "The seats could not be blocked. Check the seats and the reason.",
+    sale_ended: "This showing’s sale has ended for good. Add a new showing instead.",
     ticket_types: "This ticket type is not sold for that seat. Choose another.",
     paid: "Enter an amount for every seat, in the showing's currency.",
     seats: BAD_SEATS,
@@ -104,6 +108,7 @@ export const en = {
     "lobby-closed": "The draw has begun, so the opening time is fixed. Pause admissions instead.",
     "no-beacon": "This opening's draw does not use a randomness beacon.",
     "hall-in-use": "Sales have started, so the new plan must keep every seat with its name and price.",
+    "out-of-service": "This seat is out of service in the whole hall, so one showing cannot put it on sale.",
     "nothing-to-admit": "Nobody can be admitted now: the capacity is reached, or nobody is waiting.",
     "unknown-source": "No queue ticket came from this source.",
     "wrong-seed": "The draw cannot take place. Ask your administrator to restore the draw key.",
@@ -174,6 +179,7 @@ export const en = {
     "owner-changed": UNCONFIRMED,
     "owner-unreachable": UNCONFIRMED,
     "older-instances": "This is unavailable while the servers are being upgraded. Try again afterwards.",
+    "halls-unchecked": "The other showings in this hall can't be checked right now, so nothing was saved. Try again.",
     "log-endangered": "Changes cannot be stored safely. Tell your administrator immediately.",
     "claims-unavailable": UNAVAILABLE,
     "keys-unavailable": "Keys cannot be checked or changed at the moment. Try again shortly.",
@@ -186,4 +192,15 @@ export const en = {
     "extract-unavailable": "The extract could not be made. Try again shortly.",
     "rehearsal-unavailable": "This server cannot run a load test. Ask your administrator.",
   },
+  /** @param {string} showings */
+  hallTaken: (showings) => `The hall is in use: ${showings}. Choose another time or hall, or move the other showing.`,
+  /** @param {string} count */
+  moreOverlaps: (count) => `and ${count} more`,
+  /** @param {string} name */
+  placeNameTaken: (name) => `Another venue or hall is called “${name}”. Choose another name, or rename that one first.`,
+  /** @param {string} name @param {string} id */
+  renamedPlace: (name, id) => `“${name}” is the new name of “${id}”. Enter that first name here.`,
+  /** @param {string} seat */
+  sharedSeatOnSale: (seat) =>
+    `The seating plan blocks ${seat}, but this showing sells it. Block it before you share the hall.`,
 };

@@ -52,6 +52,10 @@ export const ko = {
     details:
       "가격이나 좌석 종류가 배치도와 맞지 않습니다. 통화를 하나로 맞추고 배치도에 있는 등급과 좌석만 사용하세요.",
     prices: BAD_PRICES,
+    names: "이름에는 글자나 숫자가 있어야 하며, 200자까지 쓸 수 있습니다.",
+    standard_prices: BAD_PRICES,
+    out_of_service: "좌석 판매를 중지하지 못했습니다. 좌석과 사유를 확인하세요.",
+    sale_ended: "판매가 완전히 종료된 회차입니다. 새 회차를 추가하세요.",
     ticket_types: "이 좌석에는 판매하지 않는 권종입니다. 다른 권종을 선택하세요.",
     paid: "좌석마다 회차의 통화로 결제 금액을 입력하세요.",
     seats: BAD_SEATS,
@@ -91,6 +95,7 @@ export const ko = {
     "lobby-closed": "추첨이 시작되어 오픈 시각을 바꿀 수 없습니다. 대신 입장을 일시 중지하세요.",
     "no-beacon": "난수 비콘을 쓰지 않는 추첨입니다.",
     "hall-in-use": "판매가 시작되어 새 배치도에도 기존 좌석이 같은 이름과 가격으로 있어야 합니다.",
+    "out-of-service": "상영관 전체에서 사용 중지된 좌석이므로 한 회차에서만 판매할 수 없습니다.",
     "nothing-to-admit": "정원이 찼거나 대기자가 없어 지금은 입장시킬 수 없습니다.",
     "unknown-source": "이 접속지에서 발급된 대기표가 없습니다.",
     "wrong-seed": "추첨할 수 없습니다. 관리자에게 추첨 키 복구를 요청하세요.",
@@ -161,6 +166,7 @@ export const ko = {
     "owner-changed": UNCONFIRMED,
     "owner-unreachable": UNCONFIRMED,
     "older-instances": "서버 업그레이드 중에는 할 수 없는 작업입니다. 끝난 뒤에 다시 시도하세요.",
+    "halls-unchecked": "지금은 이 상영관의 다른 회차를 확인할 수 없어 저장하지 않았습니다. 다시 시도하세요.",
     "log-endangered": "변경 내용을 안전하게 저장할 수 없습니다. 즉시 관리자에게 알리세요.",
     "claims-unavailable": UNAVAILABLE,
     "keys-unavailable": "지금은 키를 확인하거나 변경할 수 없습니다. 잠시 후 다시 시도하세요.",
@@ -173,4 +179,12 @@ export const ko = {
     "extract-unavailable": "발췌본을 만들지 못했습니다. 잠시 후 다시 시도하세요.",
     "rehearsal-unavailable": "이 서버에서는 부하 테스트를 실행할 수 없습니다. 관리자에게 문의하세요.",
   },
+  hallTaken: (showings) =>
+    `상영관을 이미 사용 중입니다: ${showings}. 다른 시각이나 상영관을 고르거나 그 회차를 옮기세요.`,
+  moreOverlaps: (count) => `외 ${count}개`,
+  placeNameTaken: (name) =>
+    `“${name}” 이름을 쓰는 다른 극장이나 상영관이 있습니다. 다른 이름을 고르거나 그쪽 이름을 먼저 바꾸세요.`,
+  renamedPlace: (name, id) => `“${name}”은(는) “${id}”의 새 이름입니다. 여기에는 처음 이름을 입력하세요.`,
+  sharedSeatOnSale: (seat) =>
+    `좌석 배치도에서 판매 중지한 ${seat} 좌석을 이 회차가 판매하고 있습니다. 먼저 판매를 중지하세요.`,
 };

@@ -199,18 +199,11 @@ export const en = {
   nextPrefix: "Next: ",
 
   /** @param {string} sent @param {string} total */
-  publishingProgress: (sent, total) => `Adding halls and showings: ${sent} of ${total}. Keep this page open.`,
-  /** @param {string} path @param {string} cause */
-  partlyPublished: (path, cause) =>
-    `The opening is only partly published. It stopped at ${path}: ${cause} Publish it again to add the rest.`,
+  publishingProgress: (sent, total) => `Adding halls: ${sent} of ${total}. Keep this page open.`,
+  /** @param {string} cause */
+  partlyPublished: (cause) => `The opening is only partly published. ${cause} Publish it again to add the rest.`,
 
-  blockScopes: {
-    lasting: "in several showings, up to the last",
-    layout: "in the seating plan",
-    "last-showing": "only in the last showing",
-    "one-showing": "only in single showings, and on sale in later ones",
-    released: "released since",
-  },
+  blockScopes: { lasting: "out of service", layout: "in the seating plan", released: "released since" },
   /** @param {string} hall @param {string} opening @param {string} prices */
   originRepriced: (hall, opening, prices) => `${hall} has new standard prices in ${opening}: ${prices}.`,
   /** @param {string} hall @param {string} opening @param {string} seats */
@@ -225,4 +218,7 @@ export const en = {
   adoptAllChanges: (count) => `Apply all ${count} changes to this draft`,
   ignoreChange: "Leave the draft as it is",
   decideChanges: "Not published yet. First go through the warnings about the earlier opening.",
+  sharesHall: "Shares the hall: another opening may sell the seats that are not for sale here, at the same time",
+  /** @param {string} hall @param {string} day @param {string} prices */
+  laterPrices: (hall, day, prices) => `${hall} has other standard prices from ${day}: ${prices}`,
 };

@@ -170,17 +170,10 @@ export const ko = {
   incompleteTitle: "아직 공개할 수 없습니다",
   nextPrefix: "다음: ",
 
-  publishingProgress: (sent, total) => `상영관과 회차 추가 중: ${total}개 중 ${sent}개. 페이지를 닫지 마세요.`,
-  partlyPublished: (path, cause) =>
-    `일부만 공개되었습니다. ${path}에서 중단됨: ${cause} 다시 공개하면 나머지를 추가합니다.`,
+  publishingProgress: (sent, total) => `상영관을 추가하는 중: ${sent}/${total}. 이 페이지를 닫지 마세요.`,
+  partlyPublished: (cause) => `티켓 오픈이 일부만 공개되었습니다. ${cause} 다시 공개하면 나머지가 추가됩니다.`,
 
-  blockScopes: {
-    lasting: "마지막 회차까지 여러 회차",
-    layout: "좌석 배치도",
-    "last-showing": "마지막 회차만",
-    "one-showing": "일부 회차만, 이후 회차에서는 판매",
-    released: "판매 재개됨",
-  },
+  blockScopes: { lasting: "사용 중지", layout: "좌석 배치도", released: "판매 재개됨" },
   originRepriced: (hall, opening, prices) => `${opening}에서 ${hall}의 일반 가격이 바뀌었습니다: ${prices}.`,
   originBlocked: (hall, opening, seats) => `${opening}에서 ${hall}의 좌석 판매를 새로 중지했습니다: ${seats}.`,
   originReleased: (hall, opening, seats) => `${opening}에서 ${hall}의 좌석 판매를 재개했습니다: ${seats}.`,
@@ -190,4 +183,6 @@ export const ko = {
   adoptAllChanges: (count) => `변경 ${count}건을 모두 이 초안에 반영`,
   ignoreChange: "초안 그대로 두기",
   decideChanges: "아직 공개하지 않았습니다. 이전 티켓 오픈에 관한 경고를 먼저 확인하세요.",
+  sharesHall: "상영관 공유: 여기에서 판매하지 않는 좌석을 같은 시각에 다른 티켓 오픈이 판매할 수 있음",
+  laterPrices: (hall, day, prices) => `${hall}의 ${day} 이후 일반 가격: ${prices}`,
 };

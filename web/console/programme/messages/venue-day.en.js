@@ -51,8 +51,6 @@ export const en = {
   pastTitle: "Add a showing in the past?",
   /** @param {string} start */
   pastStart: (start) => `Its start, ${start}, has already passed.`,
-  /** @param {string} showing */
-  alreadyInHall: (showing) => `Already in this hall: ${showing}`,
   showingAdded: "Showing added.",
   hallsUnavailable: "The venue’s halls and their blocked seats can't be read right now. Please try again.",
   noOpeningOnSale: "Every sale at this venue has ended. Start the next opening to add showings.",
@@ -60,4 +58,6 @@ export const en = {
 
   /** @param {string} opening */
   changesApplyTo: (opening) => `Imports and copies go into ${opening}.`,
+  saleEnded: "Sale ended",
+  isSharing: "It shares its hall with other showings.",
 };

@@ -46,11 +46,12 @@ export const ko = {
   cancel: "취소",
   pastTitle: "지난 시간의 회차를 추가할까요?",
   pastStart: (start) => `시작 시간(${start})이 이미 지났습니다.`,
-  alreadyInHall: (showing) => `이 상영관의 기존 회차: ${showing}`,
   showingAdded: "회차를 추가했습니다.",
   hallsUnavailable: "지금은 이 극장의 상영관과 판매 중지 좌석을 불러올 수 없습니다. 다시 시도하세요.",
   noOpeningOnSale: "이 극장의 판매가 모두 종료되었습니다. 회차를 추가하려면 다음 티켓 오픈을 시작하세요.",
   noHalls: "이 극장에는 아직 상영관이 없습니다. 상영 시간표를 가져오거나 규칙에서 좌석 배치도를 추가하세요.",
 
   changesApplyTo: (opening) => `가져오기와 복사는 ${opening}에 적용됩니다.`,
+  saleEnded: "판매 종료",
+  isSharing: "다른 회차와 상영관을 공유합니다.",
 };

@@ -47,6 +47,7 @@ export const en = {
       "this showing overlaps “{0}” at {1}, which is not in the file. A showing without an end counts as an hour long.",
     "overlap-with-kept":
       "this showing overlaps “{0}” at {1}, which stays as it is. Move or cancel that one first, or skip this one. A showing without an end counts as an hour long.",
+    "overlap-with-other-opening": "this showing overlaps “{0}” at {1}, which the opening “{2}” sells in the same hall.",
     "sold-showing": "“{0}” at {1} would become “{3}” at {4}. Bookings: {5}.",
   },
   /** @type {Record<string, string | undefined>} */

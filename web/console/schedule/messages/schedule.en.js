@@ -98,13 +98,6 @@ export const en = {
   close: "Close",
   previewOutdated: "Something changed since the preview, so nothing was saved. Check the new preview.",
 
-  /** @param {string} opening @param {string} showings */
-  otherOpening: (opening, showings) =>
-    `The same seats could be sold twice: the opening “${opening}” uses the same hall during ${showings}.`,
-  otherOpeningTitle: "Sell this hall in two openings?",
-  otherOpeningHint: "Continue only if each opening blocks the seats that the other sells.",
-  otherOpeningsUnchecked: "The other openings could not be checked, so they may sell the same seats.",
-  skipOverlapping: "Leave these showings out",
   /** @param {string} showings */
   afterSaleEnd: (showings) => `The sale ends before ${showings}. Once it has ended, it cannot be extended.`,
   /** @param {string} band @param {string} showings */
@@ -125,7 +118,7 @@ export const en = {
   /** @param {string} time */
   extendSale: (time) => `Extend the sale to ${time}`,
   saleExtended: "The sale was extended.",
-  justSold: "A seat has just been held or booked, so its showing was left as it is.",
+  justSold: "A seat has just been held or booked, so no showing was changed. Check the preview again.",
 
   /** @param {string} hall */
   addHall: (hall) => `Add ${hall}`,
@@ -136,11 +129,9 @@ export const en = {
   currency: "Currency",
   useBandPrices: "Preview with these prices",
 
-  /** @param {string} sent @param {string} total */
-  savingProgress: (sent, total) => `Saving: ${sent} of ${total}. Keep this page open.`,
-  /** @param {string} sent @param {string} total @param {string} cause */
-  partlySaved: (sent, total, cause) =>
-    `Only ${sent} of ${total} changes were saved. Repeat the import or copy to save the rest. ${cause}`,
+  /** @param {string} cause */
+  partlySaved: (cause) =>
+    `The showings were saved, but not the hall’s standard prices or blocked seats. Set those again. ${cause}`,
   /** @param {string} showings */
   saved: (showings) => `Saved ${showings}.`,
 
@@ -151,6 +142,7 @@ export const en = {
     table: "From the price table",
     tableAndHall: "From the price table, and the hall’s standard where the table has no price",
     draft: "Standard, set in this draft",
+    later: "Standard, from a later day",
     former: "An earlier standard, kept",
     own: "The showing’s own prices, kept",
   },
@@ -180,33 +172,23 @@ export const en = {
     `The band “${band}” lacks prices that the unused band “${similar}” has (${amounts}), so the standard prices apply. Check the band’s spelling in the price table.`,
   /** @param {string} showings */
   uncertainPrices: (showings) => `Check the prices of ${showings}.`,
-  /** @param {string} standard @param {string} before */
-  repricedStandard: (standard, before) =>
-    `All upcoming showings were repriced, so the standard is now ${standard} instead of ${before}.`,
   /** @param {string} standard @param {string} usual */
   unusedStandard: (standard, usual) =>
     `The standard is ${standard}, but no showing of the hall’s last week has it. Most have ${usual}.`,
-  /** @param {string} cause */
-  notRecorded: (cause) =>
-    `A hall’s standard prices were not saved, so state them again before you add showings. ${cause}`,
   saveHalls: "Save prices and blocked seats",
   hallsSaved: "Saved.",
 
   blockedSeats: "Blocked seats",
-  blockedInNew: "Blocked in new showings",
-  blockedInOne: "Blocked in single showings, on sale in new ones",
-  blockReleased: "Released by staff, on sale in new showings",
-  keepSingleBlocks: "Block the seats of single showings in the new ones too",
-  /** @param {string} seats @param {string} showings */
-  singleBlock: (seats, showings) =>
-    `Seats that are blocked in the hall’s last showing (${seats}) will be on sale in ${showings}.`,
-  /** @param {string} seats @param {string} showing */
-  notBlocked: (seats, showing) => `Not blocked in ${showing}, because held or booked: ${seats}.`,
-  /** @param {string} showings */
-  hallInUse: (showings) =>
-    `The same seats could be sold twice: another showing of this opening uses the hall during ${showings}.`,
+  hallInUse: "These showings already use the hall:",
   /** @param {string} count */
   overlapsTitle: (count) => `Showings overlap and sell the same seats (${count}).`,
   overlapsUnchecked: "Overlapping showings can't be checked right now.",
   overlapsRemedy: "Reschedule or cancel one of each pair.",
+  saving: "Saving…",
+  laterStandard: "Standard prices from a later day",
+  blockEffects: {
+    lasting: "Out of service, blocked in new showings",
+    layout: "Blocked in the seating plan",
+    released: "Released by staff, on sale in new showings",
+  },
 };

@@ -87,12 +87,6 @@ export const ko = {
   close: "닫기",
   previewOutdated: "미리 보기 이후에 바뀐 내용이 있어 저장하지 않았습니다. 새 미리 보기를 확인하세요.",
 
-  otherOpening: (opening, showings) =>
-    `같은 좌석이 두 번 팔릴 수 있습니다. 티켓 오픈 “${opening}”에서도 ${showings}와 같은 시간에 같은 상영관을 씁니다.`,
-  otherOpeningTitle: "이 상영관을 두 티켓 오픈에서 판매할까요?",
-  otherOpeningHint: "두 티켓 오픈이 서로 다른 좌석만 판매할 때에만 계속하세요.",
-  otherOpeningsUnchecked: "다른 티켓 오픈을 확인하지 못했습니다. 같은 좌석을 판매하고 있을 수 있습니다.",
-  skipOverlapping: "이 회차 제외",
   afterSaleEnd: (showings) => `${showings}보다 판매가 먼저 끝납니다. 끝난 판매는 연장할 수 없습니다.`,
   outdatedBand: (band, showings) =>
     `이 브라우저에 ${band} 요금대를 저장한 뒤 가격이 바뀌었습니다. ${showings}에 적용하기 전에 “가격”에서 확인하세요.`,
@@ -106,7 +100,7 @@ export const ko = {
     `“${title}”의 판매가 ${showings}를 남기고 ${time}에 끝납니다. 끝난 판매는 연장할 수 없습니다.`,
   extendSale: (time) => `${time}까지 판매 연장`,
   saleExtended: "판매를 연장했습니다.",
-  justSold: "방금 좌석이 선점되거나 예매된 회차는 그대로 두었습니다.",
+  justSold: "방금 좌석이 선점되거나 예매되어 어떤 회차도 바꾸지 않았습니다. 미리보기를 다시 확인하세요.",
 
   addHall: (hall) => `${hall} 추가`,
   sameHallAs: "좌석 배치와 가격이 같은 상영관",
@@ -116,9 +110,8 @@ export const ko = {
   currency: "통화",
   useBandPrices: "이 가격으로 미리 보기",
 
-  savingProgress: (sent, total) => `저장 중: ${total}개 중 ${sent}개. 페이지를 닫지 마세요.`,
-  partlySaved: (sent, total, cause) =>
-    `${total}개 중 ${sent}개만 저장했습니다. 가져오기나 복사를 다시 하면 나머지를 저장합니다. ${cause}`,
+  partlySaved: (cause) =>
+    `회차는 저장했지만 상영관의 일반 가격이나 판매 중지 좌석은 저장하지 못했습니다. 다시 지정하세요. ${cause}`,
   saved: (showings) => `${showings} 저장을 마쳤습니다.`,
 
   priceSources: {
@@ -128,6 +121,7 @@ export const ko = {
     table: "가격표의 가격",
     tableAndHall: "가격표의 가격, 가격표에 없는 것은 상영관의 일반 가격",
     draft: "이 초안에서 정한 일반 가격",
+    later: "이후 날짜부터 적용할 일반 가격",
     former: "이전 일반 가격 유지",
     own: "회차의 별도 가격 유지",
   },
@@ -151,25 +145,21 @@ export const ko = {
   mistypedBand: (band, similar, amounts) =>
     `쓰지 않는 ${similar} 요금대에 있는 가격(${amounts})이 ${band} 요금대에는 없어 일반 가격을 적용합니다. 가격표에서 요금대 이름에 오타가 없는지 확인하세요.`,
   uncertainPrices: (showings) => `${showings}의 가격을 확인하세요.`,
-  repricedStandard: (standard, before) =>
-    `남은 회차의 가격이 모두 바뀌어 일반 가격도 바뀌었습니다: ${before} → ${standard}.`,
   unusedStandard: (standard, usual) =>
     `상영관의 마지막 한 주에 일반 가격(${standard})인 회차가 없습니다. 대부분의 회차: ${usual}.`,
-  notRecorded: (cause) => `상영관의 일반 가격을 저장하지 못했습니다. 회차를 추가하기 전에 다시 정하세요. ${cause}`,
   saveHalls: "가격과 판매 중지 좌석 저장",
   hallsSaved: "저장했습니다.",
 
   blockedSeats: "판매 중지 좌석",
-  blockedInNew: "새 회차에서 판매 중지",
-  blockedInOne: "일부 회차에서만 판매 중지, 새 회차에서는 판매",
-  blockReleased: "직원이 판매 재개, 새 회차에서 판매",
-  keepSingleBlocks: "일부 회차에서만 중지한 좌석도 새 회차에서 판매 중지",
-  singleBlock: (seats, showings) =>
-    `상영관의 마지막 회차에서 판매를 중지한 좌석(${seats})을 ${showings}에서는 판매합니다.`,
-  notBlocked: (seats, showing) => `${showing}에서 이미 선점 또는 예매되어 판매를 중지하지 못한 좌석: ${seats}.`,
-  hallInUse: (showings) =>
-    `같은 좌석이 두 번 팔릴 수 있습니다. 이 티켓 오픈의 다른 회차가 ${showings}와 같은 시간에 같은 상영관을 씁니다.`,
+  hallInUse: "다음 회차가 이미 상영관을 사용합니다:",
   overlapsTitle: (count) => `같은 시간에 같은 좌석을 판매하는 회차가 있습니다(${count}건).`,
   overlapsUnchecked: "지금은 시간이 겹치는 회차를 확인할 수 없습니다.",
   overlapsRemedy: "둘 중 한 회차의 시간을 바꾸거나 취소하세요.",
+  saving: "저장하는 중…",
+  laterStandard: "이후 날짜부터 적용할 일반 가격",
+  blockEffects: {
+    lasting: "사용 중지, 새 회차에서도 판매 중지",
+    layout: "좌석 배치도에서 판매 중지",
+    released: "직원이 판매 재개, 새 회차에서 판매",
+  },
 };

@@ -10,7 +10,7 @@ export const en = {
   confirmBookings: (count) => `To confirm, type the number of bookings affected: ${count}`,
   hallName: "Hall name",
   saveDetails: "Save details",
-  detailsEffect: "Tickets and pages show the new name.",
+  detailsEffect: "Tickets and pages show the new details of this showing.",
   newStart: "New time",
   ends: "Ends (optional)",
   rescheduleButton: "Reschedule…",
@@ -50,7 +50,7 @@ export const en = {
   planKind: "Replace the seating plan",
   planKindHint: "after sales start, seats can only be added",
   detailsKind: "Edit details",
-  detailsKindHint: "title, hall name, venue or ID; bookings stay",
+  detailsKindHint: "title, venue, ID or a shared hall; bookings stay",
   cancelKind: "Cancel the showing",
   cancelKindHint: "and all its bookings",
   rescheduleKind: "Reschedule",
@@ -117,4 +117,41 @@ export const en = {
 
   otherOpeningsUnavailable: "The showings of other openings can't be read right now.",
   needsOtherKey: "needs another key",
+  sharesHall: "Shares its hall: another showing may sell the seats that this one’s seating plan blocks",
+  /** @param {string} title */
+  otherFilmTitle: (title) => `Is “${title}” another film?`,
+  otherFilmEnds: "Its end, if you know it",
+  sameFilm: "Same film, keep the end",
+  otherFilm: "Another film",
+  /** @param {string} venue */
+  newVenueTitle: (venue) => `Move this showing to a new venue, “${venue}”?`,
+  newVenueRisk:
+    "A new venue has halls of its own, so this hall could be sold again at the same time. To correct a name, choose “Rename the venue or hall”.",
+  moveToNewVenue: "Move the showing",
+  renameKind: "Rename the venue or hall",
+  renameKindHint: "in all its showings and openings",
+  venueName: "Venue name",
+  renameButton: "Rename…",
+  rename: "Rename",
+  renameTitle: "Rename it in these openings?",
+  renameEffect: "Tickets, pages and reports show the new name, and later openings get it too.",
+  renameKeeps: "Keys, links, bookings, prices and blocked seats stay as they are.",
+  renameOnlyCovered:
+    "Openings that your key cannot manage keep the old name for now. Ask the head office to repeat this there.",
+  renamed: "Renamed.",
+  endSaleKind: "End the sale for good",
+  endSaleKindHint: "also at the box office; bookings stay",
+  /** @param {string} showings */
+  endAllUpcoming: (showings) => `All upcoming showings of this opening (${showings})`,
+  endSaleButton: "End the sale…",
+  endSale: "End the sale",
+  endSaleTitle: "End the sale for good?",
+  /** @param {string} showings */
+  endSaleEffect: (showings) =>
+    `Nobody can hold, buy or change seats in ${showings} any more, not even staff. This can't be undone.`,
+  endSaleKeeps: "Bookings stay valid. Another opening can then sell the seats that are not booked or held.",
+  /** @param {string} count */
+  confirmShowings: (count) => `To confirm, type the number of showings: ${count}`,
+  saleEnded: "The sale has ended.",
+  saleEndedSuffix: ": sale ended",
 };
