@@ -638,7 +638,11 @@ export interface paths {
         delete?: never;
         options?: never;
         head?: never;
-        patch?: never;
+        /**
+         * Take seats out of service, put them back, set standard prices, or rename a venue or hall.
+         * @description All facts are recorded, or none. A box-office key can state only those about seats.
+         */
+        patch: operations["state_hall_facts"];
         trace?: never;
     };
     "/v1/openings/{opening}/holds": {
@@ -985,7 +989,11 @@ export interface paths {
         delete?: never;
         options?: never;
         head?: never;
-        patch?: never;
+        /**
+         * Add and change many showings, all or none.
+         * @description Only the result must be free of overlaps, so two showings can swap their times or halls.
+         */
+        patch: operations["change_showings"];
         trace?: never;
     };
     "/v1/openings/{opening}/showings/{showing}": {
@@ -1491,8 +1499,9 @@ export interface paths {
         };
         /**
          * List the showings that sell the same seats at the same time, for staff.
-         * @description Their venues and halls have equal names, and the key may read at least one of them. Rehearsals and cancelled
-         *     showings are left out. Blocked seats do not count, nor do the free seats of a closed opening.
+         * @description Only releases before 0.10.0 accepted such showings. They are in the same hall, and the key may read at least one of
+         *     them. Rehearsals and cancelled showings are left out. Blocked seats do not count, nor do the free seats of a showing
+         *     with `sale_ended`. Those of a closed opening do, because its box office sells them.
          */
         get: operations["overlaps"];
         put?: never;
@@ -1597,8 +1606,8 @@ export interface paths {
         };
         /**
          * Find a booking or a visitor in all current openings, for staff.
-         * @description It covers those that the key may read, except rehearsals. A door key finds only bookings. A key for one venue
-         *     finds only its bookings and refunds.
+         * @description It covers those that the key may read, except rehearsals. A door key finds only bookings. A venue's key
+         *     finds its bookings and refunds, and visitors only in openings whose showings it all reaches.
          */
         get: operations["search"];
         put?: never;
@@ -2549,7 +2558,7 @@ export interface components {
         };
         /** @description The calling API key. */
         ConsoleDocument: {
-            /** @description The key's permissions. In an opening of which it covers only some venues, `manage` does not apply. */
+            /** @description The key's permissions. For a venue's key, `manage` applies only in openings whose showings it all reaches. */
             may: ("see" | "guests" | "sell" | "check-in" | "manage" | "keys" | (string & {}))[];
             /**
              * @description Key name, as recorded in staff actions.
@@ -2635,6 +2644,11 @@ export interface components {
             /** @example Hall 1 */
             hall?: string | null;
             /**
+             * @description The name that people see, if the hall has been renamed.
+             * @example Dolby Cinema
+             */
+            hall_name?: string | null;
+            /**
              * @description The opening that sells it.
              * @example gangnam-week-10
              */
@@ -2675,6 +2689,11 @@ export interface components {
             };
             /** @example Lumen Gangnam */
             venue?: string | null;
+            /**
+             * @description The name that people see, if the venue has been renamed.
+             * @example Lumen Gangnam Station
+             */
+            venue_name?: string | null;
         };
         /** @description Decimal separator. */
         DecimalMark: "comma" | "point" | (string & {});
@@ -2965,7 +2984,8 @@ export interface components {
         Figures: {
             /**
              * Format: int64
-             * @description Number of blocked seats, including the otherwise free seats of cancelled showings.
+             * @description Number of blocked seats, including the otherwise free seats of showings that are cancelled or whose sale has ended
+             *     for good.
              * @example 2
              */
             blocked: number;
@@ -3013,7 +3033,7 @@ export interface components {
             /** @description The sheets, columns or units to choose from. */
             candidates?: components["schemas"]["MappingCandidate"][];
             /** @description The cause of an error, for clients that write their own messages. */
-            cause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "invalid-text" | "unmarked-utf16" | "json-not-unicode" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "two-standard-prices" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "showings-too-large" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "unknown-showing" | "sold-showing" | (string & {});
+            cause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "invalid-text" | "unmarked-utf16" | "json-not-unicode" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "two-standard-prices" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "showings-too-large" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "overlap-with-other-opening" | "unknown-showing" | "sold-showing" | (string & {});
             /**
              * @description The file that contains the error.
              *
@@ -3037,7 +3057,7 @@ export interface components {
             values?: string[];
         };
         /** @description The cause of an error, for clients that write their own messages. */
-        FileFaultCause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "invalid-text" | "unmarked-utf16" | "json-not-unicode" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "two-standard-prices" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "showings-too-large" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "unknown-showing" | "sold-showing" | (string & {});
+        FileFaultCause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "invalid-text" | "unmarked-utf16" | "json-not-unicode" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unclosed-quote" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "two-standard-prices" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "showings-too-large" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "overlap-with-other-opening" | "unknown-showing" | "sold-showing" | (string & {});
         /** @description The kind of error in a plan file or price table. */
         FileFaultKind: "plan" | "encoding" | "table" | "name" | "twice" | "amount" | "currency" | "ambiguous" | "column" | "unit" | "sheet" | "schedule" | (string & {});
         /** @description A film in all its formats, or an event whose showings are named after their halls. */
@@ -3257,35 +3277,32 @@ export interface components {
         /** @description Seats that are blocked in the same way. */
         HallBlock: {
             /**
-             * @description The upcoming showings that were added after the block, and lack it.
+             * @description True if nobody stated this, and it follows from blocks or releases in single showings under a release before
+             *     0.10.0. New showings get it only once it is stated. Otherwise omitted.
+             * @example false
+             */
+            is_inferred?: boolean;
+            /**
+             * @description The upcoming showings that were added after an inferred block, and lack it.
              * @example []
              */
             missing_in: string[];
             /** @example broken */
             reason: string;
             /**
-             * @description Who blocked the seats, and how far. `layout` seats are blocked in the plan. Staff blocked the others up to what was
-             *     then the end of the hall's programme, in several showings (`lasting`) or in one (`last-showing`), or left them on sale
-             *     in a later showing (`one-showing`, with an entry for each block). `released` seats are blocked in the plan, but staff
-             *     have put them on sale.
+             * @description Why the seats are listed. `lasting` seats are out of service. `layout` seats are blocked in the plan. `released` seats
+             *     are blocked in the plan, but staff have ended that block.
              *
-             *     Known values: `lasting`, `layout`, `last-showing`, `one-showing`, `released`.
+             *     Known values: `lasting`, `layout`, `released`.
              */
-            scope: "lasting" | "layout" | "last-showing" | "one-showing" | "released" | (string & {});
+            scope: "lasting" | "layout" | "released" | (string & {});
             seats: components["schemas"]["HallBlockedSeat"][];
-            /**
-             * @description The showing, if this block or release covers only one.
-             * @example hall-1-0302-1900
-             */
-            showing?: string | null;
         };
         /**
-         * @description Who blocked the seats, and how far. `layout` seats are blocked in the plan. Staff blocked the others up to what was
-         *     then the end of the hall's programme, in several showings (`lasting`) or in one (`last-showing`), or left them on sale
-         *     in a later showing (`one-showing`, with an entry for each block). `released` seats are blocked in the plan, but staff
-         *     have put them on sale.
+         * @description Why the seats are listed. `lasting` seats are out of service. `layout` seats are blocked in the plan. `released` seats
+         *     are blocked in the plan, but staff have ended that block.
          */
-        HallBlockScope: "lasting" | "layout" | "last-showing" | "one-showing" | "released" | (string & {});
+        HallBlockScope: "lasting" | "layout" | "released" | (string & {});
         /** @description A seat of the hall's plan. */
         HallBlockedSeat: {
             /** @example Balcony G7 */
@@ -3296,10 +3313,15 @@ export interface components {
         /** @description A plan at a venue, with its standard prices and blocked seats. */
         HallDocument: {
             blocks: components["schemas"]["HallBlock"][];
-            /** @description True if neither a showing nor a record says where the plan is used. */
+            /**
+             * @description The name that people see, if the hall has been renamed.
+             * @example Dolby Cinema
+             */
+            hall_name?: string | null;
+            /** @description True if neither a showing nor a stated place says where the plan is used. */
             is_spare: boolean;
             /**
-             * @description The hall's name, or the plan's if it has none.
+             * @description The hall's id: the name in its plan, or the plan's own if it has none.
              * @example Hall 1
              */
             name: string;
@@ -3307,16 +3329,90 @@ export interface components {
             plan: string;
             /** @example Seoul */
             region?: string | null;
-            /**
-             * Format: int32
-             * @description The highest revision of the opening's hall records, or 0.
-             * @example 0
-             */
-            revision: number;
             standard: components["schemas"]["HallStandard"];
             /** @example Asia/Seoul */
             time_zone?: string | null;
             /** @example Lumen Gangnam */
+            venue?: string | null;
+            /**
+             * @description The name that people see, if the venue has been renamed.
+             * @example Lumen Gangnam Station
+             */
+            venue_name?: string | null;
+        };
+        /**
+         * @description Facts about an opening's halls and venues. Each adds to those that were stated before.
+         * @example {
+         *       "out_of_service": [
+         *         {
+         *           "plan": "gangnam-1",
+         *           "reason": "broken",
+         *           "seats": [
+         *             "G9"
+         *           ]
+         *         }
+         *       ]
+         *     }
+         */
+        HallFacts: {
+            /**
+             * @description Seats that go on sale again.
+             * @default []
+             */
+            in_service?: components["schemas"]["SeatsInService"][];
+            /**
+             * @description New names of venues and halls. Later openings inherit them.
+             * @default []
+             */
+            names?: components["schemas"]["ShownName"][];
+            /**
+             * @description Seats that are blocked in every showing of their hall that has not ended, as soon as they are free.
+             * @default []
+             */
+            out_of_service?: components["schemas"]["SeatsOutOfService"][];
+            /**
+             * @description Where halls are that have no showing yet.
+             * @default []
+             */
+            places?: components["schemas"]["HallPlace"][];
+            /**
+             * @description What new showings without prices cost. Existing showings keep their prices.
+             * @default []
+             */
+            standard_prices?: components["schemas"]["StandardPrices"][];
+        };
+        /** @description Standard prices that apply from a later day. */
+        HallLaterStandard: {
+            /**
+             * Format: date
+             * @description The first business day on which they apply.
+             * @example 2036-03-10
+             */
+            from: string;
+            /** @description The complete price list. */
+            prices: components["schemas"]["Prices"];
+        };
+        /** @description Where a hall is. */
+        HallPlace: {
+            /**
+             * @description The hall's plan.
+             * @example gangnam-1
+             */
+            plan: string;
+            /**
+             * @description The venue's city or region.
+             * @example Seoul
+             */
+            region?: string | null;
+            /**
+             * @description The venue's IANA time zone.
+             * @example Asia/Seoul
+             */
+            time_zone?: string | null;
+            /**
+             * @description The cinema or theatre.
+             * @example Lumen Gangnam
+             */
             venue?: string | null;
         };
         /** @description The seats left in one hall, over all its showings. */
@@ -3332,6 +3428,11 @@ export interface components {
              */
             hall: string;
             /**
+             * @description The name that people see, if the hall has been renamed.
+             * @example Dolby Cinema
+             */
+            hall_name?: string | null;
+            /**
              * Format: int64
              * @example 212
              */
@@ -3341,19 +3442,21 @@ export interface components {
         HallStandard: {
             /** @description Up to 20 earlier standard prices in this opening, starting with the plan's. */
             former: components["schemas"]["Prices"][];
-            /** @description The complete price list. */
+            /** @description The stated changes that are still to come, by day. */
+            later: components["schemas"]["HallLaterStandard"][];
+            /** @description Today's complete price list. */
             prices: components["schemas"]["Prices"];
             /**
-             * @description Where standard prices come from: the `plan`, a `change` that staff recorded, or the `repricing` of all upcoming
-             *     showings.
+             * @description Where standard prices come from: the `plan`, a `change` that staff stated, or the `repricing` of all upcoming
+             *     showings under a release before 0.10.0.
              *
              *     Known values: `plan`, `change`, `repricing`.
              */
             source: "plan" | "change" | "repricing" | (string & {});
         };
         /**
-         * @description Where standard prices come from: the `plan`, a `change` that staff recorded, or the `repricing` of all upcoming
-         *     showings.
+         * @description Where standard prices come from: the `plan`, a `change` that staff stated, or the `repricing` of all upcoming
+         *     showings under a release before 0.10.0.
          */
         HallStandardSource: "plan" | "change" | "repricing" | (string & {});
         /** @description An opening's halls. */
@@ -3759,8 +3862,9 @@ export interface components {
              */
             name: string;
             /**
-             * @description Opening id prefixes to restrict the key to. Without any, it is unrestricted. A staff key's prefix may end in a
-             *     venue, as in `national-@Jeju`. In those openings the key then reaches only that venue's showings, and cannot manage.
+             * @description Opening id prefixes to restrict the key to. Without any, it is unrestricted. A staff key's entry may end in a
+             *     venue's id, as in `@Jeju` or `national-@Jeju`. The key then reaches only that venue's showings in all of its
+             *     openings, and manages only openings without another venue.
              */
             prefixes?: string[];
             /**
@@ -3786,7 +3890,7 @@ export interface components {
             withdrawn: components["schemas"]["KeyAct"] | null;
         };
         /** @description The part of a line of the till that one staff key moved. */
-        KeyLineDocument: components["schemas"]["TillLine"] & {
+        KeyLineDocument: components["schemas"]["NamedTillLine"] & {
             /**
              * @description The key's name.
              * @example jeju-box-office
@@ -4026,12 +4130,16 @@ export interface components {
             prices?: components["schemas"]["Prices"] | null;
             /** @example Seoul */
             region?: string | null;
+            /** @description True if staff have ended the sale for good. */
+            sale_ended?: boolean;
             /**
              * Format: int32
              * @description Number of seats in the showing.
              * @example 320
              */
             seats: number;
+            /** @description True if another showing may sell the seats that this one's plan blocks, at the same time. */
+            shares_hall?: boolean;
             /** @example gangnam-1-1900 */
             showing: string;
             /**
@@ -4165,6 +4273,14 @@ export interface components {
              * @example drand-quicknet
              */
             source: string;
+        };
+        /** @description A line of the till. */
+        NamedTillLine: components["schemas"]["TillLine"] & {
+            /**
+             * @description The name that people see, if the venue has been renamed.
+             * @example Lumen Gangnam Station
+             */
+            venue_name?: string | null;
         };
         /** @description Whether a start before 05:00 is on the date in its row or on the next day. */
         NightTimes: "same-day" | "next-day" | (string & {});
@@ -4344,7 +4460,7 @@ export interface components {
              * @description The money that this opening took and paid out on each day, earliest first. Null while the till is unavailable or
              *     catching up with the log, as after an upgrade.
              */
-            till?: components["schemas"]["TillLine"][] | null;
+            till?: components["schemas"]["NamedTillLine"][] | null;
             total: components["schemas"]["SalesTotal"];
             /** @description The booked seats that are unpaid: `due` and `never_collected` in `total.takings`. */
             unpaid: components["schemas"]["Subtotal"];
@@ -5243,6 +5359,34 @@ export interface components {
              * @description In `archived` problems, when the opening and its last showing were over.
              */
             over_at?: string | null;
+            /** @description In `hall-in-use` problems, up to 100 showings that are in the way. */
+            overlaps?: {
+                /**
+                 * Format: date-time
+                 * @description When the other showing ends, or is assumed to.
+                 */
+                ends_at: string;
+                /** @description The hall's id. */
+                hall: string;
+                /** @description The other showing, if the key may see it. */
+                other?: {
+                    /** @description The id of its opening. */
+                    opening: string;
+                    /** @description Its id. */
+                    showing: string;
+                    /** @description Its title. */
+                    title: string;
+                } | null;
+                /** @description The id of the request's showing. */
+                showing: string;
+                /**
+                 * Format: date-time
+                 * @description When the other showing starts.
+                 */
+                starts_at: string;
+                /** @description The venue's id. */
+                venue?: string | null;
+            }[] | null;
             /**
              * Format: date-time
              * @description In `already-repaid` problems, when the refund was marked as paid.
@@ -5353,12 +5497,12 @@ export interface components {
             /** @description Human-readable summary of the problem type. */
             title: string;
             /** @description `urn:usher:problem:` followed by a stable name. */
-            type: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:exchange-unfinished" | "urn:usher:problem:exchange-undone" | "urn:usher:problem:other-difference" | "urn:usher:problem:repaid-elsewhere" | "urn:usher:problem:already-repaid" | "urn:usher:problem:payment-due" | "urn:usher:problem:nothing-due" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:wrong-time" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
+            type: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:out-of-service" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:exchange-unfinished" | "urn:usher:problem:exchange-undone" | "urn:usher:problem:other-difference" | "urn:usher:problem:repaid-elsewhere" | "urn:usher:problem:already-repaid" | "urn:usher:problem:payment-due" | "urn:usher:problem:nothing-due" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:wrong-time" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:halls-unchecked" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
         };
         /** @description The state of an opening or of a queue ticket. */
         ProblemState: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {});
         /** @description `urn:usher:problem:` followed by a stable name. */
-        ProblemType: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:exchange-unfinished" | "urn:usher:problem:exchange-undone" | "urn:usher:problem:other-difference" | "urn:usher:problem:repaid-elsewhere" | "urn:usher:problem:already-repaid" | "urn:usher:problem:payment-due" | "urn:usher:problem:nothing-due" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:wrong-time" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
+        ProblemType: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:out-of-service" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:exchange-unfinished" | "urn:usher:problem:exchange-undone" | "urn:usher:problem:other-difference" | "urn:usher:problem:repaid-elsewhere" | "urn:usher:problem:already-repaid" | "urn:usher:problem:payment-due" | "urn:usher:problem:nothing-due" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:wrong-time" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:halls-unchecked" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
         /**
          * @description An opening, and the showings to add to it.
          * @example {
@@ -5387,12 +5531,6 @@ export interface components {
             programme: components["schemas"]["ScheduleProgramme"];
             /** @description The new showings. One whose `band` is the empty string gets its hall's standard prices. */
             showings?: components["schemas"]["ScheduledShowing"][];
-            /**
-             * @description Whether seats that staff blocked in a single showing are also blocked in the new ones.
-             *
-             *     Known values: `keep`, `release`.
-             */
-            single_blocks?: "keep" | "release" | (string & {}) | null;
         };
         /** @description What adding showings to an opening would do. */
         ProgrammeCheckDocument: {
@@ -5400,10 +5538,8 @@ export interface components {
             halls: components["schemas"]["ProgrammeHallPrices"][];
             /** @description What staff should know, although it is probably intended. */
             notes?: components["schemas"]["ScheduleWarning"][];
-            /** @description For a draft, the plans to publish with it, by name. They keep the venue and time zone of halls without showings. */
-            records?: {
-                [key: string]: Record<string, unknown>;
-            };
+            /** @description The first overlap of each new showing, or in a draft of any. The opening refuses a change that has one. */
+            overlaps?: components["schemas"]["ProgrammeOverlap"][];
             /** @description The requests that make the changes in a published opening. */
             requests: components["schemas"]["ScheduleRequest"][];
             /** @description What is allowed, but probably not intended. */
@@ -5423,6 +5559,39 @@ export interface components {
             /** @description The standard prices, as overrides of the plan's. */
             prices: components["schemas"]["Prices"];
             venue?: string | null;
+        };
+        /** @description A showing for which the opening would refuse the change, as in the problem `hall-in-use`. */
+        ProgrammeOverlap: {
+            /**
+             * Format: date-time
+             * @description Its end, or the one that is assumed.
+             * @example 2036-03-02T12:00:00Z
+             */
+            ends_at: string;
+            /** @example Hall 1 */
+            hall: string;
+            other: components["schemas"]["ProgrammeOverlapOccupant"];
+            /** @example hall-1-0302-1900 */
+            showing: string;
+            /**
+             * Format: date-time
+             * @description The start of the other showing.
+             * @example 2036-03-02T10:00:00Z
+             */
+            starts_at: string;
+            venue?: string | null;
+        };
+        /** @description The showing that is in the hall at that time. */
+        ProgrammeOverlapOccupant: {
+            /**
+             * @description Omitted if it is in the same opening.
+             * @example week-9
+             */
+            opening?: string | null;
+            /** @example premiere */
+            showing: string;
+            /** @example Paper Moons */
+            title: string;
         };
         /** @description New prices for a hall of a published opening. */
         ProgrammePriceChange: {
@@ -6031,8 +6200,6 @@ export interface components {
         };
         /** @description Seat and guest totals. */
         SalesTotal: components["schemas"]["Figures"] & components["schemas"]["DoorFigures"];
-        /** @description Whether blocked seats are also blocked in new showings. */
-        ScheduleBlockChoice: "keep" | "release" | (string & {});
         /** @description A new opening. */
         ScheduleBody: {
             beacon?: components["schemas"]["NamedBeacon"] | null;
@@ -6070,6 +6237,7 @@ export interface components {
              * @description When the opening starts draining automatically.
              */
             drains_at?: string | null;
+            halls?: components["schemas"]["HallFacts"] | null;
             /**
              * Format: date-time
              * @description When the lobby closes and the opening opens.
@@ -6148,6 +6316,11 @@ export interface components {
             policy?: components["schemas"]["PolicySettings"];
             /** @description HTTPS URL of the poster image that visitors see. */
             poster?: string | null;
+            /**
+             * @description True for a load test. Its showings occupy no hall, and lists and reports leave it out.
+             * @example false
+             */
+            rehearsal?: boolean;
             /**
              * @description The showings that the opening sells seats for.
              * @example [
@@ -6252,6 +6425,8 @@ export interface components {
             };
             /** @description The plan's categories. */
             categories?: string[];
+            /** @description The hall's new name, likewise. */
+            hall_name?: string | null;
             /** @description True if the plan has yet to be added to the opening. */
             is_new?: boolean;
             /**
@@ -6279,6 +6454,8 @@ export interface components {
             /** @description The categories with seats that the plan neither prices nor blocks. */
             unpriced?: string[];
             venue?: string | null;
+            /** @description The venue's new name, if it has been renamed. A schedule may use either. Defaults to that in `stated`. */
+            venue_name?: string | null;
         };
         /** @description A row of the schedule, and the showing that it results in. */
         ScheduleLine: {
@@ -6361,12 +6538,6 @@ export interface components {
             schedule_sheet?: string | null;
             /** @description Accept halls that have no prices at all, because your shop states every amount. */
             shop_sets_prices?: boolean;
-            /**
-             * @description Whether seats that staff blocked in a single showing are also blocked in the new showings.
-             *
-             *     Known values: `keep`, `release`.
-             */
-            single_blocks?: "keep" | "release" | (string & {}) | null;
             /** @description Numbers of the lines whose notes or comments change nothing. */
             skip_notes?: string[];
             /**
@@ -6397,21 +6568,30 @@ export interface components {
             ends_at?: string | null;
             /** @description The hall's name. Defaults to `plan`. */
             hall?: string | null;
+            /** @description The hall's new name, if it has been renamed. */
+            hall_name?: string | null;
             /** @example hall-1 */
             plan: string;
+            sale_ended?: boolean;
+            shares_hall?: boolean;
+            /** @example hall-1-0302-1900 */
+            showing?: string;
             /**
              * Format: date-time
              * @example 2036-03-02T10:00:00Z
              */
             starts_at: string;
+            /** @example Paper Moons */
+            title?: string;
             venue?: string | null;
         };
-        /** @description Why standard prices may not be the ones that staff expect. */
+        /**
+         * @description Standard prices that no showing of the hall's last week has. Staff may have repriced the showings without stating a
+         *     new standard.
+         */
         SchedulePriceDoubt: {
-            /** @description True if they come from repricing all upcoming showings, and false if no showing of the last week has them. */
-            is_from_repricing: boolean;
             /**
-             * @description The amounts before the repricing, or the most common ones of that week.
+             * @description The most common amounts of that week.
              * @example Prime 15.00 EUR
              */
             other: string;
@@ -6439,11 +6619,10 @@ export interface components {
             draft?: boolean;
             /** @description The opening's halls: one entry for each combination of plan and venue. */
             halls?: components["schemas"]["ScheduleHall"][];
-            /**
-             * @description The other openings, including closed ones but no rehearsals. A showing gets a warning if one of them uses its
-             *     hall at the same time.
-             */
+            /** @description The other openings, including closed ones but no rehearsals. A showing may not overlap one of theirs. */
             other_openings?: components["schemas"]["ScheduleOtherOpening"][];
+            /** @description True for a load test, whose showings occupy no hall. */
+            rehearsal?: boolean;
             /** @description The opening's showings, as `GET .../showings` lists them. */
             showings?: components["schemas"]["ScheduledShowing"][];
             /** @description The number of booked and held seats of each showing that has any. */
@@ -6463,32 +6642,21 @@ export interface components {
             method: "PUT" | "PATCH" | (string & {});
             /**
              * @description The path below `/v1/openings/{opening}`.
-             * @example /showings/hall-1-0302-1900
+             * @example /showings
              */
             path: string;
             /** @description If set, the request adds a hall: send the plan with this name as its body. */
             plan?: string | null;
             /**
-             * @description A request that needs care. If one for `seats` gets `seats-taken`, send it again without those seats. If a `record`
-             *     fails, the showings are saved, but the hall's standard prices are not.
-             *
-             *     Known values: `seats`, `record`.
-             */
-            purpose?: "seats" | "record" | (string & {}) | null;
-            /**
              * Format: int32
-             * @description Requests of one stage can be sent together, once all those of lower stages have succeeded.
+             * @description Requests of one stage can be sent together, once all those of lower stages have succeeded. One
+             *     request adds and changes all showings, or none. A `PATCH` needs an `Idempotency-Key`.
              */
             stage: number;
         };
         /** @description A request's HTTP method. */
         ScheduleRequestMethod: "PUT" | "PATCH" | (string & {});
-        /**
-         * @description A request that needs care. If one for `seats` gets `seats-taken`, send it again without those seats. If a `record`
-         *     fails, the showings are saved, but the hall's standard prices are not.
-         */
-        ScheduleRequestPurpose: "seats" | "record" | (string & {});
-        /** @description A hall's old and new standard prices. They are equal if a table confirms prices that came from a repricing. */
+        /** @description A hall's old and new standard prices. */
         ScheduleStandardChange: {
             after: components["schemas"]["Prices"];
             before: components["schemas"]["Prices"];
@@ -6546,22 +6714,18 @@ export interface components {
             /**
              * @description What a warning or a note is about. For a value that you do not know, show its `message`.
              *
-             *     Known values: `other-opening`, `after-sale-end`, `uncertain-prices`, `outdated-band`, `lower-prices`, `omitted-day`, `single-block`, `new-standard`, `hall-in-use`, `one-off-prices`, `outdated-table`, `shared-band`, `mistyped-band`.
+             *     Known values: `after-sale-end`, `uncertain-prices`, `outdated-band`, `lower-prices`, `omitted-day`, `new-standard`, `one-off-prices`, `outdated-table`, `shared-band`, `mistyped-band`.
              */
-            kind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "single-block" | "new-standard" | "hall-in-use" | "one-off-prices" | "outdated-table" | "shared-band" | "mistyped-band" | (string & {});
+            kind: "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "new-standard" | "one-off-prices" | "outdated-table" | "shared-band" | "mistyped-band" | (string & {});
             /** @description The cause and the first showings, in English. */
             message: string;
-            /** @description For `other-opening`, the opening that uses the same hall. */
-            opening?: string | null;
-            /** @description For `single-block`, the seats and why they are blocked. */
-            seats?: string | null;
             /** @description The ids of the showings, by start. */
             showings: string[];
             /** @description For `mistyped-band`, the unused band with nearly the same name. */
             similar_band?: string | null;
         };
         /** @description What a warning or a note is about. For a value that you do not know, show its `message`. */
-        ScheduleWarningKind: "other-opening" | "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "single-block" | "new-standard" | "hall-in-use" | "one-off-prices" | "outdated-table" | "shared-band" | "mistyped-band" | (string & {});
+        ScheduleWarningKind: "after-sale-end" | "uncertain-prices" | "outdated-band" | "lower-prices" | "omitted-day" | "new-standard" | "one-off-prices" | "outdated-table" | "shared-band" | "mistyped-band" | (string & {});
         /** @description A showing, before or after an import. */
         ScheduledShowing: {
             /** @description The price band; empty for the standard prices. Remove this field before sending the showing to an opening. */
@@ -6576,6 +6740,10 @@ export interface components {
             plan: string;
             prices?: components["schemas"]["Prices"];
             region?: string | null;
+            /** @description True if its sale has ended for good, so that it occupies only its booked and held seats. */
+            sale_ended?: boolean;
+            /** @description True if another showing may sell the seats that this one's plan blocks, at the same time. */
+            shares_hall?: boolean;
             /** @example hall-1-0302-1900 */
             showing: string;
             /**
@@ -6834,6 +7002,59 @@ export interface components {
         SeatsHeldEvent: components["schemas"]["WebhookEvent"] & {
             data: components["schemas"]["SeatsHeldData"];
         };
+        /**
+         * @description Seats of a hall that can be used again. Their blocks end if they have the reason for which the seats were out of
+         *     service.
+         */
+        SeatsInService: {
+            /**
+             * @description One of the opening's plans of the hall.
+             * @example gangnam-1
+             */
+            plan: string;
+            /**
+             * @description Seat ids of `plan`. The hall's other plans are matched by label, and else by id.
+             * @example [
+             *       "G7"
+             *     ]
+             */
+            seats: string[];
+            /**
+             * @description True also ends the blocks that `plan` itself has for these seats, in its showings that do not share the hall.
+             * @example false
+             */
+            unblock_plan?: boolean;
+            /**
+             * @description The hall's venue. A request can omit it, unless the plan is used at several.
+             * @example Lumen Gangnam
+             */
+            venue?: string | null;
+        };
+        /** @description Seats of a hall that cannot be used. */
+        SeatsOutOfService: {
+            /**
+             * @description One of the opening's plans of the hall.
+             * @example gangnam-1
+             */
+            plan: string;
+            /**
+             * @description The reason for their blocks. It is stored permanently in the log: omit personal data.
+             * @example broken
+             */
+            reason: string;
+            /**
+             * @description Seat ids of `plan`. The hall's other plans are matched by label, and else by id.
+             * @example [
+             *       "G7"
+             *     ]
+             */
+            seats: string[];
+            /**
+             * @description The hall's venue. A request can omit it, unless the plan is used at several.
+             * @example Lumen Gangnam
+             */
+            venue?: string | null;
+        };
         /** @description An opening that sells a listed showing. */
         SellingOpening: {
             /** @example gangnam-week-10 */
@@ -6885,12 +7106,16 @@ export interface components {
             prices?: components["schemas"]["Prices"] | null;
             /** @example Seoul */
             region?: string | null;
+            /** @description True if staff have ended the sale for good. */
+            sale_ended?: boolean;
             /**
              * Format: int32
              * @description Number of seats in the showing.
              * @example 320
              */
             seats: number;
+            /** @description True if another showing may sell the seats that this one's plan blocks, at the same time. */
+            shares_hall?: boolean;
             /** @example gangnam-1-1900 */
             showing: string;
             /**
@@ -6911,6 +7136,23 @@ export interface components {
             };
             /** @example Lumen Gangnam */
             venue?: string | null;
+        };
+        /**
+         * @description Showings to add and to change together. Each id may be listed once.
+         * @example {
+         *       "change": [
+         *         {
+         *           "showing": "gangnam-1-1900",
+         *           "starts_at": "2036-03-09T11:00:00Z"
+         *         }
+         *       ]
+         *     }
+         */
+        ShowingBatchBody: {
+            /** @description New showings. */
+            add?: components["schemas"]["ShowingBody"][];
+            /** @description Changes to existing showings. */
+            change?: components["schemas"]["ShowingChangeBody"][];
         };
         /** @description A showing to include in a new opening. */
         ShowingBody: {
@@ -6936,6 +7178,11 @@ export interface components {
              * @example Seoul
              */
             region?: string | null;
+            /**
+             * @description True lets another showing sell the seats that this one's plan blocks, at the same time.
+             * @example false
+             */
+            shares_hall?: boolean;
             /**
              * @description Showing id.
              * @example gangnam-1-1900
@@ -6973,16 +7220,73 @@ export interface components {
              */
             venue?: string | null;
         };
+        /** @description Changes to one of many showings. Omitted fields are unchanged. */
+        ShowingChangeBody: {
+            /**
+             * @description True cancels the showing: sales stop, every booking is cancelled, and the shop is notified to refund them.
+             *     False resumes sales.
+             */
+            cancelled?: boolean;
+            /**
+             * Format: date-time
+             * @description The showing's end time; null removes it. If omitted, it moves with `starts_at`.
+             */
+            ends_at?: string | null;
+            /** @description The performance's id in your own system; null removes it. */
+            external_id?: string | null;
+            /** @description True refuses the change if a seat is held or booked. */
+            only_if_unsold?: boolean;
+            /**
+             * @description The name of another of the opening's seating plans to switch to. If nothing is held and nothing was
+             *     ever booked, any plan is allowed. Otherwise it must keep every seat's label and price, and can add
+             *     seats.
+             */
+            plan?: string;
+            prices?: components["schemas"]["Prices"] | null;
+            /** @description The venue's city or region; null removes it. */
+            region?: string | null;
+            /** @description True ends the sale for good, also at the box office. Bookings stay valid, and only their seats stay occupied. */
+            sale_ended?: boolean;
+            /** @description True lets another showing sell the seats that this one's plan blocks, at the same time. */
+            shares_hall?: boolean;
+            /**
+             * @description Showing id.
+             * @example gangnam-1-1900
+             */
+            showing: string;
+            /**
+             * Format: date-time
+             * @description The showing's new start time.
+             * @example 2036-03-09T10:00:00Z
+             */
+            starts_at?: string;
+            /** @description The venue's time zone; null derives it as for a new showing. */
+            time_zone?: string | null;
+            /** @description The showing's new title, as shown to visitors. */
+            title?: string;
+            /** @description Replaces all translations of the title: `{}` removes them, and null leaves them unchanged. */
+            titles?: {
+                [key: string]: string;
+            } | null;
+            /** @description The cinema or theatre; null removes it. */
+            venue?: string | null;
+        };
         /** @description The showing after the change. */
         ShowingChangedData: {
             cancelled: boolean;
             /** Format: date-time */
             ends_at?: string | null;
             external_id?: string | null;
+            /** @description The hall's name at the time of the change. Omitted unless it has been renamed. */
+            hall_name?: string | null;
             opening: string;
             plan: string;
             prices?: components["schemas"]["Prices"] | null;
             region?: string | null;
+            /** @description Whether staff ended the sale for good. Bookings stay valid. Omitted if false. */
+            sale_ended?: boolean;
+            /** @description Whether another showing may sell the seats that this one's plan blocks. Omitted if false. */
+            shares_hall?: boolean;
             showing: string;
             /** Format: date-time */
             starts_at: string;
@@ -6992,7 +7296,10 @@ export interface components {
             titles: {
                 [key: string]: string;
             };
+            /** @description The venue's id, which is its first name. */
             venue?: string | null;
+            /** @description The venue's name at the time of the change. Omitted unless it has been renamed. */
+            venue_name?: string | null;
         };
         /** @description A webhook whose `type` is `showing.changed`. */
         ShowingChangedEvent: components["schemas"]["WebhookEvent"] & {
@@ -7023,6 +7330,10 @@ export interface components {
             prices?: components["schemas"]["Prices"] | null;
             /** @description The venue's city or region; null removes it. */
             region?: string | null;
+            /** @description True ends the sale for good, also at the box office. Bookings stay valid, and only their seats stay occupied. */
+            sale_ended?: boolean;
+            /** @description True lets another showing sell the seats that this one's plan blocks, at the same time. */
+            shares_hall?: boolean;
             /**
              * Format: date-time
              * @description The showing's new start time.
@@ -7059,10 +7370,15 @@ export interface components {
              */
             external_id?: string | null;
             /**
-             * @description The hall's display name: the plan's `seating.name`. Omitted if that is blank.
+             * @description The hall's id: the plan's `seating.name`. Omitted if that is blank.
              * @example Hall 1
              */
             hall?: string | null;
+            /**
+             * @description The name that people see, if the hall has been renamed.
+             * @example Dolby Cinema
+             */
+            hall_name?: string | null;
             /**
              * @description Name of the hall's seating plan.
              * @example gangnam-1
@@ -7082,6 +7398,16 @@ export interface components {
              *     ]
              */
             released?: string[];
+            /**
+             * @description True if its sale has ended for good, also at the box office; otherwise omitted.
+             * @example false
+             */
+            sale_ended?: boolean;
+            /**
+             * @description True if another showing may use the seats that its plan blocks at the same time; otherwise omitted.
+             * @example false
+             */
+            shares_hall?: boolean;
             /** @example gangnam-1-1900 */
             showing: string;
             /**
@@ -7106,10 +7432,15 @@ export interface components {
                 [key: string]: string;
             };
             /**
-             * @description The cinema or theatre, if known.
+             * @description The id of the cinema or theatre, which is its first name, if known.
              * @example Lumen Gangnam
              */
             venue?: string | null;
+            /**
+             * @description The name that people see, if the venue has been renamed.
+             * @example Lumen Gangnam Station
+             */
+            venue_name?: string | null;
         };
         /** @description A showing's properties. */
         ShowingFields: {
@@ -7135,6 +7466,11 @@ export interface components {
              * @example Seoul
              */
             region?: string | null;
+            /**
+             * @description True lets another showing sell the seats that this one's plan blocks, at the same time.
+             * @example false
+             */
+            shares_hall?: boolean;
             /**
              * Format: date-time
              * @description When the showing starts.
@@ -7249,6 +7585,24 @@ export interface components {
              * @example 3f1b6c0d9a27e854
              */
             showings_version: string;
+        };
+        /** @description The name that people see for a venue or a hall. Its first name stays its id, which showings and keys go on using. */
+        ShownName: {
+            /**
+             * @description The hall's id, which is the name in its plan. Without it, the venue is renamed.
+             * @example null
+             */
+            hall?: string | null;
+            /**
+             * @description The new name.
+             * @example Lumen Gangnam Station
+             */
+            name: string;
+            /**
+             * @description The venue's id.
+             * @example Lumen Gangnam
+             */
+            venue?: string | null;
         };
         /** @description A minute in which seats of a showing were booked or cancelled, as in `sell_through_v1`. */
         SoldMinute: {
@@ -7393,6 +7747,27 @@ export interface components {
              *     Known values: `free`, `held`, `booked`, `blocked`.
              */
             state: "free" | "held" | "booked" | "blocked" | (string & {});
+        };
+        /** @description A hall's standard prices. They also apply to its other plans that have the same prices as `plan`. */
+        StandardPrices: {
+            /**
+             * Format: date
+             * @description The first business day on which they apply. By default that is today, or for a new opening, any day.
+             * @example 2036-03-10
+             */
+            from?: string | null;
+            /**
+             * @description One of the opening's plans of the hall.
+             * @example gangnam-1
+             */
+            plan: string;
+            /** @description Prices that override the plan's. */
+            prices: components["schemas"]["Prices"];
+            /**
+             * @description The hall's venue. A request can omit it, unless the plan is used at several.
+             * @example Lumen Gangnam
+             */
+            venue?: string | null;
         };
         /**
          * @description An opening's status, byte-identical for all requests within a second. `ETag` covers all fields except
@@ -7838,7 +8213,7 @@ export interface components {
             /** @description The money that each staff key recorded, whichever venue the showing was at. Null while that is unavailable. */
             by_key?: components["schemas"]["KeyLineDocument"][] | null;
             /** @description A line for each day, venue, place of payment and currency in which money moved, earliest day first. */
-            till: components["schemas"]["TillLine"][];
+            till: components["schemas"]["NamedTillLine"][];
         };
         /** @description The money that moved on one day, for one venue, in one place and currency. */
         TillLine: {
@@ -7894,14 +8269,29 @@ export interface components {
             ends_at?: string | null;
             external_id?: string | null;
             /**
-             * @description The hall's name, or else the plan's.
+             * @description The hall's id: the name in its plan, or else the plan's own.
              * @example Hall 1
              */
             hall: string;
+            /**
+             * @description The name that people see, if the hall has been renamed.
+             * @example Dolby Cinema
+             */
+            hall_name?: string | null;
             /** @example concert-2026 */
             opening: string;
             /** @example gangnam-1 */
             plan: string;
+            /**
+             * @description True if its sale has ended for good, so that it occupies only its held and booked seats; otherwise omitted.
+             * @example false
+             */
+            sale_ended?: boolean;
+            /**
+             * @description True if another showing may use the seats that its plan blocks at the same time; otherwise omitted.
+             * @example false
+             */
+            shares_hall?: boolean;
             /** @example gangnam-1-1900 */
             showing: string;
             /**
@@ -7913,6 +8303,11 @@ export interface components {
             /** @example Northern Lights */
             title: string;
             venue?: string | null;
+            /**
+             * @description The name that people see, if the venue has been renamed.
+             * @example Lumen Gangnam Station
+             */
+            venue_name?: string | null;
         };
         /** @description Request statistics for the last 30 seconds. */
         Traffic: {
@@ -7968,8 +8363,16 @@ export interface components {
         VenueDocument: {
             /** @example Seoul */
             region: string | null;
-            /** @example Lumen Gangnam */
+            /**
+             * @description Its id, which is its first name.
+             * @example Lumen Gangnam
+             */
             venue: string;
+            /**
+             * @description The name that people see, if the venue has been renamed.
+             * @example Lumen Gangnam Station
+             */
+            venue_name?: string | null;
         };
         /**
          * @description A payment that staff collected.
@@ -7999,7 +8402,7 @@ export interface components {
              */
             booked: number;
             /**
-             * @description Whether all its showings have ended.
+             * @description Whether all its showings, or their sales, have ended.
              * @example false
              */
             ended: boolean;
@@ -8029,6 +8432,11 @@ export interface components {
             sold_out?: boolean;
             /** @example Lumen Gangnam */
             venue: string;
+            /**
+             * @description The name that people see, if the venue has been renamed.
+             * @example Lumen Gangnam Station
+             */
+            venue_name?: string | null;
         };
         /** @description An opening's seats by venue. */
         VenueSalesDocument: {
@@ -8037,11 +8445,11 @@ export interface components {
             /**
              * Format: int64
              * @description How many other fans asked to wait: their client stated no venue, or one that is no longer listed. `null` while the
-             *     count is unavailable, and for a key that covers only some venues.
+             *     count is unavailable, and for a key that does not reach all showings.
              * @example 4
              */
             others_asked_to_wait?: number | null;
-            /** @description Ordered by name. */
+            /** @description Ordered by id. */
             venues: components["schemas"]["VenueSales"][];
         };
         /** @description The seats left at one venue, over all its showings. */
@@ -8064,8 +8472,13 @@ export interface components {
             seats_left: number;
             /** @example Lumen Gangnam */
             venue: string;
+            /**
+             * @description The name that people see, if the venue has been renamed.
+             * @example Lumen Gangnam Station
+             */
+            venue_name?: string | null;
         };
-        /** @description The venues that have a showing on sale, ordered by name. */
+        /** @description The venues that have a showing on sale, ordered by id. */
         VenueSeatsDocument: {
             /** @example 3.1042 */
             as_of: string;
@@ -8076,7 +8489,7 @@ export interface components {
              */
             wide: boolean;
         };
-        /** @description The venues, ordered by name. */
+        /** @description The venues, ordered by id. */
         VenuesDocument: {
             /** @example 3.1042_7.12 */
             as_of: string;
@@ -9216,6 +9629,15 @@ export interface operations {
             };
             /** @description Problem `forbidden`: these credentials lack permission */
             403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `hall-in-use` lists the showings that overlap */
+            409: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -12384,6 +12806,127 @@ export interface operations {
             };
         };
     };
+    state_hall_facts: {
+        parameters: {
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
+            header: {
+                "Idempotency-Key": string;
+            };
+            path: {
+                opening: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HallFacts"];
+            };
+        };
+        responses: {
+            /** @description The facts hold, and the seats are blocked or free; returns the opening */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OpeningAnswer"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: missing or unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden`: these credentials lack permission */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `too-large` */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unsupported-media-type` */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid`, also for a name that another venue or hall has; `id-reused`. Problem `invalid` identifies the field */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     holds: {
         parameters: {
             query?: {
@@ -14866,6 +15409,136 @@ export interface operations {
             };
         };
     };
+    change_showings: {
+        parameters: {
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
+            header: {
+                "Idempotency-Key": string;
+            };
+            path: {
+                opening: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ShowingBatchBody"];
+            };
+        };
+        responses: {
+            /** @description All showings are as requested; returns the opening */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OpeningAnswer"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: missing or unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden`: these credentials lack permission */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening` or `unknown-showing` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `hall-in-use`, `seats-taken` or `wrong-state`, as for a single showing */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `too-large` */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unsupported-media-type` */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid` names the list, the position and the field; `id-reused`. Problem `invalid` identifies the field */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     get_showing: {
         parameters: {
             query?: {
@@ -15008,7 +15681,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `wrong-state`: the opening is closed */
+            /** @description Problem `hall-in-use` lists the showings that overlap; `wrong-state`: the opening is closed */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -15139,7 +15812,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `hall-in-use` identifies a seat that the new plan does not preserve; `seats-taken` names a seat that fails `only_if_unsold` */
+            /** @description Problem `hall-in-use` lists the showings that overlap, or identifies a seat that the new plan does not preserve; `seats-taken` names a seat that fails `only_if_unsold` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -15352,7 +16025,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `seats-taken` lists each held or booked seat */
+            /** @description Problem `seats-taken` lists each held or booked seat; `out-of-service` */
             409: {
                 headers: {
                     [name: string]: unknown;
