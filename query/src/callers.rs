@@ -1,19 +1,22 @@
 //! Extractors that authenticate and authorise a query's caller. Only this module can read the API keys.
 //!
-//! A key for one venue is refused unless the route's extractor returns a [`VenueAccess`]. Caches hold whole openings, so
-//! such a route narrows each response after it has read from them.
+//! A route keeps a venue's key to its [`VenueAccess`]. Caches hold whole openings, so it narrows each response after it
+//! has read from them. A route that cannot be narrowed uses [`OpeningStaff`].
 
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use serde::Deserialize;
 use usher_events::ids::{OpeningId, ShowingId, Ticket};
 use usher_events::venues::VenueAccess;
-use usher_http::auth::venues::authorize_at_venues;
+use usher_http::as_of::AsOf;
+use usher_http::auth::venues::{authorize_at_venues, other_venue, reaches_all};
 use usher_http::auth::{Caller, KeyConfig, Keys, Right, Scope};
-use usher_http::body::Path;
+use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
 
 use crate::state::{QueryState, view_unavailable};
+use crate::views::after::{AfterParam, RequiredViews};
+use crate::views::cache::Freshness;
 
 /// The valid API keys.
 pub(crate) struct ApiKeys(Keys);
@@ -49,15 +52,78 @@ impl FromRequestParts<QueryState> for StaffKey {
     }
 }
 
-/// Authorises staff who may read all of the opening in the path.
-pub(crate) struct OpeningStaff;
+/// Authorises staff who may read all of the opening in the path. A venue's key must reach all of its showings.
+pub(crate) struct OpeningStaff {
+    opening: OpeningId,
+    venues: VenueAccess,
+}
+
+/// The `after` query parameter, whatever others the route has.
+#[derive(Deserialize)]
+struct AfterQuery {
+    after: Option<AsOf>,
+}
 
 impl FromRequestParts<QueryState> for OpeningStaff {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &QueryState) -> Result<Self, Problem> {
         let (caller, opening) = caller_and_opening(parts, state).await?;
-        caller.authorize_staff_read(Some(&opening)).map(|_| Self)
+        let (_, venues) = authorize_at_venues(&caller, Right::See, &opening)?;
+
+        if !venues.is_all() {
+            let Query(AfterQuery { after }) = Query::from_request_parts(parts, state).await?;
+            AfterParam::new(after).wait_for_views(state, &opening, RequiredViews::Both).await?;
+            state.check_whole_opening(&opening, &venues).await?;
+        }
+        Ok(Self { opening, venues })
+    }
+}
+
+impl OpeningStaff {
+    /// Checks again after a read of sales or staff actions, because another venue's showing may have been added since.
+    pub(crate) async fn check_again(&self, state: &QueryState) -> Result<(), Problem> {
+        state.check_whole_opening(&self.opening, &self.venues).await
+    }
+}
+
+impl QueryState {
+    /// Refuses unless `venues` has all showings of `opening`.
+    ///
+    /// # Errors
+    /// 403 `forbidden` if it has not, 404 for an unknown opening, and 503 if the views cannot tell.
+    pub async fn check_whole_opening(
+        &self,
+        opening: &OpeningId,
+        venues: &VenueAccess,
+    ) -> Result<(), Problem> {
+        if self.is_whole_opening(opening, venues).await? {
+            return Ok(());
+        }
+        self.reject_unknown_opening(opening, 0).await?;
+        Err(other_venue())
+    }
+
+    /// Whether `venues` has all showings that the queue view or the booking view knows in `opening`. The showings are
+    /// never cached, because a stale list would let a key read another venue's data.
+    pub(crate) async fn is_whole_opening(
+        &self,
+        opening: &OpeningId,
+        venues: &VenueAccess,
+    ) -> Result<bool, Problem> {
+        if venues.is_all() {
+            return Ok(true);
+        }
+        let partition = self.partition_of(opening);
+        let changes = self.hall_change_log(opening, partition, Freshness::latest(0)).await?;
+
+        let read = || self.bookings.showings(opening, partition);
+        let mut showings = AfterParam::new(None).read_booking_view(self, partition, read).await?;
+        if showings.position < changes.position && !changes.value.is_list_unchanged_since(showings.position) {
+            let after = AfterParam::new(Some(AsOf::one(partition, changes.position)));
+            showings = after.read_booking_view(self, partition, read).await?;
+        }
+        Ok(reaches_all(venues, showings.value.iter().map(|showing| showing.venue.as_deref())))
     }
 }
 
@@ -127,14 +193,27 @@ struct TicketPath {
 }
 
 /// Authorises the owner of the queue ticket in the path, the merchant, or staff who may read all of its opening.
-pub(crate) struct TicketReader;
+pub(crate) struct TicketReader(Option<OpeningStaff>);
 
 impl FromRequestParts<QueryState> for TicketReader {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &QueryState) -> Result<Self, Problem> {
         let Path(TicketPath { opening, ticket }) = Path::from_request_parts(parts, state).await?;
-        caller(parts, state)?.authorize_ticket_read(&opening, &ticket).map(|()| Self)
+        let caller = caller(parts, state)?;
+
+        if caller.staff().is_ok() {
+            return Ok(Self(Some(OpeningStaff::from_request_parts(parts, state).await?)));
+        }
+        caller.authorize_ticket_read(&opening, &ticket).map(|()| Self(None))
+    }
+}
+
+impl TicketReader {
+    /// See [`OpeningStaff::check_again`].
+    pub(crate) async fn check_again(&self, state: &QueryState) -> Result<(), Problem> {
+        let Some(staff) = &self.0 else { return Ok(()) };
+        staff.check_again(state).await
     }
 }
 
@@ -163,11 +242,6 @@ impl SaleReader {
             }
             caller => Ok(authorize_at_venues(caller, right, &self.opening)?.1),
         }
-    }
-
-    /// Checks that the caller is the merchant, or staff who may read all of the opening.
-    pub(crate) fn authorize_whole_opening(&self) -> Result<(), Problem> {
-        self.caller.authorize_opening_read(&self.opening)
     }
 
     pub(crate) fn is_staff(&self) -> bool {

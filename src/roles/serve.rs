@@ -130,6 +130,7 @@ pub(crate) async fn run(
     let writing = LogWriterContext { state: state.clone(), generated_pass_key: keys.generated_pass_key };
     let registrar = Registrar::new(keys.api.clone(), KeyStore::in_directory(&dir), Some(writing));
     let (commands, mut openapi) = usher_command::http::router(state.clone(), None);
+    let command_api = Some(commands.clone());
     let (commands, site_gate) = shared::with_gate(&config, &state, commands, None, stop.clone());
 
     let maintenance = views.spawn_maintenance(&stop);
@@ -139,7 +140,7 @@ pub(crate) async fn run(
         registrar: Arc::clone(&registrar),
         outbox: webhooks.as_ref().map(Webhooks::outbox),
         views: Some(query_state.clone()),
-        command_api: None,
+        command_api,
         join_rates: Some(Arc::clone(&state.join_rates)),
         extract_log: Some(ExtractLog { log: Arc::clone(&log), receipts: state.receipts.clone() }),
         gate: Some(site_gate),

@@ -53,7 +53,7 @@ pub(super) struct StaffRoutes {
     pub(super) outbox: Option<Arc<dyn Outbox>>,
     /// The views, in a role that serves queries.
     pub(super) views: Option<QueryState>,
-    /// The routes of the `command` role. A role that has no views calls them to check whether an opening exists.
+    /// The command routes, in a role that serves them. They tell whether an opening exists, and which keys reach it.
     pub(super) command_api: Option<Router>,
     /// The join rate limits, in a role that accepts joins.
     pub(super) join_rates: Option<Arc<JoinRateLimits>>,
@@ -108,7 +108,13 @@ impl StaffRoutes {
 
         let routes = vitals::routes(&self, config, layers, stop)
             .merge(keys::routes(self.registrar))
-            .merge(extracts::routes(keys.clone(), self.extract_log, config, stop.clone()))
+            .merge(extracts::routes(
+                keys.clone(),
+                self.extract_log,
+                self.command_api.clone(),
+                config,
+                stop.clone(),
+            ))
             .merge(default_policy::routes(keys.clone(), &config.pages))
             .merge(plan_checks::routes(keys.clone()))
             .merge(schedule_checks::routes(keys.clone()))

@@ -16,9 +16,10 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 use tracing::{info, warn};
 use usher_config::Config;
-use usher_events::ids::OpeningId;
+use usher_events::ids::{Actor, OpeningId};
 use usher_events::time::{Timestamp, rfc3339};
-use usher_http::auth::Keys;
+use usher_http::auth::venues::authorize_at_venues;
+use usher_http::auth::{Keys, Right};
 use usher_http::body;
 use usher_http::problem::{Problem, ProblemType};
 use usher_log::Log;
@@ -206,6 +207,28 @@ struct WebhooksState {
 }
 
 impl WebhooksState {
+    /// Checks that the caller has `right` in all of `opening`, and returns the key's name.
+    async fn authorize(
+        &self,
+        headers: &HeaderMap,
+        right: Right,
+        opening: &OpeningId,
+    ) -> Result<Arc<str>, Problem> {
+        let caller = self.keys.caller(headers)?;
+        let (name, venues) = authorize_at_venues(&caller, right, opening)?;
+
+        if !venues.is_all() {
+            match (&self.views, &self.command_api) {
+                (Some(views), _) => views.check_whole_opening(opening, &venues).await?,
+                (None, Some(api)) => {
+                    drop(usher_command::http::check_whole_opening(api, opening, headers).await?)
+                }
+                (None, None) => return Err(Problem::forbidden("send a venue's key to `query` or `command`")),
+            }
+        }
+        Ok(Arc::clone(name))
+    }
+
     /// Returns the opening's delivery queues. Undelivered webhooks are listed even for an unknown opening,
     /// because a restored log may lack the opening that they are about.
     async fn queues(&self, opening: &OpeningId) -> Result<Vec<DeliveryQueueStatus>, Problem> {
@@ -302,7 +325,7 @@ async fn webhooks(
     body::Path(opening): body::Path<OpeningId>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
+    state.authorize(&headers, Right::See, &opening).await?;
     let receivers = state.queues(&opening).await?.into_iter().map(ReceiverDocument::from).collect();
     Ok(axum::Json(WebhooksDocument { receivers }).into_response())
 }
@@ -333,7 +356,7 @@ async fn redrive(
     body::Path((opening, receiver)): body::Path<(OpeningId, String)>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let actor = state.keys.caller(&headers)?.operator(&opening)?;
+    let actor = Actor::Operator(state.authorize(&headers, Right::Manage, &opening).await?);
     let queues = state.queues(&opening).await?;
     let outbox =
         state.outbox.ok_or_else(|| Problem::not_found("no receiver is configured on this instance"))?;

@@ -16,6 +16,7 @@ use utoipa_axum::routes;
 
 use super::callers::Operator;
 use super::openapi::OpeningResponse;
+use super::sender::Sender;
 use super::{CommandState, SharedState, response};
 use crate::quicknet;
 
@@ -103,10 +104,10 @@ impl Round {
 async fn submit_beacon(
     State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
-    Operator(actor): Operator,
+    Operator(sender): Operator,
     Json(round): Json<Round>,
 ) -> Result<Response, Problem> {
-    submit_round(&state, opening, actor, &round).await
+    submit_round(&state, opening, sender, &round).await
 }
 
 /// Submits a beacon round on behalf of this process, with `name` as the actor.
@@ -116,15 +117,15 @@ pub async fn submit_beacon_as(
     opening: &OpeningId,
     round: &Round,
 ) -> Result<(), Problem> {
-    submit_round(state, opening.clone(), Actor::Timer(name), round).await.map(drop)
+    submit_round(state, opening.clone(), Actor::Timer(name).into(), round).await.map(drop)
 }
 
 async fn submit_round(
     state: &CommandState,
     opening: OpeningId,
-    actor: Actor,
+    sender: Sender,
     round: &Round,
 ) -> Result<Response, Problem> {
     let command = Command::BringBeacon { beacon: round.verify()?, drawn: None };
-    response::created_as_ok(state.decide(opening, None, actor, command).await)
+    response::created_as_ok(state.decide(opening, None, sender, command).await)
 }

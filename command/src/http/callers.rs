@@ -1,13 +1,14 @@
 //! Extractors that authenticate and authorise a command's caller. They run before the body is read, so that
 //! an unauthorised request's body costs nothing.
 //!
-//! An extractor that returns a [`Sender`] accepts a key for one venue. One that returns an [`Actor`] refuses it.
+//! Staff get a [`Sender`], which carries their key's venues to the writer.
 
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use serde::Deserialize;
 use usher_events::ids::{Actor, MAX_REASON_CHARS, OpeningId, Ticket};
 use usher_events::time::Timestamp;
+use usher_events::venues::VenueAccess;
 use usher_http::auth::venues::authorize_at_venues;
 use usher_http::auth::{self, Caller, Right, Scope};
 use usher_http::body::{Path, Query};
@@ -57,27 +58,27 @@ async fn authorize_staff(
     Ok(Sender::at(venues, with_reason(parts, Actor::Operator(name.clone())).await?))
 }
 
-/// Authorises an operator of the opening in the path.
-pub(super) struct Operator(pub(super) Actor);
+/// Authorises an operator of the opening in the path. The writer refuses a venue's key unless it manages the opening.
+pub(super) struct Operator(pub(super) Sender);
 
 impl FromRequestParts<SharedState> for Operator {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         let (caller, opening) = caller_and_opening(parts, state).await?;
-        Ok(Self(with_reason(parts, caller.operator(&opening)?).await?))
+        authorize_staff(parts, &caller, Right::Manage, &opening).await.map(Self)
     }
 }
 
-/// Authorises staff with read access to the opening in the path.
-pub(super) struct ReadOnlyStaff(pub(super) Actor);
+/// Authorises staff with read access to the opening in the path. The read must keep to their venues.
+pub(super) struct ReadOnlyStaff(pub(super) VenueAccess);
 
 impl FromRequestParts<SharedState> for ReadOnlyStaff {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         let (caller, opening) = caller_and_opening(parts, state).await?;
-        Ok(Self(Actor::Operator(caller.authorize_staff_read(Some(&opening))?.clone())))
+        Ok(Self(authorize_at_venues(&caller, Right::See, &opening)?.1))
     }
 }
 
@@ -302,7 +303,7 @@ impl FromRequestParts<SharedState> for VisitManager {
 }
 
 /// Authorises the [`TicketOwner`] or an [`Operator`].
-pub(super) struct OwnerOrOperator(pub(super) Actor);
+pub(super) struct OwnerOrOperator(pub(super) Sender);
 
 impl FromRequestParts<SharedState> for OwnerOrOperator {
     type Rejection = Problem;
@@ -310,9 +311,11 @@ impl FromRequestParts<SharedState> for OwnerOrOperator {
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         match state.keys.caller(&parts.headers)? {
             Caller::Operator(_) | Caller::Staff(_) => {
-                Operator::from_request_parts(parts, state).await.map(|Operator(actor)| Self(actor))
+                Operator::from_request_parts(parts, state).await.map(|Operator(sender)| Self(sender))
             }
-            _ => TicketOwner::from_request_parts(parts, state).await.map(|TicketOwner(actor)| Self(actor)),
+            _ => TicketOwner::from_request_parts(parts, state)
+                .await
+                .map(|TicketOwner(actor)| Self(actor.into())),
         }
     }
 }

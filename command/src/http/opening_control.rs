@@ -43,11 +43,11 @@ macro_rules! state_change {
         async fn $name(
             State(state): State<SharedState>,
             Path(opening): Path<OpeningId>,
-            Operator(actor): Operator,
+            Operator(sender): Operator,
             IdempotencyKey(id): IdempotencyKey,
             Json(EmptyBody {}): Json<EmptyBody>,
         ) -> Result<Response, Problem> {
-            response::created_as_ok(state.decide(opening, Some(id), actor, $command).await)
+            response::created_as_ok(state.decide(opening, Some(id), sender, $command).await)
         }
     };
 }
@@ -93,14 +93,14 @@ struct MessageBody {
 async fn set_message(
     State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
-    Operator(actor): Operator,
+    Operator(sender): Operator,
     Json(body): Json<MessageBody>,
 ) -> Result<Response, Problem> {
     // The client sends no id, so each request is a new command. Retries are safe, because setting the same
     // message changes nothing.
     let id = Some(CommandId(uuid::Uuid::new_v4()));
     response::created_as_ok(
-        state.decide(opening, id, actor, Command::SetMessage { message: body.message }).await,
+        state.decide(opening, id, sender, Command::SetMessage { message: body.message }).await,
     )
 }
 
@@ -130,8 +130,8 @@ struct AdmissionBody {
 async fn admit_manually(
     State(state): State<SharedState>,
     Path((opening, admission)): Path<(OpeningId, AdmissionId)>,
-    Operator(actor): Operator,
+    Operator(sender): Operator,
     Json(body): Json<AdmissionBody>,
 ) -> Result<Response, Problem> {
-    state.decide(opening, None, actor, Command::AdmitByHand { admission, count: body.count }).await
+    state.decide(opening, None, sender, Command::AdmitByHand { admission, count: body.count }).await
 }

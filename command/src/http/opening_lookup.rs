@@ -1,14 +1,15 @@
-//! Tells routes outside this crate whether an opening exists, in a process that has no views.
+//! Tells routes outside this crate what only an opening's writer knows, without views.
 
 use axum::Router;
 use axum::body::Body;
 use axum::extract::Request;
-use axum::http::header;
+use axum::http::{HeaderMap, StatusCode, header};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::Value;
 use tower::ServiceExt;
 use usher_events::ids::{OpeningId, Ticket};
+use usher_http::as_of::AsOf;
 use usher_http::body;
 use usher_http::problem::Problem;
 use usher_opening::Refusal;
@@ -33,4 +34,34 @@ pub async fn reject_unknown_opening(api: &Router, opening: &OpeningId) -> Result
         true => Err(problems::from_refusal(&Refusal::UnknownOpening)),
         false => Ok(()),
     }
+}
+
+/// Refuses unless the key in `headers` reaches all showings of `opening`. Returns the position up to which that holds.
+///
+/// It asks for a source report, which is a read of the whole opening that reaches the owner from any instance.
+pub async fn check_whole_opening(
+    api: &Router,
+    opening: &OpeningId,
+    headers: &HeaderMap,
+) -> Result<AsOf, Problem> {
+    let mut request = Request::post(format!("/v1/openings/{opening}/source-reports"))
+        .header(header::CONTENT_TYPE, "application/json");
+    if let Some(key) = headers.get(header::AUTHORIZATION) {
+        request = request.header(header::AUTHORIZATION, key);
+    }
+    let Ok(response) = api.clone().oneshot(request.body(Body::from("{}")).map_err(Problem::internal)?).await;
+
+    match response.status() {
+        StatusCode::OK => {}
+        StatusCode::FORBIDDEN => return Err(problems::from_refusal(&Refusal::OtherVenue)),
+        StatusCode::NOT_FOUND => return Err(problems::from_refusal(&Refusal::UnknownOpening)),
+        StatusCode::GONE => {
+            let detail = "an archived opening's venues are no longer known: use a key without a venue";
+            return Err(Problem::forbidden(detail));
+        }
+        _ => return Err(problems::owner_changed()),
+    }
+    let document = body::read(response.into_body(), body::SMALL_LIMIT_BYTES).await?;
+    let mut document: Value = serde_json::from_slice(&document).map_err(Problem::internal)?;
+    serde_json::from_value(document["as_of"].take()).map_err(Problem::internal)
 }

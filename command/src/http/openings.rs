@@ -287,13 +287,13 @@ pub(super) fn deserialize_present_time<'de, D: Deserializer<'de>>(
 async fn reschedule_opening(
     State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
-    Operator(actor): Operator,
+    Operator(sender): Operator,
     IdempotencyKey(id): IdempotencyKey,
     Json(body): Json<RescheduleBody>,
 ) -> Result<Response, Problem> {
     let RescheduleBody { title, titles, poster, opens_at, drains_at, closes_at } = body;
     let command = Command::Reschedule { title, titles, poster, opens_at, drains_at, closes_at };
-    response::created_as_ok(state.decide(opening, Some(id), actor, command).await)
+    response::created_as_ok(state.decide(opening, Some(id), sender, command).await)
 }
 
 /// Update the policy with a JSON merge patch.
@@ -315,12 +315,12 @@ async fn reschedule_opening(
 async fn change_policy(
     State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
-    Operator(actor): Operator,
+    Operator(sender): Operator,
     IdempotencyKey(id): IdempotencyKey,
     Json(patch): Json<Value>,
 ) -> Result<Response, Problem> {
     check_policy_patch(&state, &patch)?;
-    response::created_as_ok(state.decide(opening, Some(id), actor, Command::ChangePolicy { patch }).await)
+    response::created_as_ok(state.decide(opening, Some(id), sender, Command::ChangePolicy { patch }).await)
 }
 
 /// Rejects policy rules that this deployment cannot enforce.
@@ -397,9 +397,9 @@ struct PlanBody {
 async fn add_plan(
     State(state): State<SharedState>,
     Path((opening, name)): Path<(OpeningId, PlanName)>,
-    Operator(actor): Operator,
+    Operator(sender): Operator,
     JsonWithPlans(body): JsonWithPlans<PlanBody>,
 ) -> Result<Response, Problem> {
     let plan = Box::new(Plan::new(body.seating.into(), body.details));
-    state.decide(opening, None, actor, Command::AddPlan { name, plan }).await
+    state.decide(opening, None, sender, Command::AddPlan { name, plan }).await
 }

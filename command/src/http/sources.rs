@@ -86,7 +86,7 @@ struct SourceReport {
 async fn report_sources(
     State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
-    ReadOnlyStaff(_actor): ReadOnlyStaff,
+    ReadOnlyStaff(venues): ReadOnlyStaff,
     Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, ErrorResponse> {
     #[derive(Serialize)]
@@ -96,7 +96,9 @@ async fn report_sources(
         as_of: AsOf,
     }
 
-    let read = Read::new(Priority::High, |opening| Ok(opening.source_report()));
+    let read = Read::new(Priority::High, move |opening| {
+        opening.check_manages(&venues).map(|()| opening.source_report())
+    });
     let (report, as_of) = state.read(&opening, read.proving_ownership()).await?;
     Ok(response::json_response(StatusCode::OK, &Body { report, as_of })?)
 }
@@ -126,10 +128,10 @@ struct SourceRuleBody {
 async fn set_source_rule(
     State(state): State<SharedState>,
     Path((opening, source)): Path<(OpeningId, Source)>,
-    Operator(actor): Operator,
+    Operator(sender): Operator,
     Json(SourceRuleBody { rule }): Json<SourceRuleBody>,
 ) -> Result<Response, Problem> {
-    response::created_as_ok(state.decide(opening, None, actor, Command::RuleSource { source, rule }).await)
+    response::created_as_ok(state.decide(opening, None, sender, Command::RuleSource { source, rule }).await)
 }
 
 /// The query parameters of a source removal. Unknown ones are rejected, so that a misspelt `block` does not
@@ -167,15 +169,15 @@ struct RemovalParams {
 async fn remove_source_tickets(
     State(state): State<SharedState>,
     Path((opening, source)): Path<(OpeningId, Source)>,
-    Operator(actor): Operator,
+    Operator(sender): Operator,
     Query(RemovalParams { block, signed_in, .. }): Query<RemovalParams>,
 ) -> Result<Response, Problem> {
-    let reason = required_reason(&actor)?;
+    let reason = required_reason(&sender.actor)?;
     let partition = state.writers.partition_of(&opening);
 
     if block {
         let command = Command::RuleSource { source, rule: SourceRule::Blocked };
-        let reply = state.submit(&opening, None, actor.clone(), command)?.await;
+        let reply = state.submit(&opening, None, sender.clone(), command)?.await;
         if !matches!(reply, Ok(Reply::Done { .. })) {
             return response::respond(&opening, partition, reply);
         }
@@ -185,7 +187,7 @@ async fn remove_source_tickets(
     // exact, because no join is processed between the event and its reply.
     loop {
         let command = Command::RemoveSource { source, signed_in, reason: reason.clone() };
-        let reply = state.submit(&opening, None, actor.clone(), command)?.await;
+        let reply = state.submit(&opening, None, sender.clone(), command)?.await;
         let has_more = matches!(&reply, Ok(Reply::Done { created: true, resource, .. })
             if matches!(**resource, CommandResult::Source(left) if left.tickets > 0 || signed_in && left.signed_in > 0));
         if !has_more {

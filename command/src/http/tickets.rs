@@ -142,13 +142,13 @@ async fn join(
 async fn leave_queue(
     State(state): State<SharedState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
-    OwnerOrOperator(actor): OwnerOrOperator,
+    OwnerOrOperator(sender): OwnerOrOperator,
 ) -> Result<Response, Problem> {
-    let command = match actor {
+    let command = match sender.actor {
         Actor::Visitor(_) => Command::Leave { ticket },
-        _ => Command::Remove { ticket, reason: sources::required_reason(&actor)? },
+        _ => Command::Remove { ticket, reason: sources::required_reason(&sender.actor)? },
     };
-    response::created_as_ok(state.decide(opening, None, actor, command).await)
+    response::created_as_ok(state.decide(opening, None, sender, command).await)
 }
 
 /// Join the waitlist.

@@ -18,6 +18,7 @@ use serde::Deserialize;
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq;
 use usher_events::ids::{Actor, Hash, OpeningId, Ticket};
+use usher_events::venues::VenueAccess;
 
 pub use self::roles::{KeyKind, Right, Scope};
 use crate::problem::{Problem, ProblemType};
@@ -39,7 +40,7 @@ pub struct KeyConfig {
     #[serde(default)]
     pub scopes: Vec<Scope>,
     /// Restricts the key to openings whose ids begin with one of these prefixes. If empty, it covers all
-    /// openings. A staff key's prefix may end in a venue, as in `national-@Jeju`, to cover only the showings there.
+    /// openings. A staff key with an entry such as `@Jeju` reaches only the showings at that venue.
     #[serde(default)]
     pub prefixes: Vec<String>,
 }
@@ -54,13 +55,12 @@ impl KeyConfig {
         // Only an unrestricted key may manage keys, or its holder could create one without those
         // restrictions.
         let is_unrestricted = self.prefixes.is_empty() && self.has_scope(Scope::Read);
-        let has_whole_openings = self.covers_any_whole_opening();
 
-        self.kind.rights().iter().copied().filter(move |right| {
-            self.has_scope(right.scope())
-                && (*right != Right::Keys || is_unrestricted)
-                && (right.is_granted_by_venue() || has_whole_openings)
-        })
+        self.kind
+            .rights()
+            .iter()
+            .copied()
+            .filter(move |right| self.has_scope(right.scope()) && (*right != Right::Keys || is_unrestricted))
     }
 }
 
@@ -97,12 +97,10 @@ impl Key {
     }
 
     fn check_access(&self, scope: Scope, opening: Option<&OpeningId>) -> Result<(), Problem> {
-        if let Some(opening) = opening.filter(|opening| !self.config.covers_whole(opening)) {
-            return Err(Problem::forbidden(if self.config.venues_in(opening).is_empty() {
-                "this key is restricted to other openings"
-            } else {
-                "this key covers only its venues' showings in this opening, and this request concerns all of it"
-            }));
+        match opening.map_or(Some(VenueAccess::All), |opening| self.config.access_to(opening)) {
+            Some(VenueAccess::All) => {}
+            Some(VenueAccess::Only(_)) => return Err(venues::other_venue()),
+            None => return Err(Problem::forbidden("this key is restricted to other openings")),
         }
         if !self.config.has_scope(scope) {
             return Err(Problem::forbidden("this key lacks the required scope"));
@@ -343,27 +341,6 @@ impl Caller {
                 Err(Problem::forbidden("a staff key is required"))
             }
         }
-    }
-
-    /// Checks `right` and returns the actor. The log records all staff as operators, distinguished by key
-    /// name.
-    fn authorize_actor(&self, right: Right, opening: &OpeningId) -> Result<Actor, Problem> {
-        self.authorize(right, Some(opening)).map(|name| Actor::Operator(Arc::clone(name)))
-    }
-
-    /// Checks that the caller may manage `opening`, and returns the actor.
-    pub fn operator(&self, opening: &OpeningId) -> Result<Actor, Problem> {
-        self.authorize_actor(Right::Manage, opening)
-    }
-
-    /// Checks that the caller may sell the seats of `opening` for the house, and returns the actor.
-    pub fn box_office(&self, opening: &OpeningId) -> Result<Actor, Problem> {
-        self.authorize_actor(Right::Sell, opening)
-    }
-
-    /// Checks that the caller may check in the guests of `opening`, and returns the actor.
-    pub fn door(&self, opening: &OpeningId) -> Result<Actor, Problem> {
-        self.authorize_actor(Right::CheckIn, opening)
     }
 
     /// Checks that the caller may read the staff views of `opening`, or of the whole deployment if that is

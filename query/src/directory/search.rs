@@ -93,8 +93,8 @@ struct SearchDocument {
 
 /// Find a booking or a visitor in all current openings, for staff.
 ///
-/// It covers those that the key may read, except rehearsals. A door key finds only bookings. A key for one venue
-/// finds only its bookings and refunds.
+/// It covers those that the key may read, except rehearsals. A door key finds only bookings. A venue's key
+/// finds its bookings and refunds, and visitors only in openings whose showings it all reaches.
 #[utoipa::path(
     get, path = "/v1/search", operation_id = "search", tag = "console",
     security(("operator" = [])),
@@ -124,19 +124,17 @@ async fn search(
 
     let search = BookingSearch::new(q.trim());
     let booked = state.directory.openings_with(&ids, &search).await.map_err(view_unavailable)?;
-    let sees_visitors = |opening: &&OpeningId| staff.venues_in(opening).is_ok_and(|venues| venues.is_all());
-    let with_visitors = Vec::from_iter(ids.iter().filter(sees_visitors).cloned());
-    let joined = if sees_all { state.openings_joined(&with_visitors, q.trim()).await? } else { Vec::new() };
+    let joined = if sees_all { state.openings_joined(&ids, q.trim()).await? } else { Vec::new() };
     ids.retain(|opening| booked.contains(opening) || joined.contains(opening));
 
     let mut openings = Vec::new();
     for opening in ids {
-        let has_visitor = joined.contains(&opening);
         let venues = staff.venues_in(&opening)?;
+        let has_visitor = joined.contains(&opening) && state.is_whole_opening(&opening, &venues).await?;
         let matches = state.matches_in(opening, &venues, &search, sees_all).await?;
 
         // The directory knows no venues, so all that it found may be at others.
-        if venues.is_all() || matches.has_sales() {
+        if venues.is_all() || has_visitor || matches.has_sales() {
             openings.push(OpeningMatches { has_visitor, ..matches });
         }
         if openings.len() == MAX_OPENINGS {

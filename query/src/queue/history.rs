@@ -136,7 +136,7 @@ async fn get_history(
     State(state): State<QueryState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
     Query(after): Query<AfterParam>,
-    _: TicketReader,
+    reader: TicketReader,
 ) -> Result<Response, Problem> {
     let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Queue).await?;
     let read = state.queues.ticket(&opening, partition, &ticket);
@@ -167,6 +167,8 @@ async fn get_history(
         let view = state.queues.ticket(&opening, partition, &from).await.map_err(view_unavailable)?;
         (current, earlier) = (from, view.value.and_then(|view| view.moved_from));
     }
+
+    reader.check_again(&state).await?;
 
     let drawn_number = view.number.filter(|number| drawn.is_some_and(|drawn| *number <= drawn));
     private_json(&HistoryDocument {

@@ -40,7 +40,7 @@ struct ConsoleDocument {
     #[schema(example = "box-office")]
     name: String,
     role: KeyKind,
-    /// The key's permissions. In an opening of which it covers only some venues, `manage` does not apply.
+    /// The key's permissions. For a venue's key, `manage` applies only in openings whose showings it all reaches.
     may: Vec<Right>,
     /// Opening id prefixes that the key is restricted to, each optionally followed by `@` and a venue; empty if unrestricted.
     #[schema(example = json!(["concert-"]))]
@@ -107,10 +107,11 @@ async fn staff_actions(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
     Query(after): Query<AfterParam>,
-    _: OpeningStaff,
+    staff: OpeningStaff,
 ) -> Result<Response, Problem> {
     let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
     let found = state.bookings.operated(&opening, partition).await.map_err(view_unavailable)?;
+    staff.check_again(&state).await?;
     if found.value.is_empty() {
         state.reject_unknown_opening(&opening, at_least).await?;
     }

@@ -156,8 +156,7 @@ impl<L: StaffList> ListRequest<L> {
         let own = reader.channel_ticket()?.filter(|_| list.owner_filter().is_some());
         let venues = match (own, L::RIGHT_BY_VENUE) {
             (Some(_), _) => VenueAccess::All,
-            (None, Some(right)) => reader.venues(right)?,
-            (None, None) => reader.authorize_whole_opening().map(|()| VenueAccess::All)?,
+            (None, right) => reader.venues(right.unwrap_or(Right::See))?,
         };
 
         let invalid = |problem| Problem::invalid("channel", problem);
@@ -212,6 +211,9 @@ impl<L: StaffList> ListRequest<L> {
                 list.read_page(&state, &opening, paging)
             })
             .await?;
+        if L::RIGHT_BY_VENUE.is_none() {
+            state.check_whole_opening(&opening, &list.venues).await?;
+        }
         if found.value.rows.is_empty() {
             state.reject_unknown_opening(&opening, at_least).await?;
         }

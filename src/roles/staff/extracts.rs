@@ -5,6 +5,7 @@ use std::io;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use axum::Router;
 use axum::body::Body;
 use axum::extract::State;
 use axum::http::HeaderMap;
@@ -16,8 +17,11 @@ use tokio::sync::{Mutex, mpsc};
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
 use usher_backup::extract::{Chunk, ExtractWriter, Header, WriteError};
+use usher_command::http::check_whole_opening;
 use usher_config::Config;
 use usher_events::ids::OpeningId;
+use usher_events::venues::VenueAccess;
+use usher_http::auth::venues::authorize_at_venues;
 use usher_http::auth::{Keys, Right};
 use usher_http::body::{Path, Query};
 use usher_http::key_ring::PublicKey;
@@ -54,6 +58,7 @@ pub(in crate::roles) struct ExtractLog {
 struct ExtractsState {
     keys: Keys,
     log: Option<ExtractLog>,
+    command_api: Option<Router>,
     partitions: u32,
     skipped_records: Vec<(Partition, Offset)>,
     extract_lock: Arc<Mutex<()>>,
@@ -63,13 +68,14 @@ struct ExtractsState {
 pub(super) fn routes(
     keys: Keys,
     log: Option<ExtractLog>,
+    command_api: Option<Router>,
     config: &Config,
     stop: CancellationToken,
 ) -> OpenApiRouter {
     let skipped_records = config.writer.pass_over.iter().map(|at| (at.partition, at.offset)).collect();
     let partitions = config.log.partitions;
     let extract_lock = Arc::default();
-    let state = ExtractsState { keys, log, partitions, skipped_records, extract_lock, stop };
+    let state = ExtractsState { keys, log, command_api, partitions, skipped_records, extract_lock, stop };
     OpenApiRouter::new().routes(routes!(download_extract)).with_state(state)
 }
 
@@ -108,10 +114,16 @@ async fn download_extract(
     _: Query<NoParams>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let ExtractsState { keys, log, partitions, skipped_records, extract_lock, stop } = state;
-    let by = Arc::clone(keys.caller(&headers)?.authorize(Right::Manage, Some(&opening))?);
-    let ExtractLog { log, receipts } =
-        log.ok_or_else(|| Problem::not_found("only `serve` and `command` make extracts"))?;
+    let ExtractsState { keys, log, command_api, partitions, skipped_records, extract_lock, stop } = state;
+    let caller = keys.caller(&headers)?;
+    let (by, venues) = authorize_at_venues(&caller, Right::Manage, &opening)?;
+    let (ExtractLog { log, receipts }, command_api) =
+        log.zip(command_api).ok_or_else(|| Problem::not_found("only `serve` and `command` make extracts"))?;
+    // A venue's extract ends where its key was checked, so that it lacks a showing that another venue gets meanwhile.
+    let checked_at = match venues {
+        VenueAccess::All => None,
+        VenueAccess::Only(_) => Some(check_whole_opening(&command_api, &opening, &headers).await?),
+    };
 
     let extract_lock = extract_lock
         .try_lock_owned()
@@ -122,7 +134,8 @@ async fn download_extract(
     let receipt_keys = receipts.as_deref().map(public_keys).transpose()?.unwrap_or_default();
     let header = Header::new(opening.clone(), partitions, receipt_keys);
     let source = LogSource::new(log, [(header.partition(), 0)]);
-    let extraction = ExtractWriter::new(header, None, skipped_records).map_err(Problem::internal)?;
+    let end = checked_at.map(|as_of| as_of.position(header.partition()));
+    let extraction = ExtractWriter::new(header, end, skipped_records).map_err(Problem::internal)?;
 
     let (sender, mut receiver) = mpsc::channel(1);
     let runtime = Handle::current();

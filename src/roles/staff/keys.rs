@@ -204,8 +204,9 @@ struct KeyBody {
     #[schema(example = "door-1")]
     name: String,
     role: KeyKind,
-    /// Opening id prefixes to restrict the key to. Without any, it is unrestricted. A staff key's prefix may end in a
-    /// venue, as in `national-@Jeju`. In those openings the key then reaches only that venue's showings, and cannot manage.
+    /// Opening id prefixes to restrict the key to. Without any, it is unrestricted. A staff key's entry may end in a
+    /// venue's id, as in `@Jeju` or `national-@Jeju`. The key then reaches only that venue's showings in all of its
+    /// openings, and manages only openings without another venue.
     #[serde(default)]
     #[schema(value_type = Vec<String>, max_items = 20)]
     prefixes: Vec<String>,

@@ -15,7 +15,8 @@ use tokio_util::sync::CancellationToken;
 use usher_command::http::gate::{Gate, SiteStatus};
 use usher_config::Config;
 use usher_events::time::Timestamp;
-use usher_http::auth::Keys;
+use usher_http::auth::venues::authorize_at_venues;
+use usher_http::auth::{Keys, Right};
 use usher_http::body::Query;
 use usher_http::problem::Problem;
 use usher_http::server::Readiness;
@@ -214,7 +215,10 @@ async fn vitals(
     caller.authorize_staff_read(None)?;
 
     let mut gate_sites = state.gate.as_ref().map(Gate::sites).unwrap_or_default();
-    gate_sites.retain(|site| caller.authorize_staff_read(Some(&site.opening)).is_ok());
+    // A site's waiting room is at no venue.
+    gate_sites.retain(|site| {
+        authorize_at_venues(&caller, Right::See, &site.opening).is_ok_and(|(_, venues)| venues.includes(None))
+    });
     let clock_off_ms = clock_skew_ms(&state.store).await;
 
     Ok(Json(VitalsDocument {

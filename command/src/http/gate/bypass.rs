@@ -7,7 +7,7 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use axum::response::Response;
 use serde::Serialize;
-use usher_events::ids::{Actor, CommandId, OpeningId};
+use usher_events::ids::{CommandId, OpeningId};
 use usher_http::as_of::AsOf;
 use usher_http::body::{Json, Path};
 use usher_http::problem::Problem;
@@ -18,6 +18,7 @@ use uuid::Uuid;
 
 use super::room::owned_openings;
 use crate::http::callers::Operator;
+use crate::http::sender::Sender;
 use crate::http::tickets::EmptyBody;
 use crate::http::{CommandState, SharedState, problems, response};
 use crate::writer::Reply;
@@ -51,10 +52,10 @@ struct GateBypassResponse {
 async fn start_gate_bypass(
     State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
-    Operator(actor): Operator,
+    Operator(sender): Operator,
     Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, Problem> {
-    set_bypass(&state, &opening, &actor, true).await
+    set_bypass(&state, &opening, &sender, true).await
 }
 
 /// Stop letting everybody through the gate.
@@ -71,15 +72,15 @@ async fn start_gate_bypass(
 async fn end_gate_bypass(
     State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
-    Operator(actor): Operator,
+    Operator(sender): Operator,
 ) -> Result<Response, Problem> {
-    set_bypass(&state, &opening, &actor, false).await
+    set_bypass(&state, &opening, &sender, false).await
 }
 
 async fn set_bypass(
     state: &CommandState,
     first: &OpeningId,
-    actor: &Actor,
+    sender: &Sender,
     bypass: bool,
 ) -> Result<Response, Problem> {
     if first.as_str().contains("--") {
@@ -101,7 +102,7 @@ async fn set_bypass(
         // Each request gets a new command id. Retries are safe, because setting the flag is idempotent.
         let id = Some(CommandId(Uuid::new_v4()));
         let command = Command::ChangeGate { bypass: Some(bypass), rollover: None };
-        match state.submit(opening, id, actor.clone(), command)?.await {
+        match state.submit(opening, id, sender.clone(), command)?.await {
             Ok(Reply::Done { position: decided_at, .. }) => position = decided_at,
             failure => return response::respond(opening, partition, failure),
         }

@@ -28,7 +28,7 @@ impl FromRequestParts<SharedState> for Programmer {
 
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         let Operator(sender) = Operator::from_request_parts(parts, state).await?;
-        Ok(Self { sender: Sender::from(sender), caller: Some(state.keys.caller(&parts.headers)?) })
+        Ok(Self { sender, caller: Some(state.keys.caller(&parts.headers)?) })
     }
 }
 

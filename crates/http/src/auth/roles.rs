@@ -84,14 +84,6 @@ impl Right {
         }
     }
 
-    /// Whether a key has this permission in an opening of which it covers only some venues.
-    pub(super) fn is_granted_by_venue(self) -> bool {
-        match self {
-            Self::See | Self::Guests | Self::Sell | Self::CheckIn => true,
-            Self::Manage | Self::Keys => false,
-        }
-    }
-
     /// The error message for a caller who lacks this permission.
     pub(super) fn denial_message(self) -> &'static str {
         match self {

@@ -84,8 +84,8 @@ fn a_visitor_is_identified_by_the_hash_of_their_secret() {
 #[test]
 fn an_operators_key_covers_its_openings_only() {
     let caller = caller(OPERATOR_KEY);
-    assert_eq!(caller.operator(&opening("concert-1")), Ok(Actor::Operator("box-office".into())));
-    assert_eq!(http_status(caller.operator(&opening("play-1"))), 403);
+    assert_eq!(caller.authorize(Right::Manage, Some(&opening("concert-1"))), Ok(&"box-office".into()));
+    assert_eq!(http_status(caller.authorize(Right::Manage, Some(&opening("play-1")))), 403);
     assert_eq!(http_status(caller.merchant(&opening("concert-1"))), 403);
     assert!(caller.can_read(&opening("concert-1"), &Ticket([0; 32])));
     assert!(!caller.can_read(&opening("play-1"), &Ticket([0; 32])));
@@ -95,7 +95,7 @@ fn an_operators_key_covers_its_openings_only() {
 fn a_merchant_key_can_settle_payments_but_not_manage_openings() {
     let caller = caller(MERCHANT_KEY);
     assert_eq!(caller.merchant(&opening("a")), Ok(Actor::Merchant("till".into())));
-    assert_eq!(http_status(caller.operator(&opening("a"))), 403);
+    assert_eq!(http_status(caller.authorize(Right::Manage, Some(&opening("a")))), 403);
     assert_eq!(http_status(caller.visitor_of(&Ticket([0; 32]))), 403);
 }
 
@@ -103,7 +103,7 @@ fn a_merchant_key_can_settle_payments_but_not_manage_openings() {
 fn a_read_only_key_cannot_send_commands() {
     let caller = caller(READ_ONLY_KEY);
     assert!(caller.can_read(&opening("a"), &Ticket([0; 32])));
-    assert_eq!(http_status(caller.operator(&opening("a"))), 403);
+    assert_eq!(http_status(caller.authorize(Right::Manage, Some(&opening("a")))), 403);
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn unknown_credentials_get_401_and_missing_ones_are_anonymous() {
         assert_eq!(keys().caller(&headers(wrong)).unwrap_err().status().as_u16(), 401, "{wrong}");
     }
     assert_eq!(keys().caller(&HeaderMap::new()).unwrap(), Caller::Anonymous);
-    assert_eq!(http_status(Caller::Anonymous.operator(&opening("a"))), 401);
+    assert_eq!(http_status(Caller::Anonymous.authorize(Right::Manage, Some(&opening("a")))), 401);
     assert_eq!(http_status(Caller::Anonymous.merchant(&opening("a"))), 401);
     assert_eq!(http_status(Caller::Anonymous.visitor_of(&Ticket([0; 32]))), 401);
     assert!(!Caller::Anonymous.can_read(&opening("a"), &Ticket([0; 32])));
@@ -156,9 +156,9 @@ fn each_role_has_exactly_its_permissions_and_only_in_its_openings() {
             ("figures", caller.authorize_staff_read(Some(&at)).is_ok()),
             ("histories", caller.can_read(&at, &Ticket([0; 32]))),
             ("guests", caller.authorize(Right::Guests, Some(&at)).is_ok()),
-            ("sell", caller.box_office(&at).is_ok()),
-            ("door", caller.door(&at).is_ok()),
-            ("manage", caller.operator(&at).is_ok()),
+            ("sell", caller.authorize(Right::Sell, Some(&at)).is_ok()),
+            ("door", caller.authorize(Right::CheckIn, Some(&at)).is_ok()),
+            ("manage", caller.authorize(Right::Manage, Some(&at)).is_ok()),
             ("keys", caller.authorize(Right::Keys, None).is_ok()),
             ("settle", caller.merchant(&at).is_ok()),
         ];
@@ -181,4 +181,49 @@ fn each_role_has_exactly_its_permissions_and_only_in_its_openings() {
     }
     assert_eq!(allowed_actions(KeyKind::Operator, &[Scope::Write], &[]), "sell door manage");
     assert_eq!(allowed_actions(KeyKind::Door, &[Scope::Read], &[]), "guests");
+}
+
+fn caller_with(kind: KeyKind, prefixes: &[&str]) -> Caller {
+    let (key, config) = generate_key("somebody", kind);
+    let prefixes = prefixes.iter().map(ToString::to_string).collect();
+    let keys = Keys::new(vec![KeyConfig { prefixes, ..config }]).unwrap();
+
+    keys.caller(&headers(&format!("Bearer {}", key.expose_secret()))).unwrap()
+}
+
+#[test]
+fn a_key_that_names_a_venue_is_kept_to_it_whichever_entry_matches() {
+    let only = |keys: &[&str]| Some(VenueAccess::Only(keys.iter().map(ToString::to_string).collect()));
+    let released = ["seoul-", "national-@Seoul"].as_slice();
+
+    for (prefixes, id, expected) in [
+        (released, "seoul-w1", only(&["seoul", ""])),
+        (released, "seoul-east-w1", only(&["seoul", ""])),
+        (released, "national-lights", only(&["seoul"])),
+        (released, "jeju-w1", None),
+        (&["@Seoul"], "jeju-w1", only(&["seoul"])),
+        (&["a-@Seoul", "b-@Jeju"], "a-1", only(&["seoul", "jeju"])),
+        (&["seoul-"], "seoul-east-w1", Some(VenueAccess::All)),
+        (&["seoul-", "national-@"], "seoul-w1", Some(VenueAccess::All)),
+        (&["seoul-", "national-@"], "national-lights", None),
+    ] {
+        let caller = caller_with(KeyKind::Operator, prefixes);
+        let access = venues::authorize_at_venues(&caller, Right::Manage, &opening(id)).ok().map(|it| it.1);
+        let is_whole = expected == Some(VenueAccess::All);
+
+        assert_eq!(access, expected, "{prefixes:?} in {id}");
+        assert_eq!(
+            caller.authorize(Right::See, Some(&opening(id))).is_ok(),
+            is_whole,
+            "{prefixes:?} in {id}"
+        );
+    }
+}
+
+#[test]
+fn a_venue_in_the_settings_of_a_merchant_key_is_ignored() {
+    let caller = caller_with(KeyKind::Merchant, &["seoul-", "national-@Seoul"]);
+
+    assert_eq!(http_status(caller.merchant(&opening("seoul-w1"))), 200);
+    assert_eq!(http_status(caller.merchant(&opening("national-lights"))), 403);
 }

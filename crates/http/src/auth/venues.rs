@@ -1,13 +1,14 @@
-//! Keys for one venue. An entry of a key's `prefixes` may end in a venue, as in `national-@Jeju`.
+//! Keys for a venue. An entry of a staff key's `prefixes` may end in a venue, as in `@Jeju` or `national-@Jeju`.
 //!
-//! No opening's id contains `@`, so such an entry matches nothing as a prefix. [`Caller::authorize`] therefore
-//! refuses it. A route that can keep to a venue opts in through [`authorize_at_venues`].
+//! Such a key is kept to its venues in every opening, also under its plain prefixes, because an opening's id says
+//! nothing reliable about where its showings are. [`Caller::authorize`] knows no showings, and therefore refuses the
+//! key for any opening. A route that keeps to the venues opts in through [`authorize_at_venues`].
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use usher_events::ids::{InvalidId, OpeningId};
-use usher_events::venues::{VenueAccess, name_key};
+use usher_events::venues::{VenueAccess, name_key, venue_key};
 
 use super::{Caller, KeyConfig, KeyKind, Right};
 use crate::problem::Problem;
@@ -19,46 +20,56 @@ pub fn other_venue() -> Problem {
     Problem::forbidden("this key is restricted to other venues").with("reason", "other-venue")
 }
 
-/// Like [`Caller::authorize`], but also accepts a key that covers only some venues of `opening`. The caller must then
-/// keep to the returned venues.
+/// Like [`Caller::authorize`], but also accepts a key for a venue. The caller must then keep to the returned venues.
 pub fn authorize_at_venues<'a>(
     caller: &'a Caller,
     right: Right,
     opening: &OpeningId,
 ) -> Result<(&'a Arc<str>, VenueAccess), Problem> {
-    let venues = match caller {
-        Caller::Operator(key) | Caller::Staff(key) if right.is_granted_by_venue() => {
-            key.config.venues_in(opening)
-        }
-        _ => BTreeSet::new(),
-    };
-
-    if venues.is_empty() {
-        Ok((caller.authorize(right, Some(opening))?, VenueAccess::All))
-    } else {
-        Ok((caller.authorize(right, None)?, VenueAccess::Only(venues)))
+    if let Caller::Operator(key) | Caller::Staff(key) = caller
+        && let Some(venues @ VenueAccess::Only(_)) = key.config.access_to(opening)
+    {
+        return Ok((caller.authorize(right, None)?, venues));
     }
+    Ok((caller.authorize(right, Some(opening))?, VenueAccess::All))
+}
+
+/// Whether `access` reaches all of an opening, given the venue of each of its showings. An opening without showings is
+/// at no venue.
+pub fn reaches_all<'a>(access: &VenueAccess, venues: impl IntoIterator<Item = Option<&'a str>>) -> bool {
+    let venues = BTreeSet::from_iter(venues);
+
+    if venues.is_empty() { access.includes(None) } else { venues.into_iter().all(|it| access.includes(it)) }
 }
 
 impl KeyConfig {
-    pub(super) fn covers_whole(&self, opening: &OpeningId) -> bool {
-        self.prefixes.is_empty()
-            || self.prefixes.iter().any(|prefix| opening.as_str().starts_with(prefix.as_str()))
-    }
+    /// What the key reaches in `opening`. `None` if none of its entries matches the opening.
+    pub(super) fn access_to(&self, opening: &OpeningId) -> Option<VenueAccess> {
+        let matches = |prefix: &str| opening.as_str().starts_with(prefix);
+        // No opening's id contains the separator, so an entry with a venue never matches as a whole.
+        let has_plain_prefix = self.prefixes.is_empty() || self.prefixes.iter().any(|entry| matches(entry));
 
-    pub(super) fn covers_any_whole_opening(&self) -> bool {
-        self.prefixes.is_empty() || self.prefixes.iter().any(|entry| !entry.contains(SEPARATOR))
-    }
-
-    /// The venues to which the key is restricted in `opening`. Empty if it covers all of the opening, or none of it.
-    pub(super) fn venues_in(&self, opening: &OpeningId) -> BTreeSet<String> {
-        if self.covers_whole(opening) {
-            return BTreeSet::new();
+        let mut venues = BTreeSet::from_iter(self.venue_entries().map(|(_, venue)| venue));
+        if venues.is_empty() {
+            return has_plain_prefix.then_some(VenueAccess::All);
         }
 
+        if has_plain_prefix {
+            venues.insert(venue_key(None));
+        } else if !self.venue_entries().any(|(prefix, _)| matches(prefix)) {
+            return None;
+        }
+        Some(VenueAccess::Only(venues))
+    }
+
+    /// The prefix and the venue's key of each entry that names a venue. Settings may have invalid ones, which are ignored.
+    fn venue_entries(&self) -> impl Iterator<Item = (&str, String)> {
+        let is_staff = !self.kind.rights().is_empty();
         let entries = self.prefixes.iter().filter_map(|entry| entry.split_once(SEPARATOR));
-        let matching = entries.filter(|(prefix, _)| opening.as_str().starts_with(prefix));
-        matching.map(|(_, venue)| name_key(venue)).filter(|key| !key.is_empty()).collect()
+
+        entries
+            .map(|(prefix, venue)| (prefix, name_key(venue)))
+            .filter(move |(_, venue)| is_staff && !venue.is_empty())
     }
 }
 
@@ -69,7 +80,7 @@ pub enum PrefixError {
     #[error(transparent)]
     Prefix(#[from] InvalidId),
     /// No showing can have this venue.
-    #[error("expected a venue's name after `@`, on one line, as in `national-@Jeju`")]
+    #[error("expected a venue's name after `@`, on one line, as in `@Jeju`")]
     Venue,
     /// The key's role is not staff.
     #[error("only staff keys can be restricted to a venue; give a merchant or channel key a plain prefix")]

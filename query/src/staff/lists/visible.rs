@@ -24,7 +24,10 @@ impl<L: StaffList> VisibleList<L> {
         opening: &OpeningId,
         paging: Paging<L::Id>,
     ) -> PageResult<L::Row> {
-        let showings = state.showings_at(opening, &self.venues, self.list.showing_filter()).await?;
+        let showings = match L::RIGHT_BY_VENUE {
+            Some(_) => state.showings_at(opening, &self.venues, self.list.showing_filter()).await?,
+            None => None,
+        };
         let mut page =
             self.list.read_page(state, opening, showings.as_ref().map(|it| &it.value), paging).await?;
         if !self.is_for_staff {
