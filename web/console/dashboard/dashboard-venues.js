@@ -1,6 +1,7 @@
 // @ts-check
 // Head office's view of a sale at many venues: the regions, and one region's venues, by share sold.
 
+import { shownVenue } from "../../shared/showing-name.js";
 import { venueKey } from "../hall/same-hall.js";
 import { formatShare, shareBar, shareSold, sumSeats } from "../showings/share-sold.js";
 import { groupBy } from "../widgets/group-by.js";
@@ -70,7 +71,7 @@ function regionTable(regions, open, choose) {
 function venueTable(shell, venues, title) {
   const urlOf = venueUrls(shell);
   const rows = venues.map((sales) => [
-    html("th", { scope: "row" }, html("a", { href: urlOf(sales.venue) }, sales.venue)),
+    html("th", { scope: "row" }, html("a", { href: urlOf(sales.venue) }, shownVenue(sales))),
     html(
       "td",
       {},

@@ -1,12 +1,12 @@
 // @ts-check
-// The venues that fans asked to wait for, so that head office can tell where to add a showing.
+// The venues that fans asked to wait for, so that staff can tell where to add a showing.
 
+import { shownVenue } from "../../shared/showing-name.js";
 import { number } from "../localization/localization.js";
-import { currentVenue } from "../shell/venue-showings.js";
 import { html, redraw, table } from "../widgets/markup.js";
 import { messages } from "./messages/dashboard.messages.js";
 import { venueUrls } from "./venue-link.js";
-import { VenueSalesFeed } from "./venue-sales-feed.js";
+import { VenueSalesFeed, lacksWaitingFans } from "./venue-sales-feed.js";
 
 /** @import { Schemas, Shell } from "../shell/shell.js" */
 
@@ -14,22 +14,22 @@ import { VenueSalesFeed } from "./venue-sales-feed.js";
 function waitingTable(shell, venues) {
   const urlOf = venueUrls(shell);
   const mayAdd = shell.may("manage");
-  const addLink = (/** @type {string} */ venue) =>
+  const addLink = (/** @type {Schemas["VenueSales"]} */ sales) =>
     html(
       "a",
-      { href: urlOf(venue, { add: "true" }), "aria-label": `${messages.addShowing}: ${venue}` },
+      { href: urlOf(sales.venue, { add: "true" }), "aria-label": `${messages.addShowing}: ${shownVenue(sales)}` },
       messages.addShowing,
     );
 
   const rows = venues.map((sales) => [
-    html("th", { scope: "row" }, sales.venue),
+    html("th", { scope: "row" }, shownVenue(sales)),
     html("td", { class: "n" }, html("b", {}, number(sales.asked_to_wait ?? 0))),
     html(
       "td",
       { class: "n" },
       sales.ended ? messages.over : sales.sold_out ? messages.soldOut : number(sales.seats_left),
     ),
-    ...(mayAdd ? [html("td", {}, addLink(sales.venue))] : []),
+    ...(mayAdd ? [html("td", {}, addLink(sales))] : []),
   ]);
   const headers = [
     messages.venue,
@@ -39,15 +39,16 @@ function waitingTable(shell, venues) {
   return table(messages.waitingTitle, headers, rows);
 }
 
-/** The venues with the most waiting fans come first. There is no content while nobody waits.
+/** The venues with the most waiting fans come first. A device at a venue lists only that one. There is no content while
+ * nobody waits.
  * @param {Shell} shell @param {Schemas["VenueSalesDocument"] | null} sales */
 export function waitingFans(shell, sales) {
-  // A venue's key never gets this count.
-  if (sales?.others_asked_to_wait === null && !shell.isVenueOnly())
-    return html("p", { class: "soft" }, messages.waitingUnavailable);
+  if (lacksWaitingFans(sales)) return html("p", { class: "soft" }, messages.waitingUnavailable);
 
-  const others = sales?.others_asked_to_wait ?? 0;
-  const venues = (sales?.venues ?? []).filter((venue) => venue.asked_to_wait);
+  const all = sales?.venues ?? [];
+  const here = shell.venue.preferred(all);
+  const others = here.length === all.length ? (sales?.others_asked_to_wait ?? 0) : 0;
+  const venues = here.filter((venue) => venue.asked_to_wait);
   if (venues.length === 0 && others === 0) return null;
 
   venues.sort((a, b) => (b.asked_to_wait ?? 0) - (a.asked_to_wait ?? 0));
@@ -58,10 +59,14 @@ export function waitingFans(shell, sales) {
   ];
 }
 
-/** The waiting fans alone, above the seat maps of a few venues. A device at one venue reads nothing. @param {Shell} shell */
+/** The waiting fans alone, above the seat maps of a few venues. @param {Shell} shell */
 export function waitingFansArea(shell) {
   const area = html("div", { id: "waiting-fans" });
   const feed = new VenueSalesFeed(shell, () => redraw(area, waitingFans(shell, feed.sales)));
 
-  return { area, refresh: () => (currentVenue(shell) === null ? feed.refresh() : undefined) };
+  // A fan who waits counts as away, so there is nothing to read while nobody is.
+  const mayHaveFans = () =>
+    area.hasChildNodes() || (shell.status.away > 0 && shell.showings.some(({ venue }) => venue));
+
+  return { area, refresh: () => (mayHaveFans() ? feed.refresh() : undefined) };
 }

@@ -1,5 +1,5 @@
 // @ts-check
-// Follows an opening's sales by venue, for head office's part of the dashboard.
+// Follows an opening's sales by venue, for the dashboard.
 
 import { ignoreApiError } from "../shell/api-client.js";
 import { Poll } from "../shell/polling.js";
@@ -9,6 +9,9 @@ import { sumSeats } from "../showings/share-sold.js";
 
 /** A change of the opening's totals causes a read too. */
 const INTERVALS = { busyMs: 10_000, idleMs: 300_000 };
+
+/** Whether the server could not count the waiting fans. @param {Schemas["VenueSalesDocument"] | null} sales */
+export const lacksWaitingFans = (sales) => Boolean(sales?.venues.some((venue) => venue.asked_to_wait === null));
 
 export class VenueSalesFeed {
   /** The last response that could be read. @type {Schemas["VenueSalesDocument"] | null} */
@@ -46,9 +49,8 @@ export class VenueSalesFeed {
    * read twice after a change. */
   #mayMissWaitingFans() {
     const isCurrent = this.#awayAtReads.every((away) => away === this.#shell.status.away);
-    const isMissing = this.sales?.others_asked_to_wait === null && !this.#shell.isVenueOnly();
 
-    return (!isCurrent || isMissing) && Math.abs(Date.now() - this.#readAt) >= INTERVALS.busyMs;
+    return (!isCurrent || lacksWaitingFans(this.sales)) && Math.abs(Date.now() - this.#readAt) >= INTERVALS.busyMs;
   }
 
   async #read() {

@@ -2,7 +2,7 @@
 // The keys screen: lists, creates and withdraws staff keys, and shows the actions taken with them.
 
 import { actionLabel, actionLog } from "./action-log.js";
-import { confirmVenues, scopeFields, scopeTexts } from "./key-scope.js";
+import { confirmVenues, scopeFields, scopeText } from "./key-scope.js";
 import { button, field, form, html, redraw, table } from "../widgets/markup.js";
 import { confirmDialog, showDialog } from "../widgets/dialogs.js";
 import { queryString } from "../shell/opening-client.js";
@@ -86,7 +86,7 @@ function keysTable(shell, keys) {
       return [
         html("th", { scope: "row" }, key.name),
         roleLabels()[key.role],
-        scopeTexts(key.prefixes).map((text) => html("div", {}, text)),
+        scopeText(shell, key.prefixes),
         ...Object.keys(permissionLabels()).map((permission) =>
           permissionCell(!key.withdrawn && key.may.includes(permission)),
         ),
@@ -116,7 +116,7 @@ function createKeyForm(shell) {
 
   async function createKey() {
     shell.tell("");
-    const prefixes = await scope.entries(role.value);
+    const prefixes = scope.entries(role.value);
     if (!prefixes || !(await confirmVenues(shell, prefixes))) return;
 
     // No retries: the key is returned only once, and a second request would find the name taken.
@@ -131,7 +131,7 @@ function createKeyForm(shell) {
     shell.refresh();
     await showDialog({
       title: messages.newKeyTitle(created.name),
-      lines: [`${messages.scope}: ${scopeTexts(prefixes).join(", ")}`],
+      lines: [`${messages.scope}: ${scopeText(shell, prefixes)}`],
       fields: [field(messages.copyKeyNow, key, "wide")],
       no: messages.done,
     });

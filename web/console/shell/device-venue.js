@@ -32,7 +32,7 @@ export class DeviceVenue {
     return this.all !== null && this.all.length > 1;
   }
 
-  /** Empty if the device is not limited to a venue. */
+  /** The venue's id. Empty if the device is not limited to a venue. */
   get name() {
     return this.#choice ?? "";
   }
@@ -86,7 +86,7 @@ export class DeviceVenue {
     }
 
     this.all = [...new Map(lists.flat().map((it) => [venueKey(it.venue), it])).values()];
-    // The venue may have been renamed, or this key may be for another one.
+    // The venue may have no current showing any more, or this key may be for another one.
     if (this.#choice) this.#choice = this.all?.find(({ venue }) => isSameVenue(venue, this.#choice))?.venue ?? null;
   }
 

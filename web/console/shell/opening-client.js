@@ -79,10 +79,10 @@ export class OpeningClient {
   #setShowings(showings, version) {
     const { opening } = this;
     this.allShowings = showings;
+    this.#showingsVersion = version;
     this.showings = this.isVenueOnly
       ? showings.filter(({ venue }) => this.#shell.reaches({ opening, venue }))
       : showings;
-    this.#showingsVersion = version;
   }
 
   /** Reloads the status, and the showings if they have changed. */

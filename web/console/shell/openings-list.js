@@ -65,7 +65,7 @@ export class OpeningsList {
     const { isLoaded, status } = this.#shell;
     const listed = [...this.#leadingOnsales, ...this.#statusById.values(), ...(isLoaded ? [status] : [])];
     const statusById = new Map(listed.map((it) => [it.opening, it]));
-    return [...statusById.values()].filter(({ opening }) => this.#shell.covers(opening));
+    return [...statusById.values()].filter(({ opening }) => this.#shell.rights.reachesAnyOf(opening));
   }
 
   /** A partial list is ordered by id, so a national onsale would be behind hundreds of the venues' weeks. */
@@ -85,7 +85,7 @@ export class OpeningsList {
     return [...this.#clients.values()].flatMap((client) => client.after ?? []).join("_");
   }
 
-  /** The end of each request's query. A venue's key needs one for its own openings and one for those that it shares.
+  /** The end of each request's query. A key needs one for each of its venues.
    * @param {string | undefined} atVenue The empty name selects the openings without a venue */
   #filters(atVenue) {
     return this.#shell.rights.filters(atVenue).map(({ prefixes, venue }) => {
@@ -180,8 +180,14 @@ export class OpeningsList {
       filters = [""];
       return this.#fetch(params, filters);
     });
+    if (this.#shell.rights.hasVenueEntries && filters.some(Boolean)) await this.#loadShowings(page);
     if (page.next) await this.#onsalePoll.run(() => this.#readOnsales()).catch(ignoreApiError);
     if (name === venue.name) this.#storeUnclosed(page, filters);
+  }
+
+  /** The showings say which openings a venue's key manages. They are read again only after a change. @param {Page} page */
+  #loadShowings({ openings }) {
+    return Promise.all(openings.map((status) => this.client(status.opening).update(status).catch(ignoreApiError)));
   }
 
   async #readOnsales() {

@@ -24,8 +24,5 @@ export const theme = storedSetting(() => localStorage, "usher:theme");
  * other roles are never stored. */
 export const doorSession = storedSetting(() => sessionStorage, "usher:door-shift");
 
-/** The name of this device's venue, or the empty text for all venues. */
+/** The id of this device's venue, or the empty text for all venues. */
 export const savedVenue = storedSetting(() => localStorage, "usher:console-venue");
-
-/** The changes to all future showings that this device has left unfinished, and the notices that staff have dismissed. */
-export const blockRuns = storedSetting(() => localStorage, "usher:block-runs");

@@ -52,7 +52,7 @@ export class Shell {
   /** The last selected opening with a showing at this device's venue. A search may lead to another venue's. */
   homeOpening = "";
   /** The mounted screen. Its refreshes are chained on `looking`, so that an old response never overwrites a newer one.
-   * @type {{mounted: import("../screens.js").Mounted | null, looking: Promise<void>}} */
+   * @type {{mounted: import("../screens.js").Mounted | null, looking: Promise<void>, isVenueOnly?: boolean}} */
   #activeScreen = { mounted: null, looking: Promise.resolve() };
   #doorStatus = new Poll(this.activity, { idleMs: DOOR_STATUS_EVERY_MS });
 
@@ -60,7 +60,10 @@ export class Shell {
   constructor(api, me) {
     this.desk = api;
     this.me = me;
-    this.rights = new KeyRights(me);
+    this.rights = new KeyRights(me, (opening) => {
+      const { isLoaded, allShowings } = this.list.client(opening);
+      return isLoaded ? allShowings : null;
+    });
     const session = doorSession.read();
     if (session?.status) this.list.client(session.status.opening).restore(session);
   }
@@ -197,7 +200,7 @@ export class Shell {
     if (this.screen !== screen) scrollTo(0, 0);
   }
 
-  /** Mounts the screen that the URL selects. */
+  /** Mounts the screen that the URL selects. @returns {Promise<void>} */
   mount() {
     this.#activeScreen.mounted?.leave?.();
     // Any open dialog belongs to the screen that is being left.
@@ -242,13 +245,15 @@ export class Shell {
     return this.#refresh({ withFigures: true });
   }
 
-  /** @param {{withFigures: boolean}} options */
+  /** @param {{withFigures: boolean}} options @returns {Promise<void>} */
   #refresh({ withFigures }) {
     const activeScreen = this.#activeScreen;
     const reload = async () => {
       if (activeScreen !== this.#activeScreen) return;
       const results = await Promise.allSettled([this.list.look(), this.#refreshOpening(withFigures)]);
       if (activeScreen !== this.#activeScreen) return;
+      if (this.#haveRightsChanged()) return this.mount();
+
       this.#renderFrame();
       const isUnavailable = results.some((it) => it.status === "rejected" && ![403, 404].includes(it.reason?.status));
       results.push(...(await Promise.allSettled([this.#showScreen(isUnavailable)])));
@@ -264,6 +269,16 @@ export class Shell {
       .then(reload)
       .catch(reportError);
     return activeScreen.looking;
+  }
+
+  /** What a venue's key may do depends on the opening's showings, which load after the screen is chosen, and may change.
+   * The door is the same either way, and must not lose a scan. */
+  #haveRightsChanged() {
+    if (!this.rights.hasVenueEntries || this.screen === "door" || SCREENS.get(this.screen)?.anyOpening) return false;
+
+    const { mounted, isVenueOnly } = this.#activeScreen;
+    const hasLostScreen = SCREENS.has(this.screen) && !this.offers(this.screen);
+    return hasLostScreen || (mounted !== null && isVenueOnly !== this.isVenueOnly());
   }
 
   /** @param {boolean} withFigures */
@@ -315,6 +330,7 @@ export class Shell {
     if (!activeScreen.mounted) {
       const section = html("section", { id: this.screen });
       byId("main").replaceChildren(section);
+      activeScreen.isVenueOnly = this.isVenueOnly();
       activeScreen.mounted = (await screen.mount(section, this)) ?? {};
       if (activeScreen !== this.#activeScreen) return void activeScreen.mounted.leave?.();
     }

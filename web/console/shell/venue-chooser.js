@@ -1,6 +1,7 @@
 // @ts-check
 // The menu in which staff say at which venue a device is.
 
+import { shownVenue } from "../../shared/showing-name.js";
 import { groupBy } from "../widgets/group-by.js";
 import { byId, field, html, redraw } from "../widgets/markup.js";
 import { language } from "../localization/localization.js";
@@ -11,11 +12,13 @@ import { messages } from "./messages/shell.messages.js";
 export function venueOptions(shell, isSelected) {
   const { compare } = new Intl.Collator(language(), { numeric: true });
   const venues = [...(shell.venue.all ?? [])].sort(
-    (a, b) => compare(a.region ?? "", b.region ?? "") || compare(a.venue, b.venue),
+    (a, b) => compare(a.region ?? "", b.region ?? "") || compare(shownVenue(a), shownVenue(b)),
   );
 
   return [...groupBy(venues, ({ region }) => region)].flatMap(([label, inRegion]) => {
-    const options = inRegion.map(({ venue }) => html("option", { value: venue, selected: isSelected(venue) }, venue));
+    const options = inRegion.map((it) =>
+      html("option", { value: it.venue, selected: isSelected(it.venue) }, shownVenue(it)),
+    );
     return label ? [html("optgroup", { label }, options)] : options;
   });
 }

@@ -39,6 +39,8 @@ const showingAt = (id, title, venue, hours) => showingOf(id, title, "h1", inHour
 
 await publishOpening(service, "jeju-w1", [showingAt("film", "Paper Moons", JEJU, 5)]);
 await publishOpening(service, "seoul-w1", [showingAt("film", "Paper Moons", "Seoul", 5)]);
+// Its id begins with Jeju's prefix.
+await publishOpening(service, "jeju-ferry-w1", [showingAt("film", "Paper Moons", "Seoul", 55)]);
 await publishOpening(service, "national-mainland", [showingAt("seoul", "Winter Train", "Seoul", 30)]);
 await publishOpening(
   service,
@@ -62,7 +64,7 @@ await pollOpening(service, CONCERT, `/report?after=${online.as_of}`);
 const PREFIXES = ["jeju-", `national-@${JEJU}`];
 const manager = await createApiKey(service, "jeju-manager", "operator", PREFIXES);
 // An entry without a prefix matches every opening, and a venue's spelling does not matter.
-const cashier = await createApiKey(service, "jeju-desk", "box-office", ["jeju-", "@lumen-jeju"]);
+const cashier = await createApiKey(service, "jeju-desk", "box-office", ["@lumen-jeju"]);
 const doorKey = await createApiKey(service, "jeju-door", "door", PREFIXES);
 
 /** Signs in on a device on which every refused request is a fault.
@@ -259,23 +261,48 @@ test("an offline door names the other venue, and shows a check-in that was refus
   await closeContexts(context);
 });
 
-test("the head office creates a venue's key by choosing the venue, unless its prefix would reach another", async () => {
+test("a manager loses the screens of her opening when the head office adds another venue's showing to it", async () => {
+  const opening = "island-festival";
+  await publishOpening(service, opening, [showingAt("here", "Festival", JEJU, 80)]);
+  const context = await newContext(browser, DESKTOP);
+  const key = await createApiKey(service, "jeju-deputy", "operator", [`@${JEJU}`]);
+  const page = await openConsole(context, service, { screen: "rules", opening }, key);
+  await page.waitForSelector("section#rules");
+
+  const { showing, ...details } = showingAt("there", "Festival", "Seoul", 80);
+  await service.operate("PUT", `${opening}/showings/${showing}`, details);
+
+  await waitForText(page, ".venue-only", "your venue’s only");
+  assert.equal(await page.locator("#screens [data-screen=rules]").count(), 0);
+  await closeContexts(context);
+});
+
+/** @param {Page} page */
+async function prefixesOfNewKey(page) {
+  const headers = { authorization: `Bearer ${await page.inputValue("#made-key")}` };
+  return (await (await fetch(`${service.base}/v1/console`, { headers })).json()).prefixes;
+}
+
+test("the head office creates a key for a renamed venue by choosing or typing its current name", async () => {
+  await publishOpening(service, "ulsan-w1", [showingAt("film", "Paper Moons", "Ulsan", 5)]);
+  const renamed = await service.operate("PATCH", "ulsan-w1/halls", { names: [{ venue: "Ulsan", name: "Harbour" }] });
+  assert.equal((await fetch(`${service.base}/v1/venues?after=${renamed.as_of}`)).status, 200);
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { screen: "keys" });
-  await page.fill(".make [name=name]", "jeju-desk-2");
+
+  await page.fill(".make [name=name]", "typed");
+  await submitField(page, "[name=prefixes]", "@harbour");
+  await waitForText(page, "dialog", "all openings (only Harbour)");
+  assert.deepEqual(await prefixesOfNewKey(page), ["@Ulsan"]);
+  await page.click("dialog [value=no]");
+
   await page.selectOption(".make [name=prefix]", { label: "one venue" });
-  await page.selectOption(".make [name=venue]", JEJU);
-  await waitUntil("a prefix is suggested", async () => (await page.inputValue("[name=own-prefixes]")) === "jeju-");
+  await page.selectOption(".make [name=venue]", { label: "Harbour" });
   await assertAccessibleFullPage(page, "one-venue-key");
   await assertAccessibleFullPage(page, "one-venue-key-phone", PHONE.viewport);
-
-  await submitField(page, "[name=own-prefixes]", "seoul-");
-  await waitForText(page, "#answer", "it would also reach Seoul");
-
-  await submitField(page, "[name=own-prefixes]", "jeju-");
-  await waitForText(page, "dialog", `jeju-…, national-… (only ${JEJU})`);
-  const headers = { authorization: `Bearer ${await page.inputValue("#made-key")}` };
-  assert.deepEqual((await (await fetch(`${service.base}/v1/console`, { headers })).json()).prefixes, PREFIXES);
+  await submitField(page, ".make [name=name]", "chosen");
+  await waitForText(page, "dialog", /Key for “chosen”.*all openings \(only Harbour\)/);
+  assert.deepEqual(await prefixesOfNewKey(page), ["@Ulsan"]);
   await closeContexts(context);
 });
 

@@ -69,3 +69,17 @@ test("among a few venues, the list follows the fans, and a key that cannot add a
   await page.waitForSelector("#waiting-fans tr", { state: "detached" });
   await closeContexts(context);
 });
+
+test("a venue's manager sees the fans who wait for her venue, and no others", async () => {
+  const { opening } = await nationalSale(service, { capacity: 5 });
+  for (const venue of ["Jeju", "Riverside", "Riverside", null]) await waitFor(opening, venue);
+
+  const context = await newContext(browser, DESKTOP);
+  const key = await createApiKey(service, "riverside-manager", "operator", ["@Riverside"]);
+  const page = await openConsole(context, service, { opening }, key);
+
+  await waitForText(page, "#waiting-fans", /Riverside\s*2/);
+  assert.deepEqual(await rowsOf(page), [["Riverside", "2", "Sold out"]]);
+  assert.doesNotMatch(await page.innerText("#waiting-fans"), /no longer listed/);
+  await closeContexts(context);
+});

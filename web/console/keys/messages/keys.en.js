@@ -55,14 +55,8 @@ export const en = {
   onlyAtVenue: (openings, venue) => `${openings} (only ${venue})`,
   venue: "Venue",
   chooseVenue: "Choose a venue",
-  ownPrefixes: "The venue’s own openings start with",
-  ownPrefixesNote: "In these, the key can do everything that its role allows.",
-  sharedPrefixes: "Openings shared with other venues start with",
-  sharedPrefixesNote:
-    "In these, the key reaches only this venue’s seats, bookings and money, and cannot change showings or rules. Leave it empty for any opening.",
-  /** @param {string} venues */
-  reachesOtherVenues: (venues) =>
-    `No key was created, because it would also reach ${venues}. Enter a beginning that only this venue’s own openings have.`,
+  venueNote:
+    "The key reaches this venue’s seats, bookings and money in every opening. It can change showings and rules only in openings that have no other venue.",
   /** @param {string} venues */
   unknownVenueTitle: (venues) => `No current showing is at ${venues}`,
   unknownVenueEffect:

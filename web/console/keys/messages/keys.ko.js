@@ -50,13 +50,8 @@ export const ko = {
   onlyAtVenue: (openings, venue) => `${openings} (${venue}만)`,
   venue: "극장",
   chooseVenue: "극장 선택",
-  ownPrefixes: "이 극장 전용 오픈의 앞부분",
-  ownPrefixesNote: "이 오픈에서는 역할에 허용된 모든 작업을 할 수 있습니다.",
-  sharedPrefixes: "다른 극장과 함께 쓰는 오픈의 앞부분",
-  sharedPrefixesNote:
-    "이 오픈에서는 이 극장의 좌석, 예매, 매출만 다룰 수 있고 회차나 규칙은 바꿀 수 없습니다. 비워 두면 모든 오픈에 적용됩니다.",
-  reachesOtherVenues: (venues) =>
-    `다른 극장(${venues})까지 다룰 수 있게 되어 키를 만들지 않았습니다. 이 극장 전용 오픈에만 해당하는 앞부분을 입력하세요.`,
+  venueNote:
+    "모든 오픈에서 이 극장의 좌석, 예매, 매출을 다룰 수 있습니다. 회차와 규칙은 다른 극장이 없는 오픈에서만 바꿀 수 있습니다.",
   unknownVenueTitle: (venues) => `현재 회차가 없는 극장입니다: ${venues}`,
   unknownVenueEffect:
     "이 극장의 회차가 생기기 전에는 키로 다룰 수 있는 것이 없습니다. 키는 수정할 수 없으니 철자를 확인하세요.",
