@@ -29,7 +29,7 @@ pub(crate) enum EndedShowings {
 /// Whether anybody but staff may take seats of `showing` at `at`.
 pub(crate) fn is_on_sale(policy: &Policy, showing: &Showing, at: Timestamp, ended: EndedShowings) -> bool {
     let is_over = ended == EndedShowings::NotSold && showing.ends_at.is_some_and(|ends_at| ends_at <= at);
-    !showing.cancelled && !is_over && allows_sale(policy, showing.starts_at, at)
+    !showing.cancelled && !showing.sale_ended && !is_over && allows_sale(policy, showing.starts_at, at)
 }
 
 /// Whether a visitor may cancel at `at`: until `cancel_until_s` before the showing starts, and never without
@@ -59,7 +59,7 @@ pub(crate) fn wheelchair_release_after(
 }
 
 /// Returns when a showing ends. One without an end time ends with its sale, but not before it starts.
-fn showing_end(policy: &Policy, showing: &Showing) -> Timestamp {
+pub(crate) fn showing_end(policy: &Policy, showing: &Showing) -> Timestamp {
     let sale_ms = i64::from(policy.sold_until_s.max(0)) * 1_000;
     showing.ends_at.unwrap_or(Timestamp(showing.starts_at.0.saturating_add(sale_ms)))
 }

@@ -4,6 +4,7 @@ use std::sync::{Arc, OnceLock};
 
 use hashbrown::HashMap;
 use usher_events::event::{Event, HallChanged, HouseSeatsReleased, ShowingChanged};
+use usher_events::halls::{ShownNames, hall_name};
 use usher_events::ids::{PlanName, SeatId, ShowingId};
 use usher_events::plan::{Money, Plan, Seat, SeatKind, Showing};
 use usher_events::prices::{Fares, Prices};
@@ -35,7 +36,7 @@ impl Hall {
         Self { plan, blocked, seats, seat_indexes: index, prices, ..Self::default() }
     }
 
-    /// Returns the hall's display name.
+    /// Returns the name in the hall's plan.
     pub fn name(&self) -> &str {
         self.plan.as_ref().map_or("", |plan| &plan.seating.name)
     }
@@ -126,11 +127,13 @@ pub struct Halls {
     /// The showings, in the order in which they were added.
     pub showings: Vec<ShowingState>,
     showing_indexes: HashMap<ShowingId, u32>,
+    pub(crate) names: ShownNames,
 }
 
 impl Halls {
     /// Applies an event that adds or changes plans or showings. Returns the number of new showings.
     pub fn apply(&mut self, event: &Event) -> usize {
+        self.names.apply(event);
         match event {
             Event::OpeningScheduled(event) => {
                 event.plans.iter().for_each(|(name, plan)| self.add_plan(name, plan));
@@ -141,6 +144,7 @@ impl Halls {
                 0
             }
             Event::ShowingAdded(event) => self.add_showing(&event.showing),
+            Event::ShowingsChanged(_) => event.parts().map(|part| self.apply(&part)).sum(),
             Event::ShowingChanged(ShowingChanged { showing, .. })
             | Event::HallChanged(HallChanged { showing, .. })
             | Event::HouseSeatsReleased(HouseSeatsReleased { showing, .. }) => {
@@ -169,6 +173,23 @@ impl Halls {
     /// Returns the hall with the given plan name.
     pub fn hall(&self, plan: &PlanName) -> Option<&Hall> {
         self.plans.get(plan).map(|hall| &**hall)
+    }
+
+    /// The name that people see for the venue with the id `venue`.
+    pub(crate) fn venue_name<'a>(&'a self, venue: Option<&'a str>) -> Option<&'a str> {
+        self.names.venue(venue).or(venue)
+    }
+
+    /// The name that people see for the hall that `plan` describes at `venue`.
+    pub(crate) fn hall_name<'a>(&'a self, venue: Option<&str>, plan: &'a PlanName) -> &'a str {
+        let layout = self.hall(plan).and_then(|hall| hall.plan.as_deref());
+        let id = layout.map_or(plan.as_str(), |layout| hall_name(plan, layout));
+        self.names.hall(venue, id).unwrap_or(id)
+    }
+
+    /// Names a hall with its venue, such as `Gangnam · Hall 1`.
+    pub(crate) fn place_name(&self, venue: Option<&str>, plan: &PlanName) -> String {
+        Vec::from_iter(self.venue_name(venue).into_iter().chain([self.hall_name(venue, plan)])).join(" · ")
     }
 
     /// Returns the showing's index and, for each seat of its current hall, the seat's index in the new hall.

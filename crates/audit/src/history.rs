@@ -9,6 +9,7 @@ mod outages;
 mod past_state;
 mod payments;
 mod prices;
+mod queue;
 mod releases;
 mod sales;
 mod schedule;
@@ -20,24 +21,20 @@ mod venues;
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use usher_events::event::{
-    DrawHeld, Event, OpeningScheduled, PolicyChanged, RefusalsCounted, TicketState, VisitorJoined,
-};
+use usher_events::event::{Event, OpeningScheduled, PolicyChanged, RefusalsCounted, TicketState};
 use usher_events::ids::{ActorHeader, Hash, OpeningId, Ticket};
 use usher_events::ledger::{self, Cause};
 use usher_events::policy::Policy;
 use usher_events::till::{KeyTill, Till};
 use usher_events::time::Timestamp;
 use usher_events::venues::showings_in;
-use usher_events::{sale_events, setup_events, writer_events};
 use usher_log::Partition;
 use usher_log::record::Offset;
 
-use crate::draw;
 use crate::halls::Halls;
 use crate::validation::ValidRecord;
 
-pub(crate) use actions::{Action, ActionKind, Effect, Terms};
+pub(crate) use actions::{Action, ActionKind, Effect, HallFact, Terms};
 pub(crate) use exceptions::RelaxedRule;
 pub(crate) use exchanges::{ExchangeStage, ExchangeStep};
 pub(crate) use hold_log::{HoldChange, HoldRecord};
@@ -150,6 +147,7 @@ pub struct History {
     /// The `OpeningScheduled` event that created the opening.
     pub scheduled: Option<Arc<Event>>,
     pub drawn: Option<Arc<Event>>,
+    /// A record that changes several showings has one for each.
     pub acts: Vec<OpeningEvent>,
     pub visitors: Vec<Visitor>,
     /// All changes to the visitors' queue tickets, in log order.
@@ -212,6 +210,18 @@ impl History {
         self.records += 1;
         self.last = (when, headers.chain);
 
+        self.record_venue_wishes(valid_record);
+        self.actions.count_record(&headers.actor);
+        if matches!(**event, Event::ShowingsChanged(_)) {
+            event.parts().for_each(|part| self.apply_part(valid_record, when, &Arc::new(part.into_owned())));
+        } else {
+            self.apply_part(valid_record, when, event);
+        }
+    }
+
+    /// Applies a record's event, or the event for one of its showings.
+    fn apply_part(&mut self, valid_record: &ValidRecord<'_>, when: EventTime, event: &Arc<Event>) {
+        let headers = &valid_record.stored.record.headers;
         if let Event::HallChanged(event) = &**event
             && let Some((showing, moved)) = self.halls.seat_mapping(&event.showing)
             && let Some(shown) = self.halls.showing_at(showing)
@@ -233,7 +243,6 @@ impl History {
         let actions = self.record_actions(when, &headers.actor, event, &entries, former.as_ref());
         let is_intervention = actions.iter().any(Action::is_intervention);
 
-        self.record_venue_wishes(valid_record);
         self.apply_queue_event(when, event, &headers.actor);
         self.seat_changes.apply(when, event, &entries, &self.halls, added);
         for entry in &entries {
@@ -258,7 +267,7 @@ impl History {
 
     /// Adds an event to the opening's list of staff actions and other notable events, unless it is already there.
     fn record_opening_event(&mut self, when: EventTime, actor: &str, event: &Arc<Event>) {
-        if self.acts.last().is_none_or(|last| last.when != when) {
+        if self.acts.last().is_none_or(|last| !Arc::ptr_eq(&last.event, event) || last.when != when) {
             self.acts.push(OpeningEvent { when, actor: actor.into(), event: Arc::clone(event) });
         }
     }
@@ -266,198 +275,6 @@ impl History {
     /// Returns the staff action or other notable event that was recorded at the log offset `offset`.
     pub(crate) fn act_at(&self, offset: Offset) -> Option<&OpeningEvent> {
         self.acts.get(self.acts.binary_search_by_key(&offset, |act| act.when.offset).ok()?)
-    }
-
-    fn apply_queue_event(&mut self, when: EventTime, event: &Arc<Event>, actor: &str) {
-        match &**event {
-            Event::OpeningScheduled(_) => {
-                self.scheduled = Some(Arc::clone(event));
-                self.record_opening_event(when, actor, event);
-            }
-            Event::RefusalsCounted(refusals) => self.refusals.push((when, refusals.clone())),
-            Event::VisitorJoined(joined) => self.add_visitor(when, joined),
-            Event::TicketMoved(moved) => {
-                if let Some(visitor) = self.visitor_indexes.get(&moved.from).copied() {
-                    self.visitor_indexes.insert(moved.to, visitor);
-                    self.visitors[visitor as usize].ticket = moved.to;
-                }
-                self.record_transition(when, &moved.to, TransitionCause::Moved, moved.state, None);
-            }
-            Event::LobbyClosed(closed) => {
-                let lobby = self.visitors.iter().filter(|place| place.number == 0 && !place.state.is_final());
-                self.draw_tickets = lobby.map(|place| place.ticket).collect();
-                self.draw_tickets.sort_unstable();
-                self.draw_tickets_root = closed.cohort_root;
-                self.record_opening_event(when, actor, event);
-            }
-            Event::DrawHeld(drawn) => {
-                self.assign_draw_numbers(when, drawn);
-                self.drawn = Some(Arc::clone(event));
-                self.record_opening_event(when, actor, event);
-            }
-            Event::VisitorsAdmitted(admitted) => {
-                for admission in &admitted.admitted {
-                    let until = Some(admitted.enter_by);
-                    self.record_transition(
-                        when,
-                        &admission.ticket,
-                        TransitionCause::Admitted,
-                        TicketState::Admitted,
-                        until,
-                    );
-                }
-                if admitted.admission.is_some() {
-                    self.record_opening_event(when, actor, event);
-                }
-            }
-            Event::AdmissionsExpired(expired) => {
-                expired.away.iter().for_each(|it| {
-                    self.record_transition(when, it, TransitionCause::Missed, TicketState::Away, None)
-                });
-                expired.spent.iter().for_each(|it| {
-                    self.record_transition(when, it, TransitionCause::Missed, TicketState::Spent, None)
-                });
-            }
-            Event::VisitorsWentAway(away) => {
-                away.tickets.iter().for_each(|it| {
-                    self.record_transition(when, it, TransitionCause::FellSilent, TicketState::Away, None);
-                });
-            }
-            Event::VisitorsReturned(returned) => {
-                for ticket in &returned.tickets {
-                    let visitor =
-                        self.visitor_indexes.get(ticket).and_then(|at| self.visitors.get(*at as usize));
-                    let numbered = visitor.is_some_and(|visitor| visitor.number > 0);
-                    let became = if numbered { TicketState::Waiting } else { TicketState::Lobby };
-                    self.record_transition(when, ticket, TransitionCause::CameBack, became, None);
-                }
-            }
-            Event::VisitorEntered(entered) => {
-                let until = Some(entered.leave_by);
-                self.record_transition(
-                    when,
-                    &entered.ticket,
-                    TransitionCause::Entered,
-                    TicketState::Inside,
-                    until,
-                );
-            }
-            Event::VisitorLeft(left) => {
-                self.record_transition(when, &left.ticket, TransitionCause::Left, left.state, None)
-            }
-            Event::VisitsEnded(ended) => {
-                let cause = if actor.starts_with("timer:") {
-                    TransitionCause::TimeUp
-                } else {
-                    TransitionCause::WentOut
-                };
-                if cause == TransitionCause::WentOut && !actor.starts_with("visitor:") {
-                    self.visits_ended_by.insert(when.offset, actor.into());
-                }
-                ended
-                    .visits
-                    .iter()
-                    .for_each(|visit| self.record_transition(when, &visit.ticket, cause, visit.state, None));
-            }
-            Event::BookingConfirmed(booked) if booked.visit_ended => {
-                self.record_transition(
-                    when,
-                    &booked.ticket,
-                    TransitionCause::Booked,
-                    TicketState::Done,
-                    None,
-                );
-            }
-            Event::VisitorWaitlisted(listed) => {
-                self.record_transition(
-                    when,
-                    &listed.ticket,
-                    TransitionCause::Waitlisted,
-                    TicketState::Waiting,
-                    None,
-                );
-            }
-            Event::VisitorsRequeued(requeued) => {
-                for (tickets, waitlisted) in [(&requeued.waiting, false), (&requeued.waitlisted, true)] {
-                    let cause =
-                        TransitionCause::Requeued { declined: actor.starts_with("visitor:"), waitlisted };
-                    tickets
-                        .iter()
-                        .for_each(|it| self.record_transition(when, it, cause, TicketState::Waiting, None));
-                }
-            }
-            Event::TicketsAbandoned(abandoned) => abandoned.tickets.iter().for_each(|it| {
-                self.record_transition(when, it, TransitionCause::Abandoned, TicketState::Spent, None)
-            }),
-            Event::TicketsRemoved(removed) => {
-                removed.visits.iter().for_each(|visit| {
-                    self.record_transition(when, &visit.ticket, TransitionCause::Removed, visit.state, None)
-                });
-                self.record_opening_event(when, actor, event);
-            }
-            Event::SourceRuled(_) | setup_events!() => self.record_opening_event(when, actor, event),
-            sale_events!() | writer_events!() => {}
-        }
-    }
-
-    fn add_visitor(&mut self, when: EventTime, joined: &VisitorJoined) {
-        let state = if joined.number.is_some() { TicketState::Waiting } else { TicketState::Lobby };
-        let visitor = u32::try_from(self.visitors.len()).unwrap_or(u32::MAX);
-        let ticket = joined.ticket;
-        let number = joined.number.unwrap_or(0);
-
-        let is_unknown = joined.source.is_none() && joined.subject.is_none();
-        self.joins_without_source += u64::from(self.has_per_source_limit && is_unknown);
-
-        self.visitor_indexes.insert(ticket, visitor);
-        self.actions.record_join(visitor, joined.source);
-        if let Some(subject) = joined.subject {
-            self.first_visitor_of_person
-                .insert(visitor, *self.first_visitor_by_subject.entry(subject).or_insert(visitor));
-        }
-
-        self.visitors.push(Visitor { ticket, number, joined: when, state });
-        self.steps.push(TicketTransition {
-            visitor,
-            when,
-            how: TransitionCause::Joined,
-            became: state,
-            until: None,
-        });
-    }
-
-    fn record_transition(
-        &mut self,
-        when: EventTime,
-        ticket: &Ticket,
-        cause: TransitionCause,
-        became: TicketState,
-        until: Option<Timestamp>,
-    ) {
-        let Some(visitor) = self.visitor_indexes.get(ticket).copied() else { return };
-        let former = std::mem::replace(&mut self.visitors[visitor as usize].state, became);
-        let step = TicketTransition { visitor, when, how: cause, became, until };
-
-        self.actions.record_transition(former, became);
-        self.venue_wishes.record_transition(&step);
-        self.steps.push(step);
-    }
-
-    fn assign_draw_numbers(&mut self, when: EventTime, drawn: &DrawHeld) {
-        let beacon = drawn.beacon.as_ref().map(|value| &value.randomness);
-        let cohort = std::mem::take(&mut self.draw_tickets);
-        let order = draw::compute_drawn_order(&drawn.seed, &self.draw_tickets_root, beacon, cohort);
-        for (number, ticket) in (1..).zip(order) {
-            let Some(visitor) = self.visitor_indexes.get(&ticket).copied() else { continue };
-            let place = &mut self.visitors[visitor as usize];
-            place.number = number;
-            if place.state == TicketState::Lobby {
-                place.state = TicketState::Waiting;
-            }
-            let cause = TransitionCause::Drawn;
-            let became = place.state;
-            self.steps.push(TicketTransition { visitor, when, how: cause, became, until: None });
-        }
     }
 
     /// Returns the visitor index of a ticket, including a ticket whose place was transferred to another.

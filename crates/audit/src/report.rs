@@ -14,6 +14,7 @@ mod checks;
 mod drawing;
 mod exchanges;
 mod figures;
+mod hall_facts;
 mod incidents;
 mod key_names;
 mod limits;
@@ -40,12 +41,11 @@ use usher_events::event::{Event, LobbyClosed};
 use usher_events::ids::ActorHeader;
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
-use usher_halls::place_name;
 
 use self::action_totals::KeyTotals;
 use self::key_names::KeyNames;
 use crate::formatting::{Language, TimeFormatter, api_name};
-use crate::halls::{Hall, ShowingState};
+use crate::halls::ShowingState;
 use crate::history::{History, OpeningEvent};
 use crate::rule_checker::Rule;
 use crate::setting_text::SettingText;
@@ -262,7 +262,7 @@ impl<'a> ReportPage<'a> {
     /// Returns a showing's title and venue, with its hall and start time if the title is ambiguous. A title that all
     /// showings share is left out.
     fn showing_name(&self, at: u32) -> String {
-        let Some(ShowingState { showing, hall }) = self.history.halls.showing_at(at) else {
+        let Some(ShowingState { showing, .. }) = self.history.halls.showing_at(at) else {
             return String::new();
         };
         let same = self.showings_titled(&showing.title);
@@ -271,7 +271,7 @@ impl<'a> ReportPage<'a> {
         }
 
         let name = if same == self.history.halls.showings.len() {
-            place_name(showing.venue.as_ref(), hall.name())
+            self.history.halls.place_name(showing.venue.as_deref(), &showing.plan)
         } else {
             self.title_with_place(showing)
         };
@@ -281,9 +281,10 @@ impl<'a> ReportPage<'a> {
     /// Returns a showing's title and venue. If the title is ambiguous, the hall follows.
     fn title_with_place(&self, showing: &Showing) -> String {
         let mut parts = vec![showing.title.as_str()];
-        parts.extend(showing.venue.as_deref());
+        let halls = &self.history.halls;
+        parts.extend(halls.venue_name(showing.venue.as_deref()));
         if self.showings_titled(&showing.title) > 1 {
-            parts.extend(self.history.halls.hall(&showing.plan).map(Hall::name));
+            parts.push(halls.hall_name(showing.venue.as_deref(), &showing.plan));
         }
         parts.join(" · ")
     }

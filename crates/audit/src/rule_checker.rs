@@ -8,16 +8,19 @@ mod admissions;
 mod bookings;
 mod channels;
 mod check;
+mod double_sales;
 mod duplicates;
 mod exchange_steps;
 mod exchanges;
 mod fares;
 mod hall;
+mod hall_facts;
 mod holds;
 mod inputs;
 mod joins;
 mod list;
 mod lobby;
+mod occupancy;
 pub mod overlaps;
 mod payments;
 mod requeue;
@@ -25,12 +28,14 @@ mod returns;
 mod rule;
 mod sale;
 mod seats;
+mod service;
 mod setup;
 mod showings;
 #[cfg(test)]
 mod tests;
 mod tickets;
 mod timers;
+mod timetable;
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -44,17 +49,20 @@ use usher_log::Partition;
 use usher_log::record::Offset;
 
 use check::EventCheck;
+use double_sales::HallSales;
 use duplicates::Performances;
 use exchange_steps::ExchangeSteps;
-use overlaps::Timetable;
 use sale::SaleState;
 
 pub use duplicates::{DoubleBooking, DuplicateShowings, ShowingRef};
 pub use exchange_steps::{BookingRef, ExchangeMismatch};
 pub use rule::{DeadlineKind, Rule, ViolationKind};
+pub(crate) use timetable::HallNames;
 
 /// Maximum number of violations that are stored. Further ones are only counted.
 const MAX_STORED_VIOLATIONS: usize = 1_000;
+/// How far the clocks of two writers are assumed to differ at most.
+const MAX_CLOCK_SKEW_S: u32 = 3_600;
 /// The writer version that releases 0.1.0 and 0.2.0 both write to the log.
 const LEGACY_VERSION: &str = "0.1.0";
 
@@ -137,7 +145,6 @@ struct TrackedOpening {
     last_event_at: Timestamp,
     sale: SaleState,
     performances: Performances,
-    timetable: Timetable,
     /// The log format that a writer must support to read the opening's events so far.
     format: u32,
     /// Whether the release version in the writer's takeover record must be false, because that release could not have
@@ -170,7 +177,7 @@ impl WriterInfo {
 }
 
 /// Returns whether `version` is a release before 0.`minor`.0. Returns false if it is not three numbers.
-fn is_before_minor(version: &str, minor: u64) -> bool {
+pub(crate) fn is_before_minor(version: &str, minor: u64) -> bool {
     let numbers: Result<Vec<u64>, _> = version.split('.').map(str::parse).collect();
     matches!(numbers.as_deref(), Ok([0, own, _]) if *own < minor)
 }
@@ -181,6 +188,7 @@ pub struct RuleChecker {
     openings: HashMap<OpeningId, Box<TrackedOpening>>,
     writers_by_partition: HashMap<Partition, WriterInfo>,
     exchange_steps: ExchangeSteps,
+    pub(crate) hall_sales: HallSales,
     totals: AuditTotals,
     violations: Vec<Violation>,
     violation_count: BTreeMap<Rule, u64>,
@@ -209,7 +217,7 @@ impl RuleChecker {
 
         let mut check = EventCheck::new(recorded, writer, &mut self.totals);
         tracked.performances.apply(recorded.opening, recorded.event, &tracked.sale);
-        tracked.timetable.apply(recorded.opening, recorded.event);
+        self.hall_sales.apply(recorded, writer.is_before_0_10);
         tracked.sale.check_event(&mut check);
         tracked.last_event_at = check.at;
         self.short_admissions += u64::from(check.is_excused_by_heartbeat_pause);
@@ -233,9 +241,18 @@ impl RuleChecker {
         }
     }
 
+    /// Reports the seats that were booked in two showings in one hall at one time, or with `only`, those that concern
+    /// that opening. Call this whenever all partitions have been read to their ends.
+    pub fn check_double_sales(&mut self, only: Option<&OpeningId>) {
+        for Violation { offset, opening, broken } in self.hall_sales.take_violations(only) {
+            self.record_violation(offset, &opening, broken);
+        }
+    }
+
     /// Records that a new writer took over the partition, which grants its openings a grace period on
     /// deadlines.
     pub fn record_takeover(&mut self, partition: Partition, at: Timestamp) {
+        self.hall_sales.record_progress(partition, at);
         let writer = self.writers_by_partition.entry(partition).or_default();
         writer.taken_over_at = writer.taken_over_at.max(at);
         for tracked in self.openings.values_mut().filter(|tracked| tracked.partition == partition) {

@@ -164,7 +164,7 @@ classify!(Showing except showing {
     venue:       Text   Notice              -,
     region:      Text   Notice              -,
     external_id: Text   Notice              -,
-    shares_hall: Switch Plan                -,
+    shares_hall: Switch Notice              -,
     sale_ended:  Switch Schedule            -,
 });
 

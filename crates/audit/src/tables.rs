@@ -19,6 +19,7 @@ mod visitors;
 use std::collections::BTreeMap;
 
 use serde_json::Value;
+use usher_events::halls::ShownNames;
 use usher_events::time::Timestamp;
 
 use crate::history::History;
@@ -150,6 +151,24 @@ impl<'a> Table<'a> {
         Self { name, columns: self.columns, rows: Box::new(rows) }
     }
 
+    /// Like [`Self::new`], but the last `added` columns follow `as_of`, as in a view that gained them later.
+    fn with_added_columns(
+        history: &History,
+        name: &'static str,
+        columns: &[(&'static str, ColumnType)],
+        added: usize,
+        rows: impl Iterator<Item = Row> + 'a,
+    ) -> Self {
+        let Self { mut columns, rows, .. } = Self::new(history, name, columns, rows);
+        let first = columns.len() - 1 - added;
+        columns[first..].rotate_right(1);
+        let rows = rows.map(move |mut row| {
+            row[first..].rotate_right(1);
+            row
+        });
+        Self { name, columns, rows: Box::new(rows) }
+    }
+
     fn with_opening_and_as_of(self, history: &History) -> Self {
         self.with_first_column("opening", ColumnType::Text, history.opening_name().into()).with_last_column(
             "as_of",
@@ -190,8 +209,15 @@ impl TableSource {
     /// Applies the opening's next valid record.
     pub fn apply(&mut self, valid_record: &ValidRecord<'_>) {
         self.history.apply(valid_record);
-        self.ledger_details.apply(self.history.last.0, &valid_record.event, &self.history);
-        self.occupancy.apply(&valid_record.event, &self.history.halls);
+        for event in valid_record.event.parts() {
+            self.ledger_details.apply(self.history.last.0, &event, &self.history);
+            self.occupancy.apply(&event, &self.history.halls);
+        }
+    }
+
+    /// Adds the names that other openings have stated. The tables show the latest.
+    pub fn add_names(&mut self, names: &ShownNames) {
+        self.history.halls.names.merge(names);
     }
 
     /// The opening's history.
@@ -212,9 +238,9 @@ impl TableSource {
             bookings::bookings_table,
             |source| bookings::refunds_table(source).earlier_version("refunds_v1", &["payment_place"]),
             bookings::refunds_table,
-            |source| till::till_table(&source.history).earlier_version("till_v1", till::ADDED_IN_V2),
+            |source| till::till_table(&source.history).earlier_version("till_v1", &till::added_in_v2()),
             |source| {
-                till::key_till_table(&source.history).earlier_version("till_by_key_v1", till::ADDED_IN_V2)
+                till::key_till_table(&source.history).earlier_version("till_by_key_v1", &till::added_in_v2())
             },
             bookings::check_ins_table,
             showings::showings_table,

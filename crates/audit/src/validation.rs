@@ -1,6 +1,7 @@
 //! Validates a log record by record: which records survive fencing, and whether each opening's hash chain is
 //! intact. This is a second, independent implementation of `docs/reference/log.md`.
 
+mod other_openings;
 mod prefetch;
 
 use std::collections::VecDeque;
@@ -13,6 +14,7 @@ use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_log::record::{DecodeError, Offset, Record, StoredRecord};
 
+pub use self::other_openings::{NameSearch, RivalSales, RivalSearch};
 use self::prefetch::PreparedRecord;
 use crate::evidence::Evidence;
 use crate::published_heads::{ChainHead, PublishedHeads};
@@ -278,9 +280,10 @@ impl LogValidator {
     }
 
     /// Checks the published hash chain heads after the last record. A head beyond the end of the log is
-    /// reported as truncation. Also reports the exchanges that lack a step.
+    /// reported as truncation. Also reports the exchanges that lack a step, and the seats that were sold twice.
     pub fn finish(&mut self) {
         self.referee.check_missing_exchange_steps();
+        self.referee.check_double_sales(self.only_opening.as_ref());
         self.compare_published_heads();
         for head in self.published_heads.take_remaining() {
             self.referee.record_violation(
@@ -362,6 +365,9 @@ impl LogValidator {
             return Ok(RecordClass::Void);
         }
         if opening.is_none() && verdict == FencingVerdict::Valid {
+            if let Some(Ok(event)) = record.key.is_none().then(|| record.event()) {
+                self.referee.hall_sales.record_progress(partition, event.at());
+            }
             return Ok(RecordClass::Nothing);
         }
 

@@ -17,7 +17,7 @@ use usher_events::time::Timestamp;
 use usher_events::venues::name_key;
 
 use crate::formatting::{Language, TimeFormatter};
-use crate::halls::Hall;
+use crate::halls::{Hall, Halls};
 use crate::history::{EventTime, History, Hold, OpeningEvent};
 use crate::messages::say;
 
@@ -156,7 +156,11 @@ impl LocalizedExplainer<'_> {
     }
 
     fn seat_labels_in_hall(&self, hall: &Hall, showing: u32, seats: &[u32]) -> String {
-        let showing = self.history.halls.showing_at(showing).map(|shown| showing_label(&shown.showing));
+        let showing = self
+            .history
+            .halls
+            .showing_at(showing)
+            .map(|shown| showing_label(&self.history.halls, &shown.showing));
         let labels: Vec<&str> =
             seats.iter().filter_map(|seat| hall.labels().get(*seat as usize)).map(|it| &**it).collect();
         format!("{} ({})", labels.join(" "), showing.unwrap_or_default())
@@ -184,14 +188,15 @@ impl LocalizedExplainer<'_> {
 }
 
 /// Returns a showing's id with its description, such as `s41: Gangnam, Dune`.
-fn showing_label(showing: &Showing) -> String {
+fn showing_label(halls: &Halls, showing: &Showing) -> String {
     let id = &showing.showing;
-    describe_showing(showing).map_or_else(|| id.to_string(), |description| format!("{id}: {description}"))
+    describe_showing(halls, showing)
+        .map_or_else(|| id.to_string(), |description| format!("{id}: {description}"))
 }
 
 /// Returns a showing's venue and title, or `None` if they would only repeat its id.
-fn describe_showing(Showing { showing, title, venue, .. }: &Showing) -> Option<String> {
-    match venue {
+fn describe_showing(halls: &Halls, Showing { showing, title, venue, .. }: &Showing) -> Option<String> {
+    match halls.venue_name(venue.as_deref()) {
         Some(venue) => Some(format!("{venue}, {title}")),
         None => (name_key(title) != name_key(showing.as_str())).then(|| title.clone()),
     }

@@ -113,7 +113,7 @@ fn rule_findings(validator: &LogValidator) -> Vec<RuleFinding> {
 pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
     let source = &options.source;
     let only = options.opening.as_ref();
-    let (read, screens, compared) = if let (Some(url), Some(opening)) = (&options.views, only) {
+    let (mut read, screens, compared) = if let (Some(url), Some(opening)) = (&options.views, only) {
         let (read, screens) = compare_views_with_log(config, source, url, opening).await?;
         (read, screens, evidence::EvidenceResults::default())
     } else {
@@ -129,6 +129,10 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     }
     if let Some(as_of) = source.as_of.as_ref().filter(|_| openings == 0) {
         return Err(AuditError::Asked(format!("{} has no opening before --as-of {as_of}", read.location)));
+    }
+
+    if only.is_some() {
+        reading::compare_with_other_openings(config, source, &mut read.validator).await?;
     }
 
     let duplicates = read.validator.referee.duplicates();

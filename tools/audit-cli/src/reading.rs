@@ -7,7 +7,7 @@ use indicatif::{ProgressBar, ProgressStyle};
 use tracing::warn;
 use usher_audit::history::History;
 use usher_audit::published_heads::ChainHead;
-use usher_audit::validation::{LogValidator, RecordClass};
+use usher_audit::validation::{LogValidator, RecordClass, RivalSearch};
 use usher_backup::extract::{Extract, Header, Trailer};
 use usher_backup::logs::{Location, LogStorage, RecordReader};
 use usher_config::Config;
@@ -275,6 +275,45 @@ pub(super) async fn read(
     }
 
     reader.finish()
+}
+
+/// Completes the audit of a single opening: finds its seats that another opening has sold as well.
+pub(super) async fn compare_with_other_openings(
+    config: &Config,
+    source: &LogOptions,
+    audit: &mut LogValidator,
+) -> Result<(), AuditError> {
+    if open_if_extract(config, source)?.is_none() {
+        let mut search = RivalSearch::default();
+        for_each_batch(config, source, |partition, records| search.read(audit, partition, records)).await?;
+        if let Some(mut sales) = search.finish() {
+            for_each_batch(config, source, |partition, records| sales.read(audit, partition, records))
+                .await?;
+        }
+    }
+
+    audit.finish();
+    Ok(())
+}
+
+/// Reads every partition to its end, or to `--as-of`, without validating it.
+pub(super) async fn for_each_batch(
+    config: &Config,
+    source: &LogOptions,
+    mut each: impl FnMut(Partition, &[StoredRecord]),
+) -> Result<(), AuditError> {
+    let mut reader = LogReader::new(config, source, None)?;
+    let progress_bar = ProgressDisplay::new();
+    loop {
+        let batches = reader.read_ahead(source.as_of.as_ref()).await;
+        batches.iter().for_each(|(partition, records)| each(*partition, records));
+        progress_bar.update(reader.progress());
+
+        if let Some(end) = reader.pending_end_or_error.take() {
+            progress_bar.finish();
+            return end;
+        }
+    }
 }
 
 /// Returns whether reading up to the offset `end` covers `position`. `position` may exceed `end` by one,

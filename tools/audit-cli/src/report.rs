@@ -51,10 +51,11 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     let now = options.at.or_else(|| is_whole_log.then(Timestamp::now));
 
     let note = |seen: &RecordClass<'_>| reading::apply_to_history(&mut history, seen);
-    let (read, compared) = evidence::read(config, source, Some(opening), &options.evidence, note).await?;
+    let (mut read, compared) = evidence::read(config, source, Some(opening), &options.evidence, note).await?;
     if history.records == 0 {
         return Err(reading::no_records_error(&read.location, opening));
     }
+    reading::compare_with_other_openings(config, source, &mut read.validator).await?;
 
     // A log that differs from the evidence still gets a report, but evidence that is itself invalid prevents
     // one.

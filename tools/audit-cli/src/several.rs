@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use clap::Args;
 use usher_audit::formatting::TimeFormatter;
 use usher_audit::tables::TableSource;
-use usher_audit::validation::RecordClass;
+use usher_audit::validation::{NameSearch, RecordClass};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_log::partition::partition_of;
@@ -48,7 +48,12 @@ impl MultiOpeningOptions {
         let partitions = first.partition_count;
         // Determine the available partitions, because an extract has only one.
         let available = Vec::from_iter(first.positions.iter().map(|(partition, _)| *partition));
+        let mut names = NameSearch::new(first.excluded_records.clone());
         drop(first);
+
+        reading::for_each_batch(config, &self.source, |partition, records| names.read(partition, records))
+            .await?;
+        let names = names.finish();
 
         let mut is_empty = true;
         for partition in 0..partitions {
@@ -73,7 +78,10 @@ impl MultiOpeningOptions {
                 return Err(reading::no_records_error(&place, missing));
             }
             is_empty &= found.is_empty();
-            found.into_values().try_for_each(|opening| each(&opening))?;
+            for mut opening in found.into_values() {
+                opening.add_names(&names);
+                each(&opening)?;
+            }
         }
 
         if is_empty { Err(AuditError::Asked(format!("{place} has no openings"))) } else { Ok(()) }

@@ -219,6 +219,9 @@ why-seat-refused =
     }
 why-blocked = { $actor } took the seat off sale.
 why-withheld = The returned seat was withheld from sale for a while.
+why-out-of-service = The seat was blocked, because staff had taken it out of service.
+why-in-service = The seat went on sale, because staff had put it back in service.
+why-sale-ended = { $actor } ended the showing’s sale for good.
 why-released = { $actor } put the seat on sale.
 why-released-on-time = The seat went on sale automatically.
 why-plan-blocked = The seating plan blocked the seat.

@@ -8,13 +8,14 @@ use std::collections::HashSet;
 
 use serde::Serialize;
 use usher_events::event::{Event, TicketState};
+use usher_events::halls::{HallPlace, SeatsInService, SeatsOutOfService, ShownName, StandardPrices};
 use usher_events::ids::{SeatId, Source};
 use usher_events::ledger::Entry;
 use usher_events::plan::Money;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 
-use super::{EventTime, History, is_staff};
+use super::{EventTime, History, OpeningEvent, is_staff};
 use crate::halls::ShowingState;
 
 macro_rules! action_kinds {
@@ -73,6 +74,16 @@ pub(crate) enum Terms {
     TakenOver,
 }
 
+/// One thing that staff stated about a hall or a venue.
+#[derive(Debug)]
+pub(crate) enum HallFact {
+    Place(HallPlace),
+    OutOfService(SeatsOutOfService),
+    InService(SeatsInService),
+    Prices(StandardPrices),
+    Name(ShownName),
+}
+
 /// What an action did. One event can have effects of several kinds.
 #[derive(Debug)]
 pub(crate) struct Effect {
@@ -82,6 +93,7 @@ pub(crate) struct Effect {
     pub(crate) seats: Option<(u32, Vec<SeatId>)>,
     pub(crate) audience: Audience,
     pub(crate) terms: Option<Box<Terms>>,
+    pub(crate) fact: Option<Box<HallFact>>,
 }
 
 /// One effect of a record that an API key caused.
@@ -93,6 +105,8 @@ pub(crate) struct Action {
     pub(crate) actor: Box<str>,
     /// The event's type.
     pub(crate) event: &'static str,
+    /// The position that the event has in [`History::acts`], if it is there.
+    act: usize,
     pub(crate) effect: Effect,
     pub(crate) is_before_draw: bool,
     /// Whether any visitor was waiting or choosing, apart from those whom the action singled out.
@@ -113,6 +127,8 @@ impl Action {
 #[derive(Debug, Default)]
 pub(super) struct Actions {
     list: Vec<Action>,
+    /// The number of records that keys caused.
+    record_count: usize,
     /// The number of visitors who are waiting or choosing.
     present: usize,
     is_closed: bool,
@@ -125,7 +141,15 @@ fn is_present(state: TicketState) -> bool {
     !state.is_final() && state != TicketState::Away
 }
 
+fn is_key(actor: &str) -> bool {
+    is_staff(actor) || actor.starts_with("channel:")
+}
+
 impl Actions {
+    pub(super) fn count_record(&mut self, actor: &str) {
+        self.record_count += usize::from(is_key(actor));
+    }
+
     pub(super) fn record_join(&mut self, visitor: u32, source: Option<Source>) {
         self.present += 1;
         self.sources.extend(source.map(|source| (visitor, source)));
@@ -144,7 +168,12 @@ impl History {
 
     /// Counts the records that keys caused.
     pub(crate) fn action_count(&self) -> usize {
-        self.actions.list.last().map_or(0, |action| action.number)
+        self.actions.record_count
+    }
+
+    /// Returns the event behind an action, unless it is only a step of a hold or booking.
+    pub(crate) fn act_of(&self, action: &Action) -> Option<&OpeningEvent> {
+        self.acts.get(action.act).filter(|act| act.when == action.when)
     }
 
     /// Records and returns the actions of an event. Call this when only the halls have been updated. `former` is the
@@ -158,14 +187,15 @@ impl History {
         former: Option<&ShowingState>,
     ) -> &[Action] {
         let first = self.actions.list.len();
-        if is_staff(actor) || actor.starts_with("channel:") {
-            let number = self.action_count() + 1;
+        if is_key(actor) {
+            let number = self.action_count();
             for effect in self.effects(when, event, entries, former) {
                 self.actions.list.push(Action {
                     number,
                     when,
                     actor: actor.into(),
                     event: event.kind(),
+                    act: self.acts.len(),
                     is_before_draw: self.drawn.is_none(),
                     were_others_present: self.are_others_present(&effect.audience),
                     effect,

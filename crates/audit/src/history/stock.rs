@@ -266,7 +266,10 @@ impl History {
         let Some(policy) = self.policy_in_force(when) else { return free };
         for showing in (0..).take(self.halls.showings.len()) {
             let Some(version) = self.showing_at(showing, when) else { continue };
-            if version.cancelled || !deadlines::allows_sale(policy, version.starts_at, when.at) {
+            if version.cancelled
+                || version.sale_ended
+                || !deadlines::allows_sale(policy, version.starts_at, when.at)
+            {
                 continue;
             }
             let ShowingReplay { hall, seats, .. } = self.replay_showing(showing, |changed| changed <= when);

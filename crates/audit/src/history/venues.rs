@@ -101,8 +101,8 @@ impl History {
         self.venue_wishes.counts
     }
 
-    /// Returns a venue's name, or `None` if no showing ever took place there.
-    pub(crate) fn venue_name(&self, key: &str) -> Option<&str> {
+    /// Returns a venue's id, or `None` if no showing ever took place there.
+    pub(crate) fn venue_id(&self, key: &str) -> Option<&str> {
         self.venue_wishes.demand.venues.get(&Some(key.to_owned()))?.name.as_deref()
     }
 

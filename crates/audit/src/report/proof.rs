@@ -6,6 +6,7 @@ use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 
 use super::{Report, ReportFigures, ReportPage, hash_markup};
+use crate::rule_checker::ViolationKind;
 
 impl Report<'_> {
     /// Returns the takeover after the opening's last record, if the report lists it as an outage.
@@ -26,6 +27,12 @@ impl Report<'_> {
 }
 
 impl ReportPage<'_> {
+    fn concerns_other_openings(&self) -> bool {
+        self.report.judge.referee.violations().iter().any(|violation| {
+            matches!(&violation.broken, ViolationKind::SeatSoldTwice { first, second, .. } if first.opening != second.opening)
+        })
+    }
+
     pub(super) fn proof_section(&self) -> Markup {
         let ReportFigures { opening, as_of, evidence, reasons_omitted, records, .. } = &self.figures;
         let first = self.history.first;
@@ -48,6 +55,7 @@ impl ReportPage<'_> {
                 (t!(self, "proof-run"))
                 @if evidence.checkpoints + evidence.receipts > 0 { " " (t!(self, "proof-evidence")) }
             }
+            @if self.concerns_other_openings() { p { (t!(self, "proof-whole-log")) } }
             pre { code {
                 "usher audit report --log " (opening) ".usher --opening " (opening)
                 @if !is_truncated { " --as-of " (as_of) }

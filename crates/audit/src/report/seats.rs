@@ -67,7 +67,13 @@ impl ReportPage<'_> {
 
     fn seats_with_two_holders(&self) -> impl Iterator<Item = (u32, &SeatId)> {
         self.report.judge.referee.violations().iter().filter_map(|violation| {
-            let ViolationKind::SeatTwice { showing, seat, .. } = &violation.broken else { return None };
+            let (showing, seat) = match &violation.broken {
+                ViolationKind::SeatTwice { showing, seat, .. } => (showing, seat),
+                ViolationKind::SeatSoldTwice { seat, first, second, .. } => {
+                    (&[second, first].into_iter().find(|it| it.opening == violation.opening)?.showing, seat)
+                }
+                _ => return None,
+            };
             Some((self.history.halls.find(showing)?, seat))
         })
     }

@@ -9,7 +9,7 @@ use usher_events::ids::{ActorHeader, SeatId, ShowingId};
 use usher_events::plan::{Money, Showing};
 use usher_events::venues::showings_in;
 use usher_events::{queue_events, sale_events, writer_events};
-use usher_halls::{HallRecord, place_name, price_list};
+use usher_halls::{HallRecord, price_list};
 
 use super::action_totals::{ActionTotals, kind_id};
 use super::{ReportPage, actor_without_reason, policy};
@@ -146,14 +146,17 @@ impl ReportPage<'_> {
     }
 
     /// Returns a description of an action, and any free text that its event carries.
-    fn describe_action(&self, action: &Action) -> (String, Option<&str>) {
+    fn describe_action<'a>(&'a self, action: &'a Action) -> (String, Option<&'a str>) {
+        if let Some(fact) = &action.effect.fact {
+            return self.describe_fact(fact);
+        }
         let kind = action.effect.kind;
         if matches!(kind, ActionKind::Exchange | ActionKind::Other)
             && let Some(step) = self.history.exchanges.step_at(action.when)
         {
             return (self.describe_exchange(step), None);
         }
-        let Some(act) = self.history.act_at(action.when.offset) else {
+        let Some(act) = self.history.act_of(action) else {
             return (self.describe_step(action), None);
         };
 
@@ -280,9 +283,12 @@ impl ReportPage<'_> {
                 t!(self, "act-removed", tickets = self.count_with_unit("tickets", event.visits.len()))
             }
             Event::SourceRuled(event) => self.describe_source_rule(event.source, event.rule),
-            Event::ShowingsChanged(_) | Event::HallFactsStated(_) | Event::OpeningOpened(_) | queue_events!() | sale_events!() | writer_events!() => {
-                self.describe_step(action)
-            }
+            Event::ShowingsChanged(_)
+            | Event::HallFactsStated(_)
+            | Event::OpeningOpened(_)
+            | queue_events!()
+            | sale_events!()
+            | writer_events!() => self.describe_step(action),
         };
 
         (says, text)
@@ -295,9 +301,9 @@ impl ReportPage<'_> {
         }
 
         let users = self.history.halls.showings.iter().filter(|it| it.showing.plan == *name);
-        let venues = BTreeSet::from_iter(users.map(|it| it.showing.venue.as_ref()));
+        let venues = BTreeSet::from_iter(users.map(|it| it.showing.venue.as_deref()));
         match Vec::from_iter(venues)[..] {
-            [venue @ Some(_)] => format!("{name} ({})", place_name(venue, &plan.seating.name)),
+            [venue @ Some(_)] => format!("{name} ({})", self.history.halls.place_name(venue, name)),
             _ => name.to_string(),
         }
     }

@@ -68,7 +68,7 @@ impl ReportPage<'_> {
         }
         let row = |line: &TillLine| {
             html! {
-                th scope="row" { time { (line.day.to_string()) } @if let Some(venue) = &line.venue { " " (venue) } }
+                th scope="row" { time { (line.day.to_string()) } @if let Some(venue) = self.history.halls.venue_name(line.venue.as_deref()) { " " (venue) } }
                 td.n { (self.format_amounts(&currency_totals(Some(&line.taken)))) }
                 td.n { (self.format_amounts(&currency_totals(Some(&line.paid_out)))) }
             }

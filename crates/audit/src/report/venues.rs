@@ -28,6 +28,9 @@ const COUNT_COLUMNS: [&str; 8] = [
 pub(super) struct VenueFigures {
     /// `None` for the visitors who stated no venue, and the showings that name none.
     venue: Option<String>,
+    /// The name that people see, if the venue has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    venue_name: Option<String>,
     region: Option<String>,
     seats: u64,
     seats_booked: u64,
@@ -47,7 +50,7 @@ impl VenueFigures {
     /// Returns the part for no venue, and then each venue's figures, beginning with the most awaited. The list
     /// is empty if the sale had only one venue, and nobody chose to wait.
     pub(super) fn all(history: &History) -> Vec<Self> {
-        let mut venues = Vec::from_iter(history.venue_totals().iter().filter_map(Self::of));
+        let mut venues = Vec::from_iter(history.venue_totals().iter().filter_map(|it| Self::of(history, it)));
         let named = venues.iter().filter(|it| it.venue.is_some()).count();
         if named < 2 && history.wait_counts().started == 0 {
             return Vec::new();
@@ -59,12 +62,13 @@ impl VenueFigures {
         venues
     }
 
-    /// Returns `None` for a venue of which nothing is left to say, such as one that staff have renamed.
-    fn of(totals: &VenueTotals<'_>) -> Option<Self> {
+    /// Returns `None` for a venue of which nothing is left to say, such as one whose showings have all moved.
+    fn of(history: &History, totals: &VenueTotals<'_>) -> Option<Self> {
         let demand = totals.demand;
         let fans = |outcome| u64::try_from(demand.fans(outcome)).unwrap_or_default();
         let figures = Self {
             venue: demand.name.clone(),
+            venue_name: history.halls.names.venue(demand.name.as_deref()).map(str::to_owned),
             region: demand.region.clone(),
             seats: totals.seats as u64,
             seats_booked: totals.seats_booked as u64,
@@ -98,7 +102,7 @@ impl VenueFigures {
 impl ReportPage<'_> {
     /// States how many venues sold out, and how many visitors still waited for one.
     pub(super) fn venues_summary(&self) -> Option<String> {
-        // A renamed venue keeps a row under its former name, but must not count twice.
+        // A venue whose showings have all moved keeps a row, but does not count.
         let current = || self.figures.venues.iter().filter(|it| it.venue.is_some() && it.has_showings);
         let sold_out = current().filter(|it| it.sold_out_at.is_some()).count();
 
@@ -156,7 +160,7 @@ impl ReportPage<'_> {
     fn venue_heading(&self, figures: &VenueFigures) -> Markup {
         html! {
             th scope="row" {
-                @if let Some(name) = &figures.venue { (name) } @else { i { (t!(self, "venues-not-stated")) } }
+                @if let Some(name) = figures.venue_name.as_ref().or(figures.venue.as_ref()) { (name) } @else { i { (t!(self, "venues-not-stated")) } }
                 @if let Some(region) = &figures.region { " " small { (region) } }
             }
         }

@@ -317,6 +317,9 @@ impl SaleState {
         let returned: Vec<u32> =
             freed.iter().copied().filter(|seat| !kept.contains(shown.hall.seat_id(*seat))).collect();
         self.vacate_seats(hold_index, &freed, if event.blocked.is_some() { BLOCKED } else { FREE });
+        if let Some(reason) = &event.blocked {
+            self.seats.showing_mut(showing).set_block_reason(&freed, reason);
+        }
         self.record_cancelled_seats(showing, &returned);
         let person = self.tickets.person_mut(owner);
         person.booked_seat_count =
@@ -381,6 +384,7 @@ impl SaleState {
         let hold = booking.hold_index;
         let shown = self.seats.showing(self.holds.list[booking.hold_index].showing);
         self.require_changeable(check, booking);
+        check.require(!shown.showing.sale_ended, "a showing whose sale has not ended for good");
 
         let seats = shown.checked_indexes(check, &event.seats);
         check.require(seats.len() == booking.seats.len(), "as many seats as are booked");
@@ -434,6 +438,9 @@ impl SaleState {
         self.vacate_seats(hold, &blocked, BLOCKED);
         self.vacate_seats(hold, &left, FREE);
         self.assign_seats(check, hold, &taken);
+        if let Some(reason) = &event.blocked {
+            self.seats.showing_mut(self.holds.list[hold].showing).set_block_reason(&blocked, reason);
+        }
 
         let booking = &mut self.bookings.list[index];
         booking.seats = seats.into();

@@ -6,10 +6,11 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use serde::Serialize;
-use usher_events::event::{BookingExchanged, Event, HallChanged, ShowingChanged};
+use usher_events::event::{BookingExchanged, Event};
 use usher_events::ids::{OpeningId, SeatId, ShowingId};
 use usher_events::plan::Showing;
 use usher_events::time::{Timestamp, rfc3339};
+use usher_events::venues::showings_in;
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
 
 use super::sale::SaleState;
@@ -53,7 +54,8 @@ pub struct DuplicateShowings {
 #[derive(Debug, Default)]
 struct Performance {
     external_id: String,
-    is_cancelled: bool,
+    /// Whether the showing is meant to sell all seats of its hall.
+    is_on_sale: bool,
     /// The periods during which each seat was booked, since the showing got this external id.
     booked_periods: BTreeMap<SeatId, Vec<(Timestamp, Timestamp)>>,
 }
@@ -68,14 +70,12 @@ pub(super) struct Performances {
 
 impl Performances {
     pub(super) fn apply(&mut self, opening: &OpeningId, event: &Event, sale: &SaleState) {
+        if let Event::OpeningScheduled(event) = event {
+            self.is_rehearsal = event.is_rehearsal(opening);
+        }
+        showings_in(event).iter().for_each(|showing| self.set_external_id(event.at(), showing, sale));
+
         match event {
-            Event::OpeningScheduled(event) => {
-                self.is_rehearsal = event.is_rehearsal(opening);
-                event.showings.iter().for_each(|showing| self.set_external_id(event.at, showing, sale));
-            }
-            Event::ShowingAdded(event) => self.set_external_id(event.at, &event.showing, sale),
-            Event::ShowingChanged(ShowingChanged { at, showing })
-            | Event::HallChanged(HallChanged { at, showing, .. }) => self.set_external_id(*at, showing, sale),
             Event::BookingConfirmed(event) => {
                 self.update_booked_seats(event.at, &event.showing, &[], &event.seats)
             }
@@ -105,8 +105,8 @@ impl Performances {
                 .map(|seat| (seat.clone(), vec![(at, OPEN_ENDED_BOOKING_TIME)]))
                 .collect(),
         };
-        let performance =
-            Performance { external_id: id.clone(), is_cancelled: showing.cancelled, booked_periods: booked };
+        let is_on_sale = !showing.cancelled && !showing.sale_ended && !showing.shares_hall;
+        let performance = Performance { external_id: id.clone(), is_on_sale, booked_periods: booked };
         self.showings.insert(showing.showing.clone(), performance);
     }
 
@@ -129,7 +129,7 @@ impl Performances {
     }
 }
 
-/// Finds showings that share an external id. A cancelled showing and its replacement may share one, and are
+/// Finds showings that share an external id. A showing that is cancelled, has ended its sale or shares its hall is
 /// reported only if a seat was booked in both.
 pub(super) fn find_duplicates<'a>(
     openings: impl Iterator<Item = (&'a OpeningId, &'a Performances)>,
@@ -144,7 +144,7 @@ pub(super) fn find_duplicates<'a>(
     let shared = by_id.into_iter().filter(|(_, showings)| showings.len() > 1);
     let duplicates = shared.filter_map(|(id, showings)| {
         let double_bookings = double_bookings(&showings);
-        let on_sale = showings.values().filter(|performance| !performance.is_cancelled).count();
+        let on_sale = showings.values().filter(|performance| performance.is_on_sale).count();
         (on_sale > 1 || !double_bookings.is_empty()).then(|| DuplicateShowings {
             external_id: id.to_owned(),
             showings: showings.into_keys().collect(),

@@ -18,10 +18,7 @@ use usher_events::time::Timestamp;
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
 use usher_log::record::Offset;
 
-use super::{RecordedEvent, TrackedOpening, Violation, ViolationKind};
-
-/// How far the clocks of two writers are assumed to differ at most.
-const MAX_CLOCK_SKEW_S: u32 = 3_600;
+use super::{MAX_CLOCK_SKEW_S, RecordedEvent, TrackedOpening, Violation, ViolationKind};
 
 type Openings = HashMap<OpeningId, Box<TrackedOpening>>;
 

@@ -1,14 +1,15 @@
 //! The seating plan data that the rule checker needs. Seats are identified by their index in the plan.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use hashbrown::HashMap;
-use usher_events::ids::SeatId;
+use usher_events::halls::{HallKey, SeatLabels, hall_name};
+use usher_events::ids::{PlanName, SeatId};
 use usher_events::plan::{Money, Names, OpensAt, Plan, Point, SeatKind, SeatLabel};
 use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
 
-use super::check::saturating_u32;
+use super::check::{EventCheck, saturating_u32};
 
 /// A gap between seats is an aisle if it exceeds the zone's median gap by more than this factor.
 const AISLE_GAP_FACTOR: f64 = 1.5;
@@ -24,6 +25,7 @@ pub(super) enum SeatRestriction {
 
 #[derive(Debug)]
 pub(super) struct Hall {
+    pub(super) name: String,
     pub(super) seats: Vec<SeatId>,
     seat_indexes: HashMap<SeatId, u32>,
     seat_names: Names,
@@ -31,17 +33,22 @@ pub(super) struct Hall {
     pub(super) prices: Prices,
     /// The seats that start out blocked in a new showing.
     pub(super) initially_blocked: Vec<u32>,
+    /// Those of them that do not go on sale at a set time.
+    blocked_for_good: BTreeSet<u32>,
     pub(super) release_times: Vec<(Timestamp, u32)>,
     pub(super) restrictions: BTreeMap<u32, SeatRestriction>,
 }
 
 impl Hall {
-    pub(super) fn new(plan: &Plan) -> Self {
+    pub(super) fn new(name: &PlanName, plan: &Plan) -> Self {
         let seats: Vec<SeatId> = plan.seating.seats().map(|seat| seat.seat_guid.clone()).collect();
         let index: HashMap<SeatId, u32> = seats.iter().cloned().zip(0..).collect();
         let find = |seat: &SeatId| index.get(seat).copied();
         let opens = plan.details.opens_at.iter();
+        let for_good = plan.details.blocked.keys().filter(|seat| !plan.details.opens_at.contains_key(*seat));
         Self {
+            name: hall_name(name, plan).to_owned(),
+            blocked_for_good: for_good.filter_map(find).collect(),
             seat_names: Names::from_plan(plan),
             categories: plan.seating.categories.iter().map(|category| category.name.clone()).collect(),
             prices: plan.details.prices(),
@@ -55,6 +62,30 @@ impl Hall {
 
     pub(super) fn find(&self, seat: &SeatId) -> Option<u32> {
         self.seat_indexes.get(seat).copied()
+    }
+
+    /// Returns the indexes of `seats`, and checks that each exists and is listed once. Unknown seats are
+    /// skipped.
+    pub(super) fn checked_indexes(&self, check: &mut EventCheck<'_>, seats: &[SeatId]) -> Vec<u32> {
+        let found: Vec<u32> = seats.iter().filter_map(|seat| self.find(seat)).collect();
+        check.require(found.len() == seats.len(), "seats that the hall has");
+        let mut sorted = found.clone();
+        sorted.sort_unstable();
+        check.require(sorted.is_sorted_by(|one, next| one < next), "each seat only once");
+        found
+    }
+
+    /// The physical hall that this plan describes at `venue`.
+    pub(super) fn key(&self, venue: Option<&str>) -> HallKey {
+        HallKey::new(venue, &self.name)
+    }
+
+    pub(super) fn labels(&self) -> SeatLabels<'_> {
+        SeatLabels::from_names(&self.seat_names, self.seats.iter())
+    }
+
+    pub(super) fn blocks_for_good(&self, seat: u32) -> bool {
+        self.blocked_for_good.contains(&seat)
     }
 
     pub(super) fn seat_id(&self, seat: u32) -> &SeatId {

@@ -244,7 +244,10 @@ impl SaleState {
         let is_sold = owner == BOX_OFFICE_INDEX
             || check.is_legacy_release
             || shown.is_on_sale(&self.policy, check.at, self.seats.ended);
-        check.require(is_sold && !shown.showing.cancelled, "a showing that is on sale");
+        check.require(
+            is_sold && !shown.showing.cancelled && !shown.showing.sale_ended,
+            "a showing that is on sale",
+        );
     }
 
     /// Checks the seats' restrictions. The log does not record whether a visitor asked for a wheelchair

@@ -7,6 +7,7 @@ use garde::Validate;
 use jiff::tz::{TimeZone, TimeZoneDatabase};
 use usher_events::plan::{Plan, Showing, Titles};
 use usher_events::policy::{Join, Phase, Policy};
+use usher_events::prices::Prices;
 use usher_events::text;
 use usher_events::time::Timestamp;
 
@@ -71,7 +72,7 @@ impl EventCheck<'_> {
         for text in [&showing.venue, &showing.region, &showing.external_id] {
             self.validate_text(text.as_ref());
         }
-        self.require_valid_input(showing.time_zone.as_deref().is_none_or(is_time_zone), "a known time zone");
+        self.validate_time_zone(showing.time_zone.as_deref());
         showing.ends_at.into_iter().chain([showing.starts_at]).for_each(|time| self.validate_date(time));
         self.require_valid_input(
             showing.ends_at.is_none_or(|end| end > showing.starts_at),
@@ -79,13 +80,14 @@ impl EventCheck<'_> {
         );
     }
 
-    pub(super) fn validate_prices(&mut self, showing: &Showing, hall: &Hall) {
+    pub(super) fn validate_time_zone(&mut self, name: Option<&str>) {
+        self.require_valid_input(name.is_none_or(is_time_zone), "a known time zone");
+    }
+
+    pub(super) fn validate_prices(&mut self, prices: &Prices, hall: &Hall) {
         let has_category = |name: &str| hall.categories.iter().any(|known| text::eq_normalized(known, name));
-        let errors = || showing.prices.errors(&hall.prices, |seat| hall.find(seat).is_some(), has_category);
-        self.require_valid_input(
-            showing.prices.is_empty() || errors().is_empty(),
-            "prices that fit the hall",
-        );
+        let errors = || prices.errors(&hall.prices, |seat| hall.find(seat).is_some(), has_category);
+        self.require_valid_input(prices.is_empty() || errors().is_empty(), "prices that fit the hall");
     }
 
     /// Validates a new policy. Phases that the previous policy, `before`, already announced may be in the

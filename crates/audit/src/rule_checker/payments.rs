@@ -157,6 +157,7 @@ impl SaleState {
                 RefundReason::TooLate
             }
             _ if is_for_other_seats => RefundReason::OtherSeats,
+            _ if is_expired && shown.showing.sale_ended => RefundReason::TooLate,
             _ if is_expired && at > hold.expires_at.plus_s(self.policy.late_payment_grace_s) => {
                 RefundReason::TooLate
             }

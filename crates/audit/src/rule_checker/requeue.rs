@@ -189,6 +189,7 @@ impl SaleState {
             event,
             Event::ShowingAdded(_)
                 | Event::ShowingChanged(_)
+                | Event::ShowingsChanged(_)
                 | Event::HallChanged(_)
                 | Event::HouseSeatsReleased(_)
                 | Event::PolicyChanged(_)

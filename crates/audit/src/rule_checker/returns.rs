@@ -40,7 +40,7 @@ impl SeatReturns {
     }
 
     /// The seats of a showing that a timer puts on sale by `until`.
-    fn due_seats(&self, showing: u32, until: Timestamp) -> HashSet<u32> {
+    pub(super) fn due_seats(&self, showing: u32, until: Timestamp) -> HashSet<u32> {
         let due = self
             .scheduled_unblocks
             .range(..=(until, u32::MAX))
@@ -96,17 +96,23 @@ impl SaleState {
 
         if let Some(until) = event.until {
             self.check_withholding(check, event, showing, until);
+        } else if check.actor_kind == ActorKind::Timer {
+            self.check_service_block(check, event, showing);
         } else {
             check.require_actor(&[ActorKind::Operator]);
             check.validate_text(Some(&event.reason));
             let later = self.returns.due_seats(showing, Timestamp::MAX);
             check.require(
-                kept.iter().all(|seat| later.contains(seat)),
+                kept.iter().all(|seat| {
+                    later.contains(seat) || shown.is_serviced_for_other_reason(*seat, &event.reason)
+                }),
                 "`kept` seats that would go on sale later",
             );
         }
 
-        self.set_unheld_seats(showing, &[seats.as_slice(), &kept].concat(), BLOCKED);
+        let blocked = [seats.as_slice(), &kept].concat();
+        self.set_unheld_seats(showing, &blocked, BLOCKED);
+        self.seats.showing_mut(showing).set_block_reason(&blocked, &event.reason);
         let returns = &mut self.returns;
         returns.withheld_keys.retain(|key| returns.scheduled_unblocks.contains_key(key));
         if let Some(until) = event.until {
@@ -163,6 +169,11 @@ impl SaleState {
 
         if check.actor_kind != ActorKind::Timer {
             self.unblock_manually(check, showing, &seats);
+            return Some(());
+        }
+
+        if self.service.frees_next(showing, &seats) {
+            self.set_unheld_seats(showing, &seats, FREE);
             return Some(());
         }
 

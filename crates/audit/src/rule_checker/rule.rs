@@ -7,7 +7,7 @@ use usher_events::states::HoldState;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 
-use super::{BookingRef, ExchangeMismatch};
+use super::{BookingRef, ExchangeMismatch, ShowingRef};
 use crate::formatting::api_name;
 
 /// A guarantee that usher gives to visitors, and that the audit checks.
@@ -115,6 +115,14 @@ pub enum ViolationKind {
     HeldOutside { ticket: Ticket, state: Option<TicketState> },
     #[error("seat {seat} of {showing} was given to hold {hold} while {other} had it")]
     SeatTwice { showing: ShowingId, seat: SeatId, hold: HoldId, other: HoldId },
+    #[error(
+        "seat {seat} was booked in both {first} and {second} from {since}, which are in one hall at one time"
+    )]
+    SeatSoldTwice { seat: SeatId, first: ShowingRef, second: ShowingRef, since: Timestamp },
+    #[error("showing {showing} was put into the hall of {other} at the same time")]
+    Overlap { showing: ShowingId, other: ShowingId },
+    #[error("seat {seat} of {showing} was taken or put on sale while it was out of service")]
+    OutOfService { showing: ShowingId, seat: SeatId },
     #[error("seat {seat} of {showing} was given to hold {hold}, but was not for sale")]
     NotForSale { showing: ShowingId, seat: SeatId, hold: HoldId },
     #[error("seat {seat} of {showing} was released by hold {hold}, which did not have it")]
@@ -221,6 +229,9 @@ impl ViolationKind {
                 Rule::Entry
             }
             Self::SeatTwice { .. }
+            | Self::SeatSoldTwice { .. }
+            | Self::Overlap { .. }
+            | Self::OutOfService { .. }
             | Self::NotForSale { .. }
             | Self::NotTheirs { .. }
             | Self::SeatLost { .. } => Rule::Seats,

@@ -12,12 +12,14 @@ use usher_events::time::Timestamp;
 use super::admissions::AdmissionRate;
 use super::bookings::Bookings;
 use super::check::{ActorKind, EventCheck};
+use super::hall_facts::StatedFacts;
 use super::holds::Holds;
 use super::joins::{People, Sources};
 use super::lobby::Lobby;
 use super::requeue::Offers;
 use super::returns::SeatReturns;
 use super::seats::SeatInventory;
+use super::service::SeatService;
 use super::setup::{AnnouncedSchedule, GateState};
 use super::tickets::Tickets;
 use super::timers::TimerState;
@@ -27,6 +29,7 @@ use crate::deadlines::EndedShowings;
 #[derive(Debug, Default)]
 pub(super) struct SaleState {
     pub(super) is_scheduled: bool,
+    pub(super) is_rehearsal: bool,
     pub(super) state: OpeningState,
     pub(super) closed_at: Timestamp,
     pub(super) schedule: AnnouncedSchedule,
@@ -39,6 +42,8 @@ pub(super) struct SaleState {
     pub(super) offers: Offers,
     pub(super) gate: GateState,
     pub(super) seats: SeatInventory,
+    pub(super) facts: StatedFacts,
+    pub(super) service: SeatService,
     pub(super) returns: SeatReturns,
     pub(super) holds: Holds,
     pub(super) bookings: Bookings,
@@ -64,7 +69,14 @@ impl SaleState {
         self.check_phase(check);
         self.check_timers(check);
         self.end_expired_skips(check.at);
+
+        let occupancy = self.occupancy_before(check);
         self.dispatch(check);
+        if let Some(before) = &occupancy {
+            self.check_new_overlaps(check, before);
+        }
+
+        self.update_seat_service(event);
         self.update_offers(event);
         self.update_pending_returns(check.at);
     }
@@ -84,10 +96,13 @@ impl SaleState {
             Event::OpeningDrained(_) => self.on_opening_drained(check),
             Event::OpeningClosed(_) => self.on_opening_closed(check),
             Event::PlanAdded(event) => self.on_plan_added(check, event),
-            Event::ShowingAdded(event) => self.on_showing_added(check, event)?,
-            Event::ShowingChanged(event) => self.on_showing_changed(check, event)?,
-            Event::HallChanged(event) => self.on_hall_changed(check, event)?,
-            Event::ShowingsChanged(_) | Event::HallFactsStated(_) => {}
+            Event::ShowingAdded(_)
+            | Event::ShowingChanged(_)
+            | Event::HallChanged(_)
+            | Event::ShowingsChanged(_) => {
+                self.on_showings_changed(check);
+            }
+            Event::HallFactsStated(event) => self.on_hall_facts_stated(check, event),
             Event::HouseSeatsReleased(event) => self.on_house_seats_released(check, event)?,
             Event::SeatsBlocked(event) => self.on_seats_blocked(check, event)?,
             Event::SeatsUnblocked(event) => self.on_seats_unblocked(check, event)?,

@@ -1,8 +1,10 @@
 //! Tracks the holder of each seat and the number of available seats.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use hashbrown::{HashMap, HashSet};
+use usher_events::halls::HallKey;
 use usher_events::ids::{HoldId, PlanName, SeatId, ShowingId};
 use usher_events::plan::Showing;
 use usher_events::policy::Policy;
@@ -13,6 +15,7 @@ use super::ViolationKind;
 use super::check::EventCheck;
 use super::hall::{Hall, SeatRestriction};
 use super::sale::SaleState;
+use super::service::BlockReason;
 use crate::deadlines::{self, EndedShowings};
 
 /// The holder value of a free seat. Other seats have `BLOCKED` or the index of their hold, which they keep
@@ -25,7 +28,11 @@ pub(super) const BLOCKED: u32 = u32::MAX - 1;
 pub(super) struct ShowingSeats {
     pub(super) showing: Showing,
     pub(super) hall: Arc<Hall>,
+    pub(super) key: HallKey,
     pub(super) holders: Vec<u32>,
+    pub(super) block_reasons: BTreeMap<u32, BlockReason>,
+    /// The seats that are out of service in the showing's hall, with the reasons.
+    pub(super) out_of_service: BTreeMap<u32, Arc<str>>,
     free_count: usize,
     /// The house seats that are on general sale.
     pub(super) released_house_seats: HashSet<u32>,
@@ -45,6 +52,9 @@ impl ShowingSeats {
         let holders = vec![FREE; free];
         let released = HashSet::new();
         let mut shown = Self {
+            key: hall.key(showing.venue.as_deref()),
+            block_reasons: BTreeMap::new(),
+            out_of_service: BTreeMap::new(),
             showing,
             hall: Arc::clone(hall),
             holders,
@@ -66,6 +76,7 @@ impl ShowingSeats {
         for seat in seats {
             let before = std::mem::replace(&mut self.holders[*seat as usize], holder);
             self.free_count = self.free_count + usize::from(holder == FREE) - usize::from(before == FREE);
+            self.block_reasons.remove(seat);
             if holder != FREE {
                 self.freed_in_round.remove(seat);
             } else if self.round > 0 {
@@ -78,15 +89,13 @@ impl ShowingSeats {
         seats.iter().all(|seat| self.holders[*seat as usize] == holder)
     }
 
-    /// Returns the indexes of `seats`, and checks that each exists and is listed once. Unknown seats are
-    /// skipped.
     pub(super) fn checked_indexes(&self, check: &mut EventCheck<'_>, seats: &[SeatId]) -> Vec<u32> {
-        let found: Vec<u32> = seats.iter().filter_map(|seat| self.hall.find(seat)).collect();
-        check.require(found.len() == seats.len(), "seats that the hall has");
-        let mut sorted = found.clone();
-        sorted.sort_unstable();
-        check.require(sorted.is_sorted_by(|one, next| one < next), "each seat only once");
-        found
+        self.hall.checked_indexes(check, seats)
+    }
+
+    /// Whether the showing shares its hall, and `seat` is one that another showing may sell.
+    pub(super) fn leaves_to_others(&self, seat: u32) -> bool {
+        self.showing.shares_hall && self.hall.blocks_for_good(seat)
     }
 
     pub(super) fn is_on_sale(&self, policy: &Policy, at: Timestamp, ended: EndedShowings) -> bool {
@@ -149,6 +158,8 @@ pub(super) struct SeatInventory {
     pub(super) halls: HashMap<PlanName, Arc<Hall>>,
     pub(super) showings: Vec<ShowingSeats>,
     pub(super) showing_indexes: HashMap<ShowingId, u32>,
+    /// The showings that the current event has changed.
+    pub(super) changed: Vec<u32>,
     /// How the writer of the current event treats showings that have ended.
     pub(super) ended: EndedShowings,
 }
@@ -163,6 +174,9 @@ impl SeatInventory {
     }
 
     pub(super) fn showing_mut(&mut self, showing: u32) -> &mut ShowingSeats {
+        if self.changed.last() != Some(&showing) {
+            self.changed.push(showing);
+        }
         &mut self.showings[showing as usize]
     }
 }
@@ -195,6 +209,7 @@ impl SaleState {
         let hold = self.holds.list[hold_index].id;
         let showing = self.holds.list[hold_index].showing;
         self.check_withheld(check, showing, seats);
+        self.check_in_service(check, showing, seats);
         let shown = self.seats.showing_mut(showing);
         for seat in seats {
             let before = shown.holders[*seat as usize];

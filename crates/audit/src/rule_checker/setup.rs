@@ -41,6 +41,7 @@ impl SaleState {
         check.require_actor(&[ActorKind::Operator]);
         check.require_some((!self.is_scheduled).then_some(()), "an opening id that was not used before")?;
         self.is_scheduled = true;
+        self.is_rehearsal = event.is_marked_as_rehearsal();
         self.lobby.on_opening_scheduled(check, event);
 
         let title = event.title.clone();
@@ -62,6 +63,9 @@ impl SaleState {
             self.add_showing(check, showing);
         }
         self.require_venue_zones(check, &event.showings);
+
+        self.state_hall_facts(check, &event.halls);
+        event.showings.iter().for_each(|showing| self.require_standard_prices(check, showing));
         Some(())
     }
 

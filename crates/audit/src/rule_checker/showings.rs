@@ -4,10 +4,13 @@ use std::collections::HashSet;
 use std::slice;
 use std::sync::Arc;
 
-use usher_events::event::{HallChanged, HouseSeatsReleased, PlanAdded, ShowingAdded, ShowingChanged};
+use usher_events::event::{
+    Event, HallChanged, HouseSeatsReleased, PlanAdded, ShowingChanged, ShowingsChanged,
+};
 use usher_events::ids::PlanName;
 use usher_events::plan::{Plan, Showing};
-use usher_events::venues::name_key;
+use usher_events::time::Timestamp;
+use usher_events::venues::{name_key, showings_in};
 
 use super::ViolationKind;
 use super::check::{ActorKind, EventCheck, saturating_u32};
@@ -15,12 +18,22 @@ use super::hall::Hall;
 use super::sale::SaleState;
 use super::seats::{BLOCKED, FREE, ShowingSeats};
 
-/// Validates a showing's details if staff changed any. A cancellation alone is accepted even if the details
-/// are invalid.
+const SHARED_SEATS: &str = "seats that a shared hall's plan does not leave to other showings";
+
+/// Validates a showing's details if staff changed any. A cancellation or the end of the sale alone is accepted even
+/// if the details are invalid.
 fn validate_changed_details(check: &mut EventCheck<'_>, before: &Showing, after: &Showing) {
     let plan = after.plan.clone();
     let released = after.released.clone();
-    if *after != (Showing { cancelled: after.cancelled, plan, released, ..before.clone() }) {
+    if *after
+        != (Showing {
+            cancelled: after.cancelled,
+            sale_ended: after.sale_ended,
+            plan,
+            released,
+            ..before.clone()
+        })
+    {
         check.validate_showing(after);
     }
 }
@@ -38,11 +51,8 @@ impl ShowingSeats {
     /// Requires a price for every seat, except those that the plan blocks for good and that are still blocked.
     fn require_complete_prices(&self, check: &mut EventCheck<'_>) {
         let hall = &self.hall;
-        let sold_later: HashSet<u32> = hall.release_times.iter().map(|(_, seat)| *seat).collect();
-        let blocked: HashSet<&u32> =
-            hall.initially_blocked.iter().filter(|it| !sold_later.contains(it)).collect();
-
-        let is_on_sale = |seat: &u32| !blocked.contains(seat) || !self.all_have_holder(&[*seat], BLOCKED);
+        let is_on_sale =
+            |seat: &u32| !hall.blocks_for_good(*seat) || !self.all_have_holder(&[*seat], BLOCKED);
         self.require_priced(check, hall.seats_without_plan_price().filter(is_on_sale));
     }
 }
@@ -52,16 +62,30 @@ fn derives_time_zone(before: &Showing, after: &Showing) -> bool {
     (before.starts_at, &before.venue, &before.time_zone) != (after.starts_at, &after.venue, &after.time_zone)
 }
 
+/// Whether `event` gives one of its showings seats from a plan.
+fn gets_new_seats(event: &Event, showing: &Showing) -> bool {
+    matches!(event, Event::HallChanged(_))
+        || matches!(event, Event::ShowingsChanged(many) if many.seats.contains_key(&showing.showing))
+}
+
+/// Whether a showing can get new seats in this way only by reusing the id of a cancelled one.
+fn must_be_added_again(before: &Showing, after: &Showing) -> bool {
+    after.plan == before.plan || before.sale_ended && !after.sale_ended
+}
+
 impl SaleState {
-    /// Requires a time zone of each of the stored `showings` if another showing at its venue has one.
+    /// Requires a time zone of each of `showings` if another of them at its venue has one, or an existing showing does.
+    /// A single showing's former zone does not count.
     pub(super) fn require_venue_zones(&self, check: &mut EventCheck<'_>, showings: &[Showing]) {
         if check.is_before_0_10 || showings.iter().all(|showing| showing.time_zone.is_some()) {
             return;
         }
 
         let venue = |showing: &Showing| showing.venue.as_deref().map(name_key);
-        let all = self.seats.showings.iter().map(|shown| &shown.showing);
-        let with_zone: HashSet<_> = all.filter(|showing| showing.time_zone.is_some()).map(venue).collect();
+        let existing = self.seats.showings.iter().map(|shown| &shown.showing);
+        let others = existing.filter(|it| !matches!(showings, [only] if only.showing == it.showing));
+        let with_zone: HashSet<_> =
+            others.chain(showings).filter(|it| it.time_zone.is_some()).map(venue).collect();
         let lacks_zone =
             |showing: &Showing| showing.time_zone.is_none() && with_zone.contains(&venue(showing));
         check.require(!showings.iter().any(lacks_zone), "a time zone where the venue has one");
@@ -75,20 +99,49 @@ impl SaleState {
 
     pub(super) fn add_plan(&mut self, check: &mut EventCheck<'_>, name: &PlanName, plan: &Plan) {
         check.validate_plan(plan);
-        let before = self.seats.halls.insert(name.clone(), Arc::new(Hall::new(plan)));
+        let before = self.seats.halls.insert(name.clone(), Arc::new(Hall::new(name, plan)));
         check.require(before.is_none(), "a plan name that was not used before");
     }
 
-    pub(super) fn on_showing_added(
-        &mut self,
-        check: &mut EventCheck<'_>,
-        event: &ShowingAdded,
-    ) -> Option<()> {
+    /// Checks an event that adds or changes one showing or several. Each is checked as it would be alone.
+    pub(super) fn on_showings_changed(&mut self, check: &mut EventCheck<'_>) {
+        let event = check.recorded.event;
         check.require_actor(&[ActorKind::Operator]);
-        self.require_not_closed(check);
-        self.add_showing(check, &event.showing)?;
-        self.require_venue_zones(check, slice::from_ref(&event.showing));
-        Some(())
+        if let Event::ShowingsChanged(ShowingsChanged { showings, seats, .. }) = event {
+            let ids = HashSet::<_>::from_iter(showings.iter().map(|it| &it.showing));
+            check.require(showings.len() > 1, "several showings");
+            check.require(ids.len() == showings.len(), "each showing only once");
+            check.require(seats.keys().all(|id| ids.contains(id)), "`seats` only for its showings");
+        }
+
+        // The writer derives zones and prices for all of the showings before it applies any.
+        let mut added = Vec::new();
+        for showing in showings_in(event) {
+            let before =
+                self.seats.showing_indexes.get(&showing.showing).map(|it| &self.seats.showing(*it).showing);
+            match before
+                .filter(|before| !(gets_new_seats(event, showing) && must_be_added_again(before, showing)))
+            {
+                None => added.push(showing.clone()),
+                Some(before) if derives_time_zone(before, showing) => {
+                    self.require_venue_zones(check, slice::from_ref(showing));
+                }
+                Some(_) => {}
+            }
+        }
+        self.require_venue_zones(check, &added);
+        added.iter().for_each(|showing| self.require_standard_prices(check, showing));
+
+        for part in event.parts() {
+            if let Event::ShowingAdded(part) = &*part {
+                self.require_not_closed(check);
+                self.add_showing(check, &part.showing);
+            } else if let Event::ShowingChanged(part) = &*part {
+                self.on_showing_changed(check, part);
+            } else if let Event::HallChanged(part) = &*part {
+                self.on_hall_changed(check, part);
+            }
+        }
     }
 
     pub(super) fn add_showing(&mut self, check: &mut EventCheck<'_>, showing: &Showing) -> Option<()> {
@@ -106,30 +159,39 @@ impl SaleState {
 
     fn hall_for(&self, check: &mut EventCheck<'_>, showing: &Showing) -> Option<Arc<Hall>> {
         let hall = check.require_some(self.seats.halls.get(&showing.plan), "a plan that exists")?;
-        check.validate_prices(showing, hall);
+        check.validate_prices(&showing.prices, hall);
         Some(Arc::clone(hall))
     }
 
-    pub(super) fn on_showing_changed(
-        &mut self,
-        check: &mut EventCheck<'_>,
-        event: &ShowingChanged,
-    ) -> Option<()> {
-        check.require_actor(&[ActorKind::Operator]);
+    /// Requires that a showing sells none of the seats that `plan` leaves to other showings, now or later.
+    fn require_can_share(&self, check: &mut EventCheck<'_>, index: u32, plan: &Hall) {
+        let shown = self.seats.showing(index);
+        let later = self.returns.due_seats(index, Timestamp::MAX);
+        let left = (0..).zip(&plan.seats).filter(|(seat, _)| plan.blocks_for_good(*seat));
+
+        let left = Vec::from_iter(left.filter_map(|(_, id)| shown.hall.find(id)));
+        let are_off_sale =
+            shown.all_have_holder(&left, BLOCKED) && !left.iter().any(|seat| later.contains(seat));
+        check.require(are_off_sale, "that the seats which a shared hall's plan blocks are blocked");
+    }
+
+    fn on_showing_changed(&mut self, check: &mut EventCheck<'_>, event: &ShowingChanged) -> Option<()> {
         let index = self.seats.find(check, &event.showing.showing)?;
         let after = &event.showing;
         let shown = self.seats.showing_mut(index);
         let before = std::mem::replace(&mut shown.showing, after.clone());
+        shown.key = shown.hall.key(after.venue.as_deref());
         check.require(*after != before, "a change");
+        check.require(after.sale_ended || !before.sale_ended, "that a sale which has ended stays ended");
         check.expect_field("showing.plan", &after.plan, &before.plan);
         check.expect_field("showing.released", &after.released, &before.released);
         validate_changed_details(check, &before, after);
         if after.prices != before.prices {
-            check.validate_prices(after, &shown.hall);
+            check.validate_prices(&after.prices, &shown.hall);
             shown.require_complete_prices(check);
         }
-        if derives_time_zone(&before, after) {
-            self.require_venue_zones(check, slice::from_ref(after));
+        if after.shares_hall && !before.shares_hall {
+            self.require_can_share(check, index, &self.seats.showing(index).hall);
         }
         if after.cancelled && !before.cancelled {
             self.cancel_showing(check, index);
@@ -152,8 +214,7 @@ impl SaleState {
         }
     }
 
-    pub(super) fn on_hall_changed(&mut self, check: &mut EventCheck<'_>, event: &HallChanged) -> Option<()> {
-        check.require_actor(&[ActorKind::Operator]);
+    fn on_hall_changed(&mut self, check: &mut EventCheck<'_>, event: &HallChanged) -> Option<()> {
         let index = self.seats.find(check, &event.showing.showing)?;
         let after = &event.showing;
         let new = self.hall_for(check, after)?;
@@ -161,12 +222,18 @@ impl SaleState {
 
         let is_unsold = !old.has_had_booking && self.holds.live_holds_in_showing(index).next().is_none();
         let is_added_again = old.showing.cancelled && is_unsold && !self.is_closed();
-        check.require(after.plan != old.showing.plan || is_added_again, "another plan");
+        check.require(
+            is_added_again || !must_be_added_again(&old.showing, after),
+            "another plan, and that a sale which has ended stays ended",
+        );
         check.require(!after.cancelled, "a showing that is not cancelled");
         check.expect_field("fresh", &event.fresh, &is_unsold);
         let released = if is_unsold { Default::default() } else { old.showing.released.clone() };
         check.expect_field("showing.released", &after.released, &released);
         validate_changed_details(check, &old.showing, after);
+        if after.shares_hall && !is_unsold {
+            self.require_can_share(check, index, &new);
+        }
 
         let moved: Vec<_> =
             old.hall.seats.iter().map(|seat| new.find(seat).filter(|_| !event.fresh)).collect();
@@ -180,6 +247,7 @@ impl SaleState {
                 .require(is_unsold || is_same(), "a plan with all seats as before, once any is held or sold");
             if let Some(to) = to {
                 shown.set_holder(&[*to], *holder);
+                shown.block_reasons.extend(old.block_reasons.get(&seat).map(|reason| (*to, reason.clone())));
             } else if let Some(hold) = self.holds.list.items.get(*holder as usize) {
                 let showing = old.id().clone();
                 let seat = old.hall.seat_id(seat).clone();
@@ -189,9 +257,6 @@ impl SaleState {
 
         shown.require_complete_prices(check);
         let old = std::mem::replace(self.seats.showing_mut(index), shown);
-        if after.plan == old.showing.plan || derives_time_zone(&old.showing, after) {
-            self.require_venue_zones(check, slice::from_ref(after));
-        }
 
         self.renumber_seats(index, &old.hall, &moved, event.fresh);
         let is_new = |seat: u32| event.fresh || old.hall.find(new.seat_id(seat)).is_none();
@@ -235,6 +300,7 @@ impl SaleState {
         let added =
             shown.checked_indexes(check, &after.released.difference(&before).cloned().collect::<Vec<_>>());
         check.require(added.iter().all(|seat| shown.hall.is_house_seat(*seat)), "house seats");
+        check.require(!added.iter().any(|seat| shown.leaves_to_others(*seat)), SHARED_SEATS);
         shown.released_house_seats = after.released.iter().filter_map(|seat| shown.hall.find(seat)).collect();
         let unblocked = shown.checked_indexes(check, &event.unblocked);
         self.unblock_manually(check, index, &unblocked);
@@ -247,6 +313,14 @@ impl SaleState {
         let shown = self.seats.showing(showing);
         check.require(shown.all_have_holder(seats, BLOCKED), "seats that are blocked");
         shown.require_priced(check, seats.iter().copied());
+        check.require(!seats.iter().any(|seat| shown.leaves_to_others(*seat)), SHARED_SEATS);
+        for seat in seats.iter().filter(|seat| shown.out_of_service.contains_key(*seat)) {
+            check.report(ViolationKind::OutOfService {
+                showing: shown.id().clone(),
+                seat: shown.hall.seat_id(*seat).clone(),
+            });
+        }
+
         let is_house_only = |seat: &u32| {
             shown.hall.is_house_seat(*seat) && !shown.showing.released.contains(shown.hall.seat_id(*seat))
         };

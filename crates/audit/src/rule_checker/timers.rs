@@ -39,7 +39,7 @@ impl SaleState {
         {
             return;
         }
-        let overdue = self.first_overdue_event(check.at);
+        let overdue = self.service.due_event().or_else(|| self.first_overdue_event(check.at));
         if let Some(missing) = overdue.filter(|_| !self.timers.is_skipped_timer_reported) {
             check.report_earlier(ViolationKind::TimerSkipped { event: check.recorded.event.kind(), missing });
         }

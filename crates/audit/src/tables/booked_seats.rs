@@ -11,7 +11,7 @@ use super::showings::ShowingFacts;
 use super::{Row, Table, TableSource, time_cell};
 use crate::history::{Booking, Hold};
 
-const ADDED_IN_V3: &[&str] = &["film", "film_key"];
+const ADDED_IN_V3: &[&str] = &["film", "film_key", "venue_name", "hall_name"];
 
 const COLUMNS: &[(&str, ColumnType)] = &[
     ("showing", Text),
@@ -45,6 +45,8 @@ const COLUMNS: &[(&str, ColumnType)] = &[
     ("refunded", Whole),
     ("refund_paid_at", Time),
     ("checked_in_at", Time),
+    ("venue_name", Text),
+    ("hall_name", Text),
 ];
 
 /// A seat that a booking has, or had until a cancellation.
@@ -123,6 +125,8 @@ fn seat_row(
         price_if(refund.is_some()).into(),
         refund.and_then(|refund| source.ledger_details.refund_paid_at.get(&refund).copied()).into(),
         source.checked_in_at(booking, &seat).filter(|_| cancellation.is_none()).into(),
+        facts.venue_name.into(),
+        facts.hall_name.into(),
     ]);
     Some(row)
 }
@@ -132,7 +136,7 @@ pub(super) fn booked_seats_table(source: &TableSource) -> Table<'_> {
     let showings = ShowingFacts::of_all(&source.history);
     let seats = source.history.sales.bookings.iter().flat_map(|booking| seats_of(source, booking));
     let rows = seats.filter_map(move |seat| seat_row(source, &labels, &showings, seat));
-    Table::new(&source.history, "booked_seats_v3", COLUMNS, rows)
+    Table::with_added_columns(&source.history, "booked_seats_v3", COLUMNS, 2, rows)
 }
 
 pub(super) fn booked_seats_v2(source: &TableSource) -> Table<'_> {

@@ -9,13 +9,15 @@ use usher_events::time::Timestamp;
 use super::ColumnType::{Text, Time, Whole, Yes};
 use super::bookings::GuestCounts;
 use super::{Cell, Row, Table, TableSource, time_cell};
-use crate::halls::ShowingState;
+use crate::halls::{Halls, ShowingState};
 use crate::history::History;
 
 /// The values of a showing that tables derive rather than copy.
 pub(super) struct ShowingFacts<'a> {
     /// The hall's name, or its plan's id if it has none.
     pub(super) hall: &'a str,
+    pub(super) venue_name: Option<&'a str>,
+    pub(super) hall_name: &'a str,
     pub(super) ends_at: Cell,
     pub(super) business_day: Cell,
     pub(super) film: String,
@@ -28,13 +30,22 @@ impl<'a> ShowingFacts<'a> {
     pub(super) fn of_all(history: &'a History) -> Vec<Self> {
         let policy = history.policies().last().map(|(_, policy)| policy.clone()).unwrap_or_default();
         let films = FilmNames::new(history.halls.showings.iter().map(|shown| &shown.showing));
-        history.halls.showings.iter().map(|shown| Self::new(shown, &policy, &films)).collect()
+        history.halls.showings.iter().map(|shown| Self::new(&history.halls, shown, &policy, &films)).collect()
     }
 
-    fn new(ShowingState { showing, hall, .. }: &'a ShowingState, policy: &Policy, films: &FilmNames) -> Self {
+    fn new(
+        halls: &'a Halls,
+        ShowingState { showing, hall, .. }: &'a ShowingState,
+        policy: &Policy,
+        films: &FilmNames,
+    ) -> Self {
         let time_zone = showing.time_zone.as_deref();
+        let venue = showing.venue.as_deref();
+        let hall = Some(hall.name()).filter(|name| !name.trim().is_empty()).unwrap_or(showing.plan.as_str());
         Self {
-            hall: Some(hall.name()).filter(|name| !name.trim().is_empty()).unwrap_or(showing.plan.as_str()),
+            hall,
+            venue_name: halls.venue_name(venue),
+            hall_name: halls.names.hall(venue, hall).unwrap_or(hall),
             ends_at: time_cell(showing_end(showing, policy)),
             business_day: day_text(showing.starts_at, time_zone).into(),
             film: films.of(showing),
@@ -88,6 +99,10 @@ pub(super) fn showings_table(source: &TableSource) -> Table<'_> {
             guests.house_booked.into(),
             guests.checked_in.into(),
             (guests.checked_in > 0).then_some(no_shows).into(),
+            facts.venue_name.into(),
+            facts.hall_name.into(),
+            showing.shares_hall.into(),
+            showing.sale_ended.into(),
         ];
         row
     };
@@ -114,7 +129,11 @@ pub(super) fn showings_table(source: &TableSource) -> Table<'_> {
         ("house_booked", Whole),
         ("checked_in", Whole),
         ("no_shows", Whole),
+        ("venue_name", Text),
+        ("hall_name", Text),
+        ("shares_hall", Yes),
+        ("sale_ended", Yes),
     ];
     let rows = (0..).zip(&history.halls.showings).zip(source.guest_counts()).map(row);
-    Table::new(history, "showings_v2", columns, rows)
+    Table::with_added_columns(history, "showings_v2", columns, 4, rows)
 }

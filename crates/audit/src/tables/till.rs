@@ -16,13 +16,16 @@ const LINE_COLUMNS: [(&str, ColumnType); 6] = [
     ("paid_out", Whole),
 ];
 
-pub(super) const ADDED_IN_V2: &[&str] = &TillByMethod::COLUMNS;
-
-fn line_columns() -> Vec<(&'static str, ColumnType)> {
-    LINE_COLUMNS.into_iter().chain(TillByMethod::COLUMNS.map(|name| (name, Whole))).collect()
+pub(super) fn added_in_v2() -> Vec<&'static str> {
+    TillByMethod::COLUMNS.into_iter().chain(["venue_name"]).collect()
 }
 
-fn line_row(line: &TillLine) -> Row {
+fn line_columns() -> Vec<(&'static str, ColumnType)> {
+    let methods = TillByMethod::COLUMNS.map(|name| (name, Whole));
+    LINE_COLUMNS.into_iter().chain(methods).chain([("venue_name", Text)]).collect()
+}
+
+fn line_row(history: &History, line: &TillLine) -> Row {
     let mut row: Row = vec![
         line.day.to_string().into(),
         line.venue.clone().into(),
@@ -32,17 +35,22 @@ fn line_row(line: &TillLine) -> Row {
         line.paid_out.amount.into(),
     ];
     row.extend(line.method_amounts().map(|money| Cell::from(money.map(|money| money.amount))));
+    row.push(history.halls.venue_name(line.venue.as_deref()).into());
     row
 }
 
 pub(super) fn till_table(history: &History) -> Table<'_> {
-    Table::new(history, "till_v2", &line_columns(), history.till.lines().iter().map(line_row))
+    let rows = history.till.lines().iter().map(move |line| line_row(history, line));
+    Table::with_added_columns(history, "till_v2", &line_columns(), 1, rows)
 }
 
 pub(super) fn key_till_table(history: &History) -> Table<'_> {
     let columns = [vec![("key_name", Text)], line_columns()].concat();
-    let rows =
-        history.key_till.lines().iter().map(|it| [vec![it.key.as_str().into()], line_row(&it.line)].concat());
+    let rows = history
+        .key_till
+        .lines()
+        .iter()
+        .map(move |it| [vec![it.key.as_str().into()], line_row(history, &it.line)].concat());
 
-    Table::new(history, "till_by_key_v2", &columns, rows)
+    Table::with_added_columns(history, "till_by_key_v2", &columns, 1, rows)
 }

@@ -37,10 +37,16 @@ pub(super) fn openings_table(history: &History) -> Table<'_> {
 /// Returns the values that an event sets, as JSON, or `None` if the changes table does not list the event.
 fn change_details(event: &Event) -> Option<Value> {
     Some(match event {
-        Event::OpeningScheduled(event) => value!({
-            "title": event.title, "opens_at": event.opens_at, "drains_at": event.drains_at,
-            "closes_at": event.closes_at, "policy": event.policy,
-        }),
+        Event::OpeningScheduled(event) => {
+            let mut details = value!({
+                "title": event.title, "opens_at": event.opens_at, "drains_at": event.drains_at,
+                "closes_at": event.closes_at, "policy": event.policy,
+            });
+            if let Some(is_rehearsal) = event.rehearsal {
+                details["rehearsal"] = is_rehearsal.into();
+            }
+            details
+        }
         Event::ShowingChanged(event) => value!(event.showing),
         Event::HallChanged(event) => value!(event.showing),
         Event::OpeningRescheduled(event) => value!(event),

@@ -7,7 +7,7 @@ use super::{Cell, Row, Table};
 use crate::history::{History, VenueTotals, Visitor};
 
 pub(super) fn venue_demand_table(history: &History) -> Table<'_> {
-    let row = |VenueTotals { demand, seats, seats_booked, .. }| {
+    let row = move |VenueTotals { demand, seats, seats_booked, .. }| {
         let parts = FanOutcome::ALL.map(|outcome| demand.fans(outcome));
         let mut row: Row = vec![
             demand.name.clone().into(),
@@ -18,6 +18,7 @@ pub(super) fn venue_demand_table(history: &History) -> Table<'_> {
             parts.iter().sum::<i64>().into(),
         ];
         row.extend(parts.map(Cell::from));
+        row.push(history.halls.venue_name(demand.name.as_deref()).into());
         row
     };
 
@@ -30,24 +31,45 @@ pub(super) fn venue_demand_table(history: &History) -> Table<'_> {
         ("fans", Whole),
     ];
     columns.extend(FanOutcome::ALL.map(|outcome| (outcome.name(), Whole)));
-    Table::new(history, "venue_demand_v1", &columns, history.venue_totals().into_iter().map(row))
+    columns.push(("venue_name", Text));
+    Table::with_added_columns(
+        history,
+        "venue_demand_v1",
+        &columns,
+        1,
+        history.venue_totals().into_iter().map(row),
+    )
 }
 
 pub(super) fn visitor_venues_table(history: &History) -> Table<'_> {
     let row = move |visitor: &Visitor| {
         let fan = history.fan(visitor)?;
         let venue = fan.venue();
+        let id = venue.as_ref().and_then(|key| history.venue_id(key));
 
         (venue.is_some() || fan.asked_to_wait_at().is_some()).then(|| {
             vec![
                 visitor.ticket.to_string().into(),
-                venue.and_then(|key| history.venue_name(&key)).into(),
+                id.into(),
                 fan.outcome().name().into(),
                 fan.asked_to_wait_at().into(),
+                history.halls.venue_name(id).into(),
             ]
         })
     };
 
-    let columns = &[("ticket", Text), ("venue", Text), ("outcome", Text), ("asked_to_wait_at", Time)];
-    Table::new(history, "visitor_venues_v1", columns, history.visitors.iter().filter_map(row))
+    let columns = &[
+        ("ticket", Text),
+        ("venue", Text),
+        ("outcome", Text),
+        ("asked_to_wait_at", Time),
+        ("venue_name", Text),
+    ];
+    Table::with_added_columns(
+        history,
+        "visitor_venues_v1",
+        columns,
+        1,
+        history.visitors.iter().filter_map(row),
+    )
 }

@@ -28,6 +28,10 @@ impl AvailabilityHistory {
     }
 }
 
+fn is_seat_service(act: &OpeningEvent) -> bool {
+    &*act.actor == "timer:service-seats"
+}
+
 /// Returns the reason with which `event` blocks `seat`. A cancellation or a move can block seats that it vacates.
 fn block_reason<'a>(event: &'a Event, showing: &ShowingId, seat: &SeatId) -> Option<&'a str> {
     let entries = ledger::entries(event, None).into_iter();
@@ -51,7 +55,8 @@ impl LocalizedExplainer<'_> {
         let is_listed = |showing, seats: &[SeatId]| showing == &shown.showing.showing && seats.contains(seat);
         for act in &self.history.acts {
             let blocked = |reason: &str| {
-                let text = say!(self.language, "why-blocked", actor = self.actor_name(&act.actor));
+                let id = if is_seat_service(act) { "why-out-of-service" } else { "why-blocked" };
+                let text = say!(self.language, id, actor = self.actor_name(&act.actor));
                 join_sentences([Some(text), Some(say!(self.language, "why-reason", reason = reason))])
             };
 
@@ -73,7 +78,8 @@ impl LocalizedExplainer<'_> {
     }
 
     fn explain_release(&self, act: &OpeningEvent, found: &mut AvailabilityHistory) {
-        let id = if act.is_by_staff() { "why-released" } else { "why-released-on-time" };
+        let by_timer = if is_seat_service(act) { "why-in-service" } else { "why-released-on-time" };
+        let id = if act.is_by_staff() { "why-released" } else { by_timer };
         found.add_statement(
             act,
             self.with_reason(say!(self.language, id, actor = self.actor_name(&act.actor)), &act.actor),
@@ -97,6 +103,9 @@ impl LocalizedExplainer<'_> {
             _ => {}
         }
 
+        if after.sale_ended && before.is_some_and(|before| !before.sale_ended) {
+            found.add_block(act, by_actor("why-sale-ended"));
+        }
         if before.is_some_and(|before| before.plan != after.plan) {
             found.add_statement(act, by_actor("why-hall-changed"));
         }
@@ -144,7 +153,8 @@ impl LocalizedExplainer<'_> {
             .halls
             .hall(&version.plan)
             .is_some_and(|hall| hall.house_seats(version).any(|it| Some(it) == hall.find(id)));
-        let is_over = history.closed_at().is_some_and(|closed| closed <= when)
+        let is_over = version.sale_ended
+            || history.closed_at().is_some_and(|closed| closed <= when)
             || history
                 .policy_in_force(when)
                 .is_some_and(|policy| !deadlines::allows_sale(policy, version.starts_at, when.at));

@@ -66,8 +66,9 @@ impl LocalizedExplainer<'_> {
             _ => {
                 let each = |(at, seat): &(u32, u32)| {
                     let shown = &self.history.halls.showings[*at as usize];
-                    let description =
-                        describe_showing(&shown.showing).map(|it| format!(" ({it})")).unwrap_or_default();
+                    let description = describe_showing(&self.history.halls, &shown.showing)
+                        .map(|it| format!(" ({it})"))
+                        .unwrap_or_default();
                     format!("{}/{}{description}", shown.showing.showing, shown.hall.seats[*seat as usize])
                 };
                 let all: Vec<String> = found.iter().take(10).map(each).collect();

@@ -153,7 +153,7 @@ impl LocalizedExplainer<'_> {
 
     /// Falls back to the key for a venue that the opening does not have, which only a forged log can state.
     fn venue_name(&self, key: &str) -> String {
-        self.history.venue_name(key).unwrap_or(key).to_owned()
+        self.history.halls.venue_name(self.history.venue_id(key)).unwrap_or(key).to_owned()
     }
 
     fn venue_list<'a>(&self, keys: impl ExactSizeIterator<Item = &'a String>) -> String {

@@ -6,13 +6,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use usher_events::event::{EndedVisit, Event, HallChanged, ShowingChanged, TicketState};
+use usher_events::halls::HallFacts;
 use usher_events::ids::{SeatId, Ticket};
 use usher_events::ledger::{Cause, Entry};
 use usher_events::plan::Showing;
 use usher_events::prices::Fares;
 use usher_halls::HallRecord;
 
-use super::{ActionKind as Kind, Audience, Effect, Terms};
+use super::{ActionKind as Kind, Audience, Effect, HallFact, Terms};
 use crate::halls::ShowingState;
 use crate::history::{EventTime, History};
 use crate::settings::Settings;
@@ -23,8 +24,36 @@ impl Effect {
     }
 
     fn on_seats(kind: Kind, seat_count: usize) -> Self {
-        Self { kind, seat_count, seats: None, audience: Audience::Visitors(Vec::new()), terms: None }
+        Self {
+            kind,
+            seat_count,
+            seats: None,
+            audience: Audience::Visitors(Vec::new()),
+            terms: None,
+            fact: None,
+        }
     }
+}
+
+impl From<HallFact> for Effect {
+    fn from(fact: HallFact) -> Self {
+        let effect = match &fact {
+            HallFact::OutOfService(it) => Self::on_seats(Kind::Block, it.seats.len()),
+            HallFact::InService(it) => Self::on_seats(Kind::Unblock, it.seats.len()),
+            HallFact::Prices(_) => Self::on_seats(Kind::Price, 0),
+            HallFact::Place(_) | HallFact::Name(_) => Self::on_seats(Kind::Notice, 0),
+        };
+        Self { fact: Some(Box::new(fact)), ..effect }
+    }
+}
+
+fn fact_effects(facts: HallFacts) -> impl Iterator<Item = Effect> {
+    let HallFacts { places, out_of_service, in_service, standard_prices, names } = facts;
+    let facts = places.into_iter().map(HallFact::Place);
+    let facts = facts.chain(out_of_service.into_iter().map(HallFact::OutOfService));
+    let facts = facts.chain(in_service.into_iter().map(HallFact::InService));
+    let facts = facts.chain(standard_prices.into_iter().map(HallFact::Prices));
+    facts.chain(names.into_iter().map(HallFact::Name)).map(Effect::from)
 }
 
 /// Returns the kinds of the settings that differ.
@@ -42,7 +71,7 @@ fn count_repriced_seats(before: &ShowingState, after: &ShowingState) -> usize {
 }
 
 impl History {
-    /// Returns at least one effect, and at most one of each kind.
+    /// Returns at least one effect, and at most one of each kind or for each stated fact.
     pub(super) fn effects(
         &self,
         when: EventTime,
@@ -52,7 +81,13 @@ impl History {
     ) -> Vec<Effect> {
         let on_queue = |kinds: BTreeSet<Kind>| kinds.into_iter().map(Effect::on_queue).collect();
         let effects = match event {
-            Event::OpeningScheduled(event) => self.new_halls(Kind::Setup, &event.showings),
+            Event::OpeningScheduled(event) => {
+                // The first places and prices are part of the setup.
+                let facts =
+                    HallFacts { places: Vec::new(), standard_prices: Vec::new(), ..event.halls.clone() };
+                self.new_halls(Kind::Setup, &event.showings).into_iter().chain(fact_effects(facts)).collect()
+            }
+            Event::HallFactsStated(event) => fact_effects(event.facts.clone()).collect(),
             Event::OpeningRescheduled(event) => {
                 on_queue(changed_kinds(self.schedule_before(when).as_ref(), event))
             }
@@ -124,7 +159,8 @@ impl History {
                 let of_bookings = entries.iter().filter(|entry| entry.booking.is_some());
                 of_bookings.flat_map(|entry| self.entry_effects(entry)).collect()
             }
-            Event::ShowingsChanged(_) | Event::HallFactsStated(_) => Vec::new(),
+            // The history applies its parts instead.
+            Event::ShowingsChanged(_) => Vec::new(),
             // In a valid log, only visitors, timers and the writer cause these.
             Event::OpeningOpened(_)
             | Event::VisitorJoined(_)

@@ -37,6 +37,7 @@ struct ShowingAtVenue {
     replay: ShowingReplay,
     venue: VenueKey,
     starts_at: Timestamp,
+    has_sale_ended: bool,
     /// How many seats are free, and the kinds of the special ones among them. `None` if that must be counted again.
     free: Option<(usize, Vec<SeatKind>)>,
 }
@@ -46,6 +47,7 @@ impl ShowingAtVenue {
         if let SeatChange::ShowingVersion(shown, _) = change {
             self.venue = venue_key(&shown.showing);
             self.starts_at = shown.showing.starts_at;
+            self.has_sale_ended = shown.showing.sale_ended;
         }
 
         self.replay.apply(change, &mut Default::default());
@@ -54,7 +56,10 @@ impl ShowingAtVenue {
 
     fn add_free_seats(&mut self, policy: &Policy, seats: &mut VenueSeats) {
         let at = seats.when.at;
-        if self.replay.is_cancelled || !deadlines::allows_sale(policy, self.starts_at, at) {
+        if self.replay.is_cancelled
+            || self.has_sale_ended
+            || !deadlines::allows_sale(policy, self.starts_at, at)
+        {
             return;
         }
 

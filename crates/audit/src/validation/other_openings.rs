@@ -1,0 +1,162 @@
+//! Reads what concerns an opening in the others, which may be in any partition: their sales in its halls, and names.
+//!
+//! For the sales, the log is read twice more, so that memory does not grow with it: once to find the openings that have a showing at
+//! the same place and time, and, if there are any, once for their bookings. Their own rules are not checked.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use hashbrown::{HashMap, HashSet};
+use usher_events::event::Event;
+use usher_events::halls::{ASSUMED_LENGTH_MS, HallKey, ShownNames};
+use usher_events::ids::OpeningId;
+use usher_events::time::Timestamp;
+use usher_events::venues::showings_in;
+use usher_log::Partition;
+use usher_log::record::{Offset, Record, StoredRecord};
+
+use super::{FencingState, FencingVerdict, LogValidator};
+use crate::rule_checker::{HallNames, RecordedEvent, is_before_minor};
+
+/// How nearly all records begin. None of these has a plan or a showing, so searches do not decode them.
+const BULK_PREFIXES: [&str; 6] = [
+    r#"{"type":"Visit"#,
+    r#"{"type":"Seats"#,
+    r#"{"type":"Hold"#,
+    r#"{"type":"Payment"#,
+    r#"{"type":"Booking"#,
+    r#"{"type":"Check"#,
+];
+
+fn decode_unless_bulk(record: &Record) -> Option<(&OpeningId, Arc<Event>)> {
+    let is_bulk = BULK_PREFIXES.iter().any(|prefix| record.value.starts_with(prefix.as_bytes()));
+    Some((record.key.as_ref().filter(|_| !is_bulk)?, record.event().ok()?))
+}
+
+/// The fencing state of one pass over the log.
+#[derive(Debug, Default)]
+struct Pass(HashMap<Partition, FencingState>);
+
+impl Pass {
+    /// Returns the takeovers and valid records, except the audited opening's. Its partition ends where the audit did.
+    fn others<'a>(
+        &mut self,
+        audit: &LogValidator,
+        partition: Partition,
+        records: &'a [StoredRecord],
+    ) -> Vec<&'a StoredRecord> {
+        let end = audit.fencing_states.get(&partition).map(|state| state.next_offset);
+        let fencing = self.0.entry(partition).or_default();
+        let counts = |stored: &&StoredRecord| {
+            fencing.classify(stored.offset, &stored.record) != FencingVerdict::Void
+                && end.is_none_or(|end| stored.offset < end)
+                && stored.record.key != audit.only_opening
+                && !audit.excluded_records.contains(&(partition, stored.offset))
+        };
+        records.iter().filter(counts).collect()
+    }
+}
+
+/// Finds the openings that use a hall when the audited one does.
+#[derive(Debug, Default)]
+pub struct RivalSearch {
+    pass: Pass,
+    halls: HashMap<OpeningId, HallNames>,
+    rivals: HashSet<OpeningId>,
+}
+
+impl RivalSearch {
+    /// Searches the next records of a partition. `audit` has read the whole opening.
+    pub fn read(&mut self, audit: &LogValidator, partition: Partition, records: &[StoredRecord]) {
+        for StoredRecord { record, .. } in self.pass.others(audit, partition, records) {
+            let Some((opening, event)) = decode_unless_bulk(record) else { continue };
+            let halls = self.halls.entry_ref(opening).or_default();
+            halls.apply(opening, &event);
+
+            let is_rival = showings_in(&event).iter().any(|showing| {
+                let assumed_end = Timestamp(showing.starts_at.0.saturating_add(ASSUMED_LENGTH_MS));
+                let period = showing.starts_at..showing.ends_at.unwrap_or(assumed_end);
+                let hall =
+                    halls.occupied_by(showing).map(|hall| HallKey::new(showing.venue.as_deref(), hall));
+                hall.is_some_and(|hall| audit.referee.hall_sales.is_used(&hall, &period))
+            });
+            self.rivals.extend(is_rival.then(|| opening.clone()));
+        }
+    }
+
+    /// Returns the reader for the last pass, unless no opening was found.
+    pub fn finish(self) -> Option<RivalSales> {
+        (!self.rivals.is_empty()).then(|| RivalSales { rivals: self.rivals, ..RivalSales::default() })
+    }
+}
+
+/// Adds the showings and bookings of the openings that a [`RivalSearch`] found to the audit.
+#[derive(Debug, Default)]
+pub struct RivalSales {
+    pass: Pass,
+    rivals: HashSet<OpeningId>,
+    /// The partitions whose current writer is of a release before 0.10.0.
+    of_earlier_release: HashSet<Partition>,
+}
+
+impl RivalSales {
+    /// Reads the next records of a partition. Call [`LogValidator::finish`] after the last.
+    pub fn read(&mut self, audit: &mut LogValidator, partition: Partition, records: &[StoredRecord]) {
+        let records = self.pass.others(audit, partition, records);
+        let sales = &mut audit.referee.hall_sales;
+        if let Some(event) = records.last().and_then(|last| last.record.event().ok()) {
+            sales.record_progress(partition, event.at());
+        }
+
+        let is_needed =
+            |stored: &&StoredRecord| stored.record.key.as_ref().is_none_or(|key| self.rivals.contains(key));
+        for StoredRecord { offset, record, .. } in records.into_iter().filter(is_needed) {
+            let Ok(event) = record.event() else { continue };
+            if let Some(opening) = &record.key {
+                let actor = &record.headers.actor;
+                let recorded = RecordedEvent { partition, offset: *offset, opening, actor, event: &event };
+                sales.apply(recorded, self.of_earlier_release.contains(&partition));
+            } else if let Event::WriterClaimed(claim) = &*event {
+                self.of_earlier_release.remove(&partition);
+                self.of_earlier_release.extend(is_before_minor(&claim.version, 10).then_some(partition));
+            }
+        }
+    }
+}
+
+/// Finds the names that any opening has stated for venues and halls.
+#[derive(Debug)]
+pub struct NameSearch {
+    pass: Pass,
+    /// Has read nothing, and so leaves out only the excluded records.
+    filter: LogValidator,
+    by_opening: BTreeMap<OpeningId, ShownNames>,
+}
+
+impl NameSearch {
+    /// The `excluded_records` have no effect.
+    pub fn new(excluded_records: Vec<(Partition, Offset)>) -> Self {
+        Self {
+            pass: Pass::default(),
+            filter: LogValidator::new(None, excluded_records),
+            by_opening: BTreeMap::new(),
+        }
+    }
+
+    /// Searches the next records of a partition.
+    pub fn read(&mut self, partition: Partition, records: &[StoredRecord]) {
+        let records = self.pass.others(&self.filter, partition, records);
+        for (opening, event) in records.into_iter().filter_map(|stored| decode_unless_bulk(&stored.record)) {
+            if event.hall_facts().is_some() {
+                self.by_opening.entry(opening.clone()).or_default().apply(&event);
+            }
+        }
+    }
+
+    /// Returns the latest name of each place.
+    pub fn finish(self) -> ShownNames {
+        let mut names = ShownNames::default();
+        self.by_opening.values().for_each(|stated| names.merge(stated));
+        names
+    }
+}
