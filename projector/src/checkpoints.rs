@@ -76,6 +76,8 @@ pub(crate) fn checkpoint_from_row(row: &PgRow) -> Result<Checkpoint, sqlx::Error
             ..Cursor::default()
         },
         takeover: takeover.map(|(offset, at)| Takeover { offset: from_bigint(offset), at: Timestamp(at) }),
+        // Only `places` has the column, and only a projection that resumes needs it.
+        is_since_0_10: row.try_get("is_since_0_10").unwrap_or(false),
     })
 }
 
@@ -96,7 +98,7 @@ impl Checkpoints {
         let query = sqlx::query(concat!(
             "SELECT ",
             checkpoint_columns!(),
-            " FROM places WHERE projection = $1 AND partition = $2"
+            ", (tenure_since_0_10 = tenure) IS TRUE AS is_since_0_10 FROM places WHERE projection = $1 AND partition = $2"
         ));
         let read = query.bind(self.projection).bind(partition_column(partition)).fetch_optional(&self.pool);
         with_read_timeout(read).await?.as_ref().map_or(Ok(Checkpoint::default()), checkpoint_from_row)
@@ -127,7 +129,8 @@ impl Checkpoints {
         }
 
         let update = sqlx::query(
-            "UPDATE places SET position = $4, tenure = $5, n = $6, open = $7, claim_offset = $8, claim_at = $9
+            "UPDATE places SET position = $4, tenure = $5, n = $6, open = $7, claim_offset = $8, claim_at = $9,
+                 tenure_since_0_10 = $11
              WHERE projection = $1 AND partition = $2 AND position = $3 AND tenure = $10",
         );
         let to = &batch.to;
@@ -141,7 +144,8 @@ impl Checkpoints {
             .bind(to.cursor.open)
             .bind(to.takeover.map(|takeover| to_bigint(takeover.offset)))
             .bind(to.takeover.map(|takeover| takeover.at.0))
-            .bind(to_bigint(batch.follows.cursor.tenure));
+            .bind(to_bigint(batch.follows.cursor.tenure))
+            .bind(to.is_since_0_10.then(|| to_bigint(to.cursor.tenure)));
 
         let moved = update.execute(&mut *transaction).await.map_err(store_error)?;
         if moved.rows_affected() == 1 { Ok(transaction) } else { Err(StoreError::Refused) }

@@ -10,7 +10,7 @@ use usher_log::record::{Offset, StoredRecord};
 use usher_log::tenure::{Cursor, Verdict, tenure_id};
 use usher_log::{Log, Partition, ReadError};
 
-use crate::store::{Checkpoint, Takeover};
+use crate::store::{Checkpoint, Takeover, is_since_0_10};
 
 /// Whether reading `log` from its start leads to `checkpoint`. Usually reads one record.
 pub async fn checkpoint_matches_log(
@@ -18,7 +18,7 @@ pub async fn checkpoint_matches_log(
     partition: Partition,
     checkpoint: Checkpoint,
 ) -> Result<bool, ReadError> {
-    let Checkpoint { position, cursor, takeover } = checkpoint;
+    let Checkpoint { position, cursor, takeover, .. } = checkpoint;
     if position == 0 {
         return Ok(true);
     }
@@ -99,10 +99,13 @@ pub async fn find_divergence(
                 continue;
             }
 
-            let time = stored.record.event().ok().map(|event| event.at());
+            let event = stored.record.event().ok();
+            let time = event.as_ref().map(|event| event.at());
             if verdict == Verdict::Takeover {
                 let latest = time.max(at.takeover.map(|takeover| takeover.at));
                 at.takeover = latest.map(|at| Takeover { offset: stored.offset, at });
+                at.is_since_0_10 =
+                    matches!(event.as_deref(), Some(Event::WriterClaimed(it)) if is_since_0_10(&it.version));
                 tenure_start = at;
             }
 

@@ -65,6 +65,15 @@ pub struct Checkpoint {
     /// stored checkpoints.
     #[serde(rename = "claim")]
     pub takeover: Option<Takeover>,
+    /// Whether that writer is of release 0.10.0 or later, which records facts about halls.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_since_0_10: bool,
+}
+
+/// Returns whether a writer's `version` is not a release before 0.10.0.
+pub(crate) fn is_since_0_10(version: &str) -> bool {
+    let numbers: Result<Vec<u64>, _> = version.split('.').map(str::parse).collect();
+    !matches!(numbers.as_deref(), Ok([0, ..10, _]))
 }
 
 /// A valid event and its position in the log.
@@ -115,7 +124,7 @@ impl PositionedEvent {
     /// Returns the checkpoint immediately after the event.
     pub fn checkpoint_after(&self) -> Checkpoint {
         let cursor = Cursor { n: self.before.cursor.n + 1, ..self.before.cursor };
-        Checkpoint { position: self.offset + 1, cursor, takeover: self.before.takeover }
+        Checkpoint { position: self.offset + 1, cursor, ..self.before }
     }
 }
 

@@ -8,7 +8,7 @@ use usher_log::Partition;
 use usher_log::record::{DecodeError, Offset, Record, StoredRecord};
 use usher_log::tenure::Verdict;
 
-use crate::store::{Batch, Checkpoint, PositionedEvent, Takeover};
+use crate::store::{Batch, Checkpoint, PositionedEvent, Takeover, is_since_0_10};
 
 /// Prefix of the actor header when an operator sent the command.
 const OPERATOR_PREFIX: &str = "operator:";
@@ -78,6 +78,7 @@ impl ValidatedBatch {
                 // A takeover that was appended late must not move the takeover time backwards.
                 let at = before.takeover.map_or(takeover.at, |earlier| earlier.at.max(takeover.at));
                 after.takeover = Some(Takeover { offset, at });
+                after.is_since_0_10 = is_since_0_10(&takeover.version);
             } else if let Some(opening) = stored.record.key.clone() {
                 let operator = stored.record.headers.actor.strip_prefix(OPERATOR_PREFIX).map(Into::into);
                 let by_visitor = stored.record.headers.actor.starts_with(VISITOR_PREFIX);

@@ -72,7 +72,7 @@ pub struct Readers {
     pub queues: Arc<dyn QueueReader>,
     /// The booking view: seats, holds, bookings and refunds.
     pub bookings: Arc<dyn BookingReader>,
-    /// What staff did to each opening's showings and seats.
+    /// What staff stated about each opening's halls.
     pub hall_histories: Arc<dyn HallHistoryReader>,
     /// The directory, which answers questions across openings.
     pub directory: Arc<dyn DirectoryReader>,

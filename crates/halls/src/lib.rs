@@ -1,15 +1,14 @@
 //! A hall's standard prices and blocked seats, as staff stated them. This crate does no I/O.
 //!
-//! The log knows only plans and showings. Start with `stated.rs`, which groups them into halls.
+//! Start with `stated.rs`, which groups an opening's plans, showings and facts into halls. Only [`legacy`] infers anything.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 mod amounts;
 mod blocks;
 mod history;
+pub mod legacy;
 mod names;
-mod record;
-mod sales;
 mod standard;
 mod stated;
 #[cfg(test)]
@@ -20,12 +19,10 @@ pub use crate::amounts::{
     changed_amounts, has_lower_amount, have_conflicting_amounts, named_amounts, price_differences,
     price_list, short_list,
 };
-pub use crate::blocks::{Block, BlockScope, BlockedSeat, SeatLabels};
-pub use crate::history::{HallHistory, HallStep, SeatStatement};
-pub use crate::names::{Room, hall_key, hall_name, name_key, place_name, tidy, venue_key};
-pub use crate::record::{HallPlace, HallRecord};
-pub use crate::sales::SeatStates;
-pub use crate::standard::{Standard, StandardSource, is_same_list};
+pub use crate::blocks::{Block, BlockScope, BlockedSeat};
+pub use crate::history::HallHistory;
+pub use crate::legacy::HallRecord;
+pub use crate::names::{Room, place_name, tidy};
+pub use crate::standard::{LaterStandard, Standard, StandardSource, is_same_list};
 pub use crate::stated::{StatedHall, stated_halls, stated_halls_with_sales};
 pub use crate::titles::{FORMAT_WORDS, names_hall, without_format};
-pub use usher_events::halls::{ASSUMED_LENGTH_MS, Period, is_overlap, occupied_periods};

@@ -1,8 +1,6 @@
-//! Compares the names of halls and venues.
+//! Writes the names of halls and venues.
 
-pub use usher_events::halls::{hall_key, hall_name};
 use usher_events::text;
-pub use usher_events::venues::name_key;
 
 /// Returns `text` in Unicode NFC, with single spaces.
 pub fn tidy(text: &str) -> String {
@@ -14,10 +12,6 @@ pub fn tidy(text: &str) -> String {
 /// A physical hall, identified by its normalised venue and name. It is not identified by its plan: plans are
 /// immutable, so one hall's showings may use several.
 pub type Room = (String, String);
-
-pub fn venue_key(venue: Option<&String>) -> String {
-    venue.map(|venue| name_key(venue)).unwrap_or_default()
-}
 
 /// Names a hall for people, as in `Star Cinema · Hall 1`.
 pub fn place_name(venue: Option<&String>, hall: &str) -> String {

@@ -1,21 +1,15 @@
-//! A hall's standard prices: its plan's, until a record states others or a script reprices all its upcoming showings.
-
-use std::collections::HashMap;
+//! A hall's standard prices: its plan's, until staff state others.
 
 use serde::{Deserialize, Serialize};
-use usher_events::ids::ShowingId;
-use usher_events::plan::Showing;
+use usher_events::calendar::BusinessDay;
+use usher_events::halls::StandardPrices;
 use usher_events::prices::Prices;
-use usher_events::time::Timestamp;
 
-use crate::history::HallStep;
-use crate::record::HallRecord;
-
-/// Bounds the response for a hall whose prices a script changes all the time.
+/// Bounds the response for a hall whose prices change all the time.
 const MAX_FORMER_LISTS: usize = 20;
 
-/// Where standard prices come from: the `plan`, a `change` that staff recorded, or the `repricing` of all upcoming
-/// showings.
+/// Where standard prices come from: the `plan`, a `change` that staff stated, or the `repricing` of all upcoming
+/// showings under a release before 0.10.0.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
 #[serde(rename_all = "lowercase")]
 #[schema(as = HallStandardSource)]
@@ -29,11 +23,26 @@ pub enum StandardSource {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
 #[schema(as = HallStandard)]
 pub struct Standard {
-    /// The complete price list.
+    /// Today's complete price list.
     pub prices: Prices,
     pub source: StandardSource,
     /// Up to 20 earlier standard prices in this opening, starting with the plan's.
     pub former: Vec<Prices>,
+    /// The stated changes that are still to come, by day.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub later: Vec<LaterStandard>,
+}
+
+/// Standard prices that apply from a later day.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
+#[schema(as = HallLaterStandard)]
+pub struct LaterStandard {
+    /// The first business day on which they apply.
+    #[schema(value_type = String, format = Date, example = "2036-03-10")]
+    pub from: BusinessDay,
+    /// The complete price list.
+    pub prices: Prices,
 }
 
 /// Compares complete price lists, except for single seats, whose prices a showing keeps whatever its band.
@@ -45,12 +54,18 @@ pub fn is_same_list(one: &Prices, other: &Prices) -> bool {
 
 impl Standard {
     pub fn of_plan(prices: Prices) -> Self {
-        Self { prices, source: StandardSource::Plan, former: Vec::new() }
+        Self { prices, source: StandardSource::Plan, former: Vec::new(), later: Vec::new() }
     }
 
-    /// Returns whether complete `prices` are or were the standard, and so are neither a band nor a one-off.
+    /// The standard prices on `day`, which is today or later.
+    pub fn on(&self, day: BusinessDay) -> &Prices {
+        self.later.iter().rfind(|change| change.from <= day).map_or(&self.prices, |change| &change.prices)
+    }
+
+    /// Returns whether complete `prices` were, are or will be the standard, and so are neither a band nor a one-off.
     pub fn is_ordinary(&self, prices: &Prices) -> bool {
-        self.former.iter().chain([&self.prices]).any(|standard| is_same_list(standard, prices))
+        let later = self.later.iter().map(|change| &change.prices);
+        self.former.iter().chain([&self.prices]).chain(later).any(|standard| is_same_list(standard, prices))
     }
 
     pub fn set(&mut self, prices: Prices, source: StandardSource) {
@@ -65,123 +80,17 @@ impl Standard {
         }
     }
 
-    /// Replays a hall's `steps`. `records` are its price changes with their plan names, by revision.
-    pub(crate) fn replay(
-        plan: &Prices,
-        records: &[(&str, &HallRecord)],
-        showings: &[&Showing],
-        steps: &[&HallStep],
-    ) -> Self {
-        let mut standard = Self::of_plan(plan.clone());
-        let recorded_at = |name: &str| {
-            steps.iter().position(|step| matches!(step, HallStep::Recorded { plan } if plan.as_str() == name))
-        };
-        for (_, record) in records {
-            standard.set(record.prices.merged_over(plan), StandardSource::Change);
-        }
-
-        // A record supersedes every repricing before it.
-        let first = records.last().and_then(|(name, _)| recorded_at(name)).unwrap_or(0);
-        let mut replay = Replay::before(&steps[first..], showings, plan, standard);
-        steps[first..].iter().for_each(|step| replay.apply(step));
-        replay.standard
-    }
-}
-
-struct PricedShowing {
-    starts_at: Timestamp,
-    is_on_sale: bool,
-    prices: Prices,
-    /// Whether it has had standard prices since they last changed.
-    was_ordinary: bool,
-    is_repriced: bool,
-}
-
-struct Replay<'a> {
-    plan: &'a Prices,
-    /// What the plan or the last record says. A script that ends a promotion returns to it.
-    stated: Standard,
-    standard: Standard,
-    showings: HashMap<&'a ShowingId, PricedShowing>,
-}
-
-impl<'a> Replay<'a> {
-    /// Returns the state before `steps`, by undoing them.
-    fn before(steps: &[&HallStep], current: &[&'a Showing], plan: &'a Prices, standard: Standard) -> Self {
-        let priced = |showing: &Showing| PricedShowing {
-            starts_at: showing.starts_at,
-            is_on_sale: !showing.cancelled,
-            prices: showing.prices.clone(),
-            was_ordinary: false,
-            is_repriced: false,
-        };
-        let mut showings = HashMap::from_iter(current.iter().map(|it| (&it.showing, priced(it))));
-
-        for step in steps.iter().rev() {
-            let Some(showing) = step.showing().and_then(|id| showings.get_mut(id)) else { continue };
-            match step {
-                HallStep::Added { .. } => showing.is_on_sale = false,
-                HallStep::Cancelled { .. } => showing.is_on_sale = true,
-                HallStep::Repriced { before, .. } => showing.prices.clone_from(before),
-                HallStep::Recorded { .. } => {}
+    /// Applies a hall's statements, which are in the order of the log, to the prices of its `plan`.
+    pub(crate) fn apply(&mut self, mut stated: Vec<&StandardPrices>, plan: &Prices, today: BusinessDay) {
+        stated.sort_by_key(|it| it.from);
+        for (nth, statement) in stated.iter().enumerate() {
+            let prices = statement.prices.merged_over(plan);
+            let is_replaced = stated.get(nth + 1).is_some_and(|next| next.from == statement.from);
+            match statement.from.filter(|from| *from > today) {
+                None => self.set(prices, StandardSource::Change),
+                Some(from) if is_replaced || prices == *self.on(from) => {}
+                Some(from) => self.later.push(LaterStandard { from, prices }),
             }
-        }
-        Self { plan, stated: standard.clone(), standard, showings }
-    }
-
-    fn apply(&mut self, step: &HallStep) {
-        let Some(showing) = step.showing().and_then(|id| self.showings.get_mut(id)) else { return };
-        match step {
-            HallStep::Added { .. } => showing.is_on_sale = true,
-            HallStep::Cancelled { .. } => showing.is_on_sale = false,
-            HallStep::Recorded { .. } => {}
-            HallStep::Repriced { at, before, after, .. } => {
-                showing.was_ordinary |= self.standard.is_ordinary(&before.merged_over(self.plan))
-                    || is_same_list(&after.merged_over(self.plan), &self.standard.prices);
-                showing.is_repriced = true;
-                showing.prices.clone_from(after);
-                if let Some(prices) = self.new_standard(*at) {
-                    self.change_standard(prices);
-                }
-            }
-        }
-    }
-
-    /// Returns the prices that all ordinary upcoming showings now share, if no upcoming showing was left out. Showings
-    /// that were added with a band therefore never set the standard, even if only they remain.
-    fn new_standard(&self, at: Timestamp) -> Option<Prices> {
-        let upcoming = || self.showings.values().filter(|it| it.is_on_sale && it.starts_at > at);
-        let last = upcoming().filter(|it| it.was_ordinary).max_by_key(|it| it.starts_at)?;
-        let mut prices = last.prices.merged_over(self.plan);
-        if is_same_list(&prices, &self.standard.prices) {
-            return None;
-        }
-
-        let agrees = |it: &PricedShowing| {
-            (it.is_repriced && !it.was_ordinary) || is_same_list(&it.prices.merged_over(self.plan), &prices)
-        };
-        // A price for the last showing of a programme is far more often a one-off than a rise.
-        let is_one_off =
-            upcoming().count() == 1 && self.showings.values().filter(|it| it.is_on_sale).count() > 1;
-        if is_one_off || !upcoming().all(agrees) {
-            return None;
-        }
-
-        if upcoming().any(|it| it.was_ordinary && it.prices.seat_prices != last.prices.seat_prices) {
-            prices.seat_prices.clone_from(&self.standard.prices.seat_prices);
-        }
-        Some(prices)
-    }
-
-    fn change_standard(&mut self, prices: Prices) {
-        if prices == self.stated.prices {
-            self.standard = self.stated.clone();
-        } else {
-            self.standard.set(prices, StandardSource::Repricing);
-        }
-        for showing in self.showings.values_mut() {
-            showing.was_ordinary = false;
-            showing.is_repriced = false;
         }
     }
 }

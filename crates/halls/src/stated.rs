@@ -1,17 +1,18 @@
-//! Groups an opening's plans, records and showings into halls.
+//! Groups an opening's plans, showings and stated facts into halls.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use serde::{Deserialize, Serialize};
-use usher_events::ids::ShowingId;
+use usher_events::calendar::business_day_at;
+use usher_events::halls::{HallFacts, HallKey, StandardPrices};
+use usher_events::ids::PlanName;
 use usher_events::plan::{Plan, Showing};
 use usher_events::time::Timestamp;
+use usher_events::venues::venue_key;
 
-use crate::blocks::{Block, RoomBlocks, RoomShowing, SeatLabels};
-use crate::history::{HallHistory, HallStep, SeatStatement};
-use crate::names::{Room, hall_key, venue_key};
-use crate::record::{HallPlace, HallRecord};
-use crate::sales::{HallSales, ReadSeatStates, SeatStates};
+use crate::blocks::{Block, SeatFact, blocks_of};
+use crate::history::HallHistory;
+use crate::legacy::{HallRecord, Inference, ReadSeatStates, SeatStates};
 use crate::standard::Standard;
 
 /// A plan at a venue, with its standard prices and blocked seats.
@@ -20,156 +21,164 @@ use crate::standard::Standard;
 pub struct StatedHall {
     #[schema(example = "hall-1")]
     pub plan: String,
-    /// The hall's name, or the plan's if it has none.
+    /// The hall's id: the name in its plan, or the plan's own if it has none.
     #[schema(example = "Hall 1")]
     pub name: String,
+    /// The name that people see, if the hall has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Dolby Cinema")]
+    pub hall_name: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "Lumen Gangnam")]
     pub venue: Option<String>,
+    /// The name that people see, if the venue has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Lumen Gangnam Station")]
+    pub venue_name: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "Seoul")]
     pub region: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "Asia/Seoul")]
     pub time_zone: Option<String>,
-    /// True if neither a showing nor a record says where the plan is used.
+    /// True if neither a showing nor a stated place says where the plan is used.
     pub is_spare: bool,
     pub standard: Standard,
-    /// The highest revision of the opening's hall records, or 0.
-    #[schema(example = 0)]
-    pub revision: u32,
     pub blocks: Vec<Block>,
 }
 
-struct PlacedPlan<'a> {
-    plan: &'a Plan,
-    place: HallPlace,
+/// An opening's seating plans by name.
+pub(crate) type Plans<'a> = BTreeMap<&'a str, &'a Plan>;
+
+/// The halls by plan, and then by normalised venue.
+pub(crate) type Places<'a> = BTreeMap<&'a str, BTreeMap<String, PlacedPlan<'a>>>;
+
+pub(crate) struct PlacedPlan<'a> {
+    pub(crate) plan_name: &'a str,
+    pub(crate) plan: &'a Plan,
+    pub(crate) showings: Vec<&'a Showing>,
+    venue: Option<String>,
+    region: Option<String>,
+    time_zone: Option<String>,
     is_spare: bool,
-    showings: Vec<&'a Showing>,
 }
 
 impl<'a> PlacedPlan<'a> {
-    fn new(name: &str, plan: &'a Plan) -> Self {
-        let hall = if plan.seating.name.trim().is_empty() { name } else { &plan.seating.name };
-        let place = HallPlace {
-            plan: name.to_owned(),
-            hall: hall.to_owned(),
-            venue: None,
+    fn new(name: &str, plans: &Plans<'a>, venue: &Option<String>) -> Option<Self> {
+        let (plan_name, plan) = plans.get_key_value(name)?;
+        let venue = venue.clone();
+        Some(Self {
+            plan_name,
+            plan,
+            showings: Vec::new(),
+            venue,
             region: None,
             time_zone: None,
-        };
-        Self { plan, place, is_spare: false, showings: Vec::new() }
+            is_spare: false,
+        })
     }
 
-    fn locate(&mut self, venue: &Option<String>, region: &Option<String>, time_zone: &Option<String>) {
-        let place = &mut self.place;
-        place.venue.clone_from(venue);
-        place.region = region.clone().or(place.region.take());
-        place.time_zone = time_zone.clone().or(place.time_zone.take());
+    fn locate(&mut self, region: &Option<String>, time_zone: &Option<String>) {
+        self.region = region.clone().or(self.region.take());
+        self.time_zone = time_zone.clone().or(self.time_zone.take());
     }
 
-    fn room(&self) -> Room {
-        (venue_key(self.place.venue.as_ref()), hall_key(&self.place.hall))
+    fn name(&self) -> &'a str {
+        if self.plan.seating.name.trim().is_empty() { self.plan_name } else { &self.plan.seating.name }
+    }
+
+    pub(crate) fn key(&self) -> HallKey {
+        HallKey::new(self.venue.as_deref(), self.name())
+    }
+
+    /// Plans of one physical hall share a standard only if they have the same prices, so a concert layout with other
+    /// prices has its own.
+    pub(crate) fn shares_standard_with(&self, plan: &str, plans: &Plans<'_>) -> bool {
+        let own = &self.plan.details;
+        plans.get(plan).is_some_and(|other| {
+            own.category_prices == other.details.category_prices
+                && own.ticket_types == other.details.ticket_types
+                && own.seat_prices == other.details.seat_prices
+        })
     }
 }
 
-/// The halls by plan, and then by normalised venue.
-type Places<'a> = BTreeMap<&'a str, BTreeMap<String, PlacedPlan<'a>>>;
-
 fn places<'a>(
-    plans: &BTreeMap<&'a str, &'a Plan>,
-    records: &[(&str, HallRecord)],
+    plans: &Plans<'a>,
     showings: &'a [Showing],
+    facts: &[&HallFacts],
+    records: &[(&str, HallRecord)],
 ) -> Places<'a> {
     let mut places = Places::new();
     for showing in showings {
-        let Some((name, plan)) = plans.get_key_value(showing.plan.as_str()) else { continue };
-        let at_venue = places.entry(name).or_default().entry(venue_key(showing.venue.as_ref()));
-        let hall = at_venue.or_insert_with(|| PlacedPlan::new(name, plan));
-        hall.locate(&showing.venue, &showing.region, &showing.time_zone);
+        let Some(new) = PlacedPlan::new(showing.plan.as_str(), plans, &showing.venue) else { continue };
+        let at_venue = places.entry(new.plan_name).or_default().entry(venue_key(showing.venue.as_deref()));
+        let hall = at_venue.or_insert(new);
+        hall.venue.clone_from(&showing.venue);
+        hall.locate(&showing.region, &showing.time_zone);
         hall.showings.push(showing);
     }
 
-    let mut rooms = HashSet::<_>::from_iter(places.values().flat_map(BTreeMap::values).map(PlacedPlan::room));
+    // A hall without showings is listed once, with the plan and the place that were stated last.
+    let mut listed = HashSet::<_>::from_iter(places.values().flat_map(BTreeMap::values).map(PlacedPlan::key));
+    let mut add = |places: &mut Places<'a>, plan: &str, venue, region, time_zone| {
+        if let Some(mut hall) = PlacedPlan::new(plan, plans, venue).filter(|hall| listed.insert(hall.key())) {
+            hall.locate(region, time_zone);
+            places.entry(hall.plan_name).or_default().insert(hall.key().venue, hall);
+        }
+    };
+    for place in facts.iter().flat_map(|facts| &facts.places).rev() {
+        add(&mut places, place.plan.as_str(), &place.venue, &place.region, &place.time_zone);
+    }
     for (_, HallRecord { place, .. }) in records.iter().rev() {
-        let Some((name, plan)) = plans.get_key_value(place.plan.as_str()) else { continue };
-        let mut hall = PlacedPlan::new(name, plan);
-        hall.locate(&place.venue, &place.region, &place.time_zone);
-        if !places.contains_key(name) && rooms.insert(hall.room()) {
-            places.insert(name, [(hall.room().0, hall)].into());
+        if !places.contains_key(place.plan.as_str()) {
+            add(&mut places, &place.plan, &place.venue, &place.region, &place.time_zone);
+        }
+    }
+    for facts in facts.iter().rev() {
+        let of_seats = facts.out_of_service.iter().map(|it| (&it.plan, &it.venue));
+        for (plan, venue) in of_seats.chain(facts.standard_prices.iter().map(|it| (&it.plan, &it.venue))) {
+            if venue.is_some() && !places.contains_key(plan.as_str()) {
+                add(&mut places, plan.as_str(), venue, &None, &None);
+            }
         }
     }
 
     // An unused plan with the name of a known hall is a layout that was replaced.
-    let mut names = HashSet::<_>::from_iter(rooms.into_iter().map(|(_, name)| name));
-    for (name, plan) in plans {
-        let hall = PlacedPlan { is_spare: true, ..PlacedPlan::new(name, plan) };
-        if !places.contains_key(name) && names.insert(hall.room().1) {
-            places.insert(name, [(String::new(), hall)].into());
+    let mut names = HashSet::<_>::from_iter(listed.into_iter().map(|key| key.hall));
+    for hall in plans.keys().filter_map(|name| PlacedPlan::new(name, plans, &None)) {
+        if !places.contains_key(hall.plan_name) && names.insert(hall.key().hall) {
+            places.insert(hall.plan_name, [(String::new(), PlacedPlan { is_spare: true, ..hall })].into());
         }
     }
     places
 }
 
-/// Returns the physical halls that a record is about. It follows its plan's showings if their venue was renamed.
-fn rooms_of(record: &HallRecord, places: &Places<'_>) -> Vec<Room> {
-    let venue = venue_key(record.place.venue.as_ref());
-    match places.get(record.place.plan.as_str()) {
-        Some(venues) if venues.len() == 1 || venue.is_empty() => {
-            venues.values().map(PlacedPlan::room).collect()
-        }
-        _ => vec![(venue, hall_key(&record.place.hall))],
-    }
-}
-
-/// A history, indexed by showing.
+/// What staff stated about each physical hall, in the order of the log.
 #[derive(Default)]
-struct HistoryIndex<'a> {
-    /// Each step with its position. Records are under `None`.
-    steps: HashMap<Option<&'a ShowingId>, Vec<(usize, &'a HallStep)>>,
-    added_at: HashMap<&'a ShowingId, Timestamp>,
-    statements: HashMap<&'a ShowingId, Vec<&'a SeatStatement>>,
+struct FactsByHall<'a> {
+    seats: HashMap<HallKey, Vec<SeatFact<'a>>>,
+    prices: HashMap<HallKey, Vec<&'a StandardPrices>>,
 }
 
-impl<'a> HistoryIndex<'a> {
-    fn new(history: &'a HallHistory) -> Self {
-        let mut index = Self::default();
-        for (nth, step) in history.steps.iter().enumerate() {
-            index.steps.entry(step.showing()).or_default().push((nth, step));
-            if let HallStep::Added { showing, at } = step {
-                index.added_at.insert(showing, *at);
+impl<'a> FactsByHall<'a> {
+    fn new(facts: &[&'a HallFacts], plans: &Plans<'_>) -> Self {
+        let key =
+            |plan: &PlanName, venue| PlacedPlan::new(plan.as_str(), plans, venue).map(|hall| hall.key());
+        let mut by_hall = Self::default();
+        for facts in facts {
+            let out =
+                facts.out_of_service.iter().map(|it| (key(&it.plan, &it.venue), SeatFact::OutOfService(it)));
+            let back = facts.in_service.iter().map(|it| (key(&it.plan, &it.venue), SeatFact::InService(it)));
+            for (hall, fact) in out.chain(back).filter_map(|(hall, fact)| hall.zip(Some(fact))) {
+                by_hall.seats.entry(hall).or_default().push(fact);
+            }
+            for fact in &facts.standard_prices {
+                let Some(hall) = key(&fact.plan, &fact.venue) else { continue };
+                by_hall.prices.entry(hall).or_default().push(fact);
             }
         }
-        for statement in &history.statements {
-            index.statements.entry(&statement.showing).or_default().push(statement);
-        }
-        index
-    }
-
-    fn steps_of(&self, showings: &[&'a Showing]) -> Vec<&'a HallStep> {
-        let keys = showings.iter().map(|it| Some(&it.showing)).chain([None]);
-        let steps = keys.filter_map(|key| self.steps.get(&key)).flatten().copied();
-        BTreeMap::from_iter(steps).into_values().collect()
-    }
-
-    fn blocks_in(
-        &'a self,
-        room: &[&'a PlacedPlan<'a>],
-        seat_states: ReadSeatStates<'a>,
-        now: Timestamp,
-    ) -> RoomBlocks<'a> {
-        let mut showings =
-            Vec::from_iter(room.iter().flat_map(|hall| &hall.showings).map(|showing| RoomShowing {
-                showing,
-                added_at: self.added_at.get(&showing.showing).copied(),
-                statements: self.statements.get(&showing.showing).map_or(&[], Vec::as_slice),
-            }));
-        showings.sort_by_key(|it| it.showing.starts_at);
-
-        let has_statements = showings.iter().any(|it| !it.statements.is_empty());
-        let with_blocks = room.iter().filter(|hall| has_statements || !hall.plan.details.blocked.is_empty());
-        let labels = with_blocks.map(|hall| (hall.place.plan.as_str(), SeatLabels::new(hall.plan)));
-        RoomBlocks { showings, labels: labels.collect(), sales: HallSales::new(seat_states), now }
+        by_hall
     }
 }
 
@@ -183,9 +192,9 @@ pub fn stated_halls(
     stated_halls_with_sales(all_plans, showings, history, &|_, _| SeatStates::new(), now)
 }
 
-/// Returns an opening's halls, including those without showings. `all_plans` includes the records.
+/// Returns an opening's halls, including those without showings. `all_plans` includes any hall records.
 ///
-/// `seat_states` is called only for a seat that staff blocked in an earlier showing and not in this one.
+/// `seat_states` is called only for a seat that staff blocked under a release before 0.10.0.
 pub fn stated_halls_with_sales(
     all_plans: &BTreeMap<String, Plan>,
     showings: &[Showing],
@@ -202,63 +211,37 @@ pub fn stated_halls_with_sales(
         }
     }
     records.sort_by_key(|(_, record)| record.revision);
-    let revision = records.last().map_or(0, |(_, record)| record.revision);
 
-    let places = places(&plans, &records, showings);
-    let mut rooms = BTreeMap::<Room, (Vec<_>, Vec<_>)>::new();
-    for hall in places.values().flat_map(BTreeMap::values) {
-        rooms.entry(hall.room()).or_default().0.push(hall);
-    }
-    for (name, record) in records.iter().filter(|(_, record)| !record.prices.is_empty()) {
-        for room in rooms_of(record, &places) {
-            rooms.entry(room).or_default().1.push((*name, record));
+    let facts = Vec::from_iter(history.facts.iter().map(|(_, facts)| facts));
+    let places = places(&plans, showings, &facts, &records);
+    let before_upgrade = history.legacy.showings(showings);
+    let inference = Inference::new(&history.legacy, &records, &before_upgrade, &plans, &places);
+    let stated = FactsByHall::new(&facts, &plans);
+    let names = history.shown_names();
+
+    let describe = |hall: &PlacedPlan<'_>| {
+        let mut prices = stated.prices.get(&hall.key()).cloned().unwrap_or_default();
+        prices.retain(|it| hall.shares_standard_with(it.plan.as_str(), &plans));
+        let mut standard = inference.standard(hall, &plans);
+        standard.apply(prices, &hall.plan.details.prices(), business_day_at(now, hall.time_zone.as_deref()));
+
+        let seat_facts = stated.seats.get(&hall.key()).map_or(&[][..], Vec::as_slice);
+        let inferred = inference.blocks(hall, &plans, seat_states, now);
+        StatedHall {
+            plan: hall.plan_name.to_owned(),
+            name: hall.name().to_owned(),
+            hall_name: names.hall(hall.venue.as_deref(), hall.name()).map(str::to_owned),
+            venue: hall.venue.clone(),
+            venue_name: names.venue(hall.venue.as_deref()).map(str::to_owned),
+            region: hall.region.clone(),
+            time_zone: hall.time_zone.clone(),
+            is_spare: hall.is_spare,
+            standard,
+            blocks: blocks_of(hall, &plans, seat_facts, inferred),
         }
-    }
-
-    let index = HistoryIndex::new(history);
-    let mut halls = Vec::new();
-    for (room, records) in rooms.values() {
-        let blocks = index.blocks_in(room, seat_states, now);
-        for hall in room {
-            let standard = standard_of(hall, room, records, &plans, &index);
-            let HallPlace { plan, hall: name, venue, region, time_zone } = hall.place.clone();
-            let blocks = blocks.in_plan(&plan, hall.plan);
-            let is_spare = hall.is_spare;
-            halls.push(StatedHall {
-                plan,
-                name,
-                venue,
-                region,
-                time_zone,
-                is_spare,
-                standard,
-                revision,
-                blocks,
-            });
-        }
-    }
-    halls
-}
-
-/// Returns the standard prices of `hall`. Seating plans of one physical hall share a standard only if they have the
-/// same prices, so a concert layout with other prices has its own.
-fn standard_of<'a>(
-    hall: &PlacedPlan<'a>,
-    room: &[&PlacedPlan<'a>],
-    records: &[(&str, &HallRecord)],
-    plans: &BTreeMap<&str, &Plan>,
-    index: &HistoryIndex<'a>,
-) -> Standard {
-    let own = &hall.plan.details;
-    let is_shared = |other: &Plan| {
-        own.category_prices == other.details.category_prices
-            && own.ticket_types == other.details.ticket_types
-            && own.seat_prices == other.details.seat_prices
     };
 
-    let mut records = records.to_vec();
-    records.retain(|(_, record)| plans.get(record.place.plan.as_str()).is_some_and(|plan| is_shared(plan)));
-    let showings =
-        Vec::from_iter(room.iter().filter(|it| is_shared(it.plan)).flat_map(|it| it.showings.clone()));
-    Standard::replay(&own.prices(), &records, &showings, &index.steps_of(&showings))
+    let mut halls = Vec::from_iter(places.values().flat_map(BTreeMap::values));
+    halls.sort_by_cached_key(|hall| hall.key());
+    halls.into_iter().map(describe).collect()
 }

@@ -1,6 +1,8 @@
 //! Finds the film in a showing's title.
 
-use crate::names::{name_key, tidy};
+use usher_events::venues::name_key;
+
+use crate::names::tidy;
 
 /// The words that say how a film is shown, separated by spaces.
 pub const FORMAT_WORDS: &str = "2d 3d 4d 4dx imax screenx dolby atmos 35mm 70mm digital sub subs subbed subtitled dub \

@@ -6,13 +6,30 @@ use usher_events::ids::{BookingId, SeatId, ShowingId, Ticket};
 use usher_events::ledger::{Cause, Entry};
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
-use usher_halls::SeatStatement;
+use usher_events::venues::showings_in;
+use usher_halls::legacy::SeatStatement;
+
+use crate::store::PositionedEvent;
 
 /// The maximum number of history entries returned for a seat; the newest are returned.
 pub(crate) const MAX_SEAT_HISTORY_ENTRIES: usize = 100;
 
 /// The types of the events that put blocked seats on sale.
 pub(super) const RELEASE_EVENTS: [&str; 2] = ["SeatsUnblocked", "HouseSeatsReleased"];
+
+/// Whether release 0.9.0 would have inferred facts about halls from an event that a later one wrote. An opening's first
+/// such event is its [`usher_halls::legacy::Upgrade`].
+pub(super) fn ends_inference(located: &PositionedEvent) -> bool {
+    let event = &*located.event;
+    let is_block_or_release = || {
+        RELEASE_EVENTS.contains(&event.kind())
+            || located.ledger().iter().any(|entry| entry.state() == Some(SeatState::Blocked))
+    };
+    located.before.is_since_0_10
+        && (matches!(event, Event::OpeningScheduled(_))
+            || !showings_in(event).is_empty()
+            || located.operator.is_some() && is_block_or_release())
+}
 
 /// One state change in the history of one or more seats.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -9,7 +9,6 @@ use usher_audit::report::{Report, ReportOptions};
 use usher_audit::validation::LogValidator;
 use usher_audit::why::Explainer;
 use usher_events::ids::{Actor, BookingId, HoldId, Ticket};
-use usher_halls::HallRecord;
 use usher_log::record::StoredRecord;
 use usher_opening::{Command, ShowingPatch};
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, rechain, seats, shop, staff};
@@ -415,18 +414,24 @@ fn the_first_page_has_no_queue_number_seat_or_free_text() {
 
 #[test]
 fn a_record_of_standard_prices_is_reported_as_a_price_change_and_not_as_a_plan() {
-    let place = serde_json::from_value(json!({"plan": "hall", "hall": "Hall 1", "venue": "Star"})).unwrap();
-    let prices = json!({"category_prices": {"Prime": {"amount": 15_000, "currency": "KRW"}}});
-    let record = HallRecord { place, revision: 1, prices: serde_json::from_value(prices).unwrap() };
+    let place = json!({"plan": "hall", "hall": "Hall 1", "venue": "Star"});
+    let zone = json!({"name": place.to_string(), "rows": [{"seats": [{"seat_guid": "-"}]}]});
+    let record = json!({
+        "seating": {"name": "Record", "categories": [{"name": "Prime"}], "zones": [zone]},
+        "details": {"category_prices": {"Prime": {"amount": 15_000, "currency": "KRW"}}},
+    });
+    let name = "usher-hall-fe5f97663924bb3b-1";
     let mut sim = ScriptedSale::new(json!({}));
     sim.advance_to(1);
-    let plan = serde_json::from_value(record.encode()).unwrap();
-    sim.submit(staff(), Command::AddPlan { name: record.plan_name().parse().unwrap(), plan });
+    sim.submit(
+        staff(),
+        Command::AddPlan { name: name.parse().unwrap(), plan: serde_json::from_value(record).unwrap() },
+    );
 
     let page = english_report(&sim.log);
     assert_contains_all(
         &page,
         &["Prices or ticket types changed", "standard prices of Star · Hall 1: Prime 15000 KRW"],
     );
-    assert!(!page.contains(&record.plan_name()));
+    assert!(!page.contains(name));
 }

@@ -1,6 +1,7 @@
-//! What the booking view knows about changes to showings and seats, in memory and in Postgres.
+//! What the booking view knows about halls, in memory and in Postgres.
 
 use serde_json::{from_value, json};
+use usher_events::venues::showings_in;
 use usher_halls::HallHistory;
 use usher_opening::{Command, ShowingPatch};
 use usher_projector::booking::HallHistoryReader;
@@ -13,15 +14,27 @@ use crate::analytics::outcomes::replace_analytics;
 use crate::support::history::{PARTITION, split_into_batches};
 use crate::support::servers::PostgresDatabase;
 
+/// An opening that release 0.9.0 published and changed.
 fn changed_programme() -> ScriptedSale {
     let mut sale = ScriptedSale::new(json!({}));
+    let mut earlier = ScriptedSale::new(json!({}));
+    earlier.log.clear();
+    earlier.take_over_as("0.9.0");
+    sale.log[0] = earlier.log.remove(0);
+
+    change_programme(&mut sale);
+    sale
+}
+
+fn change_programme(sale: &mut ScriptedSale) {
     sale.submit(
         staff(),
         Command::BlockSeats { showing: evening_showing(), seats: seats("A1"), reason: "broken".into() },
     );
     sale.submit(staff(), Command::UnblockSeats { showing: evening_showing(), seats: seats("A1") });
 
-    let prices = from_value(json!({"seat_prices": {"A2": {"amount": 1, "currency": "KRW"}}})).unwrap();
+    let prices =
+        from_value(json!({"seat_prices": {"A2": {"amount": sale.log.len(), "currency": "KRW"}}})).unwrap();
     for patch in [
         ShowingPatch { prices: Some(prices), ..ShowingPatch::default() },
         ShowingPatch { title: Some("Dune".into()), ..ShowingPatch::default() },
@@ -33,7 +46,6 @@ fn changed_programme() -> ScriptedSale {
             Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false },
         );
     }
-    sale
 }
 
 async fn history_after(
@@ -47,24 +59,79 @@ async fn history_after(
     view.hall_history(&opening(), PARTITION).await.unwrap().value
 }
 
-#[tokio::test]
-async fn every_store_has_the_blocks_releases_and_price_changes_but_no_change_of_title() {
-    let sale = changed_programme();
-    let history = history_after(&sale, MemoryBookings::new(1), 1).await;
-    let steps =
-        history.steps.iter().map(|step| json!(step).as_object().unwrap().keys().cloned().collect::<String>());
-    assert_eq!(Vec::from_iter(steps), ["repriced", "cancelled", "added"]);
-    assert_eq!(
-        Vec::from_iter(history.statements.iter().map(|it| it.reason.as_deref())),
-        [Some("broken"), None]
-    );
-
+/// Returns the history, which must not depend on the store or the size of its batches.
+async fn history_in_every_store(sale: &ScriptedSale) -> HallHistory {
+    let history = history_after(sale, MemoryBookings::new(1), 1).await;
     for batch_size in [1, 100] {
         let database = PostgresDatabase::new().await;
         assert_eq!(
-            history_after(&sale, PostgresBookings::new(database.pool.clone()), batch_size).await,
+            history_after(sale, PostgresBookings::new(database.pool.clone()), batch_size).await,
             history
         );
+        database.remove().await;
+    }
+    history
+}
+
+#[tokio::test]
+async fn every_store_has_the_blocks_releases_and_price_changes_but_no_change_of_title() {
+    let history = history_in_every_store(&changed_programme()).await;
+    let steps = history
+        .legacy
+        .steps
+        .iter()
+        .map(|step| json!(step).as_object().unwrap().keys().cloned().collect::<String>());
+    assert_eq!(Vec::from_iter(steps), ["repriced", "cancelled", "added"]);
+    assert_eq!(
+        Vec::from_iter(history.legacy.statements.iter().map(|it| it.reason.as_deref())),
+        [Some("broken"), None]
+    );
+}
+
+#[tokio::test]
+async fn every_store_keeps_the_showings_as_the_earlier_release_left_them() {
+    let mut sale = changed_programme();
+    let before = history_in_every_store(&sale).await;
+    let prices = sale
+        .log
+        .iter()
+        .rev()
+        .find_map(|it| showings_in(&it.record.event().unwrap()).first().cloned())
+        .unwrap()
+        .prices;
+
+    sale.advance_to(-60);
+    sale.take_over();
+    let upgraded_at = sale.now;
+    change_programme(&mut sale);
+    let legacy = history_in_every_store(&sale).await.legacy;
+
+    assert_eq!(legacy.steps, before.legacy.steps);
+    let upgrade = legacy.upgrade.unwrap();
+    assert_eq!(upgrade.at, upgraded_at);
+    assert_eq!(Vec::from_iter(upgrade.showings.into_iter().map(|it| it.prices)), [prices]);
+}
+
+#[tokio::test]
+async fn every_store_has_only_the_stated_facts_of_a_new_opening() {
+    let mut sale = ScriptedSale::new(json!({}));
+    change_programme(&mut sale);
+    let facts = json!({"out_of_service": [{"plan": "hall-1", "seats": ["A3"], "reason": "broken"}]});
+    sale.submit(staff(), Command::StateHallFacts { facts: from_value(facts.clone()).unwrap() });
+
+    let history = history_in_every_store(&sale).await;
+    assert_eq!(json!(history.facts), json!([[sale.now, facts]]));
+    assert_eq!((history.legacy.steps, history.legacy.statements), (vec![], vec![]));
+}
+
+#[tokio::test]
+async fn a_projector_that_resumes_knows_which_release_writes_the_log() {
+    for (sale, expected) in [(changed_programme(), false), (ScriptedSale::new(json!({})), true)] {
+        let database = PostgresDatabase::new().await;
+        history_after(&sale, PostgresBookings::new(database.pool.clone()), 100).await;
+
+        let resumed = PostgresBookings::new(database.pool.clone()).recover(PARTITION).await.unwrap();
+        assert_eq!(resumed.is_since_0_10, expected);
         database.remove().await;
     }
 }
@@ -78,6 +145,9 @@ async fn the_migration_fills_in_the_steps_of_earlier_openings() {
     sqlx::raw_sql(migration).execute(&database.pool).await.unwrap();
 
     let migrated = PostgresBookings::new(database.pool.clone()).hall_history(&opening(), PARTITION).await;
-    assert_eq!(migrated.unwrap().value.steps, history_after(&sale, MemoryBookings::new(1), 1).await.steps);
+    assert_eq!(
+        migrated.unwrap().value.legacy.steps,
+        history_after(&sale, MemoryBookings::new(1), 1).await.legacy.steps
+    );
     database.remove().await;
 }

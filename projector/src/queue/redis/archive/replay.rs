@@ -56,7 +56,7 @@ async fn replay_start(
         let stamp = stored.record.stamp();
         let cursor =
             Cursor { tenure: stamp.tenure, n: stamp.n.saturating_sub(1), open: true, ..Cursor::default() };
-        Checkpoint { position: stored.offset, cursor, takeover: None }
+        Checkpoint { position: stored.offset, cursor, ..Checkpoint::default() }
     }))
 }
 

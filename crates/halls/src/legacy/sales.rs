@@ -16,18 +16,18 @@ pub type SeatStates = Vec<(Timestamp, SeatState)>;
 pub(crate) type ReadSeatStates<'a> = &'a dyn Fn(&ShowingId, &SeatId) -> SeatStates;
 
 /// Reads one hall's seat histories on demand, each at most once.
-pub(crate) struct HallSales<'a> {
+pub(super) struct HallSales<'a> {
     read: ReadSeatStates<'a>,
     histories: RefCell<HashMap<(ShowingId, SeatId), SeatStates>>,
 }
 
 impl<'a> HallSales<'a> {
-    pub(crate) fn new(read: ReadSeatStates<'a>) -> Self {
+    pub(super) fn new(read: ReadSeatStates<'a>) -> Self {
         Self { read, histories: RefCell::default() }
     }
 
     /// Returns whether the seat was held or booked `at` that moment. Beyond the limit, a seat counts as free.
-    pub(crate) fn was_taken(&self, showing: &ShowingId, seat: &SeatId, at: Timestamp) -> bool {
+    pub(super) fn was_taken(&self, showing: &ShowingId, seat: &SeatId, at: Timestamp) -> bool {
         let mut histories = self.histories.borrow_mut();
         let key = (showing.clone(), seat.clone());
         if histories.len() >= MAX_HISTORIES_PER_HALL && !histories.contains_key(&key) {
