@@ -21,6 +21,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use usher_events::event::RefundReason;
+use usher_events::halls::ShownNames;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId, Ticket,
 };
@@ -358,6 +359,14 @@ pub trait BookingReader: Send + Sync + 'static {
         showing: &ShowingId,
     ) -> Result<AsOf<Option<PlanName>>, ViewError>;
 
+    /// Returns the names of venues and halls that the opening stated or inherited before the offset `before`.
+    async fn shown_names(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        before: Offset,
+    ) -> Result<AsOf<ShownNames>, ViewError>;
+
     /// Returns operators' actions on an opening, newest first, at most `MAX_STAFF_ACTIONS`.
     async fn operated(
         &self,
@@ -377,7 +386,7 @@ pub trait BookingReader: Send + Sync + 'static {
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError>;
 }
 
-/// Read access to what staff did to showings and seats, which the booking view records.
+/// Read access to what staff stated about halls, which the booking view records.
 #[async_trait]
 pub trait HallHistoryReader: Send + Sync + 'static {
     /// Returns an opening's history, which is empty for an unknown opening.

@@ -14,15 +14,15 @@ use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use usher_events::calendar::BusinessDay;
 use usher_events::event::{Event, HallChanged, ShowingAdded, ShowingChanged};
+use usher_events::halls::ShownNames;
 use usher_events::ids::{BookingId, OpeningId, PaymentReference, PlanName, ShowingId};
 use usher_events::ledger::Cause;
 use usher_events::plan::Showing;
 use usher_events::reference::BookingReference;
-use usher_events::rehearsal::is_rehearsal;
 use usher_events::till::KeyTillLine;
 use usher_events::time::Timestamp;
+use usher_events::venues::name_key;
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
-use usher_halls::name_key;
 use usher_log::Partition;
 use usher_log::record::Offset;
 
@@ -41,7 +41,10 @@ pub struct DirectoryEntry {
     last_showing_at: Timestamp,
     /// The opening's venues, keyed by normalised name. Showings without a venue have the empty key.
     pub venues: BTreeMap<String, NamedVenue>,
-    /// The offset of the last event that added or changed a showing.
+    /// The new names of venues and halls that this opening has stated or inherited.
+    #[serde(default)]
+    pub names: ShownNames,
+    /// The offset of the last event that added or changed a showing, or stated facts about halls.
     pub showings_changed: Offset,
     /// The offset of the last event that may have changed which seats the opening sells.
     pub seats_changed: Offset,
@@ -59,32 +62,26 @@ pub(crate) type ShowingPlace<'a> = (Option<&'a str>, Option<&'a str>, Timestamp)
 impl DirectoryEntry {
     /// Applies everything except changes to the venues. Returns whether the entry changed.
     pub(crate) fn apply(&mut self, located: &PositionedEvent) -> bool {
-        let changes_showings = !showings_in(&located.event).is_empty();
+        self.names.apply(&located.event);
+        let changes_showings =
+            !showings_in(&located.event).is_empty() || located.event.hall_facts().is_some();
         if changes_showings {
             self.showings_changed = located.offset;
         }
 
         if let Event::OpeningScheduled(event) = &*located.event {
-            self.is_rehearsal = is_rehearsal(located.opening.as_str(), &event.title);
+            self.is_rehearsal = event.is_rehearsal(&located.opening);
             self.closes_at = event.closes_at;
         } else if let Event::OpeningRescheduled(event) = &*located.event {
             self.closes_at = event.closes_at;
         } else if let Event::OpeningClosed(_) = &*located.event {
             self.is_closed = true;
-        } else if !changes_showings && !self.changes_seats_on_sale(located) {
+        } else if !changes_showings && !changes_seats_on_sale(located) {
             return false;
         }
 
         self.seats_changed = located.offset;
         true
-    }
-
-    /// A closed opening keeps only the seats that it has sold, so there each seat's change counts.
-    fn changes_seats_on_sale(&self, located: &PositionedEvent) -> bool {
-        located.ledger().iter().any(|entry| {
-            matches!(entry.cause, Cause::Blocked(_) | Cause::Unblocked)
-                || self.is_closed && entry.state().is_some()
-        })
     }
 
     /// Sets the venues from all of the opening's showings. The result does not depend on their order.
@@ -122,10 +119,15 @@ impl DirectoryEntry {
     }
 }
 
+fn changes_seats_on_sale(located: &PositionedEvent) -> bool {
+    located.ledger().iter().any(|entry| matches!(entry.cause, Cause::Blocked(_) | Cause::Unblocked))
+}
+
 /// Returns the showings whose title, venue or plan `event` sets.
 pub(crate) fn showings_in(event: &Event) -> &[Showing] {
     match event {
         Event::OpeningScheduled(event) => &event.showings,
+        Event::ShowingsChanged(event) => &event.showings,
         Event::ShowingAdded(ShowingAdded { showing, .. })
         | Event::ShowingChanged(ShowingChanged { showing, .. })
         | Event::HallChanged(HallChanged { showing, .. }) => std::slice::from_ref(showing),
@@ -157,6 +159,8 @@ pub struct TimetableSlot {
     pub starts_at: Timestamp,
     pub ends_at: Option<Timestamp>,
     pub external_id: Option<String>,
+    pub shares_hall: bool,
+    pub sale_ended: bool,
 }
 
 /// Selects showings that are not cancelled.

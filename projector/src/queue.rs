@@ -78,6 +78,9 @@ pub struct OpeningStatus {
     pub titles: Titles,
     /// The URL of the opening's poster.
     pub poster: Option<String>,
+    /// Whether the opening is a load test. Releases before 0.10.0 stored that only in the directory.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_rehearsal: bool,
     /// The opening's lifecycle state.
     pub state: OpeningState,
     /// When the opening opens.

@@ -90,14 +90,14 @@ pub(super) struct RefusalCount<T> {
     pub(super) count: u64,
 }
 
-/// An operator's change to an opening's setup. These are rare, and applied one at a time in order.
+/// An operator's change to an opening's setup. These are applied in order.
 #[derive(Debug, Clone)]
 pub(super) enum SetupChange {
     OpeningSet { title: String, opens_at: Timestamp },
     PlanAdded { name: PlanName, hall_name: String, seats: Vec<String>, on_sale: Vec<String> },
     ShowingAdded { showing: Showing, offset: u64, at: Timestamp },
     ShowingChanged { showing: Showing },
-    HallChanged { changed: HallChanged, offset: u64 },
+    HallsChanged { changes: Vec<HallChanged>, offset: u64, at: Timestamp },
 }
 
 /// All analytics changes derived from one batch.
@@ -137,16 +137,11 @@ impl AnalyticsChanges {
             }
             Event::OpeningRescheduled(event) => self.set_opening(opening, &event.title, event.opens_at),
             Event::PlanAdded(event) => self.add_plan(opening, &event.name, &event.plan),
-            Event::ShowingAdded(event) => self.add_showing(located, &event.showing),
-            Event::ShowingChanged(event) => {
-                let showing = SetupChange::ShowingChanged { showing: event.showing.clone() };
-                self.setup_changes.push((opening.clone(), showing));
-            }
-            Event::HallChanged(event) => {
-                self.setup_changes.push((
-                    opening.clone(),
-                    SetupChange::HallChanged { changed: event.clone(), offset: located.offset },
-                ));
+            Event::ShowingAdded(_)
+            | Event::ShowingChanged(_)
+            | Event::HallChanged(_)
+            | Event::ShowingsChanged(_) => {
+                self.change_showings(located);
             }
             Event::RefusalsCounted(event) => self.add_refusals(located, event),
             Event::VisitorJoined(event) => {
@@ -276,6 +271,31 @@ impl AnalyticsChanges {
             on_sale,
         };
         self.setup_changes.push((opening.clone(), plan));
+    }
+
+    /// Groups an event's showings by the kind of change, so that each kind takes one statement. They are distinct, so
+    /// their order does not matter.
+    fn change_showings(&mut self, located: &PositionedEvent) {
+        let mut changed = Vec::new();
+        let mut changes = Vec::new();
+        for part in located.event.parts() {
+            if let Event::ShowingAdded(event) = &*part {
+                self.add_showing(located, &event.showing);
+            } else if let Event::ShowingChanged(event) = &*part {
+                changed.push(SetupChange::ShowingChanged { showing: event.showing.clone() });
+            } else if let Event::HallChanged(event) = &*part {
+                changes.push(event.clone());
+            }
+        }
+
+        if !changes.is_empty() {
+            changed.push(SetupChange::HallsChanged {
+                changes,
+                offset: located.offset,
+                at: located.event.at(),
+            });
+        }
+        self.setup_changes.extend(changed.into_iter().map(|change| (located.opening.clone(), change)));
     }
 
     fn add_showing(&mut self, located: &PositionedEvent, showing: &Showing) {

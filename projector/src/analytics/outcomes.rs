@@ -7,7 +7,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 use sha2::{Digest, Sha256};
 use sqlx::PgConnection;
-use usher_events::event::{Event, TicketState};
+use usher_events::event::{Event, NewSeats, TicketState};
 use usher_events::ids::{BookingId, OpeningId, SeatId, Ticket};
 use usher_events::ledger::{Cause, Entry, Scan};
 use usher_events::plan::Showing;
@@ -94,6 +94,10 @@ fn plan_assignments(event: &Event) -> Vec<(&Showing, bool)> {
         Event::OpeningScheduled(event) => event.showings.iter().map(|showing| (showing, true)).collect(),
         Event::ShowingAdded(event) => vec![(&event.showing, true)],
         Event::HallChanged(event) => vec![(&event.showing, event.fresh)],
+        Event::ShowingsChanged(event) => {
+            let seats = event.showings.iter().filter_map(|it| Some((it, *event.seats.get(&it.showing)?)));
+            seats.map(|(showing, seats)| (showing, seats != NewSeats::Kept)).collect()
+        }
         setup_events!() | queue_events!() | sale_events!() | writer_events!() => Vec::new(),
     }
 }

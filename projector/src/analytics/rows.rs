@@ -1,5 +1,8 @@
 //! Writes analytics changes to Postgres within the batch's transaction.
 
+use std::collections::BTreeMap;
+use std::mem::discriminant;
+
 use sqlx::{PgConnection, Row};
 use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
@@ -53,12 +56,19 @@ pub(super) async fn write_changes(
 
     // Write sales first, because a hall change computes its row from the earlier sales rows.
     insert_sales(connection, partition, &changes).await?;
-    let is_showing =
-        |(_, setup): &(OpeningId, SetupChange)| matches!(setup, SetupChange::ShowingAdded { .. });
-    for setups in changes.setup_changes.chunk_by(|one, next| is_showing(one) && is_showing(next)) {
+    let is_same_kind =
+        |one: &(_, SetupChange), next: &(_, SetupChange)| discriminant(&one.1) == discriminant(&next.1);
+    for setups in changes.setup_changes.chunk_by(is_same_kind) {
         match setups {
-            [one] if !is_showing(one) => apply_setup_change(connection, partition, &one.0, &one.1).await?,
-            showings => add_showings(connection, partition, showings).await?,
+            [(_, SetupChange::ShowingAdded { .. }), ..] => {
+                add_showings(connection, partition, setups).await?
+            }
+            [(_, SetupChange::ShowingChanged { .. }), ..] => change_showings(connection, setups).await?,
+            _ => {
+                for (opening, setup) in setups {
+                    apply_setup_change(connection, partition, opening, setup).await?;
+                }
+            }
         }
     }
 
@@ -121,6 +131,31 @@ async fn add_showings(
         .map(drop)
 }
 
+/// Stores the last change of each showing.
+async fn change_showings(connection: &mut PgConnection, setups: &[(OpeningId, SetupChange)]) -> WriteResult {
+    let mut latest = BTreeMap::new();
+    for (opening, setup) in setups {
+        if let SetupChange::ShowingChanged { showing } = setup {
+            latest.insert((opening.as_str(), showing.showing.as_str()), showing);
+        }
+    }
+
+    let update = sqlx::query(
+        "UPDATE analytics.showings shown SET title = given.title, starts_at = given.starts_at
+         FROM UNNEST($1::text[], $2::text[], $3::text[], $4::bigint[]) AS given (opening, showing, title, starts_at)
+         WHERE (shown.opening, shown.showing) = (given.opening, given.showing)",
+    );
+    update
+        .bind(Vec::from_iter(latest.keys().map(|(opening, _)| *opening)))
+        .bind(Vec::from_iter(latest.keys().map(|(_, showing)| *showing)))
+        .bind(Vec::from_iter(latest.values().map(|showing| showing.title.as_str())))
+        .bind(Vec::from_iter(latest.values().map(|showing| showing.starts_at.0)))
+        .persistent(false)
+        .execute(connection)
+        .await
+        .map(drop)
+}
+
 async fn apply_setup_change(
     connection: &mut PgConnection,
     partition: Partition,
@@ -147,45 +182,43 @@ async fn apply_setup_change(
         .bind(seats)
         .bind(on_sale)
         .bind(hall_name),
-        // New showings are written in bulk by `add_showings`.
-        SetupChange::ShowingAdded { .. } => return Ok(()),
+        // These are written in bulk.
+        SetupChange::ShowingAdded { .. } | SetupChange::ShowingChanged { .. } => return Ok(()),
         // A showing retains its original seat count. Seats that a new hall adds or removes count as unblocked
-        // or blocked, so that figures for earlier minutes do not change.
-        SetupChange::HallChanged { changed, offset } => sqlx::query(
-            "WITH moved AS (
-                 UPDATE analytics.showings SET title = $4, starts_at = $5, plan = $6 WHERE opening = $1 AND showing = $3
+        // or blocked, so that figures for earlier minutes do not change. `LIMIT 1` keeps the lookups by index.
+        SetupChange::HallsChanged { changes, offset, at } => sqlx::query(
+            "WITH given AS (
+                 SELECT * FROM UNNEST($5::text[], $6::text[], $7::text[], $8::bigint[], $9::text[], $10::boolean[])
+                     AS given (opening, showing, title, starts_at, plan, fresh)
+             ), moved AS (
+                 UPDATE analytics.showings shown SET title = given.title, starts_at = given.starts_at, plan = given.plan
+                 FROM given WHERE (shown.opening, shown.showing) = (given.opening, given.showing)
              )
              INSERT INTO analytics.sales (opening, partition, at_offset, showing, at, booked, cancelled, blocked)
-             SELECT $1, $2, $7, $3, $8, 0, 0,
-                    CASE WHEN $9 OR was.seat_ids IS NULL OR hall.on_sale IS NULL
+             SELECT $1, $2, $3, given.showing, $4, 0, 0,
+                    CASE WHEN fresh OR was.seat_ids IS NULL OR hall.on_sale IS NULL
                          THEN shown.seats - hall.seats + hall.blocked - (
                              SELECT sum(blocked) FROM analytics.sales
-                             WHERE opening = $1 AND showing = $3 AND at_offset < $7)
+                             WHERE opening = $1 AND showing = given.showing AND at_offset < $3)
                          ELSE -(SELECT count(*) FROM (SELECT UNNEST(hall.on_sale) EXCEPT SELECT UNNEST(was.seat_ids)) more)
                     END
-             FROM analytics.showings shown
-             JOIN analytics.plans hall ON hall.opening = $1 AND hall.plan = $6
-             LEFT JOIN analytics.plans was ON was.opening = $1 AND was.plan = shown.plan
-             WHERE shown.opening = $1 AND shown.showing = $3 ON CONFLICT DO NOTHING",
+             FROM given
+             CROSS JOIN LATERAL (SELECT * FROM analytics.showings WHERE opening = $1 AND showing = given.showing LIMIT 1) shown
+             CROSS JOIN LATERAL (SELECT * FROM analytics.plans WHERE opening = $1 AND plan = given.plan LIMIT 1) hall
+             LEFT JOIN LATERAL (SELECT * FROM analytics.plans WHERE opening = $1 AND plan = shown.plan LIMIT 1) was ON true
+             ON CONFLICT DO NOTHING",
         )
         .bind(opening.as_str())
         .bind(partition_column(partition))
-        .bind(changed.showing.showing.as_str())
-        .bind(&changed.showing.title)
-        .bind(changed.showing.starts_at.0)
-        .bind(changed.showing.plan.as_str())
         .bind(to_bigint(*offset))
-        .bind(changed.at.0)
-        .bind(changed.fresh),
-        SetupChange::ShowingChanged { showing } => sqlx::query(
-            "UPDATE analytics.showings SET title = $4, starts_at = $5
-             WHERE opening = $1 AND partition = $2 AND showing = $3",
-        )
-        .bind(opening.as_str())
-        .bind(partition_column(partition))
-        .bind(showing.showing.as_str())
-        .bind(&showing.title)
-        .bind(showing.starts_at.0),
+        .bind(at.0)
+        .bind(vec![opening.as_str(); changes.len()])
+        .bind(Vec::from_iter(changes.iter().map(|it| it.showing.showing.as_str())))
+        .bind(Vec::from_iter(changes.iter().map(|it| it.showing.title.as_str())))
+        .bind(Vec::from_iter(changes.iter().map(|it| it.showing.starts_at.0)))
+        .bind(Vec::from_iter(changes.iter().map(|it| it.showing.plan.as_str())))
+        .bind(Vec::from_iter(changes.iter().map(|it| it.fresh)))
+        .persistent(false),
     };
 
     query.execute(connection).await.map(drop)

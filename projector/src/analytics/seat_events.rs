@@ -6,7 +6,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 use serde_json::{Value, json};
 use sqlx::{PgConnection, Postgres, QueryBuilder};
-use usher_events::event::{Event, HallChanged};
+use usher_events::event::Event;
 use usher_events::ids::Ticket;
 use usher_events::ledger::{self, Cause, Entry};
 use usher_events::plan::{Names, Plan, Showing};
@@ -119,15 +119,19 @@ fn opening_changes(event: &Event) -> Vec<(&'static str, Value)> {
     let shown = |showing: &Showing| ("Showing", json!(showing));
     match event {
         Event::OpeningScheduled(scheduled) => {
-            let body = json!({
+            let mut body = json!({
                 "title": scheduled.title, "opens_at": scheduled.opens_at, "drains_at": scheduled.drains_at,
                 "closes_at": scheduled.closes_at, "policy": scheduled.policy,
             });
+            if let Some(rehearsal) = scheduled.rehearsal {
+                body["rehearsal"] = rehearsal.into();
+            }
             [(event.kind(), body)].into_iter().chain(scheduled.showings.iter().map(shown)).collect()
         }
         Event::ShowingAdded(added) => vec![shown(&added.showing)],
         Event::ShowingChanged(event) => vec![("ShowingChanged", json!(event.showing))],
         Event::HallChanged(event) => vec![("HallChanged", json!(event.showing))],
+        Event::ShowingsChanged(_) => event.parts().flat_map(|part| opening_changes(&part)).collect(),
         Event::OpeningRescheduled(event) => vec![("OpeningRescheduled", json!(event))],
         Event::PolicyChanged(event) => vec![("PolicyChanged", json!(event))],
         Event::GateChanged(event) => vec![("GateChanged", json!(event))],
@@ -137,6 +141,7 @@ fn opening_changes(event: &Event) -> Vec<(&'static str, Value)> {
         | Event::OpeningDrained(_)
         | Event::OpeningClosed(_) => vec![(event.kind(), json!({}))],
         Event::PlanAdded(_)
+        | Event::HallFactsStated(_)
         | Event::HouseSeatsReleased(_)
         | Event::MessageChanged(_)
         | queue_events!()
@@ -199,9 +204,7 @@ impl Tables for PostgresSeatEvents {
             for (name, plan) in added_plans(&located.event) {
                 insert_plan_seats(connection, located.opening.as_str(), partition, name, plan).await?;
             }
-            if let Event::HallChanged(changed) = &*located.event {
-                change_hall(connection, located, partition, changed).await?;
-            }
+            change_halls(connection, located, partition).await?;
         }
 
         let mark = "INSERT INTO analytics.marks (partition, position) VALUES ($1, $2)
@@ -305,44 +308,80 @@ async fn insert_plan_seats(
         .map(drop)
 }
 
-/// Assigns a showing its new plan. The SQL views derive whether a seat is blocked from its last event or else
-/// from the plan, so this adds a correcting event for each seat that they would get wrong.
-async fn change_hall(
+/// Assigns showings their new plans, if the event changes halls. The SQL views derive whether a seat is blocked from its
+/// last event or else from the plan, so this adds a correcting event for each seat that they would get wrong.
+async fn change_halls(
     connection: &mut PgConnection,
     located: &PositionedEvent,
     partition: i32,
-    changed: &HallChanged,
 ) -> Result<(), sqlx::Error> {
+    let mut changes = Vec::new();
+    for part in located.event.parts() {
+        if let Event::HallChanged(changed) = &*part {
+            changes.push(changed.clone());
+        }
+    }
+    if changes.is_empty() {
+        return Ok(());
+    }
+
+    // Only a seat that has an event, or that one of the two plans blocks, can need a correction. So each plan's
+    // blocked seats are collected once, instead of reading all of its seats for each showing.
     let insert = sqlx::query(
-        "WITH shown AS (
-             SELECT at_offset, nth, body ->> 'plan' AS plan FROM analytics.changes
-             WHERE opening = $1 AND what = 'Showing' AND body ->> 'showing' = $5
+        "WITH given AS (
+             SELECT given.*, shown.* FROM UNNEST($5::text[], $6::text[], $7::boolean[]) WITH ORDINALITY
+                 AS given (showing, plan, fresh, ordinal),
+             LATERAL (
+                 SELECT opening, at_offset, nth, body ->> 'plan' AS old_plan FROM analytics.changes
+                 WHERE opening = $1 AND what = 'Showing' AND body ->> 'showing' = given.showing ORDER BY at_offset LIMIT 1
+             ) shown
          ), moved AS (
-             UPDATE analytics.changes SET body = body || jsonb_build_object('plan', $6)
-             WHERE opening = $1 AND (at_offset, nth) IN (SELECT at_offset, nth FROM shown)
-         ), said AS (
-             SELECT seat, (array_agg(blocked ORDER BY at_offset DESC) FILTER (WHERE source = 'event'))[1] AS by_event,
-                    bool_or(blocked) FILTER (WHERE source = 'old') AS by_old,
-                    bool_or(blocked) FILTER (WHERE source = 'new') AS by_new
-             FROM (
-                 SELECT 'event' AS source, seat, what = 'blocked' AS blocked, at_offset
-                 FROM analytics.seat_events, jsonb_array_elements_text(seats) AS seat
-                 WHERE opening = $1 AND showing = $5 AND at_offset < $3 AND what IN ('blocked', 'unblocked')
-                 UNION ALL SELECT 'old', seat, blocked, 0 FROM analytics.plan_seats
-                 WHERE opening = $1 AND plan IN (SELECT plan FROM shown) AND NOT $7
-                 UNION ALL SELECT 'new', seat, blocked, 0 FROM analytics.plan_seats WHERE opening = $1 AND plan = $6
-             ) AS sources GROUP BY seat
+             UPDATE analytics.changes SET body = body || jsonb_build_object('plan', given.plan) FROM given
+             WHERE (changes.opening, changes.at_offset, changes.nth) = (given.opening, given.at_offset, given.nth)
+         ), plan_blocks AS MATERIALIZED (
+             SELECT jsonb_object_agg(name, (
+                 SELECT coalesce(jsonb_agg(seat), '[]') FROM analytics.plan_seats WHERE opening = $1 AND plan = name AND blocked
+             )) AS by_plan
+             FROM (SELECT plan FROM given UNION SELECT old_plan FROM given) AS plans (name)
          )
          INSERT INTO analytics.seat_events (opening, partition, at_offset, nth, at, what, showing, seats)
-         SELECT $1, $2, $3, blocked::integer, $4, CASE WHEN blocked THEN 'blocked' ELSE 'unblocked' END, $5,
-                jsonb_agg(seat ORDER BY seat)
-         FROM said, LATERAL (
-             SELECT CASE WHEN by_old IS NULL THEN by_new ELSE coalesce(by_event, by_old) END AS blocked
-         ) AS truth
-         WHERE blocked <> coalesce(by_event, by_new) GROUP BY blocked ON CONFLICT DO NOTHING",
+         SELECT $1, $2, $3, 2 * (ordinal - 1) + blocked::integer, $4, CASE WHEN blocked THEN 'blocked' ELSE 'unblocked' END,
+                given.showing, seats
+         FROM plan_blocks, given, LATERAL (
+             SELECT blocked, jsonb_agg(said.seat ORDER BY said.seat) AS seats
+             FROM (
+                 SELECT seat, (array_agg(blocked ORDER BY at_offset DESC) FILTER (WHERE blocked IS NOT NULL))[1] AS by_event
+                 FROM (
+                     SELECT seat, what = 'blocked' AS blocked, at_offset
+                     FROM analytics.seat_events, jsonb_array_elements_text(seats) AS seat
+                     WHERE opening = $1 AND showing = given.showing AND at_offset < $3 AND what IN ('blocked', 'unblocked')
+                     UNION ALL
+                     SELECT jsonb_array_elements_text((by_plan -> given.plan) || (by_plan -> old_plan)), NULL, NULL
+                 ) AS sources GROUP BY seat
+             ) AS said, LATERAL (
+                 SELECT (SELECT blocked FROM analytics.plan_seats
+                         WHERE opening = $1 AND plan = old_plan AND seat = said.seat AND NOT fresh) AS by_old,
+                        (SELECT blocked FROM analytics.plan_seats
+                         WHERE opening = $1 AND plan = given.plan AND seat = said.seat) AS by_new
+                 OFFSET 0
+             ) AS planned, LATERAL (
+                 SELECT CASE WHEN by_old IS NULL THEN by_new ELSE coalesce(by_event, by_old) END AS blocked
+             ) AS truth
+             WHERE blocked <> coalesce(by_event, by_new) GROUP BY blocked
+         ) AS corrections
+         ON CONFLICT DO NOTHING",
     );
 
-    let insert = insert.bind(located.opening.as_str()).bind(partition).bind(to_bigint(located.offset));
-    let insert = insert.bind(changed.at.0).bind(changed.showing.showing.as_str());
-    insert.bind(changed.showing.plan.as_str()).bind(changed.fresh).execute(connection).await.map(drop)
+    insert
+        .bind(located.opening.as_str())
+        .bind(partition)
+        .bind(to_bigint(located.offset))
+        .bind(located.event.at().0)
+        .bind(Vec::from_iter(changes.iter().map(|it| it.showing.showing.as_str())))
+        .bind(Vec::from_iter(changes.iter().map(|it| it.showing.plan.as_str())))
+        .bind(Vec::from_iter(changes.iter().map(|it| it.fresh)))
+        .persistent(false)
+        .execute(connection)
+        .await
+        .map(drop)
 }

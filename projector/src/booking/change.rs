@@ -1,11 +1,13 @@
 //! Translates events into changes of the booking view. Views copy what events state and infer nothing.
 
 use usher_events::event::{Event, ExchangeOrder, HallChanged, RefundReason};
+use usher_events::halls::ShownName;
 use usher_events::ids::{BookingId, HoldId, PaymentReference, PlanName, RefundId, SeatId, ShowingId};
 use usher_events::ledger::{Cause, Entry, Scan};
 use usher_events::plan::{Plan, Showing};
 use usher_events::prices::Fares;
 use usher_events::states::{BookingState, HoldState};
+use usher_events::time::Timestamp;
 use usher_events::{queue_events, sale_events, writer_events};
 use usher_log::record::Offset;
 
@@ -24,8 +26,10 @@ pub enum Change {
     Showing(Showing),
     /// Updates a showing's details, such as its title, time or cancellation.
     ShowingIs(Showing),
-    /// Assigns a showing another plan, or resets its seats.
-    Hall(HallChanged),
+    /// Assigns distinct showings other plans, or resets their seats. An event has at most one such change.
+    Halls(Vec<HallChanged>),
+    /// Gives a venue or a hall a new name from this time on.
+    Name(ShownName, Timestamp),
     /// Changes the state of some seats.
     Seats {
         /// The showing that the seats belong to.
@@ -116,7 +120,11 @@ impl Change {
     fn from_entries(located: &PositionedEvent, entries: &[Entry<'_>]) -> Result<Vec<Self>, MissingField> {
         let mut changes: Vec<Self> =
             StaffAction::from_event(located).map(Self::Operated).into_iter().collect();
-        Self::push_setup_changes(&located.event, &mut changes);
+        let mut halls = Vec::new();
+        located.event.parts().for_each(|part| Self::push_setup_changes(&part, &mut changes, &mut halls));
+        changes.extend((!halls.is_empty()).then_some(Self::Halls(halls)));
+        let names = located.event.hall_facts().into_iter().flat_map(|facts| &facts.names);
+        changes.extend(names.map(|stated| Self::Name(stated.clone(), located.event.at())));
 
         let mut vacated = &[][..];
         for entry in entries {
@@ -138,7 +146,7 @@ impl Change {
         Ok(changes)
     }
 
-    fn push_setup_changes(event: &Event, changes: &mut Vec<Self>) {
+    fn push_setup_changes(event: &Event, changes: &mut Vec<Self>, halls: &mut Vec<HallChanged>) {
         match event {
             Event::OpeningScheduled(event) => {
                 let plans = event.plans.iter();
@@ -151,8 +159,10 @@ impl Change {
             Event::ShowingAdded(event) => changes.push(Self::Showing(event.showing.clone())),
             Event::ShowingChanged(event) => changes.push(Self::ShowingIs(event.showing.clone())),
             Event::HouseSeatsReleased(event) => changes.push(Self::ShowingIs(event.showing.clone())),
-            Event::HallChanged(event) => changes.push(Self::Hall(event.clone())),
+            Event::HallChanged(event) => halls.push(event.clone()),
             Event::OpeningRescheduled(_)
+            | Event::ShowingsChanged(_)
+            | Event::HallFactsStated(_)
             | Event::PolicyChanged(_)
             | Event::MessageChanged(_)
             | Event::GateChanged(_)
@@ -321,7 +331,6 @@ fn new_exchange(entry: &Entry<'_>, order: &ExchangeOrder) -> Result<UnfinishedEx
 mod tests {
     use usher_events::event::CodeReplaced;
     use usher_events::ids::{OpeningId, Ticket};
-    use usher_events::time::Timestamp;
 
     use super::*;
     use crate::store::Checkpoint;

@@ -16,6 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use async_trait::async_trait;
 use usher_events::demand::fan_steps;
 use usher_events::event::Event;
+use usher_events::halls::ShownNames;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId,
 };
@@ -46,14 +47,17 @@ impl PartitionState<Bookings> {
         let stated = &located.metadata();
         let changes_entry = matches!(
             *located.event,
-            Event::OpeningScheduled(_) | Event::OpeningRescheduled(_) | Event::OpeningClosed(_)
+            Event::OpeningScheduled(_)
+                | Event::OpeningRescheduled(_)
+                | Event::OpeningClosed(_)
+                | Event::HallFactsStated(_)
         );
         if !changes.is_empty() || changes_entry {
             let opening = self.view_mut_or_default(&located.opening).ok_or(StoreError::Refused)?;
             opening
                 .validate_changes(&changes)
                 .map_err(|error| StoreError::Poison { offset: located.offset, reason: error.to_string() })?;
-            opening.add_hall_step(located.offset, &located.event);
+            opening.add_to_hall_history(located);
             let mut bumped = Vec::new();
             changes.into_iter().for_each(|change| opening.apply(change, located.offset, houses, &mut bumped));
             opening.add_to_till(located, stated);
@@ -296,6 +300,20 @@ impl BookingReader for MemoryBookings {
         showing: &ShowingId,
     ) -> Result<AsOf<Option<PlanName>>, ViewError> {
         self.read_summary(opening, partition, |summary| summary?.plan_of(showing))
+    }
+
+    async fn shown_names(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        before: Offset,
+    ) -> Result<AsOf<ShownNames>, ViewError> {
+        self.read_summary(opening, partition, |summary| {
+            let mut names = ShownNames::default();
+            let stated = summary.into_iter().flat_map(|summary| &summary.shown_names);
+            stated.take_while(|(offset, ..)| *offset < before).for_each(|(_, at, name)| names.set(name, *at));
+            names
+        })
     }
 
     async fn settlement(

@@ -5,11 +5,13 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use tokio::sync::Mutex;
+use usher_events::halls::ShownNames;
 use usher_events::ids::{HoldId, OpeningId, PlanName, RefundId, SeatId, ShowingId};
 use usher_events::plan::{Money, Names, Plan, SeatDetails, SeatLabel, Showing};
 use usher_events::prices::Fares;
 use usher_log::Partition;
 use usher_log::partition::partition_of;
+use usher_log::record::Offset;
 
 use super::{BookingReader, BookingView, HoldView, RefundFilter, RefundView};
 use crate::page::Paging;
@@ -45,6 +47,11 @@ impl NamedHall {
             categories,
             details: plan.details.clone(),
         }
+    }
+
+    /// Returns the hall's id: its first name, or else the name of its `plan`.
+    pub fn id<'a>(&'a self, plan: &'a PlanName) -> &'a str {
+        Some(self.name.trim()).filter(|name| !name.is_empty()).unwrap_or(plan.as_str())
     }
 
     /// Returns all seat ids, in arbitrary order.
@@ -114,6 +121,15 @@ impl SeatNames {
         seats: &[SeatId],
     ) -> Result<AsOf<Option<Vec<SeatLabel>>>, ViewError> {
         Ok(self.hall_of(opening, showing).await?.map(|hall| hall.map(|hall| hall.labels(seats))))
+    }
+
+    /// Returns the names that the opening's venues and halls had at the event with this `offset`.
+    pub(crate) async fn shown_names(
+        &self,
+        opening: &OpeningId,
+        offset: Offset,
+    ) -> Result<AsOf<ShownNames>, ViewError> {
+        self.bookings.shown_names(opening, self.partition_of(opening), offset).await
     }
 
     /// Returns a refund; `None` if the views do not have it yet.

@@ -2,6 +2,7 @@
 
 mod bookings;
 mod columns;
+mod hall_changes;
 mod hall_history;
 mod halls;
 mod lists;
@@ -9,6 +10,7 @@ mod purchases;
 mod read;
 mod seats;
 mod showings;
+mod shown_names;
 mod write;
 
 use async_trait::async_trait;
@@ -55,7 +57,7 @@ impl Tables for PostgresBookings {
         connection: &mut PgConnection,
         batch: &Batch,
     ) -> Result<(), TableWriteError> {
-        hall_history::write_steps(connection, &batch.events).await?;
+        hall_history::write(connection, &batch.events).await?;
         let parts = BookingRows::from_events(&batch.events);
         for rows in parts.map_err(|error| TableWriteError::MissingRow(error.to_string()))? {
             write::write_rows(connection, &self.halls, rows).await?;

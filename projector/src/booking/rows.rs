@@ -3,11 +3,13 @@
 use std::collections::{BTreeMap, HashMap};
 
 use usher_events::event::HallChanged;
+use usher_events::halls::ShownName;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId,
 };
 use usher_events::plan::{Plan, Showing};
 use usher_events::states::SeatState;
+use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 
 use super::change::MissingField;
@@ -36,12 +38,22 @@ pub(super) struct SeatHistoryRow {
     pub(super) entry: SeatHistoryEntry,
 }
 
+/// A new name of a venue or a hall.
+#[derive(Debug)]
+pub(super) struct ShownNameRow {
+    pub(super) opening: OpeningId,
+    /// The event's offset, and the change's index within the event.
+    pub(super) position: (Offset, i32),
+    pub(super) at: Timestamp,
+    pub(super) stated: ShownName,
+}
+
 /// The rows that a batch writes. Only the final state of each row is retained.
 #[derive(Debug, Default)]
 pub(super) struct BookingRows {
     pub(super) plans: Vec<(OpeningId, PlanName, Box<Plan>)>,
     pub(super) showings: Vec<(OpeningId, Showing)>,
-    /// New values for showings that are already in the table.
+    /// New values for showings, which are written after `showings`.
     pub(super) showing_patches: BTreeMap<(OpeningId, ShowingId), Showing>,
     pub(super) seats: BTreeMap<(OpeningId, ShowingId), SeatRows>,
     pub(super) holds: HashMap<(OpeningId, HoldId), HoldView>,
@@ -53,8 +65,9 @@ pub(super) struct BookingRows {
     pub(super) seat_history: Vec<SeatHistoryRow>,
     pub(super) refunds: Vec<(OpeningId, Refund)>,
     pub(super) refunds_paid: Vec<(OpeningId, RefundId, Repayment, Offset)>,
-    /// A hall change, which is applied after all other rows.
-    pub(super) hall_change: Option<(OpeningId, HallChanged)>,
+    pub(super) shown_names: Vec<ShownNameRow>,
+    /// The hall changes of one event, which are applied after all other rows.
+    pub(super) hall_changes: Option<(OpeningId, Vec<HallChanged>)>,
 }
 
 impl BookingRows {
@@ -72,7 +85,7 @@ impl BookingRows {
                 }
                 rows.add(&located.opening, (located.offset, nth), change, &mut incremented_showings);
             }
-            if rows.hall_change.is_some() {
+            if rows.hall_changes.is_some() {
                 parts.push(std::mem::take(&mut rows));
             }
         }
@@ -92,13 +105,12 @@ impl BookingRows {
             Change::Plan(name, plan) => self.plans.push((opening, name, plan)),
             Change::Showing(showing) => self.showings.push((opening, showing)),
             Change::ShowingIs(showing) => {
-                let mut new = self.showings.iter_mut();
-                match new.find(|(of, existing)| *of == opening && existing.showing == showing.showing) {
-                    Some((_, existing)) => *existing = showing,
-                    None => drop(self.showing_patches.insert((opening, showing.showing.clone()), showing)),
-                }
+                self.showing_patches.insert((opening, showing.showing.clone()), showing);
             }
-            Change::Hall(changed) => self.hall_change = Some((opening, changed)),
+            Change::Halls(changes) => self.hall_changes = Some((opening, changes)),
+            Change::Name(stated, stated_at) => {
+                self.shown_names.push(ShownNameRow { opening, position: at, at: stated_at, stated });
+            }
             Change::Seats { showing, seats, step } => {
                 let rows = self.seats.entry((opening.clone(), showing.clone())).or_default();
                 if !incremented_showings.contains(&showing) {

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use usher_events::event::{Event, PolicyChanged};
+use usher_events::halls::HallFacts;
 use usher_events::ids::SeatId;
 use usher_events::ledger::{Cause, Entry};
 use usher_events::plan::Showing;
@@ -81,13 +82,19 @@ fn describe_event(event: &Event) -> String {
         },
         Event::ShowingAdded(event) => event.showing.showing.to_string(),
         Event::ShowingChanged(event) => {
-            let Showing { showing, title, starts_at, cancelled, prices, .. } = &event.showing;
+            let Showing { showing, title, starts_at, cancelled, sale_ended, prices, .. } = &event.showing;
             let cancelled = if *cancelled { ", called off" } else { "" };
+            let sale_ended = if *sale_ended { ", sale ended" } else { "" };
             let prices =
                 prices.category_prices.iter().map(|(category, price)| format!(", {category} {price}"));
-            format!("{showing}: {title}, {starts_at}{cancelled}{}", prices.collect::<String>())
+            format!("{showing}: {title}, {starts_at}{cancelled}{sale_ended}{}", prices.collect::<String>())
         }
         Event::HallChanged(event) => format!("{}: {}", event.showing.showing, event.showing.plan),
+        // One action for all showings, because a week's import would crowd out every other action.
+        Event::ShowingsChanged(many) => {
+            format_list(event.parts().map(|part| describe_event(&part)), many.showings.len(), "; ")
+        }
+        Event::HallFactsStated(event) => describe_hall_facts(&event.facts),
         Event::HouseSeatsReleased(event) => {
             let seats: Vec<_> = event
                 .unblocked
@@ -112,6 +119,35 @@ fn describe_event(event: &Event) -> String {
         | queue_events!()
         | writer_events!() => String::new(),
     }
+}
+
+fn describe_hall_facts(facts: &HallFacts) -> String {
+    let HallFacts { places, out_of_service, in_service, standard_prices, names } = facts;
+    let mut parts = Vec::new();
+
+    parts.extend(places.iter().map(|it| match &it.venue {
+        Some(venue) => format!("{} at {venue}", it.plan),
+        None => it.plan.to_string(),
+    }));
+    parts.extend(
+        out_of_service
+            .iter()
+            .map(|it| format!("{}: {} out of service ({})", it.plan, format_seat_list(&it.seats), it.reason)),
+    );
+    parts.extend(
+        in_service.iter().map(|it| format!("{}: {} in service", it.plan, format_seat_list(&it.seats))),
+    );
+    parts.extend(standard_prices.iter().map(|it| {
+        let from = it.from.map(|day| format!(" from {day}")).unwrap_or_default();
+        format!("standard prices of {}{from}: {}", it.plan, price_list(&it.prices))
+    }));
+    parts.extend(names.iter().map(|it| {
+        let id = Vec::from_iter([it.venue.as_deref(), it.hall.as_deref()].into_iter().flatten());
+        format!("{} → {}", id.join(", "), it.name)
+    }));
+
+    let count = parts.len();
+    format_list(parts.into_iter(), count, "; ")
 }
 
 /// Names the old and the new booking, if `entry` is a step of an exchange.
@@ -146,11 +182,15 @@ fn describe_ledger_entry(entry: &Entry<'_>) -> String {
     }
 }
 
-/// Formats the first seats of a list, followed by the number omitted.
 fn format_seat_list(seats: &[SeatId]) -> String {
-    const MAX_LISTED_SEATS: usize = 12;
-    let first = seats.iter().take(MAX_LISTED_SEATS).map(SeatId::as_str).collect::<Vec<_>>().join(" ");
-    let more = seats.len().saturating_sub(MAX_LISTED_SEATS);
+    format_list(seats.iter().map(SeatId::to_string), seats.len(), " ")
+}
+
+/// Formats the first of `count` items, followed by the number omitted.
+fn format_list(items: impl Iterator<Item = String>, count: usize, separator: &str) -> String {
+    const MAX_LISTED_ITEMS: usize = 12;
+    let first = Vec::from_iter(items.take(MAX_LISTED_ITEMS)).join(separator);
+    let more = count.saturating_sub(MAX_LISTED_ITEMS);
     if more > 0 { format!("{first} and {more} more") } else { first }
 }
 

@@ -9,10 +9,11 @@ use async_trait::async_trait;
 use serde::Serialize;
 use sqlx::PgConnection;
 use sqlx::types::Json;
+use usher_events::halls::{hall_key, hall_name};
 use usher_events::ids::{OpeningId, PlanName, ShowingId};
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
-use usher_halls::{hall_key, hall_name, venue_key};
+use usher_events::venues::venue_key;
 use usher_outbound::database::Database;
 
 use super::{DirectoryEntry, showings_in};
@@ -60,6 +61,8 @@ struct ShowingRow<'a> {
     ends_at: Option<Timestamp>,
     cancelled: bool,
     external_id: Option<&'a str>,
+    shares_hall: bool,
+    sale_ended: bool,
 }
 
 impl TableRow for ShowingRow<'_> {
@@ -82,7 +85,8 @@ const REPLACE_SHOWING: &str = "
     (opening, showing) DO UPDATE
     SET title = excluded.title, plan = excluded.plan, venue = excluded.venue, venue_key = excluded.venue_key,
         region = excluded.region, time_zone = excluded.time_zone, starts_at = excluded.starts_at,
-        ends_at = excluded.ends_at, cancelled = excluded.cancelled, external_id = excluded.external_id";
+        ends_at = excluded.ends_at, cancelled = excluded.cancelled, external_id = excluded.external_id,
+        shares_hall = excluded.shares_hall, sale_ended = excluded.sale_ended";
 
 const REPLACE_ENTRY: &str = "
     (opening) DO UPDATE
@@ -153,13 +157,15 @@ fn showing_row<'a>(opening: &'a OpeningId, showing: &'a Showing) -> ShowingRow<'
         title: &showing.title,
         plan: &showing.plan,
         venue: showing.venue.as_deref(),
-        venue_key: venue_key(showing.venue.as_ref()),
+        venue_key: venue_key(showing.venue.as_deref()),
         region: showing.region.as_deref(),
         time_zone: showing.time_zone.as_deref(),
         starts_at: showing.starts_at,
         ends_at: showing.ends_at,
         cancelled: showing.cancelled,
         external_id: showing.external_id.as_deref(),
+        shares_hall: showing.shares_hall,
+        sale_ended: showing.sale_ended,
     }
 }
 

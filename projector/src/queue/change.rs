@@ -1,7 +1,7 @@
 //! Translates events into changes of the queue view. Views copy what events state and infer nothing.
 
 use usher_events::event::{self, BeaconValue, Event, LobbyClosed, OpeningScheduled, TicketState};
-use usher_events::ids::{Hash, Ticket};
+use usher_events::ids::{Hash, OpeningId, Ticket};
 use usher_events::plan::Titles;
 use usher_events::policy::Policy;
 use usher_events::states::OpeningState;
@@ -132,7 +132,7 @@ impl QueueChange {
         let state = |state| status(StatusPatch::State(state));
 
         match &*located.event {
-            Event::OpeningScheduled(event) => status(initial_status_patch(event)),
+            Event::OpeningScheduled(event) => status(initial_status_patch(event, &located.opening)),
             Event::OpeningRescheduled(event) => status(StatusPatch::Rescheduled {
                 title: event.title.clone(),
                 titles: event.titles.clone(),
@@ -237,6 +237,8 @@ impl QueueChange {
             | Event::ShowingAdded(_)
             | Event::ShowingChanged(_)
             | Event::HallChanged(_)
+            | Event::ShowingsChanged(_)
+            | Event::HallFactsStated(_)
             | Event::HouseSeatsReleased(_)
             | sale_events!()
             | writer_events!() => None,
@@ -298,11 +300,12 @@ fn with_deadline(ticket: Ticket, state: TicketState, deadline: Deadline) -> Tick
     TicketChange { deadline: Some(deadline), ..ticket_change(ticket, state) }
 }
 
-fn initial_status_patch(event: &OpeningScheduled) -> StatusPatch {
+fn initial_status_patch(event: &OpeningScheduled, opening: &OpeningId) -> StatusPatch {
     StatusPatch::Scheduled(Box::new(OpeningStatus {
         title: event.title.clone(),
         titles: event.titles.clone(),
         poster: event.poster.clone(),
+        is_rehearsal: event.is_rehearsal(opening),
         opens_at: event.opens_at,
         drains_at: event.drains_at,
         closes_at: event.closes_at,

@@ -4,12 +4,13 @@
 //! that watches hundreds of showings reloads only those whose seats changed, and nothing after a join.
 
 use std::collections::BTreeMap;
-use std::{iter, slice};
+use std::iter;
 
 use serde::{Deserialize, Serialize};
-use usher_events::event::{Event, HallChanged, HouseSeatsReleased, ShowingAdded, ShowingChanged};
+use usher_events::event::Event;
 use usher_events::ids::ShowingId;
 use usher_events::plan::Showing;
+use usher_events::venues::showings_in;
 use usher_log::record::Offset;
 
 use crate::store::PositionedEvent;
@@ -18,8 +19,8 @@ use crate::store::PositionedEvent;
 /// position is up to date.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct HallChanges {
-    /// The position after the last addition or change of a showing. `None` means unknown, so anything may
-    /// have changed.
+    /// The position after the last addition or change of a showing, or statement about halls. `None` means unknown, so
+    /// anything may have changed.
     pub listed: Option<Offset>,
     /// For each showing, the position after the last change of it or its seats. A showing that is missing may have
     /// changed at `listed`.
@@ -52,19 +53,12 @@ impl HallChangeScope {
     }
 }
 
-/// Returns the showings that an event adds to the list or changes in it; `None` if it leaves the list as it is.
+/// Returns the showings that an event adds to the list or changes in it; `None` if it leaves the list as it is. The list
+/// includes the names of venues and halls.
 fn listed_showings(event: &Event) -> Option<&[Showing]> {
-    if let Event::OpeningScheduled(event) = event {
-        return Some(&event.showings);
-    }
-    let (Event::ShowingAdded(ShowingAdded { showing, .. })
-    | Event::ShowingChanged(ShowingChanged { showing, .. })
-    | Event::HallChanged(HallChanged { showing, .. })
-    | Event::HouseSeatsReleased(HouseSeatsReleased { showing, .. })) = event
-    else {
-        return None;
-    };
-    Some(slice::from_ref(showing))
+    let showings = showings_in(event);
+    let is_scheduled = matches!(event, Event::OpeningScheduled(_));
+    (is_scheduled || !showings.is_empty() || event.hall_facts().is_some()).then_some(showings)
 }
 
 impl HallChanges {

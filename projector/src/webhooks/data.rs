@@ -1,7 +1,7 @@
 //! The `data` of each type of webhook. The API description is derived from these structs and their doc comments.
 //!
-//! The outbox stores them without the fields that come from the booking view. Those with seats are read back to add
-//! these, so they must accept what every release has stored.
+//! The outbox stores them without the fields that come from the booking view. Those with seats or names are read back
+//! to add these, so they must accept what every release has stored.
 
 use std::collections::BTreeMap;
 
@@ -306,7 +306,7 @@ pub struct RefundPaidData {
 }
 
 /// The showing after the change.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
 pub struct ShowingChangedData {
     #[schema(value_type = String)]
     pub(super) opening: OpeningId,
@@ -323,11 +323,24 @@ pub struct ShowingChangedData {
     pub(super) cancelled: bool,
     #[schema(value_type = String)]
     pub(super) plan: PlanName,
+    /// The venue's id, which is its first name.
     pub(super) venue: Option<String>,
+    /// The venue's name at the time of the change. Omitted unless it has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) venue_name: Option<String>,
+    /// The hall's name at the time of the change. Omitted unless it has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) hall_name: Option<String>,
     pub(super) region: Option<String>,
     pub(super) external_id: Option<String>,
     /// Prices that override the plan's.
     pub(super) prices: Option<Prices>,
+    /// Whether another showing may sell the seats that this one's plan blocks. Omitted if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) shares_hall: bool,
+    /// Whether staff ended the sale for good. Bookings stay valid. Omitted if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) sale_ended: bool,
 }
 
 /// A visitor on the waitlist whose turn it is.

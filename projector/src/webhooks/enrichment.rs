@@ -1,4 +1,4 @@
-//! Adds seat labels, prices and amounts to messages when they are sent.
+//! Adds seat labels, prices, amounts and the names of places to messages when they are sent.
 //!
 //! A stored message has only the seat ids and fares from the log. The rest comes from the booking view, and only from
 //! facts that later events cannot change, so a message is the same however late it is sent:
@@ -6,6 +6,7 @@
 //! * A hold keeps its plan when its showing moves to another hall, and its seats and fares are final once it has ended.
 //! * Once a showing has a booking, it can move only to a hall with the same labels and prices.
 //! * A refund records its cause.
+//! * Every name of a venue or a hall is kept with the offset at which it was stated.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -22,7 +23,8 @@ use usher_events::time::Timestamp;
 use usher_log::Partition;
 
 use super::data::{
-    BookingCancelledData, BookingConfirmedData, BookingMovedData, HoldEndedData, RefundDueData, SeatsHeldData,
+    BookingCancelledData, BookingConfirmedData, BookingMovedData, HoldEndedData, RefundDueData,
+    SeatsHeldData, ShowingChangedData,
 };
 use super::kind::WebhookKind;
 use super::message::{Body, Message, StoredData};
@@ -59,8 +61,8 @@ impl MessageEnricher {
         Self { seat_names: Arc::clone(names), unusable_since: Mutex::default() }
     }
 
-    /// Returns the message's body with `places`, `amount` and a refund's `cause`, or `None` if the caller should retry
-    /// because the booking view is not ready. After `max_wait`, returns the body without them.
+    /// Returns the message's body with `places`, `amount`, new names and a refund's `cause`, or `None` if the caller
+    /// should retry because the booking view is not ready. After `max_wait`, returns the body without them.
     pub(super) async fn enriched_body(
         &self,
         opening: &OpeningId,
@@ -80,8 +82,10 @@ impl MessageEnricher {
             }
             WebhookKind::BookingMoved => self.enrich::<BookingMovedData>(opening, message, max_wait).await,
             WebhookKind::RefundDue => self.enrich::<RefundDueData>(opening, message, max_wait).await,
+            WebhookKind::ShowingChanged => {
+                self.enrich::<ShowingChangedData>(opening, message, max_wait).await
+            }
             WebhookKind::HoldExtended
-            | WebhookKind::ShowingChanged
             | WebhookKind::BookingPaid
             | WebhookKind::RefundPaid
             | WebhookKind::CodeReplaced
@@ -161,12 +165,32 @@ impl Lookup<'_> {
     }
 }
 
-/// The `data` of a webhook with seats.
+/// The `data` of a webhook with details from the booking view.
 trait SeatData: Serialize + DeserializeOwned {
     fn has_places(&self) -> bool;
 
     /// Adds the fields that come from the booking view. After an error, it has added none.
     async fn add_details(&mut self, lookup: &Lookup<'_>, fares: &Fares) -> Result<(), ViewNotReady>;
+}
+
+impl SeatData for ShowingChangedData {
+    fn has_places(&self) -> bool {
+        false
+    }
+
+    async fn add_details(&mut self, lookup: &Lookup<'_>, _: &Fares) -> Result<(), ViewNotReady> {
+        let Lookup { seat_names, opening, message } = *lookup;
+        let names = including_event(message, seat_names.shown_names(opening, message.order.offset).await?)?;
+        if names.is_empty() {
+            return Ok(());
+        }
+
+        let hall = seat_names.hall(opening, &self.plan).await?;
+        let venue = self.venue.as_deref();
+        self.venue_name = names.venue(venue).map(ToOwned::to_owned);
+        self.hall_name = names.hall(venue, hall.id(&self.plan)).map(ToOwned::to_owned);
+        Ok(())
+    }
 }
 
 impl SeatData for SeatsHeldData {

@@ -17,7 +17,7 @@ use crate::store::PositionedEvent;
 pub struct MessageOrder {
     /// The event's offset in the opening's partition.
     pub offset: Offset,
-    /// The message's index among those of the same event, from 0.
+    /// The message's index among the public events of the same record, from 0.
     pub part: u32,
 }
 
@@ -84,7 +84,7 @@ pub(crate) fn messages_for_receivers(
 ) -> Vec<AddressedMessage> {
     let mut all = Vec::new();
     for located in events {
-        for (part, payload) in (0..).zip(webhook_payloads(located)) {
+        for (part, payload) in webhook_payloads(located) {
             let kind = payload.kind();
             let interested = receivers.iter().filter(|receiver| {
                 receiver.is_subscribed(&located.opening, kind) && was_registered(&receiver.name, located)

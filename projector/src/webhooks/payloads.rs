@@ -33,15 +33,23 @@ impl Payload {
     }
 }
 
-/// Returns the webhooks that an event produces, in order.
-pub(super) fn webhook_payloads(located: &PositionedEvent) -> Vec<Payload> {
-    let event = &*located.event;
-    if let Event::ShowingChanged(ShowingChanged { showing, .. })
-    | Event::HallChanged(HallChanged { showing, .. }) = event
-    {
-        return vec![showing_payload(&located.opening, showing)];
-    }
+/// Returns the webhooks that an event produces, in order, each with its [`MessageOrder::part`](super::MessageOrder::part).
+pub(super) fn webhook_payloads(located: &PositionedEvent) -> Vec<(u32, Payload)> {
+    // An added showing has no webhook but takes an index, so that a message has the id of its public event.
+    let changed = (0..).zip(located.event.parts()).filter_map(|(index, part)| {
+        let (Event::ShowingChanged(ShowingChanged { showing, .. })
+        | Event::HallChanged(HallChanged { showing, .. })) = &*part
+        else {
+            return None;
+        };
+        Some((index, showing_payload(&located.opening, showing)))
+    });
+    changed.chain((0..).zip(visitor_payloads(located))).collect()
+}
 
+/// Returns the webhooks about visitors, holds and bookings.
+fn visitor_payloads(located: &PositionedEvent) -> Vec<Payload> {
+    let event = &*located.event;
     if let Event::VisitorsAdmitted(event) = event {
         let listed = event.admitted.iter().filter(|_| event.waitlist);
         let to_payload = |&Admitted { ticket, number }| {
@@ -74,9 +82,13 @@ fn showing_payload(opening: &OpeningId, showing: &Showing) -> Payload {
         cancelled: showing.cancelled,
         plan: showing.plan.clone(),
         venue: showing.venue.clone(),
+        venue_name: None,
+        hall_name: None,
         region: showing.region.clone(),
         external_id: showing.external_id.clone(),
         prices: Some(showing.prices.clone()),
+        shares_hall: showing.shares_hall,
+        sale_ended: showing.sale_ended,
     };
     Payload::without_fares(format!("showings/{}", showing.showing), WebhookData::ShowingChanged(data))
 }

@@ -6,19 +6,23 @@ use std::sync::{Arc, OnceLock};
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use usher_events::demand::{Fan, WaitingFans};
-use usher_events::event::{Event, HallChanged};
+use usher_events::event::HallChanged;
+use usher_events::halls::{HallFacts, ShownName, hall_name};
 use usher_events::ids::{
     BookingId, Hash, HoldId, PaymentReference, PlanName, RefundId, SeatId, ShowingId, Ticket,
 };
 use usher_events::plan::Showing;
 use usher_events::reference::BookingReference;
 use usher_events::till::{KeyTill, Till};
-use usher_halls::{HallHistory, HallStep, hall_name};
+use usher_events::time::Timestamp;
+use usher_halls::HallHistory;
+use usher_halls::legacy::{HallStep, LegacyHistory, LegacyShowing, Upgrade};
 use usher_log::record::Offset;
 use usher_spill::{Extent, SpillError, SpillFile, SpillHandle};
 
 use super::super::counts::SeatStateCounts;
 use super::super::hall::Hall;
+use super::super::seat_history::ends_inference;
 use super::super::{
     BookingEdit, BookingView, Change, HoldView, MAX_STAFF_ACTIONS, Refund, SeatHistoryEntry, SettlementView,
     StaffAction,
@@ -29,7 +33,7 @@ use super::seats::ShowingSeats;
 use super::shared_plans::{PlanCache, SharedPlan};
 use crate::memory_store::cow_map::CowMap;
 use crate::memory_store::{MemoryView, OpeningView};
-use crate::store::{Batch, StoreError};
+use crate::store::{Batch, PositionedEvent, StoreError};
 
 /// An opening's showings, seat counts and till, which stay in memory when its bookings are evicted.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -39,6 +43,8 @@ pub struct BookingSummary {
     pub(super) key_till: KeyTill,
     pub(super) directory: DirectoryPart,
     pub(super) waiting_fans: WaitingFans,
+    /// Every name that a venue or a hall was given, oldest first.
+    pub(super) shown_names: Vec<(Offset, Timestamp, ShownName)>,
     /// The content hash of each of the opening's plans, by name.
     plans: BTreeMap<PlanName, Hash>,
     /// Each showing's index in `showings`. Built on first use.
@@ -89,7 +95,9 @@ pub struct Bookings {
     pub(super) refunds: CowMap<RefundId, Refund>,
     /// The most recent operator actions, newest first.
     pub(super) operated: VecDeque<StaffAction>,
+    hall_facts: CowMap<Offset, (Timestamp, HallFacts)>,
     hall_steps: CowMap<Offset, HallStep>,
+    upgrade: Option<Arc<Upgrade>>,
     /// The visitors who have had a turn, and may still ask to wait for a venue.
     pub(super) fans: CowMap<Ticket, Fan>,
 }
@@ -176,9 +184,11 @@ impl Bookings {
                 Change::ShowingIs(showing) => {
                     require_present(self.seats_and_hall(&showing.showing).is_some(), &showing.showing)?;
                 }
-                Change::Hall(HallChanged { showing, .. }) => {
-                    require_present(self.seats_and_hall(&showing.showing).is_some(), &showing.showing)?;
-                    require_present(self.houses.contains_key(&showing.plan), &showing.plan)?;
+                Change::Halls(changes) => {
+                    for HallChanged { showing, .. } in changes {
+                        require_present(self.seats_and_hall(&showing.showing).is_some(), &showing.showing)?;
+                        require_present(self.houses.contains_key(&showing.plan), &showing.plan)?;
+                    }
                 }
                 Change::Seats { showing, seats, .. } => {
                     let shown = self.seats_and_hall(showing);
@@ -200,7 +210,7 @@ impl Bookings {
                 Change::Settlement(hold, payment, _) => {
                     require_absent(self.settlements.contains_key(&(*hold, payment.clone())), payment)?;
                 }
-                Change::Refund(_) | Change::RefundPaid(..) | Change::Operated(_) => {}
+                Change::Refund(_) | Change::RefundPaid(..) | Change::Operated(_) | Change::Name(..) => {}
             }
         }
         Ok(())
@@ -240,7 +250,8 @@ impl Bookings {
                     self.brief.showings[at].showing = showing;
                 }
             }
-            Change::Hall(changed) => self.change_hall(changed),
+            Change::Halls(changes) => self.change_halls(changes),
+            Change::Name(stated, at) => self.brief.shown_names.push((offset, at, stated)),
             Change::Seats { showing, seats, step } => self.set_seats(&showing, seats, step, bumped),
             Change::Hold(hold) => self.holds.insert(hold.hold, hold),
             Change::HoldEdit(hold, edit) => self.change_hold(hold, |existing| edit.apply(existing)),
@@ -301,20 +312,26 @@ impl Bookings {
         self.seats.push(Arc::default());
     }
 
-    fn change_hall(&mut self, HallChanged { showing, fresh, .. }: HallChanged) {
-        let Some(at) = self.brief.index_of(&showing.showing) else { return };
-        let shown = &mut self.brief.showings[at];
-        let seats = &mut self.seats[at];
-        let Some(new) = self.houses.get(&showing.plan) else { return };
-        let former = std::mem::replace(&mut shown.showing, showing);
-        let old = self.houses.get(&former.plan).filter(|_| !fresh);
-        shown.counts = Arc::make_mut(seats).change_hall(&new.hall, old.map(|old| &old.hall));
-        if fresh {
-            let holds = self.holds.iter().map(|(_, hold)| hold);
-            let ended = holds.filter(|hold| hold.showing == former.showing && hold.former_plan.is_none());
-            for hold in ended.map(|hold| hold.hold).collect::<Vec<_>>() {
-                self.change_hold(hold, |existing| existing.former_plan = Some(former.plan.clone()));
-            }
+    fn change_halls(&mut self, changes: Vec<HallChanged>) {
+        let mut reset_from = HashMap::new();
+        for HallChanged { showing, fresh, .. } in changes {
+            let Some(at) = self.brief.index_of(&showing.showing) else { continue };
+            let shown = &mut self.brief.showings[at];
+            let Some(new) = self.houses.get(&showing.plan) else { continue };
+            let former = std::mem::replace(&mut shown.showing, showing);
+            let old = self.houses.get(&former.plan).filter(|_| !fresh);
+            shown.counts =
+                Arc::make_mut(&mut self.seats[at]).change_hall(&new.hall, old.map(|old| &old.hall));
+            reset_from.extend(fresh.then_some((former.showing, former.plan)));
+        }
+        if reset_from.is_empty() {
+            return;
+        }
+
+        let holds = self.holds.iter().map(|(_, hold)| hold).filter(|hold| hold.former_plan.is_none());
+        let ended = holds.filter_map(|hold| Some((hold.hold, reset_from.get(&hold.showing)?)));
+        for (hold, plan) in Vec::from_iter(ended) {
+            self.change_hold(hold, |existing| existing.former_plan = Some(plan.clone()));
         }
     }
 
@@ -343,26 +360,46 @@ impl Bookings {
         }
     }
 
-    /// Stores the event's step, if it has one. Call this before the event's changes are applied.
-    pub(super) fn add_hall_step(&mut self, offset: Offset, event: &Event) {
+    /// Call this before the event's changes are applied.
+    pub(super) fn add_to_hall_history(&mut self, located: &PositionedEvent) {
+        let PositionedEvent { offset, event, before, .. } = located;
+        if let Some(facts) = event.hall_facts() {
+            self.hall_facts.insert(*offset, (event.at(), facts.clone()));
+        }
+        if self.upgrade.is_some() {
+            return;
+        }
+
         let former = |id: &ShowingId| {
             self.brief.showing_summary(id).map(|it| (&it.showing.prices, it.showing.cancelled))
         };
-        if let Some(step) = HallStep::from_event(event, former) {
-            self.hall_steps.insert(offset, step);
+        if ends_inference(located) {
+            let mut showings =
+                Vec::from_iter(self.brief.showings.iter().map(|it| LegacyShowing::from(&it.showing)));
+            showings.sort_by(|one, other| one.showing.cmp(&other.showing));
+            self.upgrade = Some(Arc::new(Upgrade { at: event.at(), showings }));
+        } else if !before.is_since_0_10
+            && let Some(step) = HallStep::from_event(event, former)
+        {
+            self.hall_steps.insert(*offset, step);
         }
     }
 
     pub(super) fn hall_history(&self) -> HallHistory {
-        let ids = self.brief.showings.iter().map(|it| &it.showing.showing);
+        let has_legacy = self.upgrade.as_ref().is_none_or(|upgrade| !upgrade.showings.is_empty());
+        let ids = self.brief.showings.iter().map(|it| &it.showing.showing).filter(|_| has_legacy);
         let statements =
             BTreeMap::from_iter(ids.zip(&self.seats)).into_iter().flat_map(|(showing, seats)| {
                 seats.history().filter_map(|(seats, entry)| entry.statement(showing, seats))
             });
         HallHistory {
             plans: self.brief.plans.keys().cloned().collect(),
-            steps: BTreeMap::from_iter(self.hall_steps.iter()).into_values().cloned().collect(),
-            statements: statements.collect(),
+            facts: BTreeMap::from_iter(self.hall_facts.iter()).into_values().cloned().collect(),
+            legacy: LegacyHistory {
+                steps: BTreeMap::from_iter(self.hall_steps.iter()).into_values().cloned().collect(),
+                statements: statements.collect(),
+                upgrade: self.upgrade.as_deref().cloned(),
+            },
         }
     }
 

@@ -7,10 +7,11 @@ use std::sync::{Arc, OnceLock};
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use usher_events::calendar::BusinessDay;
+use usher_events::halls::hall_key;
 use usher_events::ids::{OpeningId, PlanName};
 use usher_events::plan::Showing;
 use usher_events::till::KeyTillLine;
-use usher_halls::{hall_key, venue_key};
+use usher_events::venues::venue_key;
 use usher_log::Partition;
 
 use super::MemoryBookings;
@@ -64,7 +65,7 @@ impl BookingSummary {
             && filter
                 .venue_keys
                 .as_ref()
-                .is_none_or(|keys| keys.contains(&venue_key(showing.venue.as_ref())))
+                .is_none_or(|keys| keys.contains(&venue_key(showing.venue.as_deref())))
             && filter.hall_key.as_ref().is_none_or(|key| *key == hall_key(hall));
 
         matches.then(|| TimetableSlot {
@@ -78,6 +79,8 @@ impl BookingSummary {
             starts_at: showing.starts_at,
             ends_at: showing.ends_at,
             external_id: showing.external_id.clone(),
+            shares_hall: showing.shares_hall,
+            sale_ended: showing.sale_ended,
         })
     }
 }

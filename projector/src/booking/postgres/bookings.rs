@@ -120,7 +120,8 @@ pub(super) async fn edit(
         .with("exchanged_for", |(_, it)| it.exchanged_for.as_ref().map(Json))
         .with("unfinished_exchange", |(_, it)| it.unfinished_exchange.as_ref().map(Json))
         .with("collected_at", |(_, it)| it.paid_at.map(|at| at.0));
-    Ok(columns.update(connection, "bookings", &["opening", "booking"]).await?)
+    columns.update(connection, "bookings", &["opening", "booking"]).await?;
+    Ok(())
 }
 
 /// The counts of check-ins are null unless one lists seats. Queries derive them from `check_ins` then.

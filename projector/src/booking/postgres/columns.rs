@@ -38,16 +38,16 @@ impl<'r, R> Columns<'r, R> {
     ) -> Result<(), sqlx::Error> {
         let statement =
             format!("INSERT INTO {table} ({}) SELECT * FROM {}", self.names.join(", "), self.relation());
-        self.execute(connection, statement).await
+        self.execute(connection, statement).await.map(drop)
     }
 
-    /// Sets the columns in those rows of `table` that have the same values in the columns of `key`.
+    /// Sets the columns in those rows of `table` that have the same values in the columns of `key`, and counts them.
     pub(super) async fn update(
         self,
         connection: &mut PgConnection,
         table: &'static str,
         key: &[&'static str],
-    ) -> Result<(), sqlx::Error> {
+    ) -> Result<u64, sqlx::Error> {
         let changed = self.names.iter().filter(|name| !key.contains(name));
         let assignments = Vec::from_iter(changed.map(|name| format!("{name} = new.{name}"))).join(", ");
         let conditions =
@@ -64,8 +64,8 @@ impl<'r, R> Columns<'r, R> {
         format!("UNNEST({}) AS new ({})", parameters.join(", "), self.names.join(", "))
     }
 
-    async fn execute(self, connection: &mut PgConnection, statement: String) -> Result<(), sqlx::Error> {
+    async fn execute(self, connection: &mut PgConnection, statement: String) -> Result<u64, sqlx::Error> {
         let arrays = self.arrays.map_err(sqlx::Error::Encode)?;
-        sqlx::query_with(AssertSqlSafe(statement), arrays).execute(connection).await.map(drop)
+        Ok(sqlx::query_with(AssertSqlSafe(statement), arrays).execute(connection).await?.rows_affected())
     }
 }

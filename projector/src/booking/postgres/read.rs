@@ -7,6 +7,7 @@ use async_trait::async_trait;
 use serde::de::DeserializeOwned;
 use sqlx::Row;
 use sqlx::postgres::PgRow;
+use usher_events::halls::ShownNames;
 use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId,
 };
@@ -164,7 +165,7 @@ impl BookingReader for PostgresBookings {
         showing: &ShowingId,
     ) -> Result<AsOf<Option<SeatMap>>, ViewError> {
         let query = with_checkpoint!(
-            "SELECT true AS found, plan, showings.version, plans.seats, plans.first, changes.*
+            "SELECT true AS found, plan, showings.version, hall_version, plans.seats, plans.first, changes.*
              FROM showings JOIN plans USING (opening, plan) CROSS JOIN (
                  SELECT array_agg(seat) AS changed, array_agg(state) AS states, array_agg(version) AS versions
                  FROM changed_seats WHERE opening = $2 AND showing = $3
@@ -176,7 +177,9 @@ impl BookingReader for PostgresBookings {
         decode_rows(self.fetch(query).await?, |rows| {
             let Some(row) = rows.first() else { return Ok(None) };
             let hall = hall_from_row(row)?;
+            let hall_version = from_bigint(row.try_get("hall_version")?);
             let mut seats = hall.initial_seat_views();
+            seats.iter_mut().for_each(|seat| seat.version = hall_version);
             for change in changed_seats_from_row(row)? {
                 if let Some(at) = hall.index_of(&change.seat) {
                     seats[at] = change;
@@ -199,7 +202,7 @@ impl BookingReader for PostgresBookings {
     ) -> Result<AsOf<Option<SeatChanges>>, ViewError> {
         // The last condition of the subquery avoids scanning the seats when the showing has not changed.
         let query = with_checkpoint!(
-            "SELECT true AS found, plan, showings.version, changes.*
+            "SELECT true AS found, plan, showings.version, hall_version > $4 AS is_new_hall, changes.*
              FROM showings CROSS JOIN LATERAL (
                  SELECT array_agg(seat) AS changed, array_agg(state) AS states, array_agg(version) AS versions
                  FROM changed_seats WHERE opening = $2 AND showing = $3 AND version > $4 AND showings.version > $4
@@ -207,8 +210,15 @@ impl BookingReader for PostgresBookings {
              WHERE opening = $2 AND showing = $3 AND showings.version >= $4"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(showing.as_str());
+        let rows = self.fetch(query.bind(to_bigint(since))).await?;
 
-        decode_rows(self.fetch(query.bind(to_bigint(since))).await?, |rows| {
+        let is_new_hall = rows.value.first().map(|row| row.try_get("is_new_hall")).transpose();
+        if is_new_hall.map_err(view_error)? == Some(true) {
+            let whole = |SeatMap { plan, version, seats }| SeatChanges { plan, version, seats };
+            return Ok(self.seats(opening, partition, showing).await?.map(|map| map.map(whole)));
+        }
+
+        decode_rows(rows, |rows| {
             let Some(row) = rows.first() else { return Ok(None) };
             let mut seats = changed_seats_from_row(row)?;
             seats.sort_unstable_by(|a, b| a.seat.cmp(&b.seat));
@@ -385,6 +395,15 @@ impl BookingReader for PostgresBookings {
             with_checkpoint!("SELECT true AS found, plan FROM showings WHERE opening = $2 AND showing = $3");
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(showing.as_str());
         decode_rows(self.fetch(query).await?, |rows| rows.first().map(plan_from_row).transpose())
+    }
+
+    async fn shown_names(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        before: Offset,
+    ) -> Result<AsOf<ShownNames>, ViewError> {
+        super::shown_names::read(&self.checkpoints.pool, opening, partition, before).await
     }
 
     async fn settlement(

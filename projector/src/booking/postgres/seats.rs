@@ -5,24 +5,23 @@
 
 use std::collections::BTreeMap;
 
+use sqlx::types::Json;
 use sqlx::{PgConnection, Row};
-use usher_events::event::HallChanged;
 use usher_events::ids::{OpeningId, PlanName, ShowingId};
 use usher_events::plan::{Plan, Showing};
 use usher_events::states::SeatState;
 
-use super::super::counts::SeatStateCounts;
 use super::super::hall::Hall;
 use super::super::rows::{SeatHistoryRow, SeatRows};
+use super::columns::Columns;
 use super::halls::HallCache;
-use super::read::changed_seats_from_row;
 use super::write::{column_values, json_column, require_row_count};
 use crate::checkpoints::to_bigint;
 use crate::tables::TableWriteError;
 use crate::view_queries::decode_id;
 
 /// Returns the code under which a seat state is stored.
-fn seat_state_code(state: SeatState) -> i16 {
+pub(super) fn seat_state_code(state: SeatState) -> i16 {
     match state {
         SeatState::Free => 0,
         SeatState::Held => 1,
@@ -57,65 +56,47 @@ pub(super) async fn add_showings(
     halls: &HallCache,
     showings: &[(OpeningId, Showing)],
 ) -> Result<(), TableWriteError> {
-    let mut counts = Vec::with_capacity(showings.len());
+    let mut rows = Vec::with_capacity(showings.len());
     for (opening, showing) in showings {
-        counts.push(halls.get(connection, opening, &showing.plan).await?.counts());
+        rows.push((opening, showing, halls.get(connection, opening, &showing.plan).await?.counts()));
     }
-    let count = |state: SeatState| column_values(&counts, |counts| to_bigint(counts.get(state)));
 
-    let insert = sqlx::query(
-        "INSERT INTO showings (opening, showing, title, starts_at, plan, free, blocked, time_zone, titles, cancelled,
-                               released, ends_at, venue, region, prices, external_id)
-         SELECT opening, showing, title, starts_at, plan, free, blocked, time_zone, titles::jsonb, cancelled,
-                released::jsonb, ends_at, venue, region, prices::jsonb, external_id
-         FROM UNNEST($1::text[], $2::text[], $3::text[], $4::bigint[], $5::text[], $6::bigint[], $7::bigint[],
-                     $8::text[], $9::text[], $10::boolean[], $11::text[], $12::bigint[], $13::text[], $14::text[],
-                     $15::text[], $16::text[])
-              WITH ORDINALITY AS new (opening, showing, title, starts_at, plan, free, blocked, time_zone, titles,
-                                      cancelled, released, ends_at, venue, region, prices, external_id, nth)
-         ORDER BY nth",
-    );
-
-    let insert = insert
-        .bind(column_values(showings, |(opening, _)| opening.to_string()))
-        .bind(column_values(showings, |(_, showing)| showing.showing.to_string()))
-        .bind(column_values(showings, |(_, showing)| showing.title.clone()))
-        .bind(column_values(showings, |(_, showing)| showing.starts_at.0))
-        .bind(column_values(showings, |(_, showing)| showing.plan.to_string()))
-        .bind(count(SeatState::Free))
-        .bind(count(SeatState::Blocked))
-        .bind(column_values(showings, |(_, showing)| showing.time_zone.clone()))
-        .bind(json_column(showings, |(_, showing)| &showing.titles)?)
-        .bind(column_values(showings, |(_, showing)| showing.cancelled))
-        .bind(json_column(showings, |(_, showing)| &showing.released)?)
-        .bind(column_values(showings, |(_, showing)| showing.ends_at.map(|at| at.0)))
-        .bind(column_values(showings, |(_, showing)| showing.venue.clone()))
-        .bind(column_values(showings, |(_, showing)| showing.region.clone()))
-        .bind(json_column(showings, |(_, showing)| &showing.prices)?)
-        .bind(column_values(showings, |(_, showing)| showing.external_id.clone()));
-    insert.execute(connection).await?;
-    Ok(())
+    // The rows are inserted in this order, which gives them their `rank`.
+    let columns = showing_columns(&rows, |(opening, showing, _)| (opening, showing))
+        .with("free", |(.., counts)| to_bigint(counts.get(SeatState::Free)))
+        .with("blocked", |(.., counts)| to_bigint(counts.get(SeatState::Blocked)));
+    Ok(columns.insert(connection, "showings").await?)
 }
 
-/// Updates every column of a showing except its id and its seat data.
-pub(super) async fn change_showing(
+/// Updates every column of distinct showings except their seat data.
+pub(super) async fn change_showings(
     connection: &mut PgConnection,
-    opening: &OpeningId,
-    showing: &Showing,
+    showings: &[(&OpeningId, &Showing)],
 ) -> Result<(), TableWriteError> {
-    let update = sqlx::query(
-        "UPDATE showings SET title = $3, titles = $4::jsonb, starts_at = $5, time_zone = $6, cancelled = $7,
-                             released = $8::jsonb, plan = $9, ends_at = $10, venue = $11, region = $12,
-                             prices = $13::jsonb, external_id = $14
-         WHERE opening = $1 AND showing = $2",
-    );
-    let update = update.bind(opening.as_str()).bind(showing.showing.as_str()).bind(&showing.title);
-    let update = update.bind(serde_json::to_string(&showing.titles)?).bind(showing.starts_at.0);
-    let update = update.bind(&showing.time_zone).bind(showing.cancelled);
-    let update = update.bind(serde_json::to_string(&showing.released)?).bind(showing.plan.as_str());
-    let update = update.bind(showing.ends_at.map(|at| at.0)).bind(&showing.venue).bind(&showing.region);
-    let update = update.bind(serde_json::to_string(&showing.prices)?).bind(&showing.external_id);
-    require_row_count(update.execute(connection).await?.rows_affected(), 1, "showing")
+    let columns = showing_columns(showings, |row| *row);
+    let updated = columns.update(connection, "showings", &["opening", "showing"]).await?;
+    require_row_count(updated, showings.len(), "showing")
+}
+
+fn showing_columns<'r, R>(rows: &'r [R], split: fn(&'r R) -> (&'r OpeningId, &'r Showing)) -> Columns<'r, R> {
+    let showing = |row| split(row).1;
+    Columns::of(rows)
+        .with("opening", |row| split(row).0.as_str())
+        .with("showing", |row| showing(row).showing.as_str())
+        .with("title", |row| showing(row).title.as_str())
+        .with("titles", |row| Json(&showing(row).titles))
+        .with("starts_at", |row| showing(row).starts_at.0)
+        .with("ends_at", |row| showing(row).ends_at.map(|at| at.0))
+        .with("time_zone", |row| showing(row).time_zone.as_deref())
+        .with("plan", |row| showing(row).plan.as_str())
+        .with("cancelled", |row| showing(row).cancelled)
+        .with("released", |row| Json(&showing(row).released))
+        .with("venue", |row| showing(row).venue.as_deref())
+        .with("region", |row| showing(row).region.as_deref())
+        .with("prices", |row| Json(&showing(row).prices))
+        .with("external_id", |row| showing(row).external_id.as_deref())
+        .with("shares_hall", |row| showing(row).shares_hall)
+        .with("sale_ended", |row| showing(row).sale_ended)
 }
 
 /// Upserts the seats `$3` of the showings (`$1`, `$2`), and updates the versions and counts of the showings
@@ -208,60 +189,4 @@ pub(super) async fn add_seat_history(
         .bind(json_column(rows, |row| &row.entry)?);
     insert.execute(connection).await?;
     Ok(())
-}
-
-/// Changes a showing's hall. Writes a row for every seat, so that clients polling for changes receive the
-/// whole hall.
-pub(super) async fn change_hall(
-    connection: &mut PgConnection,
-    halls: &HallCache,
-    opening: &OpeningId,
-    HallChanged { showing, fresh, .. }: &HallChanged,
-) -> Result<(), TableWriteError> {
-    let of_showing =
-        |sql: &'static str| sqlx::query(sql).bind(opening.as_str()).bind(showing.showing.as_str());
-
-    let before = of_showing(
-        "WITH gone AS (DELETE FROM changed_seats WHERE opening = $1 AND showing = $2 RETURNING seat, state, version)
-         SELECT plan, changes.* FROM showings, (
-             SELECT array_agg(seat) AS changed, array_agg(state) AS states, array_agg(version) AS versions FROM gone
-         ) AS changes WHERE opening = $1 AND showing = $2",
-    );
-    let before = before.fetch_optional(&mut *connection).await?;
-    let before = before
-        .ok_or_else(|| TableWriteError::MissingRow(format!("there is no showing `{}`", showing.showing)))?;
-
-    let former = decode_id(PlanName::new(before.try_get("plan")?))?;
-    let retained = if *fresh {
-        let reset = of_showing(
-            "WITH forgotten AS (DELETE FROM seat_steps WHERE opening = $1 AND showing = $2)
-             UPDATE holds SET former_plan = $3 WHERE opening = $1 AND showing = $2 AND former_plan IS NULL",
-        );
-        reset.bind(former.as_str()).execute(&mut *connection).await?;
-        Vec::new()
-    } else {
-        [
-            halls.get(connection, opening, &former).await?.initial_seat_views(),
-            changed_seats_from_row(&before)?,
-        ]
-        .concat()
-    };
-
-    let hall = halls.get(connection, opening, &showing.plan).await?;
-    let states = hall.states_carrying_over(&retained);
-    let insert = of_showing(
-        "WITH risen AS (
-             UPDATE showings SET version = version + 1, free = $5[1], held = $5[2], booked = $5[3], blocked = $5[4]
-             WHERE opening = $1 AND showing = $2 RETURNING version
-         )
-         INSERT INTO changed_seats (opening, showing, seat, was, state, version)
-         SELECT $1, $2, seat, state, state, version
-         FROM risen, UNNEST($3::text[], $4::smallint[]) AS new (seat, state)",
-    );
-    let insert = insert
-        .bind(column_values(hall.seats(), |(seat, _)| seat.to_string()))
-        .bind(column_values(&states, |state| seat_state_code(*state)))
-        .bind(SeatStateCounts::from_iter(states).0.map(to_bigint));
-    insert.execute(&mut *connection).await?;
-    change_showing(connection, opening, showing).await
 }

@@ -18,7 +18,8 @@ macro_rules! showings_from {
             "booking",
             concat!(
                 "SELECT true AS found, showing, title, titles::text AS titles, starts_at, time_zone, plan, cancelled, rank,
-                        released::text AS released, ends_at, venue, region, external_id, prices::text AS prices
+                        released::text AS released, ends_at, venue, region, external_id, prices::text AS prices,
+                        shares_hall, sale_ended
                  FROM ",
                 $source
             )
@@ -66,7 +67,7 @@ fn showing_from_row(row: &PgRow) -> Result<Showing, sqlx::Error> {
         region: row.try_get("region")?,
         external_id: row.try_get("external_id")?,
         prices: json_or_default(row, "prices")?,
-        shares_hall: false,
-        sale_ended: false,
+        shares_hall: row.try_get("shares_hall")?,
+        sale_ended: row.try_get("sale_ended")?,
     })
 }

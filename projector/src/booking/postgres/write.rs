@@ -14,7 +14,7 @@ use super::super::rows::BookingRows;
 use super::super::{BookingEdit, HoldEdit, HoldView, Refund, SettlementView, StaffAction};
 use super::columns::Columns;
 use super::halls::HallCache;
-use super::{bookings, seats};
+use super::{bookings, hall_changes, seats, shown_names};
 use crate::checkpoints::to_bigint;
 use crate::tables::TableWriteError;
 
@@ -40,8 +40,9 @@ pub(super) async fn write_rows(
     if !rows.showings.is_empty() {
         seats::add_showings(connection, halls, &rows.showings).await?;
     }
-    for ((opening, _), showing) in &rows.showing_patches {
-        seats::change_showing(connection, opening, showing).await?;
+    if !rows.showing_patches.is_empty() {
+        let patches = rows.showing_patches.iter().map(|((opening, _), showing)| (opening, showing));
+        seats::change_showings(connection, &Vec::from_iter(patches)).await?;
     }
     if !rows.seats.is_empty() {
         seats::update_seats(connection, halls, &rows.seats).await?;
@@ -98,8 +99,11 @@ pub(super) async fn write_rows(
     if !rows.staff_actions.is_empty() {
         add_staff_actions(connection, &rows.staff_actions).await?;
     }
-    if let Some((opening, changed)) = &rows.hall_change {
-        seats::change_hall(connection, halls, opening, changed).await?;
+    if !rows.shown_names.is_empty() {
+        shown_names::add(connection, &rows.shown_names).await?;
+    }
+    if let Some((opening, changes)) = &rows.hall_changes {
+        hall_changes::write(connection, halls, opening, changes).await?;
     }
     Ok(())
 }

@@ -31,7 +31,8 @@ const PROGRESS_SQL: &str = "
 /// each hall.
 const SLOTS_SQL: &str = "
     SELECT to_json(slot)::text FROM (
-        SELECT opening, showing, title, plan, hall, venue, time_zone, starts_at, ends_at, external_id
+        SELECT opening, showing, title, plan, hall, venue, time_zone, starts_at, ends_at, external_id, shares_hall,
+               sale_ended
         FROM directory_showings shown, LATERAL (
             SELECT hall, hall_key FROM directory_halls WHERE opening = shown.opening AND plan = shown.plan LIMIT 1
         ) halls

@@ -227,6 +227,9 @@ impl<'a> ChangeGroup<'a> {
                     status_field("policy", &status.policy)?,
                     status_field("draw", &status.draw)?,
                 ]);
+                if status.is_rehearsal {
+                    self.set_fields([status_field("rehearsal", &true)?]);
+                }
             }
             StatusPatch::Rescheduled { title, titles, poster, opens_at, drains_at, closes_at } => self
                 .set_fields([

@@ -102,6 +102,7 @@ fn status(
         title: parse_status_field(fields, "title")?,
         titles: parse_status_field(fields, "titles")?,
         poster: parse_status_field(fields, "poster")?,
+        is_rehearsal: parse_status_field(fields, "rehearsal")?,
         state: parse_status_field(fields, "state")?,
         opens_at: parse_status_field(fields, "opens_at")?,
         drains_at: parse_status_field(fields, "drains_at")?,
