@@ -15,7 +15,7 @@ import {
 import { cpuSeconds, databaseUrl, serverProcesses, sql } from "./servers.mjs";
 
 const WEEKS = 4;
-const CLOSED_WEEKS = 2;
+export const CLOSED_WEEKS = 2;
 export const ROWS = [..."ABCDEFGHIJ"];
 export const SEATS_PER_ROW = 20;
 /** The opening that the benchmark sells out, with a hall of its own at every venue. */
@@ -63,7 +63,7 @@ const showing = (id, venue, hall, hours) => ({
 });
 
 /** Every hall has a showing in half an hour, so each door is at its busiest. @param {number} venue @param {number} week */
-function weekOf(venue, week) {
+export function weekOf(venue, week) {
   const hoursAt = (/** @type {number} */ slot) =>
     0.5 + ((week - CLOSED_WEEKS) * 7 + Math.floor(slot / 5)) * 24 + (slot % 5) * 3;
   return {
@@ -99,7 +99,7 @@ export function concert(venueCount) {
 
 /** Installations on the roles share the servers, so each needs its own database, topics and keys in Redis.
  * @param {string} name */
-function ownStores(name) {
+export function ownStores(name) {
   sql("postgres", `CREATE DATABASE ${name}`);
 
   return {
