@@ -5,7 +5,8 @@ import { openingPath } from "./opening-list.js";
 import { element } from "../seats/element.js";
 import { beginning as formatStart } from "../seats/showings.js";
 import { hasEnded } from "../seats/ticket-order.js";
-import { filmTitle, showingName, showingPlace } from "../shared/showing-name.js";
+import { filmTitle } from "../shared/film-title.js";
+import { showingName, showingPlace } from "../shared/showing-name.js";
 import { called as titleInLanguage } from "../shared/words.js";
 import { findVenue } from "../venues/venue-name.js";
 

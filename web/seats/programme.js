@@ -3,7 +3,8 @@
 
 import { zoneOf } from "./showings.js";
 import { normalizeForSearch } from "../shared/search.js";
-import { namesFilms, shownHall, shownVenue } from "../shared/showing-name.js";
+import { namesFilms } from "../shared/film-title.js";
+import { shownHall, shownVenue } from "../shared/showing-name.js";
 import { businessDay } from "../shared/venue-calendar.js";
 
 /**

@@ -7,7 +7,7 @@ import { keepingControls } from "./ticket-keeping.js";
 import { hasEnded, inTicketOrder } from "./ticket-order.js";
 import { ticketCard, ticketList } from "./ticket-panel.js";
 import { bookingInAddress, ticketCode } from "../shared/onward.js";
-import { filmTitle } from "../shared/showing-name.js";
+import { filmTitle } from "../shared/film-title.js";
 import { StoredList } from "../shared/stored-list.js";
 import { localMoment as formatLocalDateTime } from "../shared/words.js";
 

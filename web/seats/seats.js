@@ -24,7 +24,7 @@ import { showTickets } from "./ticket-panel.js";
 import { Wallet } from "./wallet.js";
 import { isSpace } from "./wheelchair.js";
 import { money } from "../shared/money.js";
-import { filmTitle } from "../shared/showing-name.js";
+import { filmTitle } from "../shared/film-title.js";
 import { clock, localMoment, time } from "../shared/words.js";
 
 const $ = (id) => document.getElementById(id);

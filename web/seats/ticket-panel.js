@@ -7,7 +7,8 @@ import { seatList } from "./seat-names.js";
 import { beginning as formatStart } from "./showings.js";
 import { inTicketOrder, usedSeats } from "./ticket-order.js";
 import { money } from "../shared/money.js";
-import { filmTitle, showingName } from "../shared/showing-name.js";
+import { filmTitle } from "../shared/film-title.js";
+import { showingName } from "../shared/showing-name.js";
 import { called as titleInLanguage, number } from "../shared/words.js";
 
 /**

@@ -10,7 +10,6 @@ import { called as titleInLanguage } from "./words.js";
  */
 
 const SEPARATOR = " · ";
-const HALL_FORMAT = /[234]d|imax|screenx|dolby|atmos|35mm|70mm|아이맥스/i;
 const normalize = (/** @type {string} */ text) => text.normalize("NFKC").toLowerCase().replace(/\s+/g, " ").trim();
 /** Whether two neighbouring characters belong to one word or number. Always false for letters of scripts without case,
  * such as Korean, because their words are often written without spaces between them. */
@@ -30,7 +29,7 @@ export const isSameName = (a, b) => normalize(a) === normalize(b);
  * @param {string} text
  * @param {string} part
  */
-function mentions(text, part) {
+export function mentions(text, part) {
   const [whole, name] = [normalize(text), normalize(part)];
   // A number or a single character must match the whole text, or hall "2" would be found in the title "Dune 2".
   if (/^(\p{N}*|.)$/u.test(name)) return whole === name;
@@ -74,27 +73,3 @@ export function showingName(language, showing) {
  * @param {Located} showing
  */
 export const showingPlace = (showing) => showingName("", { ...showing, title: "", titles: {} });
-
-/** A film's title can mention a hall that is named after its format, as "Dune (IMAX)" does. Such a hall counts only by
- * itself or with a time of day, as in "IMAX, 19:00". tests/rules/cases.json checks this against its Rust version.
- * @param {Named} showing */
-function isNamedAfterHall({ title, hall }) {
-  if (!hall) return false;
-  if (mentions(hall, title)) return true;
-  if (!HALL_FORMAT.test(hall)) return mentions(title, hall);
-
-  const [beforeBracket] = title.split(/[([（]/);
-  return /\d(:\d|시)/.test(beforeBracket) && mentions(beforeBracket, hall);
-}
-
-/** Whether the showings' titles name films. Those of a single event may only name halls, as "Hall 1, 19:00" does.
- * @param {Named[]} showings */
-export const namesFilms = (showings) => !showings.every(isNamedAfterHall);
-
-/**
- * A ticket's headline: the showing's film, or the opening's title if its showings name no films.
- * @param {string} language @param {Named | undefined} showing @param {Named} opening @param {Named[]} [others]
- * @returns {string}
- */
-export const filmTitle = (language, showing, opening, others = []) =>
-  titleInLanguage(language, showing && (namesFilms([showing]) || namesFilms(others)) ? showing : opening);

@@ -104,7 +104,9 @@ for (const [name, kind, said] of [
 }
 
 test("a booking is kept in the calendar and shown at the door, and cancelled by who made it as long as the rules let them", async () => {
-  const opening = await opensSeats({ cancel_until_s: 3_600 });
+  const halls = twoHalls();
+  halls.plans.large.name = halls.showings[0].title = "Lumen Gangnam, hall 7";
+  const opening = await opensSeats({ cancel_until_s: 3_600 }, halls);
   const context = await visitor(browser, DESKTOP);
   const page = await inside(context, opening);
   await hold(page, "G7", "G8");
@@ -115,7 +117,7 @@ test("a booking is kept in the calendar and shown at the door, and cancelled by 
   const [saved] = await Promise.all([page.waitForEvent("download"), page.click('#bookings [download="booking.ics"]')]);
   const entry = readFileSync(await saved.path(), "utf8");
   assert.equal(saved.suggestedFilename(), "booking.ics");
-  assert.match(entry, /\r\nDTSTART:\d{8}T\d{6}Z\r\nSUMMARY:Northern Lights: the concert film\r\nLOCATION:Lumen Gangnam\\, hall 1\r\n/);
+  assert.match(entry, /\r\nDTSTART:\d{8}T\d{6}Z\r\nSUMMARY:Northern Lights: the concert film\r\nLOCATION:Lumen Gangnam\\, hall 7\r\n/);
   await page.click("#bookings [name^=cancel]");
   await page.waitForSelector("#confirm-leave[open]");
   await page.keyboard.press("Enter");

@@ -8,7 +8,7 @@ import { linkField, openingPageUrl } from "../shell/links.js";
 import { button, definitionList, html } from "../widgets/markup.js";
 import { confirmDialog, showDialog, reasonField } from "../widgets/dialogs.js";
 import { formatDateTime, placeNames, formatTotals, showingName, localizedTitle } from "../localization/localization.js";
-import { namesFilms } from "../../shared/showing-name.js";
+import { namesFilms } from "../../shared/film-title.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { showingSubject } from "../showings/showing-label.js";
 import { messages } from "./messages/bookings.messages.js";

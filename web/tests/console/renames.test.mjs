@@ -3,15 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  closeContexts,
-  goToScreen,
-  openConsole,
-  pollOpening,
-  scanAtDoor,
-  submitField,
-  waitForText,
-} from "../support/index.mjs";
+import { closeContexts, openConsole, pollOpening, scanAtDoor, submitField, waitForText } from "../support/index.mjs";
 import { find, openCounter, sell, service, waitForStep } from "./exchange-fixtures.mjs";
 
 /** @param {string} opening @param {string} path @param {object} body */
@@ -24,11 +16,10 @@ async function change(opening, path, body) {
 test("Find, an exchange, the till and the door have the new names, with the venue's old key", async () => {
   const { week, next, key, context } = await openCounter("Jeju");
   const sold = await sell(week, ["C5"]);
-  const names = [
-    { venue: "Jeju", name: "Seogwipo" },
-    { venue: "Jeju", hall: "Lumen Gangnam, hall 1", name: "Ocean Screen" },
-  ];
-  for (const opening of [week, next]) await change(opening, "halls", { names });
+  const venue = { venue: "Jeju", name: "Seogwipo" };
+  const hall = { venue: "Jeju", hall: "Lumen Gangnam, hall 1", name: "Ocean Screen" };
+  await change(week, "halls", { names: [venue, hall] });
+  await change(next, "halls", { names: [venue] });
 
   const page = await openConsole(context, service, { screen: "find", opening: week }, key);
   await submitField(page, "#wanted", "Ocean Screen C5");
@@ -60,9 +51,9 @@ test("a showing whose sale has ended takes no exchanges, and its door admits its
   await page.waitForSelector("#exchange [data-showing=tuesday]");
   await page.waitForSelector("#exchange [data-showing=evening]", { state: "detached" });
 
-  await goToScreen(page, "door");
-  await page.selectOption("#door select", "evening");
-  await waitForText(page, ".in", "0 of 1");
-  assert.equal(await scanAtDoor(page, sold.reference), "admitted");
+  const door = await openConsole(context, service, { screen: "door", opening: week });
+  await door.selectOption("#door select", "evening");
+  await waitForText(door, ".in", "0 of 1");
+  assert.equal(await scanAtDoor(door, sold.reference), "admitted");
   await closeContexts(context);
 });

@@ -8,7 +8,7 @@ import { STAFF_TICKET, takingsPart } from "../../console/bookings/takings.js";
 import { wallClock } from "../../console/localization/venue-time.js";
 import { bandKey, looseBandKey } from "../../console/prices/band-names.js";
 import { tillDays } from "../../console/report/till-days.js";
-import { namesFilms } from "../../shared/showing-name.js";
+import { namesFilms } from "../../shared/film-title.js";
 import { businessDay, showingEnd } from "../../shared/venue-calendar.js";
 
 const cases = JSON.parse(readFileSync(new URL("../../../tests/rules/cases.json", import.meta.url), "utf8"));

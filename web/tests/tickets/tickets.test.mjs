@@ -66,7 +66,7 @@ test("an invalid ticket link shows an error message", async () => {
 
 test("the seat map shows released house seats and added seats live, and a ticket shows a seat move", async () => {
   const seating = (...ids) => ({
-    name: "Hall",
+    name: "Studio",
     zones: [{ rows: [{ row_number: "G", seats: ids.map((id) => ({ seat_guid: id })) }] }],
   });
   const halls = { plans: { hall: seating("G6", "G7") }, details: { hall: { kinds: { G6: "house" } } } };

@@ -99,6 +99,7 @@ test("a showing whose sale has ended is not offered, and its link says so", asyn
   const context = await newContext(browser, DESKTOP);
   const page = await openPage(context, `${service.base}/openings/${opening}?showing=ilsan-3-13`);
   await waitForText(page, "main", "This showing is not sold any more.");
+  await page.click("#showing");
   await page.waitForSelector("#programme [value=ilsan-3-16]");
   assert.equal(await page.locator("#programme [value=ilsan-3-13]").count(), 0);
   await closeContexts(context);

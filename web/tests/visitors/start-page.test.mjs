@@ -112,7 +112,7 @@ test("one cinema has no chooser, and its start page finds a member's tickets fro
       showingOf("Gangnam", "Paper Moons (3D)", days, 16),
       { ...showingOf("Gangnam", "The Last Tram", days, 19), titles: { ko: "마지막 전차" } },
     ];
-    openings[name] = await publish(service, `Week of day ${days}`, showings);
+    openings[name] = await publish(service, `Week of day ${days}`, showings, { inSameHalls: true });
 
     const client = await joinQueue(service, openings[name], { claim: service.frontend.claim("ann") });
     const hold = await enterAndHold(service, openings[name], client, { showing: `gangnam-${days}-19`, seats: ["A1"] });
