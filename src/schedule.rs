@@ -19,7 +19,7 @@ use serde_json::{Map, Value};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
-use usher_halls::name_key;
+use usher_events::venues::name_key;
 use usher_import::schedule::blocks::BlockChoice;
 use usher_import::schedule::next_opening::EarlierOpening;
 use usher_import::schedule::opening::{ImportContext, PlannedImport};
@@ -30,7 +30,7 @@ use usher_text::bounded_file::{MAX_FILE_BYTES, read_bounded};
 use usher_text::terminal::{fail, print};
 use usher_text::text_file;
 
-use self::api::{Api, PublishedOpening};
+use self::api::{Api, ListedVenue, PublishedOpening};
 use self::reprice::RepriceArgs;
 
 /// A larger draft is written without indentation, because a request to publish it may have at most 16 MiB.
@@ -99,9 +99,10 @@ pub(crate) struct ImportArgs {
     /// text. A hall comes with its venue, region, time zone and blocked seats, but without prices. Repeatable.
     #[arg(long, value_name = "PATTERN", requires = "url", conflicts_with = "opening")]
     halls_from: Vec<String>,
-    /// What to do with the seats that are blocked in the openings of --from and --halls-from.
-    #[arg(long, requires = "hall_sources")]
-    blocked_seats: Option<BlockChoice>,
+    /// What to do with the seats that are out of service, or blocked in a plan, in the openings of --from and
+    /// --halls-from.
+    #[arg(long, requires = "hall_sources", default_value = "keep")]
+    blocked_seats: BlockChoice,
     /// The region of a draft's showings that have none. With --url, it defaults to their venue's in other openings.
     /// With --from and a file that has one venue, it also replaces that venue's region.
     #[arg(long, value_name = "NAME", conflicts_with = "opening", value_parser = NonEmptyStringValueParser::new())]
@@ -138,18 +139,20 @@ enum CommandError {
     NoMatchingOpening(String),
     #[error("--halls-from: the key does not cover `{0}`; narrow the pattern, or use the head office's key")]
     UncoveredOpening(OpeningId),
-    #[error("the showings were imported, but --strict allows no warnings\n{0}")]
-    StrictAfterImport(String),
-    #[error("{0}: a seat has just been held or booked, so this showing was left as it is")]
-    JustSold(String, Vec<Value>),
-    #[error("{0}\nThe schedule may be imported in part. Run the same command again to import the rest.")]
+    #[error("a hall would have two showings at once:{0}")]
+    HallInUse(String),
+    #[error("{0}\nA seat has just been held or booked. Run the command again to decide about its showing.")]
+    JustSold(String),
+    #[error("{0}\nNo showing was changed.")]
+    NotApplied(Box<Self>),
+    #[error("{0}\nRun the same command again to finish it.")]
     Interrupted(Box<Self>),
     #[error("`{0}`: {1}")]
     InOpening(OpeningId, ScheduleError),
     #[error("`{0}` has closed, so its standard prices cannot change; name the openings that are on sale")]
     Closed(OpeningId),
-    #[error("{0}\nThe prices may be changed in part. Run the same command again to change the rest.")]
-    RepricingInterrupted(Box<Self>),
+    #[error("{0}\nThe openings before it have the new prices: {1}.")]
+    RepricedInPart(Box<Self>, String),
 }
 
 impl ScheduleCommand {
@@ -253,6 +256,12 @@ async fn import_into_draft(
     let (mut draft, content) = read_draft(file)?;
     let mut context = ImportContext { closes_at: timestamp(&draft["closes_at"]), ..ImportContext::default() };
     let api = args.opening.url.as_ref().map(|url| Api::new(url, key)).transpose()?;
+    let venues = match &api {
+        Some(api) => api.venues().await,
+        None => Vec::new(),
+    };
+    context.venue_names = venue_names(&venues);
+
     if let Some((api, earlier)) = api.as_ref().zip(args.from.as_ref()) {
         let PublishedOpening { content, stated, .. } = api.opening(earlier).await?;
         let id = earlier.to_string();
@@ -272,21 +281,20 @@ async fn import_into_draft(
         prepared.add_halls(&scheduled, openings)?;
     }
 
-    let read = prepared.check()?;
     let mut unchecked = Vec::new();
     let other_openings = match &api {
-        Some(api) => api.other_openings(None, read.venues(), &mut unchecked).await,
+        Some(api) => api.other_openings(None, prepared.venues(), &mut unchecked).await,
         None => Vec::new(),
     };
 
-    let mut planned = read.plan(other_openings)?;
+    let mut planned = prepared.plan(other_openings)?;
     planned.warnings.splice(..0, unchecked);
     check_strict(&planned, args)?;
 
     let output = output(&planned, args);
     if args.apply && (!planned.is_empty() || args.region.is_some()) {
         planned.import.apply_to_draft(&mut draft)?;
-        fill_regions(&mut draft, args.region.as_ref(), api.as_ref()).await;
+        fill_regions(&mut draft, args.region.as_ref(), &venues);
         replace_file(file, &draft_text(&draft)).map_err(|cause| file_error(file, cause))?;
     }
     Ok(output)
@@ -297,12 +305,13 @@ fn draft_text(draft: &Value) -> String {
     if indented.len() > MAX_INDENTED_DRAFT_BYTES { format!("{draft}\n") } else { indented }
 }
 
-async fn fill_regions(draft: &mut Value, stated: Option<&String>, api: Option<&Api>) {
-    // A server that cannot list its venues could not list their showings either, which the import has reported.
-    let by_venue = match api {
-        Some(api) => api.regions().await.unwrap_or_default(),
-        None => BTreeMap::new(),
-    };
+fn venue_names(venues: &[ListedVenue]) -> BTreeMap<String, String> {
+    venues.iter().filter_map(|it| Some((it.venue.clone(), it.venue_name.clone()?))).collect()
+}
+
+fn fill_regions(draft: &mut Value, stated: Option<&String>, venues: &[ListedVenue]) {
+    let by_venue =
+        BTreeMap::from_iter(venues.iter().filter_map(|it| Some((name_key(&it.venue), it.region.clone()?))));
 
     let showings = draft["showings"].as_array_mut().into_iter().flatten();
     for showing in showings.filter(|showing| showing["region"].is_null()) {
@@ -333,27 +342,27 @@ fn replace_file(file: &Path, text: &str) -> std::io::Result<()> {
 async fn import_into_published(key: SecretString, args: &ImportArgs) -> Result<String, CommandError> {
     let (api, opening) = args.opening.published(key)?;
     let status = api.read(opening, "?compact=true").await?;
-    let PublishedOpening { content, bookings, stated } = api.opening(opening).await?;
+    let PublishedOpening { mut content, bookings, stated } = api.opening(opening).await?;
+    content.rehearsal = status["rehearsal"] == true;
 
     let closes_at = timestamp(&status["closes_at"]);
-    let context = ImportContext { closes_at, stated, ..ImportContext::default() };
+    let context = ImportContext {
+        closes_at,
+        stated,
+        venue_names: venue_names(&api.venues().await),
+        ..ImportContext::default()
+    };
     let target = ImportTarget::Published(bookings);
-    let read = context.prepare(content, target, &args.files, Timestamp::now())?.check()?;
+    let prepared = context.prepare(content, target, &args.files, Timestamp::now())?;
     let mut unchecked = Vec::new();
-    let other_openings = api.other_openings(Some(opening), read.venues(), &mut unchecked).await;
+    let other_openings = api.other_openings(Some(opening), prepared.venues(), &mut unchecked).await;
 
-    let mut planned = read.plan(other_openings)?;
+    let mut planned = prepared.plan(other_openings)?;
     planned.warnings.splice(..0, unchecked);
     check_strict(&planned, args)?;
 
     if args.apply {
-        let applied = api.apply(opening, &planned.requests).await;
-        planned.warnings.extend(applied.map_err(|error| CommandError::Interrupted(error.into()))?);
-        if args.strict && !planned.warnings.is_empty() {
-            return Err(CommandError::StrictAfterImport(
-                warning_lines(&planned.warnings).trim_end().to_owned(),
-            ));
-        }
+        api.apply(opening, &planned.requests).await?;
     }
     Ok(output(&planned, args))
 }

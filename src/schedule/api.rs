@@ -1,19 +1,21 @@
 //! The requests that `usher schedule` sends to a server.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
-use axum::http::{Method, Request, header};
+use axum::http::{Method, Request, StatusCode, header};
 use futures::{StreamExt, TryStreamExt, stream};
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use usher_events::ids::OpeningId;
 use usher_events::plan::Plan;
-use usher_halls::{StatedHall, name_key};
+use usher_halls::StatedHall;
+use usher_import::sanitize;
 use usher_import::schedule::other_openings::OtherOpening;
-use usher_import::schedule::requests::{PlannedRequest, RequestMethod, RequestPurpose};
+use usher_import::schedule::requests::{PlannedRequest, RequestMethod};
 use usher_import::schedule::{OpeningContent, ScheduledShowing};
+use usher_outbound::backoff::Backoff;
 use usher_outbound::fetch::Fetcher;
 use uuid::Uuid;
 
@@ -23,6 +25,11 @@ const MAX_RESPONSE_BYTES: usize = 128 * 1024 * 1024;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 pub(super) const MAX_CONCURRENT_REQUESTS: usize = 8;
 const OPENINGS_PER_PAGE: usize = 100;
+/// The problems with which a writer says that it could not check the other openings' halls, and has changed nothing.
+const UNCHECKED_HALLS: [&str; 2] = ["halls-unchecked", "older-instances"];
+/// Long enough for another instance to take over a partition.
+const MAX_RETRY_TIME: Duration = Duration::from_secs(60);
+const RETRY_BACKOFF: Backoff = Backoff::new(Duration::from_millis(100), Duration::from_secs(5));
 
 #[derive(Deserialize)]
 struct Showings<T> {
@@ -54,9 +61,10 @@ struct ListedOpening {
 }
 
 #[derive(Deserialize)]
-struct ListedVenue {
-    venue: String,
-    region: Option<String>,
+pub(super) struct ListedVenue {
+    pub(super) venue: String,
+    pub(super) venue_name: Option<String>,
+    pub(super) region: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -70,12 +78,6 @@ pub(super) struct PublishedOpening {
     /// The number of bookings of each showing.
     pub(super) bookings: BTreeMap<String, u64>,
     pub(super) stated: Vec<StatedHall>,
-}
-
-#[derive(Default)]
-struct Outcome {
-    as_of: Option<String>,
-    warnings: Vec<String>,
 }
 
 pub(super) struct Api {
@@ -94,30 +96,43 @@ impl Api {
 
     async fn send(&self, method: Method, path: &str, body: Option<&Value>) -> Result<Value, CommandError> {
         let url = format!("{}{path}", self.url);
+        let idempotency_key = Uuid::new_v4();
+        let deadline = Instant::now() + MAX_RETRY_TIME;
+
+        let mut failures = 0;
+        loop {
+            let request = self.request(&method, &url, body, idempotency_key)?;
+            let sent = self.fetcher.send(request, MAX_RESPONSE_BYTES, REQUEST_TIMEOUT).await;
+            let (status, response) = sent.map_err(|error| CommandError::Fetch(url.clone(), error))?;
+            if status.is_success() {
+                return Ok(serde_json::from_slice(&response)?);
+            }
+
+            let problem: Value = serde_json::from_slice(&response).unwrap_or_default();
+            if !UNCHECKED_HALLS.iter().any(|kind| is_problem(&problem, kind)) || Instant::now() >= deadline {
+                return Err(refusal(url, status, &problem));
+            }
+            tokio::time::sleep(RETRY_BACKOFF.delay(failures)).await;
+            failures += 1;
+        }
+    }
+
+    fn request<B: From<String>>(
+        &self,
+        method: &Method,
+        url: &str,
+        body: Option<&Value>,
+        idempotency_key: Uuid,
+    ) -> Result<Request<B>, axum::http::Error> {
         let authorization = format!("Bearer {}", self.key.expose_secret());
         let mut request =
-            Request::builder().method(method).uri(&url).header(header::AUTHORIZATION, authorization);
+            Request::builder().method(method).uri(url).header(header::AUTHORIZATION, authorization);
         if body.is_some() {
             request = request
                 .header(header::CONTENT_TYPE, "application/json")
-                .header("idempotency-key", Uuid::new_v4().to_string());
+                .header("idempotency-key", idempotency_key.to_string());
         }
-        let request = request.body(body.map(Value::to_string).unwrap_or_default().into())?;
-
-        match self.fetcher.send(request, MAX_RESPONSE_BYTES, REQUEST_TIMEOUT).await {
-            Ok((status, body)) if status.is_success() => Ok(serde_json::from_slice(&body)?),
-            Ok((status, body)) => {
-                let problem: Value = serde_json::from_slice(&body).unwrap_or_default();
-                let cause = problem["detail"].as_str().or(problem["title"].as_str()).unwrap_or_default();
-                Err(if problem["type"].as_str().is_some_and(|kind| kind.ends_with("seats-taken")) {
-                    let seats = problem["seats"].as_array().into_iter().flatten();
-                    CommandError::JustSold(url, seats.map(|it| it["seat"].clone()).collect())
-                } else {
-                    CommandError::Refused(url, status, cause.to_owned())
-                })
-            }
-            Err(error) => Err(CommandError::Fetch(url, error)),
-        }
+        request.body(body.map(Value::to_string).unwrap_or_default().into())
     }
 
     pub(super) async fn read(&self, opening: &OpeningId, path: &str) -> Result<Value, CommandError> {
@@ -196,15 +211,15 @@ impl Api {
     }
 
     /// Returns the upcoming showings at `venues` in the openings other than `own`. A failure only adds to `warnings`,
-    /// because the import itself does not need them.
+    /// because the writer refuses an overlap in any case.
     pub(super) async fn other_openings(
         &self,
         own: Option<&OpeningId>,
-        venues: BTreeSet<Option<&str>>,
+        venues: BTreeSet<Option<String>>,
         warnings: &mut Vec<String>,
     ) -> Vec<OtherOpening> {
         let mut openings = self.openings_at_venues(venues).await.unwrap_or_else(|error| {
-            warnings.push(format!("could not check whether other openings sell the same seats: {error}"));
+            warnings.push(format!("could not check for overlaps with other openings: {error}"));
             Vec::new()
         });
         openings.retain(|other| Some(&other.opening) != own);
@@ -213,14 +228,14 @@ impl Api {
 
     pub(super) async fn openings_at_venues(
         &self,
-        mut venues: BTreeSet<Option<&str>>,
+        mut venues: BTreeSet<Option<String>>,
     ) -> Result<Vec<OtherOpening>, CommandError> {
-        // A showing without a venue may be at any.
+        // Showings without a venue are listed only with all others.
         if venues.contains(&None) {
             venues.retain(Option::is_none);
         }
 
-        let reads = Vec::from_iter(venues.into_iter().map(|venue| self.openings_at(venue)));
+        let reads = Vec::from_iter(venues.iter().map(|venue| self.openings_at(venue.as_deref())));
         stream::iter(reads).buffered(MAX_CONCURRENT_REQUESTS).try_concat().await
     }
 
@@ -232,70 +247,88 @@ impl Api {
         Ok(Timetable::deserialize(timetable)?.openings)
     }
 
-    /// Returns the regions of the current venues, by normalised name.
-    pub(super) async fn regions(&self) -> Result<BTreeMap<String, String>, CommandError> {
-        let venues =
-            Vec::<ListedVenue>::deserialize(&self.send(Method::GET, "/venues", None).await?["venues"])?;
-        Ok(venues.into_iter().filter_map(|it| Some((name_key(&it.venue), it.region?))).collect())
+    /// Returns the current venues. A server that cannot list them cannot list their showings either, which
+    /// [`Self::other_openings`] reports.
+    pub(super) async fn venues(&self) -> Vec<ListedVenue> {
+        let listing = self.send(Method::GET, "/venues", None).await.unwrap_or_default();
+        Vec::deserialize(&listing["venues"]).unwrap_or_default()
     }
 
-    /// Sends the requests stage by stage, and stops at the first failure. Returns warnings.
+    /// Sends the requests in order, and stops at the first failure.
     pub(super) async fn apply(
         &self,
         opening: &OpeningId,
         requests: &[PlannedRequest],
-    ) -> Result<Vec<String>, CommandError> {
-        let mut warnings = Vec::new();
+    ) -> Result<(), CommandError> {
+        let mut responses = Vec::<Value>::new();
         for stage in requests.chunk_by(|one, next| one.stage == next.stage) {
             let sending = Vec::from_iter(stage.iter().map(|request| self.send_planned(opening, request)));
-            let outcomes: Vec<Outcome> =
-                stream::iter(sending).buffered(MAX_CONCURRENT_REQUESTS).try_collect().await?;
-            // Wait for the view, so that an immediately following import finds these showings. All `as_of` tokens are
-            // from one partition and differ only in the trailing offset, so the latest one sorts last by length and
-            // then by text.
-            let tokens = outcomes.iter().filter_map(|outcome| outcome.as_of.as_deref());
-            if let Some(as_of) = tokens.max_by_key(|token| (token.len(), *token)) {
-                self.read(opening, &format!("/showings?after={as_of}")).await?;
-            }
-            warnings.extend(outcomes.into_iter().flat_map(|outcome| outcome.warnings));
+            responses = stream::iter(sending).buffered(MAX_CONCURRENT_REQUESTS).try_collect().await?;
         }
-        Ok(warnings)
+
+        // Wait for the view, so that an immediately following import finds these changes.
+        if let Some(as_of) = responses.last().and_then(|response| response["as_of"].as_str()) {
+            self.read(opening, &format!("/halls?after={as_of}")).await?;
+        }
+        Ok(())
     }
 
     async fn send_planned(
         &self,
         opening: &OpeningId,
         request: &PlannedRequest,
-    ) -> Result<Outcome, CommandError> {
+    ) -> Result<Value, CommandError> {
         let method = match request.method {
             RequestMethod::Put => Method::PUT,
             RequestMethod::Patch => Method::PATCH,
         };
         let path = format!("/openings/{opening}{}", request.path);
 
-        let mut body = request.body.clone();
-        let mut outcome = Outcome::default();
-        loop {
-            match (self.send(method.clone(), &path, Some(&body)).await, request.purpose) {
-                (Ok(response), _) => outcome.as_of = response["as_of"].as_str().map(str::to_owned),
-                (Err(error), Some(RequestPurpose::Record)) => outcome.warnings.push(format!(
-                    "a hall's standard prices were not recorded: {error}\n  give the price table with the next import"
-                )),
-                (Err(CommandError::JustSold(_, taken)), Some(RequestPurpose::Seats)) => {
-                    outcome.warnings.push(format!(
-                        "{path}: held or booked, and so not blocked: {}\n  move the bookings to other seats",
-                        json!(taken)
-                    ));
-                    let seats = body["block"].as_array().cloned().unwrap_or_default();
-                    let rest = Vec::from_iter(seats.iter().filter(|seat| !taken.contains(seat)));
-                    if (1..seats.len()).contains(&rest.len()) {
-                        body["block"] = json!(rest);
-                        continue;
-                    }
-                }
-                (Err(error), _) => return Err(error),
+        self.send(method, &path, Some(&request.body)).await.map_err(|error| {
+            let is_refused = matches!(error, CommandError::HallInUse(_) | CommandError::JustSold(_))
+                || matches!(error, CommandError::Refused(_, status, _) if status.is_client_error());
+            if is_refused && !request.follows_showings() {
+                CommandError::NotApplied(error.into())
+            } else {
+                CommandError::Interrupted(error.into())
             }
-            return Ok(outcome);
-        }
+        })
     }
+}
+
+fn is_problem(problem: &Value, kind: &str) -> bool {
+    problem["type"].as_str().is_some_and(|it| it.ends_with(kind))
+}
+
+fn refusal(url: String, status: StatusCode, problem: &Value) -> CommandError {
+    let cause = problem["detail"].as_str().or(problem["title"].as_str()).unwrap_or_default();
+    if is_problem(problem, "hall-in-use") {
+        let overlaps = problem["overlaps"].as_array().into_iter().flatten();
+        CommandError::HallInUse(
+            overlaps.map(|it| format!("\n  {}", sanitize(&describe_overlap(it)))).collect(),
+        )
+    } else if is_problem(problem, "seats-taken") {
+        CommandError::JustSold(format!("{url}: {cause}"))
+    } else {
+        CommandError::Refused(url, status, cause.to_owned())
+    }
+}
+
+/// A key that may not see the other showing learns only its hall and time.
+fn describe_overlap(overlap: &Value) -> String {
+    let text = |pointer: &str| overlap.pointer(pointer).and_then(Value::as_str);
+    let field = |pointer| text(pointer).unwrap_or_default();
+    let other = text("/other/showing").map_or_else(
+        || "another showing".to_owned(),
+        |id| format!("{} (`{id}` of `{}`)", field("/other/title"), field("/other/opening")),
+    );
+    let place = [text("/venue_name").or(text("/venue")), text("/hall_name").or(text("/hall"))];
+
+    format!(
+        "`{}` overlaps {other}, which is in {} from {} to {}",
+        field("/showing"),
+        Vec::from_iter(place.into_iter().flatten()).join(" · "),
+        field("/starts_at"),
+        field("/ends_at"),
+    )
 }

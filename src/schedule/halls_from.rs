@@ -24,7 +24,7 @@ pub(super) async fn read_openings(
     api: &Api,
     patterns: &[String],
     scheduled: &ScheduledHalls,
-    blocked_seats: Option<BlockChoice>,
+    blocked_seats: BlockChoice,
 ) -> Result<Vec<EarlierOpening>, CommandError> {
     let mut ids = api.current_openings().await?;
     // A mistyped pattern would otherwise go unnoticed when the draft has all its halls, and only needs their blocks.
@@ -43,7 +43,7 @@ async fn read_opening(
     api: &Api,
     id: &OpeningId,
     scheduled: &ScheduledHalls,
-    blocked_seats: Option<BlockChoice>,
+    blocked_seats: BlockChoice,
 ) -> Result<Option<EarlierOpening>, CommandError> {
     let HallList { halls: mut stated, as_of } = match api.halls(id).await {
         Err(CommandError::Refused(_, StatusCode::FORBIDDEN, _)) => {

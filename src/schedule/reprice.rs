@@ -45,9 +45,13 @@ pub(super) async fn run(key: SecretString, args: &RepriceArgs) -> Result<String,
     }
 
     if args.apply {
+        let mut finished = Vec::new();
         for (opening, planned) in &plans {
-            let applied = api.apply(opening, &planned.requests).await;
-            applied.map_err(|error| CommandError::RepricingInterrupted(error.into()))?;
+            match api.apply(opening, &planned.requests).await {
+                Ok(()) => finished.push(format!("`{opening}`")),
+                Err(error) if finished.is_empty() => return Err(error),
+                Err(error) => return Err(CommandError::RepricedInPart(error.into(), finished.join(", "))),
+            }
         }
     }
 

@@ -13,7 +13,6 @@ use usher_http::auth::{Keys, Right};
 use usher_http::body::Query;
 use usher_http::problem::Problem;
 use usher_import::encoding::UploadLanguage;
-use usher_import::schedule::blocks::BlockChoice;
 use usher_import::schedule::programme_check::{PriceChange, ProgrammeChanges, ProgrammeCheck};
 use usher_import::schedule::size::check_programme_size;
 use usher_import::schedule::template::limits::{TemplateError, checked_templates};
@@ -105,8 +104,6 @@ struct ProgrammeCheckBody {
     /// The new showings. One whose `band` is the empty string gets its hall's standard prices.
     #[serde(default)]
     showings: Vec<ScheduledShowing>,
-    /// Whether seats that staff blocked in a single showing are also blocked in the new ones.
-    single_blocks: Option<BlockChoice>,
     /// At most one for each hall.
     #[serde(default)]
     price_changes: Vec<PriceChange>,
@@ -125,12 +122,12 @@ async fn check_programme(
     request: Request,
 ) -> Result<Response, Problem> {
     checks.keys.caller(request.headers())?.authorize(Right::Manage, None)?;
-    let (ProgrammeCheckBody { programme, showings, single_blocks, price_changes }, check_guard) =
+    let (ProgrammeCheckBody { programme, showings, price_changes }, check_guard) =
         checks.queue.receive(request).await?;
     check_size(&programme)?;
     let checking = tokio::task::spawn_blocking(move || {
         let _check_guard = check_guard;
-        let changes = ProgrammeChanges { showings, single_blocks, price_changes };
+        let changes = ProgrammeChanges { showings, price_changes };
         let check = ProgrammeCheck::new(&programme, changes, Timestamp::now())
             .map_err(|error| Problem::invalid("showings", error.to_string()))?;
         Ok(Json(check).into_response())

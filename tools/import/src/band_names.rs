@@ -2,7 +2,7 @@
 //! another band's prices.
 
 use unicode_normalization::UnicodeNormalization;
-use usher_halls::name_key;
+use usher_events::venues::name_key;
 
 use crate::prices::{is_band_name, normalize_name};
 use crate::sheet::is_hangul;

@@ -215,6 +215,8 @@ causes! {
             this one. A showing without an end counts as an hour long",
         OverlapWithKept => "this showing overlaps `{}` at {}, which stays as it is: move or cancel that first, or \
             skip this one. A showing without an end counts as an hour long",
+        OverlapWithOtherOpening => "this showing overlaps `{}` at {} of the opening `{}`, in the same hall: move or \
+            cancel that first, or skip this one",
         UnknownShowing => "the answer about `{}` matches no showing: check its id",
         SoldShowing => "`{}` at {} (seats booked or held: {}) would become `{}` at {}. Bookings: {}. Change it?",
     }

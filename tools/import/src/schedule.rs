@@ -8,6 +8,8 @@ pub mod blocks;
 mod cells;
 mod changes;
 mod columns;
+mod draft_facts;
+mod facts;
 mod halls;
 mod headings;
 mod implied;
@@ -17,12 +19,14 @@ pub mod next_opening;
 pub mod opening;
 mod options;
 pub mod other_openings;
+mod overlaps;
 pub mod prepared_halls;
 mod preview;
 pub mod programme_check;
 pub mod repricing;
 pub mod requests;
 mod rows;
+mod running_times;
 pub mod size;
 mod skipped;
 mod standard_changes;
@@ -36,15 +40,16 @@ use std::fmt::Display;
 
 use serde::{Deserialize, Serialize};
 use usher_events::calendar::business_day_at;
+use usher_events::halls::ASSUMED_LENGTH_MS;
 use usher_events::limits::MAX_SHOWINGS;
 use usher_events::plan::Titles;
 use usher_events::prices::Prices;
 use usher_events::time::{Timestamp, rfc3339};
-use usher_halls::ASSUMED_LENGTH_MS;
 use usher_halls::StatedHall;
 
 use self::changes::Comparison;
 use self::columns::Columns;
+use self::draft_facts::InheritedFacts;
 use self::headings::known_headings;
 pub use self::inputs::ImportFiles;
 pub use self::opening::{ImportTarget, OpeningContent, ScheduleError};
@@ -93,10 +98,15 @@ pub struct Programme {
     #[serde(default, with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime)]
     closes_at: Option<Timestamp>,
-    /// The other openings, including closed ones but no rehearsals. A showing gets a warning if one of them uses its
-    /// hall at the same time.
+    /// The other openings, including closed ones but no rehearsals. A showing may not overlap one of theirs.
     #[serde(default)]
     other_openings: Vec<OtherOpening>,
+    /// True for a load test, whose showings occupy no hall.
+    #[serde(default)]
+    rehearsal: bool,
+    /// The new names of venues, by id, including those at which the opening has no hall yet.
+    #[serde(skip)]
+    venue_names: BTreeMap<String, String>,
 }
 
 impl Programme {
@@ -110,8 +120,8 @@ impl Programme {
         !self.draft && !self.is_file
     }
 
-    /// A record needs the revision in its hall's `stated`, which is optional in the API.
-    fn accepts_records(&self) -> bool {
+    /// Standard prices can change only if they are known, and a hall's `stated` is optional in the API.
+    fn knows_standards(&self) -> bool {
         self.is_file || (!self.draft && self.halls.iter().any(|hall| hall.stated.is_some()))
     }
 
@@ -121,11 +131,11 @@ impl Programme {
 
     fn has_hall(&self, name: &str) -> bool {
         let key = names::hall_key(name);
-        self.halls.iter().any(|hall| hall.plan == name || names::hall_key(&hall.name) == key)
+        self.halls.iter().any(|hall| hall.plan == name || hall.name_keys().any(|own| own == key))
     }
 
     fn has_venue(&self, name: &str) -> bool {
-        let key = names::name_key(name);
+        let key = names::name_key(self.venue_id(name));
         self.halls.iter().flat_map(|hall| &hall.venue).any(|venue| names::name_key(venue) == key)
     }
 }
@@ -142,6 +152,10 @@ struct Hall {
     #[schema(example = "Hall 1")]
     name: String,
     venue: Option<String>,
+    /// The venue's new name, if it has been renamed. A schedule may use either. Defaults to that in `stated`.
+    venue_name: Option<String>,
+    /// The hall's new name, likewise.
+    hall_name: Option<String>,
     /// The plan's categories.
     #[serde(default)]
     categories: BTreeSet<String>,
@@ -158,12 +172,12 @@ struct Hall {
     /// have changed since.
     #[serde(default)]
     remembered_bands: BTreeSet<String>,
-    /// The standard prices of an earlier import. Without `stated`, they apply while the hall's showings still have them.
+    /// The standard prices at the time of that import.
     remembered_standard: Option<Prices>,
     /// True if the plan has yet to be added to the opening.
     #[serde(default)]
     is_new: bool,
-    /// The hall as `GET .../halls` lists it. With it, `requests` also block seats and record standard prices.
+    /// The hall as `GET .../halls` lists it. Without it, the standard prices are the plan's, and cannot change.
     stated: Option<StatedHall>,
     /// The hall's own time zone. In a draft, it overrides the `time_zone` of the options.
     time_zone: Option<String>,
@@ -174,6 +188,9 @@ struct Hall {
     /// The standard prices that a table file omits, and that `bands` therefore has from the hall.
     #[serde(skip)]
     inherited: Prices,
+    /// What a draft has yet to state about the hall.
+    #[serde(skip)]
+    inherited_facts: InheritedFacts,
 }
 
 /// A showing, before or after an import.
@@ -208,11 +225,22 @@ pub struct ScheduledShowing {
     band: Option<String>,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     cancelled: bool,
+    /// True if another showing may sell the seats that this one's plan blocks, at the same time.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    shares_hall: bool,
+    /// True if its sale has ended for good, so that it occupies only its booked and held seats.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    sale_ended: bool,
 }
 
 impl ScheduledShowing {
     fn day(&self) -> jiff::civil::Date {
         business_day_at(self.starts_at, self.time_zone.as_deref())
+    }
+
+    /// Returns whether another showing may use the seats that this one does not occupy.
+    fn is_shared(&self) -> bool {
+        self.shares_hall || self.sale_ended
     }
 
     /// Returns whether the showing has no end, and starts too shortly before `at` to be over by then.
@@ -356,7 +384,7 @@ impl ScheduleCheck {
         Ok(Self {
             ignored_lines,
             ignored_columns,
-            ..Comparison::new(programme, options, &entries, now).run(&entries, &times, now)
+            ..Comparison::new(programme, options, &entries).run(&entries, &times, now)
         })
     }
 }
@@ -380,6 +408,7 @@ impl FileEntries {
         let mut skipped = SkippedLines::new(&columns, programme, options);
         let mut entries = rows::read(&columns, options.empty_cells, only_date, &mut skipped)?;
         let ignored_lines = skipped.finish(entries.is_empty())?;
+        programme.identify_venues(&mut entries);
         implied::fill_halls(&mut entries, &columns, programme, options).map_err(|error| vec![error])?;
         Ok(Self { entries, ignored_lines, ignored_columns: columns.ignored })
     }

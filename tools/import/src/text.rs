@@ -121,7 +121,7 @@ fn seat_letter(plan: &Plan, drawn: &DrawnSeat<'_>) -> (char, String) {
 
 /// Replaces control characters in text from an untrusted file, so that it cannot send escape codes to the
 /// terminal.
-pub(super) fn sanitize(text: &str) -> String {
+pub fn sanitize(text: &str) -> String {
     text.chars().map(|c| if c.is_control() { '\u{fffd}' } else { c }).collect()
 }
 

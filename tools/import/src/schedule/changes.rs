@@ -16,8 +16,9 @@ use usher_events::calendar::is_fixed_offset;
 use usher_events::time::Timestamp;
 
 use super::halls::{BandNames, Halls, Location, Room};
-use super::names::{hall_key, name_key, shortened, tidy, unique_id};
+use super::names::{ShownPlaces, hall_key, name_key, shortened, tidy, unique_id};
 use super::rows::Entry;
+use super::running_times::RunningTimes;
 use super::size::{MAX_SHOWINGS_MB, ResultSize};
 use super::standards::Standards;
 use super::times::{LocalTimes, named_zone, wall_clock};
@@ -42,12 +43,15 @@ struct Placed<'a> {
     date: Date,
     starts_at: Timestamp,
     ends_at: Option<Timestamp>,
+    /// The end by the film's other showings, in the file or else in the opening.
+    usual_end: Option<Timestamp>,
 }
 
 pub(super) struct Comparison<'a> {
     programme: &'a Programme,
     options: &'a ScheduleOptions,
     halls: Halls<'a>,
+    places: ShownPlaces<'a>,
     bands: BandNames,
     standards: Standards<'a>,
     warnings: Warnings<'a>,
@@ -63,12 +67,7 @@ pub(super) struct Comparison<'a> {
 }
 
 impl<'a> Comparison<'a> {
-    pub(super) fn new(
-        programme: &'a Programme,
-        options: &'a ScheduleOptions,
-        entries: &[Entry],
-        now: Timestamp,
-    ) -> Self {
+    pub(super) fn new(programme: &'a Programme, options: &'a ScheduleOptions, entries: &[Entry]) -> Self {
         let halls = Halls::new(programme, entries);
         let mut by_room = HashMap::<_, Vec<_>>::new();
         let mut regions = HashMap::new();
@@ -86,8 +85,9 @@ impl<'a> Comparison<'a> {
             programme,
             options,
             halls,
+            places: ShownPlaces::new(programme),
             bands: BandNames::new(programme),
-            standards: Standards::new(programme, now),
+            standards: Standards::new(programme),
             warnings: Warnings::new(programme),
             by_room,
             regions,
@@ -99,7 +99,9 @@ impl<'a> Comparison<'a> {
     }
 
     pub(super) fn run(mut self, entries: &'a [Entry], times: &[LocalTimes], now: Timestamp) -> ScheduleCheck {
-        let rows = self.place(entries, times);
+        let mut rows = self.place(entries, times);
+        self.find_usual_ends(&mut rows);
+
         let mut matches: Vec<_> = rows.iter().map(|row| self.match_by_start(row)).collect();
         for is_match in [is_same_film, is_same_film_in_any_format] {
             for (row, found) in rows.iter().zip(&mut matches).filter(|(row, _)| row.starts_at > now) {
@@ -125,11 +127,9 @@ impl<'a> Comparison<'a> {
         let (removed, kept): (Vec<_>, Vec<_>) = omitted
             .into_iter()
             .partition(|at| self.options.remove_omitted && self.is_removable(&self.programme.showings[*at]));
-        self.matched.extend(&removed);
 
-        self.check_overlaps(&rows, &lines, &kept);
-        self.warn_of_times(&lines, &removed);
-        self.check_answered_ids();
+        self.warnings.name_halls(&self.halls.new);
+        self.warnings.check_sale_end(lines.iter().filter(|it| it.is_imported()).map(|it| &it.showing));
 
         let added = lines.iter().filter(|it| it.change == Change::New).count();
         // In a published opening, a removed showing is only cancelled, so it still counts towards the limit.
@@ -139,7 +139,6 @@ impl<'a> Comparison<'a> {
             self.errors.push(ImportError::new(Cause::TooManyShowings, &[&total, &MAX_SHOWINGS]));
         }
 
-        self.errors.sort_by_key(|error| error.line);
         let all = &self.programme.showings;
         let showings = |indexes: Vec<usize>| indexes.into_iter().map(|at| all[at].clone()).collect();
         let mut check = ScheduleCheck {
@@ -149,7 +148,10 @@ impl<'a> Comparison<'a> {
             ..ScheduleCheck::default()
         };
 
-        if self.errors.is_empty() && self.plan_requests(&mut check, now).is_err() {
+        self.errors.extend(self.overlap_errors(&check, now));
+        self.check_answered_ids();
+        self.errors.sort_by_key(|error| error.line);
+        if self.errors.is_empty() && self.plan_requests(&mut check).is_err() {
             return too_large();
         }
 
@@ -157,21 +159,18 @@ impl<'a> Comparison<'a> {
         ScheduleCheck { new_halls: self.halls.new, faults: self.errors, warnings, notes, ..check }
     }
 
-    /// Checks the sale's end and the other openings. A draft is checked as a whole, because none of it is on sale yet.
-    fn warn_of_times(&mut self, lines: &[ScheduleLine], removed: &[usize]) {
-        let imported = || lines.iter().filter(|line| line.is_imported());
-        self.warnings.name_halls(&self.halls.new);
-        self.warnings.check_sale_end(imported().map(|line| &line.showing));
-        if self.programme.is_published() {
-            let moved = imported().filter(|line| line.is_rescheduled());
-            return self.warnings.check_other_openings(moved.map(|line| &line.showing));
+    fn find_usual_ends(&self, rows: &mut [Placed<'a>]) {
+        let titles = |entry: &'a Entry| [&entry.title].into_iter().chain(entry.titles.values());
+        let in_opening = RunningTimes::of(&self.programme.showings);
+        let mut in_file = RunningTimes::default();
+        for row in &*rows {
+            in_file.add(titles(row.entry), row.starts_at, row.ends_at);
         }
-        let all = &self.programme.showings;
-        let listed = || imported().map(|line| &line.showing);
-        let replaced =
-            HashSet::<_>::from_iter(listed().chain(removed.iter().map(|at| &all[*at])).map(|it| &it.showing));
-        let rest = all.iter().filter(|old| !old.cancelled && !replaced.contains(&old.showing));
-        self.warnings.check_other_openings(listed().chain(rest));
+
+        for row in rows.iter_mut().filter(|row| row.ends_at.is_none()) {
+            let mut sources = [&in_file, &in_opening].into_iter();
+            row.usual_end = sources.find_map(|times| times.end(titles(row.entry), row.starts_at));
+        }
     }
 
     fn report_once(&mut self, error: ImportError, entry: &Entry) {
@@ -213,7 +212,8 @@ impl<'a> Comparison<'a> {
             match times.in_zone(entry, &zone, options.repeated_times) {
                 Ok((starts_at, ends_at)) => {
                     let zone = zone.iana_name().unwrap_or(name).to_owned();
-                    rows.push(Placed { entry, location, zone, date: times.date, starts_at, ends_at });
+                    let date = times.date;
+                    rows.push(Placed { entry, location, zone, date, starts_at, ends_at, usual_end: None });
                 }
                 Err(error) => self.errors.push(error.at_line(entry.line)),
             }
@@ -235,14 +235,16 @@ impl<'a> Comparison<'a> {
     }
 
     /// Finds the existing showing with the row's hall and start. A cancelled showing matches only a row with the same
-    /// film, because another film may take its slot.
+    /// film, because another film may take its slot. Of showings that share the hall, the plan tells which is meant.
     fn match_by_start(&mut self, row: &Placed<'_>) -> Option<usize> {
         let indexes = self.by_room.get(&row.location.room)?.iter();
         let (at, _) = indexes
             .map(|at| (*at, &self.programme.showings[*at]))
             .filter(|(at, old)| is_same_minute(old.starts_at, row.starts_at) && !self.matched.contains(at))
             .filter(|(_, old)| !old.cancelled || is_same_film(old, row.entry))
-            .min_by_key(|(_, old)| (old.cancelled, !is_same_film(old, row.entry)))?;
+            .min_by_key(|(_, old)| {
+                (old.cancelled, !is_same_film(old, row.entry), old.plan != row.location.plan, old.sale_ended)
+            })?;
         self.matched.insert(at);
         Some(at)
     }
@@ -320,6 +322,8 @@ impl<'a> Comparison<'a> {
             prices: Default::default(),
             band: None,
             cancelled: false,
+            shares_hall: false,
+            sale_ended: false,
         }
     }
 }
@@ -358,6 +362,7 @@ fn with_row(mut showing: ScheduledShowing, row: &Placed<'_>) -> ScheduledShowing
     if let Some(end) = ends_at.filter(|end| showing.ends_at.is_none_or(|old| !is_same_minute(old, *end))) {
         showing.ends_at = Some(end);
     }
+    showing.ends_at = showing.ends_at.or(row.usual_end);
 
     showing.venue = showing.venue.or(location.hall.and_then(|it| it.venue.clone())).or(entry.venue.clone());
     showing.cancelled = false;

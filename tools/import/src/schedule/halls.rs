@@ -4,8 +4,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use usher_events::plan::Money;
 use usher_events::prices::{Prices, TicketType};
-use usher_halls::place_name;
-pub(super) use usher_halls::{Room, venue_key};
+pub(super) use usher_halls::Room;
 
 use super::names::{hall_key, hall_slug, unique_id};
 use super::rows::Entry;
@@ -17,6 +16,10 @@ use crate::files::{ImportError, listed};
 const STANDARD_BANDS: [&str; 7] = ["", "standard", "regular", "normal", "default", "일반", "기본"];
 /// The English and the Korean word in a band column for "leave this showing's prices as they are".
 pub(super) const CURRENT_PRICES: [&str; 2] = ["current", "유지"];
+
+pub(super) fn venue_key(venue: Option<&String>) -> String {
+    usher_events::venues::venue_key(venue.map(String::as_str))
+}
 
 /// Where a row's showing takes place.
 #[derive(Clone)]
@@ -49,7 +52,7 @@ impl VenuesInFile {
 
 pub(super) struct Halls<'a> {
     programme: &'a Programme,
-    /// The halls, by their normalised name (`hall_key`).
+    /// The halls, by their normalised ids and new names.
     by_name: HashMap<String, Vec<&'a Hall>>,
     by_plan: HashMap<&'a str, &'a Hall>,
     showings: HashMap<(&'a str, String), Vec<&'a ScheduledShowing>>,
@@ -71,7 +74,7 @@ impl<'a> Halls<'a> {
         };
 
         for hall in &programme.halls {
-            halls.by_name.entry(hall_key(&hall.name)).or_default().push(hall);
+            hall.name_keys().for_each(|key| halls.by_name.entry(key).or_default().push(hall));
         }
         for showing in &programme.showings {
             halls
@@ -89,7 +92,7 @@ impl<'a> Halls<'a> {
 
     /// Returns the `Room` for a venue and a hall name. If `venue` is missing and the file lists this hall name under
     /// exactly one venue, uses that venue.
-    fn room(&self, venue: Option<&String>, name: &str) -> Room {
+    pub(super) fn room(&self, venue: Option<&String>, name: &str) -> Room {
         let venue = venue_key(venue);
         let name = hall_key(name);
         let only_venue = self.venues_in_file.only_venue(&name);
@@ -99,7 +102,7 @@ impl<'a> Halls<'a> {
     pub(super) fn room_of(&self, showing: &ScheduledShowing) -> Room {
         self.room(
             showing.venue.as_ref(),
-            self.with_plan(&showing.plan).map_or(&showing.plan, |hall| &hall.name),
+            self.with_plan(&showing.plan).map_or(showing.plan.as_str(), Hall::name_or_plan),
         )
     }
 
@@ -131,8 +134,9 @@ impl<'a> Halls<'a> {
 
         // If several plans match, use the one with the most showings, provided that it has over two thirds of them and
         // all the plans describe the same physical hall. Otherwise report the name as ambiguous.
-        let room = self.room(usual.venue.as_ref(), &usual.name);
-        let is_one_room = found.iter().all(|hall| self.room(hall.venue.as_ref(), &hall.name) == room);
+        let room = self.room(usual.venue.as_ref(), usual.name_or_plan());
+        let is_one_room =
+            found.iter().all(|hall| self.room(hall.venue.as_ref(), hall.name_or_plan()) == room);
         if found.len() > 1 && !(is_one_room && count(&usual) * 3 > found.iter().map(count).sum::<usize>() * 2)
         {
             let plans = listed(found.iter().map(|hall| hall.plan.as_str()));
@@ -148,9 +152,11 @@ impl<'a> Halls<'a> {
             |venue: Option<&String>, hall: &str| venue.map_or(hall.to_owned(), |it| format!("{it} {hall}"));
         // If the schedule's row has no venue, a name that several halls share is ambiguous, so offer the plan's name.
         let offered = |hall: &Hall| match entry.venue {
-            Some(_) => name(hall.venue.as_ref(), hall.name_or_plan()),
-            None if self.by_name[&hall_key(&hall.name)].len() > 1 => hall.plan.clone(),
-            None => hall.name_or_plan().to_owned(),
+            Some(_) => name(hall.shown_venue(), hall.shown_name()),
+            None if hall.name_keys().last().is_some_and(|key| self.by_name[&key].len() > 1) => {
+                hall.plan.clone()
+            }
+            None => hall.shown_name().to_owned(),
         };
         let known: Vec<_> = self.programme.halls.iter().map(offered).collect();
         let known = listed(known.iter().map(String::as_str));
@@ -207,10 +213,6 @@ impl Hall {
 
     pub(super) fn name_or_plan(&self) -> &str {
         if self.name.trim().is_empty() { &self.plan } else { &self.name }
-    }
-
-    pub(super) fn place_name(&self) -> String {
-        place_name(self.venue.as_ref(), self.name_or_plan())
     }
 
     pub(super) fn time_zone(&self) -> Option<&String> {
@@ -289,7 +291,7 @@ impl Hall {
     }
 
     pub(super) fn unpriced_seats_error(&self, overrides: &Prices) -> ImportError {
-        ImportError::new(Cause::UnpricedHall, &[&self.name, &listed(self.unpriced_with(overrides))])
+        ImportError::new(Cause::UnpricedHall, &[&self.shown_name(), &listed(self.unpriced_with(overrides))])
     }
 
     fn unpriced_with(&self, overrides: &Prices) -> impl Iterator<Item = &str> {

@@ -104,10 +104,7 @@ fn only_hall(entry: &Entry, columns: &Columns<'_>, programme: &Programme) -> Res
         [] => Ok(if columns.headings.text().contains(is_hangul) { "1관" } else { "Hall 1" }.to_owned()),
         [only] => Ok(only.name.clone()),
         ref several => {
-            let choices = several.iter().map(|hall| {
-                let names = hall.venue.iter().chain([&hall.name]).map(String::as_str);
-                (&hall.plan, Vec::from_iter(names).join(" · "))
-            });
+            let choices = several.iter().map(|hall| (&hall.plan, hall.place_name()));
             Err(question(Cause::WhichHall, &[], MappingField::OnlyHall, choices)
                 .at_line(columns.headings.line))
         }

@@ -165,6 +165,8 @@ impl Hall {
             plan: name.to_owned(),
             name: plan.seating.name.clone(),
             venue: None,
+            venue_name: None,
+            hall_name: None,
             categories: seats().map(|seat| seat.category.clone()).collect(),
             unpriced: unpriced.map(|seat| seat.category.clone()).collect(),
             prices,
@@ -177,6 +179,7 @@ impl Hall {
             region: None,
             origin: None,
             inherited: Prices::default(),
+            inherited_facts: Default::default(),
         }
     }
 }

@@ -1,18 +1,14 @@
 //! Carries an opening's halls over to the next one, with their standard prices and blocked seats.
 
+use usher_events::halls::SeatLabels;
 use usher_events::plan::Plan;
-use usher_events::time::Timestamp;
-use usher_halls::{Block, BlockScope, SeatLabels, StatedHall};
+use usher_halls::{Block, BlockScope, StatedHall};
 
-use super::blocks::{self, BlockChoice};
+use super::OpeningContent;
+use super::blocks::BlockChoice;
 use super::inputs::set_prices;
 use super::prepared_halls::PreparedHalls;
 use super::standards::{PriceDoubt, Standards};
-use super::{OpeningContent, ScheduleError};
-use crate::text::sanitize;
-
-pub(super) const SINGLE_BLOCK_REMEDY: &str =
-    "block them in the new showings with --single-blocks keep, or sell them with --single-blocks release";
 
 /// An opening from which a draft takes halls.
 #[derive(Debug)]
@@ -20,92 +16,76 @@ pub struct EarlierOpening {
     pub id: String,
     pub content: OpeningContent,
     pub stated: Vec<StatedHall>,
-    pub blocked_seats: Option<BlockChoice>,
+    pub blocked_seats: BlockChoice,
 }
 
 #[derive(Clone)]
 pub(super) struct EarlierHall {
-    /// With the standard prices and the blocks that are kept.
+    /// With today's standard prices, and the layout's blocks that are kept.
     pub(super) plan: Plan,
+    /// With only the blocks that are kept.
     pub(super) stated: StatedHall,
     pub(super) doubt: Option<PriceDoubt>,
-    pub(super) kept_blocks: Vec<Block>,
 }
 
-/// Blocks the seats in `plan`, which may be another layout of their hall.
-pub(super) fn add_blocks(plan: &mut Plan, blocks: &[Block]) {
+/// Finds the seats of `blocks` in `plan`, which may be another layout of their hall. Returns the blocks with that plan's
+/// seats, and those with the seats that it lacks, because they were removed or renamed.
+pub(super) fn match_blocks(plan: &Plan, blocks: &[Block]) -> (Vec<Block>, Vec<Block>) {
     let labels = SeatLabels::new(plan);
-    let seats = Vec::from_iter(blocks.iter().flat_map(|block| {
-        block.seats.iter().filter_map(|seat| Some((labels.find(seat)?.clone(), block.reason.clone())))
-    }));
-    for (seat, reason) in seats {
-        plan.details.opens_at.remove(&seat);
-        plan.details.blocked.entry(seat).or_insert(reason);
+    let mut matched = Vec::new();
+    let mut unmatched = Vec::new();
+
+    for block in blocks {
+        let mut found = Block { seats: Vec::new(), ..block.clone() };
+        let mut lacking = found.clone();
+        for mut seat in block.seats.iter().cloned() {
+            let Some(id) = labels.find(&seat.seat, &seat.label) else {
+                lacking.seats.push(seat);
+                continue;
+            };
+            seat.seat = id.clone();
+            found.seats.push(seat);
+        }
+
+        found.seats.sort();
+        found.seats.dedup_by(|one, other| one.seat == other.seat);
+        matched.extend((!found.seats.is_empty()).then_some(found));
+        unmatched.extend((!lacking.seats.is_empty()).then_some(lacking));
+    }
+    (matched, unmatched)
+}
+
+/// Blocks in `plan` the seats of those `blocks` that are part of a layout.
+pub(super) fn add_layout_blocks(plan: &mut Plan, blocks: &[Block]) {
+    for block in blocks.iter().filter(|block| block.scope == BlockScope::Layout) {
+        for blocked in &block.seats {
+            plan.details.opens_at.remove(&blocked.seat);
+            plan.details.blocked.entry(blocked.seat.clone()).or_insert_with(|| block.reason.clone());
+        }
     }
 }
 
-/// Returns the blocks with only the seats that `plan` lacks, because they were removed or renamed.
-pub(super) fn unmatched_blocks(plan: &Plan, mut blocks: Vec<Block>) -> Vec<Block> {
-    let labels = SeatLabels::new(plan);
-    blocks.retain_mut(|block| {
-        block.seats.retain(|seat| labels.find(seat).is_none());
-        !block.seats.is_empty()
-    });
-    blocks
-}
-
 impl EarlierOpening {
-    /// Fails with a question if seats are blocked and there is no answer. A block in the middle of a programme is
-    /// usually meant for that showing, so it only adds to `notes`.
-    pub(super) fn halls(
-        self,
-        single_blocks: Option<BlockChoice>,
-        notes: &mut Vec<String>,
-        now: Timestamp,
-    ) -> Result<Vec<EarlierHall>, ScheduleError> {
-        let choice_for = |block: &Block| match block.scope {
-            BlockScope::Lasting | BlockScope::Layout => self.blocked_seats,
-            BlockScope::LastShowing => single_blocks.or(self.blocked_seats),
-            BlockScope::OneShowing => {
-                single_blocks.or(self.blocked_seats.filter(|it| *it == BlockChoice::Release))
-            }
-            BlockScope::Released => Some(BlockChoice::Release),
-        };
+    pub(super) fn halls(self) -> Vec<EarlierHall> {
         let PreparedHalls { plans, programme, .. } = PreparedHalls::published(self.content, self.stated);
 
         let mut halls = Vec::new();
-        let mut question = String::new();
-        for standard in Standards::new(&programme, now).all().filter(|it| it.is_current) {
+        for standard in Standards::new(&programme).all().filter(|it| it.is_current) {
             let hall = standard.hall;
-            let Some((mut plan, stated)) = plans.get(&hall.plan).cloned().zip(hall.stated.clone()) else {
+            let Some((mut plan, mut stated)) = plans.get(&hall.plan).cloned().zip(hall.stated.clone()) else {
                 continue;
             };
-            for block in stated.blocks.iter().filter(|block| choice_for(block).is_none()) {
-                let seats = sanitize(&format!("{}, {}", hall.place_name(), blocks::describe(block)));
-                match block.showing.as_ref().filter(|_| block.scope == BlockScope::OneShowing) {
-                    Some(showing) => notes.push(format!(
-                        "seats that are blocked only in `{showing}` will be on sale: {seats}\n  {SINGLE_BLOCK_REMEDY}"
-                    )),
-                    None => question += &format!("\n  {seats}"),
-                }
-            }
+            stated
+                .blocks
+                .retain(|it| self.blocked_seats == BlockChoice::Keep && it.scope != BlockScope::Released);
 
-            let mut kept_blocks = stated.blocks.clone();
-            kept_blocks.retain(|block| choice_for(block) == Some(BlockChoice::Keep));
             set_prices(&mut plan, standard.complete_standard());
             // The times at which seats went on sale belong to the earlier sale.
             plan.details.opens_at.clear();
             plan.details.blocked.clear();
-            add_blocks(&mut plan, &kept_blocks);
-            halls.push(EarlierHall { plan, stated, doubt: standard.doubt.clone(), kept_blocks });
+            add_layout_blocks(&mut plan, &stated.blocks);
+            halls.push(EarlierHall { plan, stated, doubt: standard.doubt.clone() });
         }
-
-        if question.is_empty() {
-            return Ok(halls);
-        }
-        Err(ScheduleError::Invalid(format!(
-            "these seats are blocked in the earlier opening:{question}\n    block them again: --blocked-seats keep\n    \
-             put them on sale: --blocked-seats release"
-        )))
+        halls
     }
 }

@@ -4,16 +4,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use serde_json::{Map, Value, json};
+use usher_events::halls::HallFacts;
 use usher_events::plan::Plan;
 use usher_events::time::Timestamp;
 use usher_halls::StatedHall;
 
+use super::draft_facts::keep_prices;
+use super::facts::Facts;
 use super::halls::VenuesInFile;
 use super::inputs::{ImportFiles, read_file};
 use super::next_opening::EarlierOpening;
 use super::other_openings::OtherOpening;
 use super::prepared_halls::{PreparedHalls, ScheduledHalls};
-use super::requests::{PlannedRequest, patch_body, put_body};
+use super::requests::{PlannedRequest, new_showing_body, patch_body};
 use super::rows::Entry;
 use super::{
     Change, FileEntries, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates, open_table, preview,
@@ -39,6 +42,10 @@ pub struct OpeningContent {
     pub showings: Vec<ScheduledShowing>,
     /// The number of booked and held seats of each showing that has any.
     pub sold: BTreeMap<String, u64>,
+    /// Whether the opening is a load test.
+    pub rehearsal: bool,
+    /// What a draft states about its halls.
+    pub facts: HallFacts,
 }
 
 /// The kind of opening that a schedule is imported into.
@@ -54,8 +61,8 @@ pub enum ImportTarget {
 pub struct ScheduleImport {
     pub preview: String,
     new_plans: BTreeMap<String, Plan>,
-    /// The `PUT` body of each new showing, by id.
-    new_showings: Vec<(String, Map<String, Value>)>,
+    new_facts: Facts,
+    new_showings: Vec<Map<String, Value>>,
     /// The `PATCH` body of each changed showing, by id.
     changed_showings: Vec<(String, Map<String, Value>)>,
     removed_showings: BTreeSet<String>,
@@ -70,6 +77,8 @@ pub struct ImportContext {
     pub earlier: Option<EarlierOpening>,
     /// The region of the file's showings in a draft, in place of their halls', if they are all at one venue.
     pub region: Option<String>,
+    /// The new names of the server's venues, by id.
+    pub venue_names: BTreeMap<String, String>,
 }
 
 /// An import with its warnings and, for a published opening, its requests.
@@ -104,8 +113,13 @@ impl ImportContext {
         halls.programme.bookings = bookings;
         halls.programme.closes_at = self.closes_at;
 
-        // All files get the same hint, so it cannot wait for the halls that the schedule names.
+        // The server's names are newer than those of an earlier opening.
         let earlier_halls = self.earlier.iter().flat_map(|earlier| &earlier.stated);
+        let renamed =
+            earlier_halls.clone().filter_map(|hall| hall.venue.clone().zip(hall.venue_name.clone()));
+        halls.programme.venue_names = renamed.chain(self.venue_names).collect();
+
+        // All files get the same hint, so it cannot wait for the halls that the schedule names.
         let earlier_zones = earlier_halls.filter_map(|hall| hall.time_zone.as_deref());
         let zones = files.options.time_zones(&halls.programme).chain(earlier_zones);
         let mapping = files.mapping.in_zones(zones);
@@ -115,7 +129,7 @@ impl ImportContext {
         let mut prepared = PreparedImport { schedule, files, mapping, now, halls, region: self.region };
         if let Some(earlier) = self.earlier {
             let venues = VenuesInFile::new(&prepared.entries());
-            prepared.halls.add_earlier(earlier, &venues, &files.options, now)?;
+            prepared.halls.add_earlier(earlier, &venues, &files.options);
         }
         Ok(prepared)
     }
@@ -154,11 +168,6 @@ impl<'a> PreparedImport<'a> {
         listed.map(|it| it.entries).unwrap_or_default()
     }
 
-    fn compare(&self) -> ScheduleCheck {
-        let Self { schedule, files, mapping, now, halls, .. } = self;
-        ScheduleCheck::new(schedule, mapping.decoding, &files.options, &halls.programme, *now)
-    }
-
     pub fn scheduled_halls(&self) -> ScheduledHalls {
         ScheduledHalls::new(&self.halls.programme, &self.entries())
     }
@@ -169,63 +178,52 @@ impl<'a> PreparedImport<'a> {
         scheduled: &ScheduledHalls,
         openings: Vec<EarlierOpening>,
     ) -> Result<(), ScheduleError> {
-        self.halls.add_from_venues(scheduled, openings, self.files.options.single_blocks, self.now)
+        self.halls.add_from_venues(scheduled, openings)
     }
 
-    /// Reads the price table, and checks the schedule against the halls, without changing anything.
-    pub fn check(mut self) -> Result<ReadImport<'a>, ScheduleError> {
-        self.halls.read_table(self.files, &self.mapping, self.now)?;
-
-        let check = self.compare();
-        self.halls.encodings.add(&self.files.file, check.schedule_encoding.as_ref());
-        self.halls.check_table(&check)?;
-        if !check.faults.is_empty() {
-            return Err(self.halls.encodings.error(&self.files.file, check.faults));
+    /// Returns the venues at which the schedule may have showings.
+    pub fn venues(&self) -> BTreeSet<Option<String>> {
+        let halls = &self.halls.programme.halls;
+        let mut venues = BTreeSet::from_iter(self.entries().into_iter().map(|entry| entry.venue));
+        if venues.remove(&None) {
+            venues.extend(halls.iter().filter(|hall| !hall.is_spare()).map(|hall| hall.venue.clone()));
         }
-        Ok(ReadImport { prepared: self, check })
-    }
-}
-
-/// An import whose files are valid. Only now is it known which other openings it concerns.
-pub struct ReadImport<'a> {
-    prepared: PreparedImport<'a>,
-    check: ScheduleCheck,
-}
-
-impl ReadImport<'_> {
-    /// Returns the venues of the showings to check. A draft is checked as a whole.
-    pub fn venues(&self) -> BTreeSet<Option<&str>> {
-        let programme = &self.prepared.halls.programme;
-        let drafted = programme.showings.iter().filter(|_| !programme.is_published());
-        let showings = self.check.showings.iter().map(|line| &line.showing).chain(drafted);
-        showings.map(|showing| showing.venue.as_deref()).collect()
+        venues
     }
 
-    /// Works out the import, given the other openings' showings at its venues.
+    /// Checks the files and works out the import, given the other openings' showings at its venues. Changes nothing.
     pub fn plan(self, other_openings: Vec<OtherOpening>) -> Result<PlannedImport, ScheduleError> {
-        let Self { mut prepared, mut check } = self;
-        if !other_openings.is_empty() {
-            prepared.halls.programme.other_openings = other_openings;
-            check = prepared.compare();
+        let Self { schedule, files, mapping, now, mut halls, region } = self;
+        halls.add_other_openings(other_openings);
+        halls.read_table(files, &mapping)?;
+
+        let mut check =
+            ScheduleCheck::new(&schedule, mapping.decoding, &files.options, &halls.programme, now);
+        halls.encodings.add(&files.file, check.schedule_encoding.as_ref());
+        halls.check_table(&check)?;
+        if !check.faults.is_empty() {
+            return Err(halls.encodings.error(&files.file, check.faults));
         }
 
-        let PreparedImport { files, now, mut halls, region, .. } = prepared;
         if let Some(region) = &region {
             halls.set_region(region, &mut check);
         }
-        halls.check_prices(&check, files.options.table_purpose(), now);
+        halls.check_prices(&check, files.options.table_purpose());
         halls.notes.extend(std::mem::take(&mut halls.encodings).into_notes());
         halls.notes.extend(halls.unused_files(&check));
         halls.notes.extend(preview::left_out_of_new_standard(&check, &halls.programme, now));
         halls.notes.extend(check.notes.iter().map(preview::warning));
 
-        let summary = preview::summary(&check, &halls, &files.options, now);
+        let summary = preview::summary(&check, &halls, &files.options);
         let preview =
             halls.describe_files(&check) + &preview::describe(&check, &halls.programme, &halls.notes);
         let mut warnings = std::mem::take(&mut halls.warnings);
         warnings.extend(check.warnings.iter().map(preview::warning));
 
-        let plans = halls.into_plans(&mut check)?;
+        let (plans, facts) = halls.take_plans(&mut check, now);
+        let is_draft = halls.programme.is_file;
+        let kept_prices =
+            if is_draft { keep_prices(&halls.programme, &plans, &mut check) } else { Vec::new() };
         let mut requests = std::mem::take(&mut check.requests);
         for request in &mut requests {
             if let Some(plan) = &request.plan {
@@ -233,8 +231,9 @@ impl ReadImport<'_> {
             }
         }
 
-        let mut planned =
-            PlannedImport { import: ScheduleImport::new(preview, check, plans), warnings, requests };
+        let mut import = ScheduleImport::new(preview, check, plans, facts);
+        import.changed_showings.extend(kept_prices);
+        let mut planned = PlannedImport { import, warnings, requests };
         if !planned.is_empty() {
             planned.import.preview.insert_str(0, &summary);
         }
@@ -258,6 +257,8 @@ impl OpeningContent {
             plans,
             showings: serde_json::from_value(part("showings", json!([])))?,
             sold: BTreeMap::new(),
+            rehearsal: draft.get("rehearsal") == Some(&Value::Bool(true)),
+            facts: serde_json::from_value::<Option<_>>(part("halls", Value::Null))?.unwrap_or_default(),
         })
     }
 
@@ -273,15 +274,19 @@ impl OpeningContent {
 }
 
 impl ScheduleImport {
-    fn new(preview: String, check: ScheduleCheck, new_plans: BTreeMap<String, Plan>) -> Self {
+    fn new(
+        preview: String,
+        check: ScheduleCheck,
+        new_plans: BTreeMap<String, Plan>,
+        new_facts: Facts,
+    ) -> Self {
         let removed_showings = check.removed.into_iter().map(|showing| showing.showing).collect();
-        let mut import = Self { preview, new_plans, removed_showings, ..Self::default() };
+        let mut import = Self { preview, new_plans, new_facts, removed_showings, ..Self::default() };
         for line in check.showings {
-            let id = line.showing.showing.clone();
             if line.change == Change::New {
-                import.new_showings.push((id, put_body(&line.showing)));
+                import.new_showings.push(new_showing_body(&line.showing));
             } else if line.change == Change::Changed {
-                import.changed_showings.push((id, patch_body(&line)));
+                import.changed_showings.push((line.showing.showing.clone(), patch_body(&line)));
             }
         }
         import
@@ -289,6 +294,7 @@ impl ScheduleImport {
 
     fn is_empty(&self) -> bool {
         self.new_plans.is_empty()
+            && self.new_facts.is_empty()
             && self.new_showings.is_empty()
             && self.changed_showings.is_empty()
             && self.removed_showings.is_empty()
@@ -303,18 +309,23 @@ impl ScheduleImport {
             }
             draft["details"][&name] = serde_json::to_value(plan.details)?;
         }
+        if !self.new_facts.is_empty() {
+            let stated = draft["halls"].as_object().cloned().unwrap_or_default();
+            draft["halls"] = self.new_facts.append_to(stated);
+        }
+
         let mut showings: Vec<Map<String, Value>> =
             serde_json::from_value::<Option<_>>(draft["showings"].take())?.unwrap_or_default();
-        let mut changes = BTreeMap::from_iter(self.changed_showings);
+        let mut changes = BTreeMap::<_, Map<_, _>>::new();
+        for (id, fields) in self.changed_showings {
+            changes.entry(id).or_default().extend(fields);
+        }
         showings.retain_mut(|showing| {
             let id = showing.get("showing").and_then(Value::as_str).unwrap_or_default().to_owned();
             showing.extend(changes.remove(&id).unwrap_or_default());
             !self.removed_showings.contains(&id)
         });
-        showings.extend(self.new_showings.into_iter().map(|(id, mut body)| {
-            body.insert("showing".to_owned(), id.into());
-            body
-        }));
+        showings.extend(self.new_showings);
         draft["showings"] = showings.into();
         Ok(())
     }

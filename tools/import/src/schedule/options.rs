@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Deserializer};
 
-use super::blocks::BlockChoice;
 use super::{Programme, ScheduleError};
 
 /// The order of the numbers in a date such as 03/04/2027.
@@ -127,9 +126,6 @@ pub struct ScheduleOptions {
     #[arg(long)]
     #[serde(default, deserialize_with = "deserialize_switch")]
     pub(super) shop_sets_prices: bool,
-    /// Whether seats that staff blocked in a single showing are also blocked in the new showings.
-    #[arg(long)]
-    pub(super) single_blocks: Option<BlockChoice>,
 }
 
 /// What a price table is for.

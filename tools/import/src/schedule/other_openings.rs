@@ -1,11 +1,11 @@
-//! Finds the other openings that use a hall at the same time. Each opening has its own seats, so both would sell them.
+//! The showings of other openings in each hall.
 
 use std::collections::{BTreeSet, HashMap};
 
 use serde::Deserialize;
+use usher_events::halls::{Period, occupied_periods};
 use usher_events::ids::OpeningId;
 use usher_events::time::{Timestamp, rfc3339};
-use usher_halls::{Period, is_overlap, occupied_periods};
 
 use super::halls::{Room, venue_key};
 use super::names::hall_key;
@@ -22,36 +22,61 @@ pub struct OtherOpening {
 /// Where and when a showing of another opening takes place.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[schema(as = ScheduleOtherShowing)]
-struct OtherShowing {
+pub(super) struct OtherShowing {
+    #[serde(default)]
+    #[schema(required = false, example = "hall-1-0302-1900")]
+    pub(super) showing: String,
+    #[serde(default)]
+    #[schema(required = false, example = "Paper Moons")]
+    pub(super) title: String,
     #[schema(example = "hall-1")]
     plan: String,
     /// The hall's name. Defaults to `plan`.
     hall: Option<String>,
+    /// The hall's new name, if it has been renamed.
+    hall_name: Option<String>,
     venue: Option<String>,
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2036-03-02T10:00:00Z")]
-    starts_at: Timestamp,
+    pub(super) starts_at: Timestamp,
     #[serde(default, with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime)]
     ends_at: Option<Timestamp>,
     #[serde(default)]
     cancelled: bool,
+    #[serde(default)]
+    shares_hall: bool,
+    #[serde(default)]
+    sale_ended: bool,
 }
 
 impl OtherShowing {
+    fn hall(&self) -> &String {
+        self.hall.as_ref().unwrap_or(&self.plan)
+    }
+
     fn room(&self) -> Room {
-        (venue_key(self.venue.as_ref()), hall_key(self.hall.as_ref().unwrap_or(&self.plan)))
+        (venue_key(self.venue.as_ref()), hall_key(self.hall()))
+    }
+
+    pub(super) fn is_shared(&self) -> bool {
+        self.shares_hall || self.sale_ended
     }
 }
 
-struct Slot<'a> {
-    opening: &'a OpeningId,
-    venue: String,
-    period: Period,
+/// Returns the id and the new name of each renamed hall of `openings`.
+pub(super) fn renamed_halls(openings: &[OtherOpening]) -> HashMap<Room, (&String, &String)> {
+    let showings = openings.iter().flat_map(|opening| &opening.showings);
+    showings.filter_map(|it| it.hall_name.as_ref().map(|name| (it.room(), (it.hall(), name)))).collect()
 }
 
-/// The other openings' showings, by the normalised name of their hall.
-pub(super) struct Occupancy<'a>(HashMap<String, Vec<Slot<'a>>>);
+pub(super) struct OtherSlot<'a> {
+    pub(super) opening: &'a OpeningId,
+    pub(super) showing: &'a OtherShowing,
+    pub(super) period: Period,
+}
+
+pub(super) struct Occupancy<'a>(HashMap<Room, Vec<OtherSlot<'a>>>);
 
 impl<'a> Occupancy<'a> {
     pub(super) fn new(openings: &'a [OtherOpening]) -> Self {
@@ -59,28 +84,19 @@ impl<'a> Occupancy<'a> {
         for OtherOpening { opening, showings } in openings {
             let scheduled = || showings.iter().filter(|showing| !showing.cancelled);
             let periods = occupied_periods(scheduled().map(|it| (it.room(), it.starts_at, it.ends_at)));
-            for ((venue, hall), period) in scheduled().map(OtherShowing::room).zip(periods) {
-                halls.entry(hall).or_default().push(Slot { opening, venue, period });
+            for (showing, period) in scheduled().zip(periods) {
+                halls.entry(showing.room()).or_default().push(OtherSlot { opening, showing, period });
             }
         }
         Self(halls)
     }
 
-    /// Returns the openings with upcoming showings in a hall.
-    pub(super) fn openings_in(&self, (venue, hall): &Room, now: Timestamp) -> BTreeSet<&'a OpeningId> {
-        let slots = self.0.get(hall).into_iter().flatten();
-        slots
-            .filter(|slot| slot.venue == *venue && slot.period.start > now)
-            .map(|slot| slot.opening)
-            .collect()
+    pub(super) fn slots_in(&self, room: &Room) -> &[OtherSlot<'a>] {
+        self.0.get(room).map_or(&[], Vec::as_slice)
     }
 
-    /// Returns the openings that use a hall during `period`. A missing venue may be any venue.
-    pub(super) fn openings_during(&self, (venue, hall): &Room, period: &Period) -> BTreeSet<&'a OpeningId> {
-        let slots = self.0.get(hall).into_iter().flatten().filter(|slot| {
-            is_overlap(&slot.period, period)
-                && (slot.venue == *venue || slot.venue.is_empty() || venue.is_empty())
-        });
-        slots.map(|slot| slot.opening).collect()
+    /// Returns the openings with upcoming showings in a hall.
+    pub(super) fn openings_in(&self, room: &Room, now: Timestamp) -> BTreeSet<&'a OpeningId> {
+        self.slots_in(room).iter().filter(|slot| slot.period.start > now).map(|slot| slot.opening).collect()
     }
 }

@@ -6,19 +6,23 @@ mod regions;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
-use usher_events::ids::{PlanName, SeatId, ShowingId};
-use usher_events::plan::{Plan, Showing};
+use usher_events::calendar::business_day_at;
+use usher_events::ids::SeatId;
+use usher_events::plan::Plan;
 use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
-use usher_halls::{HallHistory, HallRecord, Standard, StatedHall, stated_halls};
+use usher_halls::{BlockScope, Standard, StatedHall, is_same_list};
 
 pub use self::from_venues::ScheduledHalls;
 use super::blocks;
+use super::draft_facts::draft_halls;
+use super::facts::Facts;
 use super::halls::{VenuesInFile, venue_key};
 use super::inputs::{EncodingNotes, ImportFiles, SharedPrices, read_hall, set_prices};
-use super::names::{hall_key, hall_slug, name_key, shortened, unique_id};
-use super::next_opening::{EarlierHall, EarlierOpening, add_blocks, unmatched_blocks};
+use super::names::{hall_key, hall_slug, name_key, shortened, stated_name_keys, unique_id};
+use super::next_opening::{EarlierHall, EarlierOpening, add_layout_blocks, match_blocks};
 use super::options::TablePurpose;
+use super::other_openings::{OtherOpening, renamed_halls};
 use super::standards::{PriceDoubt, Standards};
 use super::{
     Hall, OpeningContent, Programme, ScheduleCheck, ScheduleError, ScheduleOptions, ScheduledShowing,
@@ -28,7 +32,6 @@ use crate::text::sanitize;
 
 #[derive(Default)]
 pub(super) struct PreparedHalls {
-    /// Without the records.
     pub(super) plans: BTreeMap<String, Plan>,
     pub(super) programme: Programme,
     /// Unlike `warnings`, these never stop an import.
@@ -51,38 +54,24 @@ fn seat_ids(plan: &Plan) -> impl Iterator<Item = &SeatId> {
     plan.seating.seats().map(|seat| &seat.seat_guid)
 }
 
-/// Returns `None` if an id is invalid, which publishing reports.
-fn as_published(draft: &ScheduledShowing) -> Option<Showing> {
-    Some(Showing {
-        showing: ShowingId::new(&draft.showing).ok()?,
-        title: draft.title.clone(),
-        titles: draft.titles.clone(),
-        starts_at: draft.starts_at,
-        time_zone: draft.time_zone.clone(),
-        plan: PlanName::new(&draft.plan).ok()?,
-        cancelled: draft.cancelled,
-        released: BTreeSet::new(),
-        ends_at: draft.ends_at,
-        venue: draft.venue.clone(),
-        region: draft.region.clone(),
-        prices: draft.prices.clone(),
-        external_id: None,
-        shares_hall: false,
-        sale_ended: false,
-    })
-}
-
 impl Hall {
     fn set_plan_prices(&mut self, plan: &mut Plan, prices: Prices) {
         set_prices(plan, prices);
         Self { prices: self.prices, unpriced: self.unpriced, .. } = Self::from_plan(&self.plan, plan);
     }
+
+    /// Gives a hall that was added under its new name its `id` instead.
+    fn take_id(&mut self, plan: &mut Plan, id: &str) {
+        if hall_key(self.name_or_plan()) != hall_key(id) {
+            id.clone_into(&mut self.name);
+            id.clone_into(&mut plan.seating.name);
+        }
+    }
 }
 
 impl PreparedHalls {
     pub(super) fn published(content: OpeningContent, stated: Vec<StatedHall>) -> Self {
-        let OpeningContent { mut plans, showings, sold } = content;
-        plans.retain(|name, plan| HallRecord::decode(name, plan).is_none());
+        let OpeningContent { plans, showings, sold, rehearsal, .. } = content;
 
         let mut venues = HashMap::<_, BTreeMap<_, _>>::new();
         for ScheduledShowing { plan, venue, .. } in &showings {
@@ -101,17 +90,13 @@ impl PreparedHalls {
         }
         Self {
             plans,
-            programme: Programme { halls, showings, sold, ..Programme::default() },
+            programme: Programme { halls, showings, sold, rehearsal, ..Programme::default() },
             ..Self::default()
         }
     }
 
-    pub(super) fn draft(content: OpeningContent, now: Timestamp) -> Self {
-        let showings = Vec::from_iter(content.showings.iter().filter_map(as_published));
-        let mut stated = stated_halls(&content.plans, &showings, &HallHistory::default(), now);
-        // A draft's plans are all waiting for their showings.
-        stated.iter_mut().for_each(|hall| hall.is_spare = false);
-
+    pub(super) fn draft(mut content: OpeningContent, now: Timestamp) -> Self {
+        let stated = draft_halls(&mut content, now);
         let mut prepared = Self::published(content, stated);
         prepared.programme.is_file = true;
         prepared
@@ -120,7 +105,7 @@ impl PreparedHalls {
     /// Returns the index of the hall called `name`, at any venue if none is given.
     fn find(&self, venue: Option<&str>, name: &str) -> Option<usize> {
         self.programme.halls.iter().position(|hall| {
-            hall_key(hall.name_or_plan()) == hall_key(name)
+            [hall.name_or_plan(), hall.shown_name()].map(hall_key).contains(&hall_key(name))
                 && venue.is_none_or(|venue| venue_key(hall.venue.as_ref()) == name_key(venue))
         })
     }
@@ -140,6 +125,8 @@ impl PreparedHalls {
     ) -> Result<(), ScheduleError> {
         for argument in arguments {
             let (venue, plan) = read_hall(argument, mapping, &mut self.encodings)?;
+            let venue = venue.map(|name| self.programme.venue_id(name).to_owned());
+            let venue = venue.as_deref();
             let name = sanitize(&plan.seating.name);
             // An interrupted import leaves a spare plan, which does not know its venue.
             self.programme
@@ -162,10 +149,9 @@ impl PreparedHalls {
         opening: EarlierOpening,
         venues: &VenuesInFile,
         options: &ScheduleOptions,
-        now: Timestamp,
-    ) -> Result<(), ScheduleError> {
+    ) {
         let id = opening.id.clone();
-        let halls = opening.halls(options.single_blocks, &mut self.notes, now)?;
+        let halls = opening.halls();
         let existing = Vec::from_iter(halls.iter().map(|it| self.counterpart(&it.stated, &halls, venues)));
 
         for (earlier, existing) in halls.into_iter().zip(existing) {
@@ -178,9 +164,9 @@ impl PreparedHalls {
                 self.price_new_layout(at, &earlier.plan);
             }
             self.earlier_standards.push((at, earlier.stated.standard.clone()));
-            self.update(at, earlier);
+            self.update(at, &earlier.stated);
+            self.inherit_later_prices(at, &earlier.stated.standard);
         }
-        Ok(())
     }
 
     /// Gives a new layout without prices the standard prices of the `earlier` one. It would otherwise take the table's,
@@ -203,43 +189,73 @@ impl PreparedHalls {
     /// Finds the draft's own version of an earlier hall. One without a venue is at the venue that the schedule gives it,
     /// or else fits if the name is unambiguous.
     fn counterpart(&self, earlier: &StatedHall, all: &[EarlierHall], venues: &VenuesInFile) -> Option<usize> {
-        let name = hall_key(&earlier.name);
-        let fits = || match venues.only_venue(&name) {
+        let fits = || match stated_name_keys(earlier).find_map(|name| venues.only_venue(&name)) {
             Some(venue) => *venue == venue_key(earlier.venue.as_ref()),
-            None => all.iter().filter(|it| hall_key(&it.stated.name) == name).count() == 1,
+            None => all.iter().filter(|it| hall_key(&it.stated.name) == hall_key(&earlier.name)).count() == 1,
         };
-        let without_venue = || self.find(Some(""), &earlier.name).filter(|_| fits());
-        self.find(earlier.venue.as_deref(), &earlier.name).or_else(without_venue)
+        let find_at =
+            |venue| [&earlier.name].into_iter().chain(&earlier.hall_name).find_map(|it| self.find(venue, it));
+        find_at(earlier.venue.as_deref()).or_else(|| find_at(Some("")).filter(|_| fits()))
     }
 
-    fn copy(&mut self, EarlierHall { plan, stated, doubt, .. }: EarlierHall, opening: &str) {
-        self.doubts.extend(doubt.map(|doubt| (self.programme.halls.len(), doubt)));
+    fn copy(&mut self, EarlierHall { plan, stated, doubt }: EarlierHall, opening: &str) {
+        let at = self.programme.halls.len();
+        self.doubts.extend(doubt.map(|doubt| (at, doubt)));
 
         let standard = Standard::of_plan(plan.details.prices());
         let hall = self.add(shortened(&stated.plan), plan, stated.venue.clone());
         hall.origin = Some(opening.to_owned());
-        hall.stated = Some(StatedHall { standard, revision: 0, blocks: Vec::new(), ..stated });
+        hall.stated = Some(StatedHall { standard, blocks: Vec::new(), ..stated.clone() });
+
+        self.update(at, &stated);
+        self.inherit_later_prices(at, &stated.standard);
     }
 
-    /// Gives the draft's hall `at` the blocks and the time zone that it lacks. A new layout also gets the hall's place.
-    fn update(&mut self, at: usize, EarlierHall { stated, kept_blocks, .. }: EarlierHall) {
+    /// Gives the draft's hall `at` the price changes that are still to come, unless it has other prices or changes.
+    fn inherit_later_prices(&mut self, at: usize, earlier: &Standard) {
         let hall = &mut self.programme.halls[at];
-        hall.time_zone = hall.time_zone().cloned().or(stated.time_zone);
+        let own = hall
+            .stated
+            .as_ref()
+            .map_or_else(|| Standard::of_plan(hall.prices.clone()), |it| it.standard.clone());
+        if own.later.is_empty()
+            && is_same_list(&hall.restricted(own.prices), &hall.restricted(earlier.prices.clone()))
+        {
+            hall.inherited_facts.later.clone_from(&earlier.later);
+        }
+    }
+
+    /// Gives the draft's hall `at` the names, blocks and time zone that it lacks. A new one also gets the hall's place.
+    fn update(&mut self, at: usize, earlier: &StatedHall) {
+        let hall = &mut self.programme.halls[at];
+        let Some(plan) = self.plans.get_mut(&hall.plan) else { return };
+        hall.time_zone = hall.time_zone().or(earlier.time_zone.as_ref()).cloned();
+        hall.hall_name.clone_from(&earlier.hall_name);
         if hall.is_new {
-            hall.venue = hall.venue.take().or(stated.venue);
-            hall.region = stated.region;
+            hall.venue = hall.venue.take().or_else(|| earlier.venue.clone());
+            hall.region.clone_from(&earlier.region);
+            hall.take_id(plan, &earlier.name);
             self.new_layouts.insert(hall.plan.clone());
         }
 
-        let Some(plan) = self.plans.get_mut(&hall.plan) else { return };
+        let (mut blocks, unmatched) = match_blocks(plan, &earlier.blocks);
         let blocked_before = plan.details.blocked.len();
-        add_blocks(plan, &kept_blocks);
+        add_layout_blocks(plan, &blocks);
         if plan.details.blocked.len() > blocked_before {
             self.updated_plans.insert(hall.plan.clone());
         }
 
+        let out_of_service =
+            hall.blocks().filter(|it| it.scope == BlockScope::Lasting).flat_map(|it| &it.seats);
+        let known = HashSet::<_>::from_iter(out_of_service.map(|it| it.seat.clone()));
+        blocks.retain_mut(|block| {
+            block.seats.retain(|it| !known.contains(&it.seat));
+            block.scope == BlockScope::Lasting && !block.seats.is_empty()
+        });
+        hall.inherited_facts.out_of_service.extend(blocks);
+
         // Not a warning, because `--strict` would then refuse a layout from which a broken seat was removed.
-        for block in unmatched_blocks(plan, kept_blocks) {
+        for block in unmatched {
             let seats = sanitize(&format!("{}, {}", hall.place_name(), blocks::describe(&block)));
             self.notes.push(format!(
                 "blocked seats that the new layout lacks: {seats}\n  if they were renamed, block them again"
@@ -247,19 +263,41 @@ impl PreparedHalls {
         }
     }
 
+    /// Remembers the other openings, and the new names that they have for this one's halls.
+    pub(super) fn add_other_openings(&mut self, openings: Vec<OtherOpening>) {
+        for ((venue, id_key), (id, name)) in renamed_halls(&openings) {
+            let is_here = |hall: &Hall| venue_key(hall.venue.as_ref()) == venue;
+            let halls = &mut self.programme.halls;
+            let has_new_name =
+                |hall: &Hall| hall.is_new && is_here(hall) && hall_key(&hall.name) == hall_key(name);
+            let has_id = |hall: &Hall| is_here(hall) && hall.room().1 == id_key;
+
+            // As under its id, a hall that the opening has already is not added again.
+            if halls.iter().any(has_id) {
+                halls.retain(|hall| has_id(hall) || !has_new_name(hall));
+            }
+            for hall in halls.iter_mut().filter(|hall| has_id(hall) || has_new_name(hall)) {
+                hall.hall_name = Some(name.clone());
+                if let Some(plan) = self.plans.get_mut(&hall.plan).filter(|_| hall.is_new) {
+                    hall.take_id(plan, id);
+                }
+            }
+        }
+        self.programme.other_openings = openings;
+    }
+
     /// Gives each hall the bands of `--prices`. A hall from a file also gets the standard prices in its plan.
     pub(super) fn read_table(
         &mut self,
         files: &ImportFiles,
         mapping: &TableMapping,
-        now: Timestamp,
     ) -> Result<(), ScheduleError> {
         if files.prices.is_none() {
             files.options.check_needs_no_table()?;
         }
 
         let table = SharedPrices::read(files.prices.as_deref(), &files.hints, mapping, self.plans.values())?;
-        let standards = Standards::new(&self.programme, now);
+        let standards = Standards::new(&self.programme);
         let current = Vec::from_iter(self.programme.halls.iter().map(|hall| {
             let standard = standards.at(&hall.plan, hall.venue.as_ref());
             standard.map_or((Prices::default(), false), |it| (it.overrides(), it.showings.is_empty()))
@@ -324,21 +362,28 @@ impl PreparedHalls {
         }))
     }
 
-    /// Returns the plans to write. In a draft, a new hall gets its new standard prices in its plan, so its showings in
-    /// `check` are priced relative to those. An existing hall gets a record, because other showings rely on its plan.
-    pub(super) fn into_plans(
-        mut self,
+    /// Returns the plans to write, and a draft's new facts. In a draft, a new hall gets its new standard prices in its
+    /// plan, so its showings in `check` are priced relative to those. An existing hall's are stated, because other
+    /// showings rely on its plan.
+    pub(super) fn take_plans(
+        &mut self,
         check: &mut ScheduleCheck,
-    ) -> Result<BTreeMap<String, Plan>, ScheduleError> {
+        now: Timestamp,
+    ) -> (BTreeMap<String, Plan>, Facts) {
         let mut written = BTreeMap::new();
-        let mut records = Vec::new();
+        let mut facts = Facts::default();
         for hall in &self.programme.halls {
             let mut changes = check.standard_changes.iter().filter(|_| self.programme.is_file);
             let change = changes.find(|it| it.is_about(hall));
             if !hall.is_new {
-                records.extend(change.map(|change| hall.record(change.after.clone())));
-                written
-                    .extend(self.updated_plans.take(&hall.plan).and_then(|it| self.plans.remove_entry(&it)));
+                if let Some(change) = change {
+                    let today = business_day_at(now, hall.time_zone().map(String::as_str));
+                    facts.add_standard(hall, &hall.overrides(&change.after), Some(today));
+                }
+                if let Some(plan) = self.plans.get(&hall.plan) {
+                    hall.state_inherited(plan, &mut facts);
+                    written.extend(self.updated_plans.take(&hall.plan).map(|name| (name, plan.clone())));
+                }
                 continue;
             }
 
@@ -355,13 +400,13 @@ impl PreparedHalls {
                     .iter_mut()
                     .for_each(|it| it.prices = changed.overrides(&it.prices.merged_over(&hall.prices)));
             }
-            records.extend(hall.place_record().filter(|_| showings.is_empty()));
+
+            hall.state_inherited(&plan, &mut facts);
+            if showings.is_empty() {
+                facts.add_place(hall);
+            }
             written.insert(hall.plan.clone(), plan);
         }
-
-        for record in records {
-            written.insert(record.plan_name(), serde_json::from_value(record.encode())?);
-        }
-        Ok(written)
+        (written, facts)
     }
 }

@@ -12,7 +12,7 @@ use usher_halls::{price_differences, price_list};
 
 pub(super) use self::repricing::describe_repricing;
 pub(super) use self::summary::{left_out_of_new_standard, summary};
-use super::next_opening::SINGLE_BLOCK_REMEDY;
+use super::names::ShownPlaces;
 use super::times::wall_clock;
 use super::warnings::{Warning, WarningKind};
 use super::{Change, Hall, Programme, ScheduleCheck, ScheduleLine, ScheduledShowing};
@@ -35,6 +35,7 @@ const CHANGES: [(Change, &str); 7] = [
 struct Preview<'a> {
     programme: &'a Programme,
     halls: HashMap<&'a String, &'a Hall>,
+    places: ShownPlaces<'a>,
     before: HashMap<&'a String, &'a ScheduledShowing>,
 }
 
@@ -43,6 +44,7 @@ impl<'a> Preview<'a> {
         Self {
             programme,
             halls: programme.halls.iter().map(|hall| (&hall.plan, hall)).collect(),
+            places: ShownPlaces::new(programme),
             before: programme.showings.iter().map(|showing| (&showing.showing, showing)).collect(),
         }
     }
@@ -59,10 +61,10 @@ impl<'a> Preview<'a> {
     fn summary(&self, showing: &ScheduledShowing) -> String {
         let at = |time| wall_clock(time, showing.time_zone.as_deref());
         let end = showing.ends_at.map(|end| at(end).strftime("-%R").to_string()).unwrap_or_default();
-        let hall = self.halls.get(&showing.plan).map(|hall| &hall.name);
-        let names = [&showing.title].into_iter().chain(showing.titles.values());
-        let parts = names.chain(&showing.venue).chain(hall).chain(&showing.band).filter(|it| !it.is_empty());
-        let parts: Vec<_> = parts.map(String::as_str).collect();
+        let place =
+            self.places.venue(showing).into_iter().chain(self.places.hall(showing).map(Hall::shown_name));
+        let parts = showing.all_titles().map(String::as_str).chain(place).chain(showing.band.as_deref());
+        let parts = Vec::from_iter(parts.filter(|it| !it.is_empty()));
         let sold = self.programme.sold.get(&showing.showing).map(|seats| {
             let bookings = self.programme.bookings.get(&showing.showing).copied().unwrap_or(0);
             format!(" [bookings: {bookings}, seats booked or held: {seats}]")
@@ -80,7 +82,7 @@ impl<'a> Preview<'a> {
                 ("translated title", showing.titles.values().cloned().reduce(|all, one| all + ", " + &one)),
                 ("start", Some(at(showing.starts_at))),
                 ("end", showing.ends_at.map(at)),
-                ("venue", showing.venue.clone()),
+                ("venue", self.places.venue(showing).map(str::to_owned)),
                 ("region", showing.region.clone()),
                 ("state", Some(if showing.cancelled { "cancelled" } else { "on sale" }.to_owned())),
             ]
@@ -217,9 +219,6 @@ pub(super) fn describe(check: &ScheduleCheck, programme: &Programme, notes: &[St
 
 pub(super) fn warning(warning: &Warning) -> String {
     let remedy = match warning.kind {
-        WarningKind::OtherOpening | WarningKind::HallInUse => {
-            "unless the openings sell different seats, delete the rows or skip them with --keep ID"
-        }
         WarningKind::AfterSaleEnd => {
             "to sell until they start, move the opening's `closes_at` before it passes"
         }
@@ -230,7 +229,6 @@ pub(super) fn warning(warning: &Warning) -> String {
         WarningKind::OutdatedTable => "update the table, or give the halls its prices with --new-standard",
         WarningKind::SharedBand => "give a premium hall bands of its own, such as `IMAX Morning`",
         WarningKind::MistypedBand => "spell the band the same way in all rows of the price table",
-        WarningKind::SingleBlock => SINGLE_BLOCK_REMEDY,
         WarningKind::LowerPrices => "check that the price table is up to date",
         WarningKind::OmittedDay => {
             "cancel them yourself if they do not take place, or confirm them with --keep ID"

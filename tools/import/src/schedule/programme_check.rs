@@ -1,14 +1,16 @@
 //! Checks changes that do not come from a file: copies, a showing from a form, a draft, or new prices.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 use usher_events::prices::Prices;
-use usher_events::time::Timestamp;
+use usher_events::time::{Timestamp, rfc3339};
 
-use super::blocks::{self, BlockChoice};
-use super::requests::{self, PlannedRequest};
+use super::halls::venue_key;
+use super::names::{ShownPlaces, hall_key};
+use super::overlaps::{Involvement, Occupant, find_overlaps};
+use super::requests::{Batch, PlannedRequest};
+use super::running_times::RunningTimes;
 use super::size::{ResultSize, SizeError};
 use super::standards::{HallStandard, PriceDoubt, Standards};
 use super::warnings::{Concern, Warning, Warnings};
@@ -38,7 +40,6 @@ pub struct PriceChange {
 #[derive(Debug, Default)]
 pub struct ProgrammeChanges {
     pub showings: Vec<ScheduledShowing>,
-    pub single_blocks: Option<BlockChoice>,
     pub price_changes: Vec<PriceChange>,
 }
 
@@ -62,6 +63,41 @@ struct HallPrices {
     outdated_bands: Vec<String>,
 }
 
+/// A showing for which the opening would refuse the change, as in the problem `hall-in-use`.
+#[derive(Debug, Serialize, utoipa::ToSchema)]
+#[schema(as = ProgrammeOverlap)]
+pub(super) struct OverlapDocument {
+    #[schema(example = "hall-1-0302-1900")]
+    showing: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    venue: Option<String>,
+    #[schema(example = "Hall 1")]
+    hall: String,
+    /// The start of the other showing.
+    #[serde(with = "rfc3339")]
+    #[schema(value_type = String, format = DateTime, example = "2036-03-02T10:00:00Z")]
+    starts_at: Timestamp,
+    /// Its end, or the one that is assumed.
+    #[serde(with = "rfc3339")]
+    #[schema(value_type = String, format = DateTime, example = "2036-03-02T12:00:00Z")]
+    ends_at: Timestamp,
+    other: OccupantDocument,
+}
+
+/// The showing that is in the hall at that time.
+#[derive(Debug, Serialize, utoipa::ToSchema)]
+#[schema(as = ProgrammeOverlapOccupant)]
+struct OccupantDocument {
+    /// Omitted if it is in the same opening.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "week-9")]
+    opening: Option<String>,
+    #[schema(example = "premiere")]
+    showing: String,
+    #[schema(example = "Paper Moons")]
+    title: String,
+}
+
 /// What adding showings to an opening would do.
 #[derive(Debug, Serialize, utoipa::ToSchema)]
 #[schema(as = ProgrammeCheckDocument)]
@@ -76,60 +112,96 @@ pub struct ProgrammeCheck {
     pub(super) requests: Vec<PlannedRequest>,
     /// The halls' standard prices before the changes.
     halls: Vec<HallPrices>,
-    /// For a draft, the plans to publish with it, by name. They keep the venue and time zone of halls without showings.
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    #[schema(value_type = BTreeMap<String, Object>, required = false)]
-    records: BTreeMap<String, Value>,
+    /// The first overlap of each new showing, or in a draft of any. The opening refuses a change that has one.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub(super) overlaps: Vec<OverlapDocument>,
 }
 
 impl ProgrammeCheck {
     pub fn new(programme: &Programme, changes: ProgrammeChanges, now: Timestamp) -> Result<Self, SizeError> {
-        let ProgrammeChanges { mut showings, single_blocks, price_changes } = changes;
+        let ProgrammeChanges { mut showings, price_changes } = changes;
         if showings.len().max(price_changes.len()) > MAX_SHOWINGS {
             return Err(SizeError::TooMany);
         }
 
-        let standards = Standards::new(programme, now);
+        let standards = Standards::new(programme);
         let mut warnings = Warnings::new(programme);
         let mut requests = Vec::new();
         let mut size = ResultSize::default();
         if programme.is_published() {
+            let running_times = RunningTimes::of(programme.showings.iter().chain(&showings));
             for showing in &mut showings {
+                showing.ends_at =
+                    showing.ends_at.or_else(|| running_times.end(showing.all_titles(), showing.starts_at));
                 if let Some(concern) = standards.of(showing).and_then(|it| update_prices(showing, it)) {
                     warnings.add(concern, showing);
                 }
                 size.add(showing)?;
             }
-            requests = requests::for_new_showings(&Vec::from_iter(&showings), programme);
-            let added = showings.iter().map(|showing| (showing, true));
-            requests.extend(blocks::requests(added, &standards, single_blocks, &mut warnings)?);
+
+            let mut batch = Batch::default();
+            showings.iter().for_each(|showing| batch.add(showing));
             for change in &price_changes {
-                requests.extend(change.requests(programme, &standards, &mut size, now)?);
+                change.add_to(&mut batch, programme, &standards, &mut size, now)?;
             }
-            requests.sort_by_key(|request| request.stage);
+            requests = batch.into_requests(&standards);
+            ResultSize::default().add(&requests)?;
         }
 
         warnings.check_sale_end(showings.iter());
-        warnings.check_other_openings(showings.iter());
-        warnings.check_own_opening(&showings);
-
-        let unused = standards.all().filter(|it| programme.draft && it.showings.is_empty());
-        let records = unused.filter_map(|it| it.hall.place_record()).map(|it| (it.plan_name(), it.encode()));
+        let overlaps = overlaps(programme, &showings, &mut size, now)?;
         let halls = hall_prices(&standards, &mut size)?;
         let (warnings, notes) = warnings.finish();
-        Ok(Self { warnings, notes, requests, halls, records: records.collect() })
+        Ok(Self { warnings, notes, requests, halls, overlaps })
     }
 }
 
+fn overlaps(
+    programme: &Programme,
+    added: &[ScheduledShowing],
+    size: &mut ResultSize,
+    now: Timestamp,
+) -> Result<Vec<OverlapDocument>, SizeError> {
+    let replaced = HashSet::<_>::from_iter(added.iter().map(|it| &it.showing));
+    let rest = programme.showings.iter().filter(|it| !replaced.contains(&it.showing));
+    let of_rest = if programme.is_published() { Involvement::None } else { Involvement::Listed };
+    let after = rest.map(|it| (it, of_rest)).chain(added.iter().map(|it| (it, Involvement::Rescheduled)));
+
+    let places = ShownPlaces::new(programme);
+    let hall = |it: &ScheduledShowing| {
+        places.hall(it).map_or(it.plan.as_str(), |hall| hall.name_or_plan()).to_owned()
+    };
+    let room_of = |it: &ScheduledShowing| (venue_key(it.venue.as_ref()), hall_key(&hall(it)));
+
+    Result::from_iter(find_overlaps(programme, after, room_of, now).into_iter().map(|overlap| {
+        let (opening, showing, title) = match overlap.occupant {
+            Occupant::Own(other) => (None, &other.showing, &other.title),
+            Occupant::Other(opening, other) => (Some(opening.to_string()), &other.showing, &other.title),
+        };
+        let document = OverlapDocument {
+            showing: overlap.showing.showing.clone(),
+            venue: overlap.showing.venue.clone(),
+            hall: hall(overlap.showing),
+            starts_at: overlap.period.start,
+            ends_at: overlap.period.end,
+            other: OccupantDocument { opening, showing: showing.clone(), title: title.clone() },
+        };
+        size.add(&document)?;
+        Ok(document)
+    }))
+}
+
 impl PriceChange {
-    fn requests(
+    fn add_to(
         &self,
+        batch: &mut Batch<'_>,
         programme: &Programme,
         standards: &Standards<'_>,
         size: &mut ResultSize,
         now: Timestamp,
-    ) -> Result<Vec<PlannedRequest>, SizeError> {
-        let Some(standard) = standards.at(&self.plan, self.venue.as_ref()) else { return Ok(Vec::new()) };
+    ) -> Result<(), SizeError> {
+        let Some(standard) = standards.at(&self.plan, self.venue.as_ref()) else { return Ok(()) };
         let hall = standard.hall;
         let named = programme
             .showings
@@ -137,7 +209,6 @@ impl PriceChange {
             .filter(|it| it.plan == self.plan && self.showings.contains(&it.showing));
         let ordinary = standard.upcoming_at_standard(now).filter(|_| self.from_now_on);
 
-        let mut repriced = Vec::new();
         for old in BTreeMap::from_iter(named.chain(ordinary).map(|it| (&it.showing, it))).into_values() {
             let mut prices = hall.overrides(&self.prices);
             if !self.resets_seat_prices {
@@ -145,22 +216,21 @@ impl PriceChange {
             }
             let showing = ScheduledShowing { prices, ..old.clone() };
             size.add(&showing)?;
-            repriced.extend((showing.prices != old.prices).then_some(showing));
+            if showing.prices != old.prices {
+                batch.reprice(&showing);
+            }
         }
 
-        let mut requests = Vec::from_iter(repriced.iter().map(requests::prices_request));
-        if programme.accepts_records() {
-            let change = self.from_now_on.then(|| standard.change_to(&self.prices)).flatten();
-            let record = standard.record_after(change.as_ref(), &Vec::from_iter(&repriced), &[], now);
-            let request = record.map(requests::record_request);
-            size.add(&request)?;
-            requests.extend(request);
+        let changes_standard = self.from_now_on && programme.knows_standards();
+        if let Some(change) = standard.change_to(&self.prices).filter(|_| changes_standard) {
+            size.add(&change)?;
+            batch.change_standard(hall, &change);
         }
-        Ok(requests)
+        Ok(())
     }
 }
 
-/// Gives a showing the standard prices if it asks for them, or has earlier ones. Any other copy keeps its original's.
+/// Gives a showing the standard prices if it asks for them, or has those of another time. Any other copy keeps its original's.
 fn update_prices(showing: &mut ScheduledShowing, standard: &HallStandard<'_>) -> Option<Concern> {
     if showing.band.as_deref() == Some("") {
         showing.prices = Prices::default();
@@ -169,7 +239,8 @@ fn update_prices(showing: &mut ScheduledShowing, standard: &HallStandard<'_>) ->
         return standard.is_left_behind(&showing.prices).then_some(Concern::LowerPrices);
     }
 
-    showing.prices = standard.hall.with_own_seat_prices(standard.overrides(), &showing.prices);
+    showing.prices =
+        standard.hall.with_own_seat_prices(standard.overrides_on(showing.day()), &showing.prices);
     standard.doubt.clone().map(Concern::UncertainPrices)
 }
 

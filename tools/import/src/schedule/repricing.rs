@@ -6,16 +6,14 @@ use std::path::PathBuf;
 
 use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
-use usher_halls::{
-    StandardSource, StatedHall, have_conflicting_amounts, price_differences, price_list, short_list,
-};
+use usher_halls::{StatedHall, have_conflicting_amounts, price_list, short_list};
 
 use super::halls::venue_key;
 use super::inputs::{EncodingNotes, SharedPrices};
 use super::names::{hall_key, name_key};
 use super::other_openings::{Occupancy, OtherOpening};
 use super::prepared_halls::PreparedHalls;
-use super::requests::{self, PlannedRequest};
+use super::requests::{Batch, PlannedRequest};
 use super::standard_changes::StandardChange;
 use super::standards::{HallStandard, Standards};
 use super::{Hall, OpeningContent, Programme, ScheduleError, ScheduledShowing, preview};
@@ -59,7 +57,6 @@ pub struct PlannedRepricing {
     pub kept: usize,
     pub notes: Vec<String>,
     pub warnings: Vec<String>,
-    /// The records come last. Until then the old standard applies, so a second run finds the remaining showings.
     pub requests: Vec<PlannedRequest>,
 }
 
@@ -85,7 +82,7 @@ impl Repricing {
         let mut programme = Programme { bookings, ..prepared.programme };
         programme.halls.retain(|hall| !hall.is_spare());
 
-        let standards = Standards::new(&programme, now);
+        let standards = Standards::new(&programme);
         let mapping = options.mapping.in_zones(programme.time_zones());
         let table = SharedPrices::read(Some(&options.prices), &options.hints, &mapping, plans.values())?;
         let mut encodings = EncodingNotes::default();
@@ -111,15 +108,16 @@ impl Repricing {
         })
     }
 
-    pub fn venues(&self) -> BTreeSet<Option<&str>> {
+    pub fn venues(&self) -> BTreeSet<Option<String>> {
         let chosen = self.programme.halls.iter().filter(|hall| hall.table_standard().is_some());
-        chosen.map(|hall| hall.venue.as_deref()).collect()
+        chosen.map(|hall| hall.venue.clone()).collect()
     }
 
     /// Works out the change. `other_openings` are those at the same venues that this command does not change.
     pub fn plan(&self, other_openings: &[OtherOpening]) -> PlannedRepricing {
-        let standards = Standards::new(&self.programme, self.now);
+        let standards = Standards::new(&self.programme);
         let mut planned = PlannedRepricing::default();
+        let mut batch = Batch::default();
         let mut changed = Vec::new();
         let mut repriced = Vec::new();
         let mut kept = Vec::new();
@@ -134,19 +132,18 @@ impl Repricing {
                 }
             }
 
-            // Unlike an import's, this record is the purpose of the command, so its failure is an error.
-            let record = requests::record_request(standard.hall.record(change.after.clone()));
-            planned.requests.push(PlannedRequest { purpose: None, ..record });
+            batch.change_standard(standard.hall, &change);
             changed.push((standard, change));
         }
-        planned.requests.splice(..0, repriced.iter().map(requests::prices_request));
+        repriced.iter().for_each(|showing| batch.reprice(showing));
+        planned.requests = batch.into_requests(&standards);
 
         let halls = Vec::from_iter(changed.iter().map(|(standard, _)| *standard));
         planned.preview = preview::describe_repricing(&self.programme, &changed, &repriced, &kept);
         planned.repriced = repriced.len();
         planned.kept = kept.len();
         planned.notes = self.notes(&halls, &standards, other_openings);
-        planned.warnings = self.warnings(&halls, &standards);
+        planned.warnings.extend(self.warn_of_mixed_standards(&halls, &standards));
         planned.warnings.extend(structure_warnings(&changed));
         planned
     }
@@ -167,7 +164,14 @@ impl Repricing {
         });
         let bands = halls().flat_map(|hall| hall.bands.keys()).filter(|band| !band.is_empty());
 
+        let later = changed.iter().filter_map(|it| it.standard.later.first());
+
         let notes = [
+            list_with_remedy(
+                "other standard prices are stated for later, and still apply",
+                later.map(|it| format!("{} from {}", price_list(&it.prices), it.from)),
+                "to change them, state that day's prices with PATCH /v1/openings/{opening}/halls",
+            ),
             list_with_remedy(
                 "the price table omits these amounts, so they stay",
                 halls().map(|hall| price_list(&hall.inherited)).filter(|amounts| !amounts.is_empty()),
@@ -192,32 +196,22 @@ impl Repricing {
         self.encoding_notes.iter().cloned().chain(notes.into_iter().flatten()).collect()
     }
 
-    fn warnings(&self, changed: &[&HallStandard<'_>], standards: &Standards<'_>) -> Vec<String> {
+    fn warn_of_mixed_standards(
+        &self,
+        changed: &[&HallStandard<'_>],
+        standards: &Standards<'_>,
+    ) -> Option<String> {
         let described = |it: &&HallStandard<'_>| {
             format!("{} ({})", it.hall.place_name(), price_list(&it.standard.prices))
         };
         let chosen = standards.all().filter(|it| it.hall.table_standard().is_some());
         let are_mixed = self.all_halls && have_conflicting_amounts(chosen.map(|it| &it.standard.prices));
-        // A run that was interrupted just before its record leaves such a standard too, but with the table's amounts.
-        let inferred = changed.iter().filter(|it| {
-            let table = it.hall.table_standard();
-            it.standard.source == StandardSource::Repricing
-                && table.is_some_and(|table| !price_differences(&it.standard.prices, table).is_empty())
-        });
 
-        let warnings = [
-            list_with_remedy(
-                "the halls' standard prices differ, and these would all be replaced",
-                changed.iter().filter(|_| are_mixed).map(described),
-                "name the halls that you mean with --hall",
-            ),
-            list_with_remedy(
-                "these standard prices come from repricing all upcoming showings, and may be one-off prices",
-                inferred.map(described),
-                "if the showings are meant to get the table's prices, run the command without --strict",
-            ),
-        ];
-        warnings.into_iter().flatten().collect()
+        list_with_remedy(
+            "the halls' standard prices differ, and these would all be replaced",
+            changed.iter().filter(|_| are_mixed).map(described),
+            "name the halls that you mean with --hall",
+        )
     }
 }
 
@@ -278,7 +272,7 @@ fn with_new_standard(
     standard: &HallStandard<'_>,
     table: &Prices,
 ) -> Option<ScheduledShowing> {
-    if !standard.is_standard(&old.prices) {
+    if !standard.is_standard(&old.prices) || !standard.is_before_later_change(old) {
         return None;
     }
 
@@ -308,8 +302,10 @@ impl Hall {
 
     /// Returns whether `text` is this hall's `NAME` or `VENUE/NAME`.
     fn is_called(&self, text: &str) -> bool {
-        let has_name = |name: &str| hall_key(self.name_or_plan()) == hall_key(name);
-        let is_at = |venue: &str| venue_key(self.venue.as_ref()) == name_key(venue);
+        let has_name =
+            |name: &str| [self.name_or_plan(), self.shown_name()].map(hall_key).contains(&hall_key(name));
+        let is_at =
+            |venue: &str| [self.venue.as_ref(), self.shown_venue()].map(venue_key).contains(&name_key(venue));
         has_name(text) || text.split_once('/').is_some_and(|(venue, name)| is_at(venue) && has_name(name))
     }
 }
@@ -350,9 +346,9 @@ fn find_hall<'s, 'a>(
             it.hall.plan == name || (it.hall.is_called(name) && is_usual_layout(it, standards))
         }));
     let arguments = |halls: &[&HallStandard<'_>]| {
-        let argument = |it: &&HallStandard<'_>| match &it.hall.venue {
-            Some(venue) => format!("`{venue}/{}`", it.hall.name_or_plan()),
-            None => format!("`{}`", it.hall.name_or_plan()),
+        let argument = |it: &&HallStandard<'_>| match it.hall.shown_venue() {
+            Some(venue) => format!("`{venue}/{}`", it.hall.shown_name()),
+            None => format!("`{}`", it.hall.shown_name()),
         };
         short_list(BTreeSet::from_iter(halls.iter().map(argument)).into_iter())
     };

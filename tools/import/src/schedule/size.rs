@@ -27,8 +27,10 @@ pub fn check_programme_size(programme: &Programme) -> Result<(), SizeError> {
     if programme.halls.len().max(programme.showings.len()) > MAX_SHOWINGS {
         return Err(SizeError::TooMany);
     }
-    let places =
-        programme.halls.iter().flat_map(|hall| [hall.venue.as_ref(), hall.region(), hall.time_zone()]);
+    let places = programme
+        .halls
+        .iter()
+        .flat_map(|hall| [hall.venue.as_ref(), hall.shown_venue(), hall.region(), hall.time_zone()]);
     let regions = programme.showings.iter().filter_map(|showing| showing.region.as_deref());
     check_name_lengths(names_in(programme).chain(places.flatten().map(String::as_str)).chain(regions))
 }

@@ -1,17 +1,13 @@
-//! Decides which halls get a record of their standard prices.
-
-use std::collections::HashSet;
+//! Decides which halls get new standard prices.
 
 use serde::Serialize;
 use usher_events::prices::Prices;
-use usher_events::time::Timestamp;
-use usher_halls::{HallPlace, HallRecord, StandardSource};
 
+use super::Hall;
 use super::options::TablePurpose;
 use super::standards::HallStandard;
-use super::{Hall, ScheduledShowing};
 
-/// A hall's old and new standard prices. They are equal if a table confirms prices that came from a repricing.
+/// A hall's old and new standard prices.
 #[derive(Debug, Serialize, utoipa::ToSchema)]
 #[schema(as = ScheduleStandardChange)]
 pub(super) struct StandardChange {
@@ -38,26 +34,6 @@ impl StandardChange {
     }
 }
 
-impl Hall {
-    pub(super) fn record(&self, prices: Prices) -> HallRecord {
-        let place = HallPlace {
-            plan: self.plan.clone(),
-            hall: self.name_or_plan().to_owned(),
-            venue: self.venue.clone(),
-            region: self.region().cloned(),
-            time_zone: self.time_zone().cloned(),
-        };
-        let revision = self.stated.as_ref().map_or(0, |stated| stated.revision).saturating_add(1);
-        HallRecord { place, revision, prices }
-    }
-
-    /// Returns the record that keeps the hall's place while it has no showings, if the place is known.
-    pub(super) fn place_record(&self) -> Option<HallRecord> {
-        let known = self.venue.as_ref().or(self.region()).or(self.time_zone());
-        known.map(|_| HallRecord { revision: 0, ..self.record(Prices::default()) })
-    }
-}
-
 impl HallStandard<'_> {
     fn compared_with(&self, prices: &Prices) -> StandardChange {
         StandardChange {
@@ -68,10 +44,9 @@ impl HallStandard<'_> {
         }
     }
 
-    /// Returns `None` if `prices` are the stated standard already.
+    /// Returns `None` if `prices` are the standard already.
     pub(super) fn change_to(&self, prices: &Prices) -> Option<StandardChange> {
-        Some(self.compared_with(prices))
-            .filter(|change| !change.keeps_amounts() || self.standard.source == StandardSource::Repricing)
+        Some(self.compared_with(prices)).filter(|change| !change.keeps_amounts())
     }
 
     /// Returns the change that the price table makes, given its `purpose`.
@@ -79,7 +54,7 @@ impl HallStandard<'_> {
         self.change_to(self.hall.bands.get("")?).filter(|change| match purpose {
             TablePurpose::NewStandard => true,
             TablePurpose::OneOff => false,
-            TablePurpose::BandsOnly => change.before.is_empty() || change.keeps_amounts(),
+            TablePurpose::BandsOnly => change.before.is_empty(),
         })
     }
 
@@ -99,28 +74,5 @@ impl HallStandard<'_> {
 
     pub(super) fn is_confirmed_by_table(&self) -> bool {
         self.is_comparable_with_table() && self.table_difference().is_none()
-    }
-
-    /// Returns the record to add after the `repriced` showings have changed. Without a `change`, one is needed only if
-    /// no upcoming showing keeps the standard: that would otherwise count as a script's price rise.
-    pub(super) fn record_after(
-        &self,
-        change: Option<&StandardChange>,
-        repriced: &[&ScheduledShowing],
-        cancelled: &[ScheduledShowing],
-        now: Timestamp,
-    ) -> Option<HallRecord> {
-        if let Some(change) = change {
-            return Some(self.hall.record(change.after.clone()));
-        }
-        if self.standard.prices.is_empty() || repriced.iter().all(|it| self.is_standard(&it.prices)) {
-            return None;
-        }
-
-        let changed =
-            HashSet::<_>::from_iter(repriced.iter().copied().chain(cancelled).map(|it| &it.showing));
-        let is_kept =
-            self.upcoming(now).any(|it| !changed.contains(&it.showing) && self.is_standard(&it.prices));
-        (!is_kept).then(|| self.hall.record(self.standard.prices.clone()))
     }
 }

@@ -6,44 +6,33 @@ use jiff::civil::Date;
 use serde::Serialize;
 use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
-use usher_halls::{Standard, StandardSource, has_lower_amount, is_same_list, price_list};
+use usher_halls::{Standard, StandardSource, is_same_list, price_list};
 
 use super::halls::{Room, venue_key};
 use super::{Hall, Programme, ScheduledShowing};
 
 const WEEK_DAYS: i32 = 7;
 
-/// Why standard prices may not be the ones that staff expect.
+/// Standard prices that no showing of the hall's last week has. Staff may have repriced the showings without stating a
+/// new standard.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, utoipa::ToSchema)]
 #[schema(as = SchedulePriceDoubt)]
 pub(super) struct PriceDoubt {
-    /// True if they come from repricing all upcoming showings, and false if no showing of the last week has them.
-    is_from_repricing: bool,
     /// The amounts that apply.
     #[schema(example = "Prime 16.00 EUR")]
     standard: String,
-    /// The amounts before the repricing, or the most common ones of that week.
+    /// The most common amounts of that week.
     #[schema(example = "Prime 15.00 EUR")]
     other: String,
-    /// True if a repricing lowered no price and covered the hall's whole last week, which deserves only a note.
-    #[serde(skip)]
-    pub(super) is_plain_rise: bool,
 }
 
 impl std::fmt::Display for PriceDoubt {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let Self { is_from_repricing, standard, other, .. } = self;
-        if *is_from_repricing {
-            write!(
-                f,
-                "all upcoming showings were repriced, so the standard prices are now {standard} instead of {other}"
-            )
-        } else {
-            write!(
-                f,
-                "no showing of the hall's last week has its standard prices ({standard}); most have {other}"
-            )
-        }
+        let Self { standard, other } = self;
+        write!(
+            f,
+            "no showing of the hall's last week has its standard prices ({standard}); most have {other}"
+        )
     }
 }
 
@@ -62,27 +51,9 @@ impl<'a> HallStandard<'a> {
     fn new(hall: &'a Hall, mut showings: Vec<&'a ScheduledShowing>) -> Self {
         showings.sort_by_key(|it| it.starts_at);
         let stated = hall.stated.as_ref().map(|stated| stated.standard.clone());
-        let standard = stated.unwrap_or_else(|| Standard::of_plan(hall.prices.clone()));
+        let mut standard = stated.unwrap_or_else(|| Standard::of_plan(hall.prices.clone()));
+        standard.later.extend_from_slice(&hall.inherited_facts.later);
         Self { hall, standard, showings, is_current: false, doubt: None }
-    }
-
-    /// A caller without `stated` sends no history, so upcoming showings that share unknown prices count as repriced.
-    fn infer_from_showings(&mut self, now: Timestamp) {
-        if let Some(prices) = self.hall.remembered_standard.as_ref().filter(|it| self.is_in_last_week(it)) {
-            self.standard.set(self.complete(prices), StandardSource::Change);
-        }
-
-        let Some(first) = self.upcoming(now).next() else { return };
-        let is_band =
-            self.hall.bands.keys().any(|band| !band.is_empty() && self.hall.has_band(&first.prices, band));
-        let is_one_off = self.upcoming(now).count() == 1 && self.showings.len() > 1;
-        if !is_band
-            && !is_one_off
-            && !self.is_ordinary(&first.prices)
-            && self.upcoming(now).all(|it| it.prices == first.prices)
-        {
-            self.standard.set(self.complete(&first.prices), StandardSource::Repricing);
-        }
     }
 
     pub(super) fn upcoming(&self, now: Timestamp) -> impl Iterator<Item = &'a ScheduledShowing> {
@@ -127,20 +98,36 @@ impl<'a> HallStandard<'a> {
         self.hall.overrides(&self.standard.prices)
     }
 
+    /// Returns the standard prices of a business day, as a showing's overrides.
+    pub(super) fn overrides_on(&self, day: Date) -> Prices {
+        self.hall.overrides(self.standard.on(day))
+    }
+
+    /// Returns whether `overrides` give today's standard prices.
     pub(super) fn is_standard(&self, overrides: &Prices) -> bool {
         is_same_list(&self.complete(overrides), &self.complete_standard())
     }
 
-    /// Returns whether a showing has the standard prices or earlier ones, and so no band or one-off price.
+    /// Returns whether `showing` has the standard prices of its day.
+    pub(super) fn has_standard(&self, showing: &ScheduledShowing) -> bool {
+        is_same_list(&self.complete(&showing.prices), &self.complete(&self.overrides_on(showing.day())))
+    }
+
+    /// Returns whether a showing has the standard prices of any time, and so no band or one-off price.
     pub(super) fn is_ordinary(&self, overrides: &Prices) -> bool {
         self.is_standard(overrides) || self.standard.is_ordinary(&self.complete(overrides))
     }
 
-    /// Returns the upcoming showings without a band or a one-off price. Once the programme has moved on to the current
-    /// standard, a showing at an earlier one has been given it on purpose.
+    /// Returns whether a change of today's standard applies to `showing`. One that is stated for later still follows.
+    pub(super) fn is_before_later_change(&self, showing: &ScheduledShowing) -> bool {
+        self.standard.later.first().is_none_or(|later| showing.day() < later.from)
+    }
+
+    /// Returns the upcoming showings that follow a change of today's standard. Once the programme has moved on to the
+    /// current standard, a showing at an earlier one has been given it on purpose.
     pub(super) fn upcoming_at_standard(&self, now: Timestamp) -> impl Iterator<Item = &'a ScheduledShowing> {
         let first = self.showings.iter().find(|it| self.is_standard(&it.prices));
-        self.upcoming(now).filter(move |it| {
+        self.upcoming(now).filter(|it| self.is_before_later_change(it)).filter(move |it| {
             self.is_standard(&it.prices)
                 || (self.is_ordinary(&it.prices) && first.is_none_or(|first| it.starts_at < first.starts_at))
         })
@@ -163,29 +150,19 @@ impl<'a> HallStandard<'a> {
 
     /// `current` is the plan that the hall used most in its last week.
     fn find_doubt(&self, current: &Self) -> Option<PriceDoubt> {
-        let Standard { prices, source, former } = &self.standard;
-        let is_from_repricing = *source == StandardSource::Repricing;
-        let other = if is_from_repricing {
-            former.last()?.clone()
-        } else {
-            let standard = self.complete(prices);
-            let uses_standard = |hall: &Self| {
-                hall.week_until(current.last_day())
-                    .any(|it| is_same_list(&hall.complete(&it.prices), &standard))
-            };
-            if uses_standard(self) || uses_standard(current) {
-                return None;
-            }
-            current.complete(current.most_common_prices()?)
+        let standard = self.complete(&current.last_day().map(|day| self.overrides_on(day))?);
+        let uses_standard = |hall: &Self| {
+            hall.week_until(current.last_day()).any(|it| {
+                is_same_list(&hall.complete(&it.prices), &self.complete(&self.overrides_on(it.day())))
+            })
         };
+        if uses_standard(self) || uses_standard(current) {
+            return None;
+        }
 
-        // Without `stated`, the repricing itself is only a guess.
-        let is_plain_rise = is_from_repricing
-            && self.hall.stated.is_some()
-            && !former.iter().any(|before| has_lower_amount(before, prices))
-            && !self.is_in_last_week(&other);
+        let other = current.complete(current.most_common_prices()?);
         let text = |prices: &Prices| if prices.is_empty() { "-".to_owned() } else { price_list(prices) };
-        Some(PriceDoubt { is_from_repricing, standard: text(prices), other: text(&other), is_plain_rise })
+        Some(PriceDoubt { standard: text(&standard), other: text(&other) })
     }
 }
 
@@ -195,7 +172,7 @@ pub(super) type ShowingsByHall<'a> = [(&'a HallStandard<'a>, Vec<&'a ScheduledSh
 pub(super) struct Standards<'a>(BTreeMap<&'a str, BTreeMap<String, HallStandard<'a>>>);
 
 impl<'a> Standards<'a> {
-    pub(super) fn new(programme: &'a Programme, now: Timestamp) -> Self {
+    pub(super) fn new(programme: &'a Programme) -> Self {
         let mut showings = BTreeMap::<_, Vec<_>>::new();
         for showing in programme.showings.iter().filter(|showing| !showing.cancelled) {
             showings.entry((&showing.plan, venue_key(showing.venue.as_ref()))).or_default().push(showing);
@@ -204,11 +181,7 @@ impl<'a> Standards<'a> {
         let mut rooms = BTreeMap::<Room, Vec<_>>::new();
         for hall in &programme.halls {
             let own = showings.remove(&(&hall.plan, venue_key(hall.venue.as_ref()))).unwrap_or_default();
-            let mut standard = HallStandard::new(hall, own);
-            if hall.stated.is_none() && programme.is_published() {
-                standard.infer_from_showings(now);
-            }
-            rooms.entry(hall.room()).or_default().push(standard);
+            rooms.entry(hall.room()).or_default().push(HallStandard::new(hall, own));
         }
 
         let mut all = Self(BTreeMap::new());

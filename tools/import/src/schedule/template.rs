@@ -13,7 +13,7 @@ use usher_events::time::Timestamp;
 
 use super::cells::MAX_HOUR;
 use super::halls::{CURRENT_PRICES, venue_key};
-use super::names::hall_key;
+use super::names::{ShownPlaces, hall_key};
 use super::standards::Standards;
 use super::times::wall_clock;
 use super::{Hall, Programme, ScheduledShowing};
@@ -68,8 +68,8 @@ impl Templates {
 }
 
 /// Returns the halls with their standard prices as the unnamed band, so that a template does not undo a price change.
-fn with_standard_prices(programme: &Programme, now: Timestamp) -> Vec<Hall> {
-    let standards = Standards::new(programme, now);
+fn with_standard_prices(programme: &Programme) -> Vec<Hall> {
+    let standards = Standards::new(programme);
     let mut halls = programme.halls.clone();
     for hall in &mut halls {
         if let Some(prices) = standards.changed_standard(&hall.plan) {
@@ -93,7 +93,7 @@ struct Tables<'a> {
 
 impl<'a> Tables<'a> {
     fn new(programme: &'a Programme, language: TemplateLanguage, now: Timestamp) -> Self {
-        let halls = with_standard_prices(programme, now);
+        let halls = with_standard_prices(programme);
         let mut groups: Vec<Hall> = Vec::new();
         let mut group_of_plan = HashMap::new();
         for hall in halls.iter().filter(|hall| !hall.categories.is_empty()) {
@@ -288,33 +288,37 @@ fn schedule(tables: &Tables<'_>, zone: Option<&str>) -> String {
     let by_plan: HashMap<_, _> = halls.iter().map(|hall| (&hall.plan, hall)).collect();
     let mut by_name = HashMap::<_, BTreeSet<_>>::new();
     for hall in &programme.halls {
-        by_name.entry(hall_key(&hall.name)).or_default().insert((venue_key(hall.venue.as_ref()), &hall.plan));
+        for key in hall.name_keys() {
+            by_name.entry(key).or_default().insert((venue_key(hall.venue.as_ref()), &hall.plan));
+        }
     }
 
     // A hall whose name is not enough to find it is written as its plan's name.
-    let place = |plan: &String, venue: Option<&String>| {
-        let is_unique = |hall: &&&Hall| {
-            let key = hall_key(&hall.name);
-            let own = venue_key(venue);
-            let mut rivals = by_name[&key].iter().filter(|(at, _)| own.is_empty() || *at == own);
-            !key.is_empty() && rivals.all(|(_, other)| *other == plan)
-        };
-        let name = by_plan.get(plan).filter(is_unique).map_or(plan, |hall| &hall.name);
-        (venue.cloned().unwrap_or_else(|| "-".to_owned()), name.clone())
+    let hall_name = |hall: &Hall| {
+        let key = hall_key(hall.shown_name());
+        let own = venue_key(hall.venue.as_ref());
+        let is_unique = by_name.get(&key).is_some_and(|halls| {
+            let mut rivals = halls.iter().filter(|(at, _)| own.is_empty() || *at == own);
+            !key.is_empty() && rivals.all(|(_, other)| **other == hall.plan)
+        });
+        if is_unique { hall.shown_name().to_owned() } else { hall.plan.clone() }
+    };
+    let places = ShownPlaces::new(programme);
+    let place = |showing: &ScheduledShowing| {
+        let hall = places.hall(showing).map_or_else(|| showing.plan.clone(), hall_name);
+        (places.venue(showing).unwrap_or("-").to_owned(), hall)
     };
 
     let mut showings =
         Vec::from_iter(programme.showings.iter().filter(|it| !it.cancelled && it.starts_at > now));
     let at = |showing: &ScheduledShowing, time| wall_clock(time, showing.time_zone.as_deref().or(zone));
-    showings.sort_by_cached_key(|it| {
-        (business_day(at(it, it.starts_at)), place(&it.plan, it.venue.as_ref()), it.starts_at)
-    });
+    showings.sort_by_cached_key(|it| (business_day(at(it, it.starts_at)), place(it), it.starts_at));
 
     let mut rows = Vec::new();
     let mut listed = HashSet::new();
     for showing in showings {
         let start = at(showing, showing.starts_at);
-        let (venue, hall) = place(&showing.plan, showing.venue.as_ref());
+        let (venue, hall) = place(showing);
         let day = business_day(start);
         listed.insert((venue.clone(), hall.clone()));
         rows.push([
@@ -335,7 +339,8 @@ fn schedule(tables: &Tables<'_>, zone: Option<&str>) -> String {
     }
 
     for hall in &programme.halls {
-        let (venue, hall) = place(&hall.plan, hall.venue.as_ref());
+        let venue = hall.shown_venue().map_or("-", String::as_str).to_owned();
+        let hall = hall_name(hall);
         if listed.insert((venue.clone(), hall.clone())) {
             let mut row: [String; 8] = Default::default();
             (row[2], row[3]) = (venue, hall);

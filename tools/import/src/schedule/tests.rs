@@ -1,8 +1,10 @@
 mod blocks;
 mod corrections;
+mod drafts;
 mod encodings;
 mod layouts;
 mod names;
+mod overlaps;
 mod regions;
 mod season;
 mod size;
@@ -72,6 +74,13 @@ fn changes(check: &ScheduleCheck) -> Vec<String> {
         .iter()
         .map(|it| format!("{:?} {}", it.change, it.fields.join(" ")).trim().to_owned())
         .collect()
+}
+
+/// Returns the showings that `requests` change, and then those that they add.
+fn sent(requests: &[PlannedRequest]) -> Vec<Value> {
+    let batches = requests.iter().filter(|request| request.path == "/showings");
+    let lists = batches.flat_map(|request| [&request.body["change"], &request.body["add"]]);
+    lists.flat_map(|list| list.as_array().unwrap().clone()).collect()
 }
 
 fn won(amount: u64) -> Value {

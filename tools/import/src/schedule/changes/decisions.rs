@@ -48,7 +48,8 @@ impl Comparison<'_> {
     fn question(&self, old: &ScheduledShowing, new: &ScheduledShowing, row: &Placed<'_>) -> ImportError {
         let start =
             |showing: &ScheduledShowing| wall_clock(showing.starts_at, Some(&row.zone)).strftime("%F %R");
-        let place = Vec::from_iter(old.venue.iter().chain([&row.entry.hall]).map(String::as_str)).join(" · ");
+        let place =
+            Vec::from_iter(self.places.venue(old).into_iter().chain([row.entry.hall.as_str()])).join(" · ");
         let id = &old.showing;
         let seats = self.programme.sold_seats(old);
         let bookings = self.programme.bookings.get(id).map_or("unknown".to_owned(), u64::to_string);

@@ -1,7 +1,6 @@
 //! Gives a row's showing its prices: those of its band, or else the hall's standard ones.
 
 use usher_events::prices::Prices;
-use usher_halls::StandardSource;
 
 use super::{Comparison, Placed, is_same_film_in_any_format};
 use crate::files::{MappingCandidate, MappingField};
@@ -23,10 +22,9 @@ impl Comparison<'_> {
             .location
             .hall
             .filter(|hall| hall.bands.contains_key("") && !self.ignores_table_standard(showing));
-        let recorded =
-            self.standards.of(showing).filter(|it| it.standard.source != StandardSource::Repricing);
-        let has_own_prices =
-            !showing.prices.is_empty() && !recorded.is_some_and(|it| it.is_standard(&showing.prices));
+        let has_own_prices = self.standards.of(showing).map_or(!showing.prices.is_empty(), |it| {
+            !it.hall.overrides(&showing.prices).is_empty() && !it.has_standard(showing)
+        });
 
         match (row.entry.band.as_deref(), with_table) {
             (Some(band), _) if old.is_some() && self.bands.means_current(band) => {}
@@ -105,7 +103,8 @@ impl Comparison<'_> {
 
     fn apply_standard(&mut self, showing: &mut ScheduledShowing) {
         let Some(standard) = self.standards.of(showing) else { return };
-        showing.prices = standard.hall.with_own_seat_prices(standard.overrides(), &showing.prices);
+        showing.prices =
+            standard.hall.with_own_seat_prices(standard.overrides_on(showing.day()), &showing.prices);
         if let Some(doubt) = standard.doubt.as_ref().filter(|_| !standard.is_confirmed_by_table()) {
             self.warnings.add(Concern::UncertainPrices(doubt.clone()), showing);
         }

@@ -45,7 +45,7 @@ impl<'a> PurposeGuess<'a> {
         for standard in standards.all() {
             let Some(days) = rooms.get_mut(&standard.hall.room()) else { continue };
             let is_other =
-                |it: &&&ScheduledShowing| !replaced.contains(&it.showing) && standard.is_standard(&it.prices);
+                |it: &&&ScheduledShowing| !replaced.contains(&it.showing) && standard.has_standard(it);
             let others = standard.showings.iter().filter(is_other);
             days.others.extend(others.map(|it| (&standard.hall.prices, it.day())));
         }

@@ -3,14 +3,12 @@
 use std::collections::BTreeMap;
 
 use usher_events::prices::Prices;
-use usher_events::time::Timestamp;
 use usher_halls::{StatedHall, place_name, short_list};
 
 use super::PreparedHalls;
-use crate::schedule::blocks::BlockChoice;
 use crate::schedule::halls::{Halls, venue_key};
 use crate::schedule::inputs::set_prices;
-use crate::schedule::names::{hall_key, hall_slug};
+use crate::schedule::names::{hall_slug, stated_name_keys};
 use crate::schedule::next_opening::{EarlierHall, EarlierOpening};
 use crate::schedule::rows::Entry;
 use crate::schedule::{Programme, ScheduleError};
@@ -43,11 +41,11 @@ impl ScheduledHalls {
         Self(scheduled)
     }
 
-    /// Returns the keys under which a schedule may name `hall`: with its venue, and without.
+    /// Returns the keys under which a schedule may name `hall`: by its id or its new name, with its venue and without.
     fn keys(hall: &StatedHall) -> impl Iterator<Item = (String, String)> {
-        let name = hall_key(&hall.name);
         let venue = Some(venue_key(hall.venue.as_ref())).filter(|key| !key.is_empty());
-        venue.into_iter().chain([String::new()]).map(move |venue| (venue, name.clone()))
+        let venues = venue.into_iter().chain([String::new()]);
+        venues.flat_map(move |venue| stated_name_keys(hall).map(move |name| (venue.clone(), name)))
     }
 
     pub fn contains(&self, hall: &StatedHall) -> bool {
@@ -61,13 +59,11 @@ impl PreparedHalls {
         &mut self,
         scheduled: &ScheduledHalls,
         openings: Vec<EarlierOpening>,
-        single_blocks: Option<BlockChoice>,
-        now: Timestamp,
     ) -> Result<(), ScheduleError> {
         let mut offered = BTreeMap::<_, Vec<_>>::new();
         for opening in openings {
             let id = opening.id.clone();
-            for hall in opening.halls(single_blocks, &mut self.notes, now)? {
+            for hall in opening.halls() {
                 for key in ScheduledHalls::keys(&hall.stated).filter(|key| scheduled.0.contains_key(key)) {
                     offered.entry(key).or_default().push((id.clone(), hall.clone()));
                 }
@@ -106,14 +102,13 @@ impl PreparedHalls {
         // Rows with and without a venue may have named the same hall.
         let added = || self.find(Some(hall.stated.venue.as_deref().unwrap_or_default()), &hall.stated.name);
         if let Some(at) = in_draft.or_else(added) {
-            return self.update(at, hall);
+            return self.update(at, &hall.stated);
         }
 
         let EarlierHall { mut plan, stated, .. } = hall;
         set_prices(&mut plan, Prices::default());
         plan.seating.name.clone_from(&stated.name);
-        let added = self.add(&hall_slug(stated.venue.as_deref(), &stated.name), plan, stated.venue);
-        added.region = stated.region;
-        added.time_zone = stated.time_zone;
+        self.add(&hall_slug(stated.venue.as_deref(), &stated.name), plan, stated.venue.clone());
+        self.update(self.programme.halls.len() - 1, &stated);
     }
 }

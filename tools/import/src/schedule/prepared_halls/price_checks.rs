@@ -3,7 +3,6 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use usher_events::time::Timestamp;
 use usher_halls::{is_same_list, price_differences, price_list, short_list};
 
 use super::PreparedHalls;
@@ -20,16 +19,11 @@ fn bands_in<'a>(check: &'a ScheduleCheck, hall: &Hall) -> HashSet<&'a str> {
 }
 
 impl PreparedHalls {
-    pub(in crate::schedule) fn check_prices(
-        &mut self,
-        check: &ScheduleCheck,
-        purpose: Option<TablePurpose>,
-        now: Timestamp,
-    ) {
+    pub(in crate::schedule) fn check_prices(&mut self, check: &ScheduleCheck, purpose: Option<TablePurpose>) {
         self.report_doubts(check, purpose);
         self.warn_of_outdated_prices(check);
         if purpose != Some(TablePurpose::BandsOnly) {
-            self.note_inherited_amounts(check, now);
+            self.note_inherited_amounts(check);
         }
     }
 
@@ -51,8 +45,7 @@ impl PreparedHalls {
 
             let opening = hall.origin.as_deref().unwrap_or_default();
             let cause = sanitize(&format!("{} in `{opening}`: {doubt}", hall.place_name()));
-            let list = if doubt.is_plain_rise { &mut self.notes } else { &mut self.warnings };
-            list.push(format!("{cause}\n  {PRICES_REMEDY}"));
+            self.warnings.push(format!("{cause}\n  {PRICES_REMEDY}"));
         }
     }
 
@@ -74,8 +67,8 @@ impl PreparedHalls {
     }
 
     /// A concert's table with one column would otherwise sell youth tickets at a film's price, and nobody would notice.
-    fn note_inherited_amounts(&mut self, check: &ScheduleCheck, now: Timestamp) {
-        let standards = Standards::new(&self.programme, now);
+    fn note_inherited_amounts(&mut self, check: &ScheduleCheck) {
+        let standards = Standards::new(&self.programme);
         let mut halls = BTreeMap::<_, Vec<_>>::new();
         for difference in &check.table_differences {
             let Some(standard) = standards.at(&difference.plan, difference.venue.as_ref()) else { continue };

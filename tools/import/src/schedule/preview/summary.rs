@@ -2,15 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use usher_events::halls::SeatLabels;
 use usher_events::plan::Plan;
 use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
-use usher_halls::{
-    BlockScope, SeatLabels, StandardSource, named_amounts, price_differences, price_list, short_list,
-};
+use usher_halls::{BlockScope, StandardSource, named_amounts, price_differences, short_list};
 
 use crate::count_with_noun;
-use crate::schedule::blocks::{self, is_passed_on};
+use crate::schedule::blocks;
 use crate::schedule::options::TablePurpose;
 use crate::schedule::other_openings::Occupancy;
 use crate::schedule::prepared_halls::PreparedHalls;
@@ -25,13 +24,11 @@ pub(in crate::schedule) fn summary(
     check: &ScheduleCheck,
     halls: &PreparedHalls,
     options: &ScheduleOptions,
-    now: Timestamp,
 ) -> String {
-    let standards = Standards::new(&halls.programme, now);
+    let standards = Standards::new(&halls.programme);
     let imported = check.showings.iter().filter(|line| line.is_imported());
     let used = standards.group(imported.map(|line| &line.showing));
-    let blocked =
-        used.iter().flat_map(|(it, _)| blocked_seats(it.hall, &halls.plans[&it.hall.plan], options));
+    let blocked = used.iter().flat_map(|(it, _)| blocked_seats(it.hall, &halls.plans[&it.hall.plan]));
     let changes = standard_changes(check, &standards);
 
     let sections = [
@@ -82,12 +79,13 @@ fn source(showing: &ScheduledShowing, standard: &HallStandard<'_>, table_source:
         return format!("standard, from the opening `{opening}`");
     }
 
-    let text = match standard.standard.source {
-        _ if !standard.is_ordinary(&showing.prices) => "the showing's own, kept",
-        _ if !standard.is_standard(&showing.prices) => "an earlier standard, kept",
-        StandardSource::Plan => "standard, from the hall's plan",
-        StandardSource::Change => "standard, as last changed",
-        StandardSource::Repricing => "standard, from repricing all showings",
+    let is_plans =
+        standard.standard.source == StandardSource::Plan && standard.is_before_later_change(showing);
+    let text = match (standard.is_ordinary(&showing.prices), standard.has_standard(showing)) {
+        (false, _) => "the showing's own, kept",
+        (true, false) => "an earlier standard, kept",
+        (true, true) if is_plans => "standard, from the hall's plan",
+        (true, true) => "standard, as last changed",
     };
     text.to_owned()
 }
@@ -142,8 +140,7 @@ pub(super) fn changed_standards<'s>(
 ) -> Vec<String> {
     let mut halls = BTreeMap::<_, Vec<_>>::new();
     for (hall, change) in changes {
-        let differences = Some(price_differences(&change.before, &change.after)).filter(|it| !it.is_empty());
-        let amounts = differences.unwrap_or_else(|| format!("{} (confirmed)", price_list(&change.after)));
+        let amounts = price_differences(&change.before, &change.after);
         halls.entry(amounts).or_default().push(hall.place_name());
     }
 
@@ -163,7 +160,7 @@ pub(in crate::schedule) fn left_out_of_new_standard(
         return Vec::new();
     }
 
-    let standards = Standards::new(programme, now);
+    let standards = Standards::new(programme);
     let occupancy = Occupancy::new(&programme.other_openings);
     let listed = check.showings.iter().map(|line| &line.showing).chain(&check.removed);
     let listed = HashSet::<_>::from_iter(listed.map(|it| &it.showing));
@@ -198,16 +195,14 @@ pub(in crate::schedule) fn left_out_of_new_standard(
     left_out.iter().map(|what| format!("the new standard prices do not change {}", sanitize(what))).collect()
 }
 
-fn blocked_seats(hall: &Hall, plan: &Plan, options: &ScheduleOptions) -> Vec<String> {
+fn blocked_seats(hall: &Hall, plan: &Plan) -> Vec<String> {
     let mut layout = BTreeMap::from_iter(&plan.details.blocked);
     let mut lines = Vec::new();
     for block in hall.blocks() {
-        let showing = block.showing.as_deref().unwrap_or_default();
-        let effect = match (block.scope, is_passed_on(block, options.single_blocks)) {
-            (BlockScope::Layout, _) | (BlockScope::Released, false) => continue,
-            (BlockScope::Released, true) => "released by staff, so on sale in new showings".to_owned(),
-            (_, true) => "also in new showings".to_owned(),
-            (_, false) => format!("only in `{showing}`; for new showings too: --single-blocks keep"),
+        let effect = match block.scope {
+            BlockScope::Layout => continue,
+            BlockScope::Lasting => "out of service",
+            BlockScope::Released => "released by staff, so on sale in new showings",
         };
         for seat in &block.seats {
             layout.remove(&seat.seat);
@@ -218,7 +213,7 @@ fn blocked_seats(hall: &Hall, plan: &Plan, options: &ScheduleOptions) -> Vec<Str
     let labels = SeatLabels::new(plan);
     let mut by_reason = BTreeMap::<_, Vec<_>>::new();
     for (seat, reason) in layout {
-        by_reason.entry(reason).or_default().extend(labels.labelled(seat).map(|it| it.label));
+        by_reason.entry(reason).or_default().extend(labels.label(seat).map(str::to_owned));
     }
     lines.extend(by_reason.into_iter().map(|(reason, seats)| {
         format!("{}, {}: {reason} (in the plan)", hall.place_name(), short_list(seats.into_iter()))

@@ -53,9 +53,10 @@ pub(crate) fn names_in(programme: &Programme) -> impl Iterator<Item = &str> {
 
 fn repeated_names(hall: &Hall) -> impl Iterator<Item = &str> {
     let names = [&hall.plan, &hall.name].into_iter().chain(&hall.categories).chain(hall.bands.keys());
-    let stated = hall.stated.iter().map(|stated| &stated.standard.prices);
+    let standards = hall.stated.iter().map(|stated| &stated.standard);
+    let stated = standards.flat_map(|it| it.later.iter().map(|later| &later.prices).chain([&it.prices]));
     let lists = hall.bands.values().chain([&hall.prices]).chain(&hall.remembered_standard).chain(stated);
-    names.map(String::as_str).chain(lists.flat_map(type_names))
+    names.map(String::as_str).chain([hall.shown_name()]).chain(lists.flat_map(type_names))
 }
 
 /// Estimates the size of a table, which has a row for each band, category and ticket type.

@@ -1,40 +1,46 @@
 //! Tests of the blocked seats that imported showings get.
 
 use super::corrections::answered;
-use super::season::{PLAN_PRICE, kinds};
+use super::season::PLAN_PRICE;
 use super::standards::stated;
 use super::*;
-use crate::schedule::warnings::WarningKind::SingleBlock;
 
-fn with_block(scope: &str) -> Value {
+fn with_block(scope: &str, is_inferred: bool) -> Value {
     let mut opening = stated(PLAN_PRICE, &[(1, PLAN_PRICE), (2, PLAN_PRICE)]);
-    let seats = json!([{"seat": "A2", "label": "A2"}]);
-    opening["halls"][0]["stated"]["blocks"] =
-        json!([{"scope": scope, "reason": "broken", "missing_in": ["day-2"], "seats": seats}]);
+    opening["halls"][0]["stated"]["blocks"] = json!([{
+        "scope": scope, "reason": "broken", "is_inferred": is_inferred, "missing_in": ["day-2"],
+        "seats": [{"seat": "A2", "label": "A2"}],
+    }]);
     opening
 }
 
+fn paths(rows: &str, opening: &Value) -> Vec<String> {
+    answered(rows, json!({}), opening).requests.into_iter().map(|it| it.path).collect()
+}
+
 #[test]
-fn a_new_showing_gets_a_lasting_block_and_that_of_a_single_showing_only_on_request() {
-    let block = || Some(json!({"block": ["A2"], "reason": "broken"}));
-    for (scope, answer, request, notes) in [
-        ("lasting", None, block(), vec![]),
-        ("lasting", Some("release"), block(), vec![]),
-        ("layout", None, None, vec![]),
-        ("released", None, Some(json!({"free": ["A2"]})), vec![]),
-        ("one-showing", None, None, vec![]),
-        ("one-showing", Some("keep"), block(), vec![]),
-        ("last-showing", None, None, vec![SingleBlock]),
-        ("last-showing", Some("release"), None, vec![]),
-    ] {
-        let check = answered("B,1,2027-03-20,19:00", json!({"single_blocks": answer}), &with_block(scope));
-        assert_eq!(check.requests.get(1).map(|it| it.body.clone()), request, "{scope} {answer:?}");
-        assert_eq!((kinds(&check.warnings), kinds(&check.notes)), (vec![], notes), "{scope} {answer:?}");
+fn a_stated_block_needs_no_request_because_the_writer_passes_it_on() {
+    for scope in ["lasting", "layout", "released"] {
+        assert_eq!(paths("B,1,2027-03-20,19:00", &with_block(scope, false)), ["/showings"], "{scope}");
     }
 }
 
 #[test]
-fn repeating_an_interrupted_import_blocks_the_seat_where_it_was_missed() {
-    let check = answered("A,1,2027-03-01,19:00\nA,1,2027-03-02,19:00", json!({}), &with_block("lasting"));
-    assert_eq!(Vec::from_iter(check.requests.iter().map(|it| &it.path)), ["/showings/day-2/seats"]);
+fn a_block_from_an_earlier_release_is_stated_before_a_showing_is_added_to_its_hall() {
+    for (scope, facts) in [
+        ("lasting", json!({"out_of_service": [{"plan": "plan-1", "seats": ["A2"], "reason": "broken"}]})),
+        ("released", json!({"in_service": [{"plan": "plan-1", "seats": ["A2"], "unblock_plan": true}]})),
+    ] {
+        let opening = with_block(scope, true);
+        assert_eq!(paths("B,1,2027-03-20,19:00", &opening), ["/halls", "/showings"]);
+        assert_eq!(answered("B,1,2027-03-20,19:00", json!({}), &opening).requests[0].body, facts);
+        assert_eq!(paths("B,2,2027-03-20,19:00", &opening), ["/showings"]);
+    }
+}
+
+#[test]
+fn a_file_that_adds_nothing_states_an_inferred_block_only_if_a_listed_showing_lacks_it() {
+    let opening = with_block("lasting", true);
+    assert_eq!(paths("A,1,2027-03-01,19:00", &opening), [""; 0]);
+    assert_eq!(paths("A,1,2027-03-01,19:00\nA,1,2027-03-02,19:00", &opening), ["/halls"]);
 }

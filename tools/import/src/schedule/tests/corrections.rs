@@ -48,7 +48,6 @@ changed: Tue 2027-03-02 19:20-21:20  A · 1관 [bookings: 2, seats booked or hel
   end: 2027-03-02 21:00 -> 2027-03-02 21:20
 kept for its buyers: Tue 2027-03-02 19:00-21:00  B · 2관 [bookings: 2, seats booked or held: 3]
   not applied: film: B -> A
-  not applied: end: 2027-03-02 21:00 -> none
 new: Tue 2027-03-02 10:00  C · 1관
   prices: Standard 14000 KRW
 band `Morning`: the file gives it to no showing; name it in a `Band` column
@@ -97,17 +96,12 @@ fn requests_that_rely_on_a_showing_being_unsold_make_the_writer_check_it() {
     opening["halls"][1]["is_new"] = true.into();
     let file = "C,2,2027-03-02,10:00\nA,1,2027-03-02,15:10\nB,1,2027-03-02,19:10";
     let check = answered(file, json!({"remove_omitted": true, "change_showings": ["booked"]}), &opening);
-    let requests =
-        check.requests.iter().map(|it| (it.stage, it.path.as_str(), it.body["only_if_unsold"] == true));
+    assert_eq!(Vec::from_iter(check.requests.iter().map(|it| &it.path)), ["/plans/plan-2", "/showings"]);
+
+    let showings = sent(&check.requests).into_iter().map(|it| json!([it["showing"], it["only_if_unsold"]]));
     assert_eq!(
-        Vec::from_iter(requests),
-        [
-            (0, "/showings/pulled", true),
-            (1, "/showings/moved", true),
-            (1, "/showings/booked", false),
-            (2, "/plans/plan-2", false),
-            (3, "/showings/plan-2-0302-1000", false),
-        ]
+        Value::from_iter(showings),
+        json!([["booked", null], ["moved", true], ["pulled", true], ["plan-2-0302-1000", null]])
     );
 }
 
@@ -115,7 +109,8 @@ fn requests_that_rely_on_a_showing_being_unsold_make_the_writer_check_it() {
 fn a_replacement_film_does_not_inherit_the_end_but_another_format_does() {
     let opening = published(json!([showing("old", "A", 1, "02 19:00")]));
     let replaced = answered("B,1,2027-03-02,19:00", json!({}), &opening);
-    assert_eq!(replaced.requests[0].body, json!({"title": "B", "ends_at": null, "only_if_unsold": true}));
+    let change = json!({"showing": "old", "title": "B", "ends_at": null, "only_if_unsold": true});
+    assert_eq!(sent(&replaced.requests), [change]);
     assert_eq!(
         changes(&check("Film,Format,Hall,Date,Start\nA,3D,1,2027-03-02,19:00", &opening)),
         ["Changed title"]

@@ -42,3 +42,25 @@ fn an_error_about_seats_without_a_price_names_their_categories() {
     });
     assert_eq!(*check(&rows("A,2,2027-03-02,20:00"), &opening).faults[0].values, ["2관", "Prime"]);
 }
+
+#[test]
+fn a_renamed_venue_and_hall_are_found_by_either_name_and_shown_by_the_new_one() {
+    let opening = json!({"halls": [
+        {"plan": "n1", "name": "Hall 1", "hall_name": "Dolby", "venue": "North", "venue_name": "Harbour"},
+        {"plan": "s1", "name": "Hall 1", "venue": "South"},
+    ]});
+    let programme = serde_json::from_value(opening.clone()).unwrap();
+
+    for place in ["Harbour,Dolby", "harbour,1", "North,Dolby", "North,Hall 1"] {
+        let check = check(&format!("Film,Venue,Hall,Date,Start\nA,{place},2027-03-02,20:00"), &opening);
+        let added = &sent(&check.requests)[0];
+        assert_eq!([&added["plan"], &added["venue"]], ["n1", "North"], "{place}");
+
+        let preview = preview::describe(&check, &programme, &[]);
+        assert!(preview.contains("A · Harbour · Dolby"), "{preview}");
+    }
+    assert_eq!(outcome(&check(&rows("A,Dolby,2027-03-02,20:00"), &opening)), ["A n1 2027-03-02 11:00"]);
+
+    let template = corrections::templates(&opening, TemplateLanguage::En).schedule;
+    assert!(template.contains("Harbour,Dolby"), "{template}");
+}

@@ -4,15 +4,9 @@ use std::collections::BTreeSet;
 
 use clap::Parser;
 
+use super::drafts::{Arguments, earlier_opening};
 use super::*;
-use crate::schedule::next_opening::EarlierOpening;
 use crate::schedule::opening::ImportContext;
-
-#[derive(Parser)]
-struct Arguments {
-    #[command(flatten)]
-    files: ImportFiles,
-}
 
 /// Imports a showing in each of `halls`, given as `Venue/Hall`, and returns the preview.
 fn import(draft: &mut Value, earlier: Option<&Value>, halls: &[&str], day: &str, region: &str) -> String {
@@ -37,19 +31,12 @@ fn import(draft: &mut Value, earlier: Option<&Value>, halls: &[&str], day: &str,
     };
     let content = OpeningContent::from_draft(draft).unwrap();
     let prepared = context.prepare(content, ImportTarget::Draft, &files, now()).unwrap();
-    let planned = prepared.check().unwrap().plan(Vec::new()).unwrap();
+    let planned = prepared.plan(Vec::new()).unwrap();
     assert_eq!(planned.warnings, [""; 0], "--strict must accept the import");
 
     let preview = planned.import.preview.clone();
     planned.import.apply_to_draft(draft).unwrap();
     preview
-}
-
-fn earlier_opening(draft: &Value) -> EarlierOpening {
-    let content = || OpeningContent::from_draft(draft).unwrap();
-    let halls = prepared_halls::PreparedHalls::draft(content(), now()).programme.halls;
-    let stated = halls.into_iter().filter_map(|hall| hall.stated).collect();
-    EarlierOpening { id: "first".to_owned(), content: content(), stated, blocked_seats: None }
 }
 
 /// Returns the next week's venues with their regions, and the preview. Gangnam was in Seoul, and Haeundae in Busan.

@@ -23,37 +23,6 @@ pub(super) fn priced(days: &[(u8, u64)]) -> Value {
 }
 
 #[test]
-fn a_showing_gets_a_warning_if_another_opening_uses_its_venue_and_hall_at_that_time() {
-    let warned_of = |fields: Value| {
-        let mut other = showing("other", "Another film", 9, "02 19:00");
-        other["hall"] = "Screen 1".into();
-        other["venue"] = "STAR".into();
-        other.as_object_mut().unwrap().extend(fields.as_object().unwrap().clone());
-        let draft = json!({"draft": true, "other_openings": [{"opening": "spring", "showings": [other]}]});
-        let check = check("Film,Venue,Hall,Date,Start,End\nA,Star,1관,2027-03-02,19:30,21:30", &draft);
-        assert_eq!(changes(&check), ["New"], "a warning must not stop the import");
-        Vec::from_iter(check.warnings.into_iter().filter_map(|warning| warning.opening))
-    };
-    for same in [json!({}), json!({"venue": null}), json!({"ends_at": null})] {
-        assert_eq!(warned_of(same.clone()), ["spring"], "{same}");
-    }
-    let before = json!({"ends_at": "2027-03-02T10:30:00Z"});
-    for other in [json!({"venue": "Moon"}), json!({"hall": "Screen 2"}), json!({"cancelled": true}), before] {
-        assert!(warned_of(other.clone()).is_empty(), "{other}");
-    }
-}
-
-#[test]
-fn an_existing_overlap_is_reported_for_a_draft_but_not_once_it_is_published() {
-    let mut opening = priced(&[(2, PLAN_PRICE)]);
-    let other = json!({"plan": "hall-1", "starts_at": "2027-03-02T10:00:00Z"});
-    opening["other_openings"] = json!([{"opening": "spring", "showings": [other]}]);
-    assert_eq!(kinds(&answered("A,1,2027-03-02,19:00", json!({}), &opening).warnings), []);
-    opening["draft"] = true.into();
-    assert_eq!(answered("A,1,2027-03-09,19:00", json!({}), &opening).warnings[0].showings, ["day-2"]);
-}
-
-#[test]
 fn only_showings_that_start_after_the_sale_has_ended_get_that_warning() {
     let mut opening = priced(&[]);
     opening["closes_at"] = "2027-03-02T10:00:00Z".into();

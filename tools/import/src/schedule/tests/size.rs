@@ -26,6 +26,9 @@ fn with_huge_prices() -> Value {
     prices["ticket_types"] = json!([{"name": "Adult", "titles": {"ko": "a".repeat(2 * BYTES_PER_MB)}}]);
     let mut opening = published(json!([showing("first", "Dune", 1, "01 19:00")]));
     opening["showings"][0]["prices"] = prices.clone();
+    let standard = json!({"prices": prices, "source": "change", "former": [], "later": []});
+    opening["halls"][0]["stated"] =
+        json!({"plan": "plan-1", "name": "1관", "is_spare": false, "blocks": [], "standard": standard});
     opening["halls"][0]["bands"] = json!({"": prices});
     opening
 }

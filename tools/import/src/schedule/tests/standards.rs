@@ -3,7 +3,6 @@
 use super::corrections::{answered, templates};
 use super::season::{PLAN_PRICE, kinds, priced};
 use super::*;
-use crate::schedule::requests::RequestPurpose;
 use crate::schedule::warnings::WarningKind::{self, LowerPrices, OutdatedBand, UncertainPrices};
 
 /// Like `priced`, with the standard price that the server lists for the hall.
@@ -12,14 +11,14 @@ pub(super) fn stated(standard: u64, days: &[(u8, u64)]) -> Value {
     let source = if former.is_empty() { "plan" } else { "change" };
     let mut opening = priced(days);
     opening["halls"][0]["stated"] = json!({
-        "plan": "plan-1", "name": "1관", "is_spare": false, "revision": former.len(), "blocks": [],
-        "standard": {"prices": won(standard), "source": source, "former": former},
+        "plan": "plan-1", "name": "1관", "is_spare": false, "blocks": [],
+        "standard": {"prices": won(standard), "source": source, "former": former, "later": []},
     });
     opening
 }
 
 fn price_and_warnings(requests: &[PlannedRequest], warnings: &[Warning]) -> (u64, Vec<WarningKind>) {
-    let price = requests[0].body["prices"]["category_prices"]["Standard"]["amount"].as_u64();
+    let price = sent(requests)[0]["prices"]["category_prices"]["Standard"]["amount"].as_u64();
     (price.unwrap_or(PLAN_PRICE), kinds(warnings))
 }
 
@@ -29,9 +28,10 @@ fn import_with_band(band: &str, opening: &Value) -> (u64, Vec<WarningKind>) {
     price_and_warnings(&check.requests, &check.warnings)
 }
 
+/// Returns the standard prices that `requests` state, as overrides of the plan's.
 pub(super) fn recorded(requests: &[PlannedRequest]) -> Vec<Value> {
-    let records = requests.iter().filter(|request| request.purpose == Some(RequestPurpose::Record));
-    records.map(|request| request.body["details"].clone()).collect()
+    let facts = requests.iter().filter_map(|request| request.body["standard_prices"].as_array());
+    facts.flatten().map(|fact| fact["prices"].clone()).collect()
 }
 
 fn check_changes(opening: &Value, changes: ProgrammeChanges) -> ProgrammeCheck {
@@ -48,14 +48,12 @@ fn a_new_showing_gets_the_standard_however_many_showings_have_other_prices() {
 }
 
 #[test]
-fn a_repriced_or_unused_standard_gets_a_warning_with_both_amounts_unless_a_table_is_given() {
+fn an_unused_standard_gets_a_warning_with_both_amounts_unless_a_table_is_given() {
     let unused = stated(PLAN_PRICE, &[(1, PLAN_PRICE), (9, 15_000), (10, 15_000)]);
-    let mut repriced = stated(15_000, &[(8, PLAN_PRICE), (9, 15_000), (10, 15_000)]);
-    repriced["halls"][0]["stated"]["standard"]["source"] = "repricing".into();
     let without_stated = priced(&[(9, 15_000), (10, 15_000)]);
 
-    for (mut opening, price) in [(unused, PLAN_PRICE), (repriced, 15_000), (without_stated, 15_000)] {
-        assert_eq!(import_with_band("", &opening), (price, vec![UncertainPrices]));
+    for mut opening in [unused, without_stated] {
+        assert_eq!(import_with_band("", &opening), (PLAN_PRICE, vec![UncertainPrices]));
         let message = &answered("B,1,2027-03-20,19:00", json!({}), &opening).warnings[0].message;
         assert!(message.contains("14000 KRW") && message.contains("15000 KRW"), "{message}");
 
@@ -74,23 +72,37 @@ fn a_table_with_other_standard_prices_is_recorded_only_for_the_halls_in_the_file
     let opening = || stated(15_000, &[(1, 15_000)]);
 
     assert_eq!(records(opening(), 16_000, json!({})), [won(16_000)]);
-    assert_eq!(records(opening(), PLAN_PRICE, json!({})), [won(PLAN_PRICE)]);
+    assert_eq!(records(opening(), PLAN_PRICE, json!({})), [json!(Prices::default())]);
     assert!(records(opening(), 15_000, json!({})).is_empty());
     assert!(records(opening(), 16_000, json!({"one_off_prices": true})).is_empty());
-    assert!(records(priced(&[]), 16_000, json!({})).is_empty(), "a hall without `stated` must get no record");
+    assert!(
+        records(priced(&[]), 16_000, json!({})).is_empty(),
+        "a hall without `stated` must keep its standard"
+    );
 }
 
 #[test]
-fn a_scripts_repricing_gets_only_a_note_if_no_price_fell_and_the_last_week_has_left_the_old_standard() {
-    for (price, old_day, is_note) in [(15_000, 1, true), (15_000, 8, false), (13_000, 1, false)] {
-        let mut opening = stated(price, &[(old_day, PLAN_PRICE), (9, price), (10, price)]);
-        opening["halls"][0]["stated"]["standard"]["source"] = "repricing".into();
+fn a_new_showing_at_the_plans_prices_spells_them_out_if_the_writer_would_give_it_another_standard() {
+    let mut opening = stated(15_000, &[(1, 15_000)]);
+    opening["halls"][0]["bands"]["Classic"] = won(PLAN_PRICE);
+    let check = check("Film,Hall,Date,Start,Band\nB,1,2027-03-20,19:00,Classic", &opening);
+    assert_eq!(sent(&check.requests)[0]["prices"], won(PLAN_PRICE));
+}
 
-        let check = answered("B,1,2027-03-20,19:00", json!({}), &opening);
-        let (said, empty) =
-            if is_note { (check.notes, check.warnings) } else { (check.warnings, check.notes) };
-        assert_eq!((kinds(&said), kinds(&empty)), (vec![UncertainPrices], vec![]), "{price} {old_day}");
-    }
+#[test]
+fn a_standard_for_later_applies_from_its_day_and_outlasts_a_change_from_now_on() {
+    let mut opening = stated(PLAN_PRICE, &[(8, PLAN_PRICE), (21, PLAN_PRICE)]);
+    opening["halls"][0]["stated"]["standard"]["later"] =
+        json!([{"from": "2027-03-20", "prices": won(16_000)}]);
+
+    let added = sent(&answered("B,1,2027-03-19,19:00\nB,1,2027-03-20,19:00", json!({}), &opening).requests);
+    assert_eq!([&added[0]["prices"], &added[1]["prices"]], [&Value::Null, &won(16_000)]);
+
+    let change = json!([{"plan": "plan-1", "prices": won(15_000), "from_now_on": true}]);
+    let changes =
+        ProgrammeChanges { price_changes: serde_json::from_value(change).unwrap(), ..Default::default() };
+    let repriced = sent(&check_changes(&opening, changes).requests);
+    assert_eq!(repriced, [json!({"showing": "day-8", "prices": won(15_000)})]);
 }
 
 #[test]
@@ -102,7 +114,7 @@ fn a_file_without_bands_keeps_a_one_off_price_that_equals_an_earlier_standard() 
 }
 
 #[test]
-fn a_one_off_price_for_all_upcoming_showings_confirms_the_standard() {
+fn a_one_off_price_for_all_upcoming_showings_leaves_the_standard() {
     let records = |showings: &[&str]| {
         let change = json!([{"plan": "plan-1", "prices": won(0), "showings": showings}]);
         let changes =
@@ -110,7 +122,7 @@ fn a_one_off_price_for_all_upcoming_showings_confirms_the_standard() {
         recorded(&check_changes(&stated(PLAN_PRICE, &[(1, PLAN_PRICE), (2, PLAN_PRICE)]), changes).requests)
     };
     assert!(records(&["day-1"]).is_empty());
-    assert_eq!(records(&["day-1", "day-2"]), [won(PLAN_PRICE)]);
+    assert!(records(&["day-1", "day-2"]).is_empty());
 }
 
 #[test]
@@ -123,8 +135,8 @@ fn prices_from_now_on_leave_bands_and_started_showings_alone() {
         ProgrammeChanges { price_changes: serde_json::from_value(change).unwrap(), ..Default::default() };
 
     let requests = check_changes(&opening, changes).requests;
-    let repriced = requests.iter().filter(|it| it.purpose.is_none()).map(|it| &it.path);
-    assert_eq!(Vec::from_iter(repriced), ["/showings/day-2", "/showings/day-4"]);
+    assert_eq!(Vec::from_iter(requests.iter().map(|it| &it.path)), ["/showings", "/halls"]);
+    assert_eq!(Vec::from_iter(sent(&requests).iter().map(|it| &it["showing"])), ["day-2", "day-4"]);
     assert_eq!(recorded(&requests), [won(16_000)]);
 }
 
@@ -134,7 +146,7 @@ fn a_replacement_film_with_an_empty_band_gets_the_standard_and_without_the_colum
     opening["showings"][1]["prices"]["seat_prices"] = json!({"A1": {"amount": 50_000, "currency": "KRW"}});
 
     let with_column = check("Film,Hall,Date,Start,Band\nCartoon,1,2027-03-20,19:00,", &opening);
-    assert_eq!(with_column.requests[0].body["prices"], won(15_000));
+    assert_eq!(sent(&with_column.requests)[0]["prices"], won(15_000));
     assert!(answered("Cartoon,1,2027-03-20,19:00", json!({}), &opening).showings[0].keeps_own_prices);
 }
 

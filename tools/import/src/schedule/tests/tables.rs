@@ -63,7 +63,7 @@ fn a_stated_purpose_decides_prices_and_standard_and_the_difference_is_listed_wha
         ("bands_only", Value::Null, vec![], vec![OutdatedTable]),
     ] {
         let check = import(&[2], json!({purpose: true}), &with_table(&[1, 2, 3], 15_000));
-        assert_eq!(check.requests[0].body["prices"], prices, "{purpose}");
+        assert_eq!(sent(&check.requests)[0]["prices"], prices, "{purpose}");
         assert_eq!((recorded(&check.requests), kinds(&check.warnings)), (records, warnings), "{purpose}");
         assert_eq!(kinds(&check.notes), [], "{purpose}");
 
@@ -73,23 +73,16 @@ fn a_stated_purpose_decides_prices_and_standard_and_the_difference_is_listed_wha
 }
 
 #[test]
-fn a_hall_without_prices_takes_the_table_and_a_table_confirms_a_repricing_without_a_question() {
-    let mut unpriced = with_table(&[1, 2, 3], 15_000);
-    unpriced["halls"][0]["prices"] = json!({});
-    unpriced["halls"][0]["stated"]["standard"]["prices"] = json!({});
-    let mut repriced = stated(15_000, &[(1, PLAN_PRICE), (2, 15_000), (3, 15_000)]);
-    repriced["halls"][0]["stated"]["standard"]["source"] = "repricing".into();
-    repriced["halls"][0]["bands"][""] = won(15_000);
+fn a_hall_without_prices_takes_the_table_without_a_question() {
+    let mut opening = with_table(&[1, 2, 3], 15_000);
+    opening["halls"][0]["prices"] = json!({});
+    opening["halls"][0]["stated"]["standard"]["prices"] = json!({});
 
-    for opening in [unpriced, repriced] {
-        for options in [json!({}), json!({"bands_only": true})] {
-            let check = import(&[2], options, &opening);
-            assert_eq!(check.requests[0].body["prices"], won(15_000));
-            assert_eq!(recorded(&check.requests), [won(15_000)]);
-            assert!(
-                check.table_differences.is_empty() && check.notes.is_empty() && check.warnings.is_empty()
-            );
-        }
+    for options in [json!({}), json!({"bands_only": true})] {
+        let check = import(&[2], options, &opening);
+        assert_eq!(sent(&check.requests)[0]["prices"], won(15_000));
+        assert_eq!(recorded(&check.requests), [won(15_000)]);
+        assert!(check.table_differences.is_empty() && check.notes.is_empty() && check.warnings.is_empty());
     }
 }
 
