@@ -52,7 +52,7 @@ def seating(name, rows):
 class Sale:
     """One opening, as its visitors, staff and kiosk use it."""
 
-    def __init__(self, opening, opens_in=timedelta(), title=None):
+    def __init__(self, opening, week=0, opens_in=timedelta(), rehearsal=False):
         self.path, now = f"/v1/openings/{opening}", datetime.now(UTC)
         tomorrow = (now + timedelta(days=1)).isoformat()
         prices = {
@@ -65,13 +65,17 @@ class Sale:
             {"showing": "sat-gangnam", "title": "Parasite", "venue": "Gangnam", "plan": "gangnam-1"},
         ]
         schedule = {
-            "title": title or opening.capitalize(),
+            "title": opening.capitalize(),
+            "rehearsal": rehearsal,
             "opens_at": (now + opens_in).isoformat(),
             "closes_at": tomorrow,
             "policy": {"enter_within_s": 3600},
             "plans": {"gangnam-1": seating("Hall 1", "ABCDEF"), "busan-2": seating("Hall 2", "AB")},
             "details": {"gangnam-1": prices, "busan-2": prices},
-            "showings": [showing | {"starts_at": tomorrow} for showing in showings],
+            "showings": [
+                showing | {"starts_at": (now + timedelta(weeks=week, days=day)).isoformat()}
+                for showing, day in zip(showings, [1, 1, 2], strict=True)
+            ],
         }
         until("a writer", lambda: self.call("PUT", "", schedule))
         self.shop = create_key(f"shop-{opening}", "merchant")
@@ -161,9 +165,9 @@ def sell_premiere():
 
 def sell_all():
     sell_premiere()
-    Sale("encore").sell(pair_orders("fri-gangnam", 2))
-    Sale("rehearsal-1", title="A rehearsal").sell(pair_orders("fri-gangnam", 1))
-    Sale("preview", opens_in=timedelta(hours=12))
+    Sale("encore", week=1).sell(pair_orders("fri-gangnam", 2))
+    Sale("rehearsal-1", rehearsal=True).sell(pair_orders("fri-gangnam", 1))
+    Sale("preview", week=2, opens_in=timedelta(hours=12))
 
 
 if __name__ == "__main__":

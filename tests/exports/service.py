@@ -56,12 +56,13 @@ def sell(name, opens_in=timedelta()):
     now = datetime.now(UTC)
     row = {"row_number": "3", "seats": [{"seat_guid": seat, "category": "Stalls"} for seat in REFERENCES]}
     tomorrow = (now + timedelta(days=1)).isoformat()
+    hall = {"name": f"Hall of {name}", "categories": [{"name": "Stalls"}], "zones": [{"rows": [row]}]}
     opening = {
         "title": "Gala",
         "opens_at": (now + opens_in).isoformat(),
         "closes_at": tomorrow,
         "policy": {"capacity": 10},
-        "plans": {"hall": {"name": "Hall", "categories": [{"name": "Stalls"}], "zones": [{"rows": [row]}]}},
+        "plans": {"hall": hall},
         "details": {"hall": {"category_prices": {"Stalls": {"amount": 1950, "currency": "EUR"}}}},
         "showings": [{"showing": "evening", "title": "Evening", "starts_at": tomorrow, "plan": "hall"}],
     }
