@@ -17,6 +17,7 @@ const SHELL_WORD = /'([^']*)'|"((?:\\.|[^"\\])*)"|(\S+)/g;
 const ROUTE_IN_TEXT = /`(GET|PUT|POST|PATCH|DELETE) ((?:\.\.\.|\/v1)\/[^`\s]*)`(?:\s+with\s+`(\{"[^`]*\})`)?/g;
 // Skips a JSON block that directly follows another code block, because it shows a response and not a request.
 const JSON_BLOCK = /(?<!```\n)^```json\n(.*?)^```$/gms;
+const EVENT_OR_PROBLEM = /"specversion"|"urn:usher:problem:/;
 
 /** Routes in the manual that the OpenAPI description omits: a payment provider's, and those that usher's instances
  * use among themselves. */
@@ -55,6 +56,6 @@ export const routesInText = () =>
 export const bodyFragments = () =>
   PAGES.flatMap(({ page, text }) =>
     [...text.matchAll(JSON_BLOCK)]
-      .filter(([, json]) => !json.includes('"specversion"'))
+      .filter(([, json]) => !EVENT_OR_PROBLEM.test(json))
       .map(([, json]) => ({ page, body: JSON.parse(json.startsWith("{") ? json : `{${json}}`) })),
   );
