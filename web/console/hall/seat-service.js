@@ -181,13 +181,14 @@ async function endBlocks({ client, halls }, reasons) {
 }
 
 /** Seats that are blocked for another reason, such as a concert's sound desk, stay off sale.
- * @param {SeatSelection} selection @param {Block[]} blocks The hall's blocks of these seats */
-export async function putBackInService(selection, blocks) {
+ * @param {SeatSelection} selection @param {Block[]} blocks The hall's blocks of these seats
+ * @param {string} [cause] Why the dialog appears, if staff asked for something else */
+export async function putBackInService(selection, blocks, cause = "") {
   const { shell, seats } = selection;
   const reasons = [...new Set(blocks.map(({ reason }) => reason))];
   const confirmed = await confirmOpenings(selection, "free", {
     title: messages.freeFutureTitle(seatNames(seats)),
-    note: messages.freeFutureNote(reasons.join("”, “")),
+    note: `${cause} ${messages.freeFutureNote(reasons.join("”, “"))}`.trim(),
     yes: messages.putOnSale,
   });
   if (!confirmed) return;
@@ -212,8 +213,7 @@ export async function putOnSale(selection) {
     const unusable = seats.filter((seat) => blocksOn(lasting, [seat]).length > 0);
     if (unusable.length === 0) throw error;
 
-    shell.tell(errorMessage(error), true);
-    await putBackInService({ ...selection, seats: unusable }, blocksOn(lasting, unusable));
+    await putBackInService({ ...selection, seats: unusable }, blocksOn(lasting, unusable), errorMessage(error));
   } finally {
     void shell.refresh();
   }

@@ -42,13 +42,13 @@ function invalidRuleText(name, detail) {
 
 /** @param {string} path The rejected field, such as `showings[3].ends_at` @param {string} detail @returns {string} */
 function invalidFieldText(path, detail) {
-  const [, index, pathInShowing] = /^(?:showings|add|change)\[(\d+)\]\.(.+)/.exec(path) ?? [];
+  const [, index, pathInShowing] = /^showings\[(\d+)\]\.(.+)/.exec(path) ?? [];
   if (index) return messages.inShowing(Number(index) + 1, invalidFieldText(pathInShowing, detail));
   for (const [pattern, text] of CAUSES) {
     const match = pattern.exec(detail);
     if (match) return text(...match.slice(1));
   }
-  const [field, member] = path.replace(/^halls\./, "").split(/[.[]/);
+  const [field, member] = path.replace(/^(halls|(add|change)\[\d+\])\./, "").split(/[.[]/);
   if (field === "policy" && member) return invalidRuleText(member, detail);
   return lookUp(messages.fields, field) ?? messages.types.invalid;
 }

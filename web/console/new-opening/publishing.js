@@ -20,29 +20,38 @@ import { messages } from "./messages/new-opening.messages.js";
 const MAX_REQUEST_BYTES = 15 * 2 ** 20;
 
 /** Adds showings in one request, or in halves if the server finds that too large.
- * @param {Shell} shell @param {string} url @param {NewShowing[]} add @returns {Promise<{as_of: string}>} */
-async function addShowings(shell, url, add) {
+ * @param {Shell} shell @param {string} url @param {NewShowing[]} add
+ * @param {NewShowing[]} all The whole opening's, by which an error numbers its showing @returns {Promise<{as_of: string}>} */
+async function addShowings(shell, url, add, all) {
   try {
     return await shell.desk.command("PATCH", `${url}/showings`, { add });
   } catch (error) {
-    if (!(error instanceof ApiError && error.status === 413) || add.length === 1) throw error;
+    if (!(error instanceof ApiError)) throw error;
+
+    const [, index, member] = /^add\[(\d+)\](.*)/.exec(error.document.field ?? "") ?? [];
+    if (index) error.document.field = `showings[${all.indexOf(add[Number(index)])}]${member}`;
+    if (error.status !== 413 || add.length === 1) throw error;
 
     const half = Math.ceil(add.length / 2);
-    await addShowings(shell, url, add.slice(0, half));
-    return addShowings(shell, url, add.slice(half));
+    await addShowings(shell, url, add.slice(0, half), all);
+    return addShowings(shell, url, add.slice(half), all);
   }
 }
 
 /** A fact needs its venue to be known, although the showings there are added after it. @param {OpeningBody} body */
 function factsWithPlaces({ halls = {}, showings = [] }) {
-  const byPlace = groupBy(showings, ({ plan, venue }) => JSON.stringify([plan, venue]));
+  const facts = Object.values(halls).flat();
+  const plans = new Set(facts.map(({ plan }) => plan));
+  // A new name has no plan, and may be about any venue.
+  const concerned = showings.filter(({ plan }) => plans.has(plan) || plans.has(undefined));
+  const byPlace = groupBy(concerned, ({ plan, venue }) => JSON.stringify([plan, venue]));
   const places = [...byPlace.values()].map(([{ plan, venue, region, time_zone }]) => ({
     plan,
     venue,
     region,
     time_zone,
   }));
-  return Object.values(halls).flat().length > 0 ? { ...halls, places: [...places, ...(halls.places ?? [])] } : null;
+  return facts.length > 0 ? { ...halls, places: [...places, ...(halls.places ?? [])] } : null;
 }
 
 /** Creates the opening with its first showing, so that it never appears as a waiting room without seats. The other
@@ -81,7 +90,7 @@ async function publishInParts(shell, url, body, locate) {
     const keyOf = (/** @type {NewShowing} */ it) => [it.showing, it.plan, it.title, Date.parse(it.starts_at)].join();
     const known = new Set(published.showings.map(keyOf));
     const missing = later.filter((showing) => !known.has(keyOf(showing)));
-    if (missing.length > 0) response = await addShowings(shell, url, missing).catch(locate);
+    if (missing.length > 0) response = await addShowings(shell, url, missing, [first, ...later]).catch(locate);
   } catch (error) {
     throw error instanceof ApiError ? new PartialPublishError(error) : error;
   }
