@@ -105,7 +105,9 @@ test("an opening is given its round, a hall, a showing and other times; closing 
     await page.fill(`#add-showing [name=${name}]`, value);
   }
   await page.selectOption("#add-showing [name=hall]", "Annex");
-  await page.route("**/showings/annex-*", (route) => route.fulfill({ status: 404, json: { type: "urn:usher:problem:unknown-plan" } }), { times: 1 });
+  let refusals = 1;
+  await page.route("**/showings", (route) => (route.request().method() === "PATCH" && refusals-- > 0
+    ? route.fulfill({ status: 404, json: { type: "urn:usher:problem:unknown-plan" } }) : route.fallback()));
   await page.click("#add-showing [name=add]");
   await agree(page);
   await page.waitForSelector("#answer.refused");

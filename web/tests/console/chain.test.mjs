@@ -27,7 +27,6 @@ import {
   submitField,
   tempDir,
   waitForText,
-  waitUntil,
 } from "../support/index.mjs";
 
 const VENUES = { seoul: "Seoul", busan: "Busan", jeju: "Jeju" };
@@ -229,11 +228,11 @@ test("after a search has led to another venue's week, Hall returns to the device
   await closeContexts(context);
 });
 
-test("a film that is imported or moved onto the concert is noticed, also with a key that does not cover the concert", async () => {
+test("a film that is imported or moved onto the concert is refused, also with a key that does not cover the concert", async () => {
   const manager = await createApiKey(service, "jeju-weeks", "operator", ["jeju-"]);
   await assert.rejects(
     publish(LATER_WEEK, manager, "jeju-extra", [["Extra", "Jeju", 1]], "jeju-w2"),
-    /`national-lights` uses the same hall/,
+    /overlaps.*national-lights/,
   );
 
   const { showing } = await showingAt("jeju-w1", "jeju");
@@ -241,24 +240,17 @@ test("a film that is imported or moved onto the concert is noticed, also with a 
   const page = await openConsole(context, service, { screen: "change", opening: "jeju-w1", showing }, manager);
   assert.equal(await page.locator("#own-venue").count(), 0, "a key for one cinema has nothing to choose");
   await page.check("[value=postpone]");
-  for (const [hours, kind, answer] of [
-    [8, "hall-in-use", "no"],
-    [1, "other-opening", "yes"],
+  for (const [hours, refusal] of [
+    [8, /in use: Jeju · .*\(jeju-w1\)/],
+    [1, /in use: Jeju · [^(]*–\d\d:\d\d\. Choose/],
   ]) {
     await page.fill("[name=starts_at]", inSeoulTime(hours));
     await page.click("[name=change]");
     await confirmDialog(page);
-    await page.click(`dialog[open]:has([data-warning=${kind}]) [value=${answer}]`);
+    await waitForText(page, "#answer.refused", refusal);
   }
-  await waitForText(page, "#answer", "updated");
 
-  await goToScreen(page, "tonight");
-  await waitForText(page, ".overlaps", /Northern Lights.*national-lights.*Paper Moons.*jeju-w1/);
-  await assertAccessibleFullPage(page, "chain-overlap");
-  assert.equal(JSON.parse(await run(LIST_OVERLAPS, OPERATOR_KEY)).total, 1);
-  await waitUntil("the metric counts it", async () =>
-    /^usher_overlapping_showings 1$/m.test(await (await fetch(`${service.base}/metrics`)).text()),
-  );
+  assert.equal(JSON.parse(await run(LIST_OVERLAPS, OPERATOR_KEY)).total, 0);
   await closeContexts(context);
 });
 

@@ -46,7 +46,7 @@ async function download(page, name) {
   return { name: file.suggestedFilename(), mimeType: "text/csv", buffer: readFileSync(await file.path()) };
 }
 
-/** Publishes two halls from a printed schedule and a price list without seat categories.
+/** Publishes two halls at a venue of their own, from a printed schedule and a price list without seat categories.
  * @param {Page} page @param {string} opening */
 async function publishWeek(page, opening) {
   await startDraft(page, opening);
@@ -60,6 +60,7 @@ async function publishWeek(page, opening) {
   await applySchedule(page);
   await page.setInputFiles("[name=layout]", hallFile("hall.csv"));
   await page.waitForSelector(".missing-layouts", { state: "detached" });
+  for (const venue of await page.locator(".draft-hall [name=venue]").all()) await venue.fill(opening);
   await goToStep(page, "prices");
   await page.selectOption("[name=currency]", "KRW");
   const prices = [

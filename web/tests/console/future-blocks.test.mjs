@@ -1,11 +1,12 @@
 // @ts-check
-// Tests that a change to all future showings of a hall survives being interrupted.
+// Tests taking a seat out of service in all current openings of its hall, and putting it back.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   DESKTOP,
   PHONE,
+  assertAccessible,
   assertAccessibleFullPage,
   closeContexts,
   confirmDialog,
@@ -16,211 +17,173 @@ import {
   startBrowserAndService,
   waitForText,
 } from "../support/index.mjs";
-import { blockSeat, publishOpening, sellSeats, showingOf } from "./venue-fixtures.mjs";
+import { blockSeat, hallBlocks, publishOpening, sellSeats, showingOf, takeOutOfService } from "./venue-fixtures.mjs";
 
 /** @import { Page } from "playwright-core" */
 
 const { service, browser } = await startBrowserAndService();
-const SHOWINGS = ["s0", "s1", "s2", "s3", "s4", "s5", "s6", "s7"];
+const FAILURE = { status: 500, json: { type: "urn:usher:problem:internal" } };
 
-/** Each opening has a venue of its own. @param {string} opening */
-const publish = (opening) =>
-  publishOpening(
+/** Publishes the showings `s0` to `s2` of the week `VENUE-WEEK`. @param {string} venue @param {number} week */
+function publishWeek(venue, week, blocked = {}) {
+  const startOf = (/** @type {number} */ day) => inHours(5 + 24 * (3 * week + day));
+  const showings = [0, 1, 2].map((day) => showingOf(`s${day}`, "Dune", "h1", startOf(day), { venue }));
+  return publishOpening(service, `${venue}-${week}`, showings, { blocked });
+}
+
+/** Selects A1, and records the changes that the page sends. @param {string} opening */
+async function openSeat(opening, device = DESKTOP) {
+  const context = await newContext(browser, device);
+  const page = await openConsole(context, service, { screen: "hall", opening, showing: "s0", seat: "A1" });
+  /** @type {string[]} */
+  const changes = [];
+  page.on("request", (request) => request.method() === "PATCH" && changes.push(new URL(request.url()).pathname));
+  return { context, page, changes };
+}
+
+/** @param {string} opening @param {number[]} counts By showing */
+const waitForBlocked = (opening, counts) =>
+  pollOpening(
     service,
     opening,
-    SHOWINGS.map((id, at) => showingOf(id, `Film ${id}`, "h1", inHours(5 + 24 * at), { venue: opening })),
+    "/sales",
+    (/** @type {{showings: {blocked: number}[]}} */ { showings }) =>
+      showings.map(({ blocked }) => blocked).join() === counts.join(),
   );
-
-/** Opens the hall on a new device. @param {string} opening */
-async function openHall(opening, device = DESKTOP) {
-  const context = await newContext(browser, device);
-  return { context, page: await openConsole(context, service, { screen: "hall", opening, showing: "s0", seat: "A1" }) };
-}
-
-/** @param {string} opening @param {string[]} expected */
-const waitForBlockedIn = (opening, expected) =>
-  pollOpening(service, opening, "/sales", (/** @type {{showings: {showing: string, blocked: number}[]}} */ sales) =>
-    sales.showings.every(({ showing, blocked }) => blocked === Number(expected.includes(showing))),
-  );
-
-/** @param {string} opening @returns {Promise<string[]>} */
-const blockScopes = async (opening) =>
-  (await pollOpening(service, opening, "/halls")).halls[0].blocks.map((/** @type {any} */ { scope }) => scope);
-
-/** Confirms the open dialog, and closes the tab while the changes to `stalled` wait, although the browser asks first.
- * @param {Page} page @param {string[]} stalled @param {number} done How many showings are changed before those */
-async function confirmAndLeave(page, stalled, done) {
-  // Chromium would send a request that `page.route` holds back once the tab closes.
-  await page.evaluate(
-    (pattern) => {
-      const send = fetch;
-      window.fetch = (url, options) => (pattern.test(String(url)) ? new Promise(() => {}) : send(url, options));
-    },
-    new RegExp(`/showings/(${stalled.join("|")})/seats$`),
-  );
-  await confirmDialog(page);
-  await waitForText(page, "#answer", `done: ${done} of 8. Keep this page open.`);
-
-  const [question] = await Promise.all([page.waitForEvent("dialog"), page.close({ runBeforeUnload: true })]);
-  assert.equal(question.type(), "beforeunload");
-  await Promise.all([page.waitForEvent("close"), question.accept()]);
-}
-
-/** Sends the requests of a run that is interrupted after the last two showings and `reached`.
- * @param {string} opening @param {string[]} reached @param {string} seat @param {string} reason */
-async function beginRun(opening, reached, seat, reason) {
-  await service.operate("PATCH", `${opening}/showings/s7/seats`, { block: [seat], reason });
-  await blockSeat(service, opening, ["s6", ...reached], seat, reason);
-}
 
 /** @param {Page} page */
-const asksBeforeLeaving = (page) =>
-  page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
-
-test("an interrupted block is lasting although the last showing's seat is sold, and another device finishes it", async () => {
-  await publish("blocking");
-  await sellSeats(service, "blocking", "s7", ["A1"]);
-  const first = await openHall("blocking");
-  await first.page.click("[name=block-future]");
-  await first.page.fill("dialog [name=reason]", "broken");
-  await confirmAndLeave(first.page, SHOWINGS.slice(1, 5), 4);
-  await waitForBlockedIn("blocking", ["s0", "s5", "s6"]);
-  assert.deepEqual(await blockScopes("blocking"), ["lasting"]);
-
-  const { context, page } = await openHall("blocking");
-  await waitForText(page, "#unfinished-blocks", "A1: blocked in some future showings (“broken”)");
-  await assertAccessibleFullPage(page, "unfinished-block");
-  await page.click("[name=finish-block]");
+async function blockAsBroken(page) {
+  await page.click("[name=block-future]");
+  await page.fill("dialog [name=reason]", "broken");
   await confirmDialog(page);
+}
 
-  await waitForText(page, "dialog", "Not blocked in 1 showing");
-  await waitForBlockedIn("blocking", SHOWINGS.slice(0, -1));
-  await page.waitForSelector("[name=finish-block]", { state: "detached" });
-  assert.equal(await asksBeforeLeaving(page), false);
-  await closeContexts(first.context, context);
-});
+test("a broken seat takes one request for each opening, and is blocked in a showing that the API adds", async () => {
+  for (const week of [0, 1]) await publishWeek("star", week);
+  await publishWeek("other", 0);
+  await sellSeats(service, "star-1", "s2", ["A1"]);
+  const { context, page, changes } = await openSeat("star-0");
 
-test("after an interrupted release the seat stays blocked for later weeks, until another device finishes it", async () => {
-  await publish("freeing");
-  await blockSeat(service, "freeing", SHOWINGS, "A1", "broken");
-  const first = await openHall("freeing");
-  await first.page.click("[name=free-future]");
-  await confirmAndLeave(first.page, SHOWINGS.slice(3), 3);
-  await waitForBlockedIn("freeing", SHOWINGS.slice(3));
-  assert.deepEqual(await blockScopes("freeing"), ["lasting"]);
+  await blockAsBroken(page);
 
-  const { context, page } = await openHall("freeing", PHONE);
-  await waitForText(page, "#unfinished-blocks", "일부는 판매 중지(“broken”)");
-  await assertAccessibleFullPage(page, "unfinished-release-phone");
-  await page.click("[name=finish-free]");
-  await confirmDialog(page);
+  await waitForText(page, "dialog", /Not blocked in 1 showing.*Sold or held: A1/);
+  await waitForText(page, "#answer", "Blocked A1 in 5 showings");
+  assert.deepEqual(changes.sort(), ["/v1/openings/star-0/halls", "/v1/openings/star-1/halls"]);
+  await page.click("dialog [value=no]");
+  await waitForText(page, "[data-note=out-of-service]", "A1 (broken)");
+  await waitForText(page, "#seat header", "Blocked");
+  await assertAccessibleFullPage(page, "out-of-service");
 
-  await waitForBlockedIn("freeing", []);
-  assert.deepEqual(await blockScopes("freeing"), []);
-  await closeContexts(first.context, context);
-});
-
-test("a group's block, a sold seat and a single exception are not reported as unfinished", async () => {
-  await publish("ordinary");
-  await blockSeat(service, "ordinary", ["s1", "s2"], "A4", "school");
-  await sellSeats(service, "ordinary", "s3", ["A2"]);
-  await blockSeat(service, "ordinary", SHOWINGS.toSpliced(3, 1), "A2", "broken");
-  await service.operate("PATCH", "ordinary/showings/s4/seats", { free: ["A2"] });
-  // Only this seat's run was interrupted, so its notice shows that the check is over.
-  await beginRun("ordinary", SHOWINGS.slice(0, 5), "A3", "torn");
-
-  const { context, page } = await openHall("ordinary");
-
-  await waitForText(page, "#unfinished-blocks", "A3: blocked");
-  assert.equal(await page.locator("[name=finish-block]").count(), 1);
+  const { showing, ...added } = showingOf("s3", "Dune", "h1", inHours(400), { venue: "star" });
+  await service.operate("PUT", `star-1/showings/${showing}`, added);
+  await waitForBlocked("star-1", [1, 1, 0, 1]);
+  await waitForBlocked("other-0", [0, 0, 0]);
   await closeContexts(context);
 });
 
-test("blocks that staff placed on purpose are not reported, even if they reach the end of an opening", async () => {
-  await publish("deliberate");
-  const concert = [30, 54].map((hours) =>
-    showingOf(`c${hours}`, "Concert", "h1", inHours(hours + 3), { venue: "deliberate" }),
+test("an opening in which blocking or releasing fails is named, and pressing again finishes it", async () => {
+  for (const week of [0, 1]) await publishWeek("moon", week);
+  const { context, page } = await openSeat("moon-0");
+  const failOnce = async () => {
+    await page.route("**/moon-1/halls", async (route) => {
+      if (route.request().method() !== "PATCH") return route.fallback();
+      await route.fulfill(FAILURE);
+      await page.unroute("**/moon-1/halls");
+    });
+  };
+
+  await failOnce();
+  await blockAsBroken(page);
+  await waitForText(page, "#answer.refused", /Not saved in moon-1 .*Repeat the action/);
+  await waitForBlocked("moon-0", [1, 1, 1]);
+  await blockAsBroken(page);
+  await waitForText(page, "#answer", "Blocked A1 in 6 showings");
+  await waitForBlocked("moon-1", [1, 1, 1]);
+
+  await failOnce();
+  await page.click("[name=free-future]");
+  await confirmDialog(page);
+  await waitForText(page, "#answer.refused", "Not saved in moon-1");
+  assert.deepEqual(
+    await hallBlocks(service, "moon-0"),
+    ["lasting A1 broken"],
+    "its screen must still offer the release",
   );
-  await publishOpening(service, "deliberate-concert", concert);
-  await blockSeat(service, "deliberate-concert", ["c30", "c54"], "A1", "sound desk");
-  await blockSeat(service, "deliberate", ["s3", "s7"], "A2", "school");
-  // This seat was broken and repaired before, by runs that both ended.
-  await beginRun("deliberate", SHOWINGS.slice(0, 6), "A4", "broken");
-  for (const id of SHOWINGS) await service.operate("PATCH", `deliberate/showings/${id}/seats`, { free: ["A4"] });
-  await blockSeat(service, "deliberate", ["s3", "s7"], "A4", "school");
-  // Only this seat's run was interrupted, so its notice shows that the check is over.
-  await beginRun("deliberate", [], "A3", "torn");
-
-  const { context, page } = await openHall("deliberate");
-
-  await waitForText(page, "#unfinished-blocks", "A3: blocked");
-  assert.doesNotMatch(await page.innerText("#unfinished-blocks"), /sound desk|school/);
+  await page.click("[name=free-future]");
+  await confirmDialog(page);
+  for (const opening of ["moon-0", "moon-1"]) await waitForBlocked(opening, [0, 0, 0]);
+  await page.waitForSelector("[data-note=out-of-service]", { state: "detached" });
   await closeContexts(context);
 });
 
-test("the notice names the next showing that sells the seat, and stays away once it is dismissed", async () => {
-  await publish("dismissed");
-  await sellSeats(service, "dismissed", "s1", ["A4"]);
-  await beginRun("dismissed", ["s0"], "A1", "broken");
-  const { context, page } = await openHall("dismissed");
+test("freeing a seat that is out of service offers to put it back for the hall, and a group's block stays", async () => {
+  await publishWeek("nova", 0);
+  await blockSeat(service, "nova-0", ["s1"], "A1", "school");
+  await takeOutOfService(service, "nova-0", "h1", "A1");
+  const { context, page } = await openSeat("nova-0", PHONE);
+  await waitForText(page, "[data-note=out-of-service]", "사용 중지: A1 (broken)");
+  await assertAccessibleFullPage(page, "out-of-service-phone");
 
-  await waitForText(page, "#unfinished-blocks", "The next is Film s1");
-  await page.click("[name=dismiss-unfinished]");
-  await page.waitForSelector("[name=finish-block]", { state: "detached" });
+  await page.click("#seat [name=free]");
+  await waitForText(page, "dialog", /남은 모든 회차에서 A1 판매를 재개할까요\?.*한 회차에서만 판매할 수 없습니다/);
+  await assertAccessible(page, "back-in-service-phone");
+  await confirmDialog(page);
 
-  await beginRun("dismissed", ["s0"], "A2", "torn");
-  const reopened = await openConsole(context, service, { screen: "hall", opening: "dismissed", showing: "s0" });
-  await waitForText(reopened, "#unfinished-blocks", "A2: blocked");
-  assert.doesNotMatch(await reopened.innerText("#unfinished-blocks"), /broken/);
+  await waitForBlocked("nova-0", [0, 1, 0]);
   await closeContexts(context);
 });
 
-test("the device that began a run reports it, even if the last showings had the block before", async () => {
-  await publish("remembered");
-  await blockSeat(service, "remembered", ["s6", "s7"], "A1", "broken");
-  const { context, page } = await openHall("remembered");
-  await page.click("[name=block-future]");
-  await page.fill("dialog [name=reason]", "broken");
-  await confirmAndLeave(page, SHOWINGS.slice(1, 6), 3);
+test("a plan's block ends for good, except in a plan that blocks the seat for another reason", async () => {
+  await publishWeek("vega", 0, { A1: "broken" });
+  await publishWeek("vega", 1, { A1: "broken" });
+  await publishWeek("vega", 2, { A1: "sound desk" });
+  const { context, page } = await openSeat("vega-0");
 
-  const reopened = await openConsole(context, service, { screen: "hall", opening: "remembered", showing: "s0" });
+  await page.click("[name=free-future]");
+  await confirmDialog(page);
 
-  await waitForText(reopened, "#unfinished-blocks", "A1: blocked in some future showings");
+  await waitForText(page, "#answer", "Back on sale in this hall: A1");
+  for (const opening of ["vega-0", "vega-1"]) await waitForBlocked(opening, [0, 0, 0]);
+  assert.deepEqual(await hallBlocks(service, "vega-1"), ["released A1 broken"]);
+  assert.deepEqual(await hallBlocks(service, "vega-2"), ["layout A1 sound desk"]);
   await closeContexts(context);
 });
 
-test("the device that began a run reports it after its first request, on a phone without scrolling", async () => {
-  await publish("first");
-  const { context, page } = await openHall("first");
-  await page.click("[name=block-future]");
-  await page.fill("dialog [name=reason]", "broken");
-  await confirmAndLeave(page, SHOWINGS.slice(0, 7), 1);
-  await waitForBlockedIn("first", ["s7"]);
+test("a block that was inferred from an earlier release's log is stated before it is put back", async () => {
+  await publishWeek("lyra", 0);
+  await blockSeat(service, "lyra-0", ["s0", "s1", "s2"], "A1", "broken");
+  const context = await newContext(browser, DESKTOP);
+  // Nothing is inferred from what this release writes.
+  const inferred = { scope: "lasting", reason: "broken", is_inferred: true, seats: [{ seat: "A1", label: "A1" }] };
+  const { halls } = await pollOpening(service, "lyra-0", "/halls");
+  await context.route("**/lyra-0/halls*", (/** @type {import("playwright-core").Route} */ route) =>
+    route.request().method() === "GET"
+      ? route.fulfill({ json: { halls: [{ ...halls[0], blocks: [inferred] }] } })
+      : route.fallback(),
+  );
+  const page = await openConsole(context, service, { screen: "hall", opening: "lyra-0", showing: "s0", seat: "A1" });
 
-  const phone = await openConsole(context, service, { screen: "hall", opening: "first", showing: "s0" });
-  await phone.setViewportSize(PHONE.viewport);
+  await page.click("[name=free-future]");
+  await confirmDialog(page);
 
-  await waitForText(phone, "#unfinished-blocks", /A1: blocked in some future showings.*The next is Film s0/);
-  const notice = await phone.locator("#unfinished-blocks .alarm").boundingBox();
-  assert.ok(notice && notice.y >= 0 && notice.y + notice.height < PHONE.viewport.height / 2);
+  await waitForBlocked("lyra-0", [0, 0, 0]);
   await closeContexts(context);
 });
 
-test("a release in one showing is not reported after another device has finished this device's run", async () => {
-  await publish("finished");
-  const { context, page } = await openHall("finished");
-  await page.click("[name=block-future]");
-  await page.fill("dialog [name=reason]", "broken");
-  await confirmAndLeave(page, SHOWINGS.slice(1, 6), 3);
-  await blockSeat(service, "finished", SHOWINGS.slice(1, 6), "A1", "broken");
-  await service.operate("PATCH", "finished/showings/s3/seats", { free: ["A1"] });
-  // Only this seat's run was interrupted, so its notice shows that the check is over.
-  await beginRun("finished", [], "A3", "torn");
+test("moving a guest off a broken seat can take it out of service too", async () => {
+  await publishWeek("orion", 0);
+  await sellSeats(service, "orion-0", "s0", ["A1"]);
+  const { context, page } = await openSeat("orion-0");
 
-  const reopened = await openConsole(context, service, { screen: "hall", opening: "finished", showing: "s0" });
+  await page.click("#seat [name=move]");
+  await page.click("[data-seat=A2]");
+  await page.fill("#move [name=block]", "torn");
+  await page.check("[name=block-in-future]");
+  await page.click("#move .main");
+  await confirmDialog(page);
 
-  await waitForText(reopened, "#unfinished-blocks", "A3: blocked");
-  assert.doesNotMatch(await reopened.innerText("#unfinished-blocks"), /broken/);
-  assert.equal(await reopened.evaluate(() => localStorage.getItem("usher:block-runs")), "{}");
+  await waitForText(page, "#answer", "Blocked A1 in 3 showings");
+  await waitForBlocked("orion-0", [1, 1, 1]);
+  assert.deepEqual(await hallBlocks(service, "orion-0"), ["lasting A1 torn"]);
   await closeContexts(context);
 });

@@ -20,12 +20,12 @@ import {
   CONCERT_PRICE,
   SEATS,
   addedShowing,
-  blockSeat,
   dayInSeoul,
   inSeoul,
   publishOpening,
   sellSeats,
   showingOf,
+  takeOutOfService,
 } from "./venue-fixtures.mjs";
 
 const VIEW_FILLING = { status: 503, json: { type: "urn:usher:problem:view-filling", status: 503 } };
@@ -52,7 +52,7 @@ for (const number of numbers) {
   );
   await publishOpening(service, `c${number}-w1`, films);
 }
-await blockSeat(service, "c21-w1", ["film-0", "film-1"], "A3", "broken");
+await takeOutOfService(service, "c21-w1", "h2", "A3");
 await sellSeats(service, "national-lights", "c21", SEATS);
 await sellSeats(service, "national-lights", "c20", ["A1", "A2"]);
 await sellSeats(service, "national-lights", "c5", ["A1"]);

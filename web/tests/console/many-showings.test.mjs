@@ -27,8 +27,9 @@ const { service, browser } = await startBrowserAndService();
 const inDays = (/** @type {number} */ days) => inHours(24 * days);
 const numbersUpTo = (/** @type {number} */ count) => Array.from({ length: count }, (_, index) => index + 1);
 
-/** Returns the plans and showings of a cinema chain: 504 showings with 24 seats each. */
-function cinemaChain() {
+/** Returns the plans and showings of a cinema chain: 504 showings with 24 seats each.
+ * @param {number} [delayHours] Keeps them apart from those of another opening in these halls */
+function cinemaChain(delayHours = 0) {
   const {
     plans: { small },
     details,
@@ -39,14 +40,18 @@ function cinemaChain() {
         showing: `c${cinema}-h${hall}-d${day}`,
         title: `Hall ${hall}`,
         venue: `Lumen C${cinema}x`,
-        starts_at: inDays(day),
+        starts_at: inHours(24 * day + delayHours),
         plan: `hall-${hall}`,
       })),
     ),
   );
-  const perHall = (/** @type {unknown} */ value) =>
-    Object.fromEntries(numbersUpTo(HALLS_PER_CINEMA).map((hall) => [`hall-${hall}`, value]));
-  return { plans: perHall(small), details: perHall(details.small), showings };
+  const perHall = (/** @type {(hall: number) => unknown} */ value) =>
+    Object.fromEntries(numbersUpTo(HALLS_PER_CINEMA).map((hall) => [`hall-${hall}`, value(hall)]));
+  return {
+    plans: perHall((hall) => ({ ...small, name: `Hall ${hall}` })),
+    details: perHall(() => details.small),
+    showings,
+  };
 }
 
 test("an opening too large for one request is published in several, and publishing resumes on retry", async () => {
@@ -58,11 +63,15 @@ test("an opening too large for one request is published in several, and publishi
     opens_at: inDays(0.5),
     closes_at: inDays(9),
     ...halls,
-    showings: halls.showings.slice(0, 30),
+    showings: halls.showings.slice(0, 30).map((showing) => ({ ...showing, venue: `${showing.venue} annex` })),
+    halls: { out_of_service: [{ plan: "hall-2", venue: "Lumen C2x annex", seats: ["A1"], reason: "broken" }] },
   };
   // Rejects large requests with 413, as usher does when its Kafka topic accepts only small records.
   await page.route("**/v1/openings/in-parts", (/** @type {import("playwright-core").Route} */ route) =>
     route.request().postDataJSON()?.showings.length > 1 ? route.fulfill({ status: 413, json: {} }) : route.fallback(),
+  );
+  await page.route("**/in-parts/showings", (/** @type {import("playwright-core").Route} */ route) =>
+    route.request().postDataJSON()?.add.length > 10 ? route.fulfill({ status: 413, json: {} }) : route.fallback(),
   );
   const publish = async (/** @type {unknown} */ json) => {
     await page.setInputFiles(".json [type=file]", {
@@ -75,11 +84,12 @@ test("an opening too large for one request is published in several, and publishi
   await page.click(".json summary");
   await page.fill(".json [name=opening]", "in-parts");
   await publish({ ...body, showings: body.showings.with(20, { ...body.showings[20], plan: "misspelt" }) });
-  await waitForText(page, "#answer", "only partly published. It stopped at “c1-h3-d7”");
+  await waitForText(page, "#answer", /only partly published. Showing 21: The seating plan is not valid/);
   await publish(body);
   await waitForText(page, "h1", "In parts");
   const hasAllShowings = (/** @type {{showings: unknown[]}} */ { showings }) => showings.length === 30;
   await pollOpening(service, "in-parts", "", hasAllShowings);
+  await pollOpening(service, "in-parts", "/showings/c2-h2-d1/seats/A1", ({ reason }) => reason === "broken");
   await closeContexts(context);
 });
 
@@ -126,10 +136,10 @@ test("with few venues, the Dashboard shows 42 seat maps and searches all showing
 });
 
 test("the hall screen names and scrolls to the selected showing, and sells no seat of a cancelled one", async () => {
-  const chain = cinemaChain();
+  const chain = cinemaChain(2);
   const [showing, label] = ["c2-h3-d7", "Hall 3 · Lumen C2x"];
   const halls = { ...chain, showings: chain.showings.slice(0, 2 * HALLS_PER_CINEMA * DAY_COUNT) };
-  const opening = await service.schedule({ opensInS: 0, halls });
+  const opening = await service.schedule({ opensInS: 0, halls, inSameHalls: true });
   const visitor = await joinAndBook(service, opening, ["B1"], { showing });
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { screen: "hall", opening, showing, seat: "A1" });

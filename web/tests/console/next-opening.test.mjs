@@ -19,9 +19,11 @@ import {
   newContext,
   openConsole,
   pollOpening,
+  serveSources,
   startBrowserAndService,
   waitForText,
 } from "../support/index.mjs";
+import { hallBlocks, stateFacts, takeOutOfService } from "./venue-fixtures.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -42,10 +44,16 @@ async function publishWeek(venue, days, more) {
   }));
   const details = { hall: { category_prices: { All: krw(14_000) } } };
   const halls = { showings, details, closes_at: `${NEXT_YEAR}-07-01T00:00:00Z`, ...more };
-  const opening = await service.schedule({ opensInS: 0, policy: { max_seats: 7 }, halls });
+  const opening = await service.schedule({ opensInS: 0, policy: { max_seats: 7 }, halls, inSameHalls: true });
   await pollOpening(service, opening, "/showings");
   return opening;
 }
+
+/** @param {number} amount @param {string} [from] */
+const standard = (amount, from) => ({ plan: "hall", prices: { category_prices: { All: krw(amount) } }, from });
+
+/** @param {string} opening */
+const blockG8 = (opening) => takeOutOfService(service, opening, "hall", "G8");
 
 /** @param {Page} page @param {number[]} days */
 function chooseSchedule(page, days, start = "19:00") {
@@ -53,20 +61,17 @@ function chooseSchedule(page, days, start = "19:00") {
   return page.setInputFiles("[name=schedule]", csvFile("week.csv", [["Film", "Hall", "Date", "Start"], ...rows]));
 }
 
-test("the next opening has the last one's halls, rules, prices and blocked seats, and asks before repeating a showing", async () => {
+test("the next opening has the last one's halls, rules, prices and blocked seats, and skips a showing that both would sell", async () => {
   const last = await publishWeek("Star", [10, 11]);
-  for (const day of [10, 11])
-    await service.operate("PATCH", `${last}/showings/day-${day}`, {
-      prices: { category_prices: { All: krw(15_000) } },
-    });
-  await service.operate("PATCH", `${last}/showings/day-10/seats`, { block: ["G6"], reason: "a camera" });
-  await service.operate("PATCH", `${last}/showings/day-11/seats`, { block: ["G8"], reason: "broken" });
+  await stateFacts(service, last, { standard_prices: [standard(15_000), standard(16_000, `${NEXT_YEAR}-06-18`)] });
+  await service.operate("PATCH", `${last}/showings/day-11/seats`, { block: ["G6"], reason: "a camera" });
+  await blockG8(last);
   await service.operate("POST", `${last}/close`);
   await pollOpening(service, last, "", ({ state }) => state === "closed");
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { screen: "programme", opening: last });
   await page.click("[name=next-opening]");
-  await waitForText(page, "dialog", /broken.*a camera/);
+  await waitForText(page, "dialog", /^[^(]*G8 \(broken\), out of service[^(]*$/);
   await assertAccessibleFullPage(page, "next-opening-blocked", PHONE_WIDTH);
   await confirmDialog(page);
   await page.fill("#new-opening [name=id]", "second");
@@ -74,27 +79,28 @@ test("the next opening has the last one's halls, rules, prices and blocked seats
   await page.fill("[name=opens]", `${NEXT_YEAR}-06-01T10:00`);
   await page.fill("[name=closes]", `${NEXT_YEAR}-06-15T10:00`);
   await goToStep(page, "hall");
-  await chooseSchedule(page, [11, 17]);
-  await waitForText(page, "[data-warning=other-opening]", last);
+  await chooseSchedule(page, [11, 17, 18]);
+  await waitForText(page, ".schedule-result [role=alert]", last);
+  await page.click("[name=keep_showings]");
+  await page.waitForSelector("[name=extend-sale]");
   await assertAccessibleFullPage(page, "next-opening-warnings", PHONE_WIDTH);
   await page.click("[name=extend-sale]");
   await page.waitForSelector("[data-warning=after-sale-end]", { state: "detached" });
   await applySchedule(page);
   await goToStep(page, "publish");
-  await waitForText(page, "[data-step=publish] h2", "Read the warnings first");
-  await waitForText(page, ".warnings", "the standard is now All 15000 KRW instead of All 14000 KRW");
+  await waitForText(page, "[data-summary=prices]", /₩15,000.*1 showing.*₩16,000.*from a later day · 1 showing/);
+  await assertAccessibleFullPage(page, "next-opening-publish");
   await page.click("[name=publish]");
-  await waitForText(page, "dialog", "Sell this hall in two openings?");
-  await confirmDialog(page);
-
-  const { details } = await pollOpening(service, "second", "/plans/hall");
-  assert.deepEqual([details.category_prices.All, details.blocked], [krw(15_000), { G8: "broken" }]);
+  const priceOf = async (/** @type {string} */ showing) =>
+    (await pollOpening(service, "second", `/showings/${showing}`)).effective_prices.category_prices.All;
+  assert.deepEqual([await priceOf("hall-0617-1900"), await priceOf("hall-0618-1900")], [krw(15_000), krw(16_000)]);
+  assert.deepEqual(await hallBlocks(service, "second"), ["lasting G8 broken"]);
   const policyOf = async (/** @type {string} */ opening) => (await pollOpening(service, opening, "/policy")).policy;
   assert.deepEqual(await policyOf("second"), await policyOf(last));
   await closeContexts(context);
 });
 
-test("a sale that ends soon can be extended, and copies and imports warn of another opening", async () => {
+test("a sale that ends soon can be extended, and copies and imports leave out what another opening sells", async () => {
   const other = await publishWeek("Moon", [12]);
   const opening = await publishWeek("Moon", [10, 11], { closes_at: inHours(48) });
   const context = await newContext(browser, DESKTOP);
@@ -107,11 +113,12 @@ test("a sale that ends soon can be extended, and copies and imports warn of anot
   await goToScreen(page, "programme");
   await page.click("#copy-schedule summary");
   await page.click("[name=preview-copy]");
-  await waitForText(page, "[data-warning=other-opening]", other);
+  await waitForText(page, "[data-warning=hall-in-use]", other);
+  await waitForText(page, ".schedule-preview", "Skipped, the hall is in use: 1");
   await assertAccessibleFullPage(page, "copy-warnings");
   await page.click("[name=discard-schedule]");
   await chooseSchedule(page, [12, 13]);
-  await page.click("[name=skip-overlapping]");
+  await page.click("[name=keep_showings]");
   await waitForText(page, ".schedule-preview", "Skipped, as you chose: 1");
   await page.click("[name=extend-sale]");
   await page.waitForSelector("[data-warning]", { state: "detached" });
@@ -129,12 +136,12 @@ test("an import does not cancel a showing that is booked after its last check", 
   await chooseSchedule(page, [10], "14:00");
   await page.check("[name=remove-omitted]");
   await waitForText(page, ".schedule-preview", "To be cancelled: 1");
-  await page.route("**/showings/day-10", async (route) => {
-    await joinAndBook(service, opening, ["G6"], { showing: "day-10" });
+  await page.route("**/showings", async (route) => {
+    if (route.request().method() === "PATCH") await joinAndBook(service, opening, ["G6"], { showing: "day-10" });
     await route.continue();
   });
-  await applySchedule(page);
-  await waitForText(page, "#answer", /Only 0 of 2.*has just been held or booked/);
+  await page.click("[name=apply-schedule]");
+  await waitForText(page, "#answer", "has just been held or booked, so no showing was changed");
   assert.equal((await pollOpening(service, opening, "/showings/day-10")).cancelled, undefined);
   await closeContexts(context);
 });
@@ -180,13 +187,6 @@ async function publish(page) {
   await page.click("dialog:has([name=link]) [value=no]");
 }
 
-/** @param {string} opening @param {number[]} days */
-async function blockG8(opening, days) {
-  for (const day of days)
-    await service.operate("PATCH", `${opening}/showings/day-${day}/seats`, { block: ["G8"], reason: "broken" });
-  await pollOpening(service, opening, "/halls", ({ halls }) => halls[0].blocks[0]?.scope === "lasting");
-}
-
 /** @param {string} opening */
 const standardOf = async (opening) =>
   (await pollOpening(service, opening, "/halls")).halls[0].standard.prices.category_prices.All.amount;
@@ -220,8 +220,8 @@ test("a rise from now on reaches only the ticked openings, and a draft from befo
   await pollOpening(service, ticked, "/halls", ({ halls }) => halls[0].standard.source === "change");
   assert.deepEqual(await Promise.all([opening, ticked, unticked].map(standardOf)), [15_000, 15_000, 14_000]);
   await goToScreen(colleague, "rules");
-  await waitForText(colleague, "#acts", "set the standard prices: Nova");
-  await blockG8(opening, [10, 11]);
+  await waitForText(colleague, "#acts", /changed a hall or venue: standard prices of .*Nova.* from /);
+  await blockG8(opening);
 
   await page.click("[name=publish]");
   await waitForText(page, ".warnings", /₩14,000 → ₩15,000.*\(broken\)/);
@@ -230,13 +230,16 @@ test("a rise from now on reaches only the ticked openings, and a draft from befo
     await page.click(`[data-warning=origin]:has-text("${text}") [name=adopt-change]`);
   await publish(page);
   const { details } = await pollOpening(service, "nova-2", "/plans/hall");
-  assert.deepEqual([details.category_prices.All, details.blocked], [krw(15_000), { G8: "broken" }]);
+  assert.deepEqual(
+    [details.category_prices.All, await hallBlocks(service, "nova-2")],
+    [krw(15_000), ["lasting G8 broken"]],
+  );
   await closeContexts(context, colleague.context());
 });
 
 test("an imported showing gets a lasting block, and a table that is limited to it leaves the standard alone", async () => {
   const opening = await publishWeek("Vega", [10, 11]);
-  await blockG8(opening, [10, 11]);
+  await blockG8(opening);
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { screen: "programme", opening });
   await chooseSchedule(page, [12]);
@@ -319,29 +322,55 @@ test("a hall keeps its venue and time zone through a week without showings", asy
   await closeContexts(context);
 });
 
-test("a renamed hall keeps its blocked seat and its price rise", async () => {
+test("a showing that gets another plan keeps its own block, and its hall's broken seat stays out of the plan", async () => {
   const opening = await publishWeek("Lyra", [10, 11]);
-  for (const day of [10, 11])
-    await service.operate("PATCH", `${opening}/showings/day-${day}`, {
-      prices: { category_prices: { All: krw(15_000) } },
-    });
-  await blockG8(opening, [10, 11]);
+  await service.operate("PATCH", `${opening}/showings/day-10/seats`, { block: ["G6"], reason: "a camera" });
+  await blockG8(opening);
+  const { seating } = await pollOpening(service, opening, "/plans/hall");
+  seating.zones[0].rows[0].seats.push({ ...seating.zones[0].rows[0].seats[0], seat_guid: "G9" });
   const context = await newContext(browser, DESKTOP);
-  const page = await openConsole(context, service, { screen: "change", opening, showing: "day-10" });
-  await page.check("[value=plan]");
-  await waitForText(page, "[name=change]", /plan/);
-  await page.check("[value=correct]");
-  await page.fill("#changed [name=hall]", "Dolby");
-  await page.click("[name=change]");
+  const page = await openConsole(context, service, { screen: "change", opening, showing: "day-10", kind: "plan" });
 
-  await pollOpening(
-    service,
-    opening,
-    "/halls",
-    ({ halls: [hall] }) => hall.name === "Dolby" && hall.standard.source === "change",
-  );
-  assert.equal(await standardOf(opening), 15_000);
-  assert.equal((await pollOpening(service, opening, "/showings/day-10/seats/G8")).reason, "broken");
+  const buffer = Buffer.from(JSON.stringify(seating));
+  await page.setInputFiles("[name=seating]", { name: "hall.json", mimeType: "text/plain", buffer });
+  await page.click("[name=change]");
+  await confirmDialog(page);
+
+  const { plan } = await pollOpening(service, opening, "/showings/day-10", (showing) => showing.plan !== "hall");
+  assert.deepEqual((await pollOpening(service, opening, `/plans/${plan}`)).details.blocked, { G6: "a camera" });
+  await pollOpening(service, opening, "/showings/day-10/seats/G8", ({ reason }) => reason === "broken");
+  await closeContexts(context);
+});
+
+test("a draft that 0.9.0 stored keeps its blocks, and its broken seat goes out of service", async () => {
+  const opening = await publishWeek("Draco", [10, 11]);
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, service, { opening });
+  await startNext(page, "draco-2");
+  await chooseSchedule(page, [17]);
+  await applySchedule(page);
+  await blockG8(opening);
+  await serveSources(page);
+  await page.evaluate(async (url) => {
+    const { listStored, putStored } = await import(url);
+    const [draft] = await listStored("draft/");
+    const [hall] = draft.halls;
+    const block = (/** @type {string} */ seat) => ({ seats: [{ seat, label: seat }], missing_in: [] });
+    for (const name of ["outOfService", "laterPrices", "shown"]) delete hall[name];
+    delete hall.origin.hall.standard.later;
+    hall.plan.details.blocked = { G7: "a camera", G8: "broken" };
+    hall.origin.hall.blocks = [
+      { ...block("G8"), scope: "lasting", reason: "broken" },
+      { ...block("G7"), scope: "last-showing", reason: "a camera", showing: "day-11" },
+      { ...block("G6"), scope: "one-showing", reason: "school", showing: "day-10" },
+    ];
+    await putStored(`draft/${draft.key}`, draft);
+  }, "/sources/console/shell/storage.js");
+
+  await goToStep(page, "publish");
+  await publish(page);
+
+  assert.deepEqual(await hallBlocks(service, "draco-2"), ["lasting G8 broken", "layout G7 a camera"]);
   await closeContexts(context);
 });
 
@@ -358,7 +387,7 @@ test("a draft's hall that gets another layout is asked about its blocked seat ag
     ]),
   );
   await applySchedule(page);
-  await blockG8(opening, [10, 11]);
+  await blockG8(opening);
   await goToStep(page, "prices");
   await page.setInputFiles(
     "[name=prices]",
@@ -402,7 +431,7 @@ test("staff are told of a blocked seat that a new layout lacks, in a showing and
   await startNext(page, "cygnus-2");
   await chooseSchedule(page, [17]);
   await applySchedule(page);
-  await blockG8(opening, [10, 11]);
+  await blockG8(opening);
   await page.click("[name=change-layout]");
   await page.setInputFiles("[name=layout]", renamed);
   await page.waitForSelector("[name=layout]", { state: "detached" });

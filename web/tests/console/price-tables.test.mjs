@@ -23,6 +23,7 @@ import {
   startBrowserAndService,
   waitForText,
 } from "../support/index.mjs";
+import { blockSeat, hallBlocks, takeOutOfService } from "./venue-fixtures.mjs";
 
 /** @import { Page } from "playwright-core" */
 
@@ -130,17 +131,6 @@ async function fillInNextOpening(page, id) {
   await goToStep(page, "hall");
 }
 
-/** @param {string} opening @param {string} seat @param {number[]} days @param {string} reason */
-async function block(opening, seat, days, reason) {
-  for (const day of days) {
-    const { as_of: after } = await service.operate("PATCH", `${opening}/showings/hall-${day}/seats`, {
-      block: [seat],
-      reason,
-    });
-    await pollOpening(service, opening, `/halls?after=${after}`);
-  }
-}
-
 const OUTCOMES = {
   new_standard: { morning: 9_000, evening: 40_000, standard: 40_000 },
   one_off_prices: { morning: 9_000, evening: 40_000, standard: 14_000 },
@@ -244,48 +234,26 @@ test("a band that is mistyped in one row of the table is a warning below the sho
   await closeContexts(context);
 });
 
-test("a block in the last showing is a note of an import and of a copy, and stops neither", async () => {
-  await publishWeek("noted");
-  await block("noted", "B2", [12], "camera");
-  const context = await newContext(browser, DESKTOP);
-  const page = await openConsole(context, service, { screen: "programme", opening: "noted" });
-
-  await page.click("#copy-schedule summary");
-  await page.click("[name=preview-copy]");
-  await waitForText(page, "[data-note=single-block]", /B2.*will be on sale in 1 showing/);
-  await page.click("[name=discard-schedule]");
-
-  await page.click("[data-language=ko]");
-  await waitForText(page, "#copy-schedule summary", "복사");
-  await chooseSchedule(page, [["Hall 1", "19:00"]]);
-  await waitForText(page, "[data-note=single-block]", /마지막 회차.*B2/);
-  assert.equal(await page.locator(".schedule-preview [data-warning]").count(), 0);
-  await applySchedule(page);
-  await closeContexts(context);
-});
-
-test("the next opening keeps a broken seat, and puts groups' seats on sale with a note", async () => {
+test("the next opening keeps a broken seat, but not a group's seats in the last showings", async () => {
   await publishWeek("groups");
-  await block("groups", "A1", [10, 11, 12], "broken");
-  await block("groups", "B1", [10, 11], "school");
+  await takeOutOfService(service, "groups", "hall", "A1");
+  await blockSeat(service, "groups", ["hall-11", "hall-12"], "B1", "school");
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { opening: "groups" });
 
   await goToScreen(page, "new-opening");
   await page.click("[name=next-opening]");
   await waitForText(page, "dialog label:has(:checked)", "(broken)");
-  assert.equal(await page.locator("dialog label:not(:has(:checked))", { hasText: "(school)" }).count(), 1);
+  assert.equal(await page.locator("dialog label").count(), 1);
   await confirmDialog(page);
   await page.waitForSelector("[name=next-opening]", { state: "detached" });
   await fillInNextOpening(page, "groups-2");
   await chooseSchedule(page, [["Hall 1", "19:00"]]);
   await applySchedule(page);
 
-  await block("groups", "C1", [11], "choir");
   await goToStep(page, "publish");
-  for (const reason of ["school", "choir"])
-    await waitForText(page, "[data-summary=blocked] li", new RegExp(`\\(${reason}\\).*on sale in new ones`));
+  await waitForText(page, "[data-summary=blocked] li", /A1 \(broken\).*Out of service/);
   await publishDraft(page);
-  assert.deepEqual((await pollOpening(service, "groups-2", "/plans/hall")).details.blocked, { A1: "broken" });
+  assert.deepEqual(await hallBlocks(service, "groups-2"), ["lasting A1 broken"]);
   await closeContexts(context);
 });

@@ -64,7 +64,8 @@ async function fillBand(page, band, prices) {
     await page.fill(`[data-band=${band}] [data-price="${name}"]`, amount);
 }
 
-/** Publishes Hall 1 with a morning and an evening showing on Friday. @param {Page} page @param {string} opening */
+/** Publishes Hall 1 with a morning and an evening showing on Friday, at a venue of its own.
+ * @param {Page} page @param {string} opening */
 async function publishFriday(page, opening) {
   const rows = [
     ["Paper Moons", "Hall 1", FRIDAY, "09:30", "11:30", "Morning"],
@@ -72,7 +73,7 @@ async function publishFriday(page, opening) {
   ];
   await startDraft(page, opening, "Europe/Berlin");
   await page.setInputFiles("[name=plan]", hallFile("Hall 1.csv"));
-  await page.waitForSelector(".draft-hall");
+  await page.fill(".draft-hall [name=venue]", opening);
   await chooseSchedule(page, rows);
   await applySchedule(page);
   await goToStep(page, "prices");

@@ -98,9 +98,8 @@ async function publishNextWeek(page) {
   await page.fill("[name=closes]", `${LAST_DAY}T23:00`);
   await goToStep(page, "hall");
   await page.setInputFiles("[name=schedule]", csvFile("week-2.csv", WEEK_2));
-  await waitForText(page, "[data-warning=other-opening]", "week-1");
-  await page.click("[name=skip-overlapping]");
-  await page.waitForSelector("[data-warning=other-opening]", { state: "detached" });
+  await waitForText(page, ".schedule-result [role=alert]", /overlaps .*“week-1”/);
+  await page.click("[name=keep_showings]");
   await applySchedule(page);
   await publishDraft(page);
 }

@@ -194,7 +194,7 @@ test("the box office can release a hold, sell at custom prices, cancel a seat an
 
 test("prices and ticket types can be changed for all showings of a hall and reset for one", async () => {
   const halls = hallsWithTicketTypes();
-  halls.showings.push({ ...halls.showings[0], showing: "matinee" });
+  halls.showings.push({ ...halls.showings[0], showing: "matinee", starts_at: inHours(30) });
   const opening = await service.schedule({ opensInS: 0, halls });
   await pollOpening(service, opening, "/showings");
   const context = await newContext(browser, DESKTOP);
@@ -299,14 +299,13 @@ test("staff can edit a showing, add seats, postpone it in venue time, cancel it 
   };
   await page.fill('[name="titles.ko"]', "홍대 2관");
   await page.fill("[name=region]", "Seoul");
-  await waitForNewForm(() => submitField(page, "[name=hall]", "The studio"));
-  const corrected = await waitForShowing(({ plan }) => plan !== "small");
+  await page.click("[name=change]");
+  const corrected = await waitForShowing(({ region }) => region === "Seoul");
   assert.deepEqual([corrected.titles, corrected.region], [{ de: "Saal 2", ko: "홍대 2관" }, "Seoul"]);
-  assert.equal((await pollOpening(service, opening, `/plans/${corrected.plan}`)).seating.name, "The studio");
 
   await page.check("[value=plan]");
   const uploadPlanWithSeat = async (id) => {
-    const plan = { ...structuredClone(halls.plans.small), name: "The studio" };
+    const plan = { ...structuredClone(halls.plans.small), name: corrected.hall };
     plan.zones[0].rows[0].seats.push({
       seat_guid: id,
       seat_number: "7",

@@ -29,6 +29,7 @@ import {
   publishOpening,
   sellSeats,
   showingOf,
+  takeOutOfService,
 } from "./venue-fixtures.mjs";
 
 const VIEW_FILLING = { status: 503, json: { type: "urn:usher:problem:view-filling", status: 503 } };
@@ -44,6 +45,8 @@ await publishOpening(service, "jeju-w1", [
   showingOf("night", "Night <b>Ferry</b>", "h2", inSeoul(DAY, "25:10"), JEJU),
   showingOf("next-day", "Paper Moons", "h2", inSeoul(dayInSeoul(4), "12:00"), JEJU),
 ]);
+// Only a showing whose sale has ended leaves its hall to another.
+await service.operate("PATCH", "jeju-w1/showings/clash", { sale_ended: true });
 await publishOpening(service, "busan-w1", [
   showingOf("yesterday", "Old Film", "h1", inHours(-26), BUSAN),
   showingOf("soon", "Paper Moons", "h1", inHours(0.5), BUSAN),
@@ -62,6 +65,18 @@ await publishOpening(service, "busan-w2", [showingOf("soon", "Next Week", "h1", 
 await sellSeats(service, "jeju-w1", "noon", ["A1"]);
 await sellSeats(service, "national-lights", "jeju", SEATS);
 
+/** Reports the concert and the film at 20:00 as overlapping, as the log of an earlier release can have them. */
+async function reportOverlap(context) {
+  const earlier = {
+    ...showingOf("jeju", "Northern Lights", "h1", inSeoul(DAY, "19:00"), JEJU),
+    opening: "national-lights",
+  };
+  const later = { ...showingOf("clash", "Winter Train", "h1", inSeoul(DAY, "20:00"), JEJU), opening: "jeju-w1" };
+  await context.route("**/v1/overlaps*", (route) =>
+    route.fulfill({ json: { overlaps: [{ earlier, later }], total: 1 } }),
+  );
+}
+
 const card = (key) => `.day-chart [name="${key}"]`;
 const cardsIn = (page, hall) => page.locator(`[data-hall="${hall}"] button b`).allTextContents();
 const openJejusDay = (context, key, opening = "jeju-w1") =>
@@ -69,13 +84,15 @@ const openJejusDay = (context, key, opening = "jeju-w1") =>
 
 test("Programme draws a venue's day across openings, with the shares sold and the overlaps", async () => {
   const context = await newContext(browser, { ...DESKTOP, timezoneId: "America/Los_Angeles" });
+  await reportOverlap(context);
   const page = await openJejusDay(context);
-  await waitForText(page, ".day-summary", "4 showings · 5 of 16 seats sold");
+  await waitForText(page, ".day-summary", "4 showings · 5 of 12 seats sold");
   assert.deepEqual(await cardsIn(page, "Hall 1"), ["Paper Moons", "Northern Lights", "Winter Train"]);
   assert.deepEqual(await cardsIn(page, "Hall 2"), ["Night <b>Ferry</b>"], "01:10 belongs to the evening before");
   await waitForText(page, card("jeju-w1/noon"), /12:00.*25%/);
   await waitForText(page, card("national-lights/jeju"), /19:00.*Sold out.*Overlap/);
   assert.equal(await page.locator("[data-overlap]").count(), 2);
+  await waitForText(page, ".overlaps", /Northern Lights.*national-lights.*Winter Train.*jeju-w1/);
 
   const [noon, concert, clash] = await Promise.all(
     ["jeju-w1/noon", "national-lights/jeju", "jeju-w1/clash"].map((key) => page.locator(card(key)).boundingBox()),
@@ -114,8 +131,9 @@ test("on a phone the day is a list, and a showing leads to its seats and its cha
 
 test("a manager sees the concert that her key does not cover, without figures or actions", async () => {
   const context = await newContext(browser, DESKTOP);
+  await reportOverlap(context);
   const page = await openJejusDay(context, await createApiKey(service, "jeju-manager", "operator", ["jeju-"]));
-  await waitForText(page, ".day-summary", "4 showings · 1 of 12 seats sold");
+  await waitForText(page, ".day-summary", "4 showings · 1 of 8 seats sold");
   await waitForText(page, card("national-lights/jeju"), /needs another key.*Overlap/);
 
   await page.click(card("national-lights/jeju"));
@@ -228,20 +246,19 @@ test("a film that is added after midnight gets its hall's prices, its length and
 test("a seat that broke after the concert was published is off sale in an added showing, but a group's seat is not", async () => {
   const later = [5, 6, 7].map((days) => showingOf(`d${days}`, "Dune", "h1", inSeoul(dayInSeoul(days), "12:00"), JEJU));
   await publishOpening(service, "jeju-w2", later);
-  await blockSeat(service, "jeju-w2", ["d5", "d6", "d7"], "A2", "broken");
-  await blockSeat(service, "jeju-w2", ["d5"], "A3", "a school class");
+  await takeOutOfService(service, "jeju-w2", "h1", "A2");
+  await blockSeat(service, "jeju-w2", ["d6", "d7"], "A3", "a school class");
 
   const context = await newContext(browser, DESKTOP);
   const page = await openJejusDay(context, undefined, "national-lights");
   await describeShowing(page, { film: "Northern Lights", hall: "Hall 1", start: "13:00" });
   await waitForText(page, ".kept-blocks", /A2 \(broken\)$/);
   await page.click("#add-showing [name=add]");
-  await waitForText(page, "dialog [data-warning=other-opening]", "jeju-w1");
-  await waitForText(page, "dialog", /Already in this hall: .*12:00 · Paper Moons/);
-  await confirmDialog(page);
-
+  await waitForText(page, "#answer.refused", /in use: Jeju · Hall 1, .*12:00–14:00: Paper Moons \(jeju-w1\)/);
+  await page.fill("#add-showing [name=start]", "15:00");
+  await page.click("#add-showing [name=add]");
   await page.waitForSelector("#add-showing", { state: "detached" });
-  const added = await addedShowing(service, "national-lights", inSeoul(DAY, "13:00"));
+  const added = await addedShowing(service, "national-lights", inSeoul(DAY, "15:00"));
   assert.deepEqual([added.blocked, added.categoryPrices], [["A2"], { Standard: CONCERT_PRICE }]);
   await closeContexts(context);
 });

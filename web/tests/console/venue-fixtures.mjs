@@ -24,7 +24,7 @@ export function inSeoul(day, time) {
 }
 
 /** A showing of two hours. @param {string} id @param {string} title @param {string} plan @param {string} start
- * @param {{venue?: string, region?: string, titles?: object}} [more] @returns {TestShowing} */
+ * @param {{venue?: string, region?: string, titles?: object, shares_hall?: boolean, ends_at?: string}} [more] @returns {TestShowing} */
 export const showingOf = (id, title, plan, start, more) => ({
   showing: id,
   title,
@@ -37,7 +37,12 @@ export const showingOf = (id, title, plan, start, more) => ({
 
 /** Publishes an opening whose plan `h1` is "Hall 1", and so on. Each hall has one row of `SEATS`.
  * @param {RunningService} service @param {string} opening @param {TestShowing[]} showings */
-export async function publishOpening(service, opening, showings, { price = FILM_PRICE, category = "Standard" } = {}) {
+export async function publishOpening(
+  service,
+  opening,
+  showings,
+  { price = FILM_PRICE, category = "Standard", blocked = {} } = {},
+) {
   const seats = SEATS.map((seat) => ({ seat_guid: seat, seat_number: seat.slice(1), category }));
   const byPlan = (/** @type {(plan: string) => object} */ value) =>
     Object.fromEntries(showings.map(({ plan }) => [plan, value(plan)]));
@@ -52,7 +57,7 @@ export async function publishOpening(service, opening, showings, { price = FILM_
       categories: [{ name: category }],
       zones: [{ rows: [{ row_number: "A", seats }] }],
     })),
-    details: byPlan(() => ({ category_prices: { [category]: price } })),
+    details: byPlan(() => ({ category_prices: { [category]: price }, blocked })),
     showings,
   });
   await pollOpening(service, opening, `/showings?after=${asOf}`);
@@ -77,6 +82,26 @@ export async function blockSeat(service, opening, showings, seat, reason) {
     const { as_of: asOf } = await service.operate("PATCH", path, { block: [seat], reason });
     await pollOpening(service, opening, `/halls?after=${asOf}`);
   }
+}
+
+/** States facts about halls, and waits until they can be read.
+ * @param {RunningService} service @param {string} opening @param {object} facts */
+export async function stateFacts(service, opening, facts) {
+  const { as_of: asOf } = await service.operate("PATCH", `${opening}/halls`, facts);
+  await pollOpening(service, opening, `/halls?after=${asOf}`);
+}
+
+/** @param {RunningService} service @param {string} opening @param {string} plan @param {string} seat */
+export const takeOutOfService = (service, opening, plan, seat, reason = "broken") =>
+  stateFacts(service, opening, { out_of_service: [{ plan, seats: [seat], reason }] });
+
+/** The blocks of an opening's first hall, or that at `venue`, such as `lasting A1 broken`.
+ * @param {RunningService} service @param {string} opening @param {string} [venue] @returns {Promise<string[]>} */
+export async function hallBlocks(service, opening, venue) {
+  /** @type {{halls: import("../../console/schedule/stated-halls.js").StatedHall[]}} */
+  const { halls } = await pollOpening(service, opening, "/halls", (body) => body.halls.length > 0);
+  const blocks = halls.find((hall) => !venue || hall.venue === venue)?.blocks ?? [];
+  return blocks.flatMap(({ scope, seats, reason }) => seats.map(({ seat }) => `${scope} ${seat} ${reason}`)).sort();
 }
 
 /** Waits for the showing that starts at `start`, and returns it with its blocked seats and its category prices.

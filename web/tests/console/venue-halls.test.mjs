@@ -21,6 +21,7 @@ import {
   submitField,
   waitForText,
 } from "../support/index.mjs";
+import { blockSeat, hallBlocks, stateFacts, takeOutOfService } from "./venue-fixtures.mjs";
 
 /** @import { Page } from "playwright-core" */
 
@@ -79,15 +80,6 @@ const publishWeek = (opening, venue, { rowCount = 2, zone = "Asia/Seoul", blocke
     })),
   });
 
-/** @param {string} opening @param {string} seat @param {number[]} days @param {string} reason */
-async function block(opening, seat, days, reason) {
-  for (const day of days) {
-    const body = { block: [seat], reason };
-    const { as_of: after } = await service.operate("PATCH", `${opening}/showings/day-${day}/seats`, body);
-    await pollOpening(service, opening, `/halls?after=${after}`);
-  }
-}
-
 /** Starts a draft with a concert in hall 1 of each venue. @param {string} id @param {string[]} venues */
 async function startConcert(id, venues) {
   const context = await newContext(browser, DESKTOP);
@@ -122,8 +114,8 @@ async function concertAt(opening, venue) {
 test("a national opening gets the venues' halls and broken seats, but not their prices or group blocks", async () => {
   await publishWeek("jeju-w11", "Jeju");
   await publishWeek("perth-w11", "Perth", { rowCount: 3, zone: "Australia/Perth" });
-  await block("jeju-w11", "A1", [10, 11, 12], "broken");
-  await block("jeju-w11", "B1", [10, 11], "school");
+  await takeOutOfService(service, "jeju-w11", "hall", "A1");
+  await blockSeat(service, "jeju-w11", ["day-11", "day-12"], "B1", "school");
   const { context, page } = await startConcert("national-lights", ["JEJU", "Perth"]);
 
   await assertAccessibleFullPage(page, "venue-halls");
@@ -133,13 +125,10 @@ test("a national opening gets the venues' halls and broken seats, but not their 
   await setConcertPrice(page);
 
   // Only the seats that break meanwhile concern the draft, and not a venue's new prices.
-  await block("jeju-w11", "A2", [11, 12], "torn");
-  await block("perth-w11", "C5", [11, 12], "wet");
-  for (const day of [10, 11, 12])
-    await service.operate("PATCH", `perth-w11/showings/day-${day}`, {
-      prices: { category_prices: { Standard: krw(15_000) } },
-    });
-  await pollOpening(service, "perth-w11", "/halls", ({ halls }) => halls[0].standard.source === "repricing");
+  await takeOutOfService(service, "jeju-w11", "hall", "A2", "torn");
+  await takeOutOfService(service, "perth-w11", "hall", "C5", "wet");
+  const prices = { category_prices: { Standard: krw(15_000) } };
+  await stateFacts(service, "perth-w11", { standard_prices: [{ plan: "hall", prices }] });
   await goToStep(page, "publish");
   assert.equal(await page.locator("[data-warning=origin]").count(), 2);
   await assertAccessibleFullPage(page, "venue-halls-publish");
@@ -148,12 +137,12 @@ test("a national opening gets the venues' halls and broken seats, but not their 
 
   const jeju = await concertAt("national-lights", "Jeju");
   assert.deepEqual([jeju.hall, jeju.region], ["Hall 1", "South"]);
-  assert.deepEqual(jeju.details.blocked, { A1: "broken", A2: "torn" });
+  assert.deepEqual(await hallBlocks(service, "national-lights", "Jeju"), ["lasting A1 broken", "lasting A2 torn"]);
   assert.deepEqual(jeju.details.category_prices, { Standard: krw(40_000) });
   assert.deepEqual(jeju.details.ticket_types ?? [], []);
 
   const perth = await concertAt("national-lights", "Perth");
-  assert.deepEqual(perth.details.blocked, { C5: "wet" });
+  assert.deepEqual(await hallBlocks(service, "national-lights", "Perth"), ["lasting C5 wet"]);
   assert.equal(Date.parse(perth.starts_at), Date.parse(`${NEXT_YEAR}-06-20T19:00:00+08:00`));
   await closeContexts(context);
 });
