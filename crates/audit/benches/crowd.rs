@@ -90,7 +90,10 @@ impl<R: FnMut(&[StoredRecord])> LogGenerator<R> {
             (OpeningId::new(&format!("evening-{nth}")).unwrap(), 0, Hash::default());
         let hall = json!({"seating": halls::one_row(&halls::numbered("s", 0..SEATS_PER_SHOWING as usize))});
         let showings: Vec<_> = (0..(buyers * 2).div_ceil(SEATS_PER_SHOWING))
-            .map(|nth| json!({"showing": format!("show-{nth}"), "title": "Show", "starts_at": START_TIME.plus_s(86_400), "plan": "arena"}))
+            .map(|show| {
+                json!({"showing": format!("show-{show}"), "title": "Show", "venue": format!("Arena {nth}"),
+                       "starts_at": START_TIME.plus_s(86_400 + show * 3_600), "plan": "arena"})
+            })
             .collect();
         let scheduled = json!({"at": START_TIME.0, "title": "Show", "opens_at": START_TIME.0, "drains_at": null, "closes_at": START_TIME.plus_s(86_400),
             "policy": {"capacity": SEAT_WINDOW_CAPACITY}, "seed_commitment": commitment(&SEED), "draw_key_id": "a",

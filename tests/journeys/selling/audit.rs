@@ -5,8 +5,11 @@ use std::process::Command;
 
 use reqwest::Method;
 use serde_json::{Value, json};
+use usher_events::ids::Hash;
 use usher_log::embedded::{Appended, EmbeddedLog, Frames};
-use usher_testing::{ApiClient, Process, Visitor, binary, until};
+use usher_log::partition::partition_of;
+use usher_log::record::chain;
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, binary, until};
 use uuid::Uuid;
 
 use crate::selling::embedded::environment;
@@ -211,4 +214,72 @@ async fn audit_watch_reports_a_rule_violation_in_metrics_logs_and_exit_code() {
     }
     let (code, printed) = run_audit(&tampered_log, "check").await;
     assert!(code == 1 && printed.starts_with("A RULE WAS BROKEN"), "{printed}");
+}
+
+/// Copies a log as if a faulty writer had put the opening `guest` into the hall of `host`. The hash chain stays intact.
+fn write_log_with_one_hall(from: &Path, to: &Path, host: &str, guest: &str) {
+    let mut frames = Frames::open(from).unwrap();
+    let log = EmbeddedLog::open_partial(to, 4).unwrap();
+    let mut head = Hash::default();
+    while let Some(Appended { partition, mut records }) = frames.next_append().unwrap() {
+        for record in records.iter_mut().map(|stored| &mut stored.record) {
+            let Some(opening) = record.key.as_ref().filter(|key| key.as_str() == guest) else { continue };
+            let text = String::from_utf8(record.value.to_vec()).unwrap();
+            record.value =
+                text.replace(&format!("Hall of {guest}"), &format!("Hall of {host}")).into_bytes().into();
+            head = chain(&head, opening, &record.value, &record.headers);
+            record.headers.chain = head;
+        }
+        log.restore(&[Appended { partition, records }]).unwrap();
+    }
+}
+
+#[tokio::test]
+async fn a_seat_sold_by_openings_of_two_partitions_fails_check_watch_and_both_reports() {
+    let _permit = machine::light_permit().await;
+    let dir = tempfile::tempdir().unwrap();
+    let mut usher = Process::start(&["serve"], &environment(&dir));
+    usher.ready().await;
+
+    let partition = |name: &str| partition_of(&name.parse().unwrap(), 4);
+    let guest =
+        (0..).map(|nth| format!("guest-{nth}")).find(|it| partition(it) != partition("host")).unwrap();
+    let openings = ["host", &guest, "other"].map(|name| ApiClient::new(vec![usher.url()], usher.url(), name));
+    for api in &openings {
+        api.schedule_in(600, 2, 10).await;
+    }
+    for api in &openings {
+        let hold = Uuid::new_v4();
+        for (path, body) in [
+            (format!("/holds/{hold}"), json!({"showing": "evening", "seats": ["S1"]})),
+            (format!("/bookings/{}", Uuid::new_v4()), json!({"hold": hold, "payment_reference": "cash"})),
+        ] {
+            assert_eq!(api.command(Method::PUT, &path, OPERATOR_KEY, Some(body)).await.status, 201);
+        }
+    }
+    usher.stop().await;
+    assert_eq!(run_audit(dir.path(), "check --strict").await.0, 0);
+
+    let log = dir.path().join("one-hall.usher");
+    write_log_with_one_hall(&dir.path().join("log.usher"), &log, "host", &guest);
+    let finding = format!("seat S1 was booked in both host/evening and {guest}/evening");
+    for words in ["check", "check --opening host"] {
+        let (code, printed) = run_audit(&log, words).await;
+        assert!(code == 1 && printed.contains(&finding), "{words}: {printed}");
+        assert_eq!(printed.matches("  BROKEN  ").count(), 1, "{printed}");
+    }
+
+    let page = dir.path().join("audit.html");
+    for (opening, is_concerned) in [("host", true), (&guest, true), ("other", false)] {
+        let (code, printed) =
+            run_audit(&log, &format!("report --opening {opening} --html {}", page.display())).await;
+        assert_eq!(code, i32::from(is_concerned), "{opening}: {printed}");
+        assert_eq!(std::fs::read_to_string(&page).unwrap().contains(&finding), is_concerned, "{opening}");
+    }
+
+    let mut watching =
+        Process::start(&["audit", "watch", "--log", &log.display().to_string()], &environment(&dir));
+    watching.logged(&finding).await;
+    watching.signal("TERM");
+    assert_eq!(watching.exited().await, Some(1), "{}", watching.output());
 }

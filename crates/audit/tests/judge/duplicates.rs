@@ -2,7 +2,9 @@
 
 use usher_audit::rule_checker::overlaps::overlapping_showings;
 use usher_audit::rule_checker::{DuplicateShowings, RecordedEvent, RuleChecker};
+use usher_events::event::ShowingAdded;
 use usher_events::ids::{OpeningId, Ticket};
+use usher_log::record::encode;
 use usher_opening::{Command, ShowingPatch};
 use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, shop, staff};
 
@@ -138,14 +140,27 @@ fn within_one_opening_showings_overlap_but_half_hourly_slots_do_not() {
         for minutes in start_minutes {
             let slot = serde_json::json!({"showing": format!("tour-{minutes}"), "title": "Tour", "plan": "hall-1",
                                           "venue": "Lumen", "starts_at": OPENS_AT.plus_s(minutes * 60)});
-            sale.submit(
-                staff(),
-                Command::AddShowing { showing: serde_json::from_value(slot).unwrap(), start_offset_s: 0 },
-            );
+            // Today's writer would refuse an overlap, so the event is appended directly.
+            let added = ShowingAdded { at: sale.now, showing: serde_json::from_value(slot).unwrap() };
+            let mut stored = sale.log.last().unwrap().clone();
+            stored.record.value = encode(&added.into()).unwrap().into();
+            sale.log.push(stored);
         }
         overlapping_showings(&check([("one", &sale)])).len()
     };
 
     assert_eq!(overlap_count([180, 210]), 0);
     assert_eq!(overlap_count([150, 180]), 1);
+}
+
+#[test]
+fn a_showing_whose_sale_has_ended_causes_no_warning_for_its_replacement() {
+    let mut ended = sale_with_external_id("x", "A1", 10, None);
+    let patch = ShowingPatch { sale_ended: Some(true), ..ShowingPatch::default() };
+    ended
+        .submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch, only_if_unsold: false });
+
+    let checker = check([("one", &ended), ("two", &sale_with_external_id("x", "A2", 20, None))]);
+    assert_eq!(overlapping_showings(&checker), []);
+    assert_eq!(checker.duplicates(), []);
 }

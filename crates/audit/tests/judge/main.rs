@@ -5,10 +5,12 @@
 
 mod actions;
 mod channels;
+mod double_sales;
 mod duplicates;
 mod endings;
 mod exchanges;
 mod faults;
+mod hall_facts;
 mod protected;
 mod quiet;
 mod refund_rules;

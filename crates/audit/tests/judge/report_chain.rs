@@ -111,7 +111,7 @@ fn the_sale_before_the_draw_is_listed_among_the_larger_sales_of_190_keys() {
 fn a_shortened_list_of_violations_has_every_broken_rule() {
     let mut sale = ScriptedSale::open(json!({}));
     for nth in 0..30 {
-        let showing = add_showing(&mut sale, &format!("s{nth}"), "Film", "Jeju");
+        let showing = add_showing(&mut sale, &format!("s{nth}"), "Film", &format!("Jeju {nth}"));
         sell_at_counter(&mut sale, "kim", &showing, "A1");
     }
     sale.arrive(1);

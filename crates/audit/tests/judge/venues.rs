@@ -54,7 +54,9 @@ impl ChainSale {
     }
 
     fn add_showing(&mut self, id: &str, venue: &str) {
-        let starts_at = OPENS_AT.0 + 172_800_000;
+        // A hall has one showing at a time, so each starts later than those before it.
+        let earlier = self.sale.log.iter().filter(|it| it.record.event().unwrap().kind() == "ShowingAdded");
+        let starts_at = OPENS_AT.0 + 172_800_000 + earlier.count() as i64;
         let showing =
             json!({"showing": id, "title": "Dune", "venue": venue, "starts_at": starts_at, "plan": "hall-1"});
         self.sale.submit(

@@ -2,6 +2,7 @@
 //! takeovers.
 
 mod counter;
+mod halls;
 
 use std::collections::BTreeMap;
 
@@ -72,6 +73,9 @@ pub(crate) fn generate_history(seed: u64) -> Vec<HistoryStep> {
         }
         if round % 16 == 0 {
             generator.collect_payment();
+        }
+        if round % 12 == 6 {
+            generator.manage_halls();
         }
         if round % 8 == 4 {
             generator.work_at_counter();

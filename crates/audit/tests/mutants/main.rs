@@ -19,6 +19,7 @@ use rand::seq::IndexedRandom;
 use usher_audit::rule_checker::{Violation, ViolationKind};
 use usher_audit::validation::LogValidator;
 use usher_events::event::{Event, MessageChanged, RefundReason};
+use usher_events::venues::showings_in;
 
 use crate::history::{HistoryStep, to_log_records};
 use crate::mutate::Mutator;
@@ -71,6 +72,7 @@ fn is_skipped_timer_violation(
         found.broken,
         ViolationKind::PhaseLate { .. }
             | ViolationKind::NotWithheld { .. }
+            | ViolationKind::OutOfService { .. }
             | ViolationKind::TimerSkipped { .. }
     ) && mutant[from..at].iter().all(|step| oracle.try_reproduce_step(step))
         && oracle.opening.due(mutant[at].event.at()).is_some()
@@ -111,7 +113,17 @@ fn classify_mutant(
 type IsVariant = fn(&Event, &Oracle) -> bool;
 
 /// Variants of events that have rules of their own. Each gets its own mutants, because it may be rare among its type.
-const VARIANTS: [(&str, IsVariant); 7] = [
+const VARIANTS: [(&str, IsVariant); 13] = [
+    ("Seats serviced", |event, before| {
+        matches!(event, Event::SeatsBlocked(_)) && before.opening.seat_service_command().is_some()
+    }),
+    ("Seats repaired", |event, before| {
+        matches!(event, Event::SeatsUnblocked(_)) && before.opening.seat_service_command().is_some()
+    }),
+    ("Blocked, some kept", |event, _| matches!(event, Event::SeatsBlocked(it) if !it.kept.is_empty())),
+    ("Names stated", |event, _| matches!(event, Event::HallFactsStated(it) if !it.facts.names.is_empty())),
+    ("Hall shared", |event, _| matches!(event, Event::ShowingChanged(it) if it.showing.shares_hall)),
+    ("Sale ended", |event, _| showings_in(event).iter().any(|it| it.sale_ended)),
     (
         "Booked by exchange",
         |event, _| matches!(event, Event::BookingConfirmed(it) if it.exchanged_from.is_some()),
@@ -206,6 +218,7 @@ fn an_omitted_timer_event_is_reported_as_a_violation_at_the_next_event() {
         "OpeningClosed",
         "OpeningDrained",
         "OpeningOpened",
+        "SeatsBlocked",
         "SeatsUnblocked",
         "VisitsEnded",
     ];

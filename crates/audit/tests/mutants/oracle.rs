@@ -3,6 +3,7 @@
 //! API accepts for a command.
 
 pub(crate) mod exchanges;
+mod showings;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -19,9 +20,10 @@ use usher_events::policy::Policy;
 use usher_events::prices::Fares;
 use usher_events::reference::BookingReference;
 use usher_events::time::Timestamp;
+use usher_events::venues::showings_in;
 use usher_opening::{
     Arrival, Command, CommandResult, Decision, EventEnvelope, Joiner, Opening, Pseudonyms, Refusal, Request,
-    Schedule, SeatRule, ShowingPatch,
+    Schedule, SeatRule,
 };
 use uuid::Uuid;
 
@@ -35,7 +37,7 @@ pub(crate) struct Oracle {
     pub(crate) single_seat_exceptions: usize,
     /// The most recent seats of each hold, used to derive the commands behind an event.
     pub(crate) seats_by_hold: BTreeMap<HoldId, Vec<SeatId>>,
-    released_house_seats: BTreeMap<ShowingId, BTreeSet<SeatId>>,
+    pub(crate) showings: BTreeMap<ShowingId, Showing>,
     /// The bookings of other openings that one in this opening has replaced.
     replaced_bookings: BTreeSet<(OpeningId, BookingId)>,
     event_count: u128,
@@ -100,7 +102,7 @@ pub(crate) fn may_send(actor: &Actor, command: &Command) -> bool {
             timer
         }
         ExtendForPayment { .. } | CallOff { .. } | WithholdSeats { .. } | StartPhase | OpenSeats => timer,
-        Requeue | EndAbandoned { .. } => timer,
+        Requeue | EndAbandoned { .. } | ServiceSeats { .. } | InheritNames { .. } => timer,
         GoAway { .. } | Return { .. } | DrainOnTime | CloseOnTime | CountRefusals { .. } => timer,
         StartExchange { new_opening, .. } => staff && *new_opening != opening_id(),
         BookExchange { old, .. } => staff && old.opening != opening_id(),
@@ -137,7 +139,6 @@ impl Oracle {
             .fold(&EventEnvelope::new(command_id, digest, Arc::clone(event), &actor.header()))
             .unwrap();
         (self.event_count, self.last_event_at) = (self.event_count + 1, event.at());
-        let mut showings = Vec::new();
         match &**event {
             Event::SeatsHeld(event) => drop(self.seats_by_hold.insert(event.hold, event.seats.clone())),
             Event::HoldSwapped(event) => drop(self.seats_by_hold.insert(event.hold, event.seats.clone())),
@@ -147,14 +148,9 @@ impl Oracle {
             Event::BookingConfirmed(event) => self
                 .replaced_bookings
                 .extend(event.exchanged_from.iter().map(|old| (old.opening.clone(), old.booking))),
-            Event::OpeningScheduled(event) => showings.extend(&event.showings),
-            Event::ShowingAdded(event) => showings.push(&event.showing),
-            Event::HallChanged(event) => showings.push(&event.showing),
-            Event::HouseSeatsReleased(event) => showings.push(&event.showing),
             _ => {}
         }
-        self.released_house_seats
-            .extend(showings.into_iter().map(|it| (it.showing.clone(), it.released.clone())));
+        self.showings.extend(showings_in(event).iter().map(|it| (it.showing.clone(), it.clone())));
     }
 
     /// Returns whether some command of the step's actor leads to exactly its event, and applies the event if
@@ -241,8 +237,8 @@ impl Oracle {
                 start_offsets_s: Default::default(),
                 seed_commitment: e.seed_commitment,
                 draw_key_id: e.draw_key_id,
-                halls: Default::default(),
-                rehearsal: None,
+                halls: e.halls,
+                rehearsal: e.rehearsal,
             }))],
             Event::OpeningRescheduled(e) => vec![C::Reschedule {
                 title: Some(e.title),
@@ -254,29 +250,38 @@ impl Oracle {
             }],
             Event::PlanAdded(e) => vec![C::AddPlan { name: e.name, plan: Box::new(e.plan) }],
             Event::ShowingAdded(e) => vec![C::AddShowing { showing: e.showing, start_offset_s: 0 }],
-            Event::ShowingChanged(e) => vec![change_showing_command(e.showing)],
+            Event::ShowingChanged(e) => vec![showings::change_command(e.showing)],
             Event::HallChanged(e) => {
                 vec![
-                    change_showing_command(e.showing.clone()),
+                    showings::change_command(e.showing.clone()),
                     C::AddShowing { showing: e.showing, start_offset_s: 0 },
                 ]
             }
+            Event::ShowingsChanged(e) => showings::batch_commands(&e),
+            Event::HallFactsStated(e) => {
+                let inherited = self.inherit_command(&e.facts.names);
+                inherited.into_iter().chain([C::StateHallFacts { facts: Box::new(e.facts) }]).collect()
+            }
             Event::HouseSeatsReleased(e) => {
-                let before = self.released_house_seats.get(&e.showing.showing).cloned().unwrap_or_default();
+                let before =
+                    self.showings.get(&e.showing.showing).map(|it| it.released.clone()).unwrap_or_default();
                 let more = e.showing.released.difference(&before).filter(|seat| !e.unblocked.contains(seat));
                 let seats = e.unblocked.iter().chain(more).cloned().collect();
                 vec![C::UnblockSeats { showing: e.showing.showing.clone(), seats }]
             }
             Event::SeatsBlocked(e) => match e.until {
                 Some(until) => self.withhold_command(e.at, until).into_iter().collect(),
-                None => vec![C::BlockSeats {
-                    showing: e.showing,
-                    seats: [e.seats, e.kept].concat(),
-                    reason: e.reason,
-                }],
+                None => vec![
+                    C::BlockSeats { showing: e.showing, seats: [e.seats, e.kept].concat(), reason: e.reason },
+                    C::ServiceSeats { step: 0 },
+                ],
             },
             Event::SeatsUnblocked(e) => {
-                vec![C::UnblockSeats { showing: e.showing, seats: e.seats }, C::OpenSeats]
+                vec![
+                    C::UnblockSeats { showing: e.showing, seats: e.seats },
+                    C::OpenSeats,
+                    C::ServiceSeats { step: 0 },
+                ]
             }
             Event::PolicyChanged(e) => {
                 let mut patch = json!(e.policy);
@@ -476,7 +481,7 @@ impl Oracle {
     }
 }
 
-/// Compares two events, ignoring the order of a policy's changed fields, which follows the request's JSON.
+/// Compares two events, ignoring the order of a policy's changed fields and of showings, which follows the request.
 fn is_same_event(decided: Event, recorded: &Event) -> bool {
     let sorted = |mut change: PolicyChanged| {
         change.changed.sort_unstable();
@@ -484,6 +489,10 @@ fn is_same_event(decided: Event, recorded: &Event) -> bool {
     };
     match (decided, recorded) {
         (Event::PolicyChanged(one), Event::PolicyChanged(other)) => sorted(one) == sorted(other.clone()),
+        (Event::ShowingsChanged(one), Event::ShowingsChanged(other)) => {
+            (one.at, &one.seats, one.showings.len()) == (other.at, &other.seats, other.showings.len())
+                && one.showings.iter().all(|showing| other.showings.contains(showing))
+        }
         (decided, _) => decided == *recorded,
     }
 }
@@ -499,22 +508,4 @@ fn ticket_types_of(fares: &Fares, seats: &[SeatId]) -> BTreeMap<SeatId, String> 
         .into_iter()
         .filter_map(|(seat, fare)| Some((seat, fare.ticket_type?)))
         .collect()
-}
-
-fn change_showing_command(showing: Showing) -> Command {
-    let patch = ShowingPatch {
-        title: Some(showing.title),
-        titles: Some(showing.titles),
-        starts_at: Some(showing.starts_at),
-        start_offset_s: 0,
-        time_zone: Some(showing.time_zone),
-        cancelled: Some(showing.cancelled),
-        plan: Some(showing.plan),
-        ends_at: Some(showing.ends_at),
-        venue: Some(showing.venue),
-        region: Some(showing.region),
-        external_id: Some(showing.external_id),
-        prices: Some(showing.prices),
-    };
-    Command::ChangeShowing { showing: showing.showing, patch, only_if_unsold: false }
 }

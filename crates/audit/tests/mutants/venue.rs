@@ -117,10 +117,14 @@ pub(crate) fn random_prices(rng: &mut StdRng) -> Prices {
 }
 
 pub(crate) fn random_showing(rng: &mut StdRng, id: &str, plan: &str) -> Showing {
-    let mut showing = json!({"showing": id, "title": "Tonight", "starts_at": time_at(1_000), "plan": plan});
+    // Without an end, a showing lasts until the next one starts.
+    let nth = (0..).zip(SHOWING_IDS).find(|(_, known)| *known == id).map_or(0, |(nth, _)| nth);
+    let starts_s = 1_000 + 30 * nth;
+    let mut showing =
+        json!({"showing": id, "title": "Tonight", "starts_at": time_at(starts_s), "plan": plan});
     if rng.random_bool(0.3) {
         showing["prices"] = json!(random_prices(rng));
-        (showing["time_zone"], showing["ends_at"]) = (json!("Asia/Seoul"), json!(time_at(5_000)));
+        (showing["time_zone"], showing["ends_at"]) = (json!("Asia/Seoul"), json!(time_at(starts_s + 30)));
         (showing["titles"], showing["venue"]) = (json!({"ko": "오늘 밤"}), json!("Lumière"));
     }
     serde_json::from_value(showing).unwrap()
@@ -157,6 +161,11 @@ pub(crate) fn random_schedule(rng: &mut StdRng) -> Schedule {
         for showing in schedule.showings.iter_mut().filter(|showing| !showing.prices.is_empty()) {
             showing.prices.category_prices = serde_json::from_value(all.clone()).unwrap();
         }
+    }
+    if rng.random_bool(0.3) {
+        let facts = json!({"out_of_service": [{"plan": "hall", "seats": ["A2"], "reason": "broken"}],
+                           "places": [{"plan": "larger"}]});
+        schedule.halls = serde_json::from_value(facts).unwrap();
     }
     // Some sales sell out at once, so that the waitlist fills and returned seats are withheld.
     if rng.random_bool(0.3) {

@@ -30,7 +30,9 @@ fn failed_requirement(version: &str, events: &[Event]) -> Option<&'static str> {
 }
 
 fn added(id: &str, field: &str, value: Value) -> Event {
-    let showing = json!({"showing": id, "title": "Late", "starts_at": NOW.0, "plan": "hall", field: value});
+    let starts_at = NOW.plus_s(if id == "early" { 3_600 } else { 7_200 });
+    let showing =
+        json!({"showing": id, "title": "Late", "starts_at": starts_at, "plan": "hall", field: value});
     ShowingAdded { at: NOW, showing: from_value(showing).unwrap() }.into()
 }
 

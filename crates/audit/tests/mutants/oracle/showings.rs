@@ -1,0 +1,69 @@
+//! Derives the commands behind the events that change showings or inherit names.
+
+use usher_events::event::{NewSeats, ShowingsChanged};
+use usher_events::halls::ShownName;
+use usher_events::plan::Showing;
+use usher_events::time::Timestamp;
+use usher_opening::{Command, HallFindings, ShowingBatch, ShowingChange, ShowingPatch};
+
+use super::Oracle;
+
+fn patch_to(showing: Showing) -> ShowingPatch {
+    ShowingPatch {
+        title: Some(showing.title),
+        titles: Some(showing.titles),
+        starts_at: Some(showing.starts_at),
+        start_offset_s: 0,
+        time_zone: Some(showing.time_zone),
+        cancelled: Some(showing.cancelled),
+        plan: Some(showing.plan),
+        ends_at: Some(showing.ends_at),
+        venue: Some(showing.venue),
+        region: Some(showing.region),
+        external_id: Some(showing.external_id),
+        prices: Some(showing.prices),
+        shares_hall: Some(showing.shares_hall),
+        sale_ended: Some(showing.sale_ended),
+    }
+}
+
+pub(super) fn change_command(showing: Showing) -> Command {
+    Command::ChangeShowing {
+        showing: showing.showing.clone(),
+        patch: patch_to(showing),
+        only_if_unsold: false,
+    }
+}
+
+/// A showing with fresh seats may have been changed or added again, so this returns a command for each combination.
+pub(super) fn batch_commands(event: &ShowingsChanged) -> Vec<Command> {
+    let command = |added_again: u32| {
+        let mut batch = ShowingBatch::default();
+        for (nth, showing) in event.showings.iter().cloned().enumerate() {
+            let seats = event.seats.get(&showing.showing);
+            if seats == Some(&NewSeats::Added)
+                || seats == Some(&NewSeats::Fresh) && added_again >> nth & 1 == 1
+            {
+                batch.add.push(showing);
+            } else {
+                let id = showing.showing.clone();
+                batch.change.push(ShowingChange {
+                    showing: id,
+                    patch: patch_to(showing),
+                    only_if_unsold: false,
+                });
+            }
+        }
+        Command::ChangeShowings(Box::new(batch))
+    };
+    (0..1 << event.showings.len()).map(command).collect()
+}
+
+impl Oracle {
+    /// The writer's command if other openings have just stated `names`.
+    pub(crate) fn inherit_command(&self, names: &[ShownName]) -> Option<Command> {
+        let mut found = HallFindings::default();
+        names.iter().for_each(|name| found.names.set(name, Timestamp::MAX));
+        self.opening.names_to_inherit(&found)
+    }
+}
