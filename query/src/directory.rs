@@ -11,9 +11,10 @@ use std::sync::Arc;
 use parking_lot::Mutex;
 use serde::Deserialize;
 use tokio::time::{Instant, sleep};
+use usher_events::halls::ShownNames;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
-use usher_halls::name_key;
+use usher_events::venues::name_key;
 use usher_http::as_of::AsOf;
 use usher_http::problem::{Problem, ProblemType};
 use usher_log::Partition;
@@ -53,7 +54,15 @@ impl Prefixes {
 #[derive(Debug)]
 pub(crate) struct CurrentOpenings {
     pub(crate) entries: DirectoryEntries,
+    pub(crate) names: ShownNames,
     pub(crate) as_of: AsOf,
+}
+
+/// Returns the latest name of each venue and hall that one of `entries` has renamed. Rehearsals do not count.
+pub(crate) fn latest_names(entries: &DirectoryEntries) -> ShownNames {
+    let mut names = ShownNames::default();
+    entries.values().filter(|entry| !entry.is_rehearsal).for_each(|entry| names.merge(&entry.names));
+    names
 }
 
 type Progress = BTreeMap<Partition, DirectoryProgress>;
@@ -80,6 +89,15 @@ impl QueryState {
     ) -> Result<DirectoryEntries, Problem> {
         let read = async { self.directory.entries(selection).await.map_err(view_unavailable) };
         self.booking_view_breaker.guard(read).await
+    }
+
+    /// Adds the names of the current openings to `names`, because a rename does not reach the openings that are over.
+    /// While the directory is unavailable, a report is served with the names that it has.
+    pub(crate) async fn with_current_names(&self, mut names: ShownNames) -> ShownNames {
+        if let Ok(entries) = self.directory_entries(OpeningSelection::CurrentAt(Timestamp::now())).await {
+            names.merge(&latest_names(&entries));
+        }
+        names
     }
 
     /// Returns the progress as of `since` or later. One read serves all requests that wait for it.
@@ -140,7 +158,7 @@ impl QueryState {
 
         let read = |_| async {
             let entries = self.directory_entries(OpeningSelection::CurrentAt(Timestamp::now())).await?;
-            Ok((CurrentOpenings { entries, as_of }, position))
+            Ok((CurrentOpenings { names: latest_names(&entries), entries, as_of }, position))
         };
         self.directory_cache.current.get(Freshness::latest(position), read).await
     }

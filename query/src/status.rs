@@ -170,7 +170,7 @@ impl CachedStatus {
     }
 
     pub(crate) fn is_rehearsal(&self) -> bool {
-        self.inventory.is_rehearsal()
+        self.inventory.is_rehearsal(&self.queue_status)
     }
 
     /// Returns the seat counts and showings, unless they are stale.

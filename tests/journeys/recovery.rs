@@ -35,8 +35,9 @@ const TROUBLESHOOTING_DOC: &str = "docs/operate/troubleshooting.md";
 /// Tables that need no backup, because `migrate`, the projector or `command_process` rebuilds them.
 const CACHE_TABLES: &str = "
     _sqlx_migrations places stops acts log_ends rebuilds plans showings changed_seats holds bookings
-    settlements seat_steps hall_steps refunds ticket_history operated archived_queues archived_tickets
-    queue_summaries protected_partitions
+    settlements seat_steps hall_steps hall_facts hall_upgrades refunds
+    ticket_history operated archived_queues archived_tickets
+    queue_summaries protected_partitions shown_names
     analytics.watermarks analytics.openings analytics.plans analytics.showings analytics.visitors
     analytics.holds analytics.sales analytics.refusals analytics.conflicts analytics.seat_events
     analytics.plan_seats analytics.changes analytics.marks analytics.outcome_marks analytics.statuses

@@ -1,5 +1,5 @@
-//! Lists and counts the upcoming showings that sell the same seats at the same time. `command` reads no view, so it cannot
-//! refuse them.
+//! Lists and counts the upcoming showings that sell the same seats at the same time. The writers refuse new ones, but
+//! releases before 0.10.0 accepted them.
 
 mod scan;
 mod seats;
@@ -123,8 +123,9 @@ struct OverlapsDocument<'a> {
 
 /// List the showings that sell the same seats at the same time, for staff.
 ///
-/// Their venues and halls have equal names, and the key may read at least one of them. Rehearsals and cancelled
-/// showings are left out. Blocked seats do not count, nor do the free seats of a closed opening.
+/// Only releases before 0.10.0 accepted such showings. They are in the same hall, and the key may read at least one of
+/// them. Rehearsals and cancelled showings are left out. Blocked seats do not count, nor do the free seats of a showing
+/// with `sale_ended`. Those of a closed opening do, because its box office sells them.
 #[utoipa::path(
     get, path = "/v1/overlaps", operation_id = "overlaps", tag = "console",
     security(("operator" = [])),
@@ -146,10 +147,11 @@ async fn list_overlaps(
     overlaps.retain(|it| may_read(&it.earlier) || may_read(&it.later));
     overlaps.sort_by_key(|it| it.later.starts_at);
 
+    let document = |slot| TimetableShowing::new(slot, &current.value.names);
     let listed = overlaps.iter().take(MAX_LISTED_OVERLAPS);
     private_json(&OverlapsDocument {
         overlaps: listed
-            .map(|it| OverlapDocument { earlier: (&it.earlier).into(), later: (&it.later).into() })
+            .map(|it| OverlapDocument { earlier: document(&it.earlier), later: document(&it.later) })
             .collect(),
         total: overlaps.len(),
         as_of: current.value.as_of.clone(),

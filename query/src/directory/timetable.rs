@@ -3,9 +3,9 @@
 use axum::extract::State;
 use axum::response::Response;
 use serde::{Deserialize, Serialize};
+use usher_events::halls::{ASSUMED_LENGTH_MS, ShownNames, hall_key};
 use usher_events::ids::{OpeningId, PlanName, ShowingId};
 use usher_events::time::{Timestamp, rfc3339};
-use usher_halls::{ASSUMED_LENGTH_MS, hall_key};
 use usher_http::as_of::AsOf;
 use usher_http::body::Query;
 use usher_http::problem::Problem;
@@ -89,11 +89,19 @@ pub(super) struct TimetableShowing<'a> {
     title: &'a str,
     #[schema(value_type = String, example = "gangnam-1")]
     plan: &'a PlanName,
-    /// The hall's name, or else the plan's.
+    /// The hall's id: the name in its plan, or else the plan's own.
     #[schema(example = "Hall 1")]
     hall: &'a str,
+    /// The name that people see, if the hall has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Dolby Cinema")]
+    hall_name: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     venue: Option<&'a str>,
+    /// The name that people see, if the venue has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Lumen Gangnam Station")]
+    venue_name: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     time_zone: Option<&'a str>,
     #[serde(with = "rfc3339")]
@@ -104,21 +112,33 @@ pub(super) struct TimetableShowing<'a> {
     ends_at: Option<Timestamp>,
     #[serde(skip_serializing_if = "Option::is_none")]
     external_id: Option<&'a str>,
+    /// True if another showing may use the seats that its plan blocks at the same time; otherwise omitted.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false, example = false)]
+    shares_hall: bool,
+    /// True if its sale has ended for good, so that it occupies only its held and booked seats; otherwise omitted.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false, example = false)]
+    sale_ended: bool,
 }
 
-impl<'a> From<&'a TimetableSlot> for TimetableShowing<'a> {
-    fn from(slot: &'a TimetableSlot) -> Self {
+impl<'a> TimetableShowing<'a> {
+    pub(super) fn new(slot: &'a TimetableSlot, names: &'a ShownNames) -> Self {
         Self {
             opening: &slot.opening,
             showing: &slot.showing,
             title: &slot.title,
             plan: &slot.plan,
             hall: &slot.hall,
+            hall_name: names.hall(slot.venue.as_deref(), &slot.hall),
             venue: slot.venue.as_deref(),
+            venue_name: names.venue(slot.venue.as_deref()),
             time_zone: slot.time_zone.as_deref(),
             starts_at: slot.starts_at,
             ends_at: slot.ends_at,
             external_id: slot.external_id.as_deref(),
+            shares_hall: slot.shares_hall,
+            sale_ended: slot.sale_ended,
         }
     }
 }
@@ -172,7 +192,7 @@ async fn get_timetable(
 
     let openings = slots.chunk_by(|one, next| one.opening == next.opening).map(|slots| TimetableOpening {
         opening: &slots[0].opening,
-        showings: slots.iter().map(Into::into).collect(),
+        showings: slots.iter().map(|slot| TimetableShowing::new(slot, &current.value.names)).collect(),
     });
     private_json(&TimetableDocument { openings: openings.collect(), as_of: current.value.as_of.clone() })
 }

@@ -42,13 +42,18 @@ struct VenuesParams {
 /// A cinema or theatre.
 #[derive(Serialize, ToSchema)]
 struct VenueDocument<'a> {
+    /// Its id, which is its first name.
     #[schema(example = "Lumen Gangnam")]
     venue: &'a str,
+    /// The name that people see, if the venue has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Lumen Gangnam Station")]
+    venue_name: Option<&'a str>,
     #[schema(required = true, example = "Seoul")]
     region: Option<&'a str>,
 }
 
-/// The venues, ordered by name.
+/// The venues, ordered by id.
 #[derive(Serialize, ToSchema)]
 struct VenuesDocument<'a> {
     venues: Vec<VenueDocument<'a>>,
@@ -89,7 +94,11 @@ async fn list_venues(
 
     let mut venues = BTreeMap::new();
     for (key, NamedVenue { name, region }) in openings.flat_map(|(_, entry)| &entry.venues) {
-        let listed = venues.entry(key.as_str()).or_insert(VenueDocument { venue: name, region: None });
+        let listed = venues.entry(key.as_str()).or_insert_with(|| VenueDocument {
+            venue: name,
+            venue_name: current.value.names.venue(Some(name)),
+            region: None,
+        });
         listed.region = listed.region.or(region.as_deref());
     }
     venues.remove("");

@@ -10,7 +10,6 @@ use axum::extract::State;
 use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{OpeningId, ShowingId};
-use usher_events::till::{Till, TillLine};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
 use usher_http::body::{Path, Query};
@@ -28,6 +27,7 @@ use crate::seats::only::ShowingFilter;
 use crate::staff::sales::tickets::{ChannelSales, Subtotal, TicketTotals, TicketTypeSales};
 use crate::staff::sales::{SalesTotal, ShowingSales};
 use crate::staff::spreadsheet::{DecimalSeparator, ResponseFormat};
+use crate::staff::till::NamedTillLine;
 use crate::state::QueryState;
 use crate::views::after::{AfterParam, RequiredViews};
 
@@ -102,8 +102,7 @@ struct OpeningReport<'a> {
     collected_by_day: Vec<DayCollection>,
     /// The money that this opening took and paid out on each day, earliest first. Null while the till is unavailable or
     /// catching up with the log, as after an upgrade.
-    #[schema(value_type = Option<Vec<TillLine>>)]
-    till: Option<Till>,
+    till: Option<Vec<NamedTillLine>>,
     /// The booked seats of all films by ticket type, ordered by name.
     ticket_types: Vec<TicketTypeSales>,
     /// The booked seats that staff and sales channels sold.
@@ -173,14 +172,14 @@ async fn get_report(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
     Query(ReportParams { only, format, by, figures, decimal, after }): Query<ReportParams>,
-    _: OpeningStaff,
+    staff: OpeningStaff,
 ) -> Result<Response, Problem> {
     let (partition, at_least) =
         AfterParam::new(after).wait_for_views(&state, &opening, RequiredViews::Both).await?;
     let sales = state.sales(&opening, partition, at_least).await?;
 
-    let table = |decimal| {
-        download::table(
+    let table = async |decimal| {
+        let table = download::table(
             &state,
             &opening,
             &sales.value,
@@ -189,6 +188,8 @@ async fn get_report(
             &only,
             decimal,
         )
+        .await?;
+        staff.check_again(&state).await.map(|()| table)
     };
     match format.unwrap_or(ResponseFormat::Json) {
         ResponseFormat::Csv => {
@@ -216,6 +217,8 @@ async fn get_report(
     }
 
     let till = state.opening_till(&opening, sales.position).await.ok();
+    staff.check_again(&state).await?;
+
     let showings = &sales.value.showings;
     let tickets = TicketTotals::of(showings.iter().map(ShowingSales::tickets));
     private_json(&OpeningReport {

@@ -10,16 +10,17 @@ use axum::response::Response;
 use jiff::ToSpan;
 use serde::{Deserialize, Serialize};
 use usher_events::calendar::{BusinessDay, business_day_at};
+use usher_events::halls::ShownNames;
 use usher_events::ids::OpeningId;
 use usher_events::till::{KeyTill, KeyTillLine, Till, TillLine};
 use usher_events::time::Timestamp;
-use usher_halls::venue_key;
+use usher_events::venues::venue_key;
 use usher_http::as_of::AsOf;
 use usher_http::body::Query;
 use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
-use usher_projector::directory::OpeningSelection;
+use usher_projector::directory::{DirectoryEntries, OpeningSelection};
 use usher_projector::store;
 use utoipa::{IntoParams, ToSchema};
 use utoipa_axum::router::OpenApiRouter;
@@ -27,11 +28,12 @@ use utoipa_axum::routes;
 
 use self::download::Grouping;
 use crate::callers::DeploymentStaff;
-use crate::directory::VenueKey;
+use crate::directory::{VenueKey, latest_names};
 use crate::response::private_json;
 use crate::staff::spreadsheet::{DecimalSeparator, ResponseFormat};
 use crate::state::{QueryState, view_unavailable};
 use crate::views::after::{AfterParam, RequiredViews};
+use crate::views::cache::Freshness;
 
 const DEFAULT_DAYS: i32 = 14;
 const MAX_DAYS: i32 = 366;
@@ -84,6 +86,28 @@ impl TillParams {
     }
 }
 
+/// A line of the till.
+#[derive(Serialize, ToSchema)]
+pub(super) struct NamedTillLine {
+    #[serde(flatten)]
+    line: TillLine,
+    /// The name that people see, if the venue has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Lumen Gangnam Station")]
+    venue_name: Option<String>,
+}
+
+impl NamedTillLine {
+    fn new(line: &TillLine, names: &ShownNames) -> Self {
+        Self { line: line.clone(), venue_name: names.venue(line.venue.as_deref()).map(str::to_owned) }
+    }
+
+    fn all(lines: impl Iterator<Item = (OpeningId, TillLine)>, names: &ShownNames) -> Vec<Self> {
+        let till = Till::from_iter(lines.map(|(_, line)| line));
+        till.lines().iter().map(|line| Self::new(line, names)).collect()
+    }
+}
+
 /// The part of a line of the till that one staff key moved.
 #[derive(Serialize, ToSchema)]
 struct KeyLineDocument {
@@ -91,15 +115,14 @@ struct KeyLineDocument {
     #[schema(example = "jeju-box-office")]
     key: String,
     #[serde(flatten)]
-    line: TillLine,
+    named: NamedTillLine,
 }
 
 /// The money taken and paid out.
 #[derive(Serialize, ToSchema)]
 struct TillDocument {
     /// A line for each day, venue, place of payment and currency in which money moved, earliest day first.
-    #[schema(value_type = Vec<TillLine>)]
-    till: Till,
+    till: Vec<NamedTillLine>,
     /// The money that each staff key recorded, whichever venue the showing was at. Null while that is unavailable.
     by_key: Option<Vec<KeyLineDocument>>,
     #[schema(value_type = String, example = "3.1042_7.12")]
@@ -152,21 +175,24 @@ async fn get_till(
 
     let has_directory = state.wait_for_directory(&after).await.is_ok();
     let with_money = BTreeSet::from_iter(lines.iter().map(|(opening, _)| opening.clone()));
-    let openings = state.without_rehearsals(Vec::from_iter(with_money)).await?;
+    let with_money = Vec::from_iter(with_money);
+    let entries = state.directory_entries(OpeningSelection::Named(&with_money)).await?;
+    let names = state.with_current_names(latest_names(&entries)).await;
+    let openings = state.without_rehearsals(with_money, &entries).await?;
     lines.retain(|(opening, _)| openings.binary_search(opening).is_ok());
 
     let mut by_key =
-        if has_directory { Some(state.key_lines(&staff, &openings, &days).await?) } else { None };
+        if has_directory { Some(state.key_lines(&staff, &openings, &days, &names).await?) } else { None };
     if let Some(VenueKey(venue)) = &params.venue {
-        let is_at_venue = |line: &TillLine| venue_key(line.venue.as_ref()) == *venue;
+        let is_at_venue = |line: &TillLine| venue_key(line.venue.as_deref()) == *venue;
         let keys = BTreeSet::from_iter(
-            by_key.iter().flatten().filter(|it| is_at_venue(&it.line)).map(|it| it.key.clone()),
+            by_key.iter().flatten().filter(|it| is_at_venue(&it.named.line)).map(|it| it.key.clone()),
         );
         lines.retain(|(_, line)| is_at_venue(line));
         by_key.iter_mut().for_each(|all| all.retain(|it| keys.contains(&it.key) || it.key == staff.key_name));
     }
 
-    let till = lines.into_iter().map(|(_, line)| line).collect();
+    let till = NamedTillLine::all(lines.into_iter(), &names);
     let document = TillDocument { till, by_key, as_of: AsOf::several(positions) };
 
     let table = |decimal| download::table(&document, params.by.unwrap_or_default(), decimal);
@@ -178,10 +204,24 @@ async fn get_till(
 }
 
 impl QueryState {
-    async fn without_rehearsals(&self, mut openings: Vec<OpeningId>) -> Result<Vec<OpeningId>, Problem> {
-        let entries = self.directory_entries(OpeningSelection::Named(&openings)).await?;
-        openings.retain(|opening| entries.get(opening).is_none_or(|entry| !entry.is_rehearsal));
-        Ok(openings)
+    /// The queue view stands in for an opening that is not in the directory's `entries` yet.
+    async fn without_rehearsals(
+        &self,
+        openings: Vec<OpeningId>,
+        entries: &DirectoryEntries,
+    ) -> Result<Vec<OpeningId>, Problem> {
+        let mut sales = Vec::new();
+        for opening in openings {
+            let is_rehearsal = if let Some(entry) = entries.get(&opening) {
+                entry.is_rehearsal
+            } else {
+                let queue =
+                    self.queue_status(&opening, self.partition_of(&opening), Freshness::at_least(0)).await?;
+                queue.value.status.as_ref().is_some_and(|status| status.is_rehearsal)
+            };
+            sales.extend((!is_rehearsal).then_some(opening));
+        }
+        Ok(sales)
     }
 
     async fn key_lines(
@@ -189,6 +229,7 @@ impl QueryState {
         staff: &DeploymentStaff,
         openings: &[OpeningId],
         days: &RangeInclusive<BusinessDay>,
+        names: &ShownNames,
     ) -> Result<Vec<KeyLineDocument>, Problem> {
         // The lines do not name their openings, so read those with the same venues together.
         let mut by_venues = BTreeMap::<_, Vec<_>>::new();
@@ -205,8 +246,10 @@ impl QueryState {
         Ok(KeyTill::from_iter(lines)
             .lines()
             .iter()
-            .cloned()
-            .map(|KeyTillLine { key, line }| KeyLineDocument { key, line })
+            .map(|KeyTillLine { key, line }| KeyLineDocument {
+                key: key.clone(),
+                named: NamedTillLine::new(line, names),
+            })
             .collect())
     }
 
@@ -215,11 +258,13 @@ impl QueryState {
         &self,
         opening: &OpeningId,
         booking_position: Offset,
-    ) -> Result<Till, Problem> {
+    ) -> Result<Vec<NamedTillLine>, Problem> {
         let days = BusinessDay::MIN..=BusinessDay::MAX;
         let openings = std::slice::from_ref(opening);
-        let found = self.till_lines(openings, self.partition_of(opening), &days, booking_position).await?;
-        Ok(found.value.into_iter().map(|(_, line)| line).collect())
+        let partition = self.partition_of(opening);
+        let found = self.till_lines(openings, partition, &days, booking_position).await?;
+        let names = self.with_current_names(self.shown_names(opening, partition).await?).await;
+        Ok(NamedTillLine::all(found.value.into_iter(), &names))
     }
 
     /// Waits for the till to reach the booking view's position, so that it never lacks a sale that staff can see.

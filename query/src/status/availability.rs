@@ -33,7 +33,7 @@ const MAX_FILTERED_RESPONSES: usize = 128;
 /// The seats left in each showing, with the responses about them.
 #[derive(Debug)]
 pub(crate) struct Availability {
-    showings: Arc<ShowingList>,
+    pub(crate) showings: Arc<ShowingList>,
     /// The seats left in each showing, in the order of `showings`; `None` if it is not on sale.
     counts: Vec<Option<SeatCount>>,
     is_wide: bool,

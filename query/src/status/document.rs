@@ -311,7 +311,7 @@ pub(super) fn status_document<'a>(
         title: &status.title,
         titles: &status.titles,
         poster: status.poster.as_deref(),
-        rehearsal: inventory.is_rehearsal(),
+        rehearsal: inventory.is_rehearsal(status),
         opens_at: status.opens_at,
         drains_at: status.drains_at,
         closes_at: status.closes_at,

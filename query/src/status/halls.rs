@@ -8,6 +8,7 @@ use std::time::Duration;
 use futures::TryFutureExt;
 use parking_lot::RwLock;
 use tokio::time::{Instant, timeout};
+use usher_events::halls::ShownNames;
 use usher_events::ids::{OpeningId, ShowingId};
 use usher_events::policy::Policy;
 use usher_events::states::SeatState;
@@ -260,17 +261,27 @@ impl QueryState {
                 count_booking_view_read("showings");
                 let found = self.bookings.showings(opening, partition).await.map_err(view_unavailable)?;
                 let AsOf { position: at, takeover, value } = found;
+                let names = self.shown_names(opening, partition).await?;
                 let list = match previous_showings.map(|previous| &previous.value) {
-                    Some(known) if known.is_up_to_date(&value) => Arc::clone(known),
-                    known => {
-                        Arc::new(self.showing_list(opening, partition, value, known.map(Arc::as_ref)).await?)
-                    }
+                    Some(known) if known.is_up_to_date(&value, &names) => Arc::clone(known),
+                    known => Arc::new(
+                        self.showing_list(opening, partition, value, names, known.map(Arc::as_ref)).await?,
+                    ),
                 };
                 let found = AsOf { position: at, takeover, value: list };
                 Versioned::newest_of(found, is_list_unchanged, position, previous_showings)
             }
         };
         Ok(HallSummary { counts, showings })
+    }
+
+    /// Returns the new names of venues and halls that an opening has stated or inherited.
+    pub(crate) async fn shown_names(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+    ) -> Result<ShownNames, Problem> {
+        Ok(self.bookings.shown_names(opening, partition, Offset::MAX).await.map_err(view_unavailable)?.value)
     }
 
     /// Spares `summary` its forced refresh if the change log, at `position`, covers all that the booking view has. A

@@ -7,6 +7,7 @@ use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
 use usher_projector::directory::OpeningSelection;
+use usher_projector::queue::OpeningStatus;
 
 use crate::state::QueryState;
 use crate::status::availability::free_seats::FreeSeatCache;
@@ -30,8 +31,9 @@ pub(super) struct Inventory {
 }
 
 impl Inventory {
-    pub(super) fn is_rehearsal(&self) -> bool {
-        self.is_rehearsal == Some(true)
+    /// The queue view's `status` stands in while the directory does not have the opening.
+    pub(super) fn is_rehearsal(&self, status: &OpeningStatus) -> bool {
+        self.is_rehearsal.unwrap_or(status.is_rehearsal)
     }
 
     pub(super) fn is_sold_out(&self) -> bool {

@@ -6,6 +6,7 @@ use futures::{StreamExt, TryStreamExt, stream};
 use serde::Serialize;
 use serde_json::value::RawValue;
 use sha2::{Digest, Sha256};
+use usher_events::halls::ShownNames;
 use usher_events::ids::{Hash, OpeningId, PlanName, SeatId, ShowingId};
 use usher_events::plan::{Showing, Titles};
 use usher_events::prices::Prices;
@@ -41,14 +42,26 @@ pub(crate) struct ShowingDocument {
     /// Name of the hall's seating plan.
     #[schema(example = "gangnam-1")]
     plan: String,
-    /// The hall's display name: the plan's `seating.name`. Omitted if that is blank.
+    /// The hall's id: the plan's `seating.name`. Omitted if that is blank.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "Hall 1")]
     hall: Option<String>,
+    /// The name that people see, if the hall has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Dolby Cinema")]
+    hall_name: Option<String>,
     /// True if the showing is cancelled; otherwise omitted.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false, example = false)]
     cancelled: bool,
+    /// True if its sale has ended for good, also at the box office; otherwise omitted.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false, example = false)]
+    sale_ended: bool,
+    /// True if another showing may use the seats that its plan blocks at the same time; otherwise omitted.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false, example = false)]
+    shares_hall: bool,
     /// `house` seats that have been released for sale, if any.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     #[schema(value_type = Vec<String>, required = false, example = json!(["H7"]))]
@@ -57,10 +70,14 @@ pub(crate) struct ShowingDocument {
     #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, format = DateTime, example = "2026-03-02T12:00:00Z")]
     ends_at: Option<Timestamp>,
-    /// The cinema or theatre, if known.
+    /// The id of the cinema or theatre, which is its first name, if known.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "Lumen Gangnam")]
     venue: Option<String>,
+    /// The name that people see, if the venue has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Lumen Gangnam Station")]
+    venue_name: Option<String>,
     /// The venue's city or region, if known.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "Seoul")]
@@ -76,7 +93,9 @@ pub(crate) struct ShowingDocument {
 }
 
 impl ShowingDocument {
-    fn new(showing: &Showing, hall_names: &HashMap<PlanName, String>) -> Self {
+    fn new(showing: &Showing, hall_names: &HashMap<PlanName, String>, names: &ShownNames) -> Self {
+        let venue = showing.venue.as_deref();
+        let hall = hall_name(hall_names, &showing.plan);
         Self {
             showing: showing.showing.to_string(),
             title: showing.title.clone(),
@@ -84,11 +103,15 @@ impl ShowingDocument {
             starts_at: showing.starts_at,
             time_zone: showing.time_zone.clone(),
             plan: showing.plan.to_string(),
-            hall: hall_name(hall_names, &showing.plan).map(str::to_owned),
+            hall: hall.map(str::to_owned),
+            hall_name: names.hall(venue, hall.unwrap_or(showing.plan.as_str())).map(str::to_owned),
             cancelled: showing.cancelled,
+            sale_ended: showing.sale_ended,
+            shares_hall: showing.shares_hall,
             released: showing.released.clone(),
             ends_at: showing.ends_at,
             venue: showing.venue.clone(),
+            venue_name: names.venue(venue).map(str::to_owned),
             region: showing.region.clone(),
             external_id: showing.external_id.clone(),
             prices: showing.prices.clone(),
@@ -103,8 +126,9 @@ fn hall_name<'a>(hall_names: &'a HashMap<PlanName, String>, plan: &PlanName) -> 
 fn serialise<'a>(
     showings: impl Iterator<Item = &'a Showing>,
     hall_names: &HashMap<PlanName, String>,
+    names: &ShownNames,
 ) -> Result<Box<RawValue>, Problem> {
-    let listed: Vec<_> = showings.map(|showing| ShowingDocument::new(showing, hall_names)).collect();
+    let listed: Vec<_> = showings.map(|showing| ShowingDocument::new(showing, hall_names, names)).collect();
     serde_json::value::to_raw_value(&listed).map_err(Problem::internal)
 }
 
@@ -116,25 +140,33 @@ pub(crate) struct ShowingList {
     /// A hash of the serialised list of showings, so that every instance computes the same version.
     pub(crate) version: String,
     hall_names: HashMap<PlanName, String>,
+    /// The new names of renamed venues and halls.
+    pub(crate) names: ShownNames,
     /// Each showing's index in `showings`.
     index_by_id: HashMap<ShowingId, usize>,
 }
 
 impl ShowingList {
-    fn new(showings: Vec<Showing>, hall_names: HashMap<PlanName, String>) -> Result<Self, Problem> {
-        let json = serialise(showings.iter(), &hall_names)?;
+    fn new(
+        showings: Vec<Showing>,
+        hall_names: HashMap<PlanName, String>,
+        names: ShownNames,
+    ) -> Result<Self, Problem> {
+        let json = serialise(showings.iter(), &hall_names, &names)?;
         // Hash the list without hall names, as 0.9.0 does. Otherwise the version would differ between instances
         // during a rolling release, and pages would reload the list at every poll. The plans determine the names
-        // anyway.
-        let without_names = serialise(showings.iter(), &HashMap::new())?;
-        let mut version = Hash(Sha256::digest(without_names.get()).into()).to_string();
+        // anyway, unless something has been renamed.
+        let without_names = serialise(showings.iter(), &HashMap::new(), &names)?;
+        let hashed = if names.is_empty() { &without_names } else { &json };
+        let mut version = Hash(Sha256::digest(hashed.get()).into()).to_string();
         version.truncate(16);
         let index_by_id = showings.iter().map(|showing| showing.showing.clone()).zip(0..).collect();
-        Ok(Self { showings, json, version, hall_names, index_by_id })
+        Ok(Self { showings, json, version, hall_names, names, index_by_id })
     }
 
-    pub(super) fn is_up_to_date(&self, showings: &[Showing]) -> bool {
+    pub(super) fn is_up_to_date(&self, showings: &[Showing], names: &ShownNames) -> bool {
         self.showings == showings
+            && self.names == *names
             && showings.iter().all(|showing| self.hall_names.contains_key(&showing.plan))
     }
 
@@ -143,12 +175,18 @@ impl ShowingList {
     }
 
     pub(crate) fn document(&self, showing: &Showing) -> ShowingDocument {
-        ShowingDocument::new(showing, &self.hall_names)
+        ShowingDocument::new(showing, &self.hall_names, &self.names)
     }
 
     /// The name of a plan's hall, unless it is blank.
     pub(crate) fn hall_name(&self, plan: &PlanName) -> Option<&str> {
         hall_name(&self.hall_names, plan)
+    }
+
+    /// The new name of a showing's hall, if it has been renamed.
+    pub(crate) fn new_hall_name(&self, showing: &Showing) -> Option<&str> {
+        self.names
+            .hall(showing.venue.as_deref(), self.hall_name(&showing.plan).unwrap_or(showing.plan.as_str()))
     }
 
     /// The indices in `showings` that `only` selects, in ascending order. Unknown ids are ignored.
@@ -163,7 +201,11 @@ impl ShowingList {
 
     /// Serialises the showings that `only` selects as a JSON list.
     pub(crate) fn select(&self, only: &ShowingFilter) -> Result<Box<RawValue>, Problem> {
-        serialise(self.indices(only).into_iter().map(|index| &self.showings[index]), &self.hall_names)
+        serialise(
+            self.indices(only).into_iter().map(|index| &self.showings[index]),
+            &self.hall_names,
+            &self.names,
+        )
     }
 
     pub(crate) fn are_all_cancelled(&self) -> bool {
@@ -179,6 +221,7 @@ impl QueryState {
         opening: &OpeningId,
         partition: Partition,
         showings: Vec<Showing>,
+        names: ShownNames,
         previous: Option<&ShowingList>,
     ) -> Result<ShowingList, Problem> {
         let plans: BTreeSet<_> = showings.iter().map(|showing| showing.plan.clone()).collect();
@@ -189,8 +232,8 @@ impl QueryState {
             };
             Ok::<_, Problem>(name.map(|name| (plan, name)))
         };
-        let names: Vec<_> =
+        let hall_names: Vec<_> =
             stream::iter(plans).map(hall_name).buffer_unordered(MAX_CONCURRENT_READS).try_collect().await?;
-        ShowingList::new(showings, names.into_iter().flatten().collect())
+        ShowingList::new(showings, hall_names.into_iter().flatten().collect(), names)
     }
 }

@@ -6,10 +6,11 @@ use std::sync::Arc;
 
 use usher_events::calendar::{BusinessDay, business_day_at};
 use usher_events::film::film_spelling;
+use usher_events::halls::{ASSUMED_LENGTH_MS, hall_key};
 use usher_events::ids::{OpeningId, ShowingId};
 use usher_events::limits::MAX_SHOWINGS;
 use usher_events::time::Timestamp;
-use usher_halls::{ASSUMED_LENGTH_MS, hall_key, venue_key};
+use usher_events::venues::venue_key;
 use usher_http::problem::Problem;
 use usher_log::record::Offset;
 use usher_projector::directory::{DirectoryEntries, NamedVenue, SlotFilter, TimetableSlot};
@@ -65,16 +66,16 @@ impl Run {
     }
 }
 
-/// Groups an opening's showings.
+/// Groups those of an opening's showings whose sale has not ended for good.
 fn runs_of(opening: &OpeningId, position: Offset, mut slots: Vec<TimetableSlot>) -> Vec<Arc<Run>> {
     slots.sort_by(|one, other| (one.starts_at, &one.showing).cmp(&(other.starts_at, &other.showing)));
     let is_one_event = slots.iter().all(|slot| is_named_after_hall(&slot.title, &slot.hall));
 
     let mut runs = BTreeMap::new();
-    for slot in &slots {
+    for slot in slots.iter().filter(|slot| !slot.sale_ended) {
         let title = (!is_one_event).then(|| film_spelling(film_title(&slot.title)));
         let film = FilmId::from(title.clone().unwrap_or_else(|| format!("opening:{opening}")));
-        let venue_key = venue_key(slot.venue.as_ref());
+        let venue_key = venue_key(slot.venue.as_deref());
 
         let run = runs.entry((venue_key.clone(), film.clone())).or_insert_with(|| Run {
             opening: opening.clone(),
@@ -131,7 +132,7 @@ impl Index {
         let named = entries.iter().filter(|(id, _)| openings.contains_key(id)).flat_map(|(_, it)| &it.venues);
         for (key, NamedVenue { region, .. }) in named {
             if let Some(venue) = venues.get_mut(key).filter(|venue| venue.region.is_none()) {
-                venue.region_key = venue_key(region.as_ref());
+                venue.region_key = venue_key(region.as_deref());
                 venue.region.clone_from(region);
             }
         }

@@ -99,9 +99,17 @@ struct DayShowing<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "Lumen Gangnam")]
     venue: Option<&'a str>,
+    /// The name that people see, if the venue has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Lumen Gangnam Station")]
+    venue_name: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "Hall 1")]
     hall: Option<&'a str>,
+    /// The name that people see, if the hall has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Dolby Cinema")]
+    hall_name: Option<&'a str>,
     /// True if the venue's upcoming showings, of any film and day, are in more than one hall; otherwise omitted.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false, example = true)]
@@ -226,6 +234,7 @@ impl<'a> DayShowing<'a> {
         showing: &'a Showing,
         seats: SeatCount,
     ) -> Self {
+        let list = &counter.halls.showings.value;
         Self {
             opening: &run.opening,
             showing: &showing.showing,
@@ -233,7 +242,9 @@ impl<'a> DayShowing<'a> {
             title: &showing.title,
             titles: &showing.titles,
             venue: showing.venue.as_deref(),
-            hall: counter.halls.showings.value.hall_name(&showing.plan),
+            venue_name: list.names.venue(showing.venue.as_deref()),
+            hall: list.hall_name(&showing.plan),
+            hall_name: list.new_hall_name(showing),
             several_halls: index.venues[&run.venue_key].has_several_halls,
             starts_at: showing.starts_at,
             ends_at: showing.ends_at,

@@ -2,7 +2,8 @@
 
 use serde::Deserialize;
 use usher_events::film::film_key;
-use usher_halls::{name_key, names_hall, without_format};
+use usher_events::venues::name_key;
+use usher_halls::{names_hall, without_format};
 
 /// The formats that halls are named after.
 const HALL_FORMATS: [&str; 10] =

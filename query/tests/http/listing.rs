@@ -129,6 +129,22 @@ async fn rehearsals_are_flagged_and_listed_only_on_request() {
 }
 
 #[tokio::test]
+async fn the_events_field_marks_a_rehearsal_whatever_its_id_and_also_while_the_directory_lags() {
+    let app = TestApp::new();
+    let marked = |rehearsal| {
+        [usher_events::event::OpeningScheduled { rehearsal: Some(rehearsal), ..opening_scheduled() }.into()]
+    };
+    app.apply_events("rehearsal-1790000000", marked(false)).await;
+    app.apply_events("trial", marked(true)).await;
+    app.apply_to_queue_view("not-in-the-directory", &marked(true)).await;
+
+    assert_eq!(
+        opening_ids(&app.send(&get("/v1/openings")).await.expect_status(200)),
+        ["rehearsal-1790000000"]
+    );
+}
+
+#[tokio::test]
 async fn a_long_list_is_sent_whole_while_another_client_has_stopped_reading_it() {
     let names = Vec::from_iter((100..201).map(|number| format!("week-{number}")));
     let names = Vec::from_iter(names.iter().map(String::as_str));

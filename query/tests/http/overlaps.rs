@@ -113,13 +113,19 @@ async fn each_of_several_simultaneous_showings_is_compared_by_its_own_seats() {
 }
 
 #[tokio::test]
-async fn a_closed_presale_overlaps_only_with_the_seats_that_it_sold() {
+async fn a_closed_presale_overlaps_until_its_sale_ends_and_then_only_with_the_seats_that_it_sold() {
     let app = concert_and("presale", film(0)).await;
     app.apply_events("presale", counter_sale().into_iter().chain([opening_closed()])).await;
-    assert_eq!(overlaps(&app).await, ["concert presale"]);
-
     app.apply_events("concert", blocked(&["A1"])).await;
+    assert_eq!(overlaps(&app).await, ["concert presale"], "the box office still sells the free seats");
+
+    let ended = ShowingChanged { at: at(1), showing: Showing { sale_ended: true, ..film(0) } };
+    app.apply_events("presale", [ended.into()]).await;
     assert_eq!(overlaps(&app).await, NONE);
+
+    let unblocked = SeatsUnblocked { at: at(2), showing: evening(), seats: seats(&["A1"]), by_hand: true };
+    app.apply_events("concert", [unblocked.into()]).await;
+    assert_eq!(overlaps(&app).await, ["concert presale"]);
 }
 
 #[tokio::test]

@@ -368,7 +368,7 @@ async fn download_has_a_row_per_film_day_and_ticket_type_or_per_showing() {
     assert_eq!(
         csv_lines(&app, "report?format=csv&by=showing&only=late,unsold").await[1..],
         [
-            "Dune 2\t2027-03-12\t2027-03-13 01:10\tLumen\tHall\tlate\tAdult\tKRW\t1\t14000\t1\t14000\t0\t0\t1\t14000\t0\t14000\t0\t0"
+            "Dune 2\t2027-03-12\t2027-03-13 01:10\tLumen\tHall\tlate\tAdult\tKRW\t1\t14000\t1\t14000\t0\t0\t1\t14000\t0\t14000\t0\t0\tLumen\tHall"
         ]
     );
 }

@@ -63,6 +63,26 @@ async fn chain() -> TestApp {
 }
 
 #[tokio::test]
+async fn a_showing_whose_sale_has_ended_is_on_sale_nowhere() {
+    let app = TestApp::new();
+    let ended =
+        Showing { sale_ended: true, shares_hall: true, ..film_at("Jeju", "evening", "Paper Moons", 2) };
+    app.apply_events("week", [scheduled([ended])]).await;
+
+    assert_eq!(read(&app, "/v1/films").await["films"], json!([]));
+    assert_eq!(read(&app, "/v1/timetable").await["days"], json!([]));
+    assert_eq!(read(&app, "/v1/openings/week/venues").await["venues"], json!([]));
+
+    let status = read(&app, "/v1/openings/week").await;
+    let showing = &status["showings"][0];
+    assert_eq!([&status["ended"], &showing["sale_ended"], &showing["shares_hall"]], [true; 3]);
+
+    let sales =
+        crate::chain::read(&app, crate::requests::OPERATOR_KEY, "/v1/openings/week/sales/venues").await;
+    assert_eq!(json!([sales["venues"][0]["free"], sales["venues"][0]["ended"]]), json!([0, true]));
+}
+
+#[tokio::test]
 async fn a_film_is_listed_once_for_all_its_formats_if_it_has_a_public_showing_to_come() {
     assert_eq!(
         read(&chain().await, "/v1/films").await["films"],

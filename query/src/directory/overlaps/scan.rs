@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
+use usher_events::halls::{hall_key, occupied_periods};
 use usher_events::time::Timestamp;
-use usher_halls::{hall_key, occupied_periods};
 use usher_http::problem::Problem;
 use usher_projector::directory::{DirectoryEntries, SlotFilter, TimetableSlot};
 
@@ -20,6 +20,14 @@ pub(super) struct Overlap {
     pub(super) earlier: TimetableSlot,
     pub(super) later: TimetableSlot,
     ends_at: Timestamp,
+}
+
+impl Overlap {
+    /// Whether it lasts until the directory records a change. That ignores the cancellation of a booking, which matters
+    /// once a showing's sale has ended.
+    fn is_settled(&self) -> bool {
+        self.ends_at > Timestamp::now() && !self.earlier.sale_ended && !self.later.sale_ended
+    }
 }
 
 /// A venue's overlaps, and what they were found from.
@@ -40,7 +48,7 @@ impl VenueScan {
         are_unchanged
             && self.openings.keys().eq(openings.keys())
             && self.cache_epoch == state.rebuild_tracker.generation_changes()
-            && self.overlaps.iter().all(|overlap| overlap.ends_at > Timestamp::now())
+            && self.overlaps.iter().all(|overlap| overlap.is_settled())
     }
 
     pub(super) async fn run(

@@ -3,10 +3,10 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
+use usher_events::halls::SeatLabels;
 use usher_events::ids::{OpeningId, SeatId, ShowingId};
 use usher_events::plan::Plan;
 use usher_events::states::SeatState;
-use usher_halls::SeatLabels;
 use usher_http::problem::Problem;
 use usher_projector::directory::{DirectoryEntries, TimetableSlot};
 
@@ -20,18 +20,20 @@ const MAX_CACHED_SEATS: usize = 50_000;
 struct OfferedSeats {
     plan: Plan,
     seats: HashSet<SeatId>,
+    /// Whether the writers let other showings use the remaining seats, which they compare by id.
+    is_shared: bool,
 }
 
 impl OfferedSeats {
     fn intersects(&self, other: &Self) -> bool {
-        if self.plan == other.plan {
+        if self.is_shared || other.is_shared || self.plan == other.plan {
             return !self.seats.is_disjoint(&other.seats);
         }
 
         let own_labels = SeatLabels::new(&self.plan);
         let other_labels = SeatLabels::new(&other.plan);
         let mut in_other =
-            self.seats.iter().filter_map(|seat| other_labels.find(&own_labels.labelled(seat)?));
+            self.seats.iter().filter_map(|seat| other_labels.find(seat, own_labels.label(seat)?));
         in_other.any(|seat| other.seats.contains(seat))
     }
 }
@@ -93,9 +95,14 @@ impl<'a> SeatComparer<'a> {
 
         let offered = map.seats.into_iter().filter(|seat| match seat.state {
             SeatState::Held | SeatState::Booked => true,
-            SeatState::Free => !entry.is_closed,
+            SeatState::Free => !slot.sale_ended,
             SeatState::Blocked => false,
         });
-        Ok(plan.value.map(|plan| OfferedSeats { plan, seats: offered.map(|seat| seat.seat).collect() }))
+        let seats = offered.map(|seat| seat.seat).collect();
+        Ok(plan.value.map(|plan| OfferedSeats {
+            plan,
+            seats,
+            is_shared: slot.shares_hall || slot.sale_ended,
+        }))
     }
 }

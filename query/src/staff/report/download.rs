@@ -15,6 +15,8 @@ use crate::state::QueryState;
 
 const FILM_COLUMNS: [&str; 2] = ["film", "day"];
 const SHOWING_COLUMNS: [&str; 6] = ["film", "day", "start", "venue", "hall", "showing"];
+/// They come last, because scripts rely on the positions of the other columns.
+const NAME_COLUMNS: [&str; 2] = ["venue_name", "hall_name"];
 const KIND_COLUMNS: [&str; 2] = ["ticket_type", "currency"];
 const FIGURE_COLUMNS: [&str; 14] = [
     "tickets",
@@ -76,16 +78,17 @@ pub(super) async fn table(
     let film_of = film_namer(&sales.showings);
 
     let mut rows = Vec::new();
-    let (name, group_columns) = match grouping {
+    let (name, group_columns, name_columns) = match grouping {
         Grouping::Film => {
             for ((film, day), showings) in group(booked, |it| (film_of(it), business_day(local_start(it)))) {
                 rows.extend(ticket_rows(&[film, day.to_string()], &showings, figure_set, decimal));
             }
-            ("sales-by-film", FILM_COLUMNS.as_slice())
+            ("sales-by-film", FILM_COLUMNS.as_slice(), &[][..])
         }
         Grouping::Showing => {
             let listed = booked.filter(|showing| only.includes(&showing.info.showing));
             let partition = state.partition_of(opening);
+            let names = state.with_current_names(state.shown_names(opening, partition).await?).await;
             for ((film, start), showings) in group(listed, |it| (film_of(it), local_start(it))) {
                 for showing in showings {
                     let plan = state.plan_summary(opening, partition, &showing.info.plan).await?;
@@ -97,14 +100,21 @@ pub(super) async fn table(
                         format_cell(&plan.hall_name),
                         showing.info.showing.to_string(),
                     ];
-                    rows.extend(ticket_rows(&cells, &[showing], figure_set, decimal));
+
+                    let venue = showing.info.venue.as_deref();
+                    let hall = plan.hall_name.as_deref().filter(|name| !name.trim().is_empty());
+                    let new_hall = names.hall(venue, hall.unwrap_or(showing.info.plan.as_str()));
+                    let shown =
+                        [names.venue(venue).or(venue), new_hall.or(hall)].map(|name| format_cell(&name));
+                    let sold = ticket_rows(&cells, &[showing], figure_set, decimal);
+                    rows.extend(sold.into_iter().map(|row| [&row[..], &shown].concat()));
                 }
             }
-            ("sales-by-showing", SHOWING_COLUMNS.as_slice())
+            ("sales-by-showing", SHOWING_COLUMNS.as_slice(), NAME_COLUMNS.as_slice())
         }
     };
 
-    let columns = [group_columns, &KIND_COLUMNS, figure_set.select(&FIGURE_COLUMNS)].concat();
+    let columns = [group_columns, &KIND_COLUMNS, figure_set.select(&FIGURE_COLUMNS), name_columns].concat();
     Ok(Table { name, columns, numeric_columns: &FIGURE_COLUMNS, rows })
 }
 

@@ -26,7 +26,8 @@ pub(super) struct Figures {
     /// Number of seats booked by visitors or by the house.
     #[schema(example = 236)]
     pub(super) booked: u64,
-    /// Number of blocked seats, including the otherwise free seats of cancelled showings.
+    /// Number of blocked seats, including the otherwise free seats of showings that are cancelled or whose sale has ended
+    /// for good.
     #[schema(example = 2)]
     blocked: u64,
     /// Number of seats booked by visitors and sales channels. Box office sales are in `house_booked`.
@@ -133,7 +134,7 @@ pub(super) fn count_by_category(
         }
     }
 
-    for figures in all.values_mut().filter(|_| showing.cancelled) {
+    for figures in all.values_mut().filter(|_| showing.cancelled || showing.sale_ended) {
         figures.blocked += std::mem::take(&mut figures.free) + std::mem::take(&mut figures.kept);
     }
     all.into_iter().map(|(category, figures)| CategoryFigures { category, figures }).collect()

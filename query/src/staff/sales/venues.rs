@@ -9,6 +9,7 @@ use usher_events::demand::WaitingFans;
 use usher_events::ids::OpeningId;
 use usher_events::venues::name_key;
 use usher_http::as_of::AsOf;
+use usher_http::auth::venues::reaches_all;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
 use usher_log::Partition;
@@ -32,6 +33,10 @@ pub(super) fn routes() -> OpenApiRouter<QueryState> {
 struct VenueSales<'a> {
     #[schema(example = "Lumen Gangnam")]
     venue: &'a str,
+    /// The name that people see, if the venue has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Lumen Gangnam Station")]
+    venue_name: Option<&'a str>,
     #[schema(required = true, example = "Seoul")]
     region: Option<&'a str>,
     /// Number of free seats, without those that are reserved for the house.
@@ -44,7 +49,7 @@ struct VenueSales<'a> {
     /// The `free` seats of the showings that have not ended.
     #[schema(example = 58)]
     seats_left: u64,
-    /// Whether all its showings have ended.
+    /// Whether all its showings, or their sales, have ended.
     #[schema(example = false)]
     ended: bool,
     /// Whether it has seats, and none is left that anybody may hold. Reserved wheelchair spaces may still be free.
@@ -59,10 +64,10 @@ struct VenueSales<'a> {
 /// An opening's seats by venue.
 #[derive(Serialize, ToSchema)]
 struct VenueSalesDocument<'a> {
-    /// Ordered by name.
+    /// Ordered by id.
     venues: Vec<VenueSales<'a>>,
     /// How many other fans asked to wait: their client stated no venue, or one that is no longer listed. `null` while the
-    /// count is unavailable, and for a key that covers only some venues.
+    /// count is unavailable, and for a key that does not reach all showings.
     #[schema(example = 4)]
     others_asked_to_wait: Option<u64>,
     #[schema(value_type = String, example = "3.1042")]
@@ -82,7 +87,7 @@ fn by_venue(showings: &[ShowingSales]) -> BTreeMap<String, VenueSales<'_>> {
         sum.free += figures.free;
         sum.held += figures.held;
         sum.booked += figures.booked;
-        if !sales.count.has_ended {
+        if !sales.count.has_ended && !sales.info.sale_ended {
             sum.seats_left += figures.free;
             sum.ended = false;
         }
@@ -136,15 +141,17 @@ async fn venue_sales(
     let mut waiting = waiting_fans(&state, &opening, partition, at_least).await;
 
     for (key, venue) in &mut venues {
+        venue.venue_name = availability.value.showings.names.venue(Some(venue.venue));
         let has_seats = venue.free + venue.held + venue.booked > 0;
         venue.sold_out = has_seats && !venue.ended && (venue.seats_left == 0 || unavailable.contains(key));
         venue.asked_to_wait =
             waiting.as_mut().map(|fans| fans.remove(&Some(key.clone())).unwrap_or_default());
     }
 
+    let is_whole_opening = reaches_all(&access, sales.showings.iter().map(|it| it.info.venue.as_deref()));
     private_json(&VenueSalesDocument {
         venues: venues.into_values().collect(),
-        others_asked_to_wait: waiting.filter(|_| access.is_all()).map(|others| others.values().sum()),
+        others_asked_to_wait: waiting.filter(|_| is_whole_opening).map(|others| others.values().sum()),
         as_of: sales.as_of.clone(),
     })
 }

@@ -43,6 +43,10 @@ struct HallSeats<'a> {
     /// The hall's name, or else that of its plan.
     #[schema(example = "Hall 1")]
     hall: &'a str,
+    /// The name that people see, if the hall has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Dolby Cinema")]
+    hall_name: Option<&'a str>,
     #[schema(example = 212)]
     seats_left: u64,
     #[schema(example = 204)]
@@ -54,6 +58,10 @@ struct HallSeats<'a> {
 struct VenueSeats<'a> {
     #[schema(example = "Lumen Gangnam")]
     venue: &'a str,
+    /// The name that people see, if the venue has been renamed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Lumen Gangnam Station")]
+    venue_name: Option<&'a str>,
     #[schema(required = true, example = "Seoul")]
     region: Option<&'a str>,
     /// Free seats, without unreleased `house` seats.
@@ -68,7 +76,7 @@ struct VenueSeats<'a> {
     halls: Vec<HallSeats<'a>>,
 }
 
-/// The venues that have a showing on sale, ordered by name.
+/// The venues that have a showing on sale, ordered by id.
 #[derive(Serialize, ToSchema)]
 struct VenueSeatsDocument<'a> {
     /// Whether the sale is wide: it sells at several venues, and has more available seats than its `capacity`.
@@ -116,7 +124,7 @@ impl Availability {
         venues
     }
 
-    /// The names of the venues with no seat that anybody may hold.
+    /// The ids of the venues with no seat that anybody may hold.
     pub(crate) fn sold_out_venues(&self) -> Vec<String> {
         let venues = self.venues.get_or_init(|| self.group_by_venue()).by_key.values();
 
@@ -145,12 +153,13 @@ impl Availability {
         PreparedResponse::with_weak_etag(&document, &(document.wide, &document.venues))
     }
 
-    fn venue_seats<'a>(&self, venue: &'a Venue) -> VenueSeats<'a> {
+    fn venue_seats<'a>(&'a self, venue: &'a Venue) -> VenueSeats<'a> {
         let mut total = SeatCount::default();
         venue.showings.iter().for_each(|index| total += self.count_at(*index));
 
         VenueSeats {
             venue: &venue.name,
+            venue_name: self.showings.names.venue(Some(&venue.name)),
             region: venue.region.as_deref(),
             seats_left: total.left,
             available: total.available,
@@ -166,7 +175,12 @@ impl Availability {
                 self.count_at(*index);
         }
 
-        let seats = |(hall, SeatCount { left, available })| HallSeats { hall, seats_left: left, available };
+        let seats = |(hall, SeatCount { left, available })| HallSeats {
+            hall,
+            hall_name: self.showings.names.hall(Some(&venue.name), hall),
+            seats_left: left,
+            available,
+        };
         halls.into_iter().map(seats).collect()
     }
 }
