@@ -186,7 +186,7 @@ test("who joined, was admitted, entered and stayed away is counted, and drawn fr
 test("the keyboard reaches everything, closed openings come a page at a time, and a rehearsal says that it is one", async () => {
   const closed = [await service.schedule(), await service.schedule()];
   for (const opening of closed) await service.operate("POST", `${opening}/close`);
-  const [real, played] = [await service.schedule(), await service.schedule({ opensInS: 1, title: "A rehearsal" })];
+  const [real, played] = [await service.schedule(), await service.schedule({ opensInS: 1, title: "A rehearsal", rehearsal: true })];
   for (const opening of closed) await known(service, opening, "", (status) => status.state === "closed");
   await known(service, played, "", (status) => status.state === "open");
   const context = await visitor(browser, DESKTOP);

@@ -56,7 +56,7 @@ const seating = (rowCount) => ({
 
 /** Publishes three evenings at 14,000 won, and 11,000 for youths.
  * @param {string} opening @param {string} venue */
-const publishWeek = (opening, venue, { rowCount = 2, zone = "Asia/Seoul", blocked = {} } = {}) =>
+const publishWeek = (opening, venue, { rowCount = 2, zone = "Asia/Seoul", blocked = {}, hour = 10 } = {}) =>
   service.operate("PUT", opening, {
     title: venue,
     opens_at: `${NEXT_YEAR}-06-01T00:00:00Z`,
@@ -72,7 +72,7 @@ const publishWeek = (opening, venue, { rowCount = 2, zone = "Asia/Seoul", blocke
     showings: [10, 11, 12].map((day) => ({
       showing: `day-${day}`,
       title: "Paper Moons",
-      starts_at: `${NEXT_YEAR}-06-${day}T10:00:00Z`,
+      starts_at: `${NEXT_YEAR}-06-${day}T${hour}:00:00Z`,
       time_zone: zone,
       plan: "hall",
       venue,
@@ -149,7 +149,7 @@ test("a national opening gets the venues' halls and broken seats, but not their 
 
 test("a hall that no matching opening has, or that two have, is named and stays without a layout", async () => {
   await publishWeek("busan-m1", "Busan");
-  await publishWeek("busan-m2", "Busan");
+  await publishWeek("busan-m2", "Busan", { hour: 13 });
   await publishWeek("daegu-m1", "Daegu");
   const { context, page } = await startConcert("national-opera", ["Busan", "Daegu", "Ulsan"]);
 
