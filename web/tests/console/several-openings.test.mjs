@@ -260,7 +260,7 @@ test("the box office starts at the next showing, blocks a broken seat in its hal
   await waitForBlocked("desk-2", [1, 2, 0]);
   await page.click("[name=free-future]");
   await confirmDialog(page);
-  await waitForText(page, "#answer", "on sale in 4 showings");
+  await waitForText(page, "#answer", "Back on sale in this hall");
   await waitForBlocked("desk-1", [0, 0, 0, 0]);
   await waitForBlocked("desk-2", [0, 1, 0]);
 
