@@ -10,7 +10,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use reqwest::Method;
 use serde_json::{Value, json};
-use usher_testing::{ApiClient, OPERATOR_KEY, Process, binary, halls, send_validated};
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, binary, send_validated};
 use uuid::Uuid;
 
 use crate::selling::embedded::environment;
@@ -56,6 +56,13 @@ impl Cinema {
 
     async fn wait_for_sales(&self, as_of: &str) {
         assert_eq!(self.api.query(&format!("/sales?after={as_of}"), OPERATOR_KEY).await.status, 200);
+    }
+
+    async fn take_out_of_service(&self, plan: &str, seat: &str) {
+        let facts = json!({"out_of_service": [{"plan": plan, "seats": [seat], "reason": "broken"}]});
+        let stated = self.api.patch("/halls", OPERATOR_KEY, facts).await;
+        assert_eq!(stated.status, 200, "{stated:?}");
+        self.wait_for_sales(&stated.as_of()).await;
     }
 
     async fn showing(&self, id: &str) -> Value {
@@ -142,23 +149,20 @@ async fn the_template_imports_unchanged_and_an_edited_one_replaces_a_pulled_film
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_next_opening_gets_halls_rules_and_blocked_seats_and_only_strict_stops_at_a_repeated_showing() {
+async fn the_next_opening_gets_halls_rules_and_blocked_seats_and_a_repeated_showing_is_refused() {
     let _permit = machine::light_permit().await;
     let cinema = Cinema::start().await;
     cinema.publish().await;
-    let block = json!({"block": ["A1"], "reason": "broken"});
-    let blocked = cinema.api.patch("/showings/hall-2-0315-1400/seats", OPERATOR_KEY, block).await;
-    cinema.wait_for_sales(&blocked.as_of()).await;
+    cinema.take_out_of_service("hall-2", "A1").await;
     let draft = || -> Value {
         serde_json::from_slice(&std::fs::read(cinema.files.path().join("next.json")).unwrap()).unwrap()
     };
     let next = documented("Starting the next opening");
     let failing = |script: String| cinema.run(&format!("! {{ {script}\n}} 2>&1"));
 
-    let question = failing(next.replace("--blocked-seats keep", ""));
-    assert!(question.contains("Hall 2, A1: broken"), "{question}");
+    let broken = json!([{"plan": "hall-2", "venue": "Star Cinema", "seats": ["A1"], "reason": "broken"}]);
     cinema.run(&next);
-    assert_eq!(draft()["details"]["hall-2"]["blocked"]["A1"], "broken");
+    assert_eq!(draft()["halls"]["out_of_service"], broken);
     assert_eq!(draft()["policy"]["payment"], "none");
     assert_eq!(draft()["showings"][0]["time_zone"], "Asia/Seoul");
 
@@ -170,46 +174,24 @@ async fn the_next_opening_gets_halls_rules_and_blocked_seats_and_only_strict_sto
     assert!(!with_layout("hall.csv").contains("the new layout lacks"));
 
     let repeated = next.replace("import next.csv", "import schedule.csv");
-    let warning = "warning: seats could be sold twice, because the opening `march`";
-    assert!(failing(repeated.clone()).contains(warning));
+    let refusal = failing(repeated.replace("--strict", ""));
+    assert!(
+        refusal.contains("overlaps `Paper Moons` at 2036-03-14 09:30 of the opening `march`"),
+        "{refusal}"
+    );
     assert_eq!(draft()["showings"], Value::Null);
-    let output = cinema.run(&repeated.replace("--strict", ""));
-    assert!(output.contains(warning) && output.ends_with("Imported.\n"), "{output}");
 
-    // A block that was kept once is offered again a week later.
+    // The seat stays out of service in the week after, unless it is released.
+    cinema.run(&next);
     let second = ApiClient::new(vec![cinema.usher.url()], cinema.usher.url(), "second");
     let published = second.command(Method::PUT, "", OPERATOR_KEY, Some(draft())).await;
     assert_eq!(second.query(&format!("/sales?after={}", published.as_of()), OPERATOR_KEY).await.status, 200);
-    let third = next.replace("--from march", "--from second");
-    let question = failing(third.replace("--blocked-seats keep", ""));
-    assert!(question.contains("Hall 2, A1: broken"), "{question}");
-    cinema.run(&third.replace("--blocked-seats keep", "--blocked-seats release"));
-    assert_eq!(draft()["details"]["hall-2"]["blocked"]["A1"], Value::Null);
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_strict_audit_warns_of_an_overlap_within_an_opening_and_fails_on_one_between_openings() {
-    let _permit = machine::light_permit().await;
-    let cinema = Cinema::start().await;
-    let audit =
-        format!("usher audit check --strict --log '{}' || echo exit $?", cinema.data.path().display());
-    let showings = ["film", "concert"]
-        .map(|id| json!({"showing": id, "title": id, "plan": "hall", "starts_at": "2099-01-01T20:00:00Z"}));
-    let draft = json!({
-        "title": "Week", "opens_at": "2098-12-31T10:00:00Z", "closes_at": "2099-01-02T10:00:00Z",
-        "plans": {"hall": halls::one_category("Standard", &halls::numbered("A", 1..=2), 2)},
-        "showings": showings,
-    });
-
-    for (opening, fails) in [("first", false), ("second", true)] {
-        let api = ApiClient::new(vec![cinema.usher.url()], cinema.usher.url(), opening);
-        let published = api.command(Method::PUT, "", OPERATOR_KEY, Some(draft.clone())).await;
-        assert_eq!(published.status, 201, "{published:?}");
-
-        let output = cinema.run(&audit);
-        assert!(output.contains("WARNING showings overlap"), "{output}");
-        assert_eq!(output.contains("\nexit "), fails, "{output}");
-    }
+    let third = next.replace("--from march", "--from second").replace("/2036-03-2", "/2036-04-2");
+    let third = third.replace("--strict", "");
+    cinema.run(&third);
+    assert_eq!(draft()["halls"]["out_of_service"], broken);
+    cinema.run(&format!("{third} --blocked-seats release"));
+    assert_eq!(draft()["halls"]["out_of_service"], Value::Null);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -224,16 +206,14 @@ async fn a_rise_is_previewed_first_and_an_earlier_draft_learns_of_it_and_of_a_bl
     assert!(output.contains("from now on:\n  Standard Adult 14000 KRW -> 14500 KRW in Star"), "{output}");
     assert!(cinema.run(&rise).ends_with("Nothing to change.\n"));
     let acts = cinema.api.query("/acts", OPERATOR_KEY).await.body;
-    assert!(acts["acts"][0]["detail"].as_str().unwrap().starts_with("standard prices of Star"), "{acts}");
+    assert!(acts["acts"][0]["detail"].as_str().unwrap().starts_with("standard prices of "), "{acts}");
 
-    let block = json!({"block": ["A1"], "reason": "broken"});
-    let blocked = cinema.api.patch("/showings/hall-2-0315-1400/seats", OPERATOR_KEY, block).await;
-    cinema.wait_for_sales(&blocked.as_of()).await;
+    cinema.take_out_of_service("hall-2", "A1").await;
     let next = documented("Starting the next opening").replace("--strict", "");
     let again = cinema.run(&format!("{}\ncat next.json", &next[next.find("usher").unwrap()..]));
     assert!(
         again.contains("of the earlier opening: Standard Adult 14000 KRW -> 14500 KRW")
-            && again.contains(r#""A1": "broken""#),
+            && again.contains(r#""reason": "broken""#),
         "{again}"
     );
 
@@ -243,11 +223,6 @@ async fn a_rise_is_previewed_first_and_an_earlier_draft_learns_of_it_and_of_a_bl
     cinema.api.caught_up(closed["as_of"].as_str().unwrap()).await;
     let refusal = cinema.run(&format!("! {{ {}\n}} 2>&1", rise.replace("14500", "14900")));
     assert!(refusal.contains("`march` has closed"), "{refusal}");
-
-    let import = "import schedule.csv --url $URL --opening march --prices raised.csv --new-standard --apply";
-    let output = cinema.run(&format!("usher schedule {import}"));
-    assert!(output.starts_with("Prices:\n"), "{output}");
-    assert!(output.contains("warning: a hall's standard prices were not recorded"), "{output}");
 }
 
 #[tokio::test]

@@ -3,7 +3,9 @@
 mod blocks;
 mod month;
 mod national;
+mod overlaps;
 mod prices;
+mod renames;
 mod repricing;
 
 use std::ops::RangeInclusive;
@@ -17,7 +19,7 @@ use super::Cinema;
 use crate::setup::readme::shell_blocks;
 
 const PAGE: &str = "docs/run/chain.md";
-const NEXT_WEEK: &str = "publish --from jeju-w1 --blocked-seats keep";
+const NEXT_WEEK: &str = "publish --from jeju-w1";
 
 /// A line of a schedule. Days count from 1 April 2036.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -163,6 +165,21 @@ impl Chain {
 
     async fn block(&self, opening: &str, rows: &[Row], seat: &str, reason: &str) {
         self.patch(opening, rows, "/seats", json!({"block": [seat], "reason": reason})).await;
+    }
+
+    async fn state(&self, opening: &str, facts: Value) {
+        let stated = self.api(opening).patch("/halls", OPERATOR_KEY, facts).await;
+        assert_eq!(stated.status, 200, "{stated:?}");
+        self.wait_for(opening, &stated.as_of()).await;
+    }
+
+    /// Takes a seat of Hall 1 out of service.
+    async fn break_seat(&self, opening: &str, seat: &str) {
+        self.state(
+            opening,
+            json!({"out_of_service": [{"plan": "hall-1", "seats": [seat], "reason": "broken"}]}),
+        )
+        .await;
     }
 
     async fn hold(&self, opening: &str, row: Row, seat: &str) {

@@ -7,7 +7,7 @@ use usher_testing::{ApiClient, OPERATOR_KEY};
 use super::Cinema;
 use crate::support::machine;
 
-const NEW_LAYOUT: &str = "--from march --blocked-seats keep --hall 'Hall 1=small.csv'";
+const NEW_LAYOUT: &str = "--from march --hall 'Hall 1=small.csv'";
 
 /// Imports a showing in each of `halls` (`VENUE,NAME`) on `day`. Returns the output and the draft.
 fn import(cinema: &Cinema, day: u32, halls: &[&str], flags: &str) -> (String, Value) {
@@ -80,7 +80,7 @@ async fn a_hall_keeps_its_new_layout_venue_and_blocks_through_a_week_without_sho
     let (_, draft) = import(&cinema, 17, &["Seoul,Hall 2"], NEW_LAYOUT);
     publish(&cinema, "second", draft).await;
 
-    let flags = "--from second --blocked-seats keep --hall 'Jeju/Hall 1=hall.csv'";
+    let flags = "--from second --hall 'Jeju/Hall 1=hall.csv'";
     let (_, draft) = import(&cinema, 24, &["Seoul,Hall 1", "Jeju,Hall 1"], flags);
     assert_eq!(rows_and_block(&draft), (4, Some("broken")));
 }

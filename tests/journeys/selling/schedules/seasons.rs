@@ -174,12 +174,7 @@ impl Season<'_> {
             let at = self.rng.random_range(0..HALLS.len());
             let days = self.new_days();
             let pricing = self.any_pricing();
-            self.import(
-                at,
-                &days,
-                pricing,
-                &format!("--draft draft.json --from {} --blocked-seats keep", self.opening),
-            );
+            self.import(at, &days, pricing, &format!("--draft draft.json --from {}", self.opening));
         }
         self.publish().await;
     }
@@ -200,7 +195,23 @@ impl Season<'_> {
         }
     }
 
-    /// Reprices one ordinary showing through the API, or else all showings, as scripts for 0.6.0 raise prices.
+    /// States a fact about a hall.
+    async fn state(&mut self, at: usize, list: &str, mut fact: Value) {
+        let (venue, name, _) = HALLS[at];
+        let listed = self.api().query("/halls", OPERATOR_KEY).await.body;
+        let hall =
+            listed["halls"].as_array().unwrap().iter().find(|it| it["venue"] == venue && it["name"] == name);
+        fact["plan"] = hall.unwrap()["plan"].clone();
+
+        self.story += &format!("PATCH /halls {list} {fact}\n");
+        let stated = self.api().patch("/halls", OPERATOR_KEY, json!({list: [fact]})).await;
+        assert_eq!(stated.status, 200, "{stated:?}");
+        for path in ["/halls", "/showings"] {
+            self.api().query(&format!("{path}?after={}", stated.as_of()), OPERATOR_KEY).await;
+        }
+    }
+
+    /// Reprices one ordinary showing through the API, or else all showings and the standard.
     async fn reprice(&mut self, at: usize, is_rise: bool) {
         let price = self.new_price();
         let hall = &mut self.halls[at];
@@ -221,31 +232,31 @@ impl Season<'_> {
         }
         let prices = json!({"category_prices": {"Standard": {"amount": price, "currency": "KRW"}}});
         self.patch(&changed, "", json!({"prices": prices})).await;
+        if is_rise {
+            self.state(at, "standard_prices", json!({"prices": prices})).await;
+        }
     }
 
     async fn break_or_repair(&mut self, at: usize) {
         let seat = *SEATS.choose(&mut self.rng).unwrap();
         let hall = &mut self.halls[at];
-        let body = if hall.blocked.remove(seat) {
-            json!({"free": [seat]})
+        if hall.blocked.remove(seat) {
+            self.state(at, "in_service", json!({"seats": [seat]})).await;
         } else {
             hall.blocked.insert(seat);
-            json!({"block": [seat], "reason": "broken"})
-        };
-        let showings = hall.showings.clone();
-        self.patch(&showings, "/seats", body).await;
+            self.state(at, "out_of_service", json!({"seats": [seat], "reason": "broken"})).await;
+        }
     }
 
-    /// Blocks a seat for one or two groups, once in an opening, and leaves it on sale in the hall's last showing.
+    /// Blocks a seat for one or two groups, once in an opening, in the hall's newest showings.
     async fn block_for_groups(&mut self, at: usize) {
         let showings = &mut self.halls[at].showings;
-        let last_day = showings.iter().map(|it| it.day).max();
         if showings.iter().any(|it| it.has_group) {
             return;
         }
 
         let mut blocked = Vec::new();
-        for showing in showings.iter_mut().filter(|it| Some(it.day) != last_day).take(2) {
+        for showing in showings.iter_mut().rev().take(2) {
             showing.has_group = true;
             blocked.push(showing.clone());
         }
@@ -259,7 +270,7 @@ impl Season<'_> {
         self.start_draft();
 
         let day = self.next_number().into();
-        let target = format!("--draft draft.json --halls-from '*{week}' --blocked-seats keep");
+        let target = format!("--draft draft.json --halls-from '*{week}'");
         for at in 0..HALLS.len() {
             self.import(at, &[day], Pricing::NewStandard, &target);
         }
@@ -281,7 +292,7 @@ impl Season<'_> {
             0 | 1 => self.open_next().await,
             2 => self.reprice(at, true).await,
             3 => self.reprice(at, false).await,
-            4 | 5 if !days.is_empty() => self.break_or_repair(at).await,
+            4 | 5 => self.break_or_repair(at).await,
             6 | 7 if !days.is_empty() => {
                 let first = self.rng.random_range(0..days.len());
                 self.import(at, &days[first..], pricing, &target);

@@ -27,6 +27,14 @@ impl Programme {
         self.renamed_venues().find(|(_, shown)| name_key(shown) == key).map_or(name, |(id, _)| id)
     }
 
+    /// Gives each hall its venue's new name, which a hall from a file or a draft lacks.
+    pub(super) fn name_venues(&mut self) {
+        let names = HashMap::<_, _>::from_iter(self.venue_names.iter().map(|(id, it)| (name_key(id), it)));
+        for hall in &mut self.halls {
+            hall.venue_name = hall.venue.as_ref().and_then(|id| names.get(&name_key(id)).copied()).cloned();
+        }
+    }
+
     /// Replaces the new names of venues by their ids.
     pub(super) fn identify_venues(&self, entries: &mut [Entry]) {
         let ids = HashMap::<_, _>::from_iter(self.renamed_venues().map(|(id, name)| (name_key(name), id)));

@@ -195,6 +195,7 @@ impl<'a> PreparedImport<'a> {
     pub fn plan(self, other_openings: Vec<OtherOpening>) -> Result<PlannedImport, ScheduleError> {
         let Self { schedule, files, mapping, now, mut halls, region } = self;
         halls.add_other_openings(other_openings);
+        halls.programme.name_venues();
         halls.read_table(files, &mapping)?;
 
         let mut check =

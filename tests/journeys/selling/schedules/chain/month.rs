@@ -53,8 +53,8 @@ impl Month {
                 "IMAX Morning" => 17_000,
                 _ => standard,
             };
-            // Jeju's A2 breaks on 3 April, and is never repaired.
-            let blocked = Vec::from_iter((row.venue == "Jeju" && row.day >= 3).then_some("A2"));
+            // Jeju's A2 breaks in the first week, and is never repaired.
+            let blocked = Vec::from_iter((row.venue == "Jeju").then_some("A2"));
             self.showings.retain(|it| it.row != row);
             self.showings.push(Intended { opening: opening.to_owned(), row, price, blocked });
         }
@@ -95,7 +95,7 @@ impl Month {
 
         let jeju = main_hall("Jeju", 1);
         self.chain.hold("jeju-w1", jeju[4], "A2").await;
-        self.chain.block("jeju-w1", &jeju[2..4], "A2", "broken").await;
+        self.chain.break_seat("jeju-w1", "A2").await;
         self.intended(jeju[4]).blocked.clear();
 
         let groups = &main_hall("Busan", 1)[1..3];

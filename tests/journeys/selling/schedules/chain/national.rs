@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Chain, NEXT_WEEK, Row, daily, documented, evening, film, schedule};
+use super::{Chain, NEXT_WEEK, Row, documented, evening, film, schedule};
 use crate::support::machine;
 
 const CONCERT_TABLE: &str = "Category,Price (KRW)\nStandard,33000\n";
@@ -28,10 +28,10 @@ async fn a_national_onsale_gets_the_venues_halls_and_broken_seats_but_not_their_
     let unused = Row { hall: "Hall 2", ..film(1) };
     chain.amend("jeju-w1", &[unused], "--hall 'Hall 2=hall.csv' --prices prices.csv --new-standard").unwrap();
     assert_eq!(chain.showing("jeju-w1", unused).await.1["region"], "Korea");
-    chain.block("jeju-w1", &daily(5..=7), "A2", "broken").await;
+    chain.break_seat("jeju-w1", "A2").await;
     chain.write("prices.csv", CONCERT_TABLE);
 
-    let without_prices = "publish --halls-from '*-w1' --blocked-seats keep";
+    let without_prices = "publish --halls-from '*-w1'";
     let error = chain.publish("national", &[evening(6)], without_prices).await.unwrap_err();
     assert!(error.contains("`Hall 1` has seats without a price: Standard"), "{error}");
 
@@ -54,17 +54,15 @@ async fn taking_the_halls_again_adds_newer_blocks_to_the_draft() {
     let chain = Chain::with_first_week().await;
     chain.write("national.json", "{}");
     chain.write("prices.csv", CONCERT_TABLE);
-    let flags = "--halls-from 'jeju-*' --blocked-seats keep --prices prices.csv --new-standard";
+    let flags = "--halls-from 'jeju-*' --prices prices.csv --new-standard";
     chain.import_draft("national", &[evening(6)], flags).unwrap();
     assert_eq!(chain.draft("national")["showings"][0]["time_zone"], "Asia/Seoul");
 
-    chain.block("jeju-w1", &daily(6..=7), "A3", "broken").await;
-    let question = chain.import_draft("national", &[evening(6)], "--halls-from 'jeju-*'").unwrap_err();
-    assert!(question.contains("A3: broken") && question.contains("--blocked-seats keep"), "{question}");
-
+    chain.break_seat("jeju-w1", "A3").await;
     chain.import_draft("national", &[evening(6)], flags).unwrap();
     let details = chain.draft("national")["details"]["jeju-hall-1"].take();
-    assert_eq!(details["blocked"], json!({"A3": "broken"}));
+    let broken = json!({"plan": "jeju-hall-1", "venue": "Jeju", "seats": ["A3"], "reason": "broken"});
+    assert_eq!(chain.draft("national")["halls"], json!({"out_of_service": [broken]}));
     assert_eq!(details["category_prices"]["Standard"]["amount"], 33_000);
 }
 

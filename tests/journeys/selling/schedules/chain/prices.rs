@@ -186,18 +186,32 @@ async fn a_table_with_one_column_keeps_the_youth_price_and_a_note_says_how_to_re
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_scripts_rise_of_the_whole_week_lasts_with_a_note_but_its_cut_stops_next_week() {
+async fn repricing_every_showing_leaves_the_standard_and_stops_next_week_until_it_is_stated() {
     let _permit = machine::light_permit().await;
     let chain = Chain::with_first_week().await;
-
     chain.reprice(&daily(1..=7), 15_000).await;
-    let output = chain.publish("jeju-w2", &[film(8)], NEXT_WEEK).await.unwrap();
-    assert_says(&output, "note", &["repriced", "Adult 15000 KRW", "Adult 14000 KRW"]);
-    assert_eq!(chain.price("jeju-w2", film(8)).await, 15_000);
 
-    chain.reprice(&daily(1..=7), 13_000).await;
-    let stop = chain.publish("jeju-w3", &[film(15)], NEXT_WEEK).await.unwrap_err();
-    assert_says(&stop, "warning", &["repriced", "Adult 13000 KRW"]);
+    let stop = chain.publish("jeju-w2", &[film(8)], NEXT_WEEK).await.unwrap_err();
+    assert_says(&stop, "warning", &["last week", "Adult 14000 KRW", "Adult 15000 KRW"]);
+
+    let prices = json!({"category_prices": {"Standard": {"amount": 15_000, "currency": "KRW"}}});
+    chain.state("jeju-w1", json!({"standard_prices": [{"plan": "hall-1", "prices": prices}]})).await;
+    assert_eq!(chain.price_after("jeju-w1", 8).await, 15_000);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_rise_that_is_stated_for_a_later_day_reaches_the_weeks_from_that_day() {
+    let _permit = machine::light_permit().await;
+    let chain = Chain::with_first_week().await;
+    let prices = json!({"category_prices": {"Standard": {"amount": 15_000, "currency": "KRW"}}});
+    let rise = json!({"plan": "hall-1", "prices": prices, "from": "2036-04-16"});
+    chain.state("jeju-w1", json!({"standard_prices": [rise]})).await;
+
+    chain.publish("jeju-w2", &[film(8)], NEXT_WEEK).await.unwrap();
+    chain.publish("jeju-w3", &daily(15..=16), "publish --from jeju-w2").await.unwrap();
+    for (opening, day, price) in [("jeju-w2", 8, 14_000), ("jeju-w3", 15, 14_000), ("jeju-w3", 16, 15_000)] {
+        assert_eq!(chain.price(opening, film(day)).await, price, "day {day}");
+    }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

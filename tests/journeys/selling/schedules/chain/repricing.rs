@@ -101,7 +101,7 @@ async fn the_documented_rise_changes_only_the_prices_of_upcoming_showings_at_the
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_second_run_finishes_a_rise_that_stopped_among_the_showings_or_before_its_record() {
+async fn a_second_run_finishes_a_rise_whose_showings_have_the_new_prices_in_part_or_in_full() {
     let _permit = machine::light_permit().await;
     let chain = Chain::with_first_week().await;
 
@@ -136,7 +136,7 @@ async fn a_rise_names_the_weeks_that_it_leaves_out_and_changes_several_only_if_a
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_unclear_hall_or_a_doubtful_standard_stops_a_strict_rise_before_any_change() {
+async fn an_unclear_hall_or_mixed_standards_stop_a_strict_rise_before_any_change() {
     let _permit = machine::light_permit().await;
     let chain = Chain::with_imax().await;
     let seoul = Row { venue: "Seoul", ..film(1) };
@@ -153,11 +153,8 @@ async fn an_unclear_hall_or_a_doubtful_standard_stops_a_strict_rise_before_any_c
         &["prices differ", "IMAX (Standard Adult 20000"],
     );
 
-    chain.reprice(&[imax(1), imax(2)], 40_000).await;
-    assert_says(&rise("--hall IMAX").unwrap_err(), "warning", &["may be one-off", "40000 KRW"]);
-
     rise("--hall 'Seoul/Hall 1'").unwrap();
-    assert_eq!(chain.prices(&[seoul, film(1), imax(1)]).await, [15_000, 14_000, 40_000]);
+    assert_eq!(chain.prices(&[seoul, film(1), imax(1)]).await, [15_000, 14_000, 20_000]);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
