@@ -37,7 +37,7 @@ fn change_programme(sale: &mut ScriptedSale) {
         from_value(json!({"seat_prices": {"A2": {"amount": sale.log.len(), "currency": "KRW"}}})).unwrap();
     for patch in [
         ShowingPatch { prices: Some(prices), ..ShowingPatch::default() },
-        ShowingPatch { title: Some("Dune".into()), ..ShowingPatch::default() },
+        ShowingPatch { title: Some(format!("Dune {}", sale.log.len())), ..ShowingPatch::default() },
         ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() },
         ShowingPatch { cancelled: Some(false), ..ShowingPatch::default() },
     ] {
