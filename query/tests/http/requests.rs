@@ -9,6 +9,8 @@ pub(crate) const MERCHANT_KEY: &str = "a-merchant-key-of-at-least-32-characters"
 pub(crate) const DOOR_KEY: &str = "a-key-for-a-door-of-at-least-32-characters";
 /// An operator key restricted to openings whose ids begin with `play-`.
 pub(crate) const PLAYS_OPERATOR_KEY: &str = "an-operator-key-that-is-for-plays-only";
+/// An operator key for the venue Jeju.
+pub(crate) const JEJU_OPERATOR_KEY: &str = "an-operator-key-that-is-for-jeju-only";
 /// An operator key that can send commands, but can read only public data.
 pub(crate) const WRITE_ONLY_KEY: &str = "an-operator-key-that-only-gives-commands";
 

@@ -37,7 +37,8 @@ use uuid::Uuid;
 use crate::counting::CountingQueues;
 use crate::listener::SseClient;
 use crate::requests::{
-    DOOR_KEY, MERCHANT_KEY, OPERATOR_KEY, PLAYS_OPERATOR_KEY, TestRequest, TestResponse, WRITE_ONLY_KEY,
+    DOOR_KEY, JEJU_OPERATOR_KEY, MERCHANT_KEY, OPERATOR_KEY, PLAYS_OPERATOR_KEY, TestRequest, TestResponse,
+    WRITE_ONLY_KEY,
 };
 
 pub(crate) const PARTITION_COUNT: u32 = 4;
@@ -290,6 +291,7 @@ fn test_api_keys() -> Keys {
             prefixes: vec!["play-".to_owned()],
             ..key("theatre", KeyKind::Operator, PLAYS_OPERATOR_KEY)
         },
+        KeyConfig { prefixes: vec!["@Jeju".to_owned()], ..key("jeju", KeyKind::Operator, JEJU_OPERATOR_KEY) },
         KeyConfig { scopes: vec![Scope::Write], ..key("robot", KeyKind::Operator, WRITE_ONLY_KEY) },
     ])
     .unwrap()

@@ -77,7 +77,7 @@ async fn each_key_role_gets_403_for_commands_outside_its_permissions() {
         reqwest::get(format!("{}/openapi.json", usher.url())).await.unwrap().json().await.unwrap();
     let (id, ticket) = (Uuid::new_v4().to_string(), Visitor::new().ticket.to_string());
     let refund = format!("{id}.0");
-    let selling = ["/holds/", "/bookings/", "/refunds/", "/seats", "/vitals", "/source-reports"];
+    let selling = ["/holds/", "/bookings/", "/refunds/", "/seats", "/halls", "/vitals", "/source-reports"];
     let staff_only = [
         "PATCH openings/{opening}/bookings/{booking}",
         "PUT openings/{opening}/bookings/{booking}/payment",

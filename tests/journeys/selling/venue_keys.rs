@@ -1,8 +1,9 @@
-//! Keys for one venue, in an opening that several venues share.
+//! Keys for one venue, in its own openings and in one that several venues share.
 
 mod drawer;
 mod national;
 mod operations;
+mod own_openings;
 
 use serde_json::{Value, json};
 use usher_testing::{ApiClient, OPERATOR_KEY, Process};
@@ -81,7 +82,7 @@ async fn check_pages_and_totals(national: &National, jeju_key: &str) {
 
 async fn check_every_operation(national: &National, urls: &[String]) {
     let jeju_key = national.create_key("jeju-manager", "operator", &JEJU, urls).await;
-    let whole_key = national.create_key("national", "operator", &[JEJU[1], "national-"], urls).await;
+    let whole_key = national.create_key("national", "operator", &["national-"], urls).await;
 
     operations::check_reads_and_refusals(national, &jeju_key, &whole_key).await;
     check_pages_and_totals(national, &jeju_key).await;
@@ -155,14 +156,14 @@ async fn a_venues_key_follows_a_showings_current_venue_and_gains_nothing_from_mi
 }
 
 #[tokio::test]
-async fn a_venue_entry_gives_no_more_than_the_role_and_never_manage() {
+async fn a_venue_entry_gives_no_more_than_the_role() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let (_usher, national) = start_serve(&dir).await;
     let jeju = national.things_in("jeju").await;
     let cancel = format!("DELETE /bookings/{}", jeju.booking);
     let undo = format!("DELETE /check-ins/{}", jeju.check_in);
-    let routes = ["GET /bookings", "GET /holds", &cancel, &undo, "POST /v1/plan-checks"];
+    let routes = ["GET /bookings", "GET /holds", &cancel, &undo, "GET /v1/keys"];
 
     for (name, role, entry, statuses) in [
         ("reader", "reader", JEJU[1], [200, 200, 403, 403, 403]),
@@ -182,7 +183,7 @@ async fn a_venue_entry_gives_no_more_than_the_role_and_never_manage() {
 
         let own = national.succeed(&key, "GET /v1/console", Value::Null).await;
         assert_eq!(own["prefixes"], json!([entry]));
-        assert!(!own["may"].to_string().contains("manage"), "{own}");
+        assert_eq!(own["may"].to_string().contains("manage"), role == "operator", "{own}");
     }
 
     let too_long = format!("national-@{}", "제".repeat(700));

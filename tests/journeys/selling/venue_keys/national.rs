@@ -16,6 +16,31 @@ pub(super) fn won(seats: u64) -> Value {
     json!({"amount": seats * PRICE, "currency": "KRW"})
 }
 
+pub(super) fn hall(name: &str) -> Value {
+    let mut hall = halls::one_category("All", &halls::numbered("S", 0..400), 20);
+    hall["name"] = json!(name);
+    hall
+}
+
+/// An opening that is on sale, with a showing for each id, plan and venue.
+pub(super) fn opening_with(showings: &[(&str, &str, Option<&str>)]) -> Value {
+    let now = jiff::Timestamp::now();
+    let mut opening = json!({
+        "title": "Northern Lights", "opens_at": now.to_string(),
+        "closes_at": (now + jiff::SignedDuration::from_hours(1)).to_string(),
+        "policy": {"payment": "none", "cancel_until_s": 0}, "showings": [],
+    });
+
+    for (showing, plan, venue) in showings {
+        opening["plans"][plan] = hall(plan);
+        opening["details"][plan] = json!({"category_prices": {"All": won(1)}});
+        opening["showings"].as_array_mut().unwrap().push(json!({
+            "showing": showing, "title": "Concert", "starts_at": "2099-01-01T20:00:00Z", "plan": plan, "venue": venue,
+        }));
+    }
+    opening
+}
+
 /// A request with its idempotency key, so that sending it again is a retry.
 #[derive(Debug)]
 pub(super) struct Request {
@@ -60,33 +85,23 @@ pub(super) struct National {
 }
 
 impl National {
-    /// Schedules the opening through `api`. Each venue has a second showing that overlaps the first.
+    /// Schedules the opening through `api`. Each venue has two halls, with a showing in each.
     pub(super) async fn schedule(api: ApiClient) -> Self {
-        let national = Self { api, as_of: RefCell::default(), seats_used: Cell::new(0) };
-        let now = jiff::Timestamp::now();
-        let mut opening = json!({
-            "title": "Northern Lights", "opens_at": now.to_string(),
-            "closes_at": (now + jiff::SignedDuration::from_hours(1)).to_string(),
-            "policy": {"payment": "none", "cancel_until_s": 0}, "showings": [],
-        });
-
-        for (showing, plan, venue) in [
+        let national = Self::unscheduled(api);
+        let opening = opening_with(&[
             ("jeju", "jeju", Some("Lumen Jeju")),
-            ("jeju-late", "jeju", Some("LUMEN JEJU")),
+            ("jeju-late", "jeju-late", Some("LUMEN JEJU")),
             ("seoul", "seoul", Some("Lumen Seoul")),
-            ("seoul-late", "seoul", Some("Lumen Seoul")),
+            ("seoul-late", "seoul-late", Some("Lumen Seoul")),
             ("nowhere", "nowhere", None),
-        ] {
-            opening["plans"][plan] = halls::one_category("All", &halls::numbered("S", 0..400), 20);
-            opening["plans"][plan]["name"] = json!(plan);
-            opening["details"][plan] = json!({"category_prices": {"All": won(1)}});
-            opening["showings"].as_array_mut().unwrap().push(json!({
-                "showing": showing, "title": "Concert", "starts_at": "2099-01-01T20:00:00Z", "plan": plan, "venue": venue,
-            }));
-        }
+        ]);
 
         national.succeed(OPERATOR_KEY, "PUT ", opening).await;
         national
+    }
+
+    pub(super) fn unscheduled(api: ApiClient) -> Self {
+        Self { api, as_of: RefCell::default(), seats_used: Cell::new(0) }
     }
 
     /// Sends commands to the instance at `url` from now on.
@@ -184,12 +199,16 @@ impl National {
         (booking, self.send(key, &Request::new(&format!("PUT /bookings/{booking}{query}"), body)).await.1)
     }
 
-    /// Has a visitor book one seat, which is then to be paid for at the venue.
-    pub(super) async fn book_unpaid(&self, showing: &str, query: &str) -> Uuid {
+    pub(super) async fn admitted_visitor(&self) -> Visitor {
         let visitor = Visitor::new();
         visitor.join(&self.api).await;
         visitor.enter(&self.api).await;
+        visitor
+    }
 
+    /// Has a visitor book one seat, which is then to be paid for at the venue.
+    pub(super) async fn book_unpaid(&self, showing: &str, query: &str) -> Uuid {
+        let visitor = self.admitted_visitor().await;
         let (hold, [_]) = self.hold(&visitor.secret, showing).await;
         self.confirm(&visitor.secret, hold, PAYMENT, query).await.0
     }

@@ -4,7 +4,11 @@ use serde_json::{Value, json};
 use usher_testing::{OPERATOR_KEY, Visitor, api_description};
 use uuid::Uuid;
 
-use super::national::{National, OPENING, PAYMENT, Request, Things, won};
+use super::national::{National, OPENING, PAYMENT, Request, Things, hall, opening_with, won};
+
+/// The beacon's published signature of round 1,000.
+const ROUND_1000_SIGNATURE: &str =
+    "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39";
 
 /// What a key for one venue gets from an operation.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -15,7 +19,9 @@ enum Access {
     Item(u16),
     /// It gets only its venue's rows.
     Rows,
-    /// It gets 403, because the operation concerns the whole opening, or the keys.
+    /// It gets 403 unless it reaches all showings, because the operation concerns the whole opening.
+    Whole,
+    /// It gets 403, because the operation concerns the keys.
     Refused,
     /// The operation is public or deployment-wide, and reveals no venue's sales.
     Shared,
@@ -26,21 +32,26 @@ fn access_to(operation: &str) -> Access {
     match operation {
         "hold" | "swap" | "extend" | "release" | "start" | "end" | "confirm" | "move_booking" | "cancel"
         | "cancel_seat" | "cancel_for_visitor" | "record_payment" | "pay_back" | "code" | "replace_code"
-        | "check_in" | "undo_check_in" | "change_seats" | "exchange_booking" | "undo_exchange" => {
-            Access::Command
-        }
+        | "check_in" | "undo_check_in" | "change_seats" | "state_hall_facts" | "exchange_booking"
+        | "undo_exchange" => Access::Command,
 
         "read_hold" | "booking" | "get_refund" => Access::Item(404),
         "seat" => Access::Item(403),
 
-        "bookings" | "holds" | "refunds" | "sales" | "venue_sales" | "halls" | "search" | "till"
-        | "overlaps" => Access::Rows,
+        "bookings" | "holds" | "refunds" | "sales" | "venue_sales" | "halls" | "search" | "till" => {
+            Access::Rows
+        }
+
+        // Only the log of an earlier release can have overlaps, so the tests of `query` cover their rows.
+        "overlaps" => Access::Shared,
 
         "report" | "visitors" | "history" | "acts" | "flow" | "report_sources" | "rule_source"
         | "remove_source" | "webhooks" | "redrive" | "download_extract" | "schedule" | "reschedule"
-        | "add_plan" | "add_showing" | "change_showing" | "change_policy" | "set_message" | "pause"
-        | "resume" | "drain" | "close" | "admit" | "bring" | "leave" | "start_gate_bypass"
-        | "end_gate_bypass" | "list_keys" | "make_key" | "withdraw_key" => Access::Refused,
+        | "add_plan" | "add_showing" | "change_showing" | "change_showings" | "change_policy"
+        | "set_message" | "pause" | "resume" | "drain" | "close" | "admit" | "bring" | "leave"
+        | "start_gate_bypass" | "end_gate_bypass" => Access::Whole,
+
+        "list_keys" | "make_key" | "withdraw_key" => Access::Refused,
 
         "console" | "policy" | "views" | "timetable" | "vitals" | "vitals_of_commands" | "check_plan"
         | "check_programme" | "check_schedule" | "schedule_templates" | "rehearse" | "default_policy" => {
@@ -108,10 +119,40 @@ impl Operation {
             "check_in" => json!({"reference": things.reference, "showing": showing}),
             "exchange_booking" => json!({"hold": things.hold}),
             "change_seats" => json!({"block": [free], "reason": "broken"}),
+            "state_hall_facts" => {
+                json!({"out_of_service": [{"plan": showing, "seats": [free], "reason": "broken"}]})
+            }
             _ if self.route.starts_with("DELETE") || self.id == "pay_back" => Value::Null,
             _ => json!({}),
         };
         Request::new(&self.route_for(&things), body)
+    }
+
+    /// A request for the whole opening that is well-formed, so that it reaches the writer, which knows the showings.
+    fn whole_opening_request(&self, national: &National, things: &Things) -> Request {
+        let showing = json!({"title": "Encore", "starts_at": "2099-02-01T20:00:00Z", "plan": "jeju", "venue": "Lumen Jeju"});
+        let body = match self.id {
+            "schedule" => opening_with(&[("jeju", "jeju", Some("Lumen Jeju"))]),
+            "reschedule" | "change_showing" => json!({"title": "Encore"}),
+            "add_plan" => json!({"seating": hall("annex")}),
+            "add_showing" => showing,
+            "change_showings" => json!({"change": [{"showing": "jeju", "title": "Finale"}]}),
+            "change_policy" => json!({"capacity": 7}),
+            "set_message" => json!({"message": "Welcome"}),
+            "rule_source" => json!({"rule": "exempt"}),
+            "admit" => json!({"count": 1}),
+            "bring" => json!({"round": 1000, "signature": ROUND_1000_SIGNATURE}),
+            _ if self.route.starts_with("GET") || self.route.starts_with("DELETE") => Value::Null,
+            _ => json!({}),
+        };
+
+        let route = self.route_for(things);
+        let route = match self.id {
+            "leave" | "remove_source" => format!("{route}?reason=bot"),
+            "report" | "visitors" | "history" | "acts" | "flow" => national.after_last_command(&route),
+            _ => route,
+        };
+        Request::new(&route, body)
     }
 }
 
@@ -131,8 +172,10 @@ async fn check_command(national: &National, jeju_key: &str, operation: &Operatio
     assert_other_venue(national, jeju_key, &other).await;
     assert_eq!(national.send(OPERATOR_KEY, &other).await.0, first_status, "{other:?}");
 
-    // A retry has no event, but returns the hold or booking.
-    assert_other_venue(national, jeju_key, &other).await;
+    // A retry has no event, but returns the hold or booking. That of a hall's facts returns only the shared opening.
+    if operation.id != "state_hall_facts" {
+        assert_other_venue(national, jeju_key, &other).await;
+    }
 }
 
 /// Head office reads before and after Jeju, so that each finds the caches filled by the other.
@@ -170,6 +213,10 @@ pub(super) async fn check_reads_and_refusals(national: &National, jeju_key: &str
                 }
             }
             Access::Rows => check_rows(national, jeju_key, whole_key, &route).await,
+            Access::Whole => {
+                assert_other_venue(national, jeju_key, &operation.whole_opening_request(national, &jeju))
+                    .await;
+            }
             Access::Refused => {
                 let route = operation.route_for(&jeju);
                 assert_eq!(status_of(jeju_key, &route).await, 403, "{route}");
@@ -187,5 +234,22 @@ pub(super) async fn check_reads_and_refusals(national: &National, jeju_key: &str
 pub(super) async fn check_commands(national: &National, jeju_key: &str) {
     for operation in staff_operations().iter().filter(|it| it.access == Access::Command) {
         check_command(national, jeju_key, operation).await;
+    }
+}
+
+/// Sends each operation on the whole opening with a key that reaches all of its showings, and then with head office's.
+/// Both must succeed, or be refused alike for an id that names nothing or a state that does not suit.
+pub(super) async fn check_manages(national: &National, key: &str) {
+    let things = national.things_in("jeju").await;
+    let mut operations =
+        Vec::from_iter(staff_operations().into_iter().filter(|it| it.access == Access::Whole));
+    operations.sort_by_key(|operation| operation.id == "close");
+
+    for operation in operations {
+        let request = operation.whole_opening_request(national, &things);
+        let (status, body) = national.send(key, &request).await;
+        let (expected, _) = national.send(OPERATOR_KEY, &request).await;
+
+        assert!(status == expected || (status, expected) == (201, 200), "{request:?} got {status}: {body}");
     }
 }
