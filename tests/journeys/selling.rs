@@ -5,6 +5,7 @@ pub(crate) mod demand;
 pub(crate) mod draw;
 pub(crate) mod embedded;
 pub(crate) mod exports;
+pub(crate) mod halls;
 pub(crate) mod ledger;
 pub(crate) mod rehearsal;
 pub(crate) mod roles;

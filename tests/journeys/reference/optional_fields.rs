@@ -26,10 +26,6 @@ const ONE_SIDED: &[(&str, &str)] = &[
     ("Rules.late_payment_grace_s", "only older releases omit it"),
     ("Rules.presale", "needs entry claims"),
     ("ShowingDocument.hall", "only a plan with a blank name lacks it"),
-    ("ShowingDocument.hall_name", "needs a rename"),
-    ("ShowingDocument.sale_ended", "needs a sale that staff ended for good"),
-    ("ShowingDocument.shares_hall", "needs two showings in one hall at one time"),
-    ("ShowingDocument.venue_name", "needs a rename"),
     ("StatusDocument.ended", "needs showings that are all past"),
     ("StatusDocument.held_up", "needs a seat window that stays full for 30 seconds"),
     ("StatusDocument.only_wheelchair_spaces", "needs a sale that is otherwise sold out"),
@@ -177,6 +173,9 @@ async fn sell(client: &mut Recorder, opening: Value) {
     let hold = format!("/holds/{hold_id}");
 
     client.call("PUT ", OPERATOR_KEY, opening.clone()).await;
+    if is_elaborate {
+        rename_and_end_a_sale(client).await;
+    }
     client.call(&format!("PUT {ticket}"), secret, json!({})).await;
     read_opening(client, &ticket).await;
     client.api.open_now().await;
@@ -215,6 +214,17 @@ async fn sell(client: &mut Recorder, opening: Value) {
     read_opening(client, &ticket).await;
     client.call("POST /close", OPERATOR_KEY, none()).await;
     client.get("").await;
+}
+
+/// Renames the venue and the hall, and adds a showing that shares the hall and whose sale has ended.
+async fn rename_and_end_a_sale(client: &mut Recorder) {
+    let names =
+        json!([{"venue": "Lumen", "name": "Star"}, {"venue": "Lumen", "hall": "Hall", "name": "Dolby"}]);
+    let late = json!({"title": "Late", "plan": "hall", "venue": "Lumen", "starts_at": from_now(99_000), "shares_hall": true});
+
+    client.call("PATCH /halls", OPERATOR_KEY, json!({"names": names})).await;
+    client.call("PUT /showings/late", OPERATOR_KEY, late).await;
+    client.call("PATCH /showings/late", OPERATOR_KEY, json!({"sale_ended": true})).await;
 }
 
 /// Undoes the check-in, and exchanges the booking for one with the same seat.

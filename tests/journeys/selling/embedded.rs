@@ -10,7 +10,9 @@ use serde_json::{Value, json};
 use usher_events::ids::OpeningId;
 use usher_log::embedded::EmbeddedLog;
 use usher_log::partition::partition_of;
-use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, halls, seed_count};
+use usher_testing::{
+    ApiClient, OPERATOR_KEY, Process, Visitor, binary, halls, isolated_command, seed_count, until,
+};
 use uuid::Uuid;
 
 use crate::support::crowd::VisitorLoad;
@@ -42,6 +44,30 @@ async fn a_full_purchase_works_in_a_single_process() {
         "{}",
         usher.output()
     );
+}
+
+#[tokio::test]
+async fn samples_and_demos_of_every_start_find_their_halls_free() {
+    let _permit = machine::light_permit().await;
+    let dir = tempfile::tempdir().unwrap();
+    let mut usher = Process::start(&["serve", "--sample", "--demo"], &environment(&dir));
+    usher.ready().await;
+    let url = usher.url();
+    let at = |opening| ApiClient::new(vec![url.clone()], url.clone(), opening);
+
+    let close = at("demo").client.post(format!("{url}/v1/openings/demo/close")).bearer_auth(OPERATOR_KEY);
+    let closed = close.header("idempotency-key", Uuid::new_v4().to_string()).send().await.unwrap();
+    assert_eq!(closed.status(), 200);
+    until("the next demo", async || at("demo-2").query("", "").await.status == 200).await;
+
+    usher.stop_and_restart().await;
+    usher.ready().await;
+    until("the next sample", async || at("concert-2").query("", "").await.status == 200).await;
+
+    let printed = isolated_command(binary()).arg("sample").output().unwrap().stdout;
+    let body = serde_json::from_slice(&printed).unwrap();
+    let scheduled = at("premiere").command(Method::PUT, "", OPERATOR_KEY, Some(body)).await;
+    assert_eq!(scheduled.status, 201, "{scheduled:?}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

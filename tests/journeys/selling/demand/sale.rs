@@ -221,7 +221,9 @@ impl NationalSale {
     async fn add_a_showing_for_a_waiting_fan(&mut self) {
         let fan = self.stop_waiting();
 
-        self.send(Method::PUT, "/showings/extra", OPERATOR_KEY, Some(showing_at(fan.wants, "large"))).await;
+        let mut extra = showing_at(fan.wants, "large");
+        extra["starts_at"] = json!("2030-01-01T23:00:00Z");
+        self.send(Method::PUT, "/showings/extra", OPERATOR_KEY, Some(extra)).await;
         self.book_of(fan.counted_at.clone()).seats += LARGE_HALL_SEATS;
 
         self.enter(&fan).await;
