@@ -1,5 +1,7 @@
 //! A random sale driven by visitors, a shop and staff. Many of its commands are refused.
 
+mod programme;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use rand::rngs::StdRng;
@@ -10,6 +12,7 @@ use usher_events::time::Timestamp;
 use usher_testing::{OPERATOR_KEY, Visitor, until};
 use uuid::Uuid;
 
+use self::programme::{ADDED_SHOWING, slot_start};
 use super::changes::SyncedLists;
 use super::{CHANNELS, MERCHANT_KEY, OpeningApi};
 
@@ -18,7 +21,7 @@ const SHOWING_IDS: [&str; 3] = ["early", "late", "spare"];
 /// The showing title that the last command of every sale sets, so that the last webhook is recognisable.
 pub(super) const FINAL_SHOWING_TITLE: &str = "The end";
 /// The commands that a sale tries, with their relative weights.
-pub(super) const WEIGHTED_COMMANDS: [(&str, u32); 26] = [
+pub(super) const WEIGHTED_COMMANDS: [(&str, u32); 30] = [
     ("hold", 16),
     ("hold best", 3),
     ("hold for the house", 4),
@@ -45,6 +48,10 @@ pub(super) const WEIGHTED_COMMANDS: [(&str, u32); 26] = [
     ("change prices", 3),
     ("change hall", 3),
     ("cancel showing", 1),
+    ("add showing", 2),
+    ("change showings", 2),
+    ("end sale", 1),
+    ("state hall fact", 4),
 ];
 
 struct TrackedHold {
@@ -62,6 +69,7 @@ pub(super) struct RandomSale {
     has_fares: bool,
     /// Whether visitors may confirm their holds without paying.
     is_free: bool,
+    showings: Vec<&'static str>,
     holds: Vec<TrackedHold>,
     bookings: Vec<(Value, String)>,
     check_ins: Vec<Uuid>,
@@ -82,7 +90,7 @@ fn json_string(value: &Value) -> String {
     value.as_str().unwrap().to_owned()
 }
 
-fn seating_plan(rows: &[&str]) -> Value {
+fn seating_plan(hall: &str, rows: &[&str]) -> Value {
     let row = |row: &&str| {
         let category = if *row == "A" { "Prime" } else { "Standard" };
         let seats: Vec<_> =
@@ -90,7 +98,7 @@ fn seating_plan(rows: &[&str]) -> Value {
         json!({"row_number": row, "seats": seats})
     };
     let rows: Vec<_> = rows.iter().map(row).collect();
-    json!({"name": "Hall", "categories": [{"name": "Prime"}, {"name": "Standard"}], "zones": [{"rows": rows}]})
+    json!({"name": hall, "categories": [{"name": "Prime"}, {"name": "Standard"}], "zones": [{"rows": rows}]})
 }
 
 impl RandomSale {
@@ -100,6 +108,7 @@ impl RandomSale {
             rng: StdRng::seed_from_u64(seed),
             has_fares: seed % 2 == 1,
             is_free: seed % 4 == 2,
+            showings: SHOWING_IDS.into(),
             holds: Vec::new(),
             bookings: Vec::new(),
             check_ins: Vec::new(),
@@ -152,8 +161,10 @@ impl RandomSale {
             details
         };
         let in_s = |seconds| Timestamp::now().plus_s(seconds).to_rfc3339();
-        let showings = SHOWING_IDS
-            .map(|id| json!({"showing": id, "title": id, "starts_at": in_s(86_400), "plan": "hall"}));
+        let showings = Vec::from_iter(SHOWING_IDS.iter().enumerate().map(
+            |(slot, id)| json!({"showing": id, "title": id, "starts_at": slot_start(slot), "plan": "hall"}),
+        ));
+        let plan = |rows| seating_plan(&self.api.opening, rows);
         let mut policy = json!({
             "capacity": 1_000, "stay_for_s": 7_200, "hold_for_s": 5, "max_seats": 4, "books_again": true,
             "cancel_until_s": 0, "late_payment_grace_s": 7_200, "payment": if self.is_free { "none" } else { "merchant" },
@@ -164,7 +175,7 @@ impl RandomSale {
         }
         let opening = json!({
             "title": "Random", "opens_at": in_s(0), "closes_at": in_s(7_200), "policy": policy, "showings": showings,
-            "plans": {"hall": seating_plan(&["A", "B", "C"]), "larger": seating_plan(&["D", "A", "B", "C"]), "dearer": seating_plan(&["A", "B"])},
+            "plans": {"hall": plan(&["A", "B", "C"]), "larger": plan(&["D", "A", "B", "C"]), "dearer": plan(&["A", "B"])},
             "details": {"hall": details(10_000), "larger": details(10_000), "dearer": details(25_000)},
         });
         let (status, body) = self.api.send(OPERATOR_KEY, "PUT ", opening).await;
@@ -279,7 +290,7 @@ impl RandomSale {
     }
 
     async fn try_command(&mut self, command: &str) -> Option<Value> {
-        let showing = *SHOWING_IDS.choose(&mut self.rng)?;
+        let showing = *self.showings.choose(&mut self.rng)?;
         let of_showing = format!("PATCH /showings/{showing}");
         match command {
             "hold" => {
@@ -327,6 +338,12 @@ impl RandomSale {
                 }
                 cancelled
             }
+            "add showing" => self.add_showing().await,
+            "change showings" => self.change_showings().await,
+            "end sale" if showing == ADDED_SHOWING => {
+                self.send_as_operator(&of_showing, json!({"sale_ended": true})).await
+            }
+            "state hall fact" => self.state_hall_fact().await,
             "undo check-in" => {
                 let at = self.pick_recent_index(self.check_ins.len())?;
                 self.send_as_operator(&format!("DELETE /check-ins/{}", self.check_ins[at]), Value::Null).await
