@@ -153,10 +153,12 @@ pub(crate) fn claim_issuer_setting(dir: &Path) -> (String, String) {
 
 /// An opening whose lobby is open until the year 2100.
 async fn schedule_far_future(doors: &ApiClient, join: &str) {
+    let mut hall = staff::hall(10);
+    hall["name"] = json!(format!("Hall of {}", doors.opening));
     let body = json!({
         "title": "For years", "opens_at": "2100-01-01T20:00:00Z", "closes_at": "2100-01-02T20:00:00Z",
         "policy": {"capacity": 10, "join": join, "payment": "none"},
-        "plans": {"hall": staff::hall(10)},
+        "plans": {"hall": hall},
         "showings": [{"showing": "evening", "title": "Evening", "starts_at": "2100-02-01T20:00:00Z", "plan": "hall"}],
     });
     let scheduled = doors.command(Method::PUT, "", OPERATOR_KEY, Some(body)).await;
@@ -218,11 +220,14 @@ pub(crate) async fn record_scenario(at: impl Fn(&str) -> ApiClient) -> RecordedS
     }
 }
 
-/// Whether `now` contains everything in `then`, ignoring `as_of`. Extra fields are allowed.
+/// Whether `now` contains everything in `then`, ignoring `as_of`. Extra fields are allowed. A hall's `revision` is
+/// ignored too: only clients that wrote hall records needed it, and it went with them in 0.10.0.
 fn is_json_subset(then: &Value, now: &Value) -> bool {
     match (then, now) {
         (Value::Object(then), Value::Object(now)) => then.iter().all(|(name, then)| {
-            name == "as_of" || now.get(name).is_some_and(|now| is_json_subset(then, now))
+            name == "as_of"
+                || name == "revision"
+                || now.get(name).is_some_and(|now| is_json_subset(then, now))
         }),
         (Value::Array(then), Value::Array(now)) => {
             then.len() == now.len() && then.iter().zip(now).all(|(then, now)| is_json_subset(then, now))

@@ -5,7 +5,7 @@ use std::process::Command;
 use std::time::Duration;
 
 use reqwest::Method;
-use serde_json::json;
+use serde_json::{Value, json};
 use usher_testing::{OPERATOR_KEY, Process, Visitor, binary, succeeds, until};
 
 use crate::support::crowd::VisitorLoad;
@@ -86,6 +86,24 @@ async fn add_venue(roles: &RoleProcesses, deployment: &Deployment) {
     }
 }
 
+fn extra_showing() -> Value {
+    json!({"title": "Extra", "starts_at": "2030-01-02T20:00:00Z", "plan": "hall"})
+}
+
+/// Release 0.9.0 checks no halls, so the partitions of this build take no hall time while it runs.
+async fn assert_hall_time_is_refused(roles: &RoleProcesses, deployment: &Deployment) {
+    let owners = latest_takeovers(roles, deployment).await;
+    let openings = opening_per_partition(roles, deployment, "sale").into_iter().zip(owners);
+
+    for (api, owner) in openings.filter(|(_, owner)| owner.version != PREVIOUS_VERSION) {
+        let showing = Some(extra_showing());
+        let refused =
+            api.once(&owner.address, Method::PUT, "/showings/extra", OPERATOR_KEY, showing).await.unwrap();
+        assert_eq!(refused.status, 503, "{refused:?}");
+        assert_eq!(refused.body["type"], "urn:usher:problem:older-instances");
+    }
+}
+
 /// With a sale in every partition, old and new instances forward every kind of visitor command to each other.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "trial: needs the binary of the previous release"]
@@ -118,6 +136,10 @@ async fn command_instances_of_both_releases_sell_side_by_side() {
                     == expected
             })
             .await;
+            if versions.contains(&PREVIOUS_VERSION) {
+                assert_hall_time_is_refused(&roles, &deployment).await;
+            }
+
             // Wait for three bookings: one was already in progress, and the next two send every kind of
             // command to both instances.
             sale.wait_for_bookings(3).await;
@@ -128,6 +150,10 @@ async fn command_instances_of_both_releases_sell_side_by_side() {
     }
     roles.query.replace_with(binary()).await;
     roles.query.ready().await;
+    for api in opening_per_partition(&roles, &deployment, "sale") {
+        let added = api.command(Method::PUT, "/showings/extra", OPERATOR_KEY, Some(extra_showing())).await;
+        assert_eq!(added.status, 201, "the refused request must succeed after the upgrade: {added:?}");
+    }
 
     let outcome = sale.end(&roles, &deployment).await;
     for records in log::read_all(&roles.log, deployment.partitions()).await {

@@ -88,6 +88,21 @@ async fn build_programme(sale: &mut CommandRecorder<'_>) {
         "prices": {"category_prices": {"All": money_in_krw(14_000)}},
     });
 
+    let batch = json!({
+        "add": [{"showing": "extra", "title": "Extra", "starts_at": "2100-04-05T20:00:00Z", "plan": "hall", "shares_hall": true}],
+        "change": [{"showing": "late", "title": "Latest", "shares_hall": true, "sale_ended": true}],
+    });
+    let facts = json!({
+        "places": [{"plan": "larger", "venue": "Daegu", "region": "South", "time_zone": "Asia/Seoul"}],
+        "out_of_service": [{"plan": "larger", "venue": "Daegu", "seats": ["S19"], "reason": "torn"}],
+        "in_service": [{"plan": "larger", "venue": "Daegu", "seats": ["S18"], "unblock_plan": true}],
+        "standard_prices": [{
+            "plan": "larger", "venue": "Daegu", "from": "2100-04-01",
+            "prices": {"category_prices": {"All": money_in_krw(15_000)}},
+        }],
+        "names": [{"venue": "Daegu", "name": "Daegu Station"}, {"venue": "Daegu", "hall": "Hall", "name": "Dolby"}],
+    });
+
     for (route, body) in [
         ("PUT ", opening),
         ("PATCH ", announcement),
@@ -97,6 +112,8 @@ async fn build_programme(sale: &mut CommandRecorder<'_>) {
         ("PUT /showings/late", late),
         ("PATCH /showings/late", postponement),
         ("PATCH /showings/late", json!({"cancelled": true})),
+        ("PATCH /showings", batch),
+        ("PATCH /halls", facts),
         ("PATCH /showings/evening", json!({"plan": "larger", "only_if_unsold": true})),
         ("PATCH /showings/evening/seats", json!({"block": ["S1"], "reason": "a camera"})),
         ("PATCH /showings/evening/seats", json!({"free": ["S1"]})),

@@ -32,7 +32,7 @@ async fn schedule(api: &ApiClient) {
         },
         "plans": {"hall": hall(5)},
         "details": {"hall": {"category_prices": {"All": {"amount": 12_000, "currency": "KRW"}}}},
-        "showings": [{"showing": "evening", "title": "Evening", "plan": "hall", "starts_at": "2100-02-01T20:00:00Z"}],
+        "showings": [{"showing": "evening", "title": "Evening", "plan": "hall", "starts_at": "2100-02-04T20:00:00Z"}],
     });
     send_opening_command(api, "PUT ", OPERATOR_KEY, Some(opening)).await;
 }

@@ -1,4 +1,4 @@
-//! What releases store from 0.7.0 on: a hall record, which states a hall's standard prices.
+//! What releases store from 0.7.0 on: a hall's standard prices. Up to 0.9.0, a hall record states them.
 
 use std::fs;
 
@@ -16,7 +16,7 @@ const NEW_STANDARD_PRICE: u32 = 13_579;
 #[derive(Serialize, Deserialize)]
 pub(super) struct RecordedHalls(Value);
 
-/// Imports two days with `binary`. The second table changes the standard price, which takes a hall record.
+/// Imports two days with `binary`. The second table changes the standard price.
 fn import_draft(binary: &str) -> Value {
     let dir = tempfile::tempdir().unwrap();
     let write = |name, text: &str| fs::write(dir.path().join(name), text).unwrap();
@@ -39,7 +39,6 @@ fn import_draft(binary: &str) -> Value {
     }
 
     let draft = fs::read_to_string(dir.path().join("draft.json")).unwrap();
-    assert!(draft.contains("usher-hall-"), "the draft must have a hall record: {draft}");
     serde_json::from_str(&draft).unwrap()
 }
 

@@ -112,10 +112,8 @@ pub(super) async fn record_scenario(api: &ApiClient) -> (RecordedVenues, Recorde
     sale.send(&format!("PUT /bookings/{}/payment?method=cash", old.0), &jeju_key, amount).await;
     let exchange_reference = exchange_by_card(&mut sale, &jeju_key, old).await;
 
-    for showing in ["jeju-early", "jeju-late"] {
-        let block = json!({"block": ["S3"], "reason": "broken"});
-        sale.send(&format!("PATCH /showings/{showing}/seats"), &jeju_key, block).await;
-    }
+    let broken = json!({"out_of_service": [{"plan": "jeju", "seats": ["S3"], "reason": "broken"}]});
+    sale.send("PATCH /halls", &jeju_key, broken).await;
     let as_of = json_string(&wait_for_seoul(&mut sale).await["as_of"]);
 
     api.caught_up(&as_of).await;
