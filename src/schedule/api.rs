@@ -266,9 +266,11 @@ impl Api {
             responses = stream::iter(sending).buffered(MAX_CONCURRENT_REQUESTS).try_collect().await?;
         }
 
-        // Wait for the view, so that an immediately following import finds these changes.
+        // Wait for the views, so that an immediately following import finds these changes.
         if let Some(as_of) = responses.last().and_then(|response| response["as_of"].as_str()) {
-            self.read(opening, &format!("/halls?after={as_of}")).await?;
+            for list in ["halls", "showings"] {
+                self.read(opening, &format!("/{list}?after={as_of}")).await?;
+            }
         }
         Ok(())
     }

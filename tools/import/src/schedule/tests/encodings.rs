@@ -32,7 +32,7 @@ fn import(prices: &str, flags: &str) -> Result<String, String> {
 
     ImportContext::default()
         .prepare(OpeningContent::default(), ImportTarget::Draft, &files, now())
-        .and_then(|prepared| prepared.check()?.plan(Vec::new()))
+        .and_then(|prepared| prepared.plan(Vec::new()))
         .map(|planned| planned.import.preview)
         .map_err(|error| error.to_string())
 }
