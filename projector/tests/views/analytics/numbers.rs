@@ -10,6 +10,7 @@ use usher_audit::validation::{LogValidator, RecordClass};
 use usher_events::time::Timestamp;
 use usher_log::record::StoredRecord;
 use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
+use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::demand::PostgresDemand;
 use usher_projector::directory::postgres::PostgresDirectory;
 use usher_projector::progress::EndOffsets;
@@ -48,7 +49,11 @@ pub(crate) async fn project_analytics(database: &PostgresDatabase, log: &[Stored
     let later =
         later.into_iter().filter(|(view, _)| views.iter().any(|it| it == view)).map(|(_, store)| store);
 
-    for store in stores.into_iter().chain(later) {
+    // The views need the booking projection only for the names of renamed places.
+    let bookings = PostgresBookings::new(pool());
+    let has_names = log.iter().any(|it| it.record.event().is_ok_and(|event| event.hall_facts().is_some()));
+
+    for store in stores.into_iter().chain(later).chain(has_names.then_some(&bookings as &dyn Store)) {
         let mut checkpoint = Checkpoint::default();
         for records in log.chunks(size) {
             let batch = validate_records(0, checkpoint, records).batch;

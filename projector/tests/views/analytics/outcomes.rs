@@ -13,7 +13,9 @@ use usher_opening::{Arrival, Command};
 use usher_projector::analytics::{
     PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents, grant_analyst_access,
 };
+use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::checkpoints::{MIGRATIONS, migrate};
+use usher_projector::directory::postgres::PostgresDirectory;
 use usher_projector::progress::EndOffsets;
 use usher_projector::store::Store;
 use usher_testing::simulated_sale::{ScriptedSale, evening_showing, seats, shop, staff};
@@ -24,6 +26,7 @@ use crate::analytics::numbers::{
     assert_export_matches_views, export_source, project_analytics, query_json_rows, survives_hall_changes,
 };
 use crate::contents::every_event::every_event;
+use crate::support::fixtures::apply_history;
 use crate::support::history::{LogEntry, records, split_into_batches};
 use crate::support::random_history::Choice;
 use crate::support::random_history::box_office::{Exchanges, generate_box_office_history};
@@ -244,6 +247,7 @@ async fn outcome_views_cover_openings_projected_before_the_upgrade() {
     let (pool, role) = (&database.pool, format!("test_{}", Uuid::new_v4().simple()));
     MIGRATIONS.run_to(LAST_MIGRATION_BEFORE_OUTCOMES, &**pool).await.unwrap();
     super::upgrades::add_venue_payment_tables(&database).await;
+    super::upgrades::add_hall_tables(&database).await;
     grant_analyst_access(pool, &role).await.unwrap();
     let seat_events = PostgresSeatEvents::new(pool.clone());
     for batch in split_into_batches(&log, &[20]) {
@@ -263,6 +267,10 @@ async fn outcome_views_cover_openings_projected_before_the_upgrade() {
         PostgresOutcomes::new(pool.clone()).apply(&batch).await.unwrap();
     }
     assert_eq!(behind().await, [json!({"behind": 0})]);
+
+    // These two supply the name of the renamed hall.
+    apply_history(&PostgresBookings::new(pool.clone()), &every_event().0, 100).await;
+    apply_history(&PostgresDirectory::new(pool.clone()), &every_event().0, 100).await;
     let recorded = export_source(&log);
     assert_export_matches_views(
         &database,

@@ -28,6 +28,7 @@ const VENUE_PAYMENTS_MIGRATION: i64 = 30;
 const PAYMENT_TIMES_MIGRATION: i64 = 34;
 const PAYMENT_METHODS_MIGRATION: i64 = 48;
 const EXCHANGES_MIGRATION: i64 = 51;
+const HALL_MIGRATIONS: [i64; 2] = [54, 55];
 pub(crate) const LAST_MIGRATION_BEFORE_INDEXES: i64 = 42;
 
 /// Applies only the migrations that add the tables of venue payments, so that the current projections can write to a database with an older
@@ -38,18 +39,36 @@ pub(crate) async fn add_venue_payment_tables(database: &PostgresDatabase) {
     }
 }
 
-/// Applies one migration without those before it, and without recording it.
-async fn apply_early(database: &PostgresDatabase, version: i64) {
-    let migration = MIGRATIONS.iter().find(|it| it.version == version).unwrap();
-    sqlx::raw_sql(AssertSqlSafe(migration.sql.as_str().to_owned())).execute(&database.pool).await.unwrap();
+/// Like [`add_venue_payment_tables`], for what the projections store about halls.
+pub(crate) async fn add_hall_tables(database: &PostgresDatabase) {
+    for version in HALL_MIGRATIONS {
+        apply_early(database, version).await;
+    }
 }
 
-/// Returns an older schema, with the table and columns of exchanges that the current projections write.
+/// Applies one migration without those before it, and without recording it. It skips tables that do not exist yet.
+async fn apply_early(database: &PostgresDatabase, version: i64) {
+    let migration = MIGRATIONS.iter().find(|it| it.version == version).unwrap();
+    let sql = migration.sql.as_str().replace("ALTER TABLE ", "ALTER TABLE IF EXISTS ");
+    sqlx::raw_sql(AssertSqlSafe(sql)).execute(&database.pool).await.unwrap();
+}
+
+/// Returns an older schema, with the tables and columns of exchanges and halls that the current projections write.
 pub(crate) async fn database_migrated_to(version: i64) -> PostgresDatabase {
     let database = PostgresDatabase::empty().await;
     MIGRATIONS.run_to(version, &*database.pool).await.unwrap();
     apply_early(&database, EXCHANGES_MIGRATION).await;
+    add_hall_tables(&database).await;
     database
+}
+
+/// Returns a view's rows, without the columns that release 0.10.0 appended.
+async fn rows_with_older_columns(database: &PostgresDatabase, view: &str) -> Vec<Value> {
+    let query = format!(
+        "SELECT to_jsonb(v) - '{{venue_name,hall_name,shares_hall,sale_ended}}'::text[] AS row FROM analytics.{view} v"
+    );
+    let query = format!("SELECT row FROM ({query}) rows ORDER BY row::text");
+    sqlx::query_scalar(AssertSqlSafe(query)).fetch_all(&database.pool).await.unwrap()
 }
 
 fn older_log(seed: u64) -> Vec<StoredRecord> {
@@ -93,7 +112,11 @@ async fn views_that_start_from_the_showings_return_the_same_rows_as_before() {
         replace_analytics(&before, &log, 1_000).await;
         replace_analytics(&after, &log, 1_000).await;
         for view in ["booked_seats_v2", "booked_seats_v3", "showings_v2"] {
-            assert_eq!(view_rows(&after.pool, view).await, view_rows(&before.pool, view).await, "{view}");
+            assert_eq!(
+                rows_with_older_columns(&after, view).await,
+                view_rows(&before.pool, view).await,
+                "{view}"
+            );
         }
     }
     before.remove().await;
@@ -124,6 +147,7 @@ async fn migrations_of_views_do_not_wait_for_writers_and_update_existing_analyst
     for migration in MIGRATIONS.iter().filter(|it| it.version > LAST_MIGRATION_BEFORE_BOOKED_SEATS) {
         // New columns and index builds wait for open transactions. `storage/indexes.rs` tests that a build blocks none.
         let waits_for_writers = [VENUE_PAYMENTS_MIGRATION, EXCHANGES_MIGRATION].contains(&migration.version)
+            || HALL_MIGRATIONS.contains(&migration.version)
             || migration.sql.as_str().starts_with("-- Concurrent indexes");
         let writer = if waits_for_writers { None } else { Some(start_writing().await) };
 

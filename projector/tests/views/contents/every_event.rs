@@ -12,6 +12,8 @@ use usher_projector::history::memory::LogBackedHistory;
 use usher_projector::history::postgres::PostgresHistory;
 use uuid::Uuid;
 
+use crate::contents::many_showings::showings_changed;
+use crate::contents::shown_names::renamed;
 use crate::contents::staff;
 use crate::storage::resumed::log_with_records;
 use crate::support::fixtures::*;
@@ -68,6 +70,11 @@ pub(crate) fn every_event() -> (Vec<LogEntry>, Ticket) {
             },
         }
         .into(),
+        showings_changed(
+            5,
+            [(Showing { shares_hall: true, ..showing("late", "annex") }, Some(NewSeats::Added))],
+        ),
+        renamed(5, None, Some("Hall"), "Grand hall"),
         SeatsBlocked {
             at: at(6),
             showing: evening(),

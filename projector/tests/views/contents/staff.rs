@@ -239,9 +239,9 @@ async fn analytics_seat_counts_are_correct_after_hall_changes_and_a_booking_move
     for size in [1, 100] {
         apply_history(&PostgresAnalytics::new(database.pool.clone()), &facts, size).await;
         apply_history(&PostgresSeatEvents::new(database.pool.clone()), &facts, size).await;
-        let by_minute = "SELECT for_sale FROM analytics.sell_through_v1 WHERE showing <> 'extra' ORDER BY showing, minute";
+        let by_minute = "SELECT for_sale FROM analytics.sell_through_v1 WHERE showing NOT IN ('extra', 'late') ORDER BY showing, minute";
         assert_eq!(query_numbers(by_minute).await, [11, 12, 11, 6]);
-        let now = "SELECT capacity FROM analytics.showings_v2 WHERE showing <> 'extra' ORDER BY showing";
+        let now = "SELECT capacity FROM analytics.showings_v2 WHERE showing NOT IN ('extra', 'late') ORDER BY showing";
         assert_eq!(query_numbers(now).await, [12, 6]);
         let sold = "SELECT count(booking) FROM analytics.seats_v1 seats
                     LEFT JOIN analytics.booked_seats_v3 booked ON (booked.showing, booked.seat) = (seats.showing, seats.seat)

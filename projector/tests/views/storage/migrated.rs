@@ -38,8 +38,12 @@ async fn row_per_seat_schema(facts: &[LogEntry]) -> PostgresFixture {
             "INSERT INTO bookings SELECT opening, booking, ticket, hold, showing, seats, cancelled,
                                          payment_reference, late, reference FROM {current_schema}.bookings"
         ),
+        format!(
+            "INSERT INTO places SELECT projection, partition, position, tenure, n, open, claim_offset, claim_at
+             FROM {current_schema}.places"
+        ),
     ];
-    let same = ["places", "seats", "settlements", "operated"];
+    let same = ["seats", "settlements", "operated"];
     copies.extend(same.map(|table| format!("INSERT INTO {table} SELECT * FROM {current_schema}.{table}")));
     for copy in copies {
         sqlx::query(AssertSqlSafe(copy)).execute(&before.pool).await.unwrap();
@@ -78,7 +82,10 @@ fn row_per_seat_data_reads_the_same_after_migration_and_accepts_new_events() {
     let case = |choices: Vec<_>| {
         runtime.block_on(async {
             let facts = generate_history(&choices);
-            let (stored, _) = facts.split_at(facts.len() / 2);
+            let is_newer_than_schema = |fact: &LogEntry| {
+                matches!(fact, LogEntry::Event(_, Event::ShowingsChanged(_) | Event::HallFactsStated(_)))
+            };
+            let stored = facts[..facts.len() / 2].split(is_newer_than_schema).next().unwrap();
             let fixture = row_per_seat_schema(stored).await;
             migrate(&fixture.pool).await.unwrap();
             let postgres = PostgresBookings::new(fixture.pool.clone());

@@ -130,6 +130,8 @@ fn is_operator_event(event: &Event) -> bool {
             | Event::OpeningRescheduled(_)
             | Event::PlanAdded(_)
             | Event::ShowingAdded(_)
+            | Event::ShowingsChanged(_)
+            | Event::HallFactsStated(_)
             | Event::PolicyChanged(_)
             | Event::MessageChanged(_)
             | Event::GateChanged(_)

@@ -6,6 +6,7 @@ use usher_events::event::Event;
 use usher_events::ids::{BookingId, HoldId, OpeningId, PaymentReference, PlanName, ShowingId, Ticket};
 use usher_events::plan::Showing;
 use usher_events::states::BookingState;
+use usher_events::venues::showings_in;
 use usher_projector::booking::{
     BookingFilter, BookingOrder, BookingReader, CommonFilter, HoldFilter, RefundFilter, SeatCounts,
 };
@@ -82,6 +83,10 @@ impl QuerySet {
             lines.push(format!("{opening} {:?}", view.counts(opening, PARTITION).await.unwrap()));
             let operated = view.operated(opening, PARTITION).await.unwrap();
             lines.push(format!("{opening} {operated:?}"));
+            lines.push(format!(
+                "{opening} {:?}",
+                view.shown_names(opening, PARTITION, u64::MAX).await.unwrap()
+            ));
             Self::query_booking_lists(view, opening, &mut lines).await;
             for plan in &ids.plans {
                 lines.push(format!("{opening} {:?}", view.plan(opening, PARTITION, plan).await.unwrap()));
@@ -210,13 +215,10 @@ impl QuerySet {
 
 impl OpeningIds {
     fn add_ids_from_event(&mut self, event: &Event) {
+        self.showings.extend(showings_in(event).iter().map(|showing| showing.showing.clone()));
         match event {
-            Event::OpeningScheduled(event) => {
-                self.plans.extend(event.plans.keys().cloned());
-                self.showings.extend(event.showings.iter().map(|showing| showing.showing.clone()));
-            }
+            Event::OpeningScheduled(event) => self.plans.extend(event.plans.keys().cloned()),
             Event::PlanAdded(event) => drop(self.plans.insert(event.name.clone())),
-            Event::ShowingAdded(event) => drop(self.showings.insert(event.showing.showing.clone())),
             Event::VisitorJoined(event) => drop(self.tickets.insert(event.ticket)),
             Event::TicketMoved(event) => self.tickets.extend([event.from, event.to]),
             _ => {}

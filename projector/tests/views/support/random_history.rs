@@ -5,6 +5,7 @@ mod exchanges;
 
 use std::collections::BTreeMap;
 
+use serde_json::json;
 use usher_events::draw::commitment;
 use usher_events::event::{Event, TicketMoved, TicketState, VisitorsWentAway};
 use usher_events::ids::{
@@ -14,7 +15,10 @@ use usher_events::ids::{
 use usher_events::plan::{OpensAt, Plan, Showing};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
-use usher_opening::{Command, Decision, DueTimer, EventEnvelope, Opening, Request, Schedule, schedule_id};
+use usher_opening::{
+    Command, Decision, DueTimer, EventEnvelope, Opening, Request, Schedule, ShowingBatch, ShowingChange,
+    ShowingPatch, schedule_id,
+};
 use usher_testing::halls;
 use uuid::Uuid;
 
@@ -100,6 +104,37 @@ pub(crate) fn schedule() -> Schedule {
     }
 }
 
+/// Starts `showing` in a time slot of its own, because all plans are of one hall.
+fn in_slot(slot: u32, showing: Showing) -> Showing {
+    Showing { starts_at: showing.starts_at.plus_s(slot * 60), ..showing }
+}
+
+/// Like [`schedule`], but without the overlap that the aggregate refuses.
+fn valid_schedule() -> Schedule {
+    let schedule = schedule();
+    let showings = (0..).zip(schedule.showings).map(|(slot, showing)| in_slot(slot, showing)).collect();
+    Schedule { showings, ..schedule }
+}
+
+/// Adds a showing, and retitles both scheduled ones. For an even `variant`, it also moves them to `plan`.
+fn import(plan: &str, variant: u8) -> ShowingBatch {
+    let patch = ShowingPatch {
+        title: Some(format!("Film {variant}")),
+        plan: variant.is_multiple_of(2).then(|| PlanName::new(plan).unwrap()),
+        ..ShowingPatch::default()
+    };
+    let change = |showing| ShowingChange {
+        showing: ShowingId::new(showing).unwrap(),
+        patch: patch.clone(),
+        only_if_unsold: false,
+    };
+    ShowingBatch {
+        add: vec![in_slot(5 + u32::from(variant), showing(&format!("imported-{variant}"), "hall"))],
+        change: vec![change("evening"), change("matinee")],
+        ..ShowingBatch::default()
+    }
+}
+
 /// Derives the id of the single payment that is started for a hold.
 fn payment_id_for_hold(hold: HoldId) -> PaymentId {
     PaymentId(Uuid::from_u128(hold.0.as_u128() + 1))
@@ -116,7 +151,11 @@ impl HistoryGenerator {
             holds: Vec::new(),
             bookings: Vec::new(),
         };
-        generator.submit_command(0, Actor::Operator("op".into()), Command::Schedule(Box::new(schedule())));
+        generator.submit_command(
+            0,
+            Actor::Operator("op".into()),
+            Command::Schedule(Box::new(valid_schedule())),
+        );
         generator
     }
 
@@ -261,8 +300,8 @@ impl HistoryGenerator {
 
     fn operator_command(&mut self, at: usize, visitor_pick: u8, variant: u8) {
         let name = format!("extra-{}", variant % 3);
-        let command = match visitor_pick % 12 {
-            0 => Command::Schedule(Box::new(schedule())),
+        let command = match visitor_pick % 16 {
+            0 => Command::Schedule(Box::new(valid_schedule())),
             1 => Command::Reschedule {
                 titles: Default::default(),
                 title: Some(format!("Title {variant}")),
@@ -275,15 +314,26 @@ impl HistoryGenerator {
                 name: PlanName::new(&name).unwrap(),
                 plan: Box::new(hall_with_later_release()),
             },
-            3 => Command::AddShowing { showing: showing(&name, &name), start_offset_s: 0 },
-            4 => Command::ChangePolicy { patch: serde_json::json!({"capacity": variant % 6 + 1}) },
+            3 => Command::AddShowing {
+                showing: in_slot(2 + u32::from(variant % 3), showing(&name, &name)),
+                start_offset_s: 0,
+            },
+            4 => Command::ChangePolicy { patch: json!({"capacity": variant % 6 + 1}) },
             5 => Command::SetMessage { message: Some(format!("Message {variant}")) },
             6 => Command::SetMessage { message: None },
             7 => Command::Pause,
             8 | 9 => Command::Resume,
             10 if variant > 160 => Command::Drain,
             11 if variant > 180 => Command::Close,
-            _ => Command::Schedule(Box::new(schedule())),
+            12 | 13 => Command::ChangeShowings(Box::new(import(&name, variant))),
+            14 | 15 => {
+                let seat = json!({"plan": "hall", "seats": ["C3"], "reason": "broken"});
+                let names = json!([{"hall": "Hall", "name": format!("Grand {name}")}]);
+                let facts =
+                    serde_json::from_value(json!({"out_of_service": [seat], "names": names})).unwrap();
+                Command::StateHallFacts { facts }
+            }
+            _ => Command::Schedule(Box::new(valid_schedule())),
         };
         self.submit_command(at, Actor::Operator("op".into()), command);
     }

@@ -8,6 +8,7 @@ use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 use usher_events::event::*;
 use usher_events::ids::PlanName;
+use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::booking::postgres::PostgresBookings;
@@ -16,6 +17,8 @@ use usher_projector::store::Store;
 use usher_projector::webhooks::{DeliveryFailure, Dispatcher, Message, Outbox, Receiver, RetryPolicy};
 
 use crate::contents::every_event::every_event;
+use crate::contents::many_showings::showings_changed;
+use crate::contents::shown_names::renamed;
 use crate::support::fixtures::*;
 use crate::support::harness::WAIT;
 use crate::support::history::{LogEntry, PARTITION};
@@ -26,7 +29,7 @@ use crate::webhooks::outbox::{OutboxFixture, receivers};
 
 const LONG_WAIT: Duration = Duration::from_mins(10);
 
-/// Moves the showing to a new hall whose `seats` are in row `row` and cost `price`.
+/// Moves the showing to a new hall whose `seats` are in row `row` and cost `price`. Its webhook is overdue.
 fn hall_changed(row: &str, seats: &[&str], price: u32) -> Vec<Event> {
     let seats: Vec<_> = seats.iter().map(|seat| json!({"seat_guid": seat, "category": "All"})).collect();
     let plan = json!({
@@ -36,7 +39,7 @@ fn hall_changed(row: &str, seats: &[&str], price: u32) -> Vec<Event> {
     let (name, plan) = (PlanName::new(row).unwrap(), serde_json::from_value(plan).unwrap());
     vec![
         PlanAdded { at: at(80), name, plan }.into(),
-        HallChanged { at: at(80), showing: showing("evening", row), fresh: true }.into(),
+        HallChanged { at: Timestamp(1_000), showing: showing("evening", row), fresh: true }.into(),
     ]
 }
 
@@ -103,6 +106,54 @@ fn history_of<const N: usize>(parts: [Vec<Event>; N]) -> Vec<LogEntry> {
 }
 
 #[tokio::test]
+async fn an_import_reports_each_changed_showing_with_the_names_of_that_time() {
+    let in_gangnam = |name| Showing { venue: Some("Gangnam".into()), ..showing(name, "hall") };
+    let import = showings_changed(
+        81,
+        [
+            (in_gangnam("late"), Some(NewSeats::Added)),
+            (Showing { sale_ended: true, ..in_gangnam("evening") }, None),
+            (showing("matinee", "hall"), Some(NewSeats::Fresh)),
+        ],
+    );
+    let history = history_of([vec![
+        renamed(80, Some("Gangnam"), None, "Station"),
+        renamed(80, Some("Gangnam"), Some("Hall"), "IMAX"),
+        import,
+        renamed(82, Some("Gangnam"), None, "Central"),
+    ]]);
+    let view = Arc::new(views_after_history(&history).await.bookings);
+    let delivery = Delivery::new(&history, 0).await.start(view, LONG_WAIT);
+
+    let describe = |body: &Value| {
+        let data = &body["data"];
+        let part = body["sequence"].as_str().unwrap().split_once('.').unwrap().1;
+        json!([
+            part,
+            data["showing"],
+            data["venue"],
+            data["venue_name"],
+            data["hall_name"],
+            data["sale_ended"]
+        ])
+    };
+    let arrived = async || {
+        let bodies = delivery.shop.request_bodies.lock().unwrap();
+        let changes =
+            Vec::from_iter(bodies.iter().filter(|body| body["type"] == "showing.changed").map(describe));
+        if changes.len() >= 2 { Ok(changes) } else { Err(changes) }
+    };
+    // The added showing has only a public event, whose index is 0.
+    assert_eq!(
+        WAIT.until("the webhooks", arrived).await,
+        [
+            json!(["0001", "evening", "Gangnam", "Station", "IMAX", true]),
+            json!(["0002", "matinee", null, null, null, null])
+        ]
+    );
+}
+
+#[tokio::test]
 async fn late_webhooks_have_the_labels_and_prices_from_before_later_hall_changes() {
     let history = history_of([
         hall_changed("first", &["A1"], 10_000),
@@ -143,12 +194,16 @@ async fn a_hold_keeps_its_hall_if_the_showing_moves_just_after_the_hold_was_read
 
 #[tokio::test]
 async fn an_overdue_webhook_waits_for_a_view_that_is_being_rebuilt() {
-    let first = [hall_changed("first", &["A1"], 10_000), hold_and_release(1)];
-    let history = history_of([first.concat(), hall_changed("dearer", &["A1"], 50_000), hold_and_release(2)]);
+    let first = [
+        hall_changed("first", &["A1"], 10_000),
+        hold_and_release(1),
+        hall_changed("dearer", &["A1"], 50_000),
+    ];
+    let history = history_of([first.concat(), hold_and_release(2)]);
     let view = Arc::new(MemoryBookings::new(1));
     apply_history(&*view, &history_of(first), 100).await;
     let delivery = Delivery::new(&history, 0).await.start(view.clone(), LONG_WAIT);
-    // The second hall change needs no view, and the second hold is the next message after it.
+    // The second hold, which the view lacks, is the next message after the second hall change.
     WAIT.until("the second hall change", async || delivery.shop.accepted().len() >= 4).await;
     apply_remaining(&*view, &history).await;
     assert_eq!(delivery.holds(4).await[2], json!(["seats.held", "dearer", 50_000]));

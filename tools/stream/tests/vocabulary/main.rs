@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod exchanges;
+mod halls;
 mod schemas;
 mod support;
 mod translation;
