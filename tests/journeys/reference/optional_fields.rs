@@ -21,12 +21,12 @@ const ONE_SIDED: &[(&str, &str)] = &[
     ("CameInDocument.check_in", "only check-ins from older releases lack it"),
     ("HappenedDocument.reason", "needs a removal by staff"),
     ("HappenedDocument.refund", "needs a payment that books nothing"),
+    ("ListedShowing.sale_ended", "only showings that are on sale are listed"),
     ("Rules.claim_needed", "needs entry claims"),
     ("Rules.decline", "only older releases omit it"),
     ("Rules.late_payment_grace_s", "only older releases omit it"),
     ("Rules.presale", "needs entry claims"),
     ("ShowingDocument.hall", "only a plan with a blank name lacks it"),
-    ("StatusDocument.ended", "needs showings that are all past"),
     ("StatusDocument.held_up", "needs a seat window that stays full for 30 seconds"),
     ("StatusDocument.only_wheelchair_spaces", "needs a sale that is otherwise sold out"),
     ("StatusDocument.rehearsal", "needs a rehearsal"),
@@ -174,7 +174,7 @@ async fn sell(client: &mut Recorder, opening: Value) {
 
     client.call("PUT ", OPERATOR_KEY, opening.clone()).await;
     if is_elaborate {
-        rename_and_end_a_sale(client).await;
+        rename_and_add_a_showing(client).await;
     }
     client.call(&format!("PUT {ticket}"), secret, json!({})).await;
     read_opening(client, &ticket).await;
@@ -190,6 +190,7 @@ async fn sell(client: &mut Recorder, opening: Value) {
         let payment = format!("PUT {hold}/payments/{}", Uuid::new_v4());
         client.call(&payment, OPERATOR_KEY, json!({"pay_by": from_now(1_800)})).await;
         client.call("PATCH /showings/evening/seats", OPERATOR_KEY, json!({"free": ["S3"]})).await;
+        client.call("PATCH /showings/late", OPERATOR_KEY, json!({"sale_ended": true})).await;
         let prices = &opening["showings"][0]["prices"];
         for (field, value) in entries(prices) {
             client.call("PATCH /showings/evening", OPERATOR_KEY, json!({"prices": {field: value}})).await;
@@ -216,15 +217,14 @@ async fn sell(client: &mut Recorder, opening: Value) {
     client.get("").await;
 }
 
-/// Renames the venue and the hall, and adds a showing that shares the hall and whose sale has ended.
-async fn rename_and_end_a_sale(client: &mut Recorder) {
+/// Renames the venue and the hall, and adds a showing that shares the hall.
+async fn rename_and_add_a_showing(client: &mut Recorder) {
     let names =
         json!([{"venue": "Lumen", "name": "Star"}, {"venue": "Lumen", "hall": "Hall", "name": "Dolby"}]);
     let late = json!({"title": "Late", "plan": "hall", "venue": "Lumen", "starts_at": from_now(99_000), "shares_hall": true});
 
     client.call("PATCH /halls", OPERATOR_KEY, json!({"names": names})).await;
     client.call("PUT /showings/late", OPERATOR_KEY, late).await;
-    client.call("PATCH /showings/late", OPERATOR_KEY, json!({"sale_ended": true})).await;
 }
 
 /// Undoes the check-in, and exchanges the booking for one with the same seat.
