@@ -168,7 +168,7 @@ async fn pass_the_door(sale: &mut CommandRecorder<'_>, booking: Uuid, buyer: &Vi
     });
 
     for (route, body) in [
-        (format!("PUT /check-ins/{mistaken}?unpaid=refuse"), json!({"code": code})),
+        (format!("PUT /check-ins/{mistaken}?unpaid=refuse"), json!({"code": code, "showing": "evening"})),
         (format!("DELETE /check-ins/{mistaken}"), Value::Null),
         (format!("PUT /check-ins/{offline}"), scan),
         (format!("DELETE /bookings/{booking}/code"), Value::Null),
