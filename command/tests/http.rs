@@ -14,6 +14,7 @@ mod exchanges;
 pub(crate) mod fixtures;
 mod forwarding;
 mod gate;
+mod halls;
 mod handover;
 mod holds;
 pub(crate) mod instance;

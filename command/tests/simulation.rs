@@ -11,6 +11,7 @@
 #![allow(clippy::print_stdout)]
 
 mod crowd;
+mod halls;
 mod lasting_faults;
 mod outages;
 mod rule_checker;

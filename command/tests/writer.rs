@@ -8,6 +8,7 @@ mod cluster;
 pub(crate) mod commands;
 mod eviction;
 mod formats;
+mod halls;
 mod handover;
 mod keys;
 mod lost_records;

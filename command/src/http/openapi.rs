@@ -88,8 +88,8 @@ const COMMON_PROBLEMS: CommonProblems = CommonProblems {
         ("410", "Problem `archived`: half a year has passed since the opening's close and its last showing"),
         (
             "503",
-            "Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an \
-             upgrade, `older-instances`: retry with the same id after `Retry-After`",
+            "Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, \
+             during an upgrade, `older-instances`: retry with the same id after `Retry-After`",
         ),
     ],
     with_credentials: &[

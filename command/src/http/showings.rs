@@ -85,11 +85,9 @@ async fn change_showing(
 #[schema(example = json!({"change": [{"showing": "gangnam-1-1900", "starts_at": "2036-03-09T11:00:00Z"}]}))]
 struct ShowingBatchBody {
     /// New showings.
-    #[serde(default)]
-    add: Vec<ShowingBody>,
+    add: Option<Vec<ShowingBody>>,
     /// Changes to existing showings.
-    #[serde(default)]
-    change: Vec<ShowingChangeBody>,
+    change: Option<Vec<ShowingChangeBody>>,
 }
 
 /// Add and change many showings, all or none.
@@ -114,10 +112,11 @@ async fn change_showings(
     IdempotencyKey(id): IdempotencyKey,
     Json(body): Json<ShowingBatchBody, LARGE_LIMIT_BYTES>,
 ) -> Result<Response, Problem> {
+    let add = body.add.unwrap_or_default();
     let batch = ShowingBatch {
-        start_offsets_s: start_offsets_s(&body.add),
-        add: body.add.into_iter().map(Showing::from).collect(),
-        change: body.change.into_iter().map(ShowingChange::from).collect(),
+        start_offsets_s: start_offsets_s(&add),
+        add: add.into_iter().map(Showing::from).collect(),
+        change: body.change.into_iter().flatten().map(ShowingChange::from).collect(),
     };
     let command = Command::ChangeShowings(Box::new(batch));
     response::created_as_ok(programmer.decide(&state, &opening, Some(id), None, command).await)

@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use crate::http::fixtures::{CONCERT_PATH, join, opening, schedule, timestamp_from_now};
+use crate::http::fixtures::{CONCERT_PATH, join, opening, opening_in_hall, schedule, timestamp_from_now};
 use crate::http::instance::Instance;
 use crate::http::requests::{OPERATOR_KEY, TestRequest, put, visitor};
 
@@ -89,7 +89,7 @@ async fn a_beacon_round_is_refused_unless_the_opening_is_waiting_for_it() {
     let instance = Instance::new().await;
     instance.open_lobby().await;
     instance.send_expecting_refusal(submit_round(&valid_round_body())).await.expect_problem(409, "no-beacon");
-    let mut body = opening(30);
+    let mut body = opening_in_hall("Hall 2", 30);
     let (round, round_at) = first_round_after(60);
     body["beacon"] = json!({"source": "drand-quicknet", "round": round, "round_at": round_at});
     instance.send(&put("/v1/openings/later").bearer(OPERATOR_KEY).json(&body)).await.expect_status(201);

@@ -4,8 +4,8 @@ use axum::http::Method;
 use serde_json::json;
 
 use crate::http::fixtures::{
-    CONCERT_PATH, cancel_booking, cancel_seat, confirm_hold, enter, extend_hold, hold, opening, release_hold,
-    swap_seats,
+    CONCERT_PATH, cancel_booking, cancel_seat, confirm_hold, enter, extend_hold, hold, opening,
+    opening_in_hall, release_hold, swap_seats,
 };
 use crate::http::instance::Instance;
 use crate::http::requests::{MERCHANT_KEY, OPERATOR_KEY, TestRequest, post, put, test_id};
@@ -205,7 +205,7 @@ async fn a_door_code_looks_up_its_booking_without_credentials_and_invalid_codes_
     let elsewhere = || post("/v1/openings/other/codes").json(&json!({"code": code}));
     instance.send_expecting_refusal(elsewhere()).await.expect_problem(404, "unknown-opening");
     instance
-        .send(&put("/v1/openings/other").bearer(OPERATOR_KEY).json(&opening(3_600)))
+        .send(&put("/v1/openings/other").bearer(OPERATOR_KEY).json(&opening_in_hall("Hall 2", 3_600)))
         .await
         .expect_status(201);
     instance.send_expecting_refusal(elsewhere()).await.expect_problem(404, "unknown-booking");

@@ -8,7 +8,7 @@ use usher_events::time::Timestamp;
 use usher_log::simulated::SimulatedLog;
 use usher_opening::{Command, CommandResult, ExchangeRequest, Request};
 
-use crate::http::fixtures::{opening, timestamp_from_now};
+use crate::http::fixtures::{opening_in_hall, timestamp_from_now};
 use crate::http::forwarding::{ListeningInstance, start_listening_instance};
 use crate::http::instance::{PARTITION_COUNT, POLLING_WAIT};
 use crate::http::requests::{OPERATOR_KEY, TestRequest, delete, patch, post, put, test_id};
@@ -30,7 +30,7 @@ impl Week {
 
     /// Schedules the opening, and holds G2 for `price`.
     async fn open(&self, price: u64, hold: u128) {
-        let mut body = opening(-1);
+        let mut body = opening_in_hall(self.id.as_str(), -1);
         body["details"]["hall-1"]["category_prices"] = json!({"Prime": {"amount": price, "currency": "KRW"}});
         let hold = put(self.path(&format!("/holds/{}", test_id(hold))))
             .json(&json!({"showing": "evening", "seats": ["G2"]}));
@@ -77,8 +77,10 @@ impl Counter {
         let id = ids.find(|id| writers.partition_of(id) != writers.partition_of(&old.id)).unwrap();
         let new = Week { id, owner: start_listening_instance(&log, 1).await };
 
+        let own = writers.partition_of(&new.id);
+        new.owner.assign(&[own]);
+        old.owner.assign(&Vec::from_iter((0..PARTITION_COUNT).filter(|partition| *partition != own)));
         for (week, other) in [(&old, &new), (&new, &old)] {
-            week.owner.assign(&[writers.partition_of(&week.id)]);
             let is_known = async || {
                 week.owner.writers().owner(&week.id) == Owner::Me
                     && matches!(other.owner.writers().owner(&week.id), Owner::Other(_))

@@ -46,6 +46,13 @@ pub(crate) fn opening(opens_in_s: i64) -> Value {
     })
 }
 
+/// Like [`opening`], but in a hall of its own, so that it can be scheduled beside the test opening.
+pub(crate) fn opening_in_hall(hall: &str, opens_in_s: i64) -> Value {
+    let mut body = opening(opens_in_s);
+    body["plans"]["hall-1"]["name"] = json!(hall);
+    body
+}
+
 pub(crate) fn schedule(body: &Value) -> TestRequest {
     put(CONCERT_PATH).bearer(OPERATOR_KEY).json(body)
 }

@@ -17,7 +17,8 @@ use usher_events::ids::OpeningId;
 use usher_log::simulated::SimulatedLog;
 
 use crate::http::fixtures::{
-    CONCERT_PATH, admit, confirm_hold, enter, heartbeat_request, hold, join, opening, schedule,
+    CONCERT_PATH, admit, confirm_hold, enter, heartbeat_request, hold, join, opening, opening_in_hall,
+    schedule,
 };
 use crate::http::instance::{Instance, PARTITION_COUNT, POLLING_WAIT, writer_config};
 use crate::http::requests::{OPERATOR_KEY, TestRequest, post, visitor};
@@ -378,8 +379,7 @@ async fn an_oversized_body_is_refused_before_it_is_forwarded() {
     let large: TestRequest = join(&visitor('a')).raw_json(&format!("{{}}{}", " ".repeat(64 * 1024)));
     other.send_expecting_refusal(large).await.expect_problem(413, "too-large");
     // Operators may send larger bodies.
-    let mut body = opening(-1);
-    body["title"] = json!("Northern Lights");
+    let body = opening_in_hall("Hall 2", -1);
     let padded = format!("{body}{}", " ".repeat(64 * 1024));
     let plans = crate::http::requests::put("/v1/openings/other").bearer(OPERATOR_KEY).raw_json(&padded);
     other.send(&plans).await.expect_status(201);

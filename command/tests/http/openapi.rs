@@ -33,6 +33,8 @@ async fn the_openapi_document_lists_exactly_the_expected_routes() {
         ("/v1/openings/{opening}", "patch"),
         ("/v1/openings/{opening}/policy", "patch"),
         ("/v1/openings/{opening}/plans/{plan}", "put"),
+        ("/v1/openings/{opening}/halls", "patch"),
+        ("/v1/openings/{opening}/showings", "patch"),
         ("/v1/openings/{opening}/showings/{showing}", "put"),
         ("/v1/openings/{opening}/showings/{showing}", "patch"),
         ("/v1/openings/{opening}/showings/{showing}/seats", "patch"),

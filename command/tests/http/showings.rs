@@ -109,7 +109,7 @@ async fn the_writer_lists_showings_on_sale_to_admitted_visitors_only() {
     let instance = Instance::new().await;
     let mut body = opening(-1);
     let showing = |id: String, in_s| json!({"showing": id, "title": "Show", "starts_at": timestamp_from_now(in_s), "plan": "hall-1"});
-    let upcoming = (0..101).map(|n| showing(format!("s{n:03}"), 90_000));
+    let upcoming = (0..101).map(|n| showing(format!("s{n:03}"), 90_000 + n * 3_600));
     body["showings"] = [showing("over".to_owned(), -90_000)].into_iter().chain(upcoming).collect();
     instance.open_with(body).await;
     let ([inside], waiting) = (instance.join_and_enter(['a']).await, visitor('b'));

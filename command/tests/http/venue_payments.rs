@@ -92,9 +92,10 @@ async fn a_venue_payment_is_refused_unless_staff_record_the_amount_that_is_still
 
 #[tokio::test]
 async fn a_venue_payment_is_refused_until_all_instances_can_read_its_event_format() {
-    let format = Arc::new(AtomicU32::new(3));
+    let format = Arc::new(AtomicU32::new(formats::NEWEST));
     let instance = Instance::with_config(|config| config.format = Arc::clone(&format)).await;
     book_unpaid(&instance).await;
+    format.store(3, Ordering::Relaxed);
     instance
         .send_expecting_refusal(pay(OPERATOR_KEY, 50, 24_000))
         .await

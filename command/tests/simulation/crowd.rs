@@ -52,11 +52,16 @@ pub(crate) fn secret_encodings() -> [String; 3] {
 }
 
 fn showing(name: &str) -> Showing {
-    let (showing, plan) = (ShowingId::new(name).unwrap(), PlanName::new("hall").unwrap());
+    let plan = PlanName::new("hall").unwrap();
+    let starts_at = Timestamp(1_700_086_400_000).plus_s(match name {
+        "midnight" => 7_200,
+        "morning" => 14_400,
+        _ => 0,
+    });
     let venue = if name == "evening" { "north" } else { "south" }.to_owned();
     Showing {
         venue: Some(venue),
-        ..halls::showing(showing, "The concert", Timestamp(1_700_086_400_000), plan)
+        ..halls::showing(ShowingId::new(name).unwrap(), "The concert", starts_at, plan)
     }
 }
 

@@ -27,6 +27,7 @@ fn schedule_needing_newer_format() -> Command {
         panic!("expected `Command::Schedule`")
     };
     scheduled.policy.booking_names_seats = true;
+    scheduled.showings.clear();
     Command::Schedule(scheduled)
 }
 
@@ -49,6 +50,7 @@ fn max_tickets_over_two_million_is_refused_while_an_instance_reads_only_event_fo
         panic!("expected `Command::Schedule`")
     };
     large.policy.max_tickets = 2_000_001;
+    large.showings.clear();
     let early = cluster.send(0, Command::Schedule(large.clone()));
     cluster.append_and_report(0);
     assert_eq!(*cluster.expect_refused(early).0, Refusal::OlderInstances);
@@ -57,9 +59,21 @@ fn max_tickets_over_two_million_is_refused_while_an_instance_reads_only_event_fo
 }
 
 #[test]
+fn a_showing_is_refused_its_hall_while_an_instance_runs_that_would_not_ask_for_it() {
+    let (mut cluster, format) = with_older_instance();
+    format.store(formats::HALL_CHECKS - 1, Ordering::Relaxed);
+
+    let early = cluster.send(0, schedule(&draw_keys("k")));
+    cluster.append_and_report(0);
+    assert_eq!(*cluster.expect_refused(early).0, Refusal::OlderInstances);
+}
+
+#[test]
 fn other_commands_are_written_in_the_old_format_while_an_older_instance_runs() {
-    let (mut cluster, _) = with_older_instance();
+    let (mut cluster, format) = with_older_instance();
+    format.store(formats::NEWEST, Ordering::Relaxed);
     cluster.send_ok(0, schedule(&draw_keys("k")));
+    format.store(1, Ordering::Relaxed);
     cluster.advance_to(crate::writer::commands::at(1));
     cluster.send_ok(0, join(1));
     cluster.advance_to(crate::writer::commands::at(2));

@@ -65,6 +65,10 @@ impl Opening {
         for at in showings_in(event).iter().filter_map(|showing| self.inventory.find(&showing.showing)) {
             changed.push(at);
         }
+        // The policy says when a showing without an end is over.
+        if matches!(event, Event::PolicyChanged(_)) {
+            changed.extend(self.calendar.halls().flat_map(|hall| self.calendar.showings_in(hall)));
+        }
         self.update_seat_service(event, changed);
     }
 }

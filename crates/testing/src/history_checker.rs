@@ -73,7 +73,7 @@ impl HistoryChecker {
         if let Some(violation) = self.audit.violations().first() {
             return Err(format!("audit: {}", violation.broken));
         }
-        self.record(event);
+        event.parts().for_each(|part| self.record(&part));
         unaudited
     }
 
@@ -110,8 +110,9 @@ impl HistoryChecker {
         let is_phase_due = !self.is_closed && self.policy.phases.first().is_some_and(|it| it.starts_at <= at);
         rule!(!is_phase_due || fact.is_by_timer(), "{} came before a phase that was due", event.kind());
         let withholds = matches!(event, Event::SeatsBlocked(blocked) if blocked.until.is_some());
+        let services_seats = fact.actor == "timer:service-seats";
         rule!(
-            withholds || !self.audit.has_pending_returns(&self.opening),
+            withholds || services_seats || !self.audit.has_pending_returns(&self.opening),
             "returned seats were not withheld"
         );
         if fact.is_by_timer() { Ok(()) } else { self.deadlines.check_command(event) }

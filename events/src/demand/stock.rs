@@ -51,6 +51,7 @@ pub struct ShowingStock {
     pub plan: PlanName,
     starts_at: Timestamp,
     ends_at: Option<Timestamp>,
+    /// Also true if its sale has ended for good, which takes it off sale in the same way.
     is_cancelled: bool,
     booked: i64,
     /// How many seats are free or held.
@@ -92,7 +93,7 @@ impl ShowingStock {
         self.plan.clone_from(&showing.plan);
         self.starts_at = showing.starts_at;
         self.ends_at = showing.ends_at;
-        self.is_cancelled = showing.cancelled;
+        self.is_cancelled = showing.cancelled || showing.sale_ended;
         self.special.retain(|seat, it| it.kind != SeatKind::House || !showing.released.contains(seat));
     }
 

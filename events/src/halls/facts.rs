@@ -1,6 +1,6 @@
 //! What staff state about halls and venues. Nothing else changes these facts.
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::calendar::BusinessDay;
 use crate::ids::{PlanName, SeatId};
@@ -14,20 +14,32 @@ use crate::prices::Prices;
 })))]
 pub struct HallFacts {
     /// Where halls are that have no showing yet.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(deserialize_with = "null_as_empty", skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "schema", schema(nullable))]
     pub places: Vec<HallPlace>,
     /// Seats that are blocked in every showing of their hall that has not ended, as soon as they are free.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(deserialize_with = "null_as_empty", skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "schema", schema(nullable))]
     pub out_of_service: Vec<SeatsOutOfService>,
     /// Seats that go on sale again.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(deserialize_with = "null_as_empty", skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "schema", schema(nullable))]
     pub in_service: Vec<SeatsInService>,
     /// What new showings without prices cost. Existing showings keep their prices.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(deserialize_with = "null_as_empty", skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "schema", schema(nullable))]
     pub standard_prices: Vec<StandardPrices>,
     /// New names of venues and halls. Later openings inherit them.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(deserialize_with = "null_as_empty", skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "schema", schema(nullable))]
     pub names: Vec<ShownName>,
+}
+
+/// Generated clients send null for a list that is not set.
+fn null_as_empty<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
+    deserializer: D,
+) -> Result<Vec<T>, D::Error> {
+    Option::deserialize(deserializer).map(Option::unwrap_or_default)
 }
 
 impl HallFacts {
@@ -114,7 +126,9 @@ pub struct SeatsInService {
 /// A hall's standard prices. They also apply to its other plans that have the same prices as `plan`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(example = json!({
+    "plan": "gangnam-1", "prices": {"category_prices": {"Prime": {"amount": 28_000, "currency": "KRW"}}}, "from": "2036-03-10"
+})))]
 pub struct StandardPrices {
     /// One of the opening's plans of the hall.
     #[cfg_attr(feature = "schema", schema(value_type = String, example = "gangnam-1"))]

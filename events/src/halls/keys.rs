@@ -1,6 +1,7 @@
 //! Which showings are in the same hall.
 
 use serde::{Deserialize, Serialize};
+use unicode_normalization::UnicodeNormalization;
 
 use crate::ids::PlanName;
 use crate::plan::Plan;
@@ -28,6 +29,8 @@ impl HallKey {
 
 /// Like `name_key`, but gives the same key to all spellings of a numbered hall, such as `Screen 1` and `1관`.
 pub fn hall_key(name: &str) -> String {
+    // Korean keyboards and spreadsheets also produce full-width digits.
+    let name = &String::from_iter(name.nfkc());
     let key = name_key(name);
     let numbers: Vec<_> = name.split(|c: char| !c.is_ascii_digit()).filter(|it| !it.is_empty()).collect();
     match numbers[..] {

@@ -46,3 +46,22 @@ impl<'a> SeatLabels<'a> {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn case_counts_only_where_it_tells_seats_apart() {
+        let row = |row: &str, id: &str| json!({"row_number": row, "seats": [{"seat_guid": id, "seat_number": "1"}]});
+        let zones = json!([{"rows": [row("A", "upper"), row("a", "lower"), row("B", "only")]}]);
+        let plan: Plan =
+            serde_json::from_value(json!({"seating": {"name": "Hall", "zones": zones}})).unwrap();
+        let labels = SeatLabels::new(&plan);
+
+        let find = |label| labels.find(&SeatId::new("other").unwrap(), label).map(SeatId::as_str);
+        assert_eq!(["A1", "a1", "b1", "C1"].map(find), [Some("upper"), Some("lower"), Some("only"), None]);
+    }
+}

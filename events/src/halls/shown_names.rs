@@ -1,5 +1,7 @@
 //! The current names of renamed venues and halls.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use super::{ShownName, hall_key};
@@ -49,6 +51,9 @@ struct DatedName {
     key: PlaceKey,
     at: Timestamp,
     stated: ShownName,
+    /// The keys of the names that it had in between.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    former: BTreeSet<PlaceKey>,
 }
 
 impl ShownNames {
@@ -66,22 +71,38 @@ impl ShownNames {
 
     /// Records a name that was stated at `at`, unless a later one is known.
     pub fn set(&mut self, stated: &ShownName, at: Timestamp) {
-        let new = DatedName { key: stated.id_key(), at, stated: stated.clone() };
-        match self.position(&new.key) {
-            Ok(known) if self.0[known].at > at => {}
-            Ok(known) => self.0[known] = new,
-            Err(free) => self.0.insert(free, new),
+        self.add(DatedName { key: stated.id_key(), at, stated: stated.clone(), former: BTreeSet::new() });
+    }
+
+    fn add(&mut self, mut other: DatedName) {
+        let known = match self.position(&other.key) {
+            Ok(known) => &mut self.0[known],
+            Err(free) => return self.0.insert(free, other),
+        };
+        if other.at >= known.at {
+            std::mem::swap(known, &mut other);
         }
+
+        known.former.extend(other.former.into_iter().chain([other.stated.name_key()]));
+        known.former.remove(&known.stated.name_key());
     }
 
     /// Adds another opening's names. The later of two statements applies.
     pub fn merge(&mut self, other: &Self) {
-        other.0.iter().for_each(|name| self.set(&name.stated, name.at));
+        other.0.iter().for_each(|name| self.add(name.clone()));
     }
 
     /// The current statements.
     pub fn iter(&self) -> impl Iterator<Item = &ShownName> {
         self.0.iter().map(|name| &name.stated)
+    }
+
+    /// The key of every name that a place has or had besides its id, with the place's current statement.
+    pub fn aliases(&self) -> impl Iterator<Item = (PlaceKey, &ShownName)> {
+        self.0.iter().flat_map(|name| {
+            let keys = name.former.iter().cloned().chain([name.stated.name_key()]);
+            keys.filter(|key| *key != name.key).map(|key| (key, &name.stated))
+        })
     }
 
     /// The statement about `key`, if there is one.

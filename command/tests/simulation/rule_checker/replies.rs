@@ -50,6 +50,7 @@ pub(super) fn check_replies(
                 replay.replies_by_position.entry(*position).or_default().push(observed);
             }
             Reply::Unknown | Reply::Elsewhere(_) => {}
+            Reply::Reserved(_) | Reply::Answered(_) => unreachable!("a single partition asks no other"),
         }
     }
     // The opening may be evicted, so load it first.
@@ -212,6 +213,7 @@ impl LogReplay<'_> {
             }
             Reply::Refused { refusal, .. } => self.check_refusal(&observed.request, refusal),
             Reply::Unknown | Reply::Elsewhere(_) => Ok(()),
+            Reply::Reserved(_) | Reply::Answered(_) => unreachable!("a single partition asks no other"),
         }
     }
 

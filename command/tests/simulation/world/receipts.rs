@@ -48,6 +48,7 @@ impl World {
             }
             Reply::Refused { refusal, position } => (position, Err(*refusal)),
             Reply::Unknown | Reply::Elsewhere(_) => return,
+            Reply::Reserved(_) | Reply::Answered(_) => unreachable!("a single partition asks no other"),
         };
 
         let is_follower = self.nodes[node_index].partition.is_following();

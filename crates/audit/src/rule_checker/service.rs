@@ -188,6 +188,10 @@ impl SaleState {
             shown.out_of_service = self.service.out_of_service(&shown.key, &shown.hall);
         }
 
+        if matches!(event, Event::PolicyChanged(_)) {
+            self.seats.changed.extend(self.seats.showing_indexes.values().copied());
+        }
+
         for index in self.seats.changed.drain(..) {
             let shown = &self.seats.showings[index as usize];
             let is_upcoming =

@@ -71,7 +71,7 @@ pub(super) fn is_in(hall: &HallKey, place: &PlaceKey) -> bool {
 }
 
 impl HallCalendar {
-    pub(super) fn is_rehearsal(&self) -> bool {
+    pub(crate) fn is_rehearsal(&self) -> bool {
         self.is_rehearsal
     }
 

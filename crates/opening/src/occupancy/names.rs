@@ -1,4 +1,4 @@
-//! Two places never have one name, and a place's new name never becomes a second id for it. That would hide overlaps.
+//! Two places never have one name, and a place's later name never becomes a second id for it. That would hide overlaps.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,29 +28,31 @@ impl Opening {
             return Ok(());
         }
 
-        let mut by_name = BTreeMap::<_, Vec<_>>::new();
-        names.iter().for_each(|stated| by_name.entry(stated.name_key()).or_default().push(stated));
-
         for stated in new_names {
             let name = stated.name_key();
-            let is_id_in_use =
-                found.names_in_use.contains(&name) || self.calendar.halls().any(|hall| is_in(hall, &name));
-            if by_name.get(&name).is_some_and(|all| all.len() > 1)
-                || is_id_in_use && names.get(&name).is_none()
-            {
-                let problem = format!("another venue or hall is called `{}`; rename that first", stated.name);
+            let is_id = found.names_in_use.contains(&name)
+                || names.get(&name).is_some()
+                || self.calendar.halls().any(|hall| is_in(hall, &name));
+            let is_taken = names.iter().filter(|other| other.name_key() == name).count() > 1;
+
+            if name != stated.id_key() && (is_id || is_taken) {
+                let problem = format!("another venue or hall is called `{}`, or has that id", stated.name);
                 return Err(Refusal::invalid("names", problem));
             }
         }
 
+        let aliases = BTreeMap::from_iter(names.aliases());
         let known = BTreeSet::from_iter(self.calendar.halls().flat_map(places_of));
         let programme = Programme::new(self, Some(event), event.at());
         for place in programme.changed_halls().flat_map(places_of) {
             let is_new_id = !known.contains(&place) && names.get(&place).is_none();
-            if let Some(stated) = by_name.get(&place).and_then(|all| all.first()).filter(|_| is_new_id) {
+            if let Some(stated) = aliases.get(&place).filter(|_| is_new_id) {
                 let field = if place.hall.is_some() { "plan" } else { "venue" };
-                let problem =
-                    format!("`{}` is the new name of `{}`; use that as its id", stated.name, id_of(stated));
+                let problem = format!(
+                    "`{}` is the new name of `{}`; use that first name as its id",
+                    stated.name,
+                    id_of(stated)
+                );
                 return Err(Refusal::invalid(field, problem));
             }
         }

@@ -133,7 +133,21 @@ impl Opening {
         exchange: &ExchangeRequest,
     ) -> Result<ExchangeQuote, Refusal> {
         let hold = exchange.hold.ok_or_else(no_seats)?;
-        self.within_venues(venues, Resource::Hold(hold), || self.quote(exchange, None))
+        self.within_venues(venues, Resource::Hold(hold), || {
+            self.check_real_sale()?;
+            self.quote(exchange, None)
+        })
+    }
+
+    /// A rehearsal's seats and money are not real, so no booking may cross between it and another opening.
+    fn check_real_sale(&self) -> Result<(), Refusal> {
+        if self.calendar.is_rehearsal() {
+            return Err(Refusal::invalid(
+                "opening",
+                "a booking cannot be exchanged into or out of a rehearsal",
+            ));
+        }
+        Ok(())
     }
 
     /// Starts to exchange `booking` for the one that `quote` describes in `new_opening`.
@@ -145,6 +159,7 @@ impl Opening {
         exchange: &ExchangeRequest,
         quote: &ExchangeQuote,
     ) -> Result<Decision, Refusal> {
+        self.check_real_sale()?;
         let old = self.bookings.require_exchangeable(booking, &self.inventory, &self.holds)?;
         let showing = self.bookings.showing_of(booking).ok_or(Refusal::UnknownBooking)?;
 

@@ -9,12 +9,14 @@ use std::collections::BTreeMap;
 use serde_json::json;
 use usher_events::event::Event;
 use usher_events::ids::{CheckInId, PaymentId};
-use usher_events::plan::{Money, Titles};
+use usher_events::plan::{Money, Showing, Titles};
 use uuid::Uuid;
 
 use super::fixtures::*;
 use super::{at, opening_id};
-use crate::{Arrival, BestSeatsRequest, Command, Relaxation, Schedule, ShowingPatch};
+use crate::{
+    Arrival, BestSeatsRequest, Command, Relaxation, Schedule, ShowingBatch, ShowingChange, ShowingPatch,
+};
 
 const PINNED: &str = include_str!("digests.txt");
 
@@ -86,6 +88,7 @@ fn staff_commands() -> Vec<Command> {
         region: Some(None),
         external_id: Some(text("0013")),
         prices: Some(serde_json::from_value(json!({"category_prices": {"Prime": won(9_000)}})).unwrap()),
+        ..ShowingPatch::default()
     };
 
     vec![
@@ -210,6 +213,21 @@ fn booking_commands() -> Vec<Command> {
     ]
 }
 
+fn hall_commands() -> Vec<Command> {
+    let stated = include_str!("../../../../events/fixtures/v1/HallFactsStated.json");
+    let facts = serde_json::from_str::<Event>(stated).unwrap().hall_facts().unwrap().clone();
+    let patch = ShowingPatch { shares_hall: Some(true), sale_ended: Some(true), ..ShowingPatch::default() };
+    let change = vec![ShowingChange { showing: showing_id(EVENING_SHOWING), patch, only_if_unsold: true }];
+    let add = vec![Showing { starts_at: at(1), ..showing("late") }];
+
+    vec![
+        Command::ChangeShowings(Box::new(ShowingBatch { add, change, ..ShowingBatch::default() })),
+        Command::InheritNames { names: facts.names.clone() },
+        Command::StateHallFacts { facts: Box::new(facts) },
+        Command::ServiceSeats { step: 1 },
+    ]
+}
+
 #[test]
 fn stored_commands_keep_their_released_digests() {
     let commands = [
@@ -218,6 +236,7 @@ fn stored_commands_keep_their_released_digests() {
         hold_commands(),
         booking_commands(),
         super::exchanges::sample_commands(),
+        hall_commands(),
     ];
     let line = |command: &Command| format!("{} {}\n", command.name(), command.digest(&opening_id()));
 

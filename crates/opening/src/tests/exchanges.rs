@@ -59,7 +59,7 @@ fn sold_at_the_counter() -> Scenario {
     booked(Ticket::HOUSE, desk())
 }
 
-fn request() -> ExchangeRequest {
+pub(super) fn request() -> ExchangeRequest {
     ExchangeRequest {
         new_booking: booking_id(NEW),
         hold: Some(hold_id(NEW)),

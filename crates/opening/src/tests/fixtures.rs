@@ -70,9 +70,14 @@ pub(super) fn hall_plan() -> Plan {
     halls::plan_with_pillar(&["A", "B"])
 }
 
+/// The evening showing starts a day after the sale. The matinee is an hour earlier, and any other an hour later.
 pub(super) fn showing(name: &str) -> Showing {
-    let (showing, plan) = (showing_id(name), plan_name("hall"));
-    halls::showing(showing, "The premiere", at(86_400), plan)
+    let starts_s = match name {
+        EVENING_SHOWING => 86_400,
+        "matinee" => 82_800,
+        _ => 90_000,
+    };
+    halls::showing(showing_id(name), "The premiere", at(starts_s), plan_name("hall"))
 }
 
 /// A capacity of two, with two minutes to enter, ten-minute visits and five-minute holds.

@@ -256,8 +256,12 @@ fn schedule_with_halls(halls: usize, seats: usize, more: usize) -> Command {
     let (plan, name) = (plan_with_seat_count(seats), |i: usize| plan_name(&format!("hall-{i}")));
     schedule_command(|request| {
         request.plans = (0..halls).map(|i| (name(i), plan.clone())).collect();
-        let shown = (0..halls).chain(std::iter::repeat_n(0, more)).enumerate();
-        let shown = shown.map(|(i, hall)| Showing { plan: name(hall), ..showing(&format!("night-{i}")) });
+        let shown = (0..halls).chain(std::iter::repeat_n(0, more)).zip(0..);
+        let shown = shown.map(|(hall, i)| Showing {
+            plan: name(hall),
+            starts_at: at(86_400 * (1 + i)),
+            ..showing(&format!("night-{i}"))
+        });
         request.showings = shown.collect();
     })
 }

@@ -11,8 +11,10 @@ use crate::{Schedule, ShowingPatch};
 
 const HOUR_S: i32 = 3_600;
 
+/// Each initial has a day of its own, so that the showings of one venue do not overlap.
 fn showing_at(name: &str, venue: &str, zone: Option<&str>) -> Showing {
-    Showing { venue: Some(venue.to_owned()), time_zone: zone.map(str::to_owned), ..showing(name) }
+    let starts_at = at(86_400 * i64::from(name.as_bytes()[0]));
+    Showing { venue: Some(venue.to_owned()), time_zone: zone.map(str::to_owned), starts_at, ..showing(name) }
 }
 
 /// The evening showing is at Lumen in `zone`. Other venues are in Seoul, at a bare offset, and in two zones.

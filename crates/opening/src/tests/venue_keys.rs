@@ -5,6 +5,7 @@ use usher_events::plan::Showing;
 use usher_events::venues::{VenueAccess, name_key};
 
 use super::fixtures::*;
+use super::programmes::*;
 use super::{Outcome, Refusal, Request, Scenario, default_actor, given};
 use crate::{Command, Schedule, ShowingPatch};
 
@@ -70,4 +71,28 @@ fn an_admission_ticket_is_read_only_with_its_own_venues_key() {
 
     assert_eq!(read_at("Seoul"), Err(Refusal::OtherVenue));
     assert_eq!(read_at("Jeju").map(|ticket| ticket.seats), Ok(seats(&["A1"])));
+}
+
+#[test]
+fn a_venues_key_manages_an_opening_only_while_all_its_showings_are_at_that_venue() {
+    let at_jeju = |name| Showing { venue: Some("Jeju".to_owned()), ..film(name, 0) };
+    let own = published(week([film("first", 0)]));
+    let to_jeju = ShowingPatch { venue: Some(Some("Jeju".to_owned())), ..ShowingPatch::default() };
+
+    own.when_at("Gangnam", Command::Pause).then_accepted();
+    own.when_at("Gangnam", add(film("second", 2))).then_accepted();
+    own.when_at("Gangnam", add(at_jeju("second"))).then_refused(Refusal::OtherVenue);
+    own.when_at("Gangnam", change("first", to_jeju)).then_refused(Refusal::OtherVenue);
+    own.when_at("Jeju", add(at_jeju("second"))).then_refused(Refusal::OtherVenue);
+
+    given([]).when_at("Gangnam", publish(week([film("first", 0)]))).then_accepted();
+    given([]).when_at("Gangnam", publish(week([at_jeju("first")]))).then_refused(Refusal::OtherVenue);
+}
+
+#[test]
+fn an_opening_without_showings_is_managed_only_under_a_plain_prefix() {
+    let no_venue = "";
+    given([]).when_at("Gangnam", publish(week([]))).then_refused(Refusal::OtherVenue);
+    given([]).when_at(no_venue, publish(week([]))).then_accepted();
+    published(week([])).when_at("Gangnam", add(film("first", 0))).then_refused(Refusal::OtherVenue);
 }

@@ -133,8 +133,9 @@ fn enable_anti_abuse_rules(policy: &mut Policy, random: &mut StdRng) {
 pub(crate) fn random_schedule(sale: SaleKind, claims: bool, random: &mut StdRng) -> Schedule {
     let plan = halls::one_row_plan(&halls::numbered("A", 0..sale.seats_per_showing()));
     let hall = PlanName::new("hall").unwrap();
-    let showing =
-        |name| halls::showing(ShowingId::new(name).unwrap(), "Tonight", time_at_s(90_000), hall.clone());
+    let showing = |(name, nth): (&str, i64)| {
+        halls::showing(ShowingId::new(name).unwrap(), "Tonight", time_at_s(90_000 + nth * 600), hall.clone())
+    };
     Schedule {
         titles: Default::default(),
         title: "Tonight".to_owned(),
@@ -148,7 +149,7 @@ pub(crate) fn random_schedule(sale: SaleKind, claims: bool, random: &mut StdRng)
         },
         beacon: None,
         plans: [(hall.clone(), plan)].into(),
-        showings: SHOWING_IDS.map(showing).into(),
+        showings: SHOWING_IDS.into_iter().zip(0..).map(showing).collect(),
         start_offsets_s: Default::default(),
         seed_commitment: commitment(&DRAW_SEED),
         draw_key_id: "key-1".to_owned(),

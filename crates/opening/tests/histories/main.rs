@@ -6,6 +6,7 @@
 mod command_ids;
 mod faults;
 mod greedy;
+mod hall_steps;
 mod members;
 mod mixed_sales;
 mod national;
@@ -247,6 +248,8 @@ fn random_histories_cover_the_main_event_types() {
         "ShowingAdded",
         "ShowingChanged",
         "HallChanged",
+        "ShowingsChanged",
+        "HallFactsStated",
         "BookingMoved",
         "SeatsBlocked",
         "PolicyChanged",

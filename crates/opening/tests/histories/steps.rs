@@ -17,6 +17,7 @@ use usher_opening::{
 use usher_testing::halls;
 use uuid::Uuid;
 
+use crate::hall_steps::{any_seat_service, any_showing_batch};
 use crate::plans::{any_plan, any_plan_name, any_plan_with_seat_count};
 use crate::policies::{any_policy, any_policy_patch};
 
@@ -206,6 +207,8 @@ fn any_operator_command() -> impl Strategy<Value = Command> {
         4 => (any_plan_name(), any_plan()).prop_map(|(name, plan)| Command::AddPlan { name, plan: Box::new(plan) }),
         4 => any_showing().prop_map(|showing| Command::AddShowing { showing, start_offset_s: 0 }),
         1 => any_showing_change(),
+        2 => any_showing_batch(),
+        4 => any_seat_service(),
         4 => (any_showing_id(), any_plan_name()).prop_map(|(showing, plan)| {
             Command::ChangeShowing { showing, patch: ShowingPatch { plan: Some(plan), ..ShowingPatch::default() }, only_if_unsold: false }
         }),
@@ -375,19 +378,20 @@ fn any_holder_ticket() -> impl Strategy<Value = Ticket> {
     prop_oneof![9 => any_ticket(), 1 => Just(Ticket::HOUSE)]
 }
 
-fn any_seat() -> impl Strategy<Value = SeatId> {
+pub(crate) fn any_seat() -> impl Strategy<Value = SeatId> {
     let real = (1..=6_usize).prop_map(|i| format!("A{i}"));
     prop_oneof![20 => real, 1 => Just("Z9".to_owned())].prop_map(|seat| SeatId::new(&seat).unwrap())
 }
 
-fn any_showing_id() -> impl Strategy<Value = ShowingId> {
+pub(crate) fn any_showing_id() -> impl Strategy<Value = ShowingId> {
     prop_oneof![12 => Just("evening"), 4 => Just("matinee"), 2 => Just("midnight"), 1 => Just("dawn")]
         .prop_map(|name| ShowingId::new(name).unwrap())
 }
 
-fn any_showing() -> impl Strategy<Value = Showing> {
-    (any_showing_id(), any_plan_name())
-        .prop_map(|(showing, plan)| halls::showing(showing, "Tonight", time_at_s(9_000), plan))
+pub(crate) fn any_showing() -> impl Strategy<Value = Showing> {
+    (any_showing_id(), any_plan_name(), 0..8_i64).prop_map(|(showing, plan, slot)| {
+        halls::showing(showing, "Tonight", time_at_s(9_000 + slot * 600), plan)
+    })
 }
 
 /// Generates changes that reschedule, cancel or reinstate a showing.
@@ -408,8 +412,8 @@ fn any_schedule() -> impl Strategy<Value = Schedule> {
             let name = PlanName::new("hall").unwrap();
             let mut mirrored = plan.clone();
             mirrored.seating.zones[0].rows[0].seats.reverse();
-            let showing = |showing| {
-                halls::showing(ShowingId::new(showing).unwrap(), "Tonight", time_at_s(9_000), name.clone())
+            let showing = |showing, starts_s| {
+                halls::showing(ShowingId::new(showing).unwrap(), "Tonight", time_at_s(starts_s), name.clone())
             };
             Schedule {
                 titles: Default::default(),
@@ -420,7 +424,7 @@ fn any_schedule() -> impl Strategy<Value = Schedule> {
                 policy,
                 beacon,
                 plans: [(name.clone(), plan), (PlanName::new("mirrored").unwrap(), mirrored)].into(),
-                showings: vec![showing("evening"), showing("matinee")],
+                showings: vec![showing("evening", 9_000), showing("matinee", 8_400)],
                 start_offsets_s: Default::default(),
                 seed_commitment: commitment(&DRAW_SEED),
                 draw_key_id: "key-1".to_owned(),

@@ -134,7 +134,7 @@ pub(super) fn count_by_category(
         }
     }
 
-    for figures in all.values_mut().filter(|_| showing.cancelled || showing.sale_ended) {
+    for figures in all.values_mut().filter(|_| showing.cancelled) {
         figures.blocked += std::mem::take(&mut figures.free) + std::mem::take(&mut figures.kept);
     }
     all.into_iter().map(|(category, figures)| CategoryFigures { category, figures }).collect()

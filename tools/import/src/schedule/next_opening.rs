@@ -1,5 +1,7 @@
 //! Carries an opening's halls over to the next one, with their standard prices and blocked seats.
 
+use std::collections::BTreeSet;
+
 use usher_events::halls::SeatLabels;
 use usher_events::plan::Plan;
 use usher_halls::{Block, BlockScope, StatedHall};
@@ -67,10 +69,19 @@ pub(super) fn add_layout_blocks(plan: &mut Plan, blocks: &[Block]) {
 
 impl EarlierOpening {
     pub(super) fn halls(self) -> Vec<EarlierHall> {
+        // Such a plan blocks another showing's seats, and nothing tells those from the hall's own blocks.
+        let plans_of = |shares_hall: bool| {
+            let showings = self.content.showings.iter().filter(|it| it.shares_hall == shares_hall);
+            BTreeSet::from_iter(showings.map(|it| it.plan.clone()))
+        };
+        let partial_plans = &plans_of(true) - &plans_of(false);
         let PreparedHalls { plans, programme, .. } = PreparedHalls::published(self.content, self.stated);
 
         let mut halls = Vec::new();
-        for standard in Standards::new(&programme).all().filter(|it| it.is_current) {
+        for standard in Standards::new(&programme)
+            .all()
+            .filter(|it| it.is_current && !partial_plans.contains(&it.hall.plan))
+        {
             let hall = standard.hall;
             let Some((mut plan, mut stated)) = plans.get(&hall.plan).cloned().zip(hall.stated.clone()) else {
                 continue;

@@ -41,7 +41,12 @@ impl Sale {
         for (venue, pairs) in free_pairs.iter_mut().enumerate() {
             for nth in 0..SHOWINGS_PER_VENUE {
                 let id = ShowingId::new(&format!("venue-{venue}-{nth}")).unwrap();
-                let showing = halls::showing(id.clone(), "Concert", START_TIME.plus_s(864_000), plan.clone());
+                let showing = halls::showing(
+                    id.clone(),
+                    "Concert",
+                    START_TIME.plus_s(864_000 + nth * 10_800),
+                    plan.clone(),
+                );
                 showings.push(Showing { venue: Some(format!("Venue {venue}")), ..showing });
                 pairs.extend(seats.chunks(2).map(|pair| SeatPair {
                     showing: id.clone(),

@@ -1,0 +1,171 @@
+//! Tests of overlaps between openings, of changes to many showings, and of facts about halls.
+
+use futures::future::join_all;
+use serde_json::{Value, json};
+use tower::ServiceExt;
+use usher_log::simulated::SimulatedLog;
+
+use crate::http::fixtures::{CONCERT_PATH, hold, opening, schedule, timestamp_from_now};
+use crate::http::forwarding::{FORWARD_TIMEOUT, instance_at, refusing_address, start_listening_instance};
+use crate::http::instance::{Instance, PARTITION_COUNT, POLLING_WAIT};
+use crate::http::requests::{OPERATOR_KEY, RESTRICTED_OPERATOR_KEY, TestRequest, patch, post, put};
+
+fn publish(id: &str, body: &Value) -> TestRequest {
+    put(format!("/v1/openings/{id}")).bearer(OPERATOR_KEY).json(body)
+}
+
+fn change(what: &str, key: u128, body: &Value) -> TestRequest {
+    patch(format!("{CONCERT_PATH}/{what}")).bearer(OPERATOR_KEY).idempotency_key(500 + key).json(body)
+}
+
+fn at_venue(venue: &str) -> Value {
+    let mut body = opening(60);
+    body["showings"][0]["venue"] = json!(venue);
+    body
+}
+
+#[tokio::test]
+async fn an_overlap_names_the_other_showing_only_to_a_key_that_may_see_it() {
+    let instance = Instance::new().await;
+    let body = opening(60);
+    instance.send(&schedule(&body)).await.expect_status(201);
+
+    let by_head_office = instance.send_expecting_refusal(publish("play-1", &body)).await;
+    let mut overlap = by_head_office.expect_problem(409, "hall-in-use")["overlaps"][0].clone();
+    let other = overlap.as_object_mut().unwrap().remove("other");
+    assert_eq!(other, Some(json!({"opening": "concert", "showing": "evening", "title": "Evening"})));
+    assert_eq!(
+        [&overlap["hall"], &overlap["starts_at"]],
+        [&json!("Hall 1"), &body["showings"][0]["starts_at"]]
+    );
+
+    let restricted = put("/v1/openings/play-1").bearer(RESTRICTED_OPERATOR_KEY).json(&body);
+    let problem = instance.send_expecting_refusal(restricted).await.expect_problem(409, "hall-in-use");
+    assert_eq!(problem["overlaps"], json!([overlap]));
+    assert!(!problem.to_string().contains("concert"), "the other opening must not be named: {problem}");
+}
+
+#[tokio::test]
+async fn of_many_racing_publications_through_two_instances_exactly_one_gets_the_hall() {
+    let log = SimulatedLog::new(PARTITION_COUNT);
+    let instances = [start_listening_instance(&log, 0).await, start_listening_instance(&log, 1).await];
+    let partitions = Vec::from_iter(0..PARTITION_COUNT);
+    let (first, second) = partitions.split_at(partitions.len() / 2);
+    instances[0].assign(first);
+    instances[1].assign(second);
+    let has_owners = async || instances.iter().all(|it| it.writers().ownerless_partitions().is_empty());
+    POLLING_WAIT.until("every partition to have an owner", has_owners).await;
+
+    let body = opening(60);
+    let race = (0..6).map(async |nth| {
+        let request = publish(&format!("racer-{nth}"), &body);
+        loop {
+            // A busy machine may make a racer give up on a rival's reservation, and the manual says to retry.
+            match instances[nth % 2].send(&request).await.status {
+                503 => {}
+                status => return status,
+            }
+        }
+    });
+
+    let mut statuses = join_all(race).await;
+    statuses.sort_unstable();
+    assert_eq!(statuses, [201, 409, 409, 409, 409, 409]);
+}
+
+#[tokio::test]
+async fn a_silent_partition_stops_new_showings_but_no_sale_and_no_retry() {
+    let log = SimulatedLog::new(PARTITION_COUNT);
+    let owner = start_listening_instance(&log, 0).await;
+    owner.own_all_partitions().await;
+    let body = opening(-1);
+    owner.open_with(body.clone()).await;
+    let [visitor] = owner.join_and_enter(['a']).await;
+
+    let own = owner.writers().partition_of(&"concert".parse().unwrap());
+    let silent = (own + 1) % PARTITION_COUNT;
+    let (_socket, address) = refusing_address();
+    let unreachable = instance_at(&log, 1, &address, FORWARD_TIMEOUT);
+    owner.assign(&Vec::from_iter((0..PARTITION_COUNT).filter(|partition| *partition != silent)));
+    unreachable.assign(&[silent]);
+    let has_moved = async || {
+        !owner.writers().owned_partitions().contains(&silent)
+            && owner.writers().ownerless_partitions().is_empty()
+    };
+    POLLING_WAIT.until("the partition to move", has_moved).await;
+
+    let postponed = change("showings/evening", 1, &json!({"starts_at": timestamp_from_now(180_000)}));
+    owner.send(&postponed).await.expect_problem(503, "halls-unchecked");
+    owner.send(&change("showings/evening", 2, &json!({"title": "Corrected"}))).await.expect_status(200);
+    owner.send(&schedule(&body)).await.expect_status(200);
+    owner.send(&hold(1, &visitor, &["G7"])).await.expect_status(201);
+}
+
+#[tokio::test]
+async fn only_instances_can_ask_about_halls() {
+    let instance = start_listening_instance(&SimulatedLog::new(PARTITION_COUNT), 0).await;
+    let request = post("/v1/hall-questions").bearer(OPERATOR_KEY).json(&json!({}));
+    let response = instance.router.clone().oneshot(request.to_http_request()).await.unwrap();
+    assert_eq!(response.status(), 401);
+}
+
+#[tokio::test]
+async fn many_showings_change_together_or_not_at_all() {
+    let instance = Instance::new().await;
+    let body = opening(60);
+    instance.send(&schedule(&body)).await.expect_status(201);
+    let mut replacement = body["showings"][0].clone();
+    replacement["showing"] = json!("replacement");
+    let postponed = json!({"showing": "evening", "starts_at": timestamp_from_now(180_000)});
+
+    let only_added = change("showings", 1, &json!({"add": [replacement]}));
+    instance.send_expecting_refusal(only_added).await.expect_problem(409, "hall-in-use");
+
+    let events = instance.event_count().await;
+    let both = change("showings", 2, &json!({"add": [replacement], "change": [postponed]}));
+    for _ in 0..2 {
+        instance.send(&both).await.expect_status(200);
+    }
+    assert_eq!(instance.event_count().await, events + 1);
+}
+
+#[tokio::test]
+async fn a_seat_that_is_out_of_service_cannot_be_held_or_freed_until_it_is_back() {
+    let instance = Instance::new().await;
+    let [visitor] = instance.open_and_enter(['a']).await;
+    let broken = json!({"out_of_service": [{"plan": "hall-1", "seats": ["G7"], "reason": "broken"}]});
+
+    instance.send(&change("halls", 1, &broken)).await.expect_status(200);
+    instance.send(&hold(1, &visitor, &["G7"])).await.expect_problem(409, "seats-taken");
+    let freed = change("showings/evening/seats", 2, &json!({"free": ["G7"]}));
+    instance.send_expecting_refusal(freed).await.expect_problem(409, "out-of-service");
+
+    let repaired = json!({"in_service": [{"plan": "hall-1", "seats": ["G7"]}]});
+    instance.send(&change("halls", 3, &repaired)).await.expect_status(200);
+    instance.send(&hold(1, &visitor, &["G7"])).await.expect_status(201);
+}
+
+#[tokio::test]
+async fn a_renamed_venue_cannot_be_sold_again_under_either_name() {
+    let instance = Instance::new().await;
+    instance.send(&schedule(&at_venue("Gangnam"))).await.expect_status(201);
+    let renamed = json!({"names": [{"venue": "Gangnam", "name": "Gangnam Station"}]});
+    instance.send(&change("halls", 1, &renamed)).await.expect_status(200);
+
+    instance.send(&publish("by-id", &at_venue("Gangnam"))).await.expect_problem(409, "hall-in-use");
+    let by_name = instance.send(&publish("by-name", &at_venue("Gangnam Station"))).await;
+    assert_eq!(by_name.expect_problem(422, "invalid")["field"], "venue");
+}
+
+#[tokio::test]
+async fn only_the_field_makes_an_opening_a_rehearsal_that_leaves_its_hall_free() {
+    let instance = Instance::new().await;
+    let mut titled = opening(60);
+    titled["title"] = json!("A rehearsal");
+    let mut marked = opening(60);
+    marked["rehearsal"] = json!(true);
+
+    instance.send(&publish("load-test", &marked)).await.expect_status(201);
+    instance.send(&publish("play", &titled)).await.expect_status(201);
+    instance.send(&schedule(&opening(60))).await.expect_problem(409, "hall-in-use");
+}
