@@ -31,6 +31,13 @@ export function shortShowingLabel(showing) {
   return `${formatShortTime(showing.starts_at, showing.time_zone)}, ${[hall, title, venue].filter(Boolean).join(" · ")}`;
 }
 
+/** Tells apart the showings that have one hall at the same time. @param {VenueShowing} showing */
+function menuLabel(showing) {
+  const label = shortShowingLabel(showing);
+  if (showing.sale_ended) return label + showingMessages.saleEndedSuffix;
+  return showing.shares_hall ? `${label} (${showing.opening})` : label;
+}
+
 /** The menu of the venue's showings in all its openings, after a search field if there are many.
  * @param {Shell} shell @param {VenueShowings} venueShowings @param {Showing} selected */
 export function showingChooser(shell, venueShowings, selected) {
@@ -40,7 +47,7 @@ export function showingChooser(shell, venueShowings, selected) {
   const isSelected = (/** @type {VenueShowing} */ showing) => valueOf(showing) === selected.showing;
   const option = (/** @type {VenueShowing} */ showing) =>
     shell.reaches(showing)
-      ? html("option", { value: valueOf(showing), selected: isSelected(showing) }, shortShowingLabel(showing))
+      ? html("option", { value: valueOf(showing), selected: isSelected(showing) }, menuLabel(showing))
       : html("option", { disabled: true }, `${shortShowingLabel(showing)} (${showingMessages.needsOtherKey})`);
   /** @param {string} label @param {VenueShowing[]} showings */
   const group = (label, showings) => showings.length > 0 && html("optgroup", { label }, showings.map(option));

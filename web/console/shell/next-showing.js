@@ -14,12 +14,16 @@ export function byRelevance(showings, now) {
   return { next: sorted.filter((showing) => !isPast(showing)), earlier: sorted.filter(isPast).reverse() };
 }
 
-/** The first current or upcoming showing that is not cancelled, or else the latest one.
+/** The first current or upcoming showing that is not cancelled, or else the latest one. Of those with the same
+ * start, it prefers one whose sale has not ended.
  * @template {Showing} T @param {T[]} showings @param {number} now @returns {T | undefined} */
 export function nextShowing(showings, now) {
   const scheduled = showings.filter(({ cancelled }) => !cancelled);
   const { next, earlier } = byRelevance(scheduled, now);
-  return next[0] ?? earlier[0];
+  const ranked = next.length > 0 ? next : earlier;
+  const isFirstOnSale = (/** @type {Showing} */ it) =>
+    !it.sale_ended && Date.parse(it.starts_at) === Date.parse(ranked[0].starts_at);
+  return ranked.find(isFirstOnSale) ?? ranked[0];
 }
 
 /** @template {{showings: Showing[]}} Opening @param {Opening[]} openings @param {number} now */
