@@ -48,12 +48,17 @@ export class TillCoverage {
   }
 
   #keyLimitText() {
-    const { entries, hasVenueEntries } = this.#shell.rights;
-    if (!hasVenueEntries) return messages.tillPrefixes(entries.map(({ prefix }) => `“${prefix}”`).join(", "));
+    const { rights } = this.#shell;
+    const quoted = (/** @type {string[]} */ prefixes) => prefixes.map((prefix) => `“${prefix}”`).join(", ");
+    if (!rights.hasVenueEntries) return messages.tillPrefixes(quoted(rights.prefixes));
 
-    const parts = entries.map(({ prefix, venue }) =>
-      venue === null ? messages.tillWholeOpenings(prefix) : messages.tillVenueInOpenings(this.#nameOf(venue), prefix),
-    );
+    const parts = [
+      messages.tillVenuesInOpenings(
+        rights.venues.map((venue) => this.#nameOf(venue)).join(", "),
+        quoted(rights.prefixes),
+      ),
+      ...rights.filters("").map(({ prefixes }) => messages.tillNoVenueInOpenings(quoted(prefixes))),
+    ];
     return messages.tillEntries(parts.join("; "));
   }
 

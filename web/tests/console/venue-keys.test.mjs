@@ -135,6 +135,18 @@ test("a limited till says so even if the other openings cannot be read", async (
   await closeContexts(context);
 });
 
+test("the till says that a key which names a venue is kept to it under all its prefixes", async () => {
+  const key = await createApiKey(service, "jeju-only", "operator", ["jeju-", "national-@Jeju"]);
+  const { context, page } = await open({ screen: "report" }, key);
+
+  await waitForText(
+    page,
+    "#till-coverage",
+    "the showings at Jeju in the openings that start with “jeju-”, “national-”",
+  );
+  await closeContexts(context);
+});
+
 test("the head office's till says when a venue or a place of payment limits it", async () => {
   const online = await joinAndBook(service, "seoul-w1", ["B1"], { showing: "seoul", payment: "card" });
   await pollOpening(service, "seoul-w1", `/report?after=${online.as_of}`);

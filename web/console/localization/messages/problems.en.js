@@ -107,7 +107,8 @@ export const en = {
     "wrong-state": "This is not possible at this stage of the sale.",
     "lobby-closed": "The draw has begun, so the opening time is fixed. Pause admissions instead.",
     "no-beacon": "This opening's draw does not use a randomness beacon.",
-    "hall-in-use": "Sales have started, so the new plan must keep every seat with its name and price.",
+    "hall-in-use":
+      "Either another showing uses the hall at that time, or sales have started and the new plan must keep every seat with its name and price.",
     "out-of-service": "This seat is out of service in the whole hall, so one showing cannot put it on sale.",
     "nothing-to-admit": "Nobody can be admitted now: the capacity is reached, or nobody is waiting.",
     "unknown-source": "No queue ticket came from this source.",

@@ -75,11 +75,12 @@ export const en = {
   tillPrefixes: (prefixes) => `Your key covers only the openings whose short name starts with ${prefixes}.`,
   /** @param {string} parts */
   tillEntries: (parts) => `Your key covers only: ${parts}.`,
-  /** @param {string} prefix */
-  tillWholeOpenings: (prefix) => `the openings whose short name starts with “${prefix}”`,
-  /** @param {string} venue @param {string} prefix Empty for all openings */
-  tillVenueInOpenings: (venue, prefix) =>
-    `the showings at ${venue}${prefix && ` in the openings that start with “${prefix}”`}`,
+  /** @param {string} venues @param {string} prefixes Empty for all openings */
+  tillVenuesInOpenings: (venues, prefixes) =>
+    `the showings at ${venues}${prefixes && ` in the openings that start with ${prefixes}`}`,
+  /** @param {string} prefixes Empty for all openings */
+  tillNoVenueInOpenings: (prefixes) =>
+    `the showings without a venue${prefixes && ` in the openings that start with ${prefixes}`}`,
   /** @param {string} venue */
   tillWithoutOtherVenues: (venue) =>
     `Only showings at ${venue} count, and not those at other venues or without a venue.`,
