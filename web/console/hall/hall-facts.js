@@ -49,12 +49,14 @@ export async function stateInEach(shell, openings, state) {
       return [];
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
-      return [messages.failedIn(openingLabel(opening.client), errorMessage(error))];
+      return [{ text: messages.failedIn(openingLabel(opening.client), errorMessage(error)), status: error.status }];
     }
   });
 
   const failures = outcomes.flat();
-  if (failures.length > 0) shell.tell(`${failures.join(" ")} ${messages.repeatForRest}`, true);
+  // An invalid request would be refused again.
+  const advice = failures.some(({ status }) => status === 422) ? [] : [messages.repeatForRest];
+  if (failures.length > 0) shell.tell([...failures.map(({ text }) => text), ...advice].join(" "), true);
   return failures.length === 0;
 }
 

@@ -104,6 +104,11 @@ const isCancelled = (panel) =>
 /** @param {PanelContext} panel */
 const hasSaleEnded = (panel) => panel.shell.showings.some((it) => it.showing === panel.showing && it.sale_ended);
 
+/** The selected seats that the plan of a sharing showing blocks. Another showing may sell them.
+ * @param {PanelContext} panel */
+const seatsLeftToOthers = ({ shell, showing, seats }) =>
+  shell.showings.some((it) => it.showing === showing && it.shares_hall) ? seats.filter(({ reason }) => reason) : [];
+
 /** @param {PanelContext} panel */
 function actionButtons(panel) {
   const { shell, seats, look: stateOf, hall, prices, told: seatDetails } = panel;
@@ -142,7 +147,9 @@ function actionButtons(panel) {
   return [
     isSellable && actionButton("book", messages.sellSeats, () => bookSeats(panel)),
     isSellable && actionButton("hold", messages.holdSeats, () => holdSeats(panel)),
-    allInState("blocked", "house") && actionButton("free", messages.putOnSale, () => putOnSale(panel)),
+    allInState("blocked", "house") &&
+      seatsLeftToOthers(panel).length === 0 &&
+      actionButton("free", messages.putOnSale, () => putOnSale(panel)),
     isSellable && actionButton("block", messages.blockWithReason, () => blockSeats(panel)),
   ].filter(Boolean);
 }
@@ -163,6 +170,7 @@ function futureShowingButtons(panel) {
       "data-for": renderKey,
     }),
     blocks.length > 0 &&
+      seatsLeftToOthers(panel).length === 0 &&
       button(messages.freeFuture, () => putBackInService(panel, blocks), {
         name: "free-future",
         "data-for": renderKey,
@@ -179,6 +187,12 @@ const serviceNotes = ({ blocks, seats }) =>
       const names = seatNames(seats.filter((seat) => blocksOn([block], [seat]).length > 0));
       return html("p", { "data-note": "out-of-service" }, messages.outOfServiceNote(names, block.reason));
     });
+
+/** @param {PanelContext} panel */
+function sharingNote(panel) {
+  const seats = seatsLeftToOthers(panel);
+  return seats.length > 0 && html("p", { "data-note": "shared" }, messages.leftToOtherShowing(seatNames(seats)));
+}
 
 /** @param {PanelContext} panel */
 export function seatPanel(panel) {
@@ -209,7 +223,7 @@ export function seatPanel(panel) {
         ]),
       ),
     ),
-    html("div", {}, serviceNotes(panel)),
+    html("div", {}, serviceNotes(panel), sharingNote(panel)),
     html("div", {}, seatDetails && ownerDetails(panel, seatDetails)),
     html("div", {}, seatDetails?.booking && unfinishedExchangePanel(shell, seatDetails.booking)),
     html("div", {}, actions.length > 0 && [html("h3", {}, messages.actions), actionList(actions)]),

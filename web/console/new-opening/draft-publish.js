@@ -11,6 +11,7 @@ import { findOriginChanges, originChangeElements } from "./origin-changes.js";
 import { draftSummary, scheduledShowings } from "./draft-schedule.js";
 import { overlapElements } from "../schedule/schedule-warnings.js";
 import { acceptsDuplicates, duplicateWarnings } from "../showings/external-ids.js";
+import { ApiError, errorMessage } from "../shell/api-client.js";
 import { deleteStored } from "../shell/storage.js";
 import { groupBy } from "../widgets/group-by.js";
 import { bandsToRemember, unpricedHalls } from "./hall-prices.js";
@@ -34,8 +35,10 @@ const MAX_TIMELINE_SHOWINGS = 10;
 /** @param {Shell} shell @param {string} opening @param {import("./publishing.js").OpeningBody} body @param {Draft} [draft] */
 export async function scheduleOpening(shell, opening, body, draft) {
   const response = await publishOpening(shell, opening, body, draft && scheduledShowings(draft)).catch((error) => {
-    if (!(error instanceof PartialPublishError)) throw error;
-    shell.tell(error.message, true);
+    if (error instanceof PartialPublishError) shell.tell(error.message, true);
+    else if (draft && error instanceof ApiError && error.document.overlaps)
+      shell.tell(`${errorMessage(error)} ${messages.sharingRemedy}`, true);
+    else throw error;
   });
   if (!response) return;
   if (draft)

@@ -10,9 +10,17 @@ import { blockedSeats, hallFinder, inScope, statedHalls } from "../schedule/stat
  * @property {import("../schedule/stated-halls.js").StatedHall} stated
  * @property {import("../plans/plan-files.js").Plan} plan With the standard prices and the blocks that the plan still has
  * @property {boolean} isCurrent False if the hall mostly uses another plan now
+ * @property {boolean} isShared See `hasSharedBlocks`
  * @property {import("../schedule/schedule-warnings.js").PriceDoubt} [priceDoubt]
  * @property {[string, import("../prices/fares.js").Prices][]} bands Those that this browser knows, unless outdated
  */
+
+/** Whether a plan has blocks and only sharing showings use it. The blocks may then be another showing's seats.
+ * @param {import("../shell/shell.js").Showing[]} showings @param {EarlierHall["stated"]} stated */
+export function hasSharedBlocks(showings, stated) {
+  const uses = showings.filter(({ plan, cancelled }) => plan === stated.plan && !cancelled);
+  return inScope(stated.blocks, "layout").length > 0 && uses.length > 0 && uses.every((it) => it.shares_hall);
+}
 
 /** Returns one hall for each plan and venue.
  * @param {import("../shell/shell.js").Shell} shell @param {import("../shell/opening-client.js").OpeningClient} opening
@@ -39,6 +47,7 @@ export async function earlierHalls(shell, opening) {
       // The times at which seats went on sale belong to the earlier sale.
       plan: { seating, details: { ...details, ...stated.standard.prices, blocked, opens_at: {} } },
       isCurrent,
+      isShared: hasSharedBlocks(showings, stated),
       priceDoubt,
       bands: Object.entries(bands[stated.plan]).filter(([name]) => !outdated.includes(name)),
     });

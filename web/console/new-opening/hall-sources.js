@@ -187,6 +187,12 @@ function addEarlierHall(draft, opening, { stated, plan, priceDoubt }) {
   }
 }
 
+/** @param {{stated: import("../schedule/stated-halls.js").StatedHall, isShared: boolean}[]} copied */
+function sharedHallsWarning(copied) {
+  const places = copied.flatMap(({ stated, isShared }) => (isShared ? placeName(stated) : []));
+  return places.length > 0 ? messages.sharedHallsCopied(shortList(places)) : "";
+}
+
 /** @param {StepContext} context */
 export function earlierHallPicker(context) {
   const { shell } = context;
@@ -195,11 +201,14 @@ export function earlierHallPicker(context) {
   const planButtons = html("p", { class: "acts earlier" });
   /** @param {string} opening @param {import("../schedule/stated-halls.js").StatedHall} [only] */
   const copy = async (opening, only) => {
-    for (const hall of await earlierHalls(shell, shell.list.client(opening))) {
-      if (!only || (only.plan === hall.stated.plan && only.venue === hall.stated.venue))
-        addEarlierHall(context.draft, opening, hall);
-    }
+    const halls = (await earlierHalls(shell, shell.list.client(opening))).filter(
+      ({ stated }) => !only || (only.plan === stated.plan && only.venue === stated.venue),
+    );
+    for (const hall of halls) addEarlierHall(context.draft, opening, hall);
     context.again();
+
+    const warning = sharedHallsWarning(halls);
+    if (warning) shell.tell(warning, true);
   };
   const listPlans = async (/** @type {string} */ opening) => {
     const halls = opening ? await statedHalls(shell.list.client(opening)) : [];
@@ -233,12 +242,14 @@ async function takeVenueHalls({ draft, shell, again: rerender, left }, waiting, 
   rerender();
 
   const twice = ambiguous.map(({ hall, openings }) => `${placeOf(hall)} (${openings.join(", ")})`);
+  const warning = sharedHallsWarning(found);
   const results = [
     found.length > 0 && messages.venueHallsTaken(units.halls(found.length)),
     missing.length > 0 && messages.venueHallsMissing(shortList(missing.map(placeOf))),
     twice.length > 0 && messages.venueHallsAmbiguous(shortList(twice)),
+    warning,
   ];
-  shell.tell(results.filter(Boolean).join(" "), found.length < waiting.length);
+  shell.tell(results.filter(Boolean).join(" "), found.length < waiting.length || warning !== "");
 }
 
 /** @param {StepContext} context @param {DraftHall[]} waiting */

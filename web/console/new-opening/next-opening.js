@@ -7,7 +7,7 @@ import { earlierHalls } from "./earlier-halls.js";
 import { setBand, sharePrices } from "../prices/price-sheets.js";
 import { putStored } from "../shell/storage.js";
 import { confirmDialog } from "../widgets/dialogs.js";
-import { button, html } from "../widgets/markup.js";
+import { button, field, html } from "../widgets/markup.js";
 import { localizedTitle } from "../localization/localization.js";
 import { blockText, blockedSeats, isKept, placeName } from "../schedule/stated-halls.js";
 import { uuid } from "../../shared/digest.js";
@@ -18,14 +18,30 @@ import { messages } from "./messages/new-opening.messages.js";
  * @typedef {import("./earlier-halls.js").EarlierHall} EarlierHall
  */
 
+/** A shared hall's plan does not tell another showing's seats from those that are never sold, so there is no default.
+ * @param {string} text */
+function sharedBlockChoice(text) {
+  const options = Object.entries(messages.sharedBlockChoices).map(([value, name]) => html("option", { value }, name));
+  /** @type {HTMLSelectElement} */
+  const select = html("select", { name: "shared-block", required: true }, html("option", { value: "" }), options);
+  return { label: field(messages.sharedBlock(text), select, "wide"), isChosen: () => select.value === "keep" };
+}
+
+/** @param {string} text @param {import("../schedule/stated-halls.js").Block} block */
+function blockChoice(text, block) {
+  const checkbox = html("input", { type: "checkbox", name: "keep-blocked", checked: isKept(block) });
+  const label = html("label", { class: "tick" }, checkbox, `${text}, ${messages.blockScopes[block.scope]}`);
+  return { label, isChosen: () => checkbox.checked };
+}
+
 /** Asks which blocked seats stay blocked. Returns the halls with those blocks, or null if the user cancels.
  * @param {EarlierHall[]} halls */
 async function chooseBlockedSeats(halls) {
   const choices = halls.flatMap((hall) =>
     hall.stated.blocks.map((block) => {
-      const checkbox = html("input", { type: "checkbox", name: "keep-blocked", checked: isKept(block) });
-      const text = `${placeName(hall.stated)}: ${blockText(block)}, ${messages.blockScopes[block.scope]}`;
-      return { hall, block, checkbox, label: html("label", { class: "tick" }, checkbox, text) };
+      const text = `${placeName(hall.stated)}: ${blockText(block)}`;
+      const isShared = hall.isShared && block.scope === "layout";
+      return { hall, block, ...(isShared ? sharedBlockChoice(text) : blockChoice(text, block)) };
     }),
   );
   const isConfirmed =
@@ -40,7 +56,7 @@ async function chooseBlockedSeats(halls) {
   if (!isConfirmed) return null;
 
   return halls.map((hall) => {
-    const kept = choices.flatMap((choice) => (choice.hall === hall && choice.checkbox.checked ? choice.block : []));
+    const kept = choices.flatMap((choice) => (choice.hall === hall && choice.isChosen() ? choice.block : []));
     hall.plan.details.blocked = blockedSeats(kept.filter(({ scope }) => scope !== "lasting"));
     return { ...hall, kept };
   });

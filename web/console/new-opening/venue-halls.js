@@ -3,7 +3,7 @@
 // needs their layouts and broken seats, but has prices and rules of its own.
 
 import { hallName } from "./draft-names.js";
-import { earlierHalls } from "./earlier-halls.js";
+import { earlierHalls, hasSharedBlocks } from "./earlier-halls.js";
 import { hallKey, isSameVenue } from "../hall/same-hall.js";
 import { blockedSeats, inScope, statedHalls } from "../schedule/stated-halls.js";
 import { queryString } from "../shell/opening-client.js";
@@ -57,11 +57,15 @@ async function currentPlan(shell, candidates) {
 async function readHall(shell, candidates) {
   const [{ opening }] = candidates;
   const stated = await currentPlan(shell, candidates);
-  const { seating, details } = await shell.list.client(opening).read(`/plans/${stated.plan}`);
+  const client = shell.list.client(opening);
+  const { seating, details } = await client.read(`/plans/${stated.plan}`);
 
   const blocked = blockedSeats(inScope(stated.blocks, "layout"));
+  if (Object.keys(blocked).length > 0) await client.refresh();
+  const isShared = hasSharedBlocks(client.showings, stated);
+
   const withoutSale = { category_prices: {}, seat_prices: {}, ticket_types: [], opens_at: {} };
-  return { opening, stated, plan: { seating, details: { ...details, ...withoutSale, blocked } } };
+  return { opening, stated, isShared, plan: { seating, details: { ...details, ...withoutSale, blocked } } };
 }
 
 /** Looks for each hall in the openings whose ids match. A hall that two of them have is not guessed.

@@ -15,19 +15,42 @@ export const shownNames = ({ venue, venue_name, hall, hall_name, plan }) => ({
   hall_name: hall_name ?? hall ?? plan,
 });
 
-/** @param {Shell} shell @param {Showing} showing @param {Record<string, string | undefined>} names @param {string} reason */
-async function rename(shell, showing, { venue_name: venueName, hall_name: hallName }, reason) {
+/** The names that each opening needs. A name that staff have not edited goes to the openings that lack it, such as those
+ * that an earlier rename's key did not cover.
+ * @param {Shell} shell @param {Showing} showing @param {Record<string, string | undefined>} edited */
+async function neededNames(shell, showing, edited) {
   const atVenue = await openingsAtVenue(shell, showing);
   const withHall = inHallOf(atVenue, showing);
-  const affected = venueName ? atVenue : withHall;
-  const openings = affected.filter(({ client }) => shell.may("manage", client.opening));
+  const venue = showing.venue ?? undefined;
 
-  const old = shownNames(showing);
+  /** @param {"venue_name" | "hall_name"} key @param {string | undefined} old @param {string} [hall] */
+  function change(key, old, hall) {
+    const name = edited[key] ?? showing[key];
+    return name && old && (edited[key] || name !== old) ? [{ old, fact: { venue, hall, name } }] : [];
+  }
+
+  return atVenue
+    .filter(({ client }) => shell.may("manage", client.opening))
+    .map(({ client, halls }) => {
+      const hall = withHall.find((it) => it.client === client)?.halls[0];
+      const changes = [
+        ...change("venue_name", halls[0].venue_name ?? halls[0].venue),
+        ...change("hall_name", hall?.hall_name ?? hall?.name, hall?.name),
+      ];
+      return { client, halls, changes };
+    })
+    .filter(({ changes }) => changes.length > 0);
+}
+
+/** @param {Shell} shell @param {Showing} showing @param {Record<string, string | undefined>} edited @param {string} reason */
+async function rename(shell, showing, edited, reason) {
+  const openings = await neededNames(shell, showing, edited);
+  if (openings.length === 0) return shell.tell(messages.nothingChanged, true);
+
+  const renames = openings.flatMap(({ changes }) => changes).filter(({ old, fact }) => old !== fact.name);
   const isConfirmed = await confirmDialog({
     title: messages.renameTitle,
-    subject: [venueName && `${old.venue_name} → ${venueName}`, hallName && `${old.hall_name} → ${hallName}`]
-      .filter(Boolean)
-      .join(", "),
+    subject: [...new Set(renames.map(({ old, fact }) => `${old} → ${fact.name}`))].join(", "),
     lines: [
       ...openings.map(({ client }) => openingLabel(client)),
       shell.me.prefixes.length > 0 && messages.renameOnlyCovered,
@@ -37,12 +60,9 @@ async function rename(shell, showing, { venue_name: venueName, hall_name: hallNa
   });
   if (!isConfirmed) return;
 
-  const venue = showing.venue ?? undefined;
-  const isComplete = await stateInOthersFirst(shell, openings, ({ client }) => {
-    const hall = withHall.find((it) => it.client === client)?.halls[0].name;
-    const names = [venueName && { venue, name: venueName }, hallName && hall && { venue, hall, name: hallName }];
-    return client.command("PATCH", "/halls", { names: names.filter(Boolean) }, reason);
-  });
+  const isComplete = await stateInOthersFirst(shell, openings, ({ client, changes }) =>
+    client.command("PATCH", "/halls", { names: changes.map(({ fact }) => fact) }, reason),
+  );
   if (isComplete) shell.tell(messages.renamed);
   void shell.refresh();
 }
@@ -59,10 +79,6 @@ export function placeRenaming(shell, showing) {
     ],
     deed: messages.renameButton,
     follows: () => [messages.renameEffect, messages.renameKeeps],
-    async save(reason, impact) {
-      const names = editedValues(impact.form);
-      if (!names.venue_name && !names.hall_name) return shell.tell(messages.nothingChanged, true);
-      await rename(shell, impact.showing, names, reason);
-    },
+    save: (reason, impact) => rename(shell, impact.showing, editedValues(impact.form), reason),
   };
 }

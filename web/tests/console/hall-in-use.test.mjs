@@ -21,7 +21,7 @@ import {
   startBrowserAndService,
   waitForText,
 } from "../support/index.mjs";
-import { addedShowing, dayInSeoul, inSeoul, publishOpening, showingOf } from "./venue-fixtures.mjs";
+import { addedShowing, dayInSeoul, inSeoul, publishOpening, showingOf, stateFacts } from "./venue-fixtures.mjs";
 
 /** @import { Page } from "playwright-core" */
 
@@ -177,7 +177,7 @@ test("after a mistaken close, one step ends all sales, and the showings can then
   await goToStep(page, "publish");
   await waitForText(page, "[data-warning=hall-in-use]", /12:00–14:00: Dune \(comet\)/);
   await page.click("[name=publish]");
-  await waitForText(page, "#answer.refused", /in use: .*12:00–14:00: Dune/);
+  await waitForText(page, "#answer.refused", /in use: .*12:00–14:00: Dune.*tick “Shares the hall”/);
   await assertAccessibleFullPage(page, "publish-hall-in-use");
 
   const old = await openConsole(context, service, { screen: "change", opening: "comet", showing: "dune", kind: "end" });
@@ -210,7 +210,7 @@ test("a second draw sells the seats that the first one's plan blocks, once both 
 
   await goToScreen(page, "programme");
   await page.click("[name=next-opening]");
-  await page.uncheck("dialog [name=keep-blocked]");
+  await page.selectOption("dialog [name=shared-block]", "sell");
   await confirmDialog(page);
   await goToStep(page, "when");
   await page.fill("[name=opens]", `${dayInSeoul(1)}T10:00`);
@@ -280,6 +280,29 @@ test("a rename reaches each opening of the venue, and staff then use the new nam
 
   const [typed] = (await pollOpening(service, "typed", "/showings", (it) => it.showings[0]?.hall_name)).showings;
   assert.deepEqual([typed.venue, typed.hall, typed.hall_name], ["jeju", "Hall 1", "Dolby"]);
+  await closeContexts(context);
+});
+
+test("repeating a rename gives the names to the openings that lack them, and a refused name is not to be repeated", async () => {
+  await publishDay("ulsan");
+  await publishOpening(service, "ulsan-other", [
+    showingOf("up", "Up", "h2", inSeoul(DAY, "12:00"), { venue: "ulsan" }),
+  ]);
+  await stateFacts(service, "ulsan", { names: [{ venue: "ulsan", name: "Ulsan Bay" }] });
+  await readShowing("ulsan", "dune", (showing) => showing.venue_name);
+  const { context, page } = await open({ screen: "change", opening: "ulsan", showing: "dune", kind: "rename" });
+
+  await page.click("[name=change]");
+  await waitForText(page, "dialog", /ulsan → Ulsan Bay.*ulsan-concert/);
+  await confirmDialog(page);
+  await readShowing("ulsan-concert", "gig", (showing) => showing.venue_name === "Ulsan Bay");
+  await readShowing("ulsan-other", "up", (showing) => showing.venue_name === "Ulsan Bay");
+
+  await page.fill("[name=hall_name]", "Hall 2");
+  await page.click("[name=change]");
+  await confirmDialog(page);
+  await waitForText(page, "#answer.refused", "Not saved in");
+  assert.doesNotMatch(await page.innerText("#answer"), /Repeat/);
   await closeContexts(context);
 });
 

@@ -149,6 +149,9 @@ export const en = {
   /** @param {string} seats */
   guestsUnchecked: (seats) =>
     `Blocked ${seats}, but the bookings can't be read right now. Search Find for the seats, and move any guests.`,
+  /** @param {string} seats */
+  leftToOtherShowing: (seats) =>
+    `This showing shares its hall, and its seating plan leaves ${seats} to the other showing. It cannot put them on sale.`,
   alsoBlockFuture: "Block it in all future showings too",
   saleEnded: "sale ended",
   /** @param {string} seats @param {string} showings */

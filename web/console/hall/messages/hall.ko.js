@@ -126,6 +126,8 @@ export const ko = {
   outOfServiceNote: (seats, reason) => `이 상영관에서 사용 중지: ${seats} (${reason})`,
   guestsUnchecked: (seats) =>
     `${seats} 판매를 중지했지만 지금은 예매를 불러올 수 없습니다. 좌석을 검색해 예매가 있으면 옮겨 주세요.`,
+  leftToOtherShowing: (seats) =>
+    `상영관을 공유하는 회차입니다. 배치도에서 다른 회차에 넘긴 좌석은 이 회차에서 판매할 수 없습니다: ${seats}`,
   alsoBlockFuture: "남은 모든 회차에서도 판매 중지",
   saleEnded: "판매 종료",
   blockedIn: (seats, showings) => `${seats} 판매 중지: ${showings}.`,

@@ -159,6 +159,12 @@ export const en = {
   nextOpeningHint: (title, id) => `Makes a draft with the halls, rules and standard prices of “${title}” (${id}).`,
   blockedSeatsTitle: "Which seats stay blocked?",
   blockedSeatsHint: "Ticked seats are blocked in every showing of the next opening. The others go on sale.",
+  /** @param {string} seats */
+  sharedBlock: (seats) =>
+    `${seats}. This hall is shared, so these seats may be blocked only because another showing sells them. In the next opening, they`,
+  sharedBlockChoices: { sell: "go on sale", keep: "stay blocked in every showing" },
+  sharingRemedy:
+    "If the other showing’s sale has ended or it shares its hall, tick “Shares the hall” in the draft’s hall. Mark every seat that the other has sold, holds or still sells as “Not for sale”, even if it is out of service.",
   warningsTitle: "Check before you publish",
   unpayableTitle: "Publish a sale in which fans cannot pay?",
   cancel: "Cancel",

@@ -136,6 +136,11 @@ export const ko = {
   nextOpeningHint: (title, id) => `“${title}”(${id})의 상영관, 규칙, 일반 가격으로 초안을 만듭니다.`,
   blockedSeatsTitle: "어느 좌석을 계속 판매하지 않을까요?",
   blockedSeatsHint: "선택한 좌석은 다음 티켓 오픈의 모든 회차에서 판매하지 않습니다. 나머지는 판매합니다.",
+  sharedBlock: (seats) =>
+    `${seats}. 공유하는 상영관이므로 다른 회차가 판매하기 때문에 막아 둔 좌석일 수 있습니다. 다음 티켓 오픈에서는`,
+  sharedBlockChoices: { sell: "판매합니다", keep: "모든 회차에서 판매하지 않습니다" },
+  sharingRemedy:
+    "그 회차의 판매가 종료되었거나 상영관을 공유한다면 초안의 상영관에서 “상영관 공유”를 선택하세요. 그 회차에서 판매했거나 선점 또는 판매 중인 좌석은 사용 중지된 좌석까지 모두 “판매 안 함”으로 지정하세요.",
   warningsTitle: "공개 전에 확인하세요",
   unpayableTitle: "결제할 수 없는 상태로 공개할까요?",
   cancel: "취소",

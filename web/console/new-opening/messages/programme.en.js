@@ -22,6 +22,9 @@ export const en = {
   /** @param {string} file */
   fileNamesNoHall: (file) => `${file} is not named after one hall without a layout. Rename it, or use “Layout file”.`,
   venueOpenings: "Take them from the venues’ openings, by short name",
+  /** @param {string} halls */
+  sharedHallsCopied: (halls) =>
+    `Copied from a shared hall: ${halls}. The seats that were left to another showing are not for sale here either. Check them, or take the hall from an ordinary week.`,
   takeVenueHalls: "Take the venues’ halls",
   venueHallsHint:
     "For a national onsale. * matches any text, and commas separate several names. Each hall brings its layout, region, time zone and broken seats, but no prices.",
