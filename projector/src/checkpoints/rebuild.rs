@@ -96,7 +96,7 @@ async fn delete_openings(
         "WITH RECURSIVE found (name) AS (
              SELECT min(opening) FROM {table}
              UNION ALL
-             SELECT (SELECT min(opening) FROM {table} WHERE opening > name) FROM found WHERE name IS NOT NULL)
+             SELECT (SELECT min(opening) FROM {table} WHERE opening > found.name) FROM found WHERE name IS NOT NULL)
          SELECT name FROM found WHERE name IS NOT NULL"
     );
     let mut names: Vec<String> =
