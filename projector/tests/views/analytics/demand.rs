@@ -45,7 +45,8 @@ fn wait_for(sale: &mut ScriptedSale, ticket: Ticket, venue: Option<&str>) {
 fn sale_with_waiting_fans() -> Vec<StoredRecord> {
     let mut sale = ScriptedSale::new(json!({"capacity": 5, "only_while_seats_last": true}));
     let scheduled = sale.log[1].record.event().unwrap();
-    let late = Showing { showing: "late".parse().unwrap(), ..showings_in(&scheduled)[0].clone() };
+    let evening = showings_in(&scheduled)[0].clone();
+    let late = Showing { showing: "late".parse().unwrap(), venue: Some("Jeju".to_owned()), ..evening };
     sale.submit(staff(), Command::AddShowing { showing: late, start_offset_s: 0 });
 
     sale.advance_to(1);

@@ -49,9 +49,10 @@ pub(crate) async fn project_analytics(database: &PostgresDatabase, log: &[Stored
     let later =
         later.into_iter().filter(|(view, _)| views.iter().any(|it| it == view)).map(|(_, store)| store);
 
-    // The views need the booking projection only for the names of renamed places.
+    // The views need the booking projection only for the names of renamed places, and old schemas cannot run it.
     let bookings = PostgresBookings::new(pool());
-    let has_names = log.iter().any(|it| it.record.event().is_ok_and(|event| event.hall_facts().is_some()));
+    let has_names = views.iter().any(|it| it == "exchanges_v1")
+        && log.iter().any(|it| it.record.event().is_ok_and(|event| event.hall_facts().is_some()));
 
     for store in stores.into_iter().chain(later).chain(has_names.then_some(&bookings as &dyn Store)) {
         let mut checkpoint = Checkpoint::default();

@@ -153,6 +153,14 @@ pub(crate) fn random_sale(seed: u64, exchanges: Exchanges) -> Vec<LogEntry> {
 /// Replaces the contents of the views with those of `log`.
 pub(crate) async fn replace_analytics(database: &PostgresDatabase, log: &[StoredRecord], size: usize) {
     sqlx::query("DELETE FROM places").execute(&database.pool).await.unwrap();
+
+    // Unlike the others, the booking projection does not clear its tables before a replay.
+    let booking_tables =
+        "SELECT string_agg(relname, ', ') FROM pg_stat_user_tables JOIN pg_attribute ON attrelid = relid
+                          WHERE schemaname = 'public' AND attname = 'opening'";
+    let booking_tables: String = sqlx::query_scalar(booking_tables).fetch_one(&database.pool).await.unwrap();
+    sqlx::query(AssertSqlSafe(format!("TRUNCATE {booking_tables}"))).execute(&database.pool).await.unwrap();
+
     project_analytics(database, log, size).await;
 }
 

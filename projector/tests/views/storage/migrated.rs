@@ -14,14 +14,15 @@ use crate::support::fixtures::{apply_remaining, events_until_ann_holds, to_histo
 use crate::support::history::LogEntry;
 use crate::support::queries::{QuerySet, assert_same_results};
 use crate::support::random_history::generate_history;
-use crate::support::servers::PostgresFixture;
+use crate::support::servers::{PostgresDatabase, PostgresFixture};
 
 /// The last migration whose schema stores a row for every seat of every showing.
 const LAST_ROW_PER_SEAT_MIGRATION: i64 = 7;
 
 /// Builds the old schema with one row per seat, filled from `facts`.
-async fn row_per_seat_schema(facts: &[LogEntry]) -> PostgresFixture {
-    let (now, before) = (PostgresFixture::new().await, PostgresFixture::empty().await);
+async fn row_per_seat_schema(facts: &[LogEntry]) -> PostgresDatabase {
+    let now = PostgresFixture::new().await;
+    let before = &now.database;
     MIGRATIONS.run_to(LAST_ROW_PER_SEAT_MIGRATION, &before.pool).await.unwrap();
     apply_in_batches(&PostgresBookings::new(now.pool.clone()), facts, &[9]).await;
     let current_schema = &now.schema;
@@ -48,13 +49,13 @@ async fn row_per_seat_schema(facts: &[LogEntry]) -> PostgresFixture {
     for copy in copies {
         sqlx::query(AssertSqlSafe(copy)).execute(&before.pool).await.unwrap();
     }
-    now.remove().await;
-    before
+    now.into_database().await
 }
 
-/// Removes `booked_at` and `changed`, which the old tables did not store.
+/// Removes `booked_at`, `changed` and the writer's release, which the old tables did not store.
 fn without_booking_times(lines: Vec<String>) -> Vec<String> {
-    let is_stored = |field: &&str| !field.starts_with("booked_at") && !field.starts_with("changed");
+    let is_stored =
+        |field: &&str| !["booked_at", "changed", "is_since_0_10"].iter().any(|name| field.starts_with(name));
     let strip = |line: String| line.split(", ").filter(is_stored).collect();
     lines.into_iter().map(strip).collect()
 }

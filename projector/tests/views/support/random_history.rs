@@ -300,7 +300,7 @@ impl HistoryGenerator {
 
     fn operator_command(&mut self, at: usize, visitor_pick: u8, variant: u8) {
         let name = format!("extra-{}", variant % 3);
-        let command = match visitor_pick % 16 {
+        let command = match visitor_pick % 12 {
             0 => Command::Schedule(Box::new(valid_schedule())),
             1 => Command::Reschedule {
                 titles: Default::default(),
@@ -319,20 +319,20 @@ impl HistoryGenerator {
                 start_offset_s: 0,
             },
             4 => Command::ChangePolicy { patch: json!({"capacity": variant % 6 + 1}) },
+            5 if variant % 4 < 2 => Command::ChangeShowings(Box::new(import(&name, variant))),
             5 => Command::SetMessage { message: Some(format!("Message {variant}")) },
-            6 => Command::SetMessage { message: None },
-            7 => Command::Pause,
-            8 | 9 => Command::Resume,
-            10 if variant > 160 => Command::Drain,
-            11 if variant > 180 => Command::Close,
-            12 | 13 => Command::ChangeShowings(Box::new(import(&name, variant))),
-            14 | 15 => {
+            6 if variant % 4 < 2 => {
                 let seat = json!({"plan": "hall", "seats": ["C3"], "reason": "broken"});
                 let names = json!([{"hall": "Hall", "name": format!("Grand {name}")}]);
                 let facts =
                     serde_json::from_value(json!({"out_of_service": [seat], "names": names})).unwrap();
                 Command::StateHallFacts { facts }
             }
+            6 => Command::SetMessage { message: None },
+            7 => Command::Pause,
+            8 | 9 => Command::Resume,
+            10 if variant > 160 => Command::Drain,
+            11 if variant > 180 => Command::Close,
             _ => Command::Schedule(Box::new(valid_schedule())),
         };
         self.submit_command(at, Actor::Operator("op".into()), command);

@@ -1,6 +1,5 @@
 //! Isolated Redis and Postgres fixtures for each test.
 
-use sqlx::migrate::Migrate;
 use sqlx::postgres::PgPool;
 use usher_outbound::database::Database;
 use usher_projector::checkpoints;
@@ -60,35 +59,37 @@ fn unique_name() -> String {
     format!("test_{}", Uuid::new_v4().simple())
 }
 
-/// A Postgres schema other than `public`, dropped by [`PostgresFixture::remove`]. Each is migrated from scratch, one
-/// at a time, so most tests use the cheaper [`PostgresDatabase`].
+/// A Postgres schema other than `public`, dropped by [`PostgresFixture::remove`]. Each is migrated from scratch, so most
+/// tests use the cheaper [`PostgresDatabase`]. It has a database of its own, because all schemas of one share `analytics`.
 pub(crate) struct PostgresFixture {
     pub(crate) schema: String,
     url: String,
     pub(crate) pool: Database,
+    pub(crate) database: PostgresDatabase,
 }
 
 impl PostgresFixture {
     /// Creates a migrated schema.
     pub(crate) async fn new() -> Self {
-        let fixture = Self::empty().await;
-        checkpoints::migrate(&fixture.pool).await.unwrap();
-        fixture
-    }
-
-    /// Creates a schema without tables.
-    pub(crate) async fn empty() -> Self {
         let schema = unique_name();
-        let url = server_url();
-        let admin_pool = checkpoints::pool(&url, 1).unwrap();
+        let database = PostgresDatabase::empty().await;
         sqlx::query(sqlx::AssertSqlSafe(format!("CREATE SCHEMA {schema}")))
-            .execute(&admin_pool)
+            .execute(&database.pool)
             .await
             .unwrap();
-        admin_pool.close().await;
-        let url = format!("{url}?options[search_path]={schema}");
+
+        let url = format!("{}?options[search_path]={schema}", database.url);
         let pool = checkpoints::pool(&url, 4).unwrap();
-        Self { schema, url, pool }
+        checkpoints::migrate(&pool).await.unwrap();
+        Self { schema, url, pool, database }
+    }
+
+    /// Drops the schema and the views that depend on it, and returns the database.
+    pub(crate) async fn into_database(self) -> PostgresDatabase {
+        self.pool.close().await;
+        let drop = format!("DROP SCHEMA {} CASCADE", self.schema);
+        sqlx::query(sqlx::AssertSqlSafe(drop)).execute(&self.database.pool).await.unwrap();
+        self.database
     }
 
     /// Returns a separate pool, as another process would have.
@@ -97,13 +98,8 @@ impl PostgresFixture {
     }
 
     pub(crate) async fn remove(self) {
-        let drop = format!("DROP SCHEMA {} CASCADE", self.schema);
-        // This also drops views in the shared schema `analytics`, so it must not overlap with another test's migration.
-        let mut connection = self.pool.acquire().await.unwrap().detach();
         self.pool.close().await;
-        sqlx::raw_sql("SET statement_timeout = 0").execute(&mut connection).await.unwrap();
-        Migrate::lock(&mut connection).await.unwrap();
-        sqlx::query(sqlx::AssertSqlSafe(drop)).execute(&mut connection).await.unwrap();
+        self.database.remove().await;
     }
 }
 
