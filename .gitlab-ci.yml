@@ -6,7 +6,7 @@ workflow:
 
 check:
   # oxlint needs Node 20.19, which Debian has from trixie on.
-  image: public.ecr.aws/docker/library/rust:1.95.0-trixie
+  image: public.ecr.aws/docker/library/rust:1.100.1-trixie
   timeout: 90 minutes
   variables:
     CARGO_HOME: $CI_PROJECT_DIR/.cargo-home

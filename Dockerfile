@@ -6,7 +6,7 @@
 # To package an existing binary without a Docker engine, use `packaging/image`.
 
 # ECR Public mirrors Docker's official images. Docker Hub limits anonymous pulls per address, which CodeBuild shares.
-FROM public.ecr.aws/docker/library/rust:1.95.0-trixie AS build
+FROM public.ecr.aws/docker/library/rust:1.100.1-trixie AS build
 ARG PROFILE=dist
 # `packaging/root` fetches the QR code decoder with npm, and writes the notices with Python. It copies this stage's
 # shared libraries into the image, so they need Debian's security updates.

@@ -4,7 +4,7 @@ locals {
   standard_image = "aws/codebuild/amazonlinux-x86_64-standard:5.0"
   release_step   = { script = "release", image = local.standard_image, size = "BUILD_GENERAL1_SMALL", minutes = 180, docker = false }
   steps = {
-    check = { script = "check", image = "public.ecr.aws/docker/library/rust:1.95.0-trixie", size = "BUILD_GENERAL1_LARGE", minutes = 90, docker = false }
+    check = { script = "check", image = "public.ecr.aws/docker/library/rust:1.100.1-trixie", size = "BUILD_GENERAL1_LARGE", minutes = 90, docker = false }
     image = { script = "image", image = local.standard_image, size = "BUILD_GENERAL1_LARGE", minutes = 120, docker = true }
     # dev has its own project and role, because it runs a commit's script before anyone has approved it.
     dev-release = local.release_step
