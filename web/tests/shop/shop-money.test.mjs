@@ -137,7 +137,12 @@ function scheduleOpening(opening, showings) {
     },
     plans: { hall: { name: opening, categories: [{ name: "All" }], zones: [{ rows: [{ row_number: "A", seats }] }] } },
     details: { hall: { category_prices: categoryPrices("adult"), ticket_types: types } },
-    showings: showings.map((showing, nth) => ({ showing, title: showing, starts_at: inHours(24 + 3 * nth), plan: "hall" })),
+    showings: showings.map((showing, nth) => ({
+      showing,
+      title: showing,
+      starts_at: inHours(24 + 3 * nth),
+      plan: "hall",
+    })),
   });
 }
 
