@@ -5,7 +5,7 @@ workflow:
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
 
 check:
-  # oxlint needs Node 20.19, which Debian has from trixie on.
+  # Debian's Python and Node are too old for the checks, so `.ci/run` installs newer ones from conda-forge.
   image: public.ecr.aws/docker/library/rust:1.100.1-trixie
   timeout: 90 minutes
   variables:

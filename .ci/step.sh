@@ -26,6 +26,13 @@ use_prebuilt() {
   prefix=$(bash -ec '. infra/tools.sh; conda_package "$@"; echo "$TOOL"' - "$@") && PATH=$PATH:$prefix/bin
 }
 
+# use_runtime python|node: puts the project's version on PATH, installing it from conda-forge if the machine lacks it.
+use_runtime() {
+  local path
+  path=$(bash -ec '. infra/tools.sh; "use_$1"; echo "$PATH"' - "$1") || return
+  PATH=$path
+}
+
 # with_terraform COMMAND...: runs a command with Terraform on PATH. Datadog's provider comes from the Terraform registry,
 # or from an offline wrapper if there is one.
 with_terraform() {

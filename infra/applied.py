@@ -49,7 +49,7 @@ class Root:
             raise LookupError(f"{key} is not unique")
         return found
 
-    def within(self, module: str) -> "Root":
+    def within(self, module: str) -> Root:
         """The resources whose address contains `module`."""
         return Root(tuple(it for it in self.resources if module in it.address), {})
 

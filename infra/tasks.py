@@ -4,12 +4,11 @@ import os
 import re
 import time
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 import boto3
 from botocore.exceptions import ClientError
 
-T = TypeVar("T")
 
 POLL_INTERVAL_S = 2.0
 TIMEOUT_S = 2700
@@ -80,7 +79,7 @@ def run(ecs: Any, service: Any, definition: str, command: list[str] | None = Non
         raise WaitTimeoutError(f"{error}, but its task {task} keeps running. Its log is in {log}") from error
 
 
-def call_with_definition(call: Callable[..., T], **request: Any) -> T:
+def call_with_definition[T](call: Callable[..., T], **request: Any) -> T:
     """Makes an ECS call, and retries while ECS does not know the newly registered task definition that it names."""
 
     def attempt() -> T | None:
@@ -108,7 +107,7 @@ def log_location(ecs: Any, definition: str) -> str:
     return f"the CloudWatch log group {options.get('awslogs-group', 'of its role')}"
 
 
-def when_visible(read: Callable[[], T | None], failure: str, polls: int = MAX_STALE_POLLS) -> T:
+def when_visible[T](read: Callable[[], T | None], failure: str, polls: int = MAX_STALE_POLLS) -> T:
     """Returns the first result of `read` that is not None. Raises DeployError with `failure` after `polls` tries."""
     for _ in range(polls):
         if (found := read()) is not None:

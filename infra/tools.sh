@@ -5,6 +5,9 @@ HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 CACHE=${XDG_CACHE_HOME:-$HOME/.cache}/usher-infra
 TERRAFORM_VERSION=1.15.5
 AWS_PROVIDER_VERSION=6.46.0
+# Installed only where the machine lacks them. Python's must be a release of the version in .python-version.
+PYTHON_RELEASE=3.14.8
+NODE_RELEASE=26.10.0
 export AWS_EC2_METADATA_DISABLED=true CHECKPOINT_DISABLE=1
 
 # cached NAME INSTALLER ARGUMENT...: runs `INSTALLER DIRECTORY ARGUMENT...` once for these arguments. Sets TOOL.
@@ -44,13 +47,39 @@ conda_package() {
     return 1
   }
 
-  cached rattler from_pypi py-rattler==0.30.0
+  cached rattler from_pypi py-rattler==0.30.2
   local conda_python=$TOOL/bin/python
   cached "$1" from_conda "$1" "$2" "$checksum"
 }
 
 # Isolated, so that the modules beside the script cannot shadow a library's.
 from_conda() { "$conda_python" -I "$HERE/conda-install" "$@"; }
+
+# use_programs PROGRAM...: puts these programs of TOOL first on PATH. The others, such as the `openssl` that comes with a
+# conda package, must not hide the machine's.
+use_programs() {
+  local program
+  mkdir -p "$TOOL/selected"
+  for program; do
+    [[ -L $TOOL/selected/$program ]] || ln --symbolic --force "../bin/$program" "$TOOL/selected/$program"
+  done
+  PATH=$TOOL/selected:$PATH
+}
+
+# A newer Python will not do, because a library may have no build for it.
+use_python() {
+  [[ $(python3 --version) != "Python ${PYTHON_RELEASE%.*}."* ]] || return 0
+  conda_package python "$PYTHON_RELEASE"
+  use_programs python3
+}
+
+use_node() {
+  if [[ $(node --version 2>/dev/null) =~ ^v([0-9]+) ]] && ((BASH_REMATCH[1] >= ${NODE_RELEASE%%.*})); then
+    command -v npm >/dev/null && return
+  fi
+  conda_package nodejs "$NODE_RELEASE"
+  use_programs node npm npx
+}
 
 # The checks run the tested release, whichever one the machine has.
 use_terraform() {
@@ -87,11 +116,12 @@ use_operator_tools() {
     }
   done
   command -v aws >/dev/null && return
-  cached aws-cli from_pypi awscli==1.45.11
+  cached aws-cli from_pypi awscli==1.46.3
   PATH=$PATH:$TOOL/bin
 }
 
 use_tools() {
+  use_python
   use_terraform
   cached python from_pypi "$(<"$HERE/requirements.txt")"
   PATH=$TOOL/bin:$PATH

@@ -51,7 +51,7 @@ class Postgres:
     As on RDS, the admin is no superuser, `rds_iam` exists, and the certificate is not publicly trusted.
     """
 
-    def __init__(self, cleanup: ExitStack, version: str, backup_of: "Postgres | None" = None) -> None:
+    def __init__(self, cleanup: ExitStack, version: str, backup_of: Postgres | None = None) -> None:
         self.port, self.password = free_port(), os.urandom(16).hex()
         self.home = Path(cleanup.enter_context(tempfile.TemporaryDirectory(prefix="usher-postgres-")))
         if UNPRIVILEGED:

@@ -55,3 +55,11 @@ def test_the_scanners_are_pinned_by_digest() -> None:
 
 def test_the_functions_ship_the_tested_postgres_driver() -> None:
     assert find(r"^pg8000==\S+", "infra/functions/requirements.txt") == find(r"^pg8000==\S+", "infra/requirements.txt")
+
+
+def test_the_checks_the_release_step_and_the_functions_use_the_projects_python() -> None:
+    version = find(r"^\d+\.\d+$", ".python-version")
+
+    assert find(r"^PYTHON_RELEASE=(\d+\.\d+)\.", "infra/tools.sh") == version
+    assert find(r"^ +python: (.*)", "infra/modules/pipeline/steps/release.yml") == version
+    assert find(r'runtime += "python(.*)"', "infra/modules/function/main.tf") == version

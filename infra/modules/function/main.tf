@@ -11,7 +11,7 @@ resource "aws_lambda_function" "this" {
   filename         = local.archive
   source_code_hash = filebase64sha256(local.archive)
   handler          = "${var.file}.handler"
-  runtime          = "python3.13"
+  runtime          = "python3.14"
   architectures    = ["arm64"]
   memory_size      = 256
   timeout          = var.timeout_s

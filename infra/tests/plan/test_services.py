@@ -164,7 +164,7 @@ def test_the_scaling_and_monitoring_functions_run_every_minute_on_their_own_envi
     for function in (it.values for it in root(name).all("aws_lambda_function")):
         file, _, handler = function["handler"].partition(".")
         assert f"def {handler}(" in (INFRA / f"functions/{file}.py").read_text()
-        assert function["function_name"].endswith(file.replace("_", "-")) and function["runtime"] >= "python3.12"
+        assert function["function_name"].endswith(file.replace("_", "-")) and function["runtime"] >= "python3.14"
         assert function["timeout"] >= (900 if file == "rotation" else 30) and function["memory_size"] >= 256
         assert function["reserved_concurrent_executions"] is None
 

@@ -2,6 +2,8 @@
 version: 0.2
 phases:
   install:
+    runtime-versions:
+      python: 3.14
     commands:
       - pip install --quiet "$(grep '^boto3==' infra/requirements.txt)"
   build:
