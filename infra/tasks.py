@@ -9,7 +9,6 @@ from typing import Any
 import boto3
 from botocore.exceptions import ClientError
 
-
 POLL_INTERVAL_S = 2.0
 TIMEOUT_S = 2700
 # ECS is eventually consistent, and its RunTask reference says to allow five minutes for a change to become visible.
