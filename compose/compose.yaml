@@ -95,7 +95,7 @@ services:
     depends_on: [command, query]
 
   kafka:
-    image: apache/kafka:4.3.1
+    image: apache/kafka:4.4.0
     ports: ["127.0.0.1:${DEMO_KAFKA_PORT:-9092}:9092"]
     environment:
       KAFKA_HEAP_OPTS: -Xmx512m

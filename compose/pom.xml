@@ -2,6 +2,7 @@
 <!--
   No Java is built here: this file lists the jars from which compose/stack starts Apache Kafka.
   `kafka.version` sets the version for compose/stack; compose.yaml must use the same version.
+  It requires no particular JDK or Maven, because the README's test command uses Debian's.
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
@@ -11,7 +12,8 @@
   <packaging>pom</packaging>
 
   <properties>
-    <kafka.version>4.3.1</kafka.version>
+    <kafka.version>4.4.0</kafka.version>
+    <!-- The version of Kafka's own slf4j-api. -->
     <slf4j.version>1.7.36</slf4j.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
@@ -39,7 +41,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
+        <version>3.11.0</version>
       </plugin>
     </plugins>
   </build>
