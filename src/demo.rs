@@ -16,7 +16,7 @@ use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_rehearsal::demo::{self, ADMISSIONS_PER_MINUTE, Audience, Client};
 use usher_runtime::{RoleError, other_error};
-use usher_text::terminal::print;
+use usher_text::terminal::show;
 
 use crate::sample;
 use crate::welcome::Welcome;
@@ -77,7 +77,7 @@ impl Demo {
     /// Simulates the crowd for `opening`, and starts a new opening whenever the current one ends.
     pub(crate) async fn run(&self, mut opening: OpeningId, welcome: &Welcome) -> Infallible {
         loop {
-            print(&welcome.for_demo(&opening));
+            show(&welcome.for_demo(&opening));
             demo::play(&self.client, &opening, &self.audience).await;
             opening = loop {
                 match self.find_or_schedule_opening().await {

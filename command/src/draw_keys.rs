@@ -1,6 +1,6 @@
 //! The key ring from which draw seeds are derived.
 
-use hmac::{Hmac, Mac};
+use hmac::{Hmac, KeyInit, Mac};
 use parking_lot::{RwLock, RwLockReadGuard};
 use secrecy::{ExposeSecret, SecretString};
 use sha2::Sha256;

@@ -86,7 +86,9 @@ macro_rules! text_id {
 text_id!(
     /// An opening's id, `[a-z0-9][a-z0-9-]{0,63}`, never reused. It is the log record's key and determines
     /// the partition.
-    OpeningId, "expected an id like `concert-2026`: [a-z0-9][a-z0-9-]{0,63}", is_slug
+    OpeningId,
+    "expected an id like `concert-2026`: [a-z0-9][a-z0-9-]{0,63}",
+    is_slug
 );
 /// Lets a map's entry API clone the id only when the key is absent.
 impl From<&OpeningId> for OpeningId {
@@ -97,16 +99,21 @@ impl From<&OpeningId> for OpeningId {
 
 text_id!(
     /// A showing's id, unique in its opening.
-    ShowingId, "expected a showing id like `gangnam-1-1900`: [a-z0-9][a-z0-9-]{0,63}", is_slug
+    ShowingId,
+    "expected a showing id like `gangnam-1-1900`: [a-z0-9][a-z0-9-]{0,63}",
+    is_slug
 );
 text_id!(
     /// A plan's name, unique in its opening.
-    PlanName, "expected a plan name like `hall-1`: [a-z0-9][a-z0-9-]{0,63}", is_slug
+    PlanName,
+    "expected a plan name like `hall-1`: [a-z0-9][a-z0-9-]{0,63}",
+    is_slug
 );
 text_id!(
     /// A seat's id: the `seat_guid` of its plan, 1 to 190 characters, none of
     /// them a control character.
-    SeatId, "expected a seat_guid of 1 to 190 characters without control characters",
+    SeatId,
+    "expected a seat_guid of 1 to 190 characters without control characters",
     |text| !text.is_empty() && text.chars().count() <= 190 && !text.chars().any(char::is_control)
 );
 
@@ -119,7 +126,8 @@ impl SeatId {
 
 text_id!(
     /// The merchant's opaque reference of a payment, as its provider writes it.
-    PaymentReference, "expected a payment reference of 1 to 255 printable characters",
+    PaymentReference,
+    "expected a payment reference of 1 to 255 printable characters",
     |text| !text.trim().is_empty() && text.chars().count() <= 255 && !text.chars().any(char::is_control)
 );
 
@@ -291,16 +299,22 @@ macro_rules! hex_id {
 hex_id!(
     /// A visitor's place in one opening's queue: the SHA-256 of their secret. A ticket is public and grants
     /// no access.
-    Ticket, 32, "expected a ticket: 64 lower-case hexadecimal digits"
+    Ticket,
+    32,
+    "expected a ticket: 64 lower-case hexadecimal digits"
 );
 hex_id!(
     /// A 32-byte hash, written as 64 lower-case hexadecimal digits.
-    Hash, 32, "expected a hash: 64 lower-case hexadecimal digits"
+    Hash,
+    32,
+    "expected a hash: 64 lower-case hexadecimal digits"
 );
 hex_id!(
     /// Where a join came from: a hash of its IPv4 address or IPv6 /64, keyed with a per-opening secret (the
     /// subject key).
-    Source, 8, "expected a source: 16 lower-case hexadecimal digits"
+    Source,
+    8,
+    "expected a source: 16 lower-case hexadecimal digits"
 );
 
 impl Ticket {

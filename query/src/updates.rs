@@ -18,7 +18,7 @@ use axum::http::{HeaderMap, HeaderValue, header};
 use axum::response::Response;
 use bytes::Bytes;
 use futures::StreamExt;
-use rand::Rng;
+use rand::RngExt;
 use serde::Deserialize;
 use tokio::sync::broadcast;
 use usher_events::ids::{OpeningId, ShowingId};

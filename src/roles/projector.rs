@@ -358,7 +358,7 @@ pub(crate) async fn run_action(
                             "offset": stop.offset, "reason": stop.reason, "since": stop.at.to_rfc3339(),
                         })),
                     });
-                    terminal::print(&format!("{line}\n"));
+                    terminal::show(&format!("{line}\n"));
                 }
             }
             Ok(())
@@ -372,12 +372,12 @@ pub(crate) async fn run_action(
         ProjectorAction::Resume { projection, partition, by } => {
             let store = find_store(&config, &projection)?;
             match projection::resume(&*store, partition, &by).await.map_err(failed)? {
-                Some(stop) => terminal::print(&format!(
+                Some(stop) => terminal::show(&format!(
                     "{projection} of partition {partition} retries offset {}\n",
                     stop.offset
                 )),
-                None => terminal::print(&format!("{projection} of partition {partition} has not stopped\n")),
-            };
+                None => terminal::show(&format!("{projection} of partition {partition} has not stopped\n")),
+            }
             Ok(())
         }
         ProjectorAction::Skip { projection, partition, offset, by, reason } => {
@@ -386,7 +386,7 @@ pub(crate) async fn run_action(
             let log = KafkaLog::new(kafka).map_err(|error| RoleError::Other(error.to_string()))?;
             projection::skip(&log, &*store, partition, offset, &by, &reason).await.map_err(failed)?;
             info!(projection, partition, offset, by, reason, "a record was skipped");
-            terminal::print(&format!(
+            terminal::show(&format!(
                 "{projection} of partition {partition} continues after offset {offset}\n"
             ));
             Ok(())

@@ -383,7 +383,7 @@ impl Startup {
         if demo.is_none() && self.is_read_by_people {
             // Standard output may be a pipe that nobody reads.
             let welcome = self.welcome.for_server();
-            tokio::task::spawn_blocking(move || terminal::print(&welcome));
+            tokio::task::spawn_blocking(move || terminal::show(&welcome));
         }
 
         let background_task = async {
@@ -395,7 +395,7 @@ impl Startup {
         tokio::select! {
             never = background_task => never,
             never = service_health::report(state.writers.clone(), None, self.readiness.clone()) => Ok(never),
-            Some(never) = OptionFuture::from(demo) => Ok(never),
+            Some(never) = OptionFuture::from(demo) => never,
         }
     }
 }
@@ -519,7 +519,7 @@ fn api_keys(config: &Config, dir: &Path) -> Result<(Keys, KeySource), RoleError>
         let (key, generated) = auth::generate_key("operator", KeyKind::Operator);
         write_key_file(dir, OPERATOR_HASH_FILE, &generated.sha256.to_string())?;
         let key = key.expose_secret();
-        terminal::print(&format!("operator key (shown this once, only its hash is kept): {key}\n"));
+        terminal::show(&format!("operator key (shown this once, only its hash is kept): {key}\n"));
         (generated.sha256, KeySource::ThisStart)
     };
     let scopes = Vec::new();

@@ -66,7 +66,7 @@ pub(crate) async fn run_action(config: Config, act: SigningKeysAction) -> Result
 
     let SigningKeysAction::Remove { id } = act else {
         for (name, is_active, key) in keys {
-            terminal::print(&format!(
+            terminal::show(&format!(
                 "{name}\t{}\t{}\n",
                 key.id,
                 if is_active { "in use" } else { "verifies only" }
@@ -89,7 +89,7 @@ pub(crate) async fn run_action(config: Config, act: SigningKeysAction) -> Result
         register.record(KeyAction::Removed { id: key.id, public_key: key.x }, "usher signing-keys");
     }
     store.merge(&register).await.map_err(other_error).and(location.restore_ownership())?;
-    terminal::print(&format!(
+    terminal::show(&format!(
         "removed the signing key `{id}`; running instances refuse it within two seconds\n"
     ));
     Ok(())

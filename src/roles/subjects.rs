@@ -69,7 +69,7 @@ pub(crate) async fn run_action(config: Config, act: SubjectsAction) -> Result<()
             if openings.is_empty() {
                 terminal::note(&format!("no opening has a subject key in {location}"));
             }
-            terminal::print(&openings.iter().map(|opening| format!("{opening}\n")).collect::<String>());
+            terminal::show(&openings.iter().map(|opening| format!("{opening}\n")).collect::<String>());
             Ok(())
         }
         SubjectsAction::Destroy { opening } => {
@@ -100,7 +100,7 @@ async fn destroy(
         )));
     };
     signing_keys::record_destroyed(&location.key_store(config)?, opening).await?;
-    terminal::print(&outcome);
+    terminal::show(&outcome);
     Ok(())
 }
 

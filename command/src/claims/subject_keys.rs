@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
-use hmac::{Hmac, Mac};
+use hmac::{Hmac, KeyInit, Mac};
 use parking_lot::{Mutex, RwLock};
 use secrecy::{ExposeSecret, SecretBox};
 use sha2::Sha256;

@@ -54,19 +54,27 @@ macro_rules! state_change {
 
 state_change!(
     /// Pause admissions.
-    pause, "/v1/openings/{opening}/pause", Command::Pause
+    pause,
+    "/v1/openings/{opening}/pause",
+    Command::Pause
 );
 state_change!(
     /// Resume admissions.
-    resume, "/v1/openings/{opening}/resume", Command::Resume
+    resume,
+    "/v1/openings/{opening}/resume",
+    Command::Resume
 );
 state_change!(
     /// Stop accepting joins, and keep admitting visitors who are already queued.
-    drain, "/v1/openings/{opening}/drain", Command::Drain
+    drain,
+    "/v1/openings/{opening}/drain",
+    Command::Drain
 );
 state_change!(
     /// Close the opening permanently. Active holds can still be completed.
-    close, "/v1/openings/{opening}/close", Command::Close
+    close,
+    "/v1/openings/{opening}/close",
+    Command::Close
 );
 
 /// A message shown to all visitors.

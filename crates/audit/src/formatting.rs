@@ -1,6 +1,6 @@
 //! Formats numbers, durations and times for people to read.
 
-use jiff::Zoned;
+use jiff::ZonedDateTime;
 use jiff::tz::TimeZone;
 use serde::Serialize;
 use usher_events::plan::Money;
@@ -118,7 +118,7 @@ impl TimeFormatter {
         let time =
             || text.parse::<jiff::civil::Time>().map(|time| self.to_zoned(near).date().to_datetime(time));
         let civil = text.parse::<jiff::civil::DateTime>().or_else(|_| time());
-        let zoned = civil.and_then(|civil| civil.to_zoned(self.zone.clone()));
+        let zoned = civil.and_then(|civil| civil.to_zoned_datetime(self.zone.clone()));
         let zoned = zoned
             .map_err(|_| format!("`{text}` is not a valid time: try 2026-12-15T20:27:26+09:00, or 20:27:26"));
         zoned.map(|at| Timestamp(at.timestamp().as_millisecond()))
@@ -129,8 +129,8 @@ impl TimeFormatter {
         self.zone.iana_name().unwrap_or("UTC")
     }
 
-    fn to_zoned(&self, at: Timestamp) -> Zoned {
-        jiff::Timestamp::from_millisecond(at.0).unwrap_or_default().to_zoned(self.zone.clone())
+    fn to_zoned(&self, at: Timestamp) -> ZonedDateTime {
+        jiff::Timestamp::from_millisecond(at.0).unwrap_or_default().to_zoned_datetime(self.zone.clone())
     }
 
     /// Formats the time of day, such as `20:27:26`.

@@ -8,19 +8,23 @@ use std::sync::atomic::{AtomicBool, Ordering};
 static IS_OUTPUT_LOST: AtomicBool = AtomicBool::new(false);
 
 /// Prints `text` to standard output. A closed pipe, as with `head`, counts as success.
-pub fn print(text: &str) -> ExitCode {
+pub fn show(text: &str) {
     let mut out = std::io::stdout().lock();
-    match out.write_all(text.as_bytes()).and_then(|()| out.flush()) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) if error.kind() == ErrorKind::BrokenPipe => ExitCode::SUCCESS,
-        Err(error) => {
-            IS_OUTPUT_LOST.store(true, Ordering::Relaxed);
-            fail(&format!("standard output: {error}"))
-        }
+    if let Err(error) = out.write_all(text.as_bytes()).and_then(|()| out.flush())
+        && error.kind() != ErrorKind::BrokenPipe
+    {
+        IS_OUTPUT_LOST.store(true, Ordering::Relaxed);
+        note(&format!("standard output: {error}"));
     }
 }
 
-/// Whether any call of [`print()`] has failed, for example on a full disk.
+/// Prints a command's last output like [`show`], and returns its exit code.
+pub fn print(text: &str) -> ExitCode {
+    show(text);
+    if is_output_lost() { ExitCode::FAILURE } else { ExitCode::SUCCESS }
+}
+
+/// Whether any call of [`show`] has failed, for example on a full disk.
 pub fn is_output_lost() -> bool {
     IS_OUTPUT_LOST.load(Ordering::Relaxed)
 }

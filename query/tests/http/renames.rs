@@ -10,7 +10,7 @@ use crate::requests::OPERATOR_KEY;
 use crate::staff::{csv_lines, money_in_krw};
 use crate::test_app::{PREMIERE_PATH, TestApp};
 
-fn renamed(second: i64, venue: &str) -> Event {
+fn renamed(second: u32, venue: &str) -> Event {
     let names = json!([{"venue": "Jeju", "name": venue}, {"venue": "Jeju", "hall": "Hall", "name": "Dolby"}]);
     HallFactsStated { at: at(second), facts: from_value(json!({"names": names})).unwrap() }.into()
 }

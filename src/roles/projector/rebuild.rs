@@ -11,7 +11,7 @@ use usher_projector::progress::StoredProgress;
 use usher_projector::repair::POLL_INTERVAL;
 use usher_projector::view_rebuild::{RebuildError, RebuildProgress, ViewRebuild};
 use usher_runtime::{RoleError, connect, other_error};
-use usher_text::terminal::print;
+use usher_text::terminal::show;
 
 use super::Stores;
 use crate::cli::View;
@@ -141,7 +141,7 @@ pub(super) async fn run(
     let stores = Stores::new(config)?;
     let name = stores.store(view).projection();
     if !matches!(start, Start::Never) {
-        print(&format!("While the {name} view is being rebuilt:\n  {}\n", view.effects().join("\n  ")));
+        show(&format!("While the {name} view is being rebuilt:\n  {}\n", view.effects().join("\n  ")));
     }
 
     let checks = tokio::time::timeout(CHECK_TIMEOUT, prepare(config, &stores, view));
@@ -153,22 +153,22 @@ pub(super) async fn run(
     let _hangups = signal(SignalKind::hangup()).map_err(other_error)?;
 
     if rebuild.is_in_progress().await.map_err(other_error)? {
-        print("Continuing the rebuild that is in progress.\n");
+        show("Continuing the rebuild that is in progress.\n");
     } else {
         let Start::IfIdle { is_confirmed } = start else {
-            print(&format!("No rebuild of the {name} view is in progress.\n"));
+            show(&format!("No rebuild of the {name} view is in progress.\n"));
             return Ok(());
         };
         if !is_confirmed && view.is_needed_by_visitors() && !rebuild.are_all_openings_closed().await {
             return Err(Unfinished::Unconfirmed.into());
         }
         rebuild.request().await.map_err(other_error)?;
-        print("Clearing the view.\n");
+        show("Clearing the view.\n");
     }
     rebuild.clear().await.map_err(error_during_rebuild)?;
 
     interrupt.run_until_cancelled(follow(&rebuild)).await.ok_or(Unfinished::Detached)??;
-    print(&format!("The {name} view is rebuilt.\n"));
+    show(&format!("The {name} view is rebuilt.\n"));
     Ok(())
 }
 
@@ -194,7 +194,7 @@ async fn follow(rebuild: &ViewRebuild) -> Result<(), RoleError> {
             rebuild.progress().await.map_err(error_during_rebuild)?;
         if is_complete || Instant::now() >= report_at {
             let percent = (applied_records * 100).checked_div(total_records).unwrap_or(100);
-            print(&format!("Replayed {applied_records} of {total_records} records ({percent}%).\n"));
+            show(&format!("Replayed {applied_records} of {total_records} records ({percent}%).\n"));
             report_at = Instant::now() + REPORT_INTERVAL;
         }
 

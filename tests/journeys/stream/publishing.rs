@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use futures::{StreamExt, stream};
-use rand::Rng;
+use rand::RngExt;
 use rdkafka::producer::{BaseProducer, Producer};
 use reqwest::Method;
 use serde_json::{Value, json};

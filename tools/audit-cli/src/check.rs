@@ -166,7 +166,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     };
 
     if !super::write_json(&found, options.json.as_deref())? {
-        terminal::print(&findings_text(&found, read.is_truncated));
+        terminal::show(&findings_text(&found, read.is_truncated));
     }
 
     Ok(if found.held && !(options.strict && fails_strict) {

@@ -16,7 +16,7 @@ use std::time::Duration;
 use base64::Engine;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use bytes::Bytes;
-use ed25519_dalek::{SigningKey, VerifyingKey};
+use ed25519_dalek::SigningKey;
 use http_body_util::Full;
 use hyper::{Method, Request, StatusCode};
 use secrecy::{ExposeSecret, SecretString};
@@ -244,7 +244,9 @@ impl CheckpointPublisher {
         let seed = URL_SAFE_NO_PAD.decode(key.expose_secret()).ok();
         let seed: [u8; 32] =
             seed.and_then(|seed| seed.try_into().ok()).ok_or_else(|| signing_error("no key"))?;
-        let public = VerifyingKey::from(&SigningKey::from_bytes(&seed));
+        // `signed_note` has another release of the key's type, so the key passes as bytes.
+        let public = SigningKey::from_bytes(&seed).verifying_key().to_bytes();
+        let public = public.as_slice().try_into().map_err(|_| signing_error("no key"))?;
         let verifier = signed_note::new_ed25519_verifier_key(name, &public);
         let id = verifier.split('+').nth(1).unwrap_or_default();
         let secret = STANDARD.encode([&[1], &seed[..]].concat());

@@ -165,7 +165,7 @@ pub fn exit_code(result: Result<ExitCode, AuditError>) -> ExitCode {
         Err(AuditError::Asked(message)) => (EXIT_BAD_REQUEST, message),
         Err(AuditError::Log(message)) => (EXIT_LOG_UNREADABLE, message),
     };
-    terminal::fail(&message);
+    terminal::note(&message);
     code.into()
 }
 
@@ -175,7 +175,7 @@ fn write_json(value: &impl Serialize, file: Option<&Path>) -> Result<bool, Audit
     let Some(file) = file else { return Ok(false) };
     let json = serde_json::to_string_pretty(value).map_err(AuditError::bad_request)? + "\n";
     if file == Path::new("-") {
-        terminal::print(&json);
+        terminal::show(&json);
         return Ok(true);
     }
     write_file(file, &json).map(|()| false)

@@ -92,6 +92,6 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
             count_with_noun(skipped, "receipt is", "receipts are")
         );
     }
-    terminal::print(&text);
+    terminal::show(&text);
     Ok(if differences.is_empty() { ExitCode::SUCCESS } else { EXIT_VIOLATION.into() })
 }

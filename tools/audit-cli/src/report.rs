@@ -63,7 +63,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     let checkpoints = compared.published.iter().flat_map(|it| &it.differences);
     let receipts = compared.receipts.iter().filter(|_| !is_changed).flat_map(|it| &it.differences);
     if let Some(difference) = checkpoints.chain(receipts).next() {
-        terminal::fail(&format!(
+        terminal::note(&format!(
             "no report was written: {difference}. `usher audit check` lists all differences"
         ));
         return Ok(EXIT_VIOLATION.into());

@@ -64,7 +64,7 @@ impl VerifyDraw {
                 print_results(&published, &checks)
             }
             Err(reason) => {
-                terminal::fail(&reason.to_string());
+                terminal::note(&reason.to_string());
                 EXIT_UNREADABLE.into()
             }
         }
@@ -191,7 +191,7 @@ fn print_results(draw: &Draw, checks: &[CheckResult]) -> ExitCode {
         0 => "the draw is true to what was published\n".to_owned(),
         _ => format!("{failed} of {} checks failed\n", checks.len()),
     };
-    terminal::print(&text);
+    terminal::show(&text);
     if failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 

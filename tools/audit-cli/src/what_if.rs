@@ -58,7 +58,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
         would_be: SaleOutcome::simulate(&history, &rules),
     };
     if !super::write_json(&compared, options.json.as_deref())? {
-        terminal::print(&comparison_table(&compared));
+        terminal::show(&comparison_table(&compared));
     }
     Ok(ExitCode::SUCCESS)
 }

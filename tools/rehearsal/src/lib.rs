@@ -84,12 +84,12 @@ pub async fn run(config: Config, file: Option<&Path>, options: Options, stop: Ca
             if options.json_lines {
                 progress::print_json_line("failed", &why);
             }
-            usher_text::terminal::fail(&why);
+            usher_text::terminal::note(&why);
             return EXIT_FAILED.into();
         }
     };
     if let Err(why) = write_report(&report, &options) {
-        usher_text::terminal::fail(&why.to_string());
+        usher_text::terminal::note(&why.to_string());
         return EXIT_FAILED.into();
     }
     exit_code(&report.verdict).into()
@@ -114,7 +114,7 @@ fn write_report(report: &Report, options: &Options) -> Result<(), RehearsalError
     };
     let text = || report::render_text(report);
     let only_json = options.json.as_deref() == Some(Path::new("-"));
-    usher_text::terminal::print(&if only_json { json()? + "\n" } else { text()? });
+    usher_text::terminal::show(&if only_json { json()? + "\n" } else { text()? });
     if let Some(file) = options.json.as_deref().filter(|_| !only_json) {
         write(file, json()?)?;
     }

@@ -77,7 +77,7 @@ impl Progress {
 
 /// Prints `{key: value}` as one JSON line on standard output.
 pub(super) fn print_json_line(key: &str, value: &impl Serialize) {
-    usher_text::terminal::print(&format!("{}\n", json!({key: value})));
+    usher_text::terminal::show(&format!("{}\n", json!({key: value})));
 }
 
 #[allow(clippy::print_stderr, reason = "progress goes to stderr, to keep stdout for the report")]

@@ -64,7 +64,6 @@ mod tests {
     use crate::Config;
 
     /// Loads the settings with only these environment variables.
-    #[allow(clippy::result_large_err, reason = "figment defines the error type")]
     fn load_with_variables(variables: &[(&str, &str)]) -> Result<Config, String> {
         let mut loaded = Err(String::new());
         figment::Jail::expect_with(|jail| {

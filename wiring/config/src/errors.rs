@@ -18,9 +18,9 @@ pub(super) fn format_errors(errors: &figment::Error) -> String {
 
 fn format_error(error: &figment::Error) -> String {
     let path = error.path.join(".").to_lowercase();
-    let source = error.metadata.as_ref().map(|data| match &data.source {
+    let source = error.origins().first().map(|origin| match &origin.metadata.source {
         Some(source) => format!(" in {source}"),
-        None => format!(" in {}", data.name),
+        None => format!(" in {}", origin.metadata.name),
     });
     let origin = source.unwrap_or_default();
 
@@ -53,6 +53,8 @@ fn format_error(error: &figment::Error) -> String {
         kind @ (Kind::InvalidLength(..) | Kind::MissingField(_) | Kind::DuplicateField(_)) => {
             format!("{path}: {kind}{origin}")
         }
+        // A kind that figment adds may quote the value.
+        _ => format!("{path}: the setting cannot be read{origin}"),
     }
 }
 
@@ -132,7 +134,6 @@ mod tests {
     const NUMERIC_SECRET: &str = "31337313373";
 
     /// Returns the error from loading a file with this content and these environment variables.
-    #[allow(clippy::result_large_err, reason = "figment defines the error type")]
     fn load_error(file: &str, variables: &[(&str, &str)]) -> String {
         let mut error_text = String::new();
         figment::Jail::expect_with(|jail| {

@@ -1,6 +1,5 @@
 use super::*;
 
-#[allow(clippy::result_large_err, reason = "figment defines the error type")]
 fn load_with_variables(variables: &[(&str, &str)]) -> Result<Config, String> {
     let mut loaded = Err(String::new());
     figment::Jail::expect_with(|jail| {
@@ -37,7 +36,6 @@ fn the_error_for_an_unknown_setting_lists_the_valid_settings() {
 }
 
 #[test]
-#[allow(clippy::result_large_err, reason = "figment defines the error type")]
 fn a_wrong_type_is_reported_with_its_setting_and_file() {
     let mut error_text = String::new();
     figment::Jail::expect_with(|jail| {
@@ -56,7 +54,6 @@ fn a_missing_settings_file_is_reported_by_name() {
 }
 
 #[test]
-#[allow(clippy::result_large_err, reason = "figment defines the error type")]
 fn the_environment_overrides_the_settings_file_which_overrides_the_defaults() {
     figment::Jail::expect_with(|jail| {
         jail.create_file("usher.toml", "[log]\npartitions = 4\n[query]\nafter_waiters = 7\n")?;
@@ -117,7 +114,6 @@ fn secrets_do_not_show_when_the_settings_are_printed() {
 }
 
 #[test]
-#[allow(clippy::result_large_err, reason = "figment defines the error type")]
 fn member_tickets_are_off_unless_the_settings_say_true() {
     figment::Jail::expect_with(|jail| {
         assert!(!Config::load(None).unwrap().claims.member_tickets);

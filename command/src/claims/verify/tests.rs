@@ -168,9 +168,9 @@ async fn unsupported_algorithms_and_mismatched_keys_are_rejected() {
     let none = signed_with_header(&json!({"alg": "none", "kid": "e"}), &valid_claims());
     let (unsigned, _) = none.rsplit_once('.').unwrap();
     // Algorithm confusion: sign with HMAC, using a public key or a published symmetric key as the secret.
-    let shared = EncodingKey::from_secret(b"shared");
+    let shared = EncodingKey::from_secret(b"shared").unwrap();
     let public = public_jwk("e", &ed25519_key(1), Algorithm::EdDSA)["x"].as_str().unwrap().to_owned();
-    let public = EncodingKey::from_secret(public.as_bytes());
+    let public = EncodingKey::from_secret(public.as_bytes()).unwrap();
     for (claim, refused) in [
         (none.clone(), ClaimError::Algorithm),
         (format!("{unsigned}."), ClaimError::Algorithm),

@@ -4,7 +4,7 @@
 //! without further settings and without a public-key operation.
 
 use axum::http::{HeaderMap, header};
-use hmac::{Hmac, Mac};
+use hmac::{Hmac, KeyInit, Mac};
 use parking_lot::RwLock;
 use sha2::Sha256;
 use usher_events::ids::{OpeningId, Ticket};

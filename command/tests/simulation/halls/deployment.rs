@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use usher_command::writer::{
     Output, Partition, Reply, SubmittedCommand, SubmittedQuestion, WriterConfig, WriterRules,
 };

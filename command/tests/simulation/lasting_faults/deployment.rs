@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use usher_command::writer::{GiveWay, PartitionHealth, Signal, Surroundings};
 use usher_command::writer::{Output, Owner, Partition, Reply, SubmittedCommand, WriterConfig};
 use usher_events::event::Event;

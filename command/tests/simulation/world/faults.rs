@@ -1,6 +1,6 @@
 //! The faults of the simulated processes. The log injects its own.
 
-use rand::Rng;
+use rand::RngExt;
 use rand::seq::IndexedRandom;
 use usher_command::writer::Signal;
 use usher_command::writer::Snapshots;

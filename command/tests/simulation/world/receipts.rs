@@ -1,6 +1,6 @@
 //! Visitors' requests for receipts, which any instance may answer.
 
-use rand::Rng;
+use rand::RngExt;
 use usher_command::writer::{QueueReceipt, Read, ReadValue, Reply, SubmittedRead};
 use usher_events::ids::Ticket;
 use usher_log::record::Offset;

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use rand::rngs::StdRng;
 use rand::seq::{IndexedRandom, SliceRandom};
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use serde_json::json;
 use usher_events::event::{Event, SourceRule, TicketState, WriterClaimed};
 use usher_events::ids::{
@@ -196,7 +196,7 @@ impl HistoryGenerator {
     fn random_seats(&mut self, count: usize) -> Vec<SeatId> {
         let among = *[5, 7, MAX_SEAT_COUNT].choose(&mut self.rng).unwrap();
         let all: Vec<_> = (0..among).collect();
-        all.choose_multiple(&mut self.rng, count).map(|at| venue::seat(*at)).collect()
+        all.sample(&mut self.rng, count).map(|at| venue::seat(*at)).collect()
     }
 
     fn random_seat_selection(&mut self) -> Vec<SeatId> {

@@ -1,6 +1,6 @@
 //! Generates random policies, plans and showings, small enough that visitors compete for seats.
 
-use rand::Rng;
+use rand::RngExt;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use serde_json::{Value, json};

@@ -32,7 +32,7 @@ fn opening(id: &str) -> OpeningId {
     OpeningId::new(id).unwrap()
 }
 
-fn http_status(result: Result<Actor, Problem>) -> u16 {
+fn http_status<T>(result: Result<T, Problem>) -> u16 {
     result.map_or_else(|problem| problem.status().as_u16(), |_| 200)
 }
 

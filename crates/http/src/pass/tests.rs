@@ -149,7 +149,7 @@ fn forged_pass(header: &Value, signature: impl Fn(&[u8]) -> Vec<u8>) -> String {
 
 #[test]
 fn passes_with_other_algorithms_or_no_signature_are_rejected() {
-    use hmac::{Hmac, Mac};
+    use hmac::{Hmac, KeyInit, Mac};
 
     let ring = ring(&[("a", 1)]);
     let verify = |pass: &str| ring.verify(pass, &opening("concert"), NOW).map(|_| ());

@@ -3,7 +3,7 @@
 
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use usher_events::draw::commitment;
 use usher_events::event::SourceRule;
 use usher_events::ids::{

@@ -7,7 +7,7 @@ use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use serde_json::json;
 use usher_events::event::{Event, RefundReason, TicketState};
 use usher_events::ids::{Actor, BookingId, ExtensionId, HoldId, PaymentId, PaymentReference, SeatId, Ticket};

@@ -5,7 +5,7 @@ mod invariants;
 
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use usher_events::event::TicketState;
 use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, SeatId, ShowingId, Source, Ticket};
 use usher_events::plan::SeatKind;

@@ -90,7 +90,7 @@ impl Aws {
 mod tests {
     use base64::Engine;
     use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-    use hmac::{Hmac, Mac};
+    use hmac::{Hmac, KeyInit, Mac};
     use secrecy::ExposeSecret;
     use sha2::{Digest, Sha256};
 

@@ -1,7 +1,7 @@
 //! The demand for each venue: in memory, in Postgres, in the export, and in the guide's queries.
 
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use serde_json::{Value, json};
 use usher_events::demand::WaitingFans;
 use usher_events::event::{Event, HallChanged, HouseSeatsReleased, ShowingAdded, ShowingChanged};

@@ -17,7 +17,7 @@ pub(super) fn print_copy_position(copier: &Copier, plan: &CopyPlan) {
     let ends: Vec<String> = ends.map(|(partition, end)| format!("{partition}.{end}")).collect();
     let summary = copier.summary();
     let newest = plan.expected.newest.map(|at| format!("; the newest record is from {}", at.to_rfc3339()));
-    terminal::print(&format!(
+    terminal::show(&format!(
         "records copied and verified: {}{}\nlog position of the copy (partition.offset): {}\n",
         summary.records,
         newest.unwrap_or_default(),
@@ -53,12 +53,12 @@ pub(super) fn print_contents(CopyPlan { to, expected, state, .. }: &CopyPlan) {
         state.register.revoked().len(),
         state.webhooks.as_ref().map_or(0, |outbox| outbox.messages.len()),
     );
-    terminal::print(&text);
+    terminal::show(&text);
 }
 
 pub(super) fn warn_of_missing_data(CopyPlan { from, to, expected, tally_before_copy, state, .. }: &CopyPlan) {
     if let Some(damage) = &from.file.damage {
-        terminal::print(&format!("{} was copied only in part: {damage}\n", from.location));
+        terminal::show(&format!("{} was copied only in part: {damage}\n", from.location));
     }
     if let Some(damage) = &to.file.damage {
         warn!(

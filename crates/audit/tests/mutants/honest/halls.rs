@@ -1,6 +1,6 @@
 //! Generates the commands that change several showings at once, or state facts about halls.
 
-use rand::Rng;
+use rand::RngExt;
 use rand::seq::IndexedRandom;
 use serde_json::json;
 use usher_events::halls::{HallFacts, ShownName};

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use usher_events::event::{Event, TicketState};
 use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, Ticket};
 use usher_opening::Command;

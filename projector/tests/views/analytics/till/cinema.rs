@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, RefundId, SeatId, ShowingId, Ticket};

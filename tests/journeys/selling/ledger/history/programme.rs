@@ -1,6 +1,6 @@
 //! The random sale's commands that change many showings at once, or state facts about the hall.
 
-use rand::Rng;
+use rand::RngExt;
 use rand::seq::{IndexedRandom, SliceRandom};
 use serde_json::{Value, json};
 use usher_events::time::Timestamp;
