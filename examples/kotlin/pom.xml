@@ -11,11 +11,10 @@
     <library>jvm-okhttp4</library>
     <serialization>moshi</serialization>
     <coroutines>false</coroutines>
-    <!-- These and the dependencies have the versions of the generated build.gradle. -->
-    <kotlin.version>2.4.0</kotlin.version>
-    <okhttp.version>5.4.0</okhttp.version>
+    <kotlin.version>2.5.0</kotlin.version>
+    <okhttp.version>5.5.1</okhttp.version>
     <retrofit.version>3.0.0</retrofit.version>
-    <kotlin.compiler.jvmTarget>17</kotlin.compiler.jvmTarget>
+    <kotlin.compiler.jvmTarget>25</kotlin.compiler.jvmTarget>
     <!-- The daemon would outlive the build. -->
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -92,7 +91,7 @@
         <dependency>
           <groupId>org.jetbrains.kotlinx</groupId>
           <artifactId>kotlinx-serialization-json-jvm</artifactId>
-          <version>1.11.0</version>
+          <version>1.13.0</version>
         </dependency>
       </dependencies>
     </profile>
@@ -101,6 +100,27 @@
   <build>
     <directory>../../target/kotlin/${library}</directory>
     <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>25</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.openapitools</groupId>
         <artifactId>openapi-generator-maven-plugin</artifactId>
@@ -156,7 +176,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.8.1</version>
         <configuration>
           <mainClass>example.PurchaseKt</mainClass>
           <cleanupDaemonThreads>false</cleanupDaemonThreads>

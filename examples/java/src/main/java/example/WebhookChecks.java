@@ -1,7 +1,5 @@
 package example;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -12,11 +10,15 @@ import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Compares webhooks with the OpenAPI document. A real receiver must also verify their signatures. */
 final class WebhookChecks implements AutoCloseable {
   /** Unlike the generated client's mapper, this one fails on undocumented fields. */
-  static final ObjectMapper JSON = new ObjectMapper().findAndRegisterModules();
+  static final JsonMapper JSON =
+      JsonMapper.builder().findAndAddModules().enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
   private final BlockingQueue<JsonNode> received = new LinkedBlockingQueue<>();
   private final HttpServer server;
@@ -34,23 +36,22 @@ final class WebhookChecks implements AutoCloseable {
 
   /** Waits for every documented type, and returns the first of each as its generated class. */
   Map<String, Object> awaitEveryType(String url, String opening) throws Exception {
-    var api = JSON.readTree(URI.create(url + "/openapi.json").toURL());
-    var missing = new TreeSet<String>();
-    api.get("webhooks").fieldNames().forEachRemaining(missing::add);
+    var api = JSON.readTree(URI.create(url + "/openapi.json").toURL().openStream());
+    var missing = new TreeSet<>(api.get("webhooks").propertyNames());
     var events = new HashMap<String, Object>();
     while (!missing.isEmpty()) {
       var event = received.poll(Checks.PATIENCE.toSeconds(), TimeUnit.SECONDS);
       if (event == null) {
         throw new AssertionError("no webhook of the types " + missing);
       }
-      if (!event.at("/data/opening").asText().equals(opening)) {
+      if (!event.at("/data/opening").asString().equals(opening)) {
         continue;
       }
-      var type = event.get("type").asText();
+      var type = event.get("type").asString();
       var content = api.requiredAt("/webhooks/" + type + "/post/requestBody/content");
       var schema = content.required("application/cloudevents+json").get("schema");
       requireFields(api, schema, event);
-      var model = schema.get("$ref").asText().replace("#/components/schemas/", "org.openapitools.client.model.");
+      var model = schema.get("$ref").asString().replace("#/components/schemas/", "org.openapitools.client.model.");
       events.putIfAbsent(type, JSON.treeToValue(event, Class.forName(model)));
       missing.remove(type);
     }
@@ -60,11 +61,11 @@ final class WebhookChecks implements AutoCloseable {
   /** Jackson does not notice that a required field is missing. */
   private static void requireFields(JsonNode api, JsonNode schema, JsonNode value) {
     if (schema.has("$ref")) {
-      requireFields(api, api.requiredAt(schema.get("$ref").asText().substring(1)), value);
+      requireFields(api, api.requiredAt(schema.get("$ref").asString().substring(1)), value);
     }
     schema.path("allOf").forEach(part -> requireFields(api, part, value));
     for (var name : schema.path("required")) {
-      requireFields(api, schema.get("properties").get(name.asText()), value.required(name.asText()));
+      requireFields(api, schema.get("properties").get(name.asString()), value.required(name.asString()));
     }
   }
 
