@@ -91,7 +91,8 @@ def test_a_rotation_needs_only_the_actions_in_the_functions_policy() -> None:
 def test_the_function_refuses_a_server_certificate_with_the_wrong_ca_or_hostname(
     postgres: Postgres, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    public_authorities = Path(ssl.get_default_verify_paths().openssl_capath, "ca-certificates.crt").as_uri()
+    # Debian's bundle, because a Python with an OpenSSL of its own has other default paths.
+    public_authorities = Path("/etc/ssl/certs/ca-certificates.crt").as_uri()
     for name, wrong in {"POSTGRES_CA_URL": public_authorities, "POSTGRES_HOST": f"localhost:{postgres.port}"}.items():
         with monkeypatch.context() as changed, pytest.raises(ssl.SSLCertVerificationError):  # noqa: PT012
             changed.setenv(name, wrong)
