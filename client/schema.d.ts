@@ -3359,27 +3359,27 @@ export interface components {
              * @description Seats that go on sale again.
              * @default []
              */
-            in_service?: components["schemas"]["SeatsInService"][];
+            in_service?: components["schemas"]["SeatsInService"][] | null;
             /**
              * @description New names of venues and halls. Later openings inherit them.
              * @default []
              */
-            names?: components["schemas"]["ShownName"][];
+            names?: components["schemas"]["ShownName"][] | null;
             /**
              * @description Seats that are blocked in every showing of their hall that has not ended, as soon as they are free.
              * @default []
              */
-            out_of_service?: components["schemas"]["SeatsOutOfService"][];
+            out_of_service?: components["schemas"]["SeatsOutOfService"][] | null;
             /**
              * @description Where halls are that have no showing yet.
              * @default []
              */
-            places?: components["schemas"]["HallPlace"][];
+            places?: components["schemas"]["HallPlace"][] | null;
             /**
              * @description What new showings without prices cost. Existing showings keep their prices.
              * @default []
              */
-            standard_prices?: components["schemas"]["StandardPrices"][];
+            standard_prices?: components["schemas"]["StandardPrices"][] | null;
         };
         /** @description Standard prices that apply from a later day. */
         HallLaterStandard: {
@@ -7150,9 +7150,9 @@ export interface components {
          */
         ShowingBatchBody: {
             /** @description New showings. */
-            add?: components["schemas"]["ShowingBody"][];
+            add?: components["schemas"]["ShowingBody"][] | null;
             /** @description Changes to existing showings. */
-            change?: components["schemas"]["ShowingChangeBody"][];
+            change?: components["schemas"]["ShowingChangeBody"][] | null;
         };
         /** @description A showing to include in a new opening. */
         ShowingBody: {
@@ -7748,7 +7748,21 @@ export interface components {
              */
             state: "free" | "held" | "booked" | "blocked" | (string & {});
         };
-        /** @description A hall's standard prices. They also apply to its other plans that have the same prices as `plan`. */
+        /**
+         * @description A hall's standard prices. They also apply to its other plans that have the same prices as `plan`.
+         * @example {
+         *       "from": "2036-03-10",
+         *       "plan": "gangnam-1",
+         *       "prices": {
+         *         "category_prices": {
+         *           "Prime": {
+         *             "amount": 28000,
+         *             "currency": "KRW"
+         *           }
+         *         }
+         *       }
+         *     }
+         */
         StandardPrices: {
             /**
              * Format: date
@@ -8751,7 +8765,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8816,7 +8830,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9092,7 +9106,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9690,7 +9704,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9820,7 +9834,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -10037,7 +10051,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -10165,7 +10179,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -10507,7 +10521,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -10607,7 +10621,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -10738,7 +10752,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -10867,7 +10881,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -10976,7 +10990,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11121,7 +11135,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11220,7 +11234,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11365,7 +11379,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11475,7 +11489,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11604,7 +11618,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11745,7 +11759,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11834,7 +11848,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11964,7 +11978,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -12071,7 +12085,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -12201,7 +12215,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -12619,7 +12633,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -12716,7 +12730,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -12916,7 +12930,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -13242,7 +13256,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -13340,7 +13354,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -13471,7 +13485,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -13611,7 +13625,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -13751,7 +13765,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -13841,7 +13855,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -13957,7 +13971,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `claims-unavailable`. Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
+            /** @description Problem `claims-unavailable`. Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -14076,7 +14090,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -14206,7 +14220,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -14413,7 +14427,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -14622,7 +14636,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -14927,7 +14941,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -15166,7 +15180,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -15528,7 +15542,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -15735,7 +15749,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -15866,7 +15880,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -16079,7 +16093,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -16279,7 +16293,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -16400,7 +16414,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -16503,7 +16517,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -16700,7 +16714,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `claims-unavailable`. Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
+            /** @description Problem `claims-unavailable`. Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -16798,7 +16812,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -16898,7 +16912,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -17015,7 +17029,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `claims-unavailable`. Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `claims-unavailable`. Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -17153,7 +17167,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -17239,7 +17253,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -17436,7 +17450,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -17615,7 +17629,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -17732,7 +17746,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -17867,7 +17881,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable`, `halls-unchecked` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
