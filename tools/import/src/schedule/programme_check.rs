@@ -234,8 +234,7 @@ impl PriceChange {
 fn update_prices(showing: &mut ScheduledShowing, standard: &HallStandard<'_>) -> Option<Concern> {
     if showing.band.as_deref() == Some("") {
         showing.prices = Prices::default();
-    }
-    if !standard.is_ordinary(&showing.prices) {
+    } else if !standard.is_ordinary(&showing.prices) {
         return standard.is_left_behind(&showing.prices).then_some(Concern::LowerPrices);
     }
 

@@ -22,9 +22,8 @@ impl Comparison<'_> {
             .location
             .hall
             .filter(|hall| hall.bands.contains_key("") && !self.ignores_table_standard(showing));
-        let has_own_prices = self.standards.of(showing).map_or(!showing.prices.is_empty(), |it| {
-            !it.hall.overrides(&showing.prices).is_empty() && !it.has_standard(showing)
-        });
+        let has_own_prices = !showing.prices.is_empty()
+            && !self.standards.of(showing).is_some_and(|it| it.has_standard(showing));
 
         match (row.entry.band.as_deref(), with_table) {
             (Some(band), _) if old.is_some() && self.bands.means_current(band) => {}

@@ -47,9 +47,12 @@ fn a_file_is_refused_once_its_showings_repeat_more_than_30_mb() {
 fn copies_are_refused_once_they_repeat_more_than_30_mb() {
     let programme = serde_json::from_value(with_huge_prices()).unwrap();
     let error = |count| {
-        let mut copy = showing("copy", "Dune", 1, "10 19:00");
-        copy["band"] = "".into();
-        let showings = vec![serde_json::from_value(copy).unwrap(); count];
+        let copy = |day| {
+            let mut copy = showing(&format!("copy-{day}"), "Dune", 1, &format!("{day} 19:00"));
+            copy["band"] = "".into();
+            serde_json::from_value(copy).unwrap()
+        };
+        let showings = (10..).take(count).map(copy).collect();
         ProgrammeCheck::new(&programme, ProgrammeChanges { showings, ..Default::default() }, now()).err()
     };
     assert_eq!([2, 15].map(error), [None, Some(SizeError::TooLarge)]);
