@@ -277,6 +277,7 @@ test("importing into a published opening adds showings and halls, and asks befor
   await page.click("[name=use-bands]");
   await applySchedule(page);
 
+  assert.deepEqual(new Set((await publishedShowings("live", 4)).map(({ venue }) => venue)), new Set(["live"]));
   assert.deepEqual(
     (await publishedShowings("live", 4)).map(
       ({ title, hall, starts_at: at, prices }) =>
