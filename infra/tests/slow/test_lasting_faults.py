@@ -168,7 +168,7 @@ def test_refusals_raise_the_log_endangered_alert_only_if_the_topic_may_delete_re
     )
     assert not signals.is_alerting("LogEndangered") and not signals.is_alerting("Errors")
     kafka.call(
-        "kafka", "kafka.admin.ConfigCommand", "--alter", "--topic=usher-log", "--add-config=retention.ms=86400000"
+        "kafka", "ConfigCommand", "--alter", "--topic=usher-log", "--add-config=retention.ms=86400000"
     )
     until(lambda: is_alerting_after_a_join(opening), "the alert")
     prod.run("migrate", "migrate", "--repair")

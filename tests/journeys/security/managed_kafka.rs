@@ -102,7 +102,7 @@ async fn wait_until_published(projector: &Process) {
 }
 
 fn configure_topic(stack: &Stack, topic: &str, setting: &str) {
-    stack.call(&["kafka", "kafka.admin.ConfigCommand", "--alter", "--topic", topic, "--add-config", setting]);
+    stack.call(&["kafka", "ConfigCommand", "--alter", "--topic", topic, "--add-config", setting]);
 }
 
 #[tokio::test]

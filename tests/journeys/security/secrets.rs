@@ -99,7 +99,7 @@ impl<'a> PasswordProtectedServers<'a> {
     /// Changes the Kafka password. Connected clients must log in again within [`KAFKA_LOGIN_LIFETIME`].
     fn set_kafka_password(&self, password: &str) {
         let password = format!("SCRAM-SHA-256=[password={password}]");
-        let tool = ["kafka", "kafka.admin.ConfigCommand", "--alter", "--entity-type", "users"];
+        let tool = ["kafka", "ConfigCommand", "--alter", "--entity-type", "users"];
         self.brokers
             .stack
             .call(&[&tool[..], &["--entity-name", "rotated", "--add-config", &password]].concat());

@@ -68,6 +68,7 @@ impl Brokers {
              listener.name.token.oauthbearer.sasl.server.callback.handler.class={module}.oauthbearer.OAuthBearerValidatorCallbackHandler\n\
              listener.name.token.sasl.oauthbearer.jwks.endpoint.url={provided}/keys\n\
              listener.name.token.sasl.oauthbearer.expected.audience=kafka\n\
+             listener.name.token.sasl.oauthbearer.expected.issuer=test\n\
              listener.name.token.connections.max.reauth.ms=5000\n\
              listener.name.rotation.sasl.enabled.mechanisms=SCRAM-SHA-256\n\
              listener.name.rotation.scram-sha-256.sasl.jaas.config={module}.scram.ScramLoginModule required;\n\
@@ -75,7 +76,7 @@ impl Brokers {
              group.min.session.timeout.ms=6000\n"
         );
         let stack = Stack::with_kafka(&settings, &format!("{provided}/keys"));
-        let tool = ["kafka", "kafka.admin.ConfigCommand", "--alter", "--entity-type", "users"];
+        let tool = ["kafka", "ConfigCommand", "--alter", "--entity-type", "users"];
         for mechanism in ["SCRAM-SHA-256", "SCRAM-SHA-512"] {
             let user = format!("{mechanism}=[password=a-password]");
             stack.call(&[&tool[..], &["--entity-name", "usher", "--add-config", &user]].concat());
