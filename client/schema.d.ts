@@ -3443,7 +3443,7 @@ export interface components {
             /** @description Up to 20 earlier standard prices in this opening, starting with the plan's. */
             former: components["schemas"]["Prices"][];
             /** @description The stated changes that are still to come, by day. */
-            later: components["schemas"]["HallLaterStandard"][];
+            later?: components["schemas"]["HallLaterStandard"][];
             /** @description Today's complete price list. */
             prices: components["schemas"]["Prices"];
             /**

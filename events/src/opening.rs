@@ -55,7 +55,7 @@ pub struct OpeningScheduled {
     pub poster: Option<String>,
     /// What staff state about the halls from the start.
     #[serde(default, skip_serializing_if = "HallFacts::is_empty")]
-    pub halls: HallFacts,
+    pub halls: Box<HallFacts>,
     /// Whether the opening is a load test. Read it with [`Self::is_rehearsal`], because it may be implied.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub rehearsal: Option<bool>,

@@ -67,7 +67,7 @@ impl Event {
     /// The facts that this event states, if any.
     pub fn hall_facts(&self) -> Option<&HallFacts> {
         if let Self::OpeningScheduled(event) = self {
-            Some(&event.halls).filter(|facts| !facts.is_empty())
+            Some(&*event.halls).filter(|facts| !facts.is_empty())
         } else if let Self::HallFactsStated(event) = self {
             Some(&event.facts)
         } else {

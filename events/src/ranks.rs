@@ -9,13 +9,9 @@ const WORD_BITS: usize = 64;
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ranks {
     present: Vec<u64>,
-    /// The Fenwick tree: `tree[i - 1]` counts the set bits in words `i - lowest_set_bit(i)..i`.
+    /// The Fenwick tree: `tree[i - 1]` counts the set bits in words `i - i.isolate_lowest_one()..i`.
     tree: Vec<u32>,
     len: u32,
-}
-
-fn lowest_set_bit(i: usize) -> usize {
-    i & i.wrapping_neg()
 }
 
 /// Returns the word index and bit mask for `number`, which must not be 0.
@@ -82,7 +78,7 @@ impl Ranks {
         self.tree.extend(self.present.iter().map(|word| word.count_ones()));
         self.len = self.tree.iter().sum();
         for i in 1..=self.tree.len() {
-            let above = i + lowest_set_bit(i);
+            let above = i + i.isolate_lowest_one();
             if above <= self.tree.len() {
                 self.tree[above - 1] += self.tree[i - 1];
             }
@@ -112,7 +108,7 @@ impl Ranks {
 
     /// Counts the set bits in the words before `word`.
     fn count_before_word(&self, word: usize) -> u32 {
-        let nodes = std::iter::successors(Some(word), |i| Some(i - lowest_set_bit(*i)));
+        let nodes = std::iter::successors(Some(word), |i| Some(i - i.isolate_lowest_one()));
         nodes.take_while(|i| *i > 0).map(|i| self.tree[i - 1]).sum()
     }
 
@@ -140,7 +136,7 @@ impl Ranks {
         let mut i = word + 1;
         while i <= self.tree.len() {
             self.tree[i - 1] = change(self.tree[i - 1], 1);
-            i += lowest_set_bit(i);
+            i += i.isolate_lowest_one();
         }
     }
 
@@ -149,7 +145,7 @@ impl Ranks {
     fn push_empty_word(&mut self) {
         let word = self.present.len();
         let covered =
-            self.count_before_word(word) - self.count_before_word(word + 1 - lowest_set_bit(word + 1));
+            self.count_before_word(word) - self.count_before_word(word + 1 - (word + 1).isolate_lowest_one());
         self.present.push(0);
         self.tree.push(covered);
     }

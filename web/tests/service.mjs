@@ -267,8 +267,10 @@ export async function accessibilityFaults(page) {
   const { executionContextId } = await client.send("Page.createIsolatedWorld", { frameId: frameTree.frame.id, worldName: "axe" });
   // An experimental rule, which the visitor pages pass.
   const rules = `{ "label-content-name-mismatch": { enabled: location.pathname.startsWith("/openings/") } }`;
-  const run = `${AXE}; axe.run(document, { rules: ${rules}, runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"] }).then((found) => JSON.stringify(
-    found.violations.flatMap((fault) => fault.nodes.map((node) => fault.id + ": " + node.html))))`;
+  // The rule compares whole words, but Korean attaches a counter to a number: the seat that shows "5" is "5번".
+  const hasCounter = `({ element }) => element.getAttribute("aria-label")?.includes(" " + element.textContent + "번")`;
+  const run = `${AXE}; axe.run(document, { rules: ${rules}, elementRef: true, runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"] }).then((found) => JSON.stringify(
+    found.violations.flatMap((fault) => fault.nodes.filter((node) => fault.id !== "label-content-name-mismatch" || !(${hasCounter})(node)).map((node) => fault.id + ": " + node.html))))`;
   const { result, exceptionDetails } = await client.send("Runtime.evaluate", { expression: run, contextId: executionContextId, awaitPromise: true, returnByValue: true });
   if (exceptionDetails) throw new Error(JSON.stringify(exceptionDetails));
   await client.detach();

@@ -209,7 +209,7 @@ async fn schedule_from_body(
         plans,
         start_offsets_s: start_offsets_s(&body.showings),
         showings: body.showings.into_iter().map(Showing::from).collect(),
-        halls: body.halls.unwrap_or_default(),
+        halls: Box::new(body.halls.unwrap_or_default()),
         rehearsal: body.rehearsal.then_some(true),
         seed_commitment,
         draw_key_id,

@@ -2,7 +2,9 @@
 
 use serde_json::{Value, json};
 
-use crate::http::fixtures::{CONCERT_PATH, admit, enter, heartbeat_request, hold, join, opening};
+use crate::http::fixtures::{
+    CONCERT_PATH, admit, enter, heartbeat_request, hold, join, opening, timestamp_from_now,
+};
 use crate::http::instance::{Instance, stop_presence_clock};
 use crate::http::receipts::receipt_request;
 use crate::http::requests::{TestRequest, Visitor, delete, post, visitor};
@@ -17,6 +19,7 @@ async fn sale_at(venues: [&str; 2], fan: &Visitor) -> Instance {
     body["showings"][0]["venue"] = json!(venues[0]);
     body["showings"][1]["venue"] = json!(venues[1]);
     body["showings"][1]["showing"] = json!("matinee");
+    body["showings"][1]["starts_at"] = json!(timestamp_from_now(110_000));
 
     let instance = Instance::with_config(stop_presence_clock).await;
     instance.open_with(body).await;

@@ -70,6 +70,7 @@ impl LogFixture {
             let Command::Schedule(schedule) = &mut command else { panic!("expected `Command::Schedule`") };
             schedule.seed_commitment =
                 draw_keys("k").commit(&opening_id(name), schedule_id(&opening_id(name))).unwrap().1;
+            schedule.showings[0].venue = Some(name.to_owned());
             fixture.send_ok(name, command).await;
             fixture.send_ok(name, join(1)).await;
         }

@@ -30,7 +30,6 @@ pub struct Standard {
     pub former: Vec<Prices>,
     /// The stated changes that are still to come, by day.
     #[serde(default)]
-    #[schema(required = true)]
     pub later: Vec<LaterStandard>,
 }
 

@@ -19,12 +19,10 @@ fn murmur2(data: &[u8]) -> u32 {
         (k ^ (k >> 24)).wrapping_mul(MULTIPLIER)
     };
     let mut h = SEED ^ u32::try_from(data.len()).unwrap_or(u32::MAX);
-    let mut chunks = data.chunks_exact(4);
-    for chunk in &mut chunks {
-        let k = u32::from_le_bytes([chunk[0], chunk[1], chunk[2], chunk[3]]);
-        h = h.wrapping_mul(MULTIPLIER) ^ mix(k);
+    let (chunks, rest) = data.as_chunks();
+    for chunk in chunks {
+        h = h.wrapping_mul(MULTIPLIER) ^ mix(u32::from_le_bytes(*chunk));
     }
-    let rest = chunks.remainder();
     for (i, byte) in rest.iter().enumerate().rev() {
         h ^= u32::from(*byte) << (8 * i);
     }

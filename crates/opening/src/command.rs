@@ -78,7 +78,7 @@ pub struct Schedule {
     pub showings: Vec<Showing>,
     /// What staff state about the halls.
     #[serde(skip_serializing_if = "HallFacts::is_empty")]
-    pub halls: HallFacts,
+    pub halls: Box<HallFacts>,
     /// Whether the opening is a load test, as the event is to say it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rehearsal: Option<bool>,

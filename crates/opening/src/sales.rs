@@ -131,7 +131,7 @@ impl Opening {
         let late = match settled {
             Ok(late) => late,
             Err(reason) => {
-                let fares = Some(fares).filter(|_| !may_be_underpaid);
+                let fares = (!may_be_underpaid).then_some(fares);
                 let (seats, fares) =
                     found.refund_details(named, fares, !payment.amounts.is_empty(), &self.inventory);
                 let ticket = found.ticket();

@@ -103,7 +103,7 @@ impl Opening {
                 beacon: schedule.beacon.clone(),
                 plans: schedule.plans.clone(),
                 showings,
-                halls: facts,
+                halls: Box::new(facts),
                 rehearsal: schedule.rehearsal,
             }
             .into(),

@@ -79,7 +79,7 @@ async fn a_showing_whose_sale_has_ended_is_on_sale_nowhere() {
 
     let sales =
         crate::chain::read(&app, crate::requests::OPERATOR_KEY, "/v1/openings/week/sales/venues").await;
-    assert_eq!(json!([sales["venues"][0]["free"], sales["venues"][0]["ended"]]), json!([0, true]));
+    assert_eq!(json!([sales["venues"][0]["seats_left"], sales["venues"][0]["ended"]]), json!([0, true]));
 }
 
 #[tokio::test]

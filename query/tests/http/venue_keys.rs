@@ -28,7 +28,7 @@ fn seouls_showing() -> [Event; 1] {
 
 async fn assert_every_read_gets(app: &TestApp, status: u16) {
     for path in WHOLE_OPENING_READS {
-        app.send(&get(&format!("/v1/openings/week/{path}")).bearer(JEJU_OPERATOR_KEY))
+        app.send(&get(format!("/v1/openings/week/{path}")).bearer(JEJU_OPERATOR_KEY))
             .await
             .expect_status(status);
     }
@@ -47,8 +47,7 @@ async fn whole_opening_reads_end_as_soon_as_the_booking_view_has_another_venues_
 async fn whole_opening_reads_wait_for_a_showing_that_only_the_queue_view_has() {
     let app = jejus_week().await;
 
-    let after = app.apply_to_queue_view("week", &seouls_showing()).await;
-    app.get_after("/v1/openings/week", &after).await;
+    app.apply_to_queue_view("week", &seouls_showing()).await;
     assert_every_read_gets(&app, 503).await;
 
     app.apply_to_booking_view("week", &seouls_showing()).await;

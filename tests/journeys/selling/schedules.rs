@@ -24,7 +24,7 @@ struct Cinema {
     usher: Process,
     api: ApiClient,
     files: tempfile::TempDir,
-    data: tempfile::TempDir,
+    _data: tempfile::TempDir,
 }
 
 impl Cinema {
@@ -35,7 +35,7 @@ impl Cinema {
         }
         let usher = Process::start(&["serve"], &environment(&data));
         usher.ready().await;
-        Self { api: ApiClient::new(vec![usher.url()], usher.url(), "march"), usher, files, data }
+        Self { api: ApiClient::new(vec![usher.url()], usher.url(), "march"), usher, files, _data: data }
     }
 
     fn run(&self, script: &str) -> String {

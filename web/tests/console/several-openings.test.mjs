@@ -29,16 +29,20 @@ import {
 const { service, browser } = await startBrowserAndService();
 
 /** Publishes an opening. Each showing lasts two hours, and is given as `[id, hours from now, hall, venue]`. */
-async function publish(opening, showings) {
+async function publish(opening, showings, usualVenue = "Gangnam") {
   const { plans, details } = oneSmallHall();
   await service.operate("PUT", opening, {
     title: "Star Cinema",
     opens_at: inHours(0),
     closes_at: inHours(1),
     policy: { payment: "none" },
-    plans: { h1: { ...plans.small, name: "Hall 1" }, h2: { ...plans.small, name: "Hall 2" } },
-    details: { h1: details.small, h2: { ...details.small, kinds: { A2: "wheelchair" } } },
-    showings: showings.map(([showing, hours, hall = 1, venue = "Gangnam"]) => ({
+    plans: {
+      h1: { ...plans.small, name: "Hall 1" },
+      h2: { ...plans.small, name: "Hall 2" },
+      h3: { ...plans.small, name: "Hall 3" },
+    },
+    details: { h1: details.small, h2: { ...details.small, kinds: { A2: "wheelchair" } }, h3: details.small },
+    showings: showings.map(([showing, hours, hall = 1, venue = usualVenue]) => ({
       showing,
       title: "Winter Train",
       plan: `h${hall}`,
@@ -90,22 +94,30 @@ await publish("door-1", [
   ["away", 0.5, 1, "Hongdae"],
 ]);
 await publish("door-2", [["soon", 0.5, 2]]);
-await publish("rehearsal-1700000000", [["soon", 0.1]]);
-await publish("stored-1", [["evening", 5]]);
-await publish("stored-2", [["evening", 1]]);
-await publish("desk-0", [["past", -100]]);
-await publish("desk-1", [
-  ["past", -30],
-  ["next", 3],
-  ["later", 6],
-  ["other-hall", 7, 2],
-]);
-await publish("desk-2", [
-  ["next", 170],
-  ["kept", 175],
-  ["away", 180, 1, "Hongdae"],
-]);
-await publish("tills", [["evening", 5]]);
+await publish("rehearsal-1700000000", [["soon", 0.1, 3]]);
+await publish("stored-1", [["evening", 5]], "Sinchon");
+await publish("stored-2", [["evening", 1]], "Sinchon");
+await publish("desk-0", [["past", -100]], "Jamsil");
+await publish(
+  "desk-1",
+  [
+    ["past", -30],
+    ["next", 3],
+    ["later", 6],
+    ["other-hall", 7, 2],
+  ],
+  "Jamsil",
+);
+await publish(
+  "desk-2",
+  [
+    ["next", 170],
+    ["kept", 175],
+    ["away", 180, 1, "Hongdae"],
+  ],
+  "Jamsil",
+);
+await publish("tills", [["evening", 5, 3]]);
 const closed = await service.operate("POST", "door-1/close");
 await pollOpening(service, "door-1", `?after=${closed.as_of}`);
 

@@ -86,7 +86,7 @@ test("Programme draws a venue's day across openings, with the shares sold and th
   const context = await newContext(browser, { ...DESKTOP, timezoneId: "America/Los_Angeles" });
   await reportOverlap(context);
   const page = await openJejusDay(context);
-  await waitForText(page, ".day-summary", "4 showings · 5 of 12 seats sold");
+  await waitForText(page, ".day-summary", "4 showings · 5 of 16 seats sold");
   assert.deepEqual(await cardsIn(page, "Hall 1"), ["Paper Moons", "Northern Lights", "Winter Train"]);
   assert.deepEqual(await cardsIn(page, "Hall 2"), ["Night <b>Ferry</b>"], "01:10 belongs to the evening before");
   await waitForText(page, card("jeju-w1/noon"), /12:00.*25%/);
@@ -133,7 +133,7 @@ test("a manager sees the concert that her key does not cover, without figures or
   const context = await newContext(browser, DESKTOP);
   await reportOverlap(context);
   const page = await openJejusDay(context, await createApiKey(service, "jeju-manager", "operator", ["jeju-"]));
-  await waitForText(page, ".day-summary", "4 showings · 1 of 8 seats sold");
+  await waitForText(page, ".day-summary", "4 showings · 1 of 12 seats sold");
   await waitForText(page, card("national-lights/jeju"), /needs another key.*Overlap/);
 
   await page.click(card("national-lights/jeju"));

@@ -27,7 +27,7 @@ pub(super) async fn run_upkeep(site: Arc<Site>) {
     let mut was_bypassed = false;
     let mut rollover = Rollover::default();
 
-    for round in 0.. {
+    for round in 0..=u64::MAX {
         site.session_keys.reload(site.state.passes.ring());
         site.store_status(activity::report_activity(&site).await);
 

@@ -118,8 +118,7 @@ impl LedgerDetails {
                 let shown = halls.showing_at(history.sales.hold(&entry.hold?)?.showing);
                 let is_showing_cancelled =
                     reason == RefundReason::TooLate && shown.is_some_and(|it| it.showing.cancelled);
-                let reason =
-                    RefundCause::Unbooked(entry.hold?, Some(reason).filter(|_| !is_showing_cancelled));
+                let reason = RefundCause::Unbooked(entry.hold?, (!is_showing_cancelled).then_some(reason));
                 self.refunds.push((entry.refund?, when.at, reason));
             }
             Cause::Refunded => {

@@ -87,7 +87,9 @@ impl Season {
         let place =
             json!({"plan": plan, "hall": "Hall 1", "venue": "Star", "time_zone": "America/Vancouver"});
         let zone = json!({"name": place.to_string(), "rows": [{"seats": [{"seat_guid": "-"}]}]});
-        let plan: Plan = from_value(json!({"seating": {"zones": [zone]}, "details": prices})).unwrap();
+        let plan: Plan =
+            from_value(json!({"seating": {"name": "Hall record", "zones": [zone]}, "details": prices}))
+                .unwrap();
 
         let name = format!("usher-hall-fe5f97663924bb3b-{revision}");
         self.apply(PlanAdded { at: self.now, name: name.parse().unwrap(), plan: plan.clone() });

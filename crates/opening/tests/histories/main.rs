@@ -238,7 +238,7 @@ fn random_histories_cover_the_main_event_types() {
     use proptest::test_runner::TestRunner;
     let mut runner = TestRunner::deterministic();
     let mut counts = BTreeMap::new();
-    for _ in 0..400 {
+    for _ in 0..600 {
         let steps = steps::any_history(150).new_tree(&mut runner).unwrap().current();
         count_event_kinds(&run_history(steps).unwrap(), &mut counts);
     }

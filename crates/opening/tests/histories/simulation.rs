@@ -292,8 +292,11 @@ impl Simulation {
                 }
             };
             let digest = command.digest(&opening_id());
-            let at_once =
-                matches!(command, Command::WithholdSeats { .. } | Command::Requeue).then_some(self.now);
+            let at_once = matches!(
+                command,
+                Command::WithholdSeats { .. } | Command::ServiceSeats { .. } | Command::Requeue
+            )
+            .then_some(self.now);
             let due =
                 self.opening.due_at(&command, self.now).or(at_once).ok_or("a due timer has no deadline")?;
             let id = command.timer_id(&opening_id(), due);

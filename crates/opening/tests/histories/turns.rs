@@ -70,6 +70,13 @@ fn scarce_schedule(random: &mut StdRng) -> Schedule {
     let special = SEAT_NAMES.iter().zip(kinds).filter(|_| random.random_bool(0.5));
     let kinds: Vec<_> = special.map(|(name, kind)| (seat(name), kind)).collect();
     schedule.plans.values_mut().for_each(|plan| plan.details.kinds.extend(kinds.clone()));
+    if let [first, second] = &mut schedule.showings[..] {
+        // The model takes both showings to start together, so they need two halls.
+        let mut plan = schedule.plans[&first.plan].clone();
+        plan.seating.name = "Annex".to_owned();
+        (second.plan, second.starts_at) = ("annex".parse().unwrap(), first.starts_at);
+        schedule.plans.insert(second.plan.clone(), plan);
+    }
     let starts_at = time_at_s(random.random_range(1..150));
     schedule.policy = Policy {
         only_while_seats_last: true,

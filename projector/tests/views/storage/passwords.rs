@@ -53,5 +53,5 @@ async fn redis_request_succeeds_after_waiting_for_a_rotated_password() {
     views.set_partition_count(1).await.unwrap();
     let fixed = RedisQueues::new(client("wrong"), "test").unwrap();
     let refused = fixed.set_partition_count(1).await.unwrap_err().to_string();
-    assert!(refused.contains("authentication failed") && !refused.contains("wrong"), "{refused}");
+    assert!(refused.contains("WRONGPASS") && !refused.contains("wrong"), "{refused}");
 }

@@ -54,8 +54,8 @@ pub(super) fn read(rows: &[Row], marks: &Marks) -> Option<Result<ParsedSeats, Im
 
     let step = |pair: &[SeatEntry]| {
         let is_neighbour = pair[0].line == pair[1].line && pair[0].row == pair[1].row;
-        Some(parse_whole_number(&pair[0].number)?.abs_diff(parse_whole_number(&pair[1].number)?))
-            .filter(|_| is_neighbour)
+        is_neighbour
+            .then_some(parse_whole_number(&pair[0].number)?.abs_diff(parse_whole_number(&pair[1].number)?))
     };
     let (near, far): (Vec<_>, Vec<_>) = entries.windows(2).filter_map(step).partition(|step| *step <= 2);
     if !grid.row_names.is_empty() && near.len() <= far.len() {

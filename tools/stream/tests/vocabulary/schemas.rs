@@ -106,7 +106,7 @@ fn every_type_is_produced_and_matches_its_schema() {
 #[test]
 fn no_event_has_a_private_field_or_a_reason_that_staff_typed() {
     for (fixture, events) in translated_fixtures() {
-        let typed_reason = Some("reason").filter(|_| fixture["type"] != "RefundDue");
+        let typed_reason = (fixture["type"] != "RefundDue").then_some("reason");
         for (event, field) in events
             .iter()
             .flat_map(|event| PRIVATE_FIELDS.into_iter().chain(typed_reason).map(move |field| (event, field)))

@@ -84,7 +84,7 @@ impl History {
             Event::OpeningScheduled(event) => {
                 // The first places and prices are part of the setup.
                 let facts =
-                    HallFacts { places: Vec::new(), standard_prices: Vec::new(), ..event.halls.clone() };
+                    HallFacts { places: Vec::new(), standard_prices: Vec::new(), ..(*event.halls).clone() };
                 self.new_halls(Kind::Setup, &event.showings).into_iter().chain(fact_effects(facts)).collect()
             }
             Event::HallFactsStated(event) => fact_effects(event.facts.clone()).collect(),

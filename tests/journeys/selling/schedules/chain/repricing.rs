@@ -46,7 +46,7 @@ async fn a_rise_keeps_a_gala_that_a_cached_list_of_showings_does_not_have_yet() 
     let cached = chain.api("jeju-w1").query("/showings", "").await.body;
     let cache = Proxy::start(&format!(
         "{{\nadmin off\n}}\n:8080 {{\n\
-         @cached expression `{{uri}} == '/v1/openings/jeju-w1/showings'`\n\
+         @cached expression `{{uri}} == '/v1/openings/jeju-w1/showings' && {{method}} == 'GET'`\n\
          respond @cached `{cached}`\n\
          reverse_proxy {}\n}}",
         chain.0.usher.url()
