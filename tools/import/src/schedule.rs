@@ -410,6 +410,7 @@ impl FileEntries {
         let ignored_lines = skipped.finish(entries.is_empty())?;
         programme.identify_venues(&mut entries);
         implied::fill_halls(&mut entries, &columns, programme, options).map_err(|error| vec![error])?;
+        implied::fill_venues(&mut entries, programme);
         Ok(Self { entries, ignored_lines, ignored_columns: columns.ignored })
     }
 }

@@ -184,11 +184,8 @@ export class PublishedHalls {
     const existing = new Map(
       this.#shell.showings.map((showing) => [showing.plan, showingPlace(showing) || showing.plan]),
     );
-    // A hall without a venue would be another hall than the one that the venue's other openings sell.
-    const venues = new Set(this.#shell.showings.map(({ venue }) => venue));
-    const [onlyVenue] = venues.size === 1 ? venues : [];
     return newHalls.slice(0, MAX_SHOWN_NEW_HALLS).map(({ plan: preferred, name, venue: typed }) => {
-      const { venue, venue_name } = resolveVenue(this.#shell, typed ?? onlyVenue);
+      const { venue, venue_name } = resolveVenue(this.#shell, typed);
       const add = (/** @type {Plan} */ { seating, details }, model = "") => {
         // Add a random suffix: an unused plan may already have the preferred id.
         const [id, plan] = [`${preferred}-${uuid().slice(0, 4)}`, { seating: { ...seating, name }, details }];

@@ -1,6 +1,6 @@
-//! Finds the date and the hall of a schedule that has no column for them.
+//! Finds the date, the hall and the venue of a schedule that has no column for them.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::columns::Columns;
 use super::halls::venue_key;
@@ -77,6 +77,18 @@ pub(super) fn fill_halls(
         by_venue.insert(entry.venue.clone(), hall);
     }
     Ok(())
+}
+
+/// Puts a hall that joins a published opening without a venue at the opening's only one. Otherwise it would be another
+/// hall than the one that the venue's other openings sell.
+pub(super) fn fill_venues(entries: &mut [Entry], programme: &Programme) {
+    let venues = HashSet::<_>::from_iter(programme.showings.iter().map(|showing| showing.venue.as_ref()));
+    let [Some(venue)] = Vec::from_iter(venues)[..] else { return };
+    let unplaced = programme.halls.iter().filter(|hall| programme.is_published() && hall.venue.is_none());
+    let names = HashSet::<_>::from_iter(unplaced.flat_map(Hall::name_keys));
+    for entry in entries.iter_mut().filter(|it| it.venue.is_none() && names.contains(&hall_key(&it.hall))) {
+        entry.venue = Some(venue.clone());
+    }
 }
 
 fn hall_in_titles(columns: &Columns<'_>) -> Option<String> {

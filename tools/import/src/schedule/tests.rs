@@ -392,6 +392,17 @@ fn halls_with_the_same_name_are_distinguished_by_their_venue() {
 }
 
 #[test]
+fn a_hall_without_a_venue_joins_the_only_venue_of_a_published_opening() {
+    let mut opening = published(json!([by_hand()]));
+    opening["halls"][0]["venue"] = "North".into();
+    opening["showings"][0]["venue"] = "North".into();
+    let venue = |file: &str| sent(&check(file, &opening).requests)[0]["venue"].clone();
+
+    assert_eq!(venue(&rows("A,2,2027-03-03,19:00,21:00")), "North");
+    assert_eq!(venue("Film,Venue,Hall,Date,Start\nA,South,2,2027-03-03,19:00"), "South");
+}
+
+#[test]
 fn five_thousand_showings_are_read_and_more_are_refused() {
     let file = |count: usize| {
         let row =
