@@ -33,6 +33,7 @@ async function publish(opening, showings, usualVenue = "Gangnam") {
   const { plans, details } = oneSmallHall();
   await service.operate("PUT", opening, {
     title: "Star Cinema",
+    rehearsal: opening.startsWith("rehearsal-"),
     opens_at: inHours(0),
     closes_at: inHours(1),
     policy: { payment: "none" },
@@ -94,7 +95,7 @@ await publish("door-1", [
   ["away", 0.5, 1, "Hongdae"],
 ]);
 await publish("door-2", [["soon", 0.5, 2]]);
-await publish("rehearsal-1700000000", [["soon", 0.1, 3]]);
+await publish("rehearsal-1700000000", [["soon", 0.1]]);
 await publish("stored-1", [["evening", 5]], "Sinchon");
 await publish("stored-2", [["evening", 1]], "Sinchon");
 await publish("desk-0", [["past", -100]], "Jamsil");
