@@ -49,16 +49,18 @@ test("the old ticket and its link name the new showing, and nobody is sent the n
   const { reference } = await exchange(old, "next-week", "train");
   const friend = await openPage(await newContext(browser, SMALL_PHONE), "about:blank");
 
-  /** @type {[import("playwright-core").Page, () => Promise<unknown>][]} */
+  /** @type {[import("playwright-core").Page, string][]} */
   const visits = [
-    [old.page, () => old.page.reload()],
-    [friend, () => friend.goto(link)],
+    [old.page, old.page.url()],
+    [friend, link],
   ];
-  for (const [page, load] of visits) {
+  // The browser drops the responses of a page that it leaves, so none of the earlier page's may be recorded.
+  await old.page.goto("about:blank");
+  for (const [page, url] of visits) {
     /** @type {Promise<string>[]} */
     const responses = [];
     page.on("requestfinished", (request) => responses.push(request.response().then((it) => it?.text() ?? "")));
-    await load();
+    await page.goto(url);
 
     await waitForText(page, "#headline", "Your booking was exchanged");
     await waitForText(page, "#bookings", /This booking was exchanged.*Your new ticket is for Winter Train · Hall 3/);
