@@ -16,8 +16,12 @@ pub fn binary() -> &'static str {
         let variable = |name| std::env::var_os(name).filter(|path| !path.is_empty());
         let path = match variable("USHER_STACK_BINARY").or_else(|| variable("CARGO_BIN_EXE_usher")) {
             Some(path) => std::path::absolute(path).unwrap(),
-            // The test was started without cargo, from `target/PROFILE/deps`.
-            None => std::env::current_exe().unwrap().parent().unwrap().with_file_name("usher"),
+            // The test was started without cargo, from a directory below `target/PROFILE`.
+            None => {
+                let test = std::env::current_exe().unwrap();
+                let mut candidates = test.ancestors().map(|directory| directory.join("usher"));
+                candidates.find(|path| path.is_file()).expect("usher is not built: run `cargo build`")
+            }
         };
         path.display().to_string()
     });
