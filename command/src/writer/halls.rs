@@ -35,7 +35,7 @@ impl SharedHalls {
         }
     }
 
-    /// Returns the shared hall with the same plan, and registers `hall` if there is none.
+    /// Keeps one copy of each plan in memory: returns the hall that already has this plan, or else remembers `hall`.
     fn intern(&mut self, hall: &Arc<Hall>) -> Arc<Hall> {
         if let Some(known) = self.in_memory.get(&hall.plan()).and_then(Weak::upgrade) {
             return known;

@@ -157,7 +157,8 @@ impl RebuildGuard {
         view: RequiredViews,
         read: impl Future<Output = Result<AsOf<T>, ViewError>>,
     ) -> Result<AsOf<T>, Problem> {
-        // Take the mark before the read, because a healthy view may advance, and be polled, during a slow read.
+        // Note the view's highest known position before reading. That position may rise during a slow read, which
+        // would make a healthy view seem to have gone backwards.
         let known = self.partition_state(partition).map(|slot| *slot.progress.lock()).unwrap_or_default();
         let mark = known.of(view).map(|view| view.high_water_mark).min().unwrap_or(0);
         let found = read.await.map_err(view_unavailable)?;

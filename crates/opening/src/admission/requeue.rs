@@ -17,7 +17,7 @@ impl Opening {
         self.policy.only_while_seats_last && !self.inventory.is_empty()
     }
 
-    /// Whether admissions depend on seats, and no free seat is open to all visitors.
+    /// Whether the opening admits visitors only while seats last, and no seat is left that any visitor may hold.
     fn has_run_out(&self, now: Timestamp) -> bool {
         self.is_limited_by_seats() && self.inventory.count_available_up_to(1, now, &self.policy) == 0
     }

@@ -218,7 +218,7 @@ impl<'a> PriceLayout<'a> {
             && bands::split_headings(&amounts).is_some_and(|all| all.iter().all(is_band_and_type));
     }
 
-    /// The answer that the column of ticket types names bands instead. `일반` (standard), for example, can be either.
+    /// Offers to read the column of ticket types as price bands, if its cells could be either, like `일반` (standard).
     pub(super) fn types_as_bands(&self) -> Option<MappingCandidate> {
         let is_type =
             |cell: &&str| heading::ticket_type_words(cell).iter().any(|word| !bands::is_standard(word));

@@ -35,7 +35,8 @@ pub(super) fn change_command(showing: Showing) -> Command {
     }
 }
 
-/// A showing with fresh seats may have been changed or added again, so this returns a command for each combination.
+/// Returns every command that could have caused `event`. The event does not say whether a showing whose seats were
+/// reset was changed or added again, so there is one command for each combination.
 pub(super) fn batch_commands(event: &ShowingsChanged) -> Vec<Command> {
     let command = |added_again: u32| {
         let mut batch = ShowingBatch::default();
